@@ -39,6 +39,9 @@ pub enum Command {
         /// Exit with 2 and print no result if a setting is invalid or unknown, or if `trace=` differs
         #[arg(long)]
         strict: bool,
+        /// Also explain the first anomaly of each kind, and try the changes that might have prevented it
+        #[arg(long)]
+        why: bool,
     },
     /// List the settings that an embed can lock and the elements that it can hide
     #[command(visible_alias = "knobs")]
@@ -149,6 +152,7 @@ mod tests {
             query: query.map(Into::into),
             json: false,
             strict: false,
+            why: false,
         };
         for (args, expected) in [
             (&[][..], serve(8080, false)),
@@ -177,8 +181,13 @@ mod tests {
         for position in 1..=3 {
             let mut args = vec!["report", "quorum", "r=1"];
             args.splice(position..position, ["--json", "--strict"]);
-            let expected =
-                Command::Report { lab: "quorum".into(), query: Some("r=1".into()), json: true, strict: true };
+            let expected = Command::Report {
+                lab: "quorum".into(),
+                query: Some("r=1".into()),
+                json: true,
+                strict: true,
+                why: false,
+            };
             assert_eq!(parse_args(&args).expect("a valid command line"), expected);
         }
     }

@@ -10,6 +10,7 @@ mod play;
 mod report;
 mod serve;
 mod site;
+mod why;
 
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -27,8 +28,8 @@ pub fn main() -> ExitCode {
     let command = args::parse(std::env::args_os().collect()).unwrap_or_else(|error| error.exit());
     let result = match command {
         Command::Serve(ServeArgs { port, no_open }) => serve::serve(port, !no_open, StartPage::default()),
-        Command::Report { lab, query, json, strict } => {
-            report::report(&lab, query.as_deref(), report::Options { json, strict }).map(print)
+        Command::Report { lab, query, json, strict, why } => {
+            report::report(&lab, query.as_deref(), report::Options { json, strict, why }).map(print)
         }
         Command::EmbedOptions { lab } => report::embed_options(&lab).map(print),
         Command::Play { file, steps, challenge, seed, js } => {

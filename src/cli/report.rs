@@ -6,12 +6,15 @@ use faultline::platform::query::{self, QueryParams};
 use faultline::platform::{attachment, link_repair, permalink};
 use serde_json::{Value, json};
 
+use super::why;
+
 /// The flags of `faultline report`.
 #[derive(Clone, Copy)]
 pub struct Options {
     pub json: bool,
     /// Whether any note is an error.
     pub strict: bool,
+    pub why: bool,
 }
 
 /// Runs a lab and returns its report. Notes about the query go to stderr, or into the JSON.
@@ -38,13 +41,15 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
             notes.join("\n  ")
         ));
     }
+    let explanations = options.why.then(|| why::explain(descriptor, query)).transpose()?;
     if !options.json {
         notes.iter().for_each(|note| eprintln!("note: {note}"));
-        return Ok(format!("{}\nFingerprint: {}", report.text, report.fingerprint));
+        let why = explanations.map(|explanations| format!("\n\n{}", why::to_text(&explanations))).unwrap_or_default();
+        return Ok(format!("{}\nFingerprint: {}{why}", report.text, report.fingerprint));
     }
     let results: Value =
         (descriptor.numbers)(query).into_iter().map(|(key, value)| (key, json_number(value))).collect();
-    let object = json!({
+    let mut object = json!({
         "lab": lab,
         "query": (descriptor.canonical)(query),
         "fingerprint": report.fingerprint,
@@ -52,6 +57,9 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
         "lines": report.text.lines().collect::<Vec<_>>(),
         "results": results,
     });
+    if let Some(explanations) = explanations {
+        object["why"] = explanations.iter().map(why::to_json).collect();
+    }
     Ok(object.to_string())
 }
 
@@ -71,7 +79,7 @@ fn encoded(descriptor: &LabDescriptor, text: &str) -> String {
 }
 
 /// Writes a whole number without a fraction, so that typed languages can read a count as an integer.
-fn json_number(value: f64) -> Value {
+pub(super) fn json_number(value: f64) -> Value {
     if value.fract() == 0.0 { json!(value as i64) } else { json!(value) }
 }
 
@@ -97,8 +105,8 @@ fn unknown_lab(lab: &str) -> String {
 mod tests {
     use super::*;
 
-    const TEXT: Options = Options { json: false, strict: false };
-    const STRICT: Options = Options { json: false, strict: true };
+    const TEXT: Options = Options { json: false, strict: false, why: false };
+    const STRICT: Options = Options { json: false, strict: true, why: false };
 
     #[test]
     fn a_url_gives_the_same_report_as_its_lab_and_query() {

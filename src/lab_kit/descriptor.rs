@@ -7,6 +7,7 @@ use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::page_state::scene_in_link;
 use crate::lab_kit::problem::ProblemSource;
 use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::why::Explain;
 use crate::platform::query::QueryWarning;
 use crate::ui::lazy::LazyView;
 use crate::ui::viewport::Viewport;
@@ -31,6 +32,8 @@ pub trait LabSpec: Config {
 
     /// How the lab sets exam problems, if it is one of [`crate::content::PROBLEM_LABS`].
     const PROBLEMS: Option<ProblemSource<Self>> = None;
+    /// Explains the anomalies of a query's run, if the lab answers "Why?".
+    const WHY: Option<Explain> = None;
 
     /// Renders the interactive page.
     fn page() -> Html;
@@ -89,6 +92,8 @@ pub struct LabDescriptor {
     pub report: fn(query: &str) -> Report,
     /// See [`LabSpec::numbers`].
     pub numbers: fn(query: &str) -> Numbers,
+    /// See [`LabSpec::WHY`].
+    pub why: Option<Explain>,
     /// Normalises a query string to its canonical form.
     pub canonical: fn(query: &str) -> String,
     /// Renders a scenario's visualisation statically, as it appears on the page.
@@ -113,6 +118,7 @@ impl LabDescriptor {
                 Report { text, fingerprint, warnings }
             },
             numbers: |query| Linked::<L>::parse(query).config.numbers(),
+            why: L::WHY,
             canonical: |query| {
                 let Linked { config, problem_query, .. } = Linked::<L>::parse(query);
                 problem_query.unwrap_or_else(|| config.to_query())

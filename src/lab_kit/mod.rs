@@ -6,6 +6,7 @@
 //! - [`guide`], [`settings`], [`sections`], [`editing`]: what fills the frame
 //! - [`problem`]: exam problems and their working
 //! - [`sim`], [`live`], [`cluster_page`]: finite scenarios, live runs and their page, for the labs that run the simulator
+//! - [`why`]: the pause at an anomaly, its causes, and the changes that would have prevented it
 //! - [`run_pages`]: the pages of the other labs that play a run
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
 
@@ -24,3 +25,4 @@ pub mod run_pages;
 pub mod sections;
 pub mod settings;
 pub mod sim;
+pub mod why;

@@ -111,6 +111,11 @@ pub fn write(pairs: &[(&str, String)]) -> String {
     pairs.collect::<Vec<_>>().join("&")
 }
 
+/// Reverses [`encode_query`].
+pub fn decode_query(query: &str) -> String {
+    Query::new(query).pairs().map(decode).collect::<Vec<_>>().join("&")
+}
+
 /// Encodes a hand-written query from a content file, such as `d=a 99% | b 99%&seed=7`.
 ///
 /// In the input, `%` and `+` are literal and only `&` separates parameters.

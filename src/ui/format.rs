@@ -283,6 +283,12 @@ pub fn format_thousands(number: u64) -> String {
     text
 }
 
+/// Capitalises the first letter, if it is an ASCII one.
+pub fn capitalised(mut text: String) -> String {
+    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    text
+}
+
 /// Joins items as in a sentence: `a, b and c`.
 pub fn join_words(items: &[String], conjunction: &str) -> String {
     match items {

@@ -117,7 +117,7 @@ pub fn use_lazy_prerendered<T: 'static>(lazy: &'static LazyView<T>) -> Option<Re
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_lazy_prerendered<T: 'static>(lazy: &'static LazyView<T>) -> Option<RenderFn<T>> {
-    use_fetch((), lazy.loaded.get().is_some(), lazy.fetch);
+    use_chunk(lazy.fetch, lazy.loaded.get().is_some(), true);
     lazy.loaded.get().copied()
 }
 
@@ -163,9 +163,15 @@ pub fn use_lazy_idle<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_lazy_idle<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
-    let fetch = lazy.fetch;
-    let loading = use_fetch((), lazy.loaded.get().is_some(), move || when_idle(fetch));
+    let loading = use_chunk(lazy.fetch, lazy.loaded.get().is_some(), false);
     LazyHandle { view: lazy.loaded.get().copied(), loading }
+}
+
+/// Fetches a chunk, at once if `is_urgent` and otherwise when the browser is idle.
+#[cfg(feature = "split")]
+#[hook]
+fn use_chunk(fetch: fn() -> FetchFuture, is_loaded: bool, is_urgent: bool) -> LoadState {
+    use_fetch(is_urgent, is_loaded, move || if is_urgent { fetch() } else { when_idle(fetch) })
 }
 
 #[cfg(feature = "split")]
@@ -187,7 +193,7 @@ pub fn use_lazy<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_lazy<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
-    let loading = use_fetch((), lazy.loaded.get().is_some(), lazy.fetch);
+    let loading = use_chunk(lazy.fetch, lazy.loaded.get().is_some(), true);
     LazyHandle { view: lazy.loaded.get().copied(), loading }
 }
 
@@ -202,7 +208,7 @@ pub fn use_lazy_if<T: 'static>(lazy: &'static LazyView<T>, _is_needed: bool) -> 
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_lazy_if<T: 'static>(lazy: &'static LazyView<T>, is_needed: bool) -> LazyHandle<T> {
-    let loading = use_fetch(is_needed, !is_needed || lazy.loaded.get().is_some(), lazy.fetch);
+    let loading = use_chunk(lazy.fetch, !is_needed || lazy.loaded.get().is_some(), is_needed);
     LazyHandle { view: lazy.loaded.get().copied(), loading }
 }
 
@@ -224,8 +230,49 @@ pub fn use_lazy_fn<T: 'static, R: 'static>(
     lazy: &'static LazyView<T, R>,
     is_urgent: bool,
 ) -> Result<RenderFn<T, R>, Html> {
-    let fetch = lazy.fetch;
-    let loading =
-        use_fetch(is_urgent, lazy.loaded.get().is_some(), move || if is_urgent { fetch() } else { when_idle(fetch) });
+    let loading = use_chunk(lazy.fetch, lazy.loaded.get().is_some(), is_urgent);
     lazy.loaded.get().copied().ok_or_else(|| loading.view())
+}
+
+/// Unsplit build: the function is always available, if there is one.
+#[cfg(not(feature = "split"))]
+#[hook]
+pub fn use_optional_fn<T: 'static, R: 'static>(
+    lazy: Option<&'static LazyView<T, R>>,
+    _is_urgent: bool,
+) -> Option<RenderFn<T, R>> {
+    lazy.map(|lazy| lazy.view)
+}
+
+/// Like [`use_lazy_fn`], for a function that a page can do without.
+#[cfg(feature = "split")]
+#[hook]
+pub fn use_optional_fn<T: 'static, R: 'static>(
+    lazy: Option<&'static LazyView<T, R>>,
+    is_urgent: bool,
+) -> Option<RenderFn<T, R>> {
+    let nothing: fn() -> FetchFuture = || Box::pin(async { Ok(()) });
+    let is_loaded = lazy.is_none_or(|lazy| lazy.loaded.get().is_some());
+    use_chunk(lazy.map_or(nothing, |lazy| lazy.fetch), is_loaded, is_urgent);
+    lazy?.loaded.get().copied()
+}
+
+/// Properties of [`Deferred`].
+#[derive(Properties)]
+pub struct DeferredProps<T: 'static> {
+    pub view: &'static LazyView<T>,
+    pub input: T,
+}
+
+/// Never equal, because a view may read anything from its input.
+impl<T> PartialEq for DeferredProps<T> {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+/// Renders a lazy view where no hook can be called.
+#[component]
+pub fn Deferred<T: 'static>(props: &DeferredProps<T>) -> Html {
+    use_lazy(props.view).render(&props.input)
 }

@@ -26,3 +26,4 @@ pub mod strings;
 pub(crate) mod test_trace;
 pub mod time_order;
 pub mod verdicts;
+pub mod wording;

@@ -39,5 +39,6 @@ mod template;
 mod term_links;
 mod typed_input;
 mod verdicts;
+mod why;
 
 use faultline_strict_html as markup;

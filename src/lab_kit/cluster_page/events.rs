@@ -78,7 +78,7 @@ fn requests(model: &LiveViewModel, since: Tick, stale_from: Tick) -> Vec<LiveReq
             is_read: result.is_read,
             status: result.status,
             value: result.values[0],
-            caption: result.caption_at(result.returned).to_owned(),
+            caption: result.caption_at(result.returned),
             explanation: strip_terms(&model.explain_at(index, result.returned)).replace('\u{a0}', " "),
         }
     };

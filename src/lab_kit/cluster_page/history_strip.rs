@@ -15,13 +15,18 @@ const REPLAY_MAX_US: f64 = 16_000.0;
 /// A stage and the time to show.
 pub type StripProps = (Rc<Stage>, Tick);
 
-/// Renders the chart. Selecting a mark replays its request.
+/// Renders the chart. Selecting a mark asks why it happened, or else replays its request.
 pub fn history_strip(&(ref stage, at): &StripProps) -> Html {
     let (run, Rewind { from, selected }) = (&stage.canvas.run, stage.rewind.get());
     let (playhead, rewind, model) = (stage.playhead.clone(), stage.rewind.clone(), run.model.clone());
+    let from = stage.why.held_at.unwrap_or(from);
     let replay_max = (REPLAY_MAX_US * stage.time_scale) as u64;
+    let on_ask = stage.why.on_ask.clone();
     let on_select = Callback::from(move |index: usize| {
         let Some(result) = model.results.get(index) else { return };
+        if let Some((on_ask, origin)) = on_ask.as_ref().zip(result.origin) {
+            return on_ask.emit(origin);
+        }
         let now = rewind.get().from.max(playhead.now());
         // A lost write is replayed from its acknowledgement to its loss.
         let (from, until) = match result.lost_at.filter(|lost_at| *lost_at <= now) {
@@ -43,6 +48,8 @@ pub fn history_strip(&(ref stage, at): &StripProps) -> Html {
         at,
         is_past: at < from,
         selected: selected.filter(|_| at < from),
+        aside: stage.why.aside.as_deref(),
+        asks_why: stage.why.on_ask.is_some(),
     };
     chart.view(&on_select)
 }

@@ -33,11 +33,11 @@ use crate::lab_kit::live::{LiveLab, n_user_actions, use_live_run};
 use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::page_state::{FAULTS_KEY, Mode, Move};
-use crate::lab_kit::settings::controls::field;
 use crate::lab_kit::settings::lockable::lockable;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::live_params::{CHANGES_MAX, config_at};
 use crate::lab_kit::sim::page::{LivePart, PageRun, SimPage, fork_at_playhead};
+use crate::lab_kit::why::{RunOnScreen, Why, use_why};
 use crate::platform::{browser, embed};
 use crate::ui::lazy::{RenderFn, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::use_stable_callback;
@@ -100,7 +100,8 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let server_menu = use_lazy_idle(spec.server_menu);
     let is_history_wanted = spec.first_history.is_none() && !layout.mode.is_scripted();
     let lazy_history = use_lazy_fn(spec.history, is_history_wanted).ok().filter(|_| is_history_wanted);
-    let page = Page { session, layout, playhead, rewind, selection, history: spec.first_history.or(lazy_history) };
+    let why = use_why(spec.why, &session, &layout, &playhead, run_on_screen(&staged, &session, &playhead, &rewind));
+    let page = Page { session, layout, playhead, rewind, selection, why, history: spec.first_history.or(lazy_history) };
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
     let linked = page.config().scenario().trace.as_ref().filter(|_| live.is_some()).map(|_| page.config().clone());
@@ -133,7 +134,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         shows_routine,
     });
     let is_menu_hidden = live.is_none() && (embed::hides("deeds-of-lab") || embed::hides("act"));
-    let can_act = layout.access.can_inject_faults && !is_menu_hidden;
+    let can_act = layout.access.can_inject_faults && !is_menu_hidden && page.why.held_at.is_none();
     let suggested = if let Some(UserActionKind::Step(action)) = suggested { Some(action) } else { None };
     let input = can_act.then(|| CanvasInput { on_press: on_press.clone(), suggested });
     let with_rule = |stage: Stage, scrubber| (C::RULE.map(|rule| stage.rule(rule)), stage.slots(scrubber));
@@ -177,7 +178,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         tabs: sim_page.as_ref().map_or_else(placeholder, |sim_page| tabs.render(sim_page)),
         ..stage
     };
-    layout.view(session, slots)
+    layout.view(session, page.why.fill(slots))
 }
 
 /// What the stage shows.
@@ -186,6 +187,46 @@ enum Staged {
     Finite(FiniteRun),
     /// A message, while the code for the run loads.
     Loading(Html),
+}
+
+/// Describes the staged run to "Why?".
+fn run_on_screen<C: LiveLab>(
+    staged: &Staged,
+    session: &Session<C>,
+    playhead: &Playhead,
+    rewind: &Rc<Cell<Rewind>>,
+) -> RunOnScreen {
+    let run = match staged {
+        Staged::Live(run) => Some(run),
+        Staged::Finite(finite) => Some(&finite.run),
+        Staged::Loading(_) => None,
+    };
+    let is_live = matches!(staged, Staged::Live(_));
+    let titles = match staged {
+        Staged::Finite(finite) if finite.systems.len() > 1 => finite.systems.iter().map(|system| system.name).collect(),
+        Staged::Live(_) => session.config.rows_of_systems().iter().map(|(name, _)| *name).collect(),
+        _ => Vec::new(),
+    };
+    let on_hold = {
+        let session = session.clone();
+        let rewind = rewind.clone();
+        Callback::from(move |reached| {
+            if is_live {
+                rewind.set(Rewind { from: reached, selected: None });
+                session.update_view_state(move |config| record_progress(config, reached, false));
+            }
+        })
+    };
+    RunOnScreen {
+        systems: run.map(|run| run.model.facts()).unwrap_or_default(),
+        names: Names(run.map_or(&[], |run| run.model.server_names())),
+        titles,
+        is_live,
+        // A scenario's faults are part of its script.
+        moves: run.iter().filter(|_| is_live).flat_map(|run| run.actions.iter().map(|action| action.at)).collect(),
+        reached: if is_live { playhead.at.max(rewind.get().from) } else { playhead.at },
+        on_hold,
+    }
 }
 
 /// Returns the run and its playhead.
@@ -280,6 +321,7 @@ struct Page<C: LiveLab> {
     playhead: Playhead,
     rewind: Rc<Cell<Rewind>>,
     selection: UseStateHandle<ControlsState>,
+    why: Why,
     history: Option<RenderFn<StripProps>>,
 }
 
@@ -340,7 +382,16 @@ impl<C: LiveLab> Page<C> {
         let (label, is_asking) = (self.config().strings().label, self.layout.is_asking());
         let step = self.layout.mode.shown().filter(|_| self.layout.mode.is_story());
         let staging = step.map(|step| Staging { heading: step.title.clone(), ..C::staging(step) }).unwrap_or_default();
-        Canvas { run, layouts, label, overlay: C::overlay, input, is_asking, staging }
+        Canvas {
+            run,
+            layouts,
+            label,
+            overlay: C::overlay,
+            input,
+            is_asking,
+            staging,
+            spotlight: self.why.spotlight.clone(),
+        }
     }
 
     fn live_stage(&self, run: &ClusterRun, current: &C, input: Option<CanvasInput>, notice_span: Range<Tick>) -> Stage {
@@ -352,6 +403,7 @@ impl<C: LiveLab> Page<C> {
             hint: strings.hint,
             describe_change: C::describe_change,
             prefers_latest: self.layout.mode.is_prediction(),
+            narrate: self.why.narrate,
             explains_every_result: strings.explains_every_result
                 || self.layout.mode.is_prediction()
                 || !self.layout.mode.runs_on()
@@ -377,6 +429,7 @@ impl<C: LiveLab> Page<C> {
             describe_change: C::describe_change,
             summarise: self.config().summariser(),
             history: self.history,
+            why: self.why.clone(),
         }
     }
 
@@ -394,12 +447,13 @@ impl<C: LiveLab> Page<C> {
             describe_change: C::describe_change,
             summarise: self.config().summariser(),
             history: self.history,
+            why: self.why.clone(),
         }
     }
 }
 
-/// Renders a control for each of the lab's `TIMED_KEYS`, and what their values imply.
-pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Controls {
+/// Renders a control for each of the lab's `TIMED_KEYS`, and what their values imply. `field` renders those without choices.
+pub fn timed_controls<C: LiveLab>(session: &Session<C>, field: fn(&Session<C>, &str) -> Html) -> Controls {
     let control = |key: &&'static str| {
         let (key, setting) = (*key, C::SETTINGS.iter().find(|setting| setting.key == *key)?);
         if C::choices(key).is_empty() {

@@ -7,6 +7,7 @@ use crate::lab_kit::live::{LiveLab, Simulate};
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::page::SimPage;
+use crate::lab_kit::why::WhySpec;
 use crate::ui::lazy::{LazyView, RenderFn};
 
 /// What a lab supplies to its page, besides its [`LiveLab`] implementation.
@@ -29,6 +30,8 @@ pub struct ClusterSpec<C: LiveLab> {
     /// The menu of faults and requests in a finite scenario.
     pub action_menu: &'static LazyView<SimPage<C>>,
     pub tabs: &'static LazyView<SimPage<C>>,
+    /// `None` if the lab has no requests to explain.
+    pub why: Option<&'static WhySpec<C>>,
 }
 
 /// Declares a [`ClusterSpec`]. The functions after `lazy_chunk` are loaded with that chunk.
@@ -41,6 +44,7 @@ macro_rules! cluster_spec {
         finite: $finite:path,
         action_menu: $action_menu:path,
         tabs: $tabs:path,
+        why: $why:expr,
     }) => {
         pub static $spec: $crate::lab_kit::cluster_page::ClusterSpec<$config> = {
             use $crate::lab_kit::cluster_page::history_strip::{StripProps, history_strip};
@@ -71,6 +75,7 @@ macro_rules! cluster_spec {
                 fingerprint: &FINGERPRINT,
                 action_menu: &ACTION_MENU,
                 tabs: &TABS,
+                why: $why,
             }
         };
     };

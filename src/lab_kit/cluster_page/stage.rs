@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::history_strip::StripProps;
 use crate::lab_kit::frame::{PageSlots, caption_of};
+use crate::lab_kit::why::Why;
 use crate::platform::browser;
 use crate::ui::icon::icon;
 use crate::ui::lazy::RenderFn;
@@ -50,6 +51,7 @@ pub struct Stage {
     pub summarise: Summarise,
     /// Renders the history chart, once its code has loaded.
     pub history: Option<RenderFn<StripProps>>,
+    pub why: Why,
 }
 
 impl Stage {
@@ -67,14 +69,14 @@ impl Stage {
         PageSlots {
             picture: part(Stage::picture),
             strip: stage.history.map(|render| animated(&stage.playhead, move |at| render(&(charted.clone(), at)))),
-            caption: part(Stage::caption),
+            caption: stage.why.caption().unwrap_or_else(|| part(Stage::caption)),
             clock: Some(transport(&stage.playhead, progress, on_press)),
             ..PageSlots::default()
         }
     }
 
     fn picture(&self, at: Tick) -> Html {
-        html! { <div class={classes!("living", (at < self.rewind.get().from).then_some("past"))}>{ self.canvas.view(at) }</div> }
+        html! { <div class={classes!("living", (at < self.rewind.get().from && self.why.held_at.is_none()).then_some("past"))}>{ self.canvas.view(at) }</div> }
     }
 
     /// Renders a rule about the picture, which follows the playhead.
@@ -86,7 +88,7 @@ impl Stage {
     fn caption(&self, at: Tick) -> Html {
         let (Rewind { from, selected }, model) = (self.rewind.get(), &self.canvas.run.model);
         let text = match selected.filter(|selected| at < from && *selected < model.results.len()) {
-            Some(selected) => (model.explain)(selected),
+            Some(selected) => model.explain_with(selected, from, self.why.narrate),
             None => (self.caption)(&self.canvas.instant(at)),
         };
         let (playhead, rewind) = (self.playhead.clone(), self.rewind.clone());

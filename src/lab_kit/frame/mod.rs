@@ -67,6 +67,10 @@ pub struct PageSlots<'a> {
     pub play_prompt: Option<&'static str>,
     /// Shown in Play mode, below the lab's sentence.
     pub play: Html,
+    /// The anomaly that Play names, in place of the lab's sentence.
+    pub anomaly: Option<Html>,
+    /// An open "Why?", which takes the place of the guide and the main controls.
+    pub inquiry: Option<Html>,
     pub controls: Controls,
     /// The tools of the part that is selected in the picture.
     pub selection: Option<Html>,
@@ -84,11 +88,13 @@ impl LabLayout {
     /// Non-generic body of `view`, so that it is compiled only once for all labs.
     fn frame(&self, page: PageSlots, warnings: Html, expected: Option<&str>) -> Html {
         self.playhead.replace(page.playhead.clone());
-        let shown = self.access.shown;
+        let mut shown = self.access.shown;
+        shown.controls &= page.inquiry.is_none();
+        let mode_name = if page.inquiry.is_some() { "why" } else { self.mode_name() };
         let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
         let options = self.mode.shown().map(|shown| ViewOption::write_all(&shown.view));
         let view = html! {
-            <div class={classes!("lab-view", page.class)} data-mode={self.mode_name()}
+            <div class={classes!("lab-view", page.class)} data-mode={mode_name}
                 data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
                 data-stale={page.is_stale.then_some("")} data-text-only={(!shown.picture).then_some("")}
                 data-view={options.filter(|options| !options.is_empty())} onkeydown={undo_keys(&self.on_move)}>

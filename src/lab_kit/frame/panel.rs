@@ -70,6 +70,9 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html 
 
 /// Renders the text of the mode. The challenges and the story editor come with the tabs instead.
 fn guide(layout: &LabLayout, page: &PageSlots) -> Html {
+    if let Some(inquiry) = &page.inquiry {
+        return inquiry.clone();
+    }
     let playhead = page.playhead.as_ref();
     match (&layout.mode, &page.controls.editor) {
         (mode, Some(editor)) => {
@@ -83,7 +86,8 @@ fn guide(layout: &LabLayout, page: &PageSlots) -> Html {
             let text = page.play_prompt.unwrap_or(&layout.exercises.play.prompt);
             html! {
                 <section class="guide play" aria-label="Play">
-                    <p class="say" hidden={text.is_empty()}>{ with_terms(text) }</p>
+                    <p class="say" hidden={text.is_empty() || page.anomaly.is_some()}>{ with_terms(text) }</p>
+                    <div hidden={page.anomaly.is_none()}>{ for page.anomaly.clone() }</div>
                     { page.play.clone() }
                 </section>
             }

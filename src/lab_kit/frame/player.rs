@@ -46,6 +46,9 @@ pub(super) fn player(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html
 /// Returns the name and the handler of the last button. While a story plays its run, that button pauses it.
 fn last_button(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Option<(&'static str, Callback<MouseEvent>)> {
     let mode = &layout.mode;
+    if page.inquiry.is_some() {
+        return None;
+    }
     if !mode.is_scripted() {
         return Some(("Start again", layout.on_move.reform(|_| Move::StartAgain)));
     }

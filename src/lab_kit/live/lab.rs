@@ -24,10 +24,13 @@ pub struct Liveness {
     pub awaited: Option<String>,
 }
 
+/// The guarantee that no read goes back, although none is stale.
+pub const MONOTONIC_READS: Guarantee = ("No [non-monotonic reads](term:monotonic-reads)", |result, _| result.goes_back);
+
 /// The guarantees of a store whose clients write and read.
 pub const READ_WRITE_GUARANTEES: &[Guarantee] = &[
     ("No [stale reads](term:stale-read)", |result, _| result.status == OpStatus::Anomaly),
-    ("No [lost writes](term:lost-write)", |result, now| result.lost_at.is_some_and(|lost_at| lost_at <= now)),
+    ("No [lost writes](term:lost-write)", |result, now| result.is_lost(now)),
     ("[Availability](term:availability): every request succeeds", |result, _| result.status == OpStatus::Failed),
 ];
 

@@ -20,6 +20,7 @@
 mod counters;
 mod counts;
 mod essential_hops;
+mod explanations;
 mod fingerprint;
 mod lab;
 mod replica_logs;
@@ -31,16 +32,17 @@ mod unaided;
 pub use counters::{Counter, GoalContext, streak};
 pub use counts::{finite_counts, live_counts};
 pub use essential_hops::{Essential, essential_hops};
+pub use explanations::{explain_from_facts, live_facts};
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
-pub use lab::{Guarantee, LiveLab, LiveStrings, Liveness, READ_WRITE_GUARANTEES, Simulate};
-pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
+pub use lab::{Guarantee, LiveLab, LiveStrings, Liveness, MONOTONIC_READS, READ_WRITE_GUARANTEES, Simulate};
+pub use replica_logs::{LogRecorder, LogState, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
 pub use run_cache::{n_user_actions, use_live_run, user_actions};
 pub use side_by_side::single_value_server;
 pub use unaided::unaided_counts;
 
 pub use crate::viz::cluster::actions::{UserActionKind, server_list};
-pub use crate::viz::cluster::clients::{ClientHistory, CompletedOp, client_history, with_clients};
+pub use crate::viz::cluster::clients::{ClientHistory, CompletedOp, REFUSED, client_history, with_clients};
 pub use crate::viz::cluster::draw::participant_name;
 pub use crate::viz::cluster::hops::{lost_at, message_hops};
 pub use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Rect};

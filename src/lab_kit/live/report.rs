@@ -57,7 +57,7 @@ fn report_text<C: LiveLab>(config: &C, model: &LiveViewModel, actions: &[UserAct
         let sentence = |(nth, result): (usize, &ClientResult)| match strip_terms(&model.explain_at(nth, now))
             .replace('\u{a0}', " ")
         {
-            explanation if explanation.starts_with(result.caption_at(now)) => explanation,
+            explanation if explanation.starts_with(&result.caption_at(now)) => explanation,
             explanation => format!("{}. {explanation}", result.caption_at(now)),
         };
         let sentences: Vec<String> = results.map(sentence).collect();

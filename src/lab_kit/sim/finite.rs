@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::checks::Property;
+use faultline_model::explain::{self, AnomalyKind, RunFacts};
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::OpId;
 use faultline_model::protocol::StoredValue;
@@ -22,7 +23,7 @@ use crate::viz::cluster::instant::{Instant, RunKind};
 use crate::viz::cluster::labels::{self, Term, Tone};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::recorded::layout::Format;
-use crate::viz::cluster::recorded::{RecordedCluster, history};
+use crate::viz::cluster::recorded::{Anomaly, RecordedCluster, history};
 use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER, Panel, Participant, TimeSeries};
 use crate::viz::names::Names;
 use crate::viz::playback::controls::scrubber;
@@ -54,10 +55,10 @@ pub const FAULTS_ROW: &str = "Faults";
 const ANOMALY_TERMS: [(Property, &Term); 6] = [
     (Property::NoStaleRead, &labels::STALE_READ),
     (Property::ReadYourWrites, &Term { text: "missed own write", id: "read-your-writes", tone: Tone::Anomaly }),
-    (Property::MonotonicReads, &Term { text: "non-monotonic read", id: "monotonic-reads", tone: Tone::Anomaly }),
+    (Property::MonotonicReads, &labels::NON_MONOTONIC_READ),
     (Property::ConsistentPrefix, &Term { text: "inconsistent prefix", id: "consistent-prefix", tone: Tone::Anomaly }),
     (Property::NoAckedWriteLost, &labels::LOST_WRITE),
-    (Property::Linearizable, &Term { text: "new-old inversion", id: "linearizable", tone: Tone::Anomaly }),
+    (Property::Linearizable, &labels::NEW_OLD_INVERSION),
 ];
 
 /// The session guarantees among [`ANOMALY_TERMS`].
@@ -90,9 +91,9 @@ impl FiniteRun {
             _ => titles.clone(),
         };
         rows.push(FAULTS_ROW);
-        let marks = (0..)
+        let marks = (0_u8..)
             .zip(&clusters)
-            .flat_map(|(nth, cluster)| cluster.results(&|client| if is_comparison { nth } else { client }));
+            .flat_map(|(nth, cluster)| cluster.results(nth.into(), &|client| if is_comparison { nth } else { client }));
         let panel = |(cluster, title): (&RecordedCluster, &&'static str)| Panel {
             layouts: lay_out.map(|lay_out| layouts_over_time(cluster.index.recording(), lay_out)).unwrap_or_default(),
             ..cluster.panel(title)
@@ -205,18 +206,13 @@ fn merge_sets(values: &mut Vec<StoredValue>) {
     });
 }
 
-/// Returns whether `write` added an item to a set, and no server has that item at `at`.
-fn is_item_lost(system: &System, write: OpId, at: Tick) -> bool {
-    let operation = &system.experiment.recording.operations()[write.0 as usize];
-    let Command::Add(item) = &operation.action else { return false };
-    let has_item = |stored: &StoredValue| {
-        stored.key == operation.key && matches!(&stored.value, Value::Set(items) if items.contains(item))
-    };
-    !(system.stored_at)(at).iter().any(|(values, _)| values.iter().any(has_item))
+/// Returns whether `write` added an item to a set, and has been lost by `at`.
+fn is_item_lost(facts: &RunFacts, write: OpId, at: Tick) -> bool {
+    matches!(facts.operation(write).action, Command::Add(_)) && facts.loss_of(write).is_some_and(|loss| loss.at <= at)
 }
 
 fn recorded_cluster(system: &System) -> RecordedCluster {
-    let System { experiment, index, styles, sites, stored_at, explanations, .. } = system.clone();
+    let System { experiment, index, styles, sites, stored_at, explanations, facts, .. } = system.clone();
     let (has_values, n_replicas) = (!experiment.recording.operations().is_empty(), experiment.recording.n_replicas());
     experiment.verdicts();
     // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
@@ -241,13 +237,22 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
         };
         let preferred = if system.names_session_anomalies { &ANOMALY_TERMS[SESSION_TERMS] } else { &[] };
         if let Some((term, witness)) = preferred.iter().chain(&ANOMALY_TERMS).find_map(violation) {
-            let is_lost = witness.is_some_and(|write| is_item_lost(system, write, anomaly.at));
+            let is_lost =
+                facts.as_ref().zip(witness).is_some_and(|(facts, write)| is_item_lost(facts, write, anomaly.at));
             anomaly.term = Some(if is_lost { &labels::LOST_WRITE } else { term });
             anomaly.witness = witness;
         }
     }
+    // The linearizability check stops at its first violation.
+    let inversions =
+        facts.iter().flat_map(|facts| facts.anomalies()).filter(|it| it.kind == AnomalyKind::NonMonotonicRead);
+    for &explain::Anomaly { op, at, witness, .. } in inversions {
+        if cluster.anomalies.iter().all(|known| known.op != op) {
+            cluster.anomalies.push(Anomaly { op, at, term: Some(&labels::NEW_OLD_INVERSION), witness });
+        }
+    }
     let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
-    RecordedCluster { styles, explanations, sites, first_spare, ..cluster }
+    RecordedCluster { styles, explanations, facts, sites, first_spare, ..cluster }
 }
 
 /// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.

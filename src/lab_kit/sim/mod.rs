@@ -13,6 +13,7 @@ pub mod narration;
 pub mod page;
 pub mod panels;
 pub mod replay;
+mod rerun;
 pub mod scenario;
 pub mod step_editor;
 pub mod strings;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_model::explain::RunFacts;
 use faultline_model::network::Sites;
 use faultline_model::protocol::StoredValue;
 use faultline_model::tick::Tick;
@@ -27,6 +28,8 @@ pub struct System {
     pub stored_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
     /// The protocol's own account of each operation's result, by operation. It may have none.
     pub explanations: Rc<[Option<String>]>,
+    /// The anomalies and their causes, if the protocol can tell them.
+    pub facts: Option<Rc<RunFacts>>,
     /// Whether a stale read is named after the session guarantee that it violates, if there is one.
     pub names_session_anomalies: bool,
 }
@@ -48,8 +51,13 @@ impl System {
             sites: None,
             stored_at,
             explanations: Rc::default(),
+            facts: None,
             names_session_anomalies: false,
         }
+    }
+
+    pub fn with_facts(self, facts: Rc<RunFacts>) -> System {
+        System { facts: Some(facts), ..self }
     }
 
     /// Assigns the replicas to data centres for drawing.

@@ -304,6 +304,8 @@ impl MonthsBuilder {
             wait: None,
             lost_at: None,
             has_refusal: n_failed > 0,
+            goes_back: false,
+            origin: None,
             caption: format!("Month {number}: the {name} bank paid out {paid}"),
         };
         let explanation = format!("The {name} bank {}.", clauses.join(" and "));

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_model::checks::Property;
+use faultline_model::explain::RunFacts;
 use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::OpId;
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 
@@ -18,6 +18,7 @@ use crate::lab_kit::live::{Participant, TimeSeries, participant_name};
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
 use crate::lab_kit::sim::system::System;
+use crate::lab_kit::why::Explained;
 use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
@@ -48,13 +49,16 @@ fn draw(config: &CapConfig, is_narrow: bool, has_triangle: bool) -> FiniteRun {
     let meters: Vec<Option<TimeSeries<Meter>>> = run.sides.iter().map(meter).collect();
     let room =
         Room { n_systems: run.sides.len(), is_narrow, has_triangle, has_meter: meters.iter().any(Option::is_some) };
-    let mut finite = FiniteRun::with_picture(systems(config, &run), is_narrow, &|cast| cluster_layout(cast, room));
+    let facts = config.facts();
+    let mut finite =
+        FiniteRun::with_picture(systems(config, &run, &facts), is_narrow, &|cast| cluster_layout(cast, room));
     for (index, (system, meter)) in run.sides.iter().zip(meters).enumerate() {
         let measures = match finite.layouts[index].is_in_pixels() {
             true => Measures { meter: meter.unwrap_or_default(), ..config.measures() },
             false => Measures::default(),
         };
-        finite.panel_mut(index).lab_data = Responses::lab_data(system.side, &[], responses(config, system), measures);
+        finite.panel_mut(index).lab_data =
+            Responses::lab_data(system.side, &[], responses(system, &facts[index]), measures);
     }
     finite
 }
@@ -108,7 +112,7 @@ fn waits(operations: &[Operation], longest: Tick) -> TimeSeries<Meter> {
 }
 
 /// Returns what each response of a finished run says about consistency and availability.
-fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
+fn responses(system: &SideRun, facts: &RunFacts) -> Vec<Response> {
     let experiment = &system.stats.experiment;
     let linearizability = experiment.verdicts().iter().find(|verdict| verdict.property == Property::Linearizable);
     let unordered = linearizability.map_or(&[][..], |verdict| &verdict.violations);
@@ -136,9 +140,7 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
         if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && is_judged) {
             let (reply, at) = match is_read {
                 true => (Reply::Stale, *at),
-                // Finding the moment takes several runs, and the triangle only needs one.
-                false if responses.iter().any(|it| it.reply == Reply::LostWrite) => (Reply::LostWrite, end),
-                false => (Reply::LostWrite, lost_at(config, system, operation.id, returned, end)),
+                false => (Reply::LostWrite, facts.loss_of(operation.id).map_or(end, |loss| loss.at)),
             };
             responses.push(Response { returned: returned.max(at), reply, ..response });
         }
@@ -146,25 +148,8 @@ fn responses(config: &CapConfig, system: &SideRun) -> Vec<Response> {
     responses
 }
 
-/// Returns the moment from which no server serves an acknowledged write.
-fn lost_at(config: &CapConfig, system: &SideRun, write: OpId, mut kept: Tick, mut lost: Tick) -> Tick {
-    while kept + Tick(1) < lost {
-        let middle = Tick(kept.0.midpoint(lost.0));
-        match system
-            .stored_at(config, middle)
-            .iter()
-            .flat_map(|(values, _)| values)
-            .any(|it| it.write == write && !it.is_hint)
-        {
-            true => kept = middle,
-            false => lost = middle,
-        }
-    }
-    lost
-}
-
 /// Returns the displayed systems.
-fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
+fn systems(config: &CapConfig, run: &CapRun, facts: &[Rc<RunFacts>]) -> Vec<System> {
     let system = |side: &SideRun| {
         let (side_run, config) = (side.clone(), config.clone());
         // This lab does not teach hinted handoff, and hints would look like further values.
@@ -176,5 +161,5 @@ fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
         let styles = if matches!(side.side, Side::Cp | Side::Strong) { CONSENSUS } else { LEADERLESS };
         System::new(strings::side(side.side), side.stats.experiment.clone(), styles, stored_at)
     };
-    run.sides.iter().map(system).collect()
+    run.sides.iter().zip(facts).map(|(side, facts)| system(side).with_facts(facts.clone())).collect()
 }

@@ -232,7 +232,7 @@ mod tests {
             let results = model.results.iter().enumerate();
             let late =
                 results.filter(|(_, result)| result.status == OpStatus::Failed && result.invoked > Tick(140_000));
-            late.map(|(nth, _)| (model.explain)(nth)).collect::<Vec<_>>()
+            late.map(|(nth, _)| model.explain_at(nth, Tick::HOUR)).collect::<Vec<_>>()
         };
         let hurried = failures(14);
         assert!(!hurried.is_empty() && hurried.iter().all(|it| it.contains("had fallen behind")), "{hurried:?}");

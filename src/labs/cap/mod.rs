@@ -26,6 +26,7 @@ mod theory;
 mod triangle;
 mod verdict;
 mod view;
+mod why;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -34,6 +35,7 @@ use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::problem::ProblemSource;
 use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::lab_kit::sim::strings as labels;
+use crate::lab_kit::why::{Explain, explain_query};
 use crate::labs::{self, EmbedOption};
 use run::CapRun;
 use settings::CapConfig;
@@ -68,6 +70,7 @@ impl LabSpec for CapConfig {
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
     const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
+    const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn page() -> Html {
         html! { <LabOrProblem problem={&problem::PAGE}><ClusterPage<CapConfig> spec={&view::PAGE} /></LabOrProblem> }

@@ -367,10 +367,6 @@ fn groups(faults: &FaultState, n_servers: u8) -> Vec<u32> {
     faults.groups((1 << n_servers) - 1)
 }
 
-pub fn is_up(actions: &[UserAction], at: Tick, server: u8) -> bool {
-    faults_at(actions, at).is_up(server)
-}
-
 /// Returns whether any link between servers is cut at `at`.
 pub fn has_cut_link(actions: &[UserAction], at: Tick, n_servers: u8) -> bool {
     is_any_link_cut(&faults_at(actions, at), n_servers)

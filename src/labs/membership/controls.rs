@@ -10,12 +10,13 @@ use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::wrapper_classes;
+use crate::lab_kit::settings::controls::{basic_field, field, wrapper_classes};
 use crate::lab_kit::settings::lockable::Lockable;
 use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::ui::format::{compact_percent, milliseconds};
 use crate::ui::format::{fixed, format_thousands};
+use crate::ui::lazy::{Deferred, lazy_view};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{dynamic_text, select};
@@ -39,12 +40,22 @@ fn detector_controls(session: &Session<MembershipConfig>) -> Controls {
     let config = &session.config;
     let keys: &[&str] = match config.detector {
         _ if config.has_monitor() => return timeout_controls(session),
-        DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session),
+        DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session, basic_field),
         DetectorKind::Swim => &["servers", "helpers", "patience"],
-        DetectorKind::Timeout => &["servers", "silence"],
+        DetectorKind::Timeout => {
+            let timeout = html! { <Deferred<Session<MembershipConfig>> key="silence" view={&TIMEOUT_FIELD} input={session.clone()} /> };
+            return Controls::default().basic_fields(session, &["servers"]).with("silence", timeout);
+        }
         DetectorKind::Accrual => &["servers", "phi", "assume"],
     };
-    Controls::default().fields(session, keys)
+    Controls::default().basic_fields(session, keys)
+}
+
+lazy_view! { static TIMEOUT_FIELD: Session<MembershipConfig> = membership_tabs::load_timeout_field(timeout_field); }
+
+/// Renders the only text field among the controls, which no live run has.
+fn timeout_field(session: &Session<MembershipConfig>) -> Html {
+    field(session, "silence")
 }
 
 /// Returns the timeout that `n` lost heartbeats in a row exceed: n + ½ intervals.

@@ -83,6 +83,8 @@ fn mark(row: u8, (invoked, returned): (Tick, Tick), status: OpStatus, value: Opt
         wait: None,
         lost_at: None,
         has_refusal: false,
+        goes_back: false,
+        origin: None,
         caption: sentence.trim_end_matches('.').to_owned(),
     };
     (result, sentence)

@@ -29,6 +29,7 @@ cluster_spec! {
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
+        why: None,
     }
 }
 

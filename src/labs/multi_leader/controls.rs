@@ -7,6 +7,7 @@ use super::strings;
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::controls::field;
 use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::ui::widgets::{button, hint, panel};
@@ -17,7 +18,7 @@ type MultiLeaderSession = Session<MultiConfig>;
 /// resolution.
 pub fn main_controls(session: &MultiLeaderSession) -> Controls {
     match session.config.scenario().live.until {
-        Some(_) => timed_controls(session),
+        Some(_) => timed_controls(session, field),
         None => Controls::default().fields(session, &["sites", "between", "conflicts"]),
     }
 }

@@ -6,23 +6,23 @@
 use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
-use faultline_model::history::{Command, Value};
-use faultline_model::ids::OpId;
+use faultline_model::explain::{Elections, RunFacts};
+use faultline_model::history::Value;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader, losses};
+use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader};
 use faultline_model::scenario::{Action, Step, ms};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Trace};
+use faultline_model::trace::Trace;
 use faultline_model::world::Setup;
 use yew::Html;
 
 use super::settings::MultiConfig;
 use super::timestamps::{self, Timestamps};
 use crate::lab_kit::live::{
-    Bubble, ClientHistory, ClientSlot, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel,
-    MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, Rect, ServerView, TimeSeries, UserActionKind,
-    ValueCard, ValueStyle, client_history, message_hops, participant_name, streak, trace_fingerprint, with_clients,
+    Bubble, ClientHistory, ClientSlot, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph,
+    Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, Rect, ServerView, TimeSeries, UserActionKind, ValueCard,
+    ValueStyle, client_history, explain_from_facts, message_hops, streak, trace_fingerprint, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::canvas::OverlayContext;
@@ -90,7 +90,9 @@ impl LiveLab for MultiConfig {
                 server.push(moment.at, replica_view(&values, moment.is_up));
             }
         });
-        view_model(run.trace, servers, stamps)
+        let trace = Rc::new(run.trace);
+        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
+        view_model(trace, facts, servers, stamps)
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
@@ -175,25 +177,13 @@ impl MultiConfig {
     }
 }
 
-#[derive(Clone, Copy)]
-struct LostWrite {
-    /// Value of the write that won.
-    by: i64,
-    cause: LossCause,
-}
-
-#[derive(Clone, Copy)]
-enum LossCause {
-    /// The winner reached its leader first, so only the clocks can have put it last.
-    Skew,
-    /// The winner was sent first, but reached its leader last.
-    Delay,
-    Partition,
-    Concurrency,
-}
-
 /// Builds the view model of a live run.
-fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>, stamps: Timestamps) -> LiveViewModel {
+fn view_model(
+    trace: Rc<Trace<MultiLeader>>,
+    facts: Rc<RunFacts>,
+    servers: Vec<TimeSeries<ServerView>>,
+    stamps: Timestamps,
+) -> LiveViewModel {
     let hops = message_hops(&trace, |message| match message {
         Message::Update { entry, .. } => {
             let value = Value::number(Some(&entry.version.value));
@@ -201,85 +191,23 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>, s
         }
         _ => None,
     });
-    let losses = losses(&trace);
-    let loss = |op: OpId| losses.iter().find(|loss| loss.lost == op);
-    let lost_at = |op: usize| loss(trace.operations[op].id).map(|loss| loss.at);
     let row = |client| [0, 2, 1][usize::from(client)];
-    let ClientHistory { ops, results, requests, speech, .. } = client_history(&trace.operations, 3, row, &lost_at);
-    let written = |op: OpId| match &trace.operations[op.0 as usize].action {
-        Command::Write(value) => Value::number(Some(value)),
-        _ => 0,
-    };
-    // A slow link delays an update too, although the leaders stay in contact.
-    let is_blocked = |it: &&MessageRecord| {
-        matches!(it.fate, DeliveryStatus::Cut | DeliveryStatus::Down)
-            && it.from.replica().and(it.to.replica()).is_some()
-    };
-    let blocked_at: Vec<Tick> = trace.journeys.iter().filter(is_blocked).map(|it| it.sent).collect();
-    let cause = |response: &CompletedOp| {
-        let loss = loss(trace.operations[response.op].id)?;
-        let [kept, lost] = [loss.kept, loss.lost].map(|op| &trace.operations[op.0 as usize]);
-        let next_blocked = blocked_at.get(blocked_at.partition_point(|at| Some(*at) < lost.received));
-        let was_partitioned = next_blocked.is_some_and(|at| Some(*at) <= kept.received);
-        let cause = match () {
-            () if kept.received < lost.received => LossCause::Skew,
-            () if kept.invoked < lost.invoked => LossCause::Delay,
-            () if was_partitioned => LossCause::Partition,
-            () => LossCause::Concurrency,
-        };
-        Some(LostWrite { by: written(loss.kept), cause })
-    };
-    let answers: Vec<(CompletedOp, u8, Option<LostWrite>)> =
-        ops.iter().map(|response| (*response, trace.operations[response.op].replica, cause(response))).collect();
+    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 3, row, REFUSED);
+    let lab_data = LabData::new(stamps);
     LiveViewModel {
-        panels: vec![Panel { hops, servers, requests, speech, lab_data: LabData::new(stamps), ..Panel::default() }],
+        panels: vec![Panel {
+            hops,
+            servers,
+            requests,
+            speech,
+            facts: Some(facts.clone()),
+            lab_data,
+            ..Panel::default()
+        }],
         results,
         bands: Vec::new(),
-        explain: Rc::new(move |index| explain(&answers[index])),
-        traces: vec![Rc::new(trace)],
-    }
-}
-
-fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> String {
-    let (value, here) = (response.value(), participant_name(Participant::Server(*server)));
-    let there = participant_name(Participant::Server(1 - server));
-    let (writer, other_writer) = if response.client == ANA { ("Ana", "Cleo") } else { ("Cleo", "Ana") };
-    if let Some(LostWrite { by, cause }) = lost {
-        return match cause {
-            LossCause::Delay => format!(
-                "{other_writer} sent the {by} first, but it was delayed. It arrived later and got the later timestamp, so the {value} is lost."
-            ),
-            LossCause::Skew => format!(
-                "{other_writer}’s {by} is older than {writer}’s {value}. Clock skew gave it the later timestamp, so the {value} is lost."
-            ),
-            LossCause::Partition => format!(
-                "The leaders were out of contact, so {there} missed the {value}. The last write wins, so {writer}’s {value} is lost."
-            ),
-            LossCause::Concurrency => format!(
-                "{writer} and {other_writer} wrote concurrently. The last write wins, so {writer}’s {value} is lost."
-            ),
-        };
-    }
-    if let Some(explanation) = response.explain_older_value() {
-        return explanation;
-    }
-    match (response.is_read, response.status) {
-        (false, OpStatus::Failed) => {
-            format!("{here} did not answer, so {writer}’s write of {value} timed out.")
-        }
-        (false, _) => format!("{here} acknowledged {writer}’s {value} at once, without waiting for {there}."),
-        (true, OpStatus::Failed) => format!("Ben’s read timed out, because {here} did not answer."),
-        (true, OpStatus::Anomaly) => {
-            format!("{here} does not have the {}, so Ben got {value}: a stale read.", response.newest)
-        }
-        (true, OpStatus::Ok) => match response.values {
-            [Some(one), Some(other)] => {
-                format!(
-                    "Ben gets {one} and {other} as siblings. Neither writer had read the other’s value, so both are kept."
-                )
-            }
-            _ => format!("{here} gave Ben the latest value: {value}."),
-        },
+        explain: explain_from_facts(facts, ops, |_| None),
+        traces: vec![trace],
     }
 }
 
@@ -389,7 +317,7 @@ mod tests {
             assert!(config(more).explain_settings().starts_with(start), "{more}");
         }
         let model = MultiConfig::simulate(&[(Tick::ZERO, config("lat=15ms"))], Tick(200_000));
-        let text: String = (0..model.results.len()).map(|nth| (model.explain)(nth)).collect();
+        let text: String = (0..model.results.len()).map(|nth| model.explain_at(nth, Tick::HOUR)).collect();
         assert!(text.contains("wrote concurrently") && !text.contains("out of contact"), "{text}");
     }
 }

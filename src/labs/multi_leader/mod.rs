@@ -18,12 +18,14 @@ mod theory;
 mod timestamps;
 mod version_vectors;
 mod view;
+mod why;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
+use crate::lab_kit::why::{Explain, explain_query};
 use crate::labs::{self, EmbedOption};
 use run::MultiLeaderRun;
 use settings::MultiConfig;
@@ -53,6 +55,7 @@ impl LabSpec for MultiConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
+    const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn page() -> Html {
         html! { <ClusterPage<MultiConfig> spec={&view::PAGE} /> }

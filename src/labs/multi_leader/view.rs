@@ -18,6 +18,8 @@ use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MULTI_LEADER;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::system::System;
+use crate::lab_kit::why::Explained;
+use crate::lab_kit::why::why_spec;
 use crate::ui::lazy::lazy_view;
 
 cluster_spec! {
@@ -29,6 +31,7 @@ cluster_spec! {
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
+        why: Some(why_spec!(MultiConfig, multi_leader_tabs)),
     }
 }
 
@@ -41,9 +44,10 @@ pub fn finite_run((config, is_narrow): &(MultiConfig, bool)) -> FiniteRun {
 fn system(config: &MultiConfig) -> System {
     let experiment = Experiment::simulate(&config.protocol(), &config.setup(), config.n_replicas());
     let experiment = experiment.with_merging(config.conflicts == Conflicts::Merge);
+    let facts = config.facts().pop();
     let (sites, config) = (config.site_layout(), config.clone());
     let values_at = Rc::new(move |at| MultiLeaderRun::stored_values_at(&config, at));
-    System::new(super::LAB.title, experiment, MULTI_LEADER, values_at).with_sites(sites)
+    System { facts, ..System::new(super::LAB.title, experiment, MULTI_LEADER, values_at).with_sites(sites) }
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = multi_leader_static::multi_leader_clip(clip); }

@@ -2,9 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::checks::{Reason, ViolationKind};
-use faultline_model::history::{Operation, Value};
-use faultline_model::ids::OpId;
+use faultline_model::explain::RunFacts;
+use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::leaderless::WithOptions;
 use faultline_model::tick::Tick;
@@ -18,12 +17,14 @@ use super::settings::QuorumConfig;
 use super::stored::replay;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::LEADERLESS;
+use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
-use crate::lab_kit::sim::{Experiment, stored_at};
 use crate::viz::captions::result_sentence;
 use crate::viz::cluster::view_model::LabData;
+use crate::viz::names::Names;
 use crate::viz::narrated::Narrated;
 use crate::viz::time_order::sort_by_time;
+use crate::viz::wording::Wording;
 
 /// Runs a finite scenario.
 pub fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
@@ -35,6 +36,7 @@ pub fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
     let mut catch_up = CatchUp::default();
     catch_up.add_transfers(trace);
     let servers = replay(config, &experiment, &mut catch_up);
+    let facts = Rc::new(RunFacts::from_scenario(protocol, setup));
     let rounds = QuorumTrace {
         trace,
         coordinator: Coordinator::Server {
@@ -42,17 +44,21 @@ pub fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
             own: &own_values(protocol, setup, recording.operations()),
         },
         phases: &[(Tick::ZERO, protocol)],
-        missed: &missed_writes(&experiment),
+        facts: &facts,
     }
     .rounds();
-    let explanations = rounds.iter().map(|round| explanation(recording, round)).collect();
-    let timed_out = rounds.iter().filter(|round| round.is_timed_out_read()).map(|round| round.operation.id).collect();
+    let explanations = rounds.iter().map(|round| explanation(recording, &facts, round)).collect();
+    let is_timed_out = |read: &&Operation| {
+        read.action == Command::Read && matches!(read.outcome, Outcome::Refused { .. }) && !facts.is_refused(read)
+    };
+    let timed_out = recording.operations().iter().filter(is_timed_out).map(|read| read.id).collect();
     let (protocol, setup) = (protocol.clone(), setup.clone());
     let stored_at = Rc::new(move |at| stored_at(&protocol, &setup, at));
     let system = System::new(super::LAB.title, experiment.with_timed_out_reads(timed_out), LEADERLESS, stored_at);
-    let mut finite = FiniteRun::with_picture(vec![System { explanations, ..system }], *is_narrow, &|cast| {
-        cluster_layout(cast, config.n, &catch_up, *is_narrow)
-    });
+    let mut finite =
+        FiniteRun::with_picture(vec![System { explanations, ..system.with_facts(facts) }], *is_narrow, &|cast| {
+            cluster_layout(cast, config.n, &catch_up, *is_narrow)
+        });
     let has_column = finite.layouts[0].is_in_pixels();
     let panel = finite.panel_mut(0);
     let (quorums, overlaps) = marks(&rounds);
@@ -66,13 +72,18 @@ pub fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
 }
 
 /// Explains a result. Any client may write or read here, so a success first says whose it is.
-fn explanation(recording: &dyn Recording, round: &Round) -> Option<String> {
-    let sentence = round.sentence()?;
-    Some(if round.operation.outcome.is_done() {
-        format!("{}. {sentence}", result_sentence(recording, &round.operation))
-    } else {
-        sentence
-    })
+fn explanation(recording: &dyn Recording, facts: &RunFacts, round: &Round) -> Option<String> {
+    let operation = &round.operation;
+    if !matches!(operation.action, Command::Read | Command::Write(_)) {
+        return None;
+    }
+    let wording = Wording { facts, names: Names::LETTERS, is_live: false };
+    let cause = match facts.anomaly_of(operation.id, operation.returned?) {
+        Some(anomaly) if anomaly.kind.is_failure() => return Some(wording.cause(anomaly)),
+        Some(anomaly) if anomaly.witness.is_some() => wording.cause(anomaly),
+        _ => round.success(),
+    };
+    Some(format!("{}. {cause}", result_sentence(recording, operation)))
 }
 
 /// Returns what each read's coordinator stored when the request arrived. A trace does not record that.
@@ -88,24 +99,6 @@ fn own_values(protocol: &WithOptions, setup: &Setup, operations: &[Operation]) -
         values[read.id.0 as usize] = served.map(|entry| entry.value).collect();
     }
     values
-}
-
-/// Returns the write that each read missed: an acknowledged one, or one that an earlier read had returned.
-fn missed_writes(experiment: &Experiment) -> Vec<Option<OpId>> {
-    let operations = experiment.recording.operations();
-    let mut missed = vec![None; operations.len()];
-    for violation in experiment.verdicts().iter().flat_map(|verdict| &verdict.violations) {
-        let [read, other, ..] = violation.operations[..] else { continue };
-        let seen_before = operations[other.0 as usize].outcome.seen().first().map(|seen| seen.write);
-        let write = match &violation.kind {
-            ViolationKind::StaleRead => Some(other),
-            ViolationKind::MonotonicReads => seen_before,
-            ViolationKind::NotLinearizable(explanation) if explanation.reason == Reason::OldAfterNew => seen_before,
-            _ => None,
-        };
-        missed[read.0 as usize] = missed[read.0 as usize].or(write);
-    }
-    missed
 }
 
 #[cfg(test)]

@@ -111,7 +111,8 @@ impl Column<'_> {
             + (SPARE_HEIGHT + 6.0) * f64::from(n_servers - self.n)
             + 6.0;
         let n = f64::from(self.n);
-        let pitch = ((self.layout.size.1 - reserved) / n).clamp(PITCH_MIN, self.geometry.row_max + 26.0).floor();
+        // `clamp` would link float formatting, for its panic message.
+        let pitch = ((self.layout.size.1 - reserved) / n).max(PITCH_MIN).min(self.geometry.row_max + 26.0).floor();
         let has_labels = pitch >= LABELLED_MIN + LABEL_HEIGHT;
         let row = if has_labels {
             (pitch - LABEL_HEIGHT).min(self.geometry.row_max)

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing, play_timed};
+use faultline_model::explain::{Elections, RunFacts};
 use faultline_model::history::Value;
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::maths::latency::Latency;
@@ -20,18 +21,17 @@ use super::overlay::overlay;
 use super::rounds::{Coordinator, QuorumTrace, marks};
 use super::run::ClosedForm;
 use super::settings::QuorumConfig;
-use super::{refusals, strings};
+use super::strings;
 use crate::lab_kit::live::{
-    ClientHistory, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, MessageHop,
-    Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, lost_at,
-    participant_name, server_list, trace_fingerprint, with_clients,
+    ClientHistory, ClusterLayout, CompletedOp, Counter, LiveLab, LiveStrings, LiveViewModel, MONOTONIC_READS,
+    MessageGlyph, MessageHop, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ServerView, TimeSeries, ValueCard,
+    ValueStyle, client_history, explain_from_facts, lost_at, participant_name, trace_fingerprint, with_clients,
 };
 use crate::lab_kit::sim::live_params::config_at;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::format::pluralise;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::cast::Cast;
-use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::{AnyTrace, LabData, TextCard};
 use crate::viz::time_order::sort_by_time;
 
@@ -54,7 +54,7 @@ impl LiveLab for QuorumConfig {
         rows: &["Ana saved", "Ben got", "You"],
         label: "Ana writes to the replicas, and Ben reads from them",
         hint: "Press a server to crash it, or a link to cut it.",
-        guarantees: &[READ_WRITE_GUARANTEES[0], READ_WRITE_GUARANTEES[2]],
+        guarantees: &[READ_WRITE_GUARANTEES[0], MONOTONIC_READS, READ_WRITE_GUARANTEES[2]],
         has_wide_marks: false,
         explains_every_result: false,
         time_scale: 1,
@@ -67,7 +67,7 @@ impl LiveLab for QuorumConfig {
         let phase = |(from, config): &(Tick, Self)| Phase {
             from: *from,
             protocol: config.live_protocol(coordinators),
-            round: workload(coordinators, config.ben_writes),
+            round: workload(coordinators, config),
         };
         let phases: Vec<Phase<WithOptions>> = phases.iter().map(phase).collect();
         let mut catch_up = CatchUp::default();
@@ -89,7 +89,9 @@ impl LiveLab for QuorumConfig {
             servers = (0..).zip(&servers).map(|(server, views)| with_notes(server, views, configs)).collect();
         }
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
-        view_model(run.trace, servers, catch_up, &quorums, coordinators)
+        let trace = Rc::new(run.trace);
+        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
+        view_model(trace, facts, servers, catch_up, &quorums, coordinators)
     }
 
     fn strings(&self) -> &'static LiveStrings {
@@ -121,13 +123,12 @@ impl LiveLab for QuorumConfig {
     fn explain_settings(&self) -> String {
         match self.r + self.w > self.n {
             true if self.is_sloppy() => strings::SLOPPY_OVERLAP.to_owned(),
-            true => "Even in the worst case, writes and reads [overlap](term:quorum-overlap).".to_owned(),
-            false => "In the worst case there is no overlap, and a read is [stale](term:stale-read).".to_owned(),
+            true => "Every read [overlaps](term:quorum-overlap) every completed write.".to_owned(),
+            false if self.is_race_fair || self.scenario.live.until.is_none() => {
+                "A read need not overlap the last write, so it can be [stale](term:stale-read).".to_owned()
+            }
+            false => format!("A read can be [stale](term:stale-read). {}", strings::WORST_CASE),
         }
-    }
-
-    fn summariser(&self) -> Summarise {
-        refusals::summarise
     }
 
     fn describe_change(key: &str, value: &str) -> (String, String) {
@@ -172,7 +173,7 @@ fn with_notes(server: u8, views: &TimeSeries<ServerView>, phases: &[(Tick, Quoru
 }
 
 /// Returns the workload: Ana writes, then Ben reads or writes as soon as she has her response.
-fn workload(coordinators: Coordinators, ben_writes: bool) -> Round {
+fn workload(coordinators: Coordinators, config: &QuorumConfig) -> Round {
     let key = parse_builtin("x");
     let round_request = |client: u8, request, after, pause| RoundRequest {
         client,
@@ -185,11 +186,11 @@ fn workload(coordinators: Coordinators, ben_writes: bool) -> Round {
     Round {
         turns: vec![
             round_request(0, Request::Count, None, Tick::ZERO),
-            round_request(1, if ben_writes { Request::Count } else { Request::Read }, Some(0), Tick(2_000)),
+            round_request(1, if config.ben_writes { Request::Count } else { Request::Read }, Some(0), Tick(2_000)),
         ],
         pause: Tick(4_000),
         period: Tick(30_000),
-        work: WORK,
+        work: if config.is_race_fair { Tick::ZERO } else { WORK },
         n_workers: coordinators.0,
     }
 }
@@ -244,20 +245,17 @@ impl QuorumConfig {
 
 /// Builds the view model. `phases` lists the settings with the time from which they apply.
 fn view_model(
-    trace: Trace<WithOptions>,
+    trace: Rc<Trace<WithOptions>>,
+    facts: Rc<RunFacts>,
     servers: Vec<TimeSeries<ServerView>>,
     catch_up: CatchUp,
     phases: &[(Tick, &WithOptions)],
     coordinators: Coordinators,
 ) -> LiveViewModel {
-    let ClientHistory { ops, mut results, requests, mut speech, newest } =
-        client_history(&trace.operations, 2, |client| client, &|_| None);
-    let mut missed = vec![None; trace.operations.len()];
-    ops.iter().for_each(|op| missed[op.op] = op.missed);
-    let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, missed: &missed }.rounds();
+    let ClientHistory { ops, results, requests, speech, newest } =
+        client_history(&facts, 0, 2, |client| client, REFUSED);
+    let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, facts: &facts }.rounds();
     let (quorums, overlaps) = marks(&rounds);
-    let refused = ops.iter().zip(&mut results).filter(|(op, _)| rounds[op.op].is_refused());
-    refusals::relabel(refused, &mut speech);
     LiveViewModel {
         panels: vec![Panel {
             hops: hops(&trace, coordinators),
@@ -267,23 +265,20 @@ fn view_model(
             newest,
             quorums,
             labels: catch_up.labels(&overlaps),
+            facts: Some(facts.clone()),
             lab_data: LabData::new(catch_up),
             ..Panel::default()
         }],
         results,
         bands: Vec::new(),
-        explain: Rc::new(move |index| {
-            let CompletedOp { op, client, .. } = ops[index];
+        explain: explain_from_facts(facts, ops, move |&CompletedOp { op, client, .. }| {
             let round = &rounds[op];
             if client == 1 && rounds[..op].last().is_some_and(|previous| round.is_disjoint_write(previous)) {
-                return DISJOINT_WRITES.to_owned();
+                return Some(DISJOINT_WRITES.to_owned());
             }
-            match round.coordinator() {
-                Some(server) => format!("{} coordinated this scripted request.", server_list(&[server])),
-                None => ops[index].explain_older_value().or_else(|| round.sentence()).unwrap_or_default(),
-            }
+            round.coordinator().is_none().then(|| round.success())
         }),
-        traces: vec![Rc::new(trace)],
+        traces: vec![trace],
     }
 }
 
@@ -345,7 +340,8 @@ mod tests {
             crate::lab_kit::live::live_report::<QuorumConfig>(&crate::lab_kit::page_state::scene::parse(query));
         let report = report.expect("the run is live");
         assert!(
-            report.contains("B replied first, with 5. The last write is unconfirmed, so reads may or may not"),
+            report.contains("C replied first, with 6. The last write is unconfirmed, so reads may or may not")
+                && report.contains("Ben got 5, a non-monotonic read: 6 had already been read."),
             "{report}"
         );
     }
@@ -375,7 +371,10 @@ mod tests {
         assert_eq!(model.panels[0].speech[0].at(end).map(|speech| speech.text), Some("Refused"));
         let initial = [Some(ValueCard { value: 0, style: ValueStyle::Latest })];
         assert!(model.panels[0].servers[2].at(end).is_some_and(|server| server.cards == initial));
-        let counters: String = refusals::summarise(&model.results, end).into_iter().map(|(text, _)| text).collect();
+        let counters: String = crate::viz::cluster::clients::summarise_ops(&model.results, end)
+            .into_iter()
+            .map(|(text, _)| text)
+            .collect();
         assert_eq!(counters, "4 requests · [4 refusals](term:refused-request)");
     }
 
@@ -389,7 +388,7 @@ mod tests {
             ),
             ("w=AB | CL&do=0 crash r0", "confirmed the 1. That is a write quorum, so it is saved."),
             ("w=AB&do=0 crash r0", "Only B confirmed the 1, which is not a write quorum, so Ana’s write timed out."),
-            ("r=1&w=3&repair=write-back&do=0 crash r0", "Too few replicas confirmed the write-back"),
+            ("r=1&w=3&repair=write-back&do=0 crash r0", "a second round trip did not finish in time"),
         ] {
             let query = format!("live=100ms&lat=2ms&timeout=24ms&{query}");
             let report =

@@ -21,7 +21,6 @@ mod overlap;
 mod overlay;
 mod play;
 mod problem;
-mod refusals;
 mod rounds;
 mod run;
 mod sampling;
@@ -32,6 +31,7 @@ mod strings;
 mod tabs;
 mod theory;
 mod view;
+mod why;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -40,6 +40,7 @@ use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::problem::ProblemSource;
 use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::lab_kit::sim::strings as labels;
+use crate::lab_kit::why::{Explain, explain_query};
 use crate::labs::{self, EmbedOption};
 use settings::QuorumConfig;
 use yew::{Html, html};
@@ -69,6 +70,7 @@ impl LabSpec for QuorumConfig {
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
     const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
+    const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn page() -> Html {
         html! { <LabOrProblem problem={&problem::PAGE}><ClusterPage<QuorumConfig> spec={&view::PAGE} /></LabOrProblem> }

@@ -37,6 +37,7 @@ const REPAIRS: Choices<Repair> = &[("off", Repair::Off), ("async", Repair::Async
 const CONFLICTS: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 const BEN: Choices<bool> = &[("reads", false), ("writes", true)];
+const RACES: Choices<bool> = &[("worst", false), ("fair", true)];
 const PANELS: Choices<OpenPanel> = &[
     ("off", OpenPanel::None),
     ("pairs", OpenPanel::Pairs),
@@ -138,6 +139,8 @@ pub struct QuorumConfig {
     pub after: Tick,
     /// Whether, in a live run, Ben writes instead of reading.
     pub ben_writes: bool,
+    /// Whether, in a live run, a replica that missed a write has no head start on the others.
+    pub is_race_fair: bool,
     pub open_panel: OpenPanel,
     pub scenario: Scenario,
 }
@@ -166,6 +169,7 @@ impl Default for QuorumConfig {
             node: parse_builtin("99"),
             after: Tick(5_000),
             ben_writes: false,
+            is_race_fair: false,
             open_panel: OpenPanel::None,
             scenario: Scenario::from_steps(STEPS),
         }
@@ -351,6 +355,12 @@ impl Config for QuorumConfig {
             strings::BEN_LABEL,
             &ChoiceSetting { lens: lens!(ben_writes), choices: BEN, name: strings::ben_name },
         ),
+        row(
+            "race",
+            strings::RACE_LABEL,
+            &ChoiceSetting { lens: lens!(is_race_fair), choices: RACES, name: strings::race_name },
+        )
+        .advanced("network"),
         state_row("show", &ChoiceSetting { lens: lens!(open_panel), choices: PANELS, name: strings::panel_name }),
         scenario::seed().advanced("network"),
         scenario::steps(),
@@ -420,7 +430,7 @@ mod tests {
                 t: expected a time such as 10ms or 2s, not `-1`; used 5ms instead
                 do: step 1, `1 explode r2`: expected an action such as `crash r2`, not `explode`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
                 at: expected a time such as 10ms or 2s, not `x`; used the opening instead
-                color: this page has no such setting and ignored it; it knows live, votes, writes, reads, n, w, r, lat, repair, conflicts, hints, spares, sloppy, detect, causal, sync, timeout, loss, dup, fifo, node, t, ben, show, seed, do, at, set, trace"#]],
+                color: this page has no such setting and ignored it; it knows live, votes, writes, reads, n, w, r, lat, repair, conflicts, hints, spares, sloppy, detect, causal, sync, timeout, loss, dup, fifo, node, t, ben, race, show, seed, do, at, set, trace"#]],
         );
     }
 

@@ -37,6 +37,8 @@ pub const HINTS_LABEL: &str = "Hinted handoff";
 pub const SPARES_LABEL: &str = "Spare nodes (for a sloppy quorum)";
 pub const SPARES_HINT: &str = "Spares are used only with hinted handoff.";
 pub const SLOPPY_LABEL: &str = "With hinted handoff, the coordinator’s own hints count (a sloppy quorum)";
+pub const WORST_CASE: &str = "Worst case: stale replicas get a head start.";
+pub const RACE_LABEL: &str = "Which replica replies first";
 pub const SLOPPY_OVERLAP: &str = "Sloppy quorums need not [overlap](term:quorum-overlap).";
 pub const STRICT_FIGURES: &str = "These figures describe strict quorums. With your stand-ins, requests can survive more crashes, but quorums need not overlap.";
 pub const SLOPPY_NO_OVERLAP: &str = "no, sloppy quorums need not overlap";
@@ -119,6 +121,10 @@ pub fn switch_name(is_on: bool) -> &'static str {
 }
 
 /// Returns what Ben does in a live run.
+pub fn race_name(is_fair: bool) -> &'static str {
+    if is_fair { "any (a fair race)" } else { "a stale one (the worst case)" }
+}
+
 pub fn ben_name(writes: bool) -> &'static str {
     if writes { "writes too" } else { "reads" }
 }

@@ -9,6 +9,7 @@ use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::why::why_spec;
 use crate::ui::lazy::lazy_view;
 
 cluster_spec! {
@@ -20,6 +21,7 @@ cluster_spec! {
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
+        why: Some(why_spec!(QuorumConfig, quorum_tabs)),
     }
 }
 

@@ -16,6 +16,7 @@ use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::RAFT;
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
+use crate::lab_kit::why::Explained;
 use crate::ui::lazy::lazy_view;
 use crate::viz::cluster::view_model::LabData;
 
@@ -37,7 +38,9 @@ pub fn finite_run((config, is_narrow): &(RaftConfig, bool)) -> FiniteRun {
     routes.sort_unstable();
     routes.dedup();
     let layout = cluster_layout(config.servers, setup.n_clients, &routes, *is_narrow);
-    let system = System::new(super::LAB.title, experiment, RAFT, Rc::new(move |at| stored_at(&protocol, &setup, at)));
+    let mut system =
+        System::new(super::LAB.title, experiment, RAFT, Rc::new(move |at| stored_at(&protocol, &setup, at)));
+    system.facts = config.facts().pop();
     let mut finite = FiniteRun::new(vec![system], *is_narrow);
     let panel = finite.panel_mut(0);
     (panel.servers, panel.labels) = (history.server_views(), narration::labels(&history));

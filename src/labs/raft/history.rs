@@ -47,8 +47,6 @@ pub struct Election {
     pub leader: u8,
     pub term: u16,
     pub n_votes: u32,
-    /// The operations in the new leader's log.
-    logged: Vec<OpId>,
 }
 
 /// The log entry that a leader created for an operation.
@@ -56,7 +54,6 @@ pub struct Appended {
     pub at: Tick,
     pub leader: u8,
     pub index: u32,
-    pub term: u16,
     /// What the entry does: `x=3` or `read`.
     pub text: String,
 }
@@ -141,8 +138,7 @@ impl ClusterHistory {
                 Some((Status::Candidate { n_votes }, stood_in)) if stood_in == term => n_votes + 1,
                 _ => 1,
             };
-            let logged = entries.iter().map(|entry| entry.op).collect();
-            self.elections.push(Election { at, leader: server, term, n_votes, logged });
+            self.elections.push(Election { at, leader: server, term, n_votes });
         }
         let tail = entries[entries.len().saturating_sub(self.n_slots)..].iter().map(|entry| (entry.term, entry.op));
         let (commit_index, log_len) = (replica.n_committed(), entries.len() as u32);
@@ -161,7 +157,7 @@ impl ClusterHistory {
             match trace.notes[note as usize] {
                 Note::Takes { ref entry, index } => {
                     let text = if entry.is_read { "read".to_owned() } else { entry.text() };
-                    self.appended.insert(entry.op, Appended { at, leader: server, index, term: entry.term, text });
+                    self.appended.insert(entry.op, Appended { at, leader: server, index, text });
                 }
                 Note::Commits { index, n_holders, .. } => {
                     self.commits.push(Commit { at, leader: server, index, n_holders });
@@ -188,14 +184,6 @@ impl ClusterHistory {
         let (set_at, timer) = self.timers.get(usize::from(server))?.entry_at(at)?;
         let (_, length) = (*timer)?;
         Some((1.0 - (at.0 - set_at.0) as f64 / length.0.max(1) as f64).max(0.0))
-    }
-
-    /// Returns the election whose leader lacks an acknowledged write, if every later leader lacks it too. A write that
-    /// comes back with a later leader is not lost.
-    pub fn lost_in(&self, operation: &Operation) -> Option<&Election> {
-        let entry = self.appended.get(&operation.id).filter(|_| is_acknowledged_write(operation))?;
-        let later = self.elections.iter().rev().filter(|election| election.at > entry.at || election.term > entry.term);
-        later.take_while(|election| !election.logged.contains(&operation.id)).last()
     }
 
     /// Returns the server that clients take for the leader: the one elected in the highest term.

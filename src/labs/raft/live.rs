@@ -5,6 +5,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Request, Round, play};
+use faultline_model::explain::{Elections, RunFacts};
 use faultline_model::ids::Endpoint;
 use faultline_model::leadership::leadership_intervals_in;
 use faultline_model::protocols::raft::{AppendResult, Message, Raft, RaftWithLogs, SafetyRules};
@@ -20,8 +21,8 @@ use super::settings::RaftConfig;
 use crate::content::strip_terms;
 use crate::lab_kit::live::{
     Band, ClientHistory, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, Panel,
-    READ_WRITE_GUARANTEES, ValueCard, ValueStyle, client_history, leader_workload, message_hops, trace_fingerprint,
-    with_clients,
+    READ_WRITE_GUARANTEES, REFUSED, ValueCard, ValueStyle, client_history, explain_from_facts, leader_workload,
+    message_hops, trace_fingerprint, with_clients,
 };
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::view_model::{AnyTrace, LabData, Participant};
@@ -61,9 +62,15 @@ impl LiveLab for RaftConfig {
             first.into_iter().chain(phases.iter().map(|(from, current)| phase(*from, current, PAUSE))).collect();
         let setup = with_clients(config.setup(), 2, Tick(6_000), CLIENT_TIMEOUT);
         let (mut history, raft) = (ClusterHistory::new(&phases[0].protocol, &setup), config.protocol());
-        let run = play(&setup, &phases, until, &mut |it| history.observe(&raft, it.at, it.replica, it.state, it.is_up));
+        let mut elections = Elections::default();
+        let run = play(&setup, &phases, until, &mut |snapshot| {
+            history.observe(&raft, snapshot.at, snapshot.replica, snapshot.state, snapshot.is_up);
+            elections.observe(snapshot);
+        });
         history.add_notes(&run.trace);
-        view_model(Rc::new(run.trace), Rc::new(history))
+        let trace = Rc::new(run.trace);
+        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
+        view_model(trace, facts, Rc::new(history))
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
@@ -159,10 +166,8 @@ fn workload(config: &RaftConfig, pause: Tick) -> Round {
     round
 }
 
-fn view_model(trace: Rc<Trace<RaftWithLogs>>, history: Rc<ClusterHistory>) -> LiveViewModel {
-    let lost_at = |op: usize| history.lost_in(&trace.operations[op]).map(|election| election.at);
-    let ClientHistory { ops, results, requests, speech, .. } =
-        client_history(&trace.operations, 2, |client| client, &lost_at);
+fn view_model(trace: Rc<Trace<RaftWithLogs>>, facts: Rc<RunFacts>, history: Rc<ClusterHistory>) -> LiveViewModel {
+    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, REFUSED);
     let panel = Panel {
         hops: message_hops(&*trace, message_glyph),
         servers: history.server_views(),
@@ -171,6 +176,7 @@ fn view_model(trace: Rc<Trace<RaftWithLogs>>, history: Rc<ClusterHistory>) -> Li
         speech,
         labels: narration::labels(&history),
         narration: narration::narrate(&trace, &history),
+        facts: Some(facts.clone()),
         lab_data: LabData::new(history.clone()),
         ..Panel::default()
     };
@@ -178,7 +184,9 @@ fn view_model(trace: Rc<Trace<RaftWithLogs>>, history: Rc<ClusterHistory>) -> Li
     LiveViewModel {
         results,
         bands,
-        explain: Rc::new(move |nth| narration::explain(&ops[nth], &trace.operations[ops[nth].op], &history)),
+        explain: explain_from_facts(facts, ops, move |result| {
+            narration::success(result, &trace.operations[result.op], &history)
+        }),
         ..LiveViewModel::new(vec![panel], Vec::new(), traces)
     }
 }

@@ -22,12 +22,14 @@ mod tabs;
 mod theory;
 mod trials;
 mod view;
+mod why;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
+use crate::lab_kit::why::{Explain, explain_query};
 use crate::labs::{self, EmbedOption};
 use settings::RaftConfig;
 use yew::{Html, html};
@@ -55,6 +57,7 @@ impl LabSpec for RaftConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&finite::CLIP);
+    const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn page() -> Html {
         html! { <ClusterPage<RaftConfig> spec={&view::PAGE} /> }

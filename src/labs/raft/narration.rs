@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::{EventKind, Trace};
 
 use super::history::{ClusterHistory, Election, Status};
-use crate::lab_kit::live::{CompletedOp, OpStatus, Participant, TimeSeries, participant_name};
+use crate::lab_kit::live::{CompletedOp, Participant, TimeSeries, participant_name};
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::time_order::sort_by_time;
 
@@ -165,64 +165,26 @@ pub fn labels(history: &ClusterHistory) -> TimeSeries<Vec<Label>> {
     labels
 }
 
-/// Explains a client's result by what happened to its log entry.
-pub fn explain(result: &CompletedOp, operation: &Operation, history: &ClusterHistory) -> String {
-    let (client, value) = (participant_name(Participant::Client(result.client)), result.value());
-    let request = if result.is_read { format!("{client}’s read") } else { format!("{client}’s write of {value}") };
-    if let Some(election) = history.lost_in(operation) {
-        let leader = name(election.leader);
-        return format!(
-            "{request} was acknowledged, but the new leader, {leader}, does not have it: a [lost write](term:lost-write)."
-        );
+/// Explains a request that succeeded by its entry in the log.
+pub fn success(result: &CompletedOp, operation: &Operation, history: &ClusterHistory) -> Option<String> {
+    let client = participant_name(Participant::Client(result.client));
+    let value = result.value();
+    let entry = history.appended.get(&operation.id)?;
+    let leader = name(entry.leader);
+    let index = entry.index;
+    if result.is_read {
+        return Some(format!("{client} got {value} from {leader}. The read is entry {index} of the log."));
     }
-    let returned = operation.returned.unwrap_or_default();
-    let was_down = |server: u8, from: Tick| {
-        let changes = history.servers[usize::from(server)].times().filter(|at| (from..=returned).contains(at));
-        changes.chain([from]).any(|at| history.state(server, at).is_some_and(|state| state.status == Status::Down))
-    };
-    let Some(entry) = history.appended.get(&operation.id).filter(|entry| entry.at <= returned) else {
-        let server = name(operation.replica);
-        let cause = match operation.received {
-            None if was_down(operation.replica, operation.invoked) => format!("it went to {server}, which had crashed"),
-            None => format!("the network did not deliver it to {server} in time"),
-            Some(_) => format!("{server} could not pass it to a leader in time"),
-        };
-        return format!("{request} timed out: {cause}.");
-    };
-    let (leader, index, n) = (name(entry.leader), entry.index, history.n_servers());
     let later = &history.commits[history.commits.partition_point(|commit| commit.at < entry.at)..];
-    let mut in_time = later.iter().take_while(|commit| commit.at <= returned);
-    match (result.status, in_time.find(|commit| commit.leader == entry.leader && commit.index >= index)) {
-        (OpStatus::Failed, None) if was_down(entry.leader, entry.at) => {
-            format!(
-                "{request} timed out: {leader} appended it as entry {index}, but crashed before it could commit it."
-            )
-        }
-        (OpStatus::Failed, None) => {
-            format!(
-                "{request} timed out: {leader} appended it as entry {index}, but no [majority](term:majority) confirmed it in time."
-            )
-        }
-        (OpStatus::Failed, Some(_)) => {
-            format!("{request} was committed, but the reply did not arrive in time.")
-        }
-        (OpStatus::Anomaly, _) => {
-            format!(
-                "{client} got {value}, a [stale read](term:stale-read): the leader, {leader}, lacks the acknowledged {}.",
-                result.newest
-            )
-        }
-        (OpStatus::Ok, _) if result.is_read => {
-            format!("{client} got {value} from {leader}. The read is entry {index} of the log.")
-        }
-        (OpStatus::Ok, Some(commit)) => {
-            format!(
-                "Leader {leader} committed {request} as entry {index} as soon as {} of {n} servers had it.",
-                commit.n_holders
-            )
-        }
-        (OpStatus::Ok, None) => format!("{leader} acknowledged {request} before it was committed."),
-    }
+    let mut in_time = later.iter().take_while(|commit| Some(commit.at) <= operation.returned);
+    Some(match in_time.find(|commit| commit.leader == entry.leader && commit.index >= index) {
+        Some(commit) => format!(
+            "Leader {leader} committed {client}’s write of {value} as entry {index} as soon as {} of {} servers had it.",
+            commit.n_holders,
+            history.n_servers()
+        ),
+        None => format!("{leader} acknowledged {client}’s write of {value} before it was committed."),
+    })
 }
 
 #[cfg(test)]
@@ -238,7 +200,7 @@ mod tests {
         let config: RaftConfig = scene::parse(query);
         let report = live_report(&config).expect("the run is live");
         assert!(
-            report.contains("but crashed before it could commit it") && !report.contains("confirmed it"),
+            report.contains("A crashed before it could answer") && !report.contains("could not reach a majority"),
             "{report}"
         );
     }
@@ -249,9 +211,9 @@ mod tests {
             live_report(&scene::parse::<RaftConfig>(&format!("live=600ms&do={steps}"))).expect("the run is live")
         };
         let crashed = report("100 crash r0;100 crash r1;100 crash r2;300 restart r0");
-        assert!(crashed.contains("which had crashed") && !crashed.contains("the network did not"), "{crashed}");
+        assert!(crashed.contains("because it was down") && !crashed.contains("was cut"), "{crashed}");
         let cut_off = report("100 partition c0 c1 | r0 r1 r2 r3 r4;300 heal");
-        assert!(cut_off.contains("the network did not deliver") && !cut_off.contains("had crashed"), "{cut_off}");
+        assert!(cut_off.contains("its link to Ana was cut") && !cut_off.contains("was down"), "{cut_off}");
     }
 
     #[test]
@@ -266,6 +228,6 @@ mod tests {
     fn a_slow_majority_is_called_late() {
         let query = "live=300ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=160 slow r1 200;160 slow r2 200";
         let report = live_report(&scene::parse::<RaftConfig>(query)).expect("the run is live");
-        assert!(report.contains("confirmed it in time"), "{report}");
+        assert!(report.contains("could not reach a majority in time"), "{report}");
     }
 }

@@ -3,6 +3,7 @@
 use super::settings::RaftConfig;
 use super::{controls, finite, tabs};
 use crate::lab_kit::cluster_page::cluster_spec;
+use crate::lab_kit::why::why_spec;
 
 cluster_spec! {
     pub static PAGE: RaftConfig = {
@@ -13,5 +14,6 @@ cluster_spec! {
         finite: finite::finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
+        why: Some(why_spec!(RaftConfig, raft_tabs)),
     }
 }

@@ -16,10 +16,10 @@ use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
 use crate::lab_kit::sim::replay::{change_times, has_several_keys};
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
-use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
+use crate::lab_kit::why::Explained;
+use crate::viz::cluster::labels::{self, Anchor, Label};
 use crate::viz::cluster::view_model::TextCard;
 
-const SPLIT_BRAIN: Term = Term { text: "split brain", id: "split-brain", tone: Tone::Anomaly };
 /// How many of the newest log positions are kept for display.
 const POSITIONS_MAX: usize = 6;
 
@@ -33,6 +33,7 @@ pub fn finite_run((config, is_narrow): &(LeaderConfig, bool)) -> FiniteRun {
     let mut system =
         System::new(super::LAB.title, experiment, SINGLE_LEADER, Rc::new(move |at| stored_at(&protocol, &setup, at)));
     system.names_session_anomalies = true;
+    system.facts = config.facts().pop();
     let mut finite =
         FiniteRun::with_picture(vec![system], *is_narrow, &|cast| cluster_layout(cast, &leaders, *is_narrow));
     if finite.layouts[0].is_in_pixels() {
@@ -62,7 +63,7 @@ fn add_logs(panel: &mut Panel, config: &LeaderConfig, recording: &dyn Recording)
             };
             let is_leader = is_up && replica.leads().is_some();
             if is_leader {
-                leaders.push(Label { term: &SPLIT_BRAIN, anchor: Anchor::Server(server) });
+                leaders.push(Label { term: &labels::SPLIT_BRAIN, anchor: Anchor::Server(server) });
             }
             let values = log_cards(replica, longest, has_several_keys);
             panel.servers[usize::from(server)]

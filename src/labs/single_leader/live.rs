@@ -4,18 +4,21 @@
 //! With asynchronous replication the leader ships its log in batches, so a crash loses the entries that it has not sent
 //! yet.
 
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
 use faultline_model::closed_loop::{Phase, play};
+use faultline_model::explain::{Elections, RunFacts};
 use faultline_model::history::Value;
 use faultline_model::protocols::single_leader::{Batched, Message, WithOptions};
 use faultline_model::tick::Tick;
-use std::collections::BTreeMap;
 
 use super::layout::{N_CARDS, cluster_layout};
 use super::settings::LeaderConfig;
 use crate::lab_kit::live::{
-    ClientResult, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, LogRecorder, LogState, MessageGlyph,
-    OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, ValueCard, ValueStyle, leader_workload,
-    participant_name, trace_fingerprint, with_clients,
+    ClientHistory, ClientResult, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, LogRecorder, LogState,
+    MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ValueCard, ValueStyle, client_history,
+    explain_from_facts, leader_workload, message_hops, participant_name, trace_fingerprint, with_clients,
 };
 use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
@@ -77,11 +80,10 @@ impl LiveLab for LeaderConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
-        let switches = phases.windows(2).filter(|pair| pair[0].1.acks == 0 && pair[1].1.acks > 0);
-        let switches: Vec<Tick> = switches.map(|pair| pair[1].0).collect();
         let phases: Vec<Phase<WithOptions<Batched>>> =
             phases.iter().map(|(from, config)| config.phase(*from)).collect();
-        let mut logs = LogRecorder::with_initial_leader(config.followers + 1, config.failover.fencing);
+        let mut logs = LogRecorder::new(config.followers + 1);
+        let mut elections = Elections::default();
         let setup = with_clients(config.setup(), 2, Tick(6_000), CLIENT_TIMEOUT);
         let run = play(&setup, &phases, until, &mut |moment| {
             let replica = &moment.state.inner;
@@ -89,22 +91,22 @@ impl LiveLab for LeaderConfig {
             let entries = LogState::newest(replica.newest_entries().map(|entry| Value::number(entry.value.as_ref())));
             let notes = vec![if term.is_some() { "leader" } else { "follower" }.to_owned()];
             let log = LogState { is_down: !moment.is_up, is_leader: term.is_some(), notes, entries };
-            logs.observe(moment.at, moment.replica, log, term, replica.entries().map(|(entry, _)| entry.op));
+            logs.observe(moment.at, moment.replica, log, term);
+            elections.observe(moment);
         });
-        // An entry in the leader's log counts as committed unless another leader takes over.
-        let committed = |results: &[ClientResult]| {
-            let writes = results.iter().filter(|result| !result.is_read);
-            // `collect` would link a sort.
-            let mut times = BTreeMap::new();
-            times.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
-            times
-        };
-        let config = config.clone();
-        let explain = move |op: OpToExplain, logs: &LogRecorder| explain(op, logs, &config);
-        with_late_switches(
-            with_failovers(logs.into_view_model(run.trace, N_CARDS, glyph, committed, explain)),
-            &switches,
-        )
+        let trace = Rc::new(run.trace);
+        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
+        let ClientHistory { ops, results, requests, speech, .. } =
+            client_history(&facts, 0, 2, |client| client, REFUSED);
+        // An entry in the leader's log counts as committed unless another leader takes over. `collect` would link a sort.
+        let writes = results.iter().filter(|result| !result.is_read);
+        let mut committed_at = BTreeMap::new();
+        committed_at.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
+        let hops = message_hops(&trace, glyph);
+        let panel =
+            Panel { hops, requests, speech, facts: Some(facts.clone()), ..logs.into_panel(N_CARDS, &committed_at) };
+        let explain = explain_from_facts(facts, ops, |_| None);
+        with_failovers(LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] })
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
@@ -175,16 +177,6 @@ fn with_failovers(mut model: LiveViewModel) -> LiveViewModel {
     model
 }
 
-/// Explains the losses that one of the `switches` to synchronous replication came too late to prevent.
-fn with_late_switches(model: LiveViewModel, switches: &[Tick]) -> LiveViewModel {
-    let is_late = |write: &ClientResult| switches.iter().any(|at| write.invoked < *at && Some(*at) <= write.lost_at);
-    let (are_late, explain): (Vec<bool>, _) = (model.results.iter().map(is_late).collect(), model.explain.clone());
-    let explain = move |nth| {
-        explain(nth) + if are_late[nth] { " Replication was still asynchronous when Ana sent it." } else { "" }
-    };
-    LiveViewModel { explain: std::rc::Rc::new(explain), ..model }
-}
-
 /// Returns the glyph of a message between replicas, and whether it is part of a write.
 fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
     let card = |value: Option<&Value>| {
@@ -196,65 +188,6 @@ fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
         Message::Canvass { .. } => Some((MessageGlyph::Request, false)),
         Message::Position { .. } => Some((MessageGlyph::Ack, false)),
         _ => None,
-    }
-}
-
-fn explain((response, server, at, lost_at): OpToExplain, logs: &LogRecorder, config: &LeaderConfig) -> String {
-    let value = response.value();
-    let name = participant_name(Participant::Server(server));
-    // A failover can happen while the reply is on its way.
-    let subject = |article: &str| match logs.leader_at(at) == server {
-        true => format!("{article} leader, {name},"),
-        false => name.to_owned(),
-    };
-    if let Some(lost_at) = lost_at {
-        let new = participant_name(Participant::Server(logs.leader_at(lost_at)));
-        return format!("{name} acknowledged the {value} before {new} had it. {new} took over, so the write is lost.");
-    }
-    if let Some(explanation) = response.explain_older_value() {
-        return explanation;
-    }
-    match (response.is_read, response.status) {
-        (true, OpStatus::Ok) if value > response.newest => {
-            format!("Ben got {value}: that write timed out, but {} had stored it.", subject("the"))
-        }
-        (true, OpStatus::Ok) => format!("{} gave Ben the latest value: {value}.", subject("The")),
-        (true, OpStatus::Anomaly) => format!(
-            "The server that answered Ben did not have the {}, so he got {value}: a stale read.",
-            response.newest
-        ),
-        (true, OpStatus::Failed) => "Ben’s read timed out: he sent it to a leader that did not answer.".to_owned(),
-        (false, OpStatus::Failed) => {
-            format!("Ana’s write of {value} timed out: {}", timeout_cause(value, at, logs, config))
-        }
-        (false, _) if logs.state(server, at).is_some_and(|state| state.is_down) => {
-            format!("{name} acknowledged Ana’s write of {value} just before it crashed.")
-        }
-        (false, _) => format!("{} acknowledged Ana’s write of {value}.", subject("The")),
-    }
-}
-
-/// Says why the write of `value` got no answer by `at`.
-fn timeout_cause(value: i64, at: Tick, logs: &LogRecorder, config: &LeaderConfig) -> String {
-    let asked = logs.leader_at(at - CLIENT_TIMEOUT);
-    let name = participant_name(Participant::Server(asked));
-    let was_down = |at| logs.state(asked, at).is_some_and(|state| state.is_down);
-    let is_stored = logs.state(asked, at).is_some_and(|state| state.entries.contains(&value));
-    match (is_stored, was_down(at) || was_down(at - CLIENT_TIMEOUT)) {
-        (true, false) => format!("{name} stored it, but too few followers confirmed it. A timeout does not undo it."),
-        (true, true) => format!("{name} stored it, but crashed before it answered. A timeout does not undo it."),
-        (false, true) if was_down(at) && logs.leader_at(at) == asked => {
-            let why = if !config.has_failover {
-                "Failover is off, so no follower takes over."
-            } else if config.failover.majority && !logs.is_majority_running(at) {
-                "Too few servers are running for a majority vote."
-            } else {
-                "No follower has been elected yet."
-            };
-            format!("the leader, {name}, was down. {why}")
-        }
-        (false, true) => format!("the leader, {name}, was down."),
-        (false, false) => format!("{name} could not accept it as leader in time."),
     }
 }
 
@@ -278,15 +211,16 @@ mod tests {
     #[test]
     fn a_timeout_is_explained_by_its_cause() {
         for (more, expected) in [
-            ("acks=2&do=20 crash r2", "A stored it, but too few followers confirmed it. A timeout does not undo it."),
-            ("acks=2&do=20 crash r2", "that write timed out, but the leader, A, had stored it."),
-            ("do=25 crash r0;25 crash r1", "Too few servers are running for a majority vote."),
-            ("failover=off&do=25 crash r0;25 crash r1", "Failover is off, so no follower takes over."),
-            ("majority=off&do=25 crash r0;25 crash r1;25 crash r2", "No follower has been elected yet."),
-            ("do=25 crash r0", "timed out: the leader, A, was down."),
+            (
+                "acks=2&do=20 crash r2",
+                "and only B confirmed the 2, so Ana’s write timed out. It may still take effect.",
+            ),
+            ("acks=2&do=20 crash r2", "That write had timed out, but it was stored."),
+            ("do=25 crash r0", "A missed the 2, because it was down."),
         ] {
             let model = simulate(more, Tick(150_000));
-            let sentences: Vec<String> = (0..model.results.len()).map(|index| (model.explain)(index)).collect();
+            let sentences: Vec<String> =
+                (0..model.results.len()).map(|index| model.explain_at(index, Tick::HOUR)).collect();
             assert!(sentences.iter().any(|sentence| sentence.ends_with(expected)), "{more}: {sentences:#?}");
         }
     }
@@ -326,9 +260,10 @@ mod tests {
                     let cards = &panel.servers[server].at(at).expect("a state").cards;
                     cards.iter().flatten().any(|card| Some(card.value) == write.values[0])
                 };
-                let sentence = (model.explain)(index);
-                let named = usize::from(sentence.trim_start_matches("The leader, ").as_bytes()[0] - b'A');
-                assert!(holds(named, write.returned), "cut at {cut_ms}: {sentence}");
+                let sentence = model.explain_at(index, Tick::HOUR);
+                let named = usize::from(sentence.as_bytes()[0] - b'A');
+                let names_both = sentence.contains("both acknowledged");
+                assert!(names_both || holds(named, write.returned), "cut at {cut_ms}: {sentence}");
                 let survives = panel.servers[successor].times().any(|at| holds(successor, at));
                 assert_eq!(write.lost_at.is_none(), survives, "cut at {cut_ms}: {sentence}");
             }
@@ -345,13 +280,9 @@ mod tests {
 
     #[test]
     fn a_write_from_before_the_switch_to_synchronous_says_so() {
-        for (switch, is_late) in [("43.05ms", true), ("90ms", false)] {
-            let query = format!(
-                "live=120ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=43.1+crash+r0&set={switch}+acks=2"
-            );
-            let text =
-                crate::lab_kit::live::live_summary(&LeaderConfig::from_query(&query).0).expect("a live run").text;
-            assert_eq!(text.contains("still asynchronous"), is_late, "{text}");
-        }
+        let query = "live=120ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=43.1+crash+r0&set=43.05ms+acks=2";
+        let loss = crate::lab_kit::why::explain_query::<LeaderConfig>(query).remove(0);
+        assert_eq!(loss.moments[0].sentence, "A told Ana that the 2 was saved, without waiting for another server.");
+        assert!(loss.changes.iter().any(|change| change.notation == "acks=2" && change.verdict.prevents()));
     }
 }

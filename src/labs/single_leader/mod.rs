@@ -19,12 +19,14 @@ mod strings;
 mod tabs;
 mod theory;
 mod view;
+mod why;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
+use crate::lab_kit::why::{Explain, explain_query};
 use crate::labs::{self, EmbedOption};
 use settings::LeaderConfig;
 use yew::{Html, html};
@@ -54,6 +56,7 @@ impl LabSpec for LeaderConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
+    const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn page() -> Html {
         html! { <ClusterPage<LeaderConfig> spec={&view::PAGE} /> }

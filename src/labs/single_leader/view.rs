@@ -10,6 +10,7 @@ use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::why::why_spec;
 use crate::ui::lazy::lazy_view;
 
 cluster_spec! {
@@ -21,6 +22,7 @@ cluster_spec! {
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
+        why: Some(why_spec!(LeaderConfig, single_leader_tabs)),
     }
 }
 

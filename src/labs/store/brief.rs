@@ -15,6 +15,7 @@ use crate::content::{self, Exercise};
 use crate::lab_kit::guide::challenges::Condition;
 use crate::lab_kit::page_state::scene;
 use crate::platform::query_values::{parse_duration_in, parse_percent};
+use crate::ui::format::capitalised;
 use crate::ui::format::{pluralise, with_percent_sign};
 
 /// Parses a condition into a requirement and its text.
@@ -121,7 +122,7 @@ fn explain(
         Requirement::Available(target) => {
             let (client, available) = weaker_client(cluster, config.parts);
             let (available, target) = (words::availability(available), with_percent_sign(target.percent()));
-            words::capitalised(format!(
+            capitalised(format!(
                 "{}s succeed {available} of the time, which is below {target}.",
                 words::operation(client)
             ))

@@ -8,6 +8,7 @@ use super::frame::{Bubble, Frame};
 use super::playable::Playable;
 use super::query::TIME_MAX;
 use super::words;
+use crate::ui::format::capitalised;
 use crate::ui::format::pluralise;
 
 const LIMIT_REACHED: &str = "This run has reached its end. Press anything in the picture to carry on from here.";
@@ -43,7 +44,7 @@ pub fn caption(playable: &Playable, frame: &Frame, at: Tick, tells_all: bool) ->
 pub fn situation(epoch: &Epoch) -> String {
     match words::faults(&epoch.faults, epoch.cluster.topology()) {
         faults if faults.is_empty() => words::key_placement(epoch),
-        faults => format!("{}. {}", words::capitalised(faults), words::key_placement(epoch)),
+        faults => format!("{}. {}", capitalised(faults), words::key_placement(epoch)),
     }
 }
 

@@ -2,11 +2,13 @@
 
 use std::rc::Rc;
 
+use faultline_model::ids::OpId;
 use faultline_model::store::{Client, Epoch, Status};
 use yew::prelude::*;
 
 use super::playable::Playable;
 use super::words;
+use crate::lab_kit::why::Why;
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
 use crate::viz::cluster::history_chart::HistoryChart;
 use crate::viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
@@ -18,19 +20,26 @@ const TIME_SCALE: f64 = 1.7;
 /// More marks than fit in the chart, which scrolls with the playhead.
 const MARKS_MAX: usize = 32;
 
-/// Renders the chart up to the playhead. Selecting a mark replays its request.
-pub fn history(playable: &Playable, playhead: &Playhead) -> Html {
+/// Renders the chart up to the playhead. Selecting a mark asks why it happened, or else replays its request.
+pub fn history(playable: &Playable, playhead: &Playhead, why: &Why) -> Html {
     let at = playhead.at;
-    let n_requests = playable.requests_until(at).len();
+    let now = why.held_at.unwrap_or(at);
+    let n_requests = playable.requests_until(now).len();
     let marks = (n_requests.saturating_sub(MARKS_MAX)..n_requests).filter_map(|index| mark(playable, index));
     let model = Rc::new(LiveViewModel::new(Vec::new(), marks.collect(), Vec::new()));
-    let actions = Rc::new(playable.epochs_until(at).iter().filter_map(press).collect());
+    let actions = Rc::new(playable.epochs_until(now).iter().filter_map(press).collect());
     let on_select = {
         let model = model.clone();
         let playhead = playhead.clone();
+        let on_ask = why.on_ask.clone();
         Callback::from(move |index: usize| {
-            let Some(ClientResult { invoked, returned, .. }) = model.results.get(index) else { return };
-            playhead.request_segment(PlaySegment { from: Some(*invoked), until: Some(*returned), lasts_ms: None });
+            let Some(&ClientResult { invoked, returned, origin, .. }) = model.results.get(index) else { return };
+            match on_ask.as_ref().zip(origin) {
+                Some((on_ask, origin)) => on_ask.emit(origin),
+                None => {
+                    playhead.request_segment(PlaySegment { from: Some(invoked), until: Some(returned), lasts_ms: None })
+                }
+            }
         })
     };
     let chart = HistoryChart {
@@ -41,10 +50,12 @@ pub fn history(playable: &Playable, playhead: &Playhead) -> Html {
         is_narrow: true,
         has_wide_marks: false,
         time_scale: TIME_SCALE,
-        now: at,
+        now,
         at,
-        is_past: false,
+        is_past: at < now,
         selected: None,
+        aside: why.aside.as_deref(),
+        asks_why: why.on_ask.is_some(),
     };
     html! { <div class="store-history">{ chart.view(&on_select) }</div> }
 }
@@ -70,6 +81,8 @@ fn mark(playable: &Playable, index: usize) -> Option<(ClientResult, String)> {
         wait: None,
         lost_at: None,
         has_refusal: false,
+        goes_back: playable.goes_back(index),
+        origin: Some((0, OpId(index as u32))),
         caption: sentence.trim_end_matches('.').to_owned(),
     };
     Some((result, sentence))

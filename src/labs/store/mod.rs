@@ -31,6 +31,7 @@ mod tabs;
 mod tests;
 mod theory;
 mod view;
+mod why;
 mod words;
 mod working;
 
@@ -40,6 +41,7 @@ use super::{LabSpec, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::problem::ProblemSource;
 use crate::lab_kit::problem::entry::LabOrProblem;
+use crate::lab_kit::why::{Explain, explain_query};
 use crate::labs::{self, EmbedOption};
 use settings::StoreConfig;
 
@@ -60,6 +62,7 @@ impl LabSpec for StoreConfig {
         labs::SHARE,
     ];
     const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
+    const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn page() -> Html {
         html! { <LabOrProblem problem={&problem::PAGE}><view::StoreLab /></LabOrProblem> }

@@ -1,6 +1,8 @@
 //! A run with its pace on screen. Playback slows down while a message is inside a region, and rests after each result,
 //! so that both 2 ms and 82 ms can be watched.
 
+use faultline_model::explain::AnomalyKind;
+use faultline_model::ids::OpId;
 use faultline_model::store::{Client, Epoch, Hop, RequestRecord, Scenario, Status, StoreRun};
 use faultline_model::tick::Tick;
 
@@ -28,6 +30,12 @@ pub struct Playable {
 }
 
 impl Playable {
+    /// Returns whether the request with this index is a read that goes back without being stale.
+    pub fn goes_back(&self, index: usize) -> bool {
+        let anomaly = self.run.facts().anomaly_of(OpId(index as u32), self.end);
+        anomaly.is_some_and(|anomaly| anomaly.kind == AnomalyKind::NonMonotonicRead)
+    }
+
     /// Simulates a scenario up to `end`.
     pub fn new(scenario: &Scenario, end: Tick) -> Playable {
         let n = (end.0 / MS + 1) as usize;

@@ -9,6 +9,7 @@ use super::playable::Playable;
 use super::settings::StoreConfig;
 use super::words;
 use crate::labs::Numbers;
+use crate::ui::format::capitalised;
 use crate::ui::format::fixed;
 
 /// Describes the design at the playhead and, if the run has begun, what has happened so far.
@@ -57,7 +58,7 @@ fn design(config: &StoreConfig, Epoch { cluster, faults, .. }: &Epoch) -> Vec<St
         let received = share(cluster.n_positions(|range| range.leaving.is_some()));
         format!("Joining: {} receives {received} from {}", node_name(joiner.id), letters(members(cluster.sources())))
     }));
-    let noun = |client| words::capitalised(words::operation(client).to_owned());
+    let noun = |client| capitalised(words::operation(client).to_owned());
     lines.extend(Client::BOTH.map(|it| {
         format!("{} can {}: {}", words::client(it), words::operation(it), share(cluster.n_served(it, faults)))
     }));

@@ -21,6 +21,8 @@ use crate::lab_kit::sections::history_link;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::why::Why;
+use crate::ui::format::capitalised;
 use crate::ui::format::time_in_ms;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
@@ -42,6 +44,7 @@ pub struct StoreTabProps {
     pub playable: Rc<Playable>,
     pub playhead: Playhead,
     pub testing: Testing,
+    pub why: Why,
 }
 
 impl StoreTabProps {
@@ -99,7 +102,7 @@ fn log(props: &StoreTabProps) -> Html {
         }
     };
     let omitted = html! { <p class="hint" hidden={lines.len() <= LOG_LINES}>{ "Earlier events are left out." }</p> };
-    let chart = props.layout.is_open(Tab::Run).then(|| history(&props.playable, &props.playhead));
+    let chart = props.layout.is_open(Tab::Run).then(|| history(&props.playable, &props.playhead, &props.why));
     panel(
         "log-panel",
         LOG,
@@ -120,7 +123,7 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
         let share = format!("{} ({n_stored} of {n_positions} positions)", words::share(n_stored, n_positions));
         row(
             node_name(node.id),
-            vec![words::capitalised(words::part(node.parts()[1], cluster.topology())), tokens.join(", "), share],
+            vec![capitalised(words::part(node.parts()[1], cluster.topology())), tokens.join(", "), share],
         )
     });
     let (replication, n_zones) = (cluster.replication(), cluster.topology().n_zones());

@@ -9,6 +9,7 @@ use super::picture::rings;
 use super::scorecard::diagram_link;
 use super::words;
 use crate::lab_kit::sections::theory::{self, Chapter};
+use crate::ui::format::capitalised;
 use crate::ui::format::{probability, with_percent_sign};
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::term::with_terms;
@@ -72,7 +73,7 @@ pub fn availability(&Epoch { ref cluster, key, .. }: &Epoch, parts: PartAvailabi
     );
     let of_client = |client: Client| {
         let figure = words::availability(key_availability(cluster, client, key.position, parts));
-        let mut row = row(words::capitalised(format!("{} “{}”", words::operation(client), key.name)), vec![figure]);
+        let mut row = row(capitalised(format!("{} “{}”", words::operation(client), key.name)), vec![figure]);
         row.cells.push(diagram_link(
             cluster,
             client,

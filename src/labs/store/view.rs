@@ -21,10 +21,12 @@ use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{PageSlots, caption_of};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::page_state::{Cause, Mode, Move};
+use crate::lab_kit::why::{RunOnScreen, WhySpec, use_why, why_spec};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::memo::{memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::dynamic_text;
+use crate::viz::names::Names;
 use crate::viz::playback::transport::{Progress, transport};
 use crate::viz::playback::{Playhead, animated};
 
@@ -33,6 +35,8 @@ pub const CONTROLS: &str = "Guide and controls";
 const DESIGN_KEYS: &[&str] = &[SIZES[0], SIZES[1], SIZES[2], SIZES[3], "place", "w", "r", "node", "zone", "region"];
 
 lazy_view! { static TABS: StoreTabProps = store_tabs::load_tabs(tabs::render_tabs); }
+
+static WHY: &WhySpec<StoreConfig> = why_spec!(StoreConfig, store_tabs);
 
 /// The page's state, as of the current render.
 #[derive(Clone)]
@@ -49,6 +53,16 @@ pub fn StoreLab() -> Html {
     let (layout, tabs, testing) = (use_layout(&session), use_lazy_idle(&TABS), use_testing(&session));
     let exhibit = testing.exhibit();
     let (playable, playhead) = use_playback(&session, &exhibit);
+    let run = RunOnScreen {
+        systems: vec![playable.run.facts().clone()],
+        titles: Vec::new(),
+        names: Names::LETTERS,
+        is_live: true,
+        moves: session.config.scenario.events.iter().map(|(at, _)| *at).collect(),
+        reached: playhead.at,
+        on_hold: Callback::noop(),
+    };
+    let why = use_why(Some(WHY), &session, &layout, &playhead, run);
     let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
     let (on_press, on_set) =
         (use_stable_callback(page.handler(Page::press)), use_stable_callback(page.handler(Page::set)));
@@ -62,7 +76,8 @@ pub fn StoreLab() -> Html {
         keys: page.scenario_keys(),
         is_asking: mode.is_asking(),
         data_gb: page.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),
-        input: session.access.can_inject_faults.then(|| Input {
+        spotlight: why.spotlight.clone(),
+        input: (session.access.can_inject_faults && why.held_at.is_none()).then(|| Input {
             on_press,
             suggested: page.suggestion().map(|(_, it)| it),
             can_join: mode.goal().is_none() && !session.access.locks("join"),
@@ -83,12 +98,13 @@ pub fn StoreLab() -> Html {
         playable: playable.clone(),
         playhead: playhead.clone(),
         testing,
+        why: why.clone(),
     };
     let slots = PageSlots {
         class: "simulated store",
         aria_labels: ["The system", CONTROLS],
         fingerprint: Some(&|| session.config.run_fingerprint()),
-        caption: page.caption(playable.clone()),
+        caption: why.caption().unwrap_or_else(|| page.caption(playable.clone())),
         picture: page.picture(playable, picture),
         strip: Some(score),
         clock: Some(player),
@@ -97,7 +113,7 @@ pub fn StoreLab() -> Html {
         tabs: tabs.render(&props),
         ..PageSlots::default()
     };
-    layout.view(&session, slots)
+    layout.view(&session, why.fill(slots))
 }
 
 impl Page {

@@ -9,6 +9,7 @@ use faultline_model::store::{
 use faultline_model::tick::Tick;
 
 use super::playable::Playable;
+use crate::ui::format::capitalised;
 use crate::ui::format::{fixed_rounded_down, from_millionths, join_words, pluralise, with_percent_sign};
 
 pub fn region(region: u8) -> &'static str {
@@ -35,11 +36,6 @@ pub fn part(part: Part, topology: &Topology) -> String {
         Part::Region(itself) => region(itself).to_owned(),
         node => format!("node {node}"),
     }
-}
-
-pub fn capitalised(mut text: String) -> String {
-    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-    text
 }
 
 /// Lists nodes in the order given: `C, E and A`.
@@ -177,6 +173,9 @@ pub fn result(playable: &Playable, index: usize) -> String {
             format!("Ben got the old {value} from {by}, a stale read: Ana’s saved write had not arrived there.")
         }
         _ if is_write => format!("{by} confirmed the {value}, so Ana’s write is saved after {took}."),
+        _ if playable.goes_back(index) => {
+            format!("Ben got the older {value} from {by}, a non-monotonic read: he had already got a newer value.")
+        }
         _ => format!("Ben asked {by} for “{key}” and got the latest value, {value}, after {took}."),
     }
 }

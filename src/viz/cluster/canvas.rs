@@ -14,6 +14,7 @@ use super::instant::Instant;
 use super::labels::{self, Anchor, Label, render_labels, visible_labels};
 use super::layout::{BAND_HEIGHT, ClusterLayout, PictureStyle, Rect};
 use super::snapshot::ClusterSnapshot;
+use super::spotlight::Spotlight;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
 use super::viewpoint;
 use crate::platform::browser::IS_BROWSER;
@@ -34,6 +35,8 @@ pub struct Canvas {
     /// Whether a question about the run is open.
     pub is_asking: bool,
     pub staging: Staging,
+    /// The moment that is being explained.
+    pub spotlight: Option<Spotlight>,
 }
 
 /// How a story step presents the picture.
@@ -122,7 +125,16 @@ pub enum Press {
 impl Canvas {
     /// Creates a picture in which nothing can be pressed, with no question open.
     pub fn new(run: ClusterRun, layouts: Vec<Rc<ClusterLayout>>, label: &'static str, overlay: Overlay) -> Canvas {
-        Canvas { run, layouts, label, overlay, input: None, is_asking: false, staging: Staging::default() }
+        Canvas {
+            run,
+            layouts,
+            label,
+            overlay,
+            input: None,
+            is_asking: false,
+            staging: Staging::default(),
+            spotlight: None,
+        }
     }
 
     pub fn instant(&self, at: Tick) -> Instant<'_> {
@@ -225,7 +237,10 @@ impl Canvas {
         }
         let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
         let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
-        let labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), layout, &snapshot, &speeches);
+        let mut labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), layout, &snapshot, &speeches);
+        if let Some(spotlight) = &self.spotlight {
+            labels = if spotlight.system == index { spotlight.labels(&labels) } else { Vec::new() };
+        }
         clear_notes_under_labels(&mut snapshot, &labels, layout);
         let snapshot = Rc::new(snapshot);
         let has_band = layout.is_lane && !self.title(index).is_empty();
@@ -241,16 +256,30 @@ impl Canvas {
         // Nothing can be pressed in a prerendered page.
         let input = self.input.as_ref().filter(|_| IS_BROWSER);
         let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, panel.replay.is_some()));
-        let layers = html! {
+        let band = has_band.then(|| title_band(self.title(index), layout));
+        let mut own = html! { <><g>{ for band }</g><g>{ for annotations }</g><g>{ overlay }</g></> };
+        // A lab's own parts, such as its logs, are evidence, so a spotlight leaves them lit.
+        let lit = self.spotlight.as_ref().filter(|spotlight| spotlight.system == index);
+        let lit = lit.map(|spotlight| (spotlight, std::mem::take(&mut own)));
+        let drawing = html! {
             <>
                 { memo((layout.clone(), snapshot), |(layout, snapshot)| draw::topology(layout, snapshot)) }
-                <g>{ for has_band.then(|| title_band(self.title(index), layout)) }</g>
-                <g>{ for annotations }</g>
-                <g>{ overlay }</g>
+                { own }
                 { messages.unwrap_or_else(|| draw::messages(panel, layout, at)) }
                 { memo((layout.clone(), utterances), |(layout, utterances)| draw::clients_saying(layout, utterances)) }
+            </>
+        };
+        let drawing = match lit {
+            Some((spotlight, own)) => html! { <g>{ spotlight.apply(layout, drawing) }{ own }</g> },
+            None if self.spotlight.is_some() => html! { <g class="unlit">{ drawing }</g> },
+            None => drawing,
+        };
+        let is_interactive = is_interactive && self.spotlight.is_none();
+        let layers = html! {
+            <>
+                { drawing }
                 <g>{ for hit_layer }</g>
-                { memo((layout.clone(), labels), move |(layout, labels)| render_labels(labels, layout, is_interactive)) }
+                { memo((layout.clone(), labels, is_interactive), |(layout, labels, is_interactive)| render_labels(labels, layout, *is_interactive)) }
             </>
         };
         (layers, is_divided)

@@ -2,11 +2,12 @@
 
 use faultline_model::tick::Tick;
 
-use super::actions::{DescribeChange, UserActionKind, describe_action_among, is_fault};
+use super::actions::{DescribeChange, UserAction, UserActionKind, is_fault};
 use super::draw::participant_name;
 use super::instant::Instant;
 use super::requests::{RequestKind, RequestSpan};
 use super::view_model::{ClientResult, ClusterRun, OpStatus, Participant};
+use crate::viz::wording::Narrate;
 
 /// How many of the latest results may still be the subject of the caption.
 const N_RECENT: usize = 8;
@@ -24,57 +25,119 @@ pub struct CaptionOptions {
     pub explains_every_result: bool,
     /// Whether the latest result takes precedence over an earlier problem, because a question is about it.
     pub prefers_latest: bool,
+    /// Words the cause of a result, once its code has loaded.
+    pub narrate: Option<Narrate>,
 }
 
-/// Returns the caption. A result is its subject only while a bubble shows that result, and a problem takes precedence.
-pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
-    let (ClusterRun { model, actions, .. }, at, results) = (instant.run, instant.at, instant.results());
-    let action = actions.iter().rev().find(|action| action.at <= at);
-    let acted_at = action.map_or(Tick::ZERO, |action| action.at);
-    let recent = || (results.len().saturating_sub(N_RECENT)..results.len()).rev();
-    let narration = model.panels.first().and_then(|panel| panel.narration.entry_at(at));
-    let narration = narration.filter(|(from, text)| *from >= acted_at && !text.is_empty());
-    let since = narration.map_or(acted_at, |(from, _)| *from);
-    // A sentence that comes with a result goes with it.
-    let narrated = || recent().map(|nth| &results[nth]).filter(|result| result.returned == since);
-    let is_retired =
-        narration.is_some() && narrated().next().is_some() && !narrated().any(|result| instant.is_current(result));
-    let after: Vec<usize> = recent().take_while(|nth| results[*nth].returned > since).collect();
-    let current = |matches: fn(&ClientResult) -> bool| {
-        after.iter().copied().find(|nth| matches(&results[*nth]) && instant.is_current(&results[*nth]))
-    };
-    let follows_results = options.explains_every_result || after.iter().any(|nth| is_problem(&results[*nth]));
-    let subject = recent()
-        .find(|nth| results[*nth].lost_at >= Some(acted_at) && instant.is_loss_current(&results[*nth]))
-        .or_else(|| current(|_| true).filter(|_| options.prefers_latest))
-        .or_else(|| current(|result| result.status == OpStatus::Anomaly))
-        .or_else(|| current(is_problem))
-        .or_else(|| after.first().copied().filter(|nth| follows_results && instant.is_current(&results[*nth])));
-    if let Some(subject) = subject {
-        let result = &results[subject];
-        let went_wrong = is_problem(result) || result.lost_at.is_some_and(|lost_at| lost_at <= at);
-        let mut meanwhile = actions.iter().filter(|action| result.invoked < action.at && action.at <= at);
-        let is_early = went_wrong && meanwhile.any(|action| matches!(action.kind, UserActionKind::Set(..)));
-        return model.explain_at(subject, at) + if is_early { EARLY } else { "" };
-    }
-    if let Some(request) = instant.latest_pending().filter(|_| is_retired || follows_results && !after.is_empty()) {
-        return describe_request(request);
-    }
-    match (narration.filter(|_| !is_retired), action.map(|action| &action.kind)) {
-        (Some((_, text)), _) => text.clone(),
-        (None, None) => options.hint.to_owned(),
-        (None, Some(UserActionKind::Set(key, value))) => (options.describe_change)(key, value).0,
-        (None, Some(UserActionKind::Step(action))) => {
-            let is_calm = after.len() > 3 && !after.iter().any(|nth| is_problem(&results[*nth]));
-            let mut later = results.iter().rev().take_while(|result| result.returned > acted_at);
-            let more = match is_calm {
-                false => "",
-                true if later.any(is_problem) => " The latest requests have succeeded.",
-                true if is_fault(action) => " So far, no later request has failed.",
-                true => "",
-            };
-            format!("{}{more}", describe_action_among(model.server_names(), action))
+/// What a caption is about.
+enum Subject<'a> {
+    /// The result with this index.
+    Result(usize),
+    Request(&'a RequestSpan),
+    Narration(&'a str),
+    /// The user's latest action.
+    Action(&'a UserAction),
+    Nothing,
+}
+
+/// How much a result deserves the caption, with the most first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Gravity {
+    Anomaly,
+    Failure,
+    Success,
+}
+
+impl Gravity {
+    fn of(result: &ClientResult) -> Gravity {
+        match result.status {
+            OpStatus::Anomaly => Gravity::Anomaly,
+            _ if result.goes_back => Gravity::Anomaly,
+            OpStatus::Failed => Gravity::Failure,
+            OpStatus::Ok if result.has_refusal => Gravity::Failure,
+            OpStatus::Ok => Gravity::Success,
         }
+    }
+}
+
+/// Returns the caption.
+pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
+    let ClusterRun { model, actions, .. } = instant.run;
+    let at = instant.at;
+    match subject(instant, options) {
+        Subject::Result(index) => {
+            let result = &model.results[index];
+            let mut meanwhile = actions.iter().filter(|action| result.invoked < action.at && action.at <= at);
+            let has_new_settings = meanwhile.any(|action| matches!(action.kind, UserActionKind::Set(..)));
+            let is_early = has_new_settings && (is_problem(result) || result.is_lost(at));
+            model.explain_with(index, at, options.narrate) + if is_early { EARLY } else { "" }
+        }
+        Subject::Request(request) => describe_request(request),
+        Subject::Narration(text) => text.to_owned(),
+        Subject::Action(action) => action.describe(model, options.describe_change) + aftermath(instant, action),
+        Subject::Nothing => options.hint.to_owned(),
+    }
+}
+
+/// Chooses the subject. A result is one only while a bubble shows it, and the gravest of those comes first.
+fn subject<'a>(instant: &Instant<'a>, options: &CaptionOptions) -> Subject<'a> {
+    let results = instant.results();
+    let action = instant.run.actions.iter().rfind(|action| action.at <= instant.at);
+    let acted_at = action.map_or(Tick::ZERO, |action| action.at);
+    let is_new_loss = |nth: &usize| results[*nth].lost_at >= Some(acted_at) && instant.is_loss_current(&results[*nth]);
+    if let Some(index) = recent(instant, None).find(is_new_loss) {
+        return Subject::Result(index);
+    }
+    let narration = narration(instant, acted_at);
+    let since = narration.map_or(acted_at, |(from, _)| *from);
+    let follows_results =
+        options.explains_every_result || recent(instant, Some(since)).any(|nth| is_problem(&results[nth]));
+    let mut current = recent(instant, Some(since)).filter(|nth| instant.is_current(&results[*nth]));
+    let gravest =
+        if options.prefers_latest { current.next() } else { current.min_by_key(|nth| Gravity::of(&results[*nth])) };
+    let is_told = |nth: &usize| {
+        options.prefers_latest || is_problem(&results[*nth]) || follows_results && nth + 1 == results.len()
+    };
+    if let Some(index) = gravest.filter(is_told) {
+        return Subject::Result(index);
+    }
+    // A sentence that comes with a result goes with it.
+    let mut narrated =
+        recent(instant, None).map(|nth| &results[nth]).filter(|result| result.returned == since).peekable();
+    let is_retired =
+        narration.is_some() && narrated.peek().is_some() && !narrated.any(|result| instant.is_current(result));
+    let has_moved_on = is_retired || follows_results && recent(instant, Some(since)).next().is_some();
+    match (instant.latest_pending(), narration) {
+        (Some(request), _) if has_moved_on => Subject::Request(request),
+        (_, Some((_, text))) if !is_retired => Subject::Narration(text),
+        _ => action.map_or(Subject::Nothing, Subject::Action),
+    }
+}
+
+/// Returns the indices of the latest results that returned `after` a time, newest first.
+fn recent<'a>(instant: &Instant<'a>, after: Option<Tick>) -> impl Iterator<Item = usize> + use<'a> {
+    let results = instant.results();
+    (0..results.len()).rev().take(N_RECENT).take_while(move |nth| Some(results[*nth].returned) > after)
+}
+
+/// Returns the lab's own sentence with its time, unless that is before `since`.
+fn narration<'a>(instant: &Instant<'a>, since: Tick) -> Option<&'a (Tick, String)> {
+    let entry = instant.run.model.panels.first()?.narration.entry_at(instant.at);
+    entry.filter(|(from, text)| *from >= since && !text.is_empty())
+}
+
+/// Says how the requests have fared since a fault or a repair, once several in a row have succeeded.
+fn aftermath(instant: &Instant, action: &UserAction) -> &'static str {
+    let UserActionKind::Step(step) = &action.kind else { return "" };
+    let results = instant.results();
+    let since = narration(instant, action.at).map_or(action.at, |(from, _)| *from);
+    let is_calm =
+        recent(instant, Some(since)).count() > 3 && !recent(instant, Some(since)).any(|nth| is_problem(&results[nth]));
+    let mut later = results.iter().rev().take_while(|result| result.returned > action.at);
+    match is_calm {
+        true if later.any(is_problem) => " The latest requests have succeeded.",
+        true if is_fault(step) => " So far, no later request has failed.",
+        _ => "",
     }
 }
 
@@ -88,7 +151,7 @@ fn describe_request(request: &RequestSpan) -> String {
 }
 
 fn is_problem(result: &ClientResult) -> bool {
-    result.status != OpStatus::Ok || result.has_refusal
+    Gravity::of(result) != Gravity::Success
 }
 
 #[cfg(test)]
@@ -114,6 +177,8 @@ mod tests {
             wait: None,
             lost_at: None,
             has_refusal: false,
+            goes_back: false,
+            origin: None,
             caption: String::new(),
         };
         (result, format!("result at {returned_ms}"))
@@ -124,6 +189,7 @@ mod tests {
         describe_change: |_, _| (String::new(), String::new()),
         explains_every_result: false,
         prefers_latest: false,
+        narrate: None,
     };
 
     #[test]

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::action_markers::{Marker, arrange};
 use super::actions::{DescribeChange, UserAction, UserActionKind};
 use super::draw::coord;
-use super::view_model::{Band, ClientResult, LiveViewModel, OpStatus};
+use super::view_model::{Band, ClientResult, LiveViewModel, NEVER, OpStatus};
 use crate::platform::browser;
 use crate::ui::icon;
 use crate::ui::memo::{Deferred, Memo, memo};
@@ -52,6 +52,56 @@ pub struct HistoryChart<'a> {
     pub is_past: bool,
     /// Index of the selected result.
     pub selected: Option<usize>,
+    /// What takes the place of the last row.
+    pub aside: Option<&'a Aside>,
+    /// Whether selecting a mark asks why it happened. Otherwise it only replays the request.
+    pub asks_why: bool,
+}
+
+/// A row that belongs to an explanation.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Aside {
+    /// The times of its moments, and the index of the one on screen.
+    Moments(Vec<Tick>, usize),
+    /// One client's results before a change.
+    Before(Vec<ClientResult>),
+}
+
+impl Aside {
+    fn label(&self) -> &'static str {
+        match self {
+            Aside::Moments(..) => "Why",
+            Aside::Before(_) => "Before",
+        }
+    }
+
+    fn view(&self, geometry: &ChartGeometry, row: usize) -> Html {
+        let y = geometry.row_height * (row as f64 + 0.5) + 3.0;
+        let mut free_from = geometry.left + 1.0;
+        let mut place = |at: Tick, width: f64| {
+            let left = (geometry.x(at) - width).max(free_from);
+            free_from = left + width + 1.0;
+            format!("translate({} {})", coord(left + width / 2.0), coord(y))
+        };
+        let content: Html = match self {
+            Aside::Moments(times, current) => {
+                let pin = |(nth, at): (usize, &Tick)| {
+                    let class = classes!("pin", (nth == *current).then_some("current"));
+                    html! { <g {class} transform={place(*at, 21.0)}><circle r="10" /><text y="5">{ nth + 1 }</text></g> }
+                };
+                times.iter().enumerate().map(pin).collect()
+            }
+            Aside::Before(results) => {
+                let mark = |result: &ClientResult| {
+                    let width = if result.values[1].is_some() { 34.0 } else { geometry.mark_size };
+                    let class = classes!("mark", mark_class(result, NEVER));
+                    html! { <g {class} transform={place(result.returned, width)}>{ face(result, width, NEVER, geometry) }</g> }
+                };
+                results.iter().map(mark).collect()
+            }
+        };
+        html! { <g class="aside" aria-hidden="true">{ content }</g> }
+    }
 }
 
 impl ChartGeometry {
@@ -111,7 +161,8 @@ impl HistoryChart<'_> {
     pub fn view(&self, on_select: &Callback<usize>) -> Html {
         let geometry = ChartGeometry::new(self.is_narrow, self.has_wide_marks, self.time_scale, self.rows.len());
         let geometry = geometry.zoomed(self.actions, self.now);
-        let n_actions = self.actions.iter().take_while(|entry| entry.at <= self.now).count();
+        let n_actions = self.actions.iter().take_while(|entry| entry.at <= self.now && self.aside.is_none()).count();
+        let asks_why = self.asks_why;
         let scroll = geometry.scroll_offset(self, &self.actions[..n_actions]);
         let height = geometry.row_height * self.rows.len() as f64 + 8.0;
         let playhead_x = geometry.x(self.at) - scroll;
@@ -124,7 +175,7 @@ impl HistoryChart<'_> {
             .count();
         let bucket = (scroll / 60.0) as u32;
         let memo_key = format!(
-            "{n_results} {n_lost} {n_actions} {bucket} {} {:?} {} {:p} {:p}",
+            "{n_results} {n_lost} {n_actions} {asks_why} {bucket} {} {:?} {} {:p} {:p}",
             geometry.per_ms.to_bits(),
             self.selected,
             self.is_narrow,
@@ -146,7 +197,7 @@ impl HistoryChart<'_> {
                 html! {
                     <g>
                         { for markers.iter().take_while(|marker| marker.left < visible_range.1).map(action) }
-                        { marks(&model, now, &geometry, is_wide, selected, &inside, &on_select) }
+                        { marks(&model, now, &geometry, is_wide, selected, &inside, &Selector { on_select: on_select.clone(), asks_why }) }
                     </g>
                 }
             })
@@ -156,6 +207,7 @@ impl HistoryChart<'_> {
         let shift = 0.0 - scroll % second;
         let row = |(at, name): (usize, &&'static str)| {
             let y = geometry.row_height * (at as f64 + 0.5) + 8.0;
+            let name = &self.aside.filter(|_| at + 1 == self.rows.len()).map_or(*name, Aside::label);
             if self.is_narrow {
                 short_label(name, y)
             } else {
@@ -164,7 +216,7 @@ impl HistoryChart<'_> {
         };
         html! {
             <svg class="paper" viewBox={format!("0 0 {} {}", coord(geometry.width), coord(height))} role="group"
-                aria-label="History of requests. Press a mark to replay it.">
+                aria-label={format!("History of requests. Press a mark to {}.", if asks_why { "ask why" } else { "replay it" })}>
                 <defs>
                     <pattern id="chart" width={coord(second)} height={coord(geometry.row_height)} x={coord(geometry.left + shift)} y="3"
                         patternUnits="userSpaceOnUse">
@@ -178,6 +230,7 @@ impl HistoryChart<'_> {
                         render_band(key, band, self.now, &geometry, scroll)
                     }) }</g>
                     <Memo {memo_key} view={marks} deferred={DEFERRED} />
+                    <g>{ for self.aside.map(|aside| aside.view(&geometry, self.rows.len() - 1)) }</g>
                 </g>
                 <rect class="label-back" width={coord(geometry.left)} height={coord(height)} />
                 <path class="edge" d={format!("M{} 0V{}", coord(geometry.left), coord(height))} />
@@ -261,6 +314,13 @@ pub fn action_icon(action: &Action) -> &'static str {
     }
 }
 
+/// What selecting a mark does.
+#[derive(Clone)]
+struct Selector {
+    on_select: Callback<usize>,
+    asks_why: bool,
+}
+
 /// Renders a mark for each visible client result.
 fn marks(
     model: &Rc<LiveViewModel>,
@@ -269,12 +329,12 @@ fn marks(
     is_wide: bool,
     selected: Option<usize>,
     inside: &dyn Fn(Tick) -> bool,
-    on_select: &Callback<usize>,
+    selector: &Selector,
 ) -> Html {
     let visible: Vec<usize> = (0..model.n_results(now)).filter(|at| inside(model.results[*at].returned)).collect();
     let active = selected.filter(|at| visible.contains(at)).or(visible.last().copied());
     let onkeydown = {
-        let (model, on_select) = (model.clone(), on_select.clone());
+        let (model, on_select) = (model.clone(), selector.on_select.clone());
         Callback::from(move |event: KeyboardEvent| on_key(&event, &model, now, &on_select))
     };
     // An early mark would be cut off by the row's label.
@@ -286,9 +346,9 @@ fn marks(
         let free_from = &mut free_from[usize::from(result.row)];
         let span = mark_span((result, next.map(|next| &model.results[next])), geometry, is_wide, *free_from);
         *free_from = span.0 + span.1 / 2.0 + 1.0;
-        let (model, geometry, on_select) = (model.clone(), *geometry, on_select.clone());
-        let view = memo((Rc::as_ptr(&model), span, flags, geometry), move |_| {
-            mark(at, &model.results[at], span, now, &geometry, (active, selected), &on_select)
+        let (model, geometry, selector) = (model.clone(), *geometry, selector.clone());
+        let view = memo((Rc::as_ptr(&model), span, flags, geometry, selector.asks_why), move |_| {
+            mark(at, &model.results[at], span, now, &geometry, (active, selected), &selector)
         });
         html! { <key={at}>{ view }</> }
     };
@@ -327,19 +387,37 @@ fn mark(
     now: Tick,
     geometry: &ChartGeometry,
     (active, selected): (Option<usize>, Option<usize>),
-    on_select: &Callback<usize>,
+    selector: &Selector,
 ) -> Html {
+    let y = geometry.row_height * (f64::from(result.row) + 0.5) + 3.0;
+    let onclick = selector.on_select.reform(move |_: MouseEvent| at);
+    let offer = if selector.asks_why && result.origin.is_some() { "Why?" } else { "Replay this moment." };
+    html! {
+        <g class={classes!("mark", mark_class(result, now), (selected == Some(at)).then_some("picked"))} role="button"
+            data-mark={at.to_string()} tabindex={if active == Some(at) { "0" } else { "-1" }}
+            aria-label={format!("{}. {offer}", result.caption_at(now))} {onclick}
+            transform={format!("translate({} {})", coord(x), coord(y))}>
+            <rect class="reach" x={coord(-width / 2.0 - 4.0)} y={coord(-geometry.row_height / 2.0)}
+                width={coord(width + 8.0)} height={coord(geometry.row_height)} />
+            { face(result, width, now, geometry) }
+        </g>
+    }
+}
+
+fn mark_class(result: &ClientResult, now: Tick) -> &'static str {
+    match result.status {
+        _ if result.is_lost(now) => "wrong gone",
+        _ if result.is_anomaly(now) => "wrong",
+        OpStatus::Failed => "none",
+        _ => "fine",
+    }
+}
+
+/// Renders a mark around the origin.
+fn face(result: &ClientResult, width: f64, now: Tick, geometry: &ChartGeometry) -> Html {
     let size = geometry.mark_size;
     let values: Vec<i64> = result.values.iter().copied().flatten().collect();
-    let y = geometry.row_height * (f64::from(result.row) + 0.5) + 3.0;
-    let is_lost = result.lost_at.is_some_and(|lost_at| lost_at <= now);
-    let kind = match result.status {
-        _ if is_lost => "wrong gone",
-        OpStatus::Anomaly => "wrong",
-        OpStatus::Failed => "none",
-        OpStatus::Ok => "fine",
-    };
-    let onclick = on_select.reform(move |_: MouseEvent| at);
+    let is_lost = result.is_lost(now);
     let half = coord(-size / 2.0);
     let inside = match (result.status, &values[..]) {
         (OpStatus::Failed, []) => html! { <path d="M-5-5 5 5M5-5-5 5" /> },
@@ -356,17 +434,12 @@ fn mark(
     };
     let tear = format!("M{} 8-4 2 2-1 {}-9", coord(-size / 2.0 - 2.0), coord(size / 2.0 + 2.0));
     html! {
-        <g class={classes!("mark", kind, (selected == Some(at)).then_some("picked"))} role="button"
-            data-mark={at.to_string()} tabindex={if active == Some(at) { "0" } else { "-1" }}
-            aria-label={format!("{}. Replay this moment.", result.caption_at(now))} {onclick}
-            transform={format!("translate({} {})", coord(x), coord(y))}>
-            <rect class="reach" x={coord(-width / 2.0 - 4.0)} y={coord(-geometry.row_height / 2.0)}
-                width={coord(width + 8.0)} height={coord(geometry.row_height)} />
+        <>
             <rect class="face" x={coord(-width / 2.0)} y={half} width={coord(width)} height={coord(size)} rx="2" />
             { inside }
             <path class="tear" d={if is_lost { tear } else { String::new() }} />
             <path class="away" d={if result.has_refusal && result.status != OpStatus::Failed { "M16-14 24-6M24-14 16-6" } else { "" }} />
-        </g>
+        </>
     }
 }
 

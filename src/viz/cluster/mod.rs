@@ -28,5 +28,6 @@ pub mod requests;
 pub mod rift;
 pub mod seats;
 pub mod snapshot;
+pub mod spotlight;
 pub mod view_model;
 mod viewpoint;

@@ -5,6 +5,8 @@
 use std::any::Any;
 use std::rc::Rc;
 
+use faultline_model::explain::RunFacts;
+use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
 
 use super::actions::UserAction;
@@ -14,6 +16,7 @@ use super::labels::{self, Label, Term};
 use super::layout::ClusterLayout;
 use super::requests::Requests;
 use crate::viz::time_order::sort_by_time;
+use crate::viz::wording::{Narrate, narrate};
 
 /// A client or server in the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -148,6 +151,8 @@ pub enum SecondLine {
     #[default]
     None,
     ShouldBe(i64),
+    /// The newer value that the client had already read.
+    After(i64),
 }
 
 /// The outcome of an operation from the client's point of view.
@@ -174,9 +179,13 @@ pub struct ClientResult {
     pub wait: Option<Tick>,
     /// When this acknowledged write was found to be lost.
     pub lost_at: Option<Tick>,
-    /// Whether another client was refused in the meantime.
+    /// Whether the request was refused. In a bank's month, whether any request failed.
     pub has_refusal: bool,
-    /// Text alternative of the mark.
+    /// Whether a read that is not stale returned an older value than had already been read.
+    pub goes_back: bool,
+    /// The index of its system and its operation, if that system has facts.
+    pub origin: Option<(usize, OpId)>,
+    /// Text alternative of the mark, without a later loss.
     pub caption: String,
 }
 
@@ -271,6 +280,8 @@ pub struct Panel {
     pub time_scale: u64,
     /// The servers' names in captions; empty for letters.
     pub server_names: &'static [&'static str],
+    /// The run's anomalies and their causes, if its protocol can tell them.
+    pub facts: Option<Rc<RunFacts>>,
     /// Data for the lab's overlay.
     pub lab_data: LabData,
     /// A finished run, which supplies whichever of `servers`, `hops` and `speech` is empty.
@@ -325,6 +336,10 @@ pub struct ClusterRun {
 /// The `Trace` of any protocol.
 pub type AnyTrace = Rc<dyn std::any::Any>;
 
+/// Explains the result with the given index in a sentence. Returns `None` if there is nothing to add to its caption,
+/// or if that needs a narrator which has not loaded.
+pub type ExplainResult = Rc<dyn Fn(usize, Option<Narrate>) -> Option<String>>;
+
 /// Everything that live mode displays about a run.
 #[derive(Clone)]
 pub struct LiveViewModel {
@@ -332,8 +347,7 @@ pub struct LiveViewModel {
     /// Sorted by response time.
     pub results: Vec<ClientResult>,
     pub bands: Vec<Band>,
-    /// Explains the result with the given index in a sentence.
-    pub explain: Rc<dyn Fn(usize) -> String>,
+    pub explain: ExplainResult,
     /// The traces of a live run, from which its lab computes the fingerprint.
     pub traces: Vec<AnyTrace>,
 }
@@ -347,7 +361,7 @@ impl LiveViewModel {
             panels,
             results,
             bands: Vec::new(),
-            explain: Rc::new(move |index| explanations[index].clone()),
+            explain: Rc::new(move |index, _| Some(explanations[index].clone())),
             traces,
         }
     }
@@ -357,12 +371,22 @@ impl LiveViewModel {
         self.panels.first().map_or(&[], |panel| panel.server_names)
     }
 
+    /// Returns the facts of each system, or none if the run cannot be explained.
+    pub fn facts(&self) -> Vec<Rc<RunFacts>> {
+        self.panels.iter().filter_map(|panel| panel.facts.clone()).collect()
+    }
+
     /// Explains a result without giving away a loss that happens after `at`.
     pub fn explain_at(&self, index: usize, at: Tick) -> String {
-        match &self.results[index] {
-            result if result.lost_at.is_some_and(|lost_at| at < lost_at) => format!("{}.", result.caption_at(at)),
-            _ => (self.explain)(index),
-        }
+        self.explain_with(index, at, Some(narrate))
+    }
+
+    /// Like [`Self::explain_at`], for a lab's first chunk. It only states the result until `narrate` has loaded.
+    pub fn explain_with(&self, index: usize, at: Tick, narrate: Option<Narrate>) -> String {
+        let result = &self.results[index];
+        let is_premature = result.lost_at.is_some_and(|lost_at| at < lost_at);
+        let explanation = if is_premature { None } else { (self.explain)(index, narrate) };
+        explanation.unwrap_or_else(|| format!("{}.", result.caption_at(at)))
     }
 
     /// Returns how many operations have returned by `at`.
@@ -371,18 +395,19 @@ impl LiveViewModel {
     }
 }
 
-/// The ending of a lost write's [`ClientResult::caption`].
-pub const THEN_LOST: &str = ", and then lost";
-
 impl ClientResult {
-    /// Returns the caption without a loss that happens after `at`.
-    pub fn caption_at(&self, at: Tick) -> &str {
-        self.caption.strip_suffix(THEN_LOST).filter(|_| !self.is_anomaly(at)).unwrap_or(&self.caption)
+    /// Returns the caption, with the write's loss if that is known at `at`.
+    pub fn caption_at(&self, at: Tick) -> String {
+        format!("{}{}", self.caption, if self.is_lost(at) { ", and then lost" } else { "" })
+    }
+
+    pub fn is_lost(&self, at: Tick) -> bool {
+        self.lost_at.is_some_and(|lost_at| lost_at <= at)
     }
 
     /// Returns whether the result is known to be an anomaly or a lost write at `at`.
     pub fn is_anomaly(&self, at: Tick) -> bool {
-        self.status == OpStatus::Anomaly || self.lost_at.is_some_and(|lost_at| lost_at <= at)
+        self.status == OpStatus::Anomaly || self.goes_back || self.is_lost(at)
     }
 }
 

@@ -70,6 +70,8 @@ pub struct PlaybackClock {
     requested: Cell<Option<PlaySegment>>,
     /// The end and speed of the segment being played.
     segment: Cell<Option<(Tick, u64)>>,
+    /// A time at which playback pauses, if the callback agrees then. It lasts until the next render.
+    pub breakpoint: RefCell<Option<(Tick, Callback<(), bool>)>>,
     on_rest: RefCell<Callback<Tick>>,
     rest_timer: RefCell<Option<Timeout>>,
     frame: Cell<Option<i32>>,
@@ -106,6 +108,7 @@ impl PlaybackClock {
             self.at.set(at);
         }
         self.on_rest.borrow_mut().clone_from(on_rest);
+        self.breakpoint.take();
         self.frame_callbacks.borrow_mut().clear();
         self.paint_callbacks.borrow_mut().clear();
         // Evict the entries that the last render did not use.
@@ -322,9 +325,11 @@ impl PlaybackClock {
         let next =
             if self.is_reduced_motion.get() { self.next_discrete(at, passed_ms) } else { self.next(at, passed_ms) }
                 .min(end);
-        self.at.set(next);
+        let breakpoint = self.breakpoint.borrow().clone();
+        let stop = breakpoint.filter(|(stop, may_pause)| at < *stop && *stop <= next && may_pause.emit(()));
+        self.at.set(stop.as_ref().map_or(next, |(stop, _)| *stop));
         self.run_frame_callbacks();
-        if next >= end {
+        if next >= end || stop.is_some() {
             self.pause();
             self.redraw();
             return self.settle();

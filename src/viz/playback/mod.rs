@@ -129,6 +129,11 @@ impl Playhead {
         self.clock.cached(name, make)
     }
 
+    /// Pauses playback when it reaches `at`, if `may_pause` agrees then. It must be set again on each render.
+    pub fn pause_at(&self, at: Tick, may_pause: Callback<(), bool>) {
+        self.clock.breakpoint.replace(Some((at, may_pause)));
+    }
+
     /// Returns the current position, which may be newer than the last render.
     pub fn now(&self) -> Tick {
         self.clock.at.get()

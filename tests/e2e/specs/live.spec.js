@@ -120,8 +120,8 @@ test("the keyboard crashes and restarts a server, inspects the history and undoe
   await page.keyboard.press("Enter");
   await expect(live.button("Crash B")).toBeFocused();
   await live.historyTabStop.press("Enter");
-  await expect(button("Back to now")).toBeVisible();
-  await button("Back to now").click();
+  await expect(button("Keep playing")).toBeFocused();
+  await page.keyboard.press("Enter");
   await live.button("Crash B").press("Control+z");
   await expect(live.button("Restart B")).toBeAttached();
 });

@@ -4,8 +4,8 @@
 //! `FAULTLINE_LAW_FACTOR=50` multiplies the number of cases. docs/validation.md lists the laws.
 
 mod case;
-mod faults;
-mod generate;
+pub mod faults;
+pub mod generate;
 mod mechanisms;
 mod performance;
 mod reachability;

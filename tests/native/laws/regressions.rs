@@ -101,12 +101,22 @@ fn the_end_of_a_run_is_not_the_end_of_time() {
 
 #[test]
 fn a_bad_result_is_blamed_on_its_own_cause() {
-    check("multi_leader", "live=on&do=0 slow r0 15", &["it was delayed. It arrived later"], &["skew"]);
+    check("multi_leader", "live=on&do=0 slow r0 15", &["Ana sent the 1 first, but it was delayed"], &["skew"]);
     let repaired = "live=400ms&followers=0&between=0s&lat=10ms\
                     &do=156.1 partition r0 | r1;230.1 crash r1;322.2 restart r1;322.3 heal r0 | r1";
-    check("multi_leader", repaired, &["so A missed the 12", "Cleo’s 18 is lost"], &["missed the 18"]);
+    check(
+        "multi_leader",
+        repaired,
+        &["A missed the 12, because the network was partitioned", "Cleo’s 18 is lost"],
+        &["missed the 18"],
+    );
     let query = "live=on&workload=value&do=0 crash r0;90 restart r0;90 partition r0 > c0";
-    check("cap", query, &["AP did not confirm Ana’s write, because the link to S1 was cut"], &["ask the others"]);
+    check(
+        "cap",
+        query,
+        &["AP: Ana’s write of 3 timed out. The reply from S1 did not arrive, because its link to Ana was cut"],
+        &["ask the others"],
+    );
 }
 
 #[test]

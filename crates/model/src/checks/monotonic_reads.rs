@@ -39,18 +39,29 @@ pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
     Verdict::new(Property::MonotonicReads, n_checked, found)
 }
 
+/// Returns each read that returned an older value than another client's earlier read, with that read: a new-old inversion.
+pub(crate) fn inversions(write_order: &WriteOrder<'_>) -> Vec<[OpId; 2]> {
+    let reads: Vec<&Operation> = write_order.operations.iter().filter(|operation| has_read(operation)).collect();
+    if reads.iter().all(|read| read.client == reads[0].client) {
+        return Vec::new();
+    }
+    let inversion = |(i, read): (usize, &&Operation)| {
+        let is_earlier =
+            |other: &&Operation| other.client != read.client && other.key == read.key && is_before(other, read);
+        let earlier: Vec<&Operation> = reads[..i].iter().copied().filter(is_earlier).collect();
+        Some([read.id, newer_read(write_order, read, &earlier)?.id])
+    };
+    reads.iter().enumerate().filter_map(inversion).collect()
+}
+
 /// Returns the last earlier read that returned the newest write that `read` missed.
 pub(super) fn newer_read<'a>(
     write_order: &WriteOrder<'a>,
     read: &Operation,
     earlier: &[&'a Operation],
 ) -> Option<&'a Operation> {
-    let mut known: Vec<&Operation> = Vec::new();
-    for write in earlier.iter().flat_map(|other| other.outcome.seen()).filter_map(|seen| write_order.get(seen.write)) {
-        if !known.iter().any(|other| other.id == write.id) {
-            known.push(write);
-        }
-    }
+    let seen = earlier.iter().flat_map(|other| other.outcome.seen());
+    let known: Vec<&Operation> = seen.filter_map(|seen| write_order.get(seen.write)).collect();
     let missed = write_order.missed(read.outcome.seen(), &known)?;
     earlier.iter().rev().copied().find(|other| other.outcome.seen().iter().any(|seen| seen.write == missed.id))
 }

@@ -14,7 +14,7 @@ pub enum AnomalyKind {
     /// Split brain: two servers acknowledged writes as leader.
     TwoLeaders,
     StaleRead,
-    /// A read that goes back, but is not stale.
+    /// A read that is not stale, but older than an earlier read: its own client's, or another's (a new-old inversion).
     NonMonotonicRead,
     /// A read that returned siblings.
     Conflict,
@@ -62,7 +62,7 @@ pub struct Anomaly {
     pub op: OpId,
     /// The write that a stale read missed, the earlier read that saw more, or the other leader's write.
     pub witness: Option<OpId>,
-    /// Whether the read returned an older value than its client had already read.
+    /// Whether the read returned an older value than had already been read.
     pub goes_back: bool,
     /// Whether the failed request was refused: no replica was asked to carry it out.
     pub is_refused: bool,
@@ -91,6 +91,9 @@ pub(super) fn find(facts: &RunFacts) -> Vec<Anomaly> {
     let mut earlier = missed.clone();
     for violation in stale_read::check(&write_order).violations {
         missed[violation.operations[0].0 as usize] = Some(violation.operations[1]);
+    }
+    for [read, other] in monotonic_reads::inversions(&write_order) {
+        earlier[read.0 as usize] = Some(other);
     }
     for violation in monotonic_reads::check(&write_order).violations {
         earlier[violation.operations[0].0 as usize] = Some(violation.operations[1]);

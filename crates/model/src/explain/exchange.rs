@@ -14,7 +14,7 @@ pub struct Replies {
     pub coordinator: Option<u8>,
     /// The set of servers whose replies counted. A coordinating replica is one of them.
     pub servers: u32,
-    /// Each stand-in, with the replica for which it replied.
+    /// Each stand-in, with a replica for which it replied. One that also replied for itself is paired with itself too.
     pub stand_ins: Vec<(u8, u8)>,
     pub needs: Needs,
     /// The votes of the replies, if the quorums count votes.
@@ -36,6 +36,8 @@ pub enum Shortfall {
     /// Too few replicas were reachable, so none was asked.
     Unreachable,
     TooFewReplies,
+    /// The other servers rejected a round as out of date, and the next did not finish in time.
+    Preempted,
     /// Enough replied, but a further round trip did not finish in time.
     FurtherRound,
     /// It was carried out, but the answer did not arrive in time.
@@ -66,6 +68,7 @@ pub(super) struct Exchange {
     pub answer: Option<MessageRecord>,
     /// Whether any replica was asked to carry out the request.
     pub was_attempted: bool,
+    was_rejected: bool,
     /// The position of the latest round.
     position: u32,
     /// The set of replicas that the latest round has reached.
@@ -131,7 +134,8 @@ impl RunFacts {
 
     pub(super) fn replies(&self, operation: &Operation, exchange: &Exchange) -> Replies {
         let counted = self.counted(exchange);
-        let stand_ins = counted.iter().filter(|reply| reply.owner != reply.replica);
+        let stands_in = |replica: u8| counted.iter().any(|reply| reply.replica == replica && reply.owner != replica);
+        let stand_ins = counted.iter().filter(|reply| stands_in(reply.replica));
         let quorum = exchange.rules.quorum.as_ref();
         Replies {
             coordinator: exchange.coordinator.and_then(|(replica, _)| self.source.server(replica)),
@@ -155,6 +159,7 @@ impl RunFacts {
             (true, _) if exchange.asked.is_empty() => Shortfall::Unreachable,
             (false, _) if exchange.asked.is_empty() => Shortfall::NotServed,
             _ if exchange.is_met_by(&self.counted(exchange)) => Shortfall::FurtherRound,
+            _ if exchange.was_rejected => Shortfall::Preempted,
             _ => Shortfall::TooFewReplies,
         }
     }
@@ -175,6 +180,7 @@ impl Exchange {
             replies: Vec::new(),
             answer: None,
             was_attempted: false,
+            was_rejected: false,
             position: 0,
             reached: 0,
         }
@@ -240,6 +246,7 @@ impl Exchange {
                 let reply = |replica| Reply { replica, owner: owner.unwrap_or(replica), sent: record.sent };
                 self.replies.extend(record.from.replica().map(reply));
             }
+            Role::Reject if self.is_coordinator(record.to) => self.was_rejected = true,
             _ => {}
         }
     }

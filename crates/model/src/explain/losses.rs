@@ -92,7 +92,11 @@ impl Elections {
 impl RunFacts {
     /// Returns the writes that no leader has had since some election.
     pub(super) fn lost_in_elections(&self) -> Vec<Loss> {
-        let Some(last) = self.elections.0.last().filter(|_| self.elections.0.len() > 1) else { return Vec::new() };
+        let Some(last) =
+            self.elections.0.iter().max_by_key(|election| election.rank).filter(|_| self.elections.0.len() > 1)
+        else {
+            return Vec::new();
+        };
         let is_acknowledged = |write: &&Operation| write.action.is_write() && write.outcome.is_done();
         let lacked =
             self.operations().iter().filter(is_acknowledged).filter(|it| last.logged.binary_search(&it.id).is_err());
@@ -106,8 +110,9 @@ impl RunFacts {
         let own = self.elections.latest_of(server, exchange.answer?.sent)?;
         // A leader that has been deposed may not know it yet, so the election can precede the write.
         let deposes = |election: &Election| exchange.rules.has_fencing && election.rank > elections[own].rank;
-        let is_later =
-            |(nth, election): &(usize, &Election)| *nth > own && election.at >= accepted || deposes(election);
+        // A deposed leader that restarts may resume its old term, which takes over nothing.
+        let succeeds = |election: &Election| election.at >= accepted && election.rank >= elections[own].rank;
+        let is_later = |(nth, election): &(usize, &Election)| *nth > own && succeeds(election) || deposes(election);
         let later = elections.iter().enumerate().filter(is_later).map(|(_, election)| election);
         let first = later.rev().take_while(|election| election.logged.binary_search(&write.id).is_err()).last()?;
         let at = first.at.max(write.returned?);

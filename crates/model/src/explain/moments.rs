@@ -236,7 +236,10 @@ impl RunFacts {
             let is_own = |replica: &u8| exchange.coordinator.is_some_and(|(own, _)| own == *replica && own != leader);
             let others = members(exchange.rules.homes).filter(|replica| !is_own(replica));
             let lacking = others.filter(|replica| lacks_at(replica, loss.at) || is_erased(replica));
-            moments.push(self.missed_by(write, lacking.map(|replica| (replica, loss.at))));
+            // Only the new leader's reason matters, and those who share it.
+            let reason = |replica| self.missed_write(replica, write, &exchange, loss.at).map(|timed| timed.miss.reason);
+            let alike = lacking.filter(|replica| reason(*replica) == reason(leader));
+            moments.push(self.missed_by(write, alike.map(|replica| (replica, loss.at))));
             moments.push(Some(Moment::new(at, write.id, Fact::Elected { leader, lacks: write.invoked < at })));
             last_copy = last_copy.filter(|last| last.at > at);
         } else if let Some(winner) = last_copy.and_then(|last| last.replaced_by) {

@@ -95,7 +95,7 @@ impl Explainable for CasPaxos {
             Message::Promise { key, ballot, .. } => (key, Role::Reply { position: position(ballot, 0), owner: None }),
             Message::Accept { key, ballot, .. } => (key, Role::Request { position: position(ballot, 1) }),
             Message::Accepted { key, ballot } => (key, Role::Reply { position: position(ballot, 1), owner: None }),
-            Message::Nack { .. } => return None,
+            Message::Nack { key, .. } => (key, Role::Reject),
         };
         (key == operation.key).then_some(role)
     }

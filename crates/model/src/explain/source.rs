@@ -60,6 +60,8 @@ pub enum Role {
     Request { position: u32 },
     /// Confirms everything up to a position. A stand-in names the replica for which it does so.
     Reply { position: u32, owner: Option<u8> },
+    /// Rejects a round, so that the coordinator must start another.
+    Reject,
     /// Gives the client its result.
     Answer,
 }

@@ -5,12 +5,13 @@ mod marks;
 mod replies;
 mod sentences;
 
+use faultline_model::explain::{Anomaly, RunFacts};
 use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::{Endpoint, OpId};
+use faultline_model::ids::Endpoint;
 use faultline_model::protocols::leaderless::{Message, WithOptions};
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::trace::{DeliveryStatus, Payload, Trace};
 
 pub use self::marks::marks;
 use self::replies::{Reply, owners, senders};
@@ -34,8 +35,7 @@ pub struct QuorumTrace<'a> {
     pub coordinator: Coordinator<'a>,
     /// The settings, each with the time from which it applies. Not empty.
     pub phases: &'a [(Tick, &'a WithOptions)],
-    /// The write that each operation should have seen and did not, by operation.
-    pub missed: &'a [Option<OpId>],
+    pub facts: &'a RunFacts,
 }
 
 /// A request and the replies that decided it.
@@ -56,22 +56,12 @@ pub struct Round {
     is_refused: bool,
     /// The value written or read.
     value: String,
-    missed: Option<MissedWrite>,
+    /// Whether a read returned an older value than it should have.
+    is_outdated: bool,
     /// Whether the latest write before this request ended without a quorum, so that only some servers may have it.
     follows_failed_write: bool,
     /// Whether a write of another value was in progress during this request.
     overlaps_write: bool,
-}
-
-/// The write that a read should have returned.
-struct MissedWrite {
-    value: String,
-    /// The writer, or its coordinating server.
-    sender: Endpoint,
-    /// What became of its message to the first server that replied, if one was sent.
-    fate: Option<DeliveryStatus>,
-    /// Whether that message had arrived before the read began.
-    had_arrived: bool,
 }
 
 impl QuorumTrace<'_> {
@@ -80,8 +70,6 @@ impl QuorumTrace<'_> {
         let operations = &self.trace.operations;
         let mut replies: Vec<Vec<Reply>> =
             operations.iter().map(|it| self.own_reply(it).into_iter().collect()).collect();
-        let mut stores: Vec<Vec<&MessageRecord>> = vec![Vec::new(); operations.len()];
-        let mut has_fetched = vec![false; operations.len()];
         for (record, payload) in self.trace.messages() {
             let (Payload::Peer(message), Endpoint::Replica(server), Endpoint::Replica(_)) =
                 (payload, record.from, record.to)
@@ -91,14 +79,6 @@ impl QuorumTrace<'_> {
             let (task, is_read, value) = match message {
                 Message::Stored { task, .. } | Message::Kept { task, .. } => (task, false, String::new()),
                 Message::Fetched { task, versions, .. } => (task, true, self.text(versions.iter().map(|it| &it.value))),
-                Message::Store { task, .. } => {
-                    stores[task.0 as usize].push(record);
-                    continue;
-                }
-                Message::Fetch { task, .. } => {
-                    has_fetched[task.0 as usize] = true;
-                    continue;
-                }
                 _ => continue,
             };
             let (operation, replies) = (&operations[task.0 as usize], &mut replies[task.0 as usize]);
@@ -112,14 +92,15 @@ impl QuorumTrace<'_> {
                 replies::add(replies, Reply { server, owner, arrived, value });
             }
         }
-        let round = |((operation, replies), has_fetched): ((&Operation, Vec<Reply>), bool)| Round {
-            is_refused: matches!(operation.outcome, Outcome::Refused { .. }) && !has_fetched,
-            ..self.round(operation, replies, &stores)
-        };
-        operations.iter().zip(replies).zip(has_fetched).map(round).collect()
+        let mut anomalies = vec![None; operations.len()];
+        for anomaly in self.facts.anomalies() {
+            anomalies[anomaly.op.0 as usize] = Some(anomaly);
+        }
+        let rounds = operations.iter().zip(replies).zip(anomalies);
+        rounds.map(|((operation, replies), anomaly)| self.round(operation, replies, anomaly)).collect()
     }
 
-    fn round(&self, operation: &Operation, mut replies: Vec<Reply>, stores: &[Vec<&MessageRecord>]) -> Round {
+    fn round(&self, operation: &Operation, mut replies: Vec<Reply>, anomaly: Option<&Anomaly>) -> Round {
         // A change in the instant of a request comes after it.
         let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from < operation.invoked).unwrap_or(&self.phases[0]);
         let (size, quorum) = match (operation.action.is_write(), protocol.options.quorums.as_ref()) {
@@ -145,16 +126,6 @@ impl QuorumTrace<'_> {
         }
         let votes = quorum.and_then(|quorum| quorum.votes_of(owners(&replies)));
         let size = (quorum.is_none() || votes.is_some()).then_some(size);
-        let missed = self.missed[operation.id.0 as usize].map(|write| {
-            let (sent, write) = (&stores[write.0 as usize], &self.trace.operations[write.0 as usize]);
-            let to_first =
-                sent.iter().rfind(|it| replies.first().is_some_and(|first| it.to == Endpoint::Replica(first.server)));
-            let sender = coordinator.map_or(Endpoint::Client(write.client), |_| Endpoint::Replica(write.replica));
-            let fate = to_first.map(|it| it.fate);
-            let arrived = to_first.filter(|_| fate == Some(DeliveryStatus::Delivered)).and_then(|it| it.ended);
-            let had_arrived = arrived.is_some_and(|at| at <= operation.invoked);
-            MissedWrite { value: self.value_of(write), sender, fate, had_arrived }
-        });
         let earlier = &self.trace.operations[..operation.id.0 as usize];
         let is_write = |it: &Operation| it.action.is_write() && it.key == operation.key;
         let was_refused = |it: &Operation| matches!(it.outcome, Outcome::Refused { .. });
@@ -168,7 +139,8 @@ impl QuorumTrace<'_> {
                 is_unfinished && is_write(it) && !was_refused(it) && self.value_of(it) != value
             });
         let operation = operation.clone();
-        let is_refused = false;
+        let is_refused = anomaly.is_some_and(|anomaly| anomaly.is_refused);
+        let is_outdated = anomaly.is_some_and(|anomaly| anomaly.witness.is_some());
         Round {
             operation,
             coordinator,
@@ -179,7 +151,7 @@ impl QuorumTrace<'_> {
             n: protocol.inner.n,
             is_refused,
             value,
-            missed,
+            is_outdated,
             follows_failed_write,
             overlaps_write,
         }
@@ -223,16 +195,6 @@ impl Round {
             && senders(&self.replies) & senders(&other.replies) == 0
     }
 
-    /// Returns whether this is a read whose coordinator asked the replicas, and gave up waiting for them.
-    pub fn is_timed_out_read(&self) -> bool {
-        self.is_read() && !self.is_refused && matches!(self.operation.outcome, Outcome::Refused { .. })
-    }
-
-    /// Returns whether the coordinator refused the request without asking any replica.
-    pub fn is_refused(&self) -> bool {
-        self.is_refused
-    }
-
     /// Returns the coordinating server, unless the client coordinates.
     pub fn coordinator(&self) -> Option<u8> {
         self.coordinator
@@ -254,9 +216,7 @@ impl Round {
     /// Returns an outdated reply to a correct read, if another reply has the value that the read returned.
     fn outvoted(&self) -> Option<&Reply> {
         let with = |is_same: bool| self.replies.iter().find(|reply| (reply.value == self.value) == is_same);
-        with(true)
-            .and(with(false))
-            .filter(|_| self.is_read() && self.operation.outcome.is_done() && self.missed.is_none())
+        with(true).and(with(false)).filter(|_| self.is_read() && self.operation.outcome.is_done() && !self.is_outdated)
     }
 
     /// Names the servers that returned `value`.

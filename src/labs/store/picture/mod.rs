@@ -11,6 +11,7 @@ mod ring;
 mod ring_panel;
 mod shapes;
 mod sites;
+mod spotlight;
 mod targets;
 
 use std::rc::Rc;
@@ -30,6 +31,7 @@ use crate::platform::browser::IS_BROWSER;
 use crate::ui::format::pluralise;
 use crate::ui::memo::memo;
 use crate::viz::cluster::draw::view_box;
+use crate::viz::cluster::spotlight::Spotlight;
 
 /// How the picture responds to presses.
 #[derive(Clone, PartialEq)]
@@ -52,6 +54,8 @@ pub struct Picture {
     pub is_asking: bool,
     /// The size of the data set in gigabytes, if each node is to show its part.
     pub data_gb: Option<u32>,
+    /// The moment that is being explained.
+    pub spotlight: Option<Spotlight>,
     /// `None` if nothing can be pressed.
     pub input: Option<Input>,
 }
@@ -71,11 +75,20 @@ impl Picture {
             if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" }
         );
         let (messages, deps) = (messages::view(playable, &frame, &layout, at), (self.clone(), frame));
-        html! {
-            <svg class="people-picture store-picture" role="group" aria-label={name} viewBox={view_box(layout.size)} data-setting="do key">
+        let drawing = html! {
+            <>
                 { memo(deps.clone(), |(picture, frame)| picture.scenery(frame, &picture.layout(frame))) }
                 { messages }
                 { memo(deps, |(picture, frame)| picture.controls(frame)) }
+            </>
+        };
+        let drawing = match &self.spotlight {
+            Some(lit) => spotlight::apply(lit, &layout, drawing),
+            None => drawing,
+        };
+        html! {
+            <svg class="people-picture store-picture" role="group" aria-label={name} viewBox={view_box(layout.size)} data-setting="do key">
+                { drawing }
             </svg>
         }
     }
@@ -129,6 +142,7 @@ fn Still(&StillProps { ref config, is_narrow }: &StillProps) -> Html {
         keys: config.scenario.keys.as_slice().into(),
         is_asking: false,
         data_gb: None,
+        spotlight: None,
         input: is_in_lesson.then_some(Input { on_press, suggested: None, can_join: false, can_follow: true }),
     };
     let frame = Frame::at(&playable, at);

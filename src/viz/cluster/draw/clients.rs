@@ -88,6 +88,7 @@ fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expres
     let mut second = match speech.second_line {
         SecondLine::None => note.clone(),
         SecondLine::ShouldBe(value) => format!("should be {value}"),
+        SecondLine::After(value) => format!("after {value}"),
     };
     let second_size = (font_size * 0.85).min((width - 8.0) / text_width(&second, 1.0)).max(LEGIBLE_FONT_SIZE);
     let row_height = height - 6.0 - if second.is_empty() { 0.0 } else { second_size + 2.0 };

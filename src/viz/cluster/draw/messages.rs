@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{bezier_path, card, coord};
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
-use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel, ValueCard, ValueStyle};
+use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel, Participant, ValueCard, ValueStyle};
 
 /// The longest time for which a message stays visible after it is sent.
 const VISIBLE_MAX: Tick = Tick(60_000);
@@ -27,9 +27,21 @@ pub fn messages_where(panel: &Panel, layout: &ClusterLayout, at: Tick, is_shown:
     let time_scale = panel.time_scale.max(1);
     let visible = panel.hops_near(at, Tick(VISIBLE_MAX.0 * time_scale)).filter_map(|(key, hop)| {
         let (link, is_reversed) = layout.find_link(hop.from, hop.to).filter(|_| is_shown(hop))?;
-        message(hop, (link, is_reversed), at, scale, time_scale, key)
+        let view = message(hop, (link, is_reversed), at, scale, time_scale, key)?;
+        Some(if is_too_late(panel, hop, at) {
+            html! { <g {key} class="too-late">{ view }</g> }
+        } else {
+            view
+        })
     });
     html! { <g class="flying">{ for visible }</g> }
+}
+
+/// Returns whether a value is still on its way to a client whose read has ended. It would seem to contradict the result.
+fn is_too_late(panel: &Panel, hop: &MessageHop, at: Tick) -> bool {
+    let Participant::Client(client) = hop.to else { return false };
+    let returned = panel.requests.latest_of(client, hop.sent).and_then(|request| request.returned);
+    !hop.is_write && hop.lost.is_none() && returned.is_some_and(|returned| returned <= at && returned < hop.due)
 }
 
 fn message(

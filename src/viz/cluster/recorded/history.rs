@@ -12,7 +12,7 @@ use crate::viz::cluster::actions::{UserAction, UserActionKind};
 use crate::viz::cluster::draw::participant_name;
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::labels::Term;
-use crate::viz::cluster::view_model::{ClientResult, MessageGlyph, OpStatus, Participant, THEN_LOST};
+use crate::viz::cluster::view_model::{ClientResult, MessageGlyph, OpStatus, Participant};
 use crate::viz::narrated::{Narrated, Symbol};
 
 /// The width of the history chart's plot, wide and narrow, in SVG units.
@@ -22,23 +22,24 @@ const MARK_SPACING: f64 = 27.0;
 
 impl RecordedCluster {
     /// Returns each completed operation's mark and explanation. `row` maps a client to its row.
-    pub fn results(&self, row: &dyn Fn(u8) -> u8) -> Vec<(ClientResult, String)> {
+    pub fn results(&self, system: usize, row: &dyn Fn(u8) -> u8) -> Vec<(ClientResult, String)> {
         let result = |operation: &Operation| {
             let returned = operation.returned?;
             let anomaly = self.anomalies.iter().find(|anomaly| anomaly.op == operation.id);
             let anomaly = anomaly.filter(|_| operation.outcome.is_answer());
             let is_plain_write =
                 matches!(operation.action, Command::Write(_) | Command::Add(_) | Command::Increment(_));
-            // The checker judges the final state, so a loss is certain only at the end.
-            let lost_at = anomaly.filter(|_| is_plain_write).map(|_| self.index.end());
+            let loss = self.facts.as_ref().and_then(|facts| facts.loss_of(operation.id));
+            // Without facts, a loss is certain only at the end, where the checker judges it.
+            let lost_at = anomaly.filter(|_| is_plain_write).map(|_| loss.map_or(self.index.end(), |loss| loss.at));
             let status = match anomaly {
                 _ if !operation.outcome.is_answer() => OpStatus::Failed,
                 Some(_) if !is_plain_write => OpStatus::Anomaly,
                 _ => OpStatus::Ok,
             };
-            let caption =
-                result_sentence(self.index.recording(), operation) + if lost_at.is_some() { THEN_LOST } else { "" };
-            let account = if lost_at.is_some() { format!("{caption}.") } else { self.account(operation) };
+            let caption = result_sentence(self.index.recording(), operation);
+            let account =
+                if lost_at.is_some() { format!("{caption}, and then lost.") } else { self.account(operation) };
             let explanation = account + &self.naming(operation);
             let result = ClientResult {
                 row: row(operation.client),
@@ -50,6 +51,8 @@ impl RecordedCluster {
                 wait: None,
                 lost_at,
                 has_refusal: false,
+                goes_back: false,
+                origin: self.facts.as_ref().map(|_| (system, operation.id)),
                 caption,
             };
             Some((result, explanation))
@@ -156,22 +159,10 @@ impl RecordedCluster {
 
     /// Names an acknowledged addition that a read of a set lacks.
     fn missing_item(&self, read: &Operation) -> Option<String> {
-        if read.action != Command::Read || !read.outcome.is_done() {
-            return None;
-        }
-        let has = |item| {
-            read.outcome.seen().iter().any(|seen| matches!(&seen.value, Value::Set(items) if items.contains(item)))
-        };
-        let earlier = self.index.recording().operations()[..read.id.0 as usize]
-            .iter()
-            .rev()
-            .filter(|other| other.key == read.key);
-        earlier.take_while(|other| !matches!(other.action, Command::Write(_))).find_map(|add| {
-            let Command::Add(item) = &add.action else { return None };
-            let was_saved = add.outcome.is_done() && add.returned <= Some(read.invoked);
-            let client = participant_name(Participant::Client(add.client));
-            (was_saved && !has(item)).then(|| format!(" It lacks the {item} that {client} added."))
-        })
+        let anomaly = self.anomalies.iter().find(|anomaly| anomaly.op == read.id && read.action == Command::Read)?;
+        let add = self.index.recording().operations().get(anomaly.witness?.0 as usize)?;
+        let Command::Add(item) = &add.action else { return None };
+        Some(format!(" It lacks the {item} that {} added.", participant_name(Participant::Client(add.client))))
     }
 
     /// Returns a sentence that names an operation's anomaly, or nothing.

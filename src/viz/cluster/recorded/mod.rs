@@ -14,6 +14,7 @@ pub mod view;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_model::explain::RunFacts;
 use faultline_model::ids::OpId;
 use faultline_model::network::Sites;
 use faultline_model::tick::Tick;
@@ -72,6 +73,8 @@ pub struct RecordedCluster {
     pub anomalies: Vec<Anomaly>,
     /// The protocol's own account of each operation's result, by operation. It may have none.
     pub explanations: Rc<[Option<String>]>,
+    /// The anomalies and their causes, if the protocol can tell them.
+    pub facts: Option<Rc<RunFacts>>,
     pub sites: Option<Sites>,
     /// Servers from this one on are spares, which store only hints.
     pub first_spare: Option<u8>,
@@ -87,6 +90,7 @@ impl RecordedCluster {
             holdings_at,
             anomalies,
             explanations: Rc::default(),
+            facts: None,
             sites: None,
             first_spare: None,
         }
@@ -121,7 +125,14 @@ impl RecordedCluster {
         };
         let requests = Requests::from_operations(self.index.recording().operations());
         let server_names = Names::of(self.index.recording()).0;
-        Panel { title, requests, server_names, replay: Some(Replay(Rc::new(replay))), ..Panel::default() }
+        Panel {
+            title,
+            requests,
+            server_names,
+            facts: self.facts.clone(),
+            replay: Some(Replay(Rc::new(replay))),
+            ..Panel::default()
+        }
     }
 
     fn frame(

@@ -1,0 +1,107 @@
+//! What a lab supplies so that its runs can be explained and rerun.
+
+use std::rc::Rc;
+
+use faultline_model::explain::{Anomaly, Fact, Moment, RunFacts};
+use faultline_model::history::Operation;
+use faultline_model::tick::Tick;
+
+use crate::lab_kit::settings::setting::Config;
+use crate::viz::names::Names;
+
+/// A fault of a run.
+pub struct Fault {
+    pub at: Tick,
+    /// The fault as a link writes it: `157 partition c0 | r2`.
+    pub notation: String,
+    /// Its name within a sentence: `your cut`, `B’s crash`.
+    pub name: String,
+}
+
+/// The edits that turn a configuration into a rerun. None of them changes the original.
+pub trait Rerun: Config {
+    /// Returns whether the run is open-ended.
+    fn is_live(&self) -> bool;
+    fn faults(&self, names: Names) -> Vec<Fault>;
+    /// Removes one of the [`Self::faults`], with its repair.
+    fn without_fault(&self, index: usize) -> Self;
+    fn without_faults(&self) -> Self;
+    /// Drops the user's moves after `at`. A finite scenario keeps its script.
+    fn without_moves_after(&self, at: Tick) -> Self;
+    /// Delays every move.
+    fn with_moves_delayed(&self, delay: Tick) -> Self;
+    /// Adds to the seed, if the run has one.
+    fn with_seed_offset(&self, offset: u64) -> Self;
+    /// Gives a setting a value from time zero on. Returns `None` if the other settings do not allow it.
+    fn with_setting(&self, key: &str, value: &str) -> Option<Self>;
+    /// Lets a live run advance to `end`, and pauses it there.
+    fn paused_at(&self, end: Tick) -> Self;
+    /// Returns the settings that are in force at `at`.
+    fn in_force(&self, at: Tick) -> Self;
+}
+
+/// An anomaly for which a lab proposes changes.
+pub struct Case<'a> {
+    pub facts: &'a RunFacts,
+    pub anomaly: &'a Anomaly,
+    pub moments: &'a [Moment],
+}
+
+impl Case<'_> {
+    /// Returns the operation of the anomaly.
+    pub fn operation(&self) -> &Operation {
+        self.facts.operation(self.anomaly.op)
+    }
+
+    pub fn fact_list(&self) -> impl Iterator<Item = &Fact> {
+        self.moments.iter().map(|moment| &moment.fact)
+    }
+}
+
+/// A change of settings that might prevent an anomaly.
+pub struct Remedy {
+    /// The keys with their values, in the order in which they are applied.
+    pub settings: Vec<(&'static str, String)>,
+    pub name: String,
+    /// What the change always costs, as a clause: `every read waits for two replies`.
+    pub cost: String,
+}
+
+impl Remedy {
+    pub fn new(key: &'static str, value: impl ToString, name: impl Into<String>, cost: impl Into<String>) -> Remedy {
+        Remedy { settings: vec![(key, value.to_string())], name: name.into(), cost: cost.into() }
+    }
+
+    /// Adds a setting that the change needs.
+    pub fn and(mut self, key: &'static str, value: impl ToString) -> Remedy {
+        self.settings.push((key, value.to_string()));
+        self
+    }
+}
+
+/// A lab whose runs answer "Why?".
+pub trait Explained: Rerun {
+    const NAMES: Names = Names::LETTERS;
+
+    /// Runs each system on screen, up to the end of a live run. A run that cannot be explained has none.
+    fn facts(&self) -> Vec<Rc<RunFacts>>;
+
+    /// Returns how long a rerun goes on after the anomaly.
+    fn horizon(&self) -> Tick {
+        Tick(100_000)
+    }
+
+    /// Proposes changes, the most promising first. Those that change nothing or repeat another are skipped.
+    fn remedies(&self, case: &Case) -> Vec<Remedy>;
+
+    /// Returns the theorem by which this configuration rules the anomaly out, whatever the faults, if one does.
+    fn theorem(&self, case: &Case) -> Option<String>;
+
+    /// Returns the general rule that closes the explanation, if one applies.
+    fn rule(&self, case: &Case) -> Option<&'static str>;
+
+    /// Returns a remark on the last moment.
+    fn remark(&self, _: &Case) -> Option<&'static str> {
+        None
+    }
+}

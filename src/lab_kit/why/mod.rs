@@ -1,0 +1,27 @@
+//! "Why?": Play pauses when something goes wrong, shows what caused it, and tests what would have prevented it.
+//!
+//! ```text
+//! facts ──▶ notice ──Why?──▶ Inquiry ──▶ moments ──▶ changes ──press──▶ the changed run
+//!                                                       ▲                     │
+//!                                                       └────────Undo─────────┘
+//! ```
+//!
+//! The facts are those of [`faultline_model::explain`], and [`crate::viz::wording`] has their sentences. A lab implements
+//! [`Explained`], which proposes the changes. Its page calls [`use_why`], and hands the result to the frame.
+//! All the rest loads with the lab's tabs.
+
+mod attend;
+mod inquiry;
+mod lab;
+mod notice;
+mod page;
+mod panel;
+mod report;
+mod words;
+
+pub use self::attend::attend;
+pub use self::inquiry::{Inquiry, Question, Subject, inquire};
+pub use self::lab::{Case, Explained, Fault, Remedy, Rerun};
+pub(crate) use self::page::why_spec;
+pub use self::page::{RunOnScreen, Scene, Why, WhySpec, use_why};
+pub use self::report::{ChangeReport, Explain, Explanation, MomentReport, explain_query};

@@ -1,0 +1,149 @@
+//! The explanations of a whole run, for `faultline report --why`.
+
+use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Cause, Outcome, RunFacts, Trial, Variation, Verdict};
+use faultline_model::history::{Command, Value};
+use faultline_model::job;
+use faultline_model::quorum_system::members;
+use faultline_model::tick::Tick;
+
+use super::inquiry::{Question, Reruns, Step, Subject, inquire};
+use super::lab::Explained;
+use super::words;
+use crate::content::strip_terms;
+use crate::lab_kit::page_state::scene_in_link;
+use crate::platform::query::decode_query;
+use crate::ui::format::capitalised;
+use crate::viz::wording::Wording;
+
+/// A function like [`explain_query`].
+pub type Explain = fn(query: &str) -> Vec<Explanation>;
+
+/// The first anomaly of one kind, with its explanation.
+pub struct Explanation {
+    pub kind: AnomalyKind,
+    /// The anomaly's term, capitalised.
+    pub name: String,
+    pub at: Tick,
+    /// The value read or written, or the larger of two siblings.
+    pub value: Option<Value>,
+    pub sentence: String,
+    pub moments: Vec<MomentReport>,
+    pub rule: Option<String>,
+    pub cause: &'static str,
+    pub cause_sentence: Option<String>,
+    /// The faults without which it never occurs, as steps.
+    pub necessary: Vec<String>,
+    pub changes: Vec<ChangeReport>,
+    pub no_remedy: Option<&'static str>,
+}
+
+pub struct MomentReport {
+    pub at: Tick,
+    pub fact: &'static str,
+    pub servers: Vec<String>,
+    pub sentence: String,
+}
+
+pub struct ChangeReport {
+    pub notation: String,
+    pub title: String,
+    pub verdict: Verdict,
+    pub verdict_label: &'static str,
+    /// The new count of each kind that rose.
+    pub price: Vec<(AnomalyKind, usize)>,
+    /// The unencoded query of the run that shows the verdict.
+    pub query: String,
+    pub sentence: String,
+}
+
+/// Explains the first anomaly of each kind in the run of a query, in time order.
+pub fn explain_query<C: Explained>(query: &str) -> Vec<Explanation> {
+    let config: C = scene_in_link(query).0;
+    let mut subjects: Vec<(Anomaly, Subject)> = Vec::new();
+    for (system, facts) in config.facts().into_iter().enumerate() {
+        for anomaly in facts.anomalies() {
+            subjects
+                .push((*anomaly, Subject { system, facts: facts.clone(), op: anomaly.op, anomaly: Some(*anomaly) }));
+        }
+    }
+    subjects.sort_by_key(|(anomaly, _)| anomaly.at);
+    let mut explanations: Vec<Explanation> = Vec::new();
+    for (anomaly, subject) in subjects {
+        if explanations.iter().all(|known| known.kind != anomaly.kind) {
+            explanations.extend(explain(&Question { config: config.clone(), subject, locked: Vec::new() }));
+        }
+    }
+    explanations
+}
+
+fn explain<C: Explained>(question: &Question<C>) -> Option<Explanation> {
+    let inquiry = inquire(question);
+    let reruns = inquiry.reruns.as_ref()?;
+    let anomaly = &reruns.anomaly;
+    let facts = &question.subject.facts;
+    let findings = job::run(reruns.trials());
+    let moment = |Step { moment, sentence, .. }: &Step| MomentReport {
+        at: moment.at,
+        fact: moment.fact.name(),
+        servers: members(moment.fact.servers()).map(|server| C::NAMES.server(server)).collect(),
+        sentence: plain(sentence),
+    };
+    let necessary = match &findings.cause {
+        Cause::Faults(indices) => indices.iter().map(|index| reruns.changes[*index].notation.clone()).collect(),
+        _ => Vec::new(),
+    };
+    let wording = Wording { facts, names: C::NAMES, is_live: question.config.is_live() };
+    Some(Explanation {
+        kind: anomaly.kind,
+        name: capitalised(wording.term(anomaly).text.to_owned()),
+        at: anomaly.at,
+        value: value(facts, anomaly, wording.is_live),
+        sentence: plain(&inquiry.statement),
+        moments: inquiry.steps.iter().map(moment).collect(),
+        rule: inquiry.rule.map(plain),
+        cause: findings.cause.name(),
+        cause_sentence: words::cause(reruns, &findings.cause),
+        necessary,
+        changes: findings.outcomes.iter().enumerate().map(|(index, outcome)| change(reruns, index, outcome)).collect(),
+        no_remedy: words::no_remedy(reruns, &findings.outcomes),
+    })
+}
+
+fn value(facts: &RunFacts, anomaly: &Anomaly, is_live: bool) -> Option<Value> {
+    let operation = facts.operation(anomaly.op);
+    match &operation.action {
+        Command::Write(value) => Some(value.clone()),
+        Command::Add(item) => Some(Value::Word(*item)),
+        Command::Withdraw(amount) | Command::Increment(amount) => Some(Value::Number((*amount).into())),
+        Command::Read if anomaly.kind.is_failure() => None,
+        Command::Read => {
+            let seen = operation.outcome.seen().iter().map(|seen| &seen.value);
+            seen.max_by_key(|value| Value::number(Some(value))).cloned().or(is_live.then_some(Value::Number(0)))
+        }
+    }
+}
+
+fn change(reruns: &Reruns, index: usize, outcome: &Outcome) -> ChangeReport {
+    let change = &reruns.changes[index];
+    let count = |kind| (kind, outcome.price.iter().filter(|anomaly| anomaly.kind == kind).count());
+    let timing = outcome.verdict.timing();
+    ChangeReport {
+        notation: if change.candidate == Candidate::Removal {
+            format!("without {}", change.notation)
+        } else {
+            change.notation.clone()
+        },
+        title: plain(&words::title(change)),
+        verdict: outcome.verdict,
+        verdict_label: words::verdict(outcome.verdict),
+        price: AnomalyKind::ALL.into_iter().map(count).filter(|(_, n)| *n > 0).collect(),
+        query: decode_query(
+            &reruns.runs.query(Trial::new(Variation::Candidate(index), timing), reruns.runs.end(timing)),
+        ),
+        sentence: plain(&words::outcome(reruns.anomaly.kind, change, outcome)),
+    }
+}
+
+fn plain(text: &str) -> String {
+    strip_terms(text).replace('\u{a0}', " ")
+}

@@ -1,0 +1,128 @@
+//! A result and its cause in one or two sentences, for captions, logs and reports.
+
+use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Miss, Moment, Reason, Shortfall};
+use faultline_model::history::Command;
+use faultline_model::ids::OpId;
+use faultline_model::tick::Tick;
+
+use super::Wording;
+
+/// The type of [`narrate`], which a page loads lazily.
+pub type Narrate = fn(&Wording, OpId) -> String;
+
+/// Explains a request's anomaly if it ever has one, and otherwise its success.
+pub fn narrate(wording: &Wording, op: OpId) -> String {
+    wording.facts.anomaly_of(op, Tick(u64::MAX)).map_or_else(|| wording.success(op), |anomaly| wording.cause(anomaly))
+}
+
+impl Wording<'_> {
+    /// Returns whether a request ever has an anomaly.
+    pub fn has_problem(&self, op: OpId) -> bool {
+        self.facts.anomaly_of(op, Tick(u64::MAX)).is_some()
+    }
+
+    /// Explains an anomaly. It leaves a read's result to the client's bubble.
+    pub fn cause(&self, anomaly: &Anomaly) -> String {
+        let moments = self.facts.moments(anomaly);
+        let misses = moments.iter().find_map(|moment| match &moment.fact {
+            Fact::Missed(misses) => Some(&misses[..]),
+            _ => None,
+        });
+        let misses = misses.unwrap_or_default();
+        let op = anomaly.op;
+        match (anomaly.kind, moments.last().map(|moment| &moment.fact)) {
+            (AnomalyKind::LostWrite, _) => self.loss(anomaly, &moments, misses),
+            (AnomalyKind::Conflict, _) => {
+                format!("{} Neither writer had read the other’s value, so both are kept.", self.statement(anomaly))
+            }
+            (_, Some(Fact::Answered { replies, lacks: Some(write), .. })) => {
+                let source = self.source(replies);
+                let written = self.written(*write);
+                let is_lost = self.facts.loss_of(*write).is_some_and(|loss| loss.at <= anomaly.at);
+                match misses {
+                    _ if is_lost => format!("{source}, but the {written} had been lost."),
+                    [miss] => format!("{source}, but had missed the {written} because {}.", self.reason(miss, false)),
+                    _ => format!("{source}, but had missed the {written}."),
+                }
+            }
+            (_, Some(Fact::Failed { shortfall: Shortfall::NotReceived | Shortfall::AnswerMissed, .. }))
+                if !misses.is_empty() =>
+            {
+                format!("{} {}", self.statement(anomaly), self.misses(op, misses, false))
+            }
+            (_, Some(Fact::Failed { replies, shortfall, is_refused, kept_by })) => {
+                let doubt = if *kept_by == 0 { "" } else { " It may still take effect." };
+                self.failure(op, replies, *shortfall, *is_refused) + doubt
+            }
+            _ => self.statement(anomaly),
+        }
+    }
+
+    fn loss(&self, anomaly: &Anomaly, moments: &[Moment], misses: &[Miss]) -> String {
+        let write = self.facts.operation(anomaly.op);
+        let written = self.written(write.id);
+        let client = self.client(write.id);
+        let server = moments.iter().find_map(|moment| match &moment.fact {
+            Fact::Acknowledged(replies) => Some(self.coordinator(replies)),
+            _ => None,
+        });
+        let (Some(loss), Some(server)) = (self.facts.loss_of(write.id), server) else { return self.statement(anomaly) };
+        if let Some((leader, _)) = loss.election {
+            let is_erased = misses.iter().any(|miss| miss.reason == Reason::Erased && miss.servers >> leader & 1 == 1);
+            let leader = self.names.server(leader);
+            return match (is_erased, self.was_doomed(anomaly)) {
+                (true, _) => format!(
+                    "A crash erased the {written} from the log of {leader}. {leader} took over, so the write is lost."
+                ),
+                (false, true) => format!(
+                    "{server} acknowledged the {written}, but {leader} had taken over without it, so the write is lost."
+                ),
+                (false, false) => format!(
+                    "{server} acknowledged the {written} before {leader} had it. {leader} took over, so the write is lost."
+                ),
+            };
+        }
+        let Some(winner) = loss.last_copy.and_then(|last| last.replaced_by).map(|op| self.facts.operation(op)) else {
+            return self.statement(anomaly);
+        };
+        let rival = self.client(winner.id);
+        let kept = self.written(winner.id);
+        let cause = match misses {
+            _ if winner.received < write.received => {
+                return format!(
+                    "{rival}’s {kept} is older than {client}’s {written}. Clock skew gave it the later timestamp, so the {written} is lost."
+                );
+            }
+            _ if winner.invoked < write.invoked => format!("{rival} sent the {kept} first, but it was delayed."),
+            [Miss { reason: Reason::Partition | Reason::Cut(_) | Reason::Down, .. }] => {
+                self.misses(write.id, misses, false)
+            }
+            _ => format!("{client} and {rival} wrote concurrently."),
+        };
+        format!("{cause} The last write wins, so {client}’s {written} is lost.")
+    }
+
+    /// States the result of a request that was served.
+    pub fn achievement(&self, op: OpId) -> String {
+        let operation = self.facts.operation(op);
+        match operation.action {
+            Command::Read => format!("{} got {}.", self.client(op), self.got(op)),
+            _ if operation.outcome.is_done() => format!("{} succeeded.", self.request(op)),
+            _ => format!("{} was declined.", self.request(op)),
+        }
+    }
+
+    /// Explains a request that was served.
+    pub fn success(&self, op: OpId) -> String {
+        let operation = self.facts.operation(op);
+        let sentence = self.facts.result(operation).map(|moment| self.moment(&moment)).unwrap_or_default();
+        let write = operation.outcome.seen().first().map(|seen| self.facts.operation(seen.write));
+        let has_failed = write.is_some_and(|write| {
+            !write.outcome.is_done() && write.returned.is_some_and(|at| Some(at) <= operation.returned)
+        });
+        match operation.action {
+            Command::Read if has_failed => sentence + " That write had timed out, but it was stored.",
+            _ => sentence,
+        }
+    }
+}

@@ -1,0 +1,279 @@
+//! The sentence for each moment of an explanation.
+
+use faultline_model::explain::{Fact, Miss, Moment, Needs, Reason, Replies, Shortfall};
+use faultline_model::history::{Command, Outcome};
+use faultline_model::ids::OpId;
+use faultline_model::quorum_system::members;
+
+use super::{Wording, agreeing, noun};
+use crate::ui::format::{join_words, pluralise};
+
+/// More servers than this are counted rather than named.
+const NAMED_MAX: u32 = 5;
+
+impl Wording<'_> {
+    /// Returns the sentence of a moment, or two short ones.
+    pub fn moment(&self, moment: &Moment) -> String {
+        let op = moment.op;
+        let written = self.written(op);
+        match &moment.fact {
+            Fact::Missed(misses) => self.misses(op, misses, self.is_live),
+            Fact::Acknowledged(replies) => self.acknowledgement(op, replies),
+            Fact::Failed { replies, shortfall, is_refused, kept_by } => {
+                let failure = self.failure(op, replies, *shortfall, *is_refused);
+                match kept_by {
+                    0 => failure,
+                    _ => format!("{failure} The {written} stays on {}.", self.servers(*kept_by)),
+                }
+            }
+            Fact::Answered { replies, lacks, differ } => self.answer(op, replies, *lacks, *differ),
+            Fact::Elected { leader, lacks: true } => {
+                format!("{} was elected leader without the {written}.", self.names.server(*leader))
+            }
+            Fact::Elected { leader, .. } => format!("{} was elected leader.", self.names.server(*leader)),
+            Fact::Overwritten { server, by: Some(winner) } => format!(
+                "{} kept the {}, which has the later timestamp, and discarded the {written}.",
+                self.names.server(*server),
+                self.kept(*winner)
+            ),
+            Fact::Overwritten { server, .. } => {
+                format!("{} discarded the {written} to follow the new leader.", self.names.server(*server))
+            }
+            Fact::Crashed { server } => {
+                format!("{} crashed, and no running server has the {written}.", self.names.server(*server))
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// Returns the sentence that follows the last moment of a lost write.
+    pub fn conclusion(&self, write: OpId) -> String {
+        format!("The {} is lost.", self.written(write))
+    }
+
+    /// Names the value that won against another.
+    pub(super) fn kept(&self, winner: OpId) -> String {
+        match self.facts.operation(winner).action {
+            Command::Write(_) => self.written(winner),
+            _ => format!("version with {}’s {}", self.client(winner), self.written(winner)),
+        }
+    }
+
+    /// Says who missed a request and why. `is_addressed` says whether the faults are the reader's own.
+    pub(super) fn misses(&self, op: OpId, misses: &[Miss], is_addressed: bool) -> String {
+        let is_read = self.facts.operation(op).action == Command::Read;
+        let subject = if is_read { "the request".to_owned() } else { format!("the {}", self.written(op)) };
+        let sentence = |(nth, miss): (usize, &Miss)| {
+            let servers = self.servers(miss.servers);
+            let subject = if nth > 0 && !misses[0].is_reply { "it" } else { &subject };
+            let reason = self.reason(miss, is_addressed);
+            match miss.reason {
+                Reason::Late if miss.is_reply => {
+                    format!("The {} from {servers} came too late.", agreeing(miss.servers, ["reply", "replies"]))
+                }
+                _ if miss.is_reply => {
+                    format!(
+                        "The {} from {servers} did not arrive, because {reason}.",
+                        agreeing(miss.servers, ["reply", "replies"])
+                    )
+                }
+                Reason::Unconfirmed => format!("{servers} received {subject}, but did not confirm it."),
+                Reason::Unapplied => format!("{servers} had received {subject}, but not applied it yet."),
+                Reason::Outranked => {
+                    format!("{servers} had received {subject}, but kept a write with a later timestamp.")
+                }
+                Reason::Erased => format!("{servers} lost {subject}, because {reason}."),
+                _ => format!("{servers} missed {subject}, because {reason}."),
+            }
+        };
+        misses.iter().enumerate().map(sentence).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns the clause that follows "because".
+    pub(super) fn reason(&self, miss: &Miss, is_addressed: bool) -> String {
+        let agree = |forms| agreeing(miss.servers, forms);
+        match miss.reason {
+            Reason::Cut(peer) if is_addressed => {
+                format!("you cut {} to {}", agree(["its link", "their links"]), self.names.name(peer))
+            }
+            Reason::Cut(peer) => {
+                format!(
+                    "{} to {} {} cut",
+                    agree(["its link", "their links"]),
+                    self.names.name(peer),
+                    agree(["was", "were"])
+                )
+            }
+            Reason::Partition if is_addressed => "you partitioned the network".to_owned(),
+            Reason::Partition => "the network was partitioned".to_owned(),
+            Reason::Down if miss.is_reply => "its receiver was down".to_owned(),
+            Reason::Down if is_addressed => format!("you crashed {}", self.servers(miss.servers)),
+            Reason::Down => agree(["it was down", "they were down"]).to_owned(),
+            Reason::Unsent(server) if is_addressed => {
+                format!("you crashed {} before it had replicated the write", self.names.server(server))
+            }
+            Reason::Unsent(server) => {
+                format!("{} crashed before it had replicated the write", self.names.server(server))
+            }
+            Reason::Pending(server) => format!("{} had not replicated the write there yet", self.names.server(server)),
+            Reason::Lost => "the network lost the message".to_owned(),
+            Reason::Erased => format!("a crash erased {}", agree(["its log", "their logs"])),
+            Reason::NotAReplica => {
+                agree(["it was not a replica of that write", "they were not replicas of that write"]).to_owned()
+            }
+            Reason::Unapplied => {
+                agree(["it had not applied the write yet", "they had not applied the write yet"]).to_owned()
+            }
+            Reason::Outranked => format!("{} kept a write with a later timestamp", agree(["it", "they"])),
+            _ => "the message was still on its way".to_owned(),
+        }
+    }
+
+    /// Names the servers that replied, with the replicas for which they stood in and with their votes.
+    pub(super) fn repliers(&self, replies: &Replies) -> String {
+        let name = |server: u8| {
+            let owners = replies.stand_ins.iter().filter(|(stand_in, _)| *stand_in == server);
+            let owners: u32 = owners.fold(0, |set, (_, owner)| set | 1 << owner);
+            let also = if owners >> server & 1 == 1 { "also " } else { "" };
+            match owners & !(1 << server) {
+                0 => self.names.server(server),
+                others => format!("{} ({also}standing in for {})", self.names.server(server), self.servers(others)),
+            }
+        };
+        let names = match replies.servers.count_ones() {
+            n if n > NAMED_MAX && replies.stand_ins.is_empty() => format!("{n} replicas"),
+            _ => join_words(&members(replies.servers).map(name).collect::<Vec<_>>(), "and"),
+        };
+        match replies.n_votes {
+            _ if replies.is_padded => format!("{names} (also standing in for the rest)"),
+            Some(n_votes) => format!("{names} ({})", pluralise(n_votes as usize, "vote")),
+            None => names,
+        }
+    }
+
+    /// Names R, W or the consistency level.
+    fn threshold(&self, op: OpId, needs: Needs) -> Option<String> {
+        let letter = if self.facts.operation(op).action.is_write() { "W" } else { "R" };
+        match needs {
+            Needs::Replicas(size) | Needs::Votes(size) => Some(format!("{letter}\u{a0}=\u{a0}{size}")),
+            Needs::Level(level) => Some(level.name().to_owned()),
+            _ => None,
+        }
+    }
+
+    /// Says that the replies are enough, as a predicate of "That".
+    fn enough(&self, op: OpId, needs: Needs) -> String {
+        match self.threshold(op, needs) {
+            Some(threshold) => format!("meets {threshold}"),
+            None if needs == Needs::Sets => format!("is a {} quorum", noun(self.facts.operation(op))),
+            None => "is a majority".to_owned(),
+        }
+    }
+
+    pub(super) fn coordinator(&self, replies: &Replies) -> String {
+        replies.coordinator.map_or_else(|| "The coordinator".to_owned(), |server| self.names.server(server))
+    }
+
+    fn acknowledgement(&self, op: OpId, replies: &Replies) -> String {
+        let client = self.client(op);
+        let written = self.written(op);
+        let server = self.coordinator(replies);
+        match replies.needs {
+            Needs::OwnCopy => {
+                format!("{server} told {client} that the {written} was saved, without waiting for another server.")
+            }
+            Needs::Followers(_) => format!(
+                "{} confirmed the {written}, so the leader, {server}, told {client} that it was saved.",
+                self.servers(followers(replies))
+            ),
+            needs => format!(
+                "{} confirmed the {written}. That {}, so {client} was told “Saved”.",
+                self.repliers(replies),
+                self.enough(op, needs)
+            ),
+        }
+    }
+
+    /// Says who answered a read: `C replied first`, `S3 answered from its own copy`.
+    pub(super) fn source(&self, replies: &Replies) -> String {
+        match replies.needs {
+            Needs::OwnCopy | Needs::Followers(_) => format!("{} answered from its own copy", self.coordinator(replies)),
+            Needs::Replicas(_) | Needs::Votes(_) | Needs::Sets if replies.servers.count_ones() == 1 => {
+                format!("{} replied first", self.repliers(replies))
+            }
+            _ => format!("{} replied", self.repliers(replies)),
+        }
+    }
+
+    fn answer(&self, op: OpId, replies: &Replies, lacks: Option<OpId>, differ: bool) -> String {
+        let source = self.source(replies);
+        let without = lacks.map(|write| format!(", without the {}", self.written(write))).unwrap_or_default();
+        let newer = if differ && lacks.is_none() { "the newest of their values, " } else { "" };
+        let client = self.client(op);
+        let operation = self.facts.operation(op);
+        let result = match (&operation.action, &operation.outcome) {
+            (Command::Read, _) => format!("{client} got {newer}{}", self.got(op)),
+            (_, Outcome::Declined(_)) => format!("{} was declined at a balance of {}", self.request(op), self.got(op)),
+            _ => format!("{} started from a balance of {}", self.request(op), self.got(op)),
+        };
+        match replies.needs {
+            Needs::OwnCopy | Needs::Followers(_) => format!("{source}{without}, so {result}."),
+            _ if operation.action != Command::Read => format!("{source}{without}, so {result}."),
+            needs => format!("{source}{without}. That {}, so {result}.", self.enough(op, needs)),
+        }
+    }
+
+    /// Says why a request got no answer.
+    pub(super) fn failure(&self, op: OpId, replies: &Replies, shortfall: Shortfall, is_refused: bool) -> String {
+        let operation = self.facts.operation(op);
+        let server = self.coordinator(replies);
+        let cause = match shortfall {
+            Shortfall::NotReceived => "No answer came".to_owned(),
+            Shortfall::Crashed => format!("{server} crashed before it could answer"),
+            Shortfall::NotServed => format!("{server} could not serve the request or pass it to a leader in time"),
+            Shortfall::Unreachable => match self.threshold(op, replies.needs) {
+                Some(threshold) => format!("Too few replicas could be reached for {threshold}"),
+                None => "No quorum could be reached".to_owned(),
+            },
+            Shortfall::FurtherRound => {
+                "Enough replicas replied, but a second round trip did not finish in time".to_owned()
+            }
+            Shortfall::Preempted => {
+                format!("{server} had fallen behind, had to ask the others again and ran out of time")
+            }
+            Shortfall::AnswerMissed => format!("{server} answered, but the answer did not arrive in time"),
+            _ => self.too_few(op, replies),
+        };
+        let verb = if is_refused { "was [refused](term:refused-request)" } else { self.failed(operation, false) };
+        format!("{cause}, so {}’s {} {verb}.", self.client(op), noun(operation))
+    }
+
+    fn too_few(&self, op: OpId, replies: &Replies) -> String {
+        let operation = self.facts.operation(op);
+        let server = self.coordinator(replies);
+        let replied = match operation.action {
+            Command::Write(_) => format!("confirmed the {}", self.written(op)),
+            _ => "replied".to_owned(),
+        };
+        let few =
+            if replies.servers == 0 { "No replica".to_owned() } else { format!("Only {}", self.repliers(replies)) };
+        match (replies.needs, self.threshold(op, replies.needs)) {
+            (Needs::Level(_), Some(level)) => format!("{few} {replied}, which does not meet {level}"),
+            (_, Some(threshold)) => format!("{few} {replied}, but {threshold}"),
+            (Needs::Sets, _) => format!("{few} {replied}, which is not a {} quorum", noun(operation)),
+            (Needs::Followers(n), _) => {
+                let few = match followers(replies) {
+                    0 => "none".to_owned(),
+                    set => format!("only {}", self.servers(set)),
+                };
+                format!("{server} waits for {}, and {few} {replied}", pluralise(n.into(), "follower"))
+            }
+            _ => format!("{server} could not reach a [majority](term:majority) in time"),
+        }
+    }
+}
+
+/// Returns the set of servers that replied, without their leader.
+fn followers(replies: &Replies) -> u32 {
+    replies.coordinator.map_or(replies.servers, |leader| replies.servers & !(1 << leader))
+}

@@ -1,0 +1,98 @@
+//! The sentences for the facts of a run. Captions, Play's notices, "Why?" and reports all take theirs from here, and
+//! nothing here names a lab.
+
+mod anomalies;
+mod captions;
+mod facts;
+
+use faultline_model::explain::RunFacts;
+use faultline_model::history::{Command, Operation, Outcome};
+use faultline_model::ids::{Endpoint, OpId};
+use faultline_model::quorum_system::members;
+
+pub use self::captions::{Narrate, narrate};
+use crate::ui::format::join_words;
+use crate::viz::names::Names;
+
+/// Words the facts of one run.
+#[derive(Clone, Copy)]
+pub struct Wording<'a> {
+    pub facts: &'a RunFacts,
+    pub names: Names,
+    /// Whether the run is live. Its values then count up from 0, and the user has caused its faults.
+    pub is_live: bool,
+}
+
+impl Wording<'_> {
+    fn client(&self, op: OpId) -> String {
+        self.names.name(Endpoint::Client(self.facts.operation(op).client))
+    }
+
+    /// Lists a set of servers: `A, B and C`.
+    pub fn servers(&self, set: u32) -> String {
+        join_words(&members(set).map(|server| self.names.server(server)).collect::<Vec<_>>(), "and")
+    }
+
+    /// Names what a write stores, for use after "the": `7`, `bread`, `withdrawal of 80`.
+    fn written(&self, op: OpId) -> String {
+        match &self.facts.operation(op).action {
+            Command::Write(value) => value.to_string(),
+            Command::Add(item) => item.to_string(),
+            Command::Withdraw(amount) => format!("withdrawal of {amount}"),
+            Command::Increment(amount) => format!("increment of {amount}"),
+            Command::Read => "read".to_owned(),
+        }
+    }
+
+    /// Returns the distinct values that an operation saw, oldest first.
+    fn values(&self, op: OpId) -> Vec<String> {
+        let mut seen: Vec<(OpId, String)> = Vec::new();
+        for read in self.facts.operation(op).outcome.seen() {
+            let text = read.value.to_string();
+            if seen.iter().all(|(_, other)| *other != text) {
+                seen.insert(seen.partition_point(|(write, _)| *write < read.write), (read.write, text));
+            }
+        }
+        seen.into_iter().map(|(_, text)| text).collect()
+    }
+
+    /// Names what an operation saw: `7`, `7 and 8`, `nothing`.
+    fn got(&self, op: OpId) -> String {
+        match self.values(op) {
+            values if values.is_empty() => if self.is_live { "0" } else { "nothing" }.to_owned(),
+            values => join_words(&values, "and"),
+        }
+    }
+
+    /// Names a request with its client: `Ana’s write of 7`.
+    fn request(&self, op: OpId) -> String {
+        let client = self.client(op);
+        match self.facts.operation(op).action {
+            Command::Write(_) => format!("{client}’s write of {}", self.written(op)),
+            Command::Add(_) => format!("{client}’s addition of {}", self.written(op)),
+            _ => format!("{client}’s {}", self.written(op)),
+        }
+    }
+
+    /// Returns the verb for a request without an answer. A scenario's picture tells a server's error from a timeout.
+    fn failed(&self, operation: &Operation, is_refused: bool) -> &'static str {
+        match operation.outcome {
+            _ if is_refused => "was refused",
+            Outcome::Failed { .. } if !self.is_live => "failed",
+            _ => "timed out",
+        }
+    }
+}
+
+fn noun(operation: &Operation) -> &'static str {
+    match operation.action {
+        Command::Read => "read",
+        Command::Withdraw(_) => "withdrawal",
+        _ => "write",
+    }
+}
+
+/// Chooses the form that agrees with the number of servers in a set.
+fn agreeing(set: u32, [one, several]: [&'static str; 2]) -> &'static str {
+    if set.count_ones() > 1 { several } else { one }
+}

@@ -1,0 +1,222 @@
+//! "Why?" at random settings and faults: every anomaly is marked, every moment is in the trace, and every change does what
+//! it claims.
+
+use faultline::lab_kit::live::LiveLab;
+use faultline::lab_kit::settings::setting::Config;
+use faultline::lab_kit::sim::live_params::phases;
+use faultline::lab_kit::why::{Explained, Question, Subject, explain_query, inquire};
+use faultline::labs::{self, LabSpec};
+use faultline::platform::query::encode_query;
+use faultline_model::checks::{WriteOrder, monotonic_reads, stale_read};
+use faultline_model::explain::{AnomalyKind, Fact, Needs, RunFacts};
+use faultline_model::history::Command;
+use faultline_model::ids::OpId;
+use faultline_model::prng;
+
+use crate::laws::faults;
+use crate::laws::generate::Generator;
+
+const N_RUNS: usize = 120;
+/// Each explanation reruns its run about a hundred times.
+const N_RERUN: usize = 6;
+
+fn queries<C: LabSpec>() -> Vec<String> {
+    let mut generator = Generator::<C>::new();
+    (0..N_RUNS).map(|number| generator.query(number)).collect()
+}
+
+/// Returns the reads that the checkers find stale or going back.
+fn wrong_reads(facts: &RunFacts) -> Vec<OpId> {
+    let order = WriteOrder::new(facts.operations());
+    let violations =
+        [stale_read::check(&order), monotonic_reads::check(&order)].into_iter().flat_map(|it| it.violations);
+    let is_shown = |op: &OpId| matches!(facts.operation(*op).action, Command::Read | Command::Withdraw(_));
+    violations.map(|violation| violation.operations[0]).filter(is_shown).collect()
+}
+
+fn check_facts<C: LabSpec + Explained>() {
+    let mut n_anomalies = 0;
+    for query in queries::<C>() {
+        let config = C::from_query(&query).0;
+        for (system, facts) in config.facts().into_iter().enumerate() {
+            let failed = facts.operations().iter().filter(|it| it.returned.is_some() && !it.outcome.is_answer());
+            for op in wrong_reads(&facts).into_iter().chain(failed.map(|it| it.id)) {
+                assert!(facts.anomalies().iter().any(|anomaly| anomaly.op == op), "{query}: {op} is no anomaly");
+            }
+            for anomaly in facts.anomalies().iter().take(12) {
+                n_anomalies += 1;
+                let subject = Subject { system, facts: facts.clone(), op: anomaly.op, anomaly: Some(*anomaly) };
+                let inquiry = inquire(&Question { config: config.clone(), subject, locked: Vec::new() });
+                let sentences: Vec<&str> = inquiry.steps.iter().map(|step| step.sentence.as_str()).collect();
+                let context = format!("{query}: {} {sentences:?}", inquiry.statement);
+                let times: Vec<_> = inquiry.steps.iter().map(|step| step.moment.at).collect();
+                assert!((1..=4).contains(&times.len()) && times.is_sorted(), "{context}");
+                assert_eq!(times.last(), Some(&anomaly.at), "{context}");
+                assert!(times.iter().all(|at| facts.has_event_at(*at)), "{context}");
+                for step in &inquiry.steps {
+                    assert!(
+                        step.sentence.starts_with(char::is_alphanumeric) && !step.sentence.contains("  "),
+                        "{context}"
+                    );
+                    assert!(meets_its_needs(&step.moment.fact), "{context}");
+                }
+            }
+        }
+    }
+    assert!(n_anomalies > 20, "only {n_anomalies} anomalies were explained");
+}
+
+/// Returns whether a success names as many servers as its request needed.
+fn meets_its_needs(fact: &Fact) -> bool {
+    let (Fact::Acknowledged(replies) | Fact::Answered { replies, .. }) = fact else { return true };
+    let n_named = replies.servers.count_ones();
+    match replies.needs {
+        _ if replies.is_padded || !replies.stand_ins.is_empty() => true,
+        Needs::Replicas(size) => n_named == u32::from(size),
+        Needs::Followers(n) => n_named > n.into(),
+        Needs::OwnCopy => replies.coordinator.is_some(),
+        _ => n_named > 0,
+    }
+}
+
+fn check_marks<C: LabSpec + LiveLab>() {
+    let mut n_marked = 0;
+    for query in queries::<C>() {
+        let config = C::from_query(&query).0;
+        let Some(until) = config.scenario().live.until else { continue };
+        let model = C::simulate(&phases(&config), until);
+        for (system, facts) in model.facts().iter().enumerate() {
+            let lost = facts.anomalies().iter().filter(|anomaly| anomaly.kind == AnomalyKind::LostWrite);
+            for op in wrong_reads(facts).into_iter().chain(lost.map(|anomaly| anomaly.op)) {
+                let mark = model.results.iter().find(|result| result.origin == Some((system, op)));
+                assert!(mark.is_some_and(|mark| mark.is_anomaly(until)), "{query}: {op} is not marked");
+                n_marked += 1;
+            }
+        }
+    }
+    assert!(n_marked > 0, "no run had an anomaly");
+}
+
+fn check_changes<C: LabSpec + Explained>() {
+    let has_anomaly = |query: &String| C::from_query(query).0.facts().iter().any(|facts| !facts.anomalies().is_empty());
+    let mut n_changes = 0;
+    for query in queries::<C>().into_iter().filter(has_anomaly).take(N_RERUN) {
+        let systems = C::from_query(&query).0.facts();
+        for explanation in explain_query::<C>(&query) {
+            let is_subject = |facts: &RunFacts| {
+                facts.anomalies().iter().any(|it| (it.kind, it.at) == (explanation.kind, explanation.at))
+            };
+            let system = systems.iter().position(|facts| is_subject(facts)).unwrap();
+            for change in &explanation.changes {
+                let rerun = C::from_query(&encode_query(&change.query)).0.facts();
+                let facts = rerun.get(system).unwrap_or(&rerun[0]);
+                let occurs = facts.anomalies().iter().any(|anomaly| anomaly.counts_as(explanation.kind));
+                let is_first = systems[system]
+                    .anomalies()
+                    .iter()
+                    .all(|it| !it.counts_as(explanation.kind) || it.at >= explanation.at);
+                assert!(
+                    occurs != change.verdict.prevents() || !is_first,
+                    "{query}: {} is {:?}",
+                    change.query,
+                    change.verdict
+                );
+                for (kind, n) in change.price.iter().filter(|_| is_first && change.verdict.prevents()) {
+                    assert_eq!(
+                        facts.anomalies().iter().filter(|anomaly| anomaly.kind == *kind).count(),
+                        *n,
+                        "{}",
+                        change.query
+                    );
+                }
+                n_changes += 1;
+            }
+        }
+    }
+    assert!(n_changes > 3, "only {n_changes} changes were tried");
+}
+
+macro_rules! lab_tests {
+    ($($lab:ident $(: $marks:ident)?),*) => {$(
+        mod $lab {
+            #[test]
+            fn every_anomaly_is_explained_by_moments_of_its_trace() {
+                super::check_facts::<faultline::labs::$lab::Spec>();
+            }
+
+            #[test]
+            fn every_change_does_what_it_claims() {
+                super::check_changes::<faultline::labs::$lab::Spec>();
+            }
+
+            $(#[test]
+            fn every_anomaly_of_a_live_run_is_marked() {
+                super::$marks::<faultline::labs::$lab::Spec>();
+            })?
+        }
+    )*};
+}
+
+lab_tests!(quorum: check_marks, cap: check_marks, single_leader: check_marks, multi_leader: check_marks, raft: check_marks, store);
+
+/// Runs settings that a theorem covers under random faults.
+fn check_theorem<C: Explained>(settings: &str, n_servers: u8, kind: AnomalyKind) {
+    let mut rng = prng::stream(1, "theorems", settings);
+    for seed in 0..300 {
+        let steps = faults::steps(n_servers, 400, true, &mut rng);
+        let steps: Vec<&str> = steps.split(';').filter(|step| !step.contains("skew")).collect();
+        let query = format!("live=500ms&{settings}&seed={seed}&do={}", steps.join(";"));
+        let (config, warnings) = C::from_query(&encode_query(&query));
+        assert!(warnings.is_empty(), "{query}");
+        assert!(config.facts()[0].anomalies().iter().all(|anomaly| !anomaly.counts_as(kind)), "{query}");
+    }
+}
+
+#[test]
+fn guaranteed_quorums_survive_random_faults() {
+    let check = check_theorem::<labs::quorum::Spec>;
+    check("lat=6ms..7ms&timeout=24ms", 3, AnomalyKind::StaleRead);
+    check("lat=6ms..7ms&timeout=24ms&r=1&w=3", 3, AnomalyKind::StaleRead);
+    check("lat=6ms..7ms&timeout=48ms&repair=write-back", 3, AnomalyKind::NonMonotonicRead);
+    check("lat=6ms..7ms&timeout=24ms&r=3", 3, AnomalyKind::NonMonotonicRead);
+}
+
+#[test]
+fn the_other_guarantees_survive_random_faults() {
+    let leader = "lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms";
+    check_theorem::<labs::cap::Spec>("side=cp&workload=value&lat=3ms&timeout=14ms", 3, AnomalyKind::StaleRead);
+    check_theorem::<labs::single_leader::Spec>(&format!("{leader}&acks=1"), 3, AnomalyKind::LostWrite);
+    check_theorem::<labs::single_leader::Spec>(&format!("{leader}&followers=4&acks=2"), 5, AnomalyKind::LostWrite);
+    check_theorem::<labs::multi_leader::Spec>(
+        "followers=0&between=0ms&lat=10ms&gap=2ms&conflicts=siblings",
+        2,
+        AnomalyKind::LostWrite,
+    );
+    check_theorem::<labs::raft::Spec>("prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms", 3, AnomalyKind::LostWrite);
+}
+
+#[test]
+fn a_locked_setting_is_not_offered_and_locked_faults_are_only_blamed() {
+    let config = labs::quorum::Spec::from_query(&encode_query(
+        "live=260ms&r=1&lat=6ms..7ms&timeout=24ms&do=157 partition c0 | r2",
+    ))
+    .0;
+    let facts = config.facts().remove(0);
+    let anomaly = facts.anomalies()[0];
+    let subject = Subject { system: 0, facts, op: anomaly.op, anomaly: Some(anomaly) };
+    let changes = inquire(&Question { config, subject, locked: vec!["r", "do"] }).reruns.unwrap().changes;
+    let offers: Vec<(&str, bool)> =
+        changes.iter().map(|change| (change.notation.as_str(), change.is_offered)).collect();
+    assert_eq!(offers, [("w=3", true), ("repair=async", true), ("157 partition c0 | r2", false)]);
+}
+
+#[test]
+fn a_fair_race_makes_about_a_third_of_the_reads_stale() {
+    let n_stale = |race: &str| {
+        let query = format!("live=12s&r=1&lat=6ms..7ms&timeout=24ms&race={race}&do=1 partition c0 | r2");
+        let facts = labs::quorum::Spec::from_query(&encode_query(&query)).0.facts().remove(0);
+        100 * facts.anomalies().len() / (facts.operations().len() / 2)
+    };
+    assert!((27..=40).contains(&n_stale("fair")), "{}", n_stale("fair"));
+    assert!(n_stale("worst") > 90);
+}

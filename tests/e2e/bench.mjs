@@ -11,6 +11,7 @@
 //                                            until a run is found that violates the guarantee, and frames a second meanwhile
 //   node bench.mjs trials <name> <address>   the same for Raft's thousand runs, once a rule is taken away
 //   node bench.mjs brief <name> <address>    the same for the verdict on a design that meets a brief of the store lab
+//   node bench.mjs why <name> <address>      from "Why?" to the explanation and to the verified changes, and the longest task
 //   node bench.mjs press <name> <address> <selector>
 //                                            from a press in a lab's picture to the next paint
 //   node bench.mjs live <name> <address>     frames a second while a live run plays
@@ -394,6 +395,27 @@ async function trials() {
   await pressAndWait(page.locator("[data-setting=vote] input"), ".trials-said.lost");
 }
 
+async function why() {
+  const page = await settled(target);
+  const times = await page.getByRole("button", { name: "Why?", exact: true }).evaluate(async (button) => {
+    const frame = () => new Promise(requestAnimationFrame);
+    const start = performance.now();
+    button.click();
+    do await frame();
+    while (!document.querySelector(".why-chain"));
+    const explanation = performance.now() - start;
+    document.querySelector(".why-steps [aria-label=Changes]").click();
+    let task = 0;
+    while (!document.querySelector(".why-changes [aria-disabled=false]")) {
+      const before = performance.now();
+      await frame();
+      task = Math.max(task, performance.now() - before);
+    }
+    return { explanation, changes: performance.now() - start, task };
+  });
+  for (const [key, ms] of Object.entries(times)) console.log(`${name}-${key} ${ms}`);
+}
+
 async function brief() {
   const page = await settled(target);
   await pressAndWait(page.getByRole("button", { name: "Test my design" }), ".design-brief .takeaway");
@@ -646,6 +668,6 @@ async function course6() {
   site.server.close();
 }
 
-const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, brief, press, live };
+const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, why, brief, press, live };
 await { ...measures, beside: besides, frames: course6, deck: decks }[kind]();
 await browser.close();

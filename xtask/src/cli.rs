@@ -357,7 +357,7 @@ mod tests {
             ("labs/quorum/index.html", ""),
             ("test_data/jepsen/etcd.log", ""),
         ]);
-        let groups = "speed bytes start labs problems store model programs search";
+        let groups = "speed bytes start labs problems store why model programs search";
         let options = bench::Options {
             groups: groups.split(' ').map(String::from).collect(),
             compare_with: Some(dir.0.clone()),

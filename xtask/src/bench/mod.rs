@@ -20,6 +20,7 @@ mod programs;
 mod search;
 mod speed;
 mod store;
+mod why;
 
 use crate::{build, files, setup, shell, sizes::kilobytes};
 use anyhow::{Context, Result, bail};
@@ -41,13 +42,14 @@ struct Row {
 type Benchmark = fn(&Path, &Options) -> Result<Vec<Row>>;
 
 /// The benchmark groups, by their name on the command line.
-const GROUPS: [(&str, Benchmark); 9] = [
+const GROUPS: [(&str, Benchmark); 10] = [
     ("speed", |dist, options| speed::rows(dist, options.other_build.as_deref())),
     ("bytes", |dist, _| page_load::size_rows(dist)),
     ("start", |dist, _| startup_rows(dist)),
     ("labs", |dist, _| labs::rows(dist.to_path_buf())),
     ("problems", |dist, _| problems::rows(dist)),
     ("store", |dist, _| store::rows(dist)),
+    ("why", |dist, _| why::rows(dist)),
     ("model", |dist, _| model_rows(dist)),
     ("programs", |dist, _| programs::rows(dist)),
     ("search", |_, _| search::rows()),
@@ -188,7 +190,7 @@ mod tests {
             let options = Options { groups, compare_with: compare_with.map(PathBuf::from), ..Options::default() };
             GROUPS.iter().map(|(name, _)| *name).filter(|name| options.includes(name)).collect()
         };
-        assert_eq!(selected(&[], None).join(" "), "speed bytes start labs problems store model programs search");
+        assert_eq!(selected(&[], None).join(" "), "speed bytes start labs problems store why model programs search");
         assert_eq!(selected(&["search", "labs"], Some("other")), ["labs", "search"]);
         assert!(selected(&[], Some("other")).is_empty());
     }

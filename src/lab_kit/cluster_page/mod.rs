@@ -400,7 +400,7 @@ impl<C: LiveLab> Page<C> {
         let layout = |panel| Rc::new(current.layout(&run.model, panel, self.playhead.at, is_narrow));
         let layouts = (0..run.model.panels.len()).map(layout).collect();
         let options = CaptionOptions {
-            hint: strings.hint,
+            hint: self.why.hint.unwrap_or(strings.hint),
             describe_change: C::describe_change,
             prefers_latest: self.layout.mode.is_prediction(),
             narrate: self.why.narrate,

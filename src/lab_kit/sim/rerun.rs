@@ -10,6 +10,7 @@ use faultline_model::tick::Tick;
 use super::live_params::config_at;
 use super::scenario::{Scenario, SimConfig};
 use crate::lab_kit::why::{Fault, Rerun};
+use crate::ui::format::join_words;
 use crate::viz::names::Names;
 
 impl<C: SimConfig> Rerun for C {
@@ -119,7 +120,12 @@ impl Naming {
             }
             Action::Partition(links) => match self.ends(links).filter(|_| self.has_several_cuts) {
                 Some([one, other]) => format!("{owner} cut between {one} and {other}"),
-                None => format!("{owner} cut"),
+                None => match links {
+                    Links::Between(groups) if self.has_several_cuts && groups.len() == 2 => {
+                        format!("{owner} cut of {} from {}", self.group(&groups[0]), self.group(&groups[1]))
+                    }
+                    _ => format!("{owner} cut"),
+                },
             },
             Action::Hold(HoldTarget::Links(links)) => match self.ends(links) {
                 Some([one, other]) => format!("the delay between {one} and {other}"),
@@ -129,6 +135,10 @@ impl Naming {
             Action::Drop(_) => "the dropped message".to_owned(),
             _ => "the duplicated message".to_owned(),
         }
+    }
+
+    fn group(&self, ends: &[Endpoint]) -> String {
+        join_words(&ends.iter().map(|end| self.names.name(*end)).collect::<Vec<_>>(), "and")
     }
 
     /// Names the ends of a single link.

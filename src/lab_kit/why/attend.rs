@@ -19,7 +19,7 @@ use super::panel::{PanelProps, panel};
 use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::page_state::{Cause, Mode, Move};
 use crate::lab_kit::settings::setting::Config;
-use crate::platform::query::Query;
+use crate::platform::query::{Query, key_of};
 use crate::platform::{browser, embed};
 use crate::ui::format::capitalised;
 use crate::ui::term::with_terms;
@@ -108,7 +108,7 @@ impl Open {
 
 /// Returns a query without the keys that only say how far its run has got.
 fn run_key(query: &str) -> String {
-    Query::new(query).without(&|key| ["at", "live", "trace", "show"].contains(&key))
+    Query::new(query).without(&|pair| matches!(key_of(pair), "at" | "live" | "trace" | "show"))
 }
 
 /// What a page remembers between renders.
@@ -315,7 +315,7 @@ fn of_inquiry(open: &Open, view: View, (guide, steps): (Html, Option<Html>)) -> 
     match view {
         View::Moment(nth) => {
             let times = inquiry.steps.iter().map(|step| step.until).collect();
-            why.spotlight = inquiry.steps.get(nth).map(|step| step.spotlight.clone());
+            why.spotlight = inquiry.steps.get(nth).map(|step| Rc::new(step.spotlight.clone()) as _);
             why.aside = Some(Rc::new(Aside::Moments(times, nth)));
             why.caption = Some(inquiry.question.clone());
             why.held_at = Some(open.reached);
@@ -324,7 +324,10 @@ fn of_inquiry(open: &Open, view: View, (guide, steps): (Html, Option<Html>)) -> 
             why.caption = Some(inquiry.statement.clone());
             why.held_at = Some(open.reached);
         }
-        View::Watch(_) => why.aside = open.watched.as_ref().map(|watched| watched.before.clone()),
+        View::Watch(_) => {
+            why.aside = open.watched.as_ref().map(|watched| watched.before.clone());
+            why.hint = Some("The same moves will follow by themselves.");
+        }
     }
     why
 }
@@ -343,6 +346,8 @@ fn of_notice(
     let place = run.titles.get(system).map(|title| format!(" ({title})")).unwrap_or_default();
     let name = match is_paused {
         true => format!("[{}](term:{}){place}:", capitalised(term.text.to_owned()), term.id),
+        // The statement of a failure already names it.
+        false if anomaly.kind.is_failure() => format!("Earlier{place}:"),
         false => format!("Earlier, a [{}](term:{}){place}:", term.text, term.id),
     };
     let statement = wording.statement(&anomaly);
@@ -380,4 +385,15 @@ fn pause_switch(playhead: &Playhead) -> Html {
         playhead.redraw();
     });
     html! { <label class="check why-pausing"><input type="checkbox" checked={PAUSES.get()} {onchange} />{ PAUSING }</label> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_run_keeps_its_key_while_it_plays_and_pauses() {
+        assert_eq!(run_key("live=188ms&r=1&do=170+crash+r0&at=188ms"), run_key("live=170ms&r=1&do=170+crash+r0"));
+        assert_ne!(run_key("live=170ms&r=2"), run_key("live=170ms&r=1"));
+    }
 }

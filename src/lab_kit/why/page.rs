@@ -17,7 +17,7 @@ use crate::lab_kit::settings::setting::Config;
 use crate::ui::lazy::{LazyView, use_optional_fn};
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::history_chart::Aside;
-use crate::viz::cluster::spotlight::Spotlight;
+use crate::viz::cluster::spotlight::Lighting;
 use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
 use crate::viz::wording::Narrate;
@@ -66,7 +66,9 @@ pub struct Scene<C: Config> {
 pub struct Why {
     /// Asks about an operation of a system, if that is allowed.
     pub on_ask: Option<Callback<(usize, OpId)>>,
-    pub spotlight: Option<Spotlight>,
+    pub spotlight: Option<Rc<dyn Lighting>>,
+    /// Replaces the caption that invites a first move.
+    pub hint: Option<&'static str>,
     /// Words the causes in captions.
     pub narrate: Option<Narrate>,
     pub aside: Option<Rc<Aside>>,

@@ -121,8 +121,7 @@ fn moment(props: &PanelProps, nth: usize) -> (Html, Vec<Html>) {
 }
 
 fn badge(verdict: Option<Verdict>) -> Html {
-    let class = classes!("why-grade", verdict.map(Verdict::name));
-    html! { <span {class}>{ dynamic_text(verdict.map_or("Checking…", words::verdict)) }</span> }
+    html! { <span class="why-grade" data-verdict={verdict.map(Verdict::name)}>{ dynamic_text(verdict.map_or("Checking…", words::verdict)) }</span> }
 }
 
 fn changes(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>) -> Html {
@@ -135,7 +134,7 @@ fn changes(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>) -> 
         };
         let sentence = outcome
             .filter(|outcome| !is_plain(outcome))
-            .map(|outcome| words::outcome(reruns.anomaly.kind, change, outcome));
+            .map(|outcome| words::outcome(&reruns.anomaly, change, outcome));
         let inquiry = props.inquiry.clone();
         let on_press = props.on_press.clone();
         let verdict = outcome.map(|outcome| outcome.verdict);
@@ -166,7 +165,7 @@ fn changes(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>) -> 
     html! {
         <div key="changes">
             <h2 tabindex="-1">{ PREVENTION }</h2>
-            <p class="why-aside if-roomy">{ "Each change is rerun. Press one to watch it." }</p>
+            <p class="why-aside if-roomy">{ "Press a change to replay the run with it." }</p>
             { list(false) }
             <p class="why-aside" hidden={no_remedy.is_none()}>{ dynamic_text(no_remedy.unwrap_or_default()) }</p>
             <h3 class="why-aside">{ dynamic_text(cause.unwrap_or_else(|| "The latest faults".to_owned())) }</h3>
@@ -194,7 +193,7 @@ fn watch(props: &PanelProps, reruns: &Reruns, index: usize, outcome: &Outcome) -
     let words = html! {
         <div key="watch">
             <h2>{ dynamic_text(words::title(change)) }{ " " }{ badge(Some(outcome.verdict)) }</h2>
-            <p class="say">{ dynamic_text(words::outcome(reruns.anomaly.kind, change, outcome)) }</p>
+            <p class="say">{ dynamic_text(words::outcome(&reruns.anomaly, change, outcome)) }</p>
             <p class="why-aside">{ with_terms(words::assurance(change, outcome.verdict)) }</p>
         </div>
     };

@@ -140,7 +140,7 @@ fn change(reruns: &Reruns, index: usize, outcome: &Outcome) -> ChangeReport {
         query: decode_query(
             &reruns.runs.query(Trial::new(Variation::Candidate(index), timing), reruns.runs.end(timing)),
         ),
-        sentence: plain(&words::outcome(reruns.anomaly.kind, change, outcome)),
+        sentence: plain(&words::outcome(&reruns.anomaly, change, outcome)),
     }
 }
 

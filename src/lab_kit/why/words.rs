@@ -1,11 +1,11 @@
 //! The sentences about changes: their verdicts, their prices, and the faults to blame.
 
-use faultline_model::explain::{AnomalyKind, Candidate, Cause, N_TIMINGS, Outcome, Verdict};
+use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Cause, N_TIMINGS, Outcome, Verdict};
 
 use super::inquiry::{Change, Reruns};
 use crate::ui::format::{capitalised, join_words};
 
-const NO_GUARANTEE: &str = "That is no guarantee: other faults may bring it back.";
+const NO_GUARANTEE: &str = "That holds for these faults. Other faults were not tested.";
 
 pub fn verdict(verdict: Verdict) -> &'static str {
     match verdict {
@@ -21,13 +21,13 @@ pub fn title(change: &Change) -> String {
 }
 
 /// Says what a change achieves, and at what price.
-pub fn outcome(kind: AnomalyKind, change: &Change, outcome: &Outcome) -> String {
+pub fn outcome(anomaly: &Anomaly, change: &Change, outcome: &Outcome) -> String {
     match outcome.verdict {
         Verdict::NotEnough => "It still happens.".to_owned(),
         Verdict::Luck { recurs, .. } => format!("It comes back in {recurs} of {N_TIMINGS} other timings."),
         _ => match Some(price(outcome)).filter(|price| !price.is_empty()).unwrap_or_else(|| change.cost.clone()) {
-            price if price.is_empty() => format!("{}.", absence(kind)),
-            price => format!("{}, but {price}.", absence(kind)),
+            price if price.is_empty() => format!("{}.", absence(anomaly)),
+            price => format!("{}, but {price}.", absence(anomaly)),
         },
     }
 }
@@ -42,15 +42,17 @@ pub fn assurance(change: &Change, verdict: Verdict) -> &str {
     }
 }
 
-fn absence(kind: AnomalyKind) -> &'static str {
-    match kind {
+fn absence(anomaly: &Anomaly) -> &'static str {
+    match anomaly.kind {
         AnomalyKind::LostWrite => "No lost write",
         AnomalyKind::TwoLeaders => "No split brain",
         AnomalyKind::StaleRead => "No stale read",
         AnomalyKind::NonMonotonicRead => "No read goes back",
         AnomalyKind::Conflict => "No siblings",
-        AnomalyKind::FailedWrite => "No write fails",
-        _ => "No read fails",
+        AnomalyKind::FailedWrite if anomaly.is_refused => "No write is refused",
+        AnomalyKind::FailedWrite => "No write times out",
+        _ if anomaly.is_refused => "No read is refused",
+        _ => "No read times out",
     }
 }
 

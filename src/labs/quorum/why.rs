@@ -109,17 +109,17 @@ impl Explained for QuorumConfig {
 impl QuorumConfig {
     /// Returns the remedy that sets R or W.
     fn size(&self, key: &'static str, size: u8) -> Remedy {
-        let (request, current, reply) =
-            if key == "r" { ("read", self.r, "reply") } else { ("write", self.w, "confirmation") };
+        let (request, reply) = if key == "r" { ("read", "reply") } else { ("write", "confirmation") };
+        let (current, other) = if key == "r" { (self.r, self.w) } else { (self.w, self.r) };
         let awaited = match (self.counts_replicas(), size) {
             (false, _) => pluralise(size.into(), "vote"),
             (true, 2..) if key == "r" => format!("{size} replies"),
             (true, _) => pluralise(size.into(), reply),
         };
-        let cost = if size < current {
-            "the quorums overlap less".to_owned()
-        } else {
-            format!("every {request} waits for {awaited}")
+        let cost = match self.total() {
+            _ if size >= current => format!("every {request} waits for {awaited}"),
+            Some(total) if size > total.saturating_sub(other) => "the quorums overlap less".to_owned(),
+            _ => "stale reads become more likely".to_owned(),
         };
         Remedy::new(key, size, format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase()), cost)
     }

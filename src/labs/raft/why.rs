@@ -34,6 +34,9 @@ impl Explained for RaftConfig {
             Fact::Failed { shortfall: Shortfall::TooFewReplies, .. } => {
                 Some("A leader answers only after a majority has stored the entry.")
             }
+            Fact::Failed { .. } if RULES.iter().all(|key| self.is_always_on(key)) => {
+                Some("Raft serves a request only through a running leader. Waiting for one loses no committed write.")
+            }
             Fact::Failed { .. } => Some("Raft serves a request only through a running leader."),
             _ => Some("Raft’s guarantees hold only with all of its safety rules."),
         }

@@ -76,7 +76,7 @@ pub fn StoreLab() -> Html {
         keys: page.scenario_keys(),
         is_asking: mode.is_asking(),
         data_gb: page.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),
-        spotlight: why.spotlight.clone(),
+        spotlight: why.spotlight.as_ref().map(|lighting| lighting.spotlight().clone()),
         input: (session.access.can_inject_faults && why.held_at.is_none()).then(|| Input {
             on_press,
             suggested: page.suggestion().map(|(_, it)| it),

@@ -14,7 +14,7 @@ use super::instant::Instant;
 use super::labels::{self, Anchor, Label, render_labels, visible_labels};
 use super::layout::{BAND_HEIGHT, ClusterLayout, PictureStyle, Rect};
 use super::snapshot::ClusterSnapshot;
-use super::spotlight::Spotlight;
+use super::spotlight::Lighting;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
 use super::viewpoint;
 use crate::platform::browser::IS_BROWSER;
@@ -36,7 +36,7 @@ pub struct Canvas {
     pub is_asking: bool,
     pub staging: Staging,
     /// The moment that is being explained.
-    pub spotlight: Option<Spotlight>,
+    pub spotlight: Option<Rc<dyn Lighting>>,
 }
 
 /// How a story step presents the picture.
@@ -238,8 +238,9 @@ impl Canvas {
         let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
         let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
         let mut labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), layout, &snapshot, &speeches);
-        if let Some(spotlight) = &self.spotlight {
-            labels = if spotlight.system == index { spotlight.labels(&labels) } else { Vec::new() };
+        let lit = self.spotlight.as_ref().filter(|lighting| lighting.spotlight().system == index);
+        if self.spotlight.is_some() {
+            labels = lit.map(|lighting| lighting.labels(&labels)).unwrap_or_default();
         }
         clear_notes_under_labels(&mut snapshot, &labels, layout);
         let snapshot = Rc::new(snapshot);
@@ -259,7 +260,6 @@ impl Canvas {
         let band = has_band.then(|| title_band(self.title(index), layout));
         let mut own = html! { <><g>{ for band }</g><g>{ for annotations }</g><g>{ overlay }</g></> };
         // A lab's own parts, such as its logs, are evidence, so a spotlight leaves them lit.
-        let lit = self.spotlight.as_ref().filter(|spotlight| spotlight.system == index);
         let lit = lit.map(|spotlight| (spotlight, std::mem::take(&mut own)));
         let drawing = html! {
             <>

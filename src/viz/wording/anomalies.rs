@@ -91,7 +91,8 @@ impl Wording<'_> {
             }
             AnomalyKind::Conflict => format!("Why did {client} get more than one value?"),
             _ if anomaly.is_refused => format!("Why was {} refused?", self.request(op)),
-            _ => format!("Why did {} fail?", self.request(op)),
+            _ if self.is_error(operation) => format!("Why did {} fail?", self.request(op)),
+            _ => format!("Why did {} time out?", self.request(op)),
         }
     }
 }

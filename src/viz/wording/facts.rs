@@ -62,7 +62,7 @@ impl Wording<'_> {
     /// Says who missed a request and why. `is_addressed` says whether the faults are the reader's own.
     pub(super) fn misses(&self, op: OpId, misses: &[Miss], is_addressed: bool) -> String {
         let is_read = self.facts.operation(op).action == Command::Read;
-        let subject = if is_read { "the request".to_owned() } else { format!("the {}", self.written(op)) };
+        let subject = if is_read { self.request(op) } else { format!("the {}", self.written(op)) };
         let sentence = |(nth, miss): (usize, &Miss)| {
             let servers = self.servers(miss.servers);
             let subject = if nth > 0 && !misses[0].is_reply { "it" } else { &subject };
@@ -77,6 +77,7 @@ impl Wording<'_> {
                         agreeing(miss.servers, ["reply", "replies"])
                     )
                 }
+                Reason::Late => format!("{servers} had not received {subject} yet."),
                 Reason::Unconfirmed => format!("{servers} received {subject}, but did not confirm it."),
                 Reason::Unapplied => format!("{servers} had received {subject}, but not applied it yet."),
                 Reason::Outranked => {
@@ -107,7 +108,7 @@ impl Wording<'_> {
             Reason::Partition if is_addressed => "you partitioned the network".to_owned(),
             Reason::Partition => "the network was partitioned".to_owned(),
             Reason::Down if miss.is_reply => "its receiver was down".to_owned(),
-            Reason::Down if is_addressed => format!("you crashed {}", self.servers(miss.servers)),
+            Reason::Down if is_addressed => agree(["you crashed it", "you crashed them"]).to_owned(),
             Reason::Down => agree(["it was down", "they were down"]).to_owned(),
             Reason::Unsent(server) if is_addressed => {
                 format!("you crashed {} before it had replicated the write", self.names.server(server))

@@ -74,12 +74,17 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns the verb for a request without an answer. A scenario's picture tells a server's error from a timeout.
+    /// Returns whether a request ended in a server's error. Only a scenario's picture tells that from a timeout.
+    fn is_error(&self, operation: &Operation) -> bool {
+        matches!(operation.outcome, Outcome::Failed { .. }) && !self.is_live
+    }
+
+    /// Returns the verb for a request without an answer.
     fn failed(&self, operation: &Operation, is_refused: bool) -> &'static str {
-        match operation.outcome {
-            _ if is_refused => "was refused",
-            Outcome::Failed { .. } if !self.is_live => "failed",
-            _ => "timed out",
+        match (is_refused, self.is_error(operation)) {
+            (true, _) => "was refused",
+            (false, true) => "failed",
+            (false, false) => "timed out",
         }
     }
 }

@@ -156,11 +156,17 @@ test("a paused run keeps its results across a reload and a look at the challenge
   await expect(lab.live.tally).toHaveText(tally);
 });
 
+/** Crashes the leader, and plays on past the pause at the lost write. */
+async function playUntilTimeout(page, lab) {
+  await lab.target("Crash A").click();
+  await page.getByRole("button", { name: "Keep playing" }).click();
+  await expect(lab.live.tally).toContainText("timeout", { timeout: 30_000 });
+}
+
 test("a running run keeps its results during a look at the challenges", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   const lab = await openLab(page, "single_leader", "live=on");
-  await lab.target("Crash A").click();
-  await expect(lab.live.tally).toContainText("timeout", { timeout: 30_000 });
+  await playUntilTimeout(page, lab);
   await lab.challenges.open();
   await expect(page.getByRole("button", { name: "Start with the first" })).toBeVisible();
   await lab.modes.open("Play");
@@ -170,8 +176,7 @@ test("a running run keeps its results during a look at the challenges", async ({
 test("a running run keeps its results during a look at the story", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   const lab = await openLab(page, "single_leader", "live=on");
-  await lab.target("Crash A").click();
-  await expect(lab.live.tally).toContainText("timeout", { timeout: 30_000 });
+  await playUntilTimeout(page, lab);
   await lab.modes.open("Story");
   // From here on nothing plays, so the timeout cannot happen a second time.
   await page.emulateMedia({ reducedMotion: "reduce" });

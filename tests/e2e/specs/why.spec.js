@@ -1,7 +1,6 @@
 // "Why?": the pause at an anomaly, the moments that caused it, and the changes that would have prevented it.
 import { openLab } from "../pages/lab.js";
 import { expect, open, STILL, test, WARM } from "../support/faultline.js";
-import { FRAME } from "../support/page-checks.js";
 
 const QUORUM = "r=1&lat=6ms..7ms&timeout=24ms";
 const CUT = "do=157 partition c0 | r2";
@@ -25,8 +24,30 @@ test.describe("with motion", () => {
     await expect(button(page, "Pause")).toBeVisible();
     await expect(notice(page)).toContainText(`Earlier, a stale read: ${STALE}`);
     await page.getByRole("slider", { name: /Read quorum/ }).press("ArrowRight");
-    await expect(notice(page)).not.toContainText(STALE);
+    await expect(page.getByText(STALE)).toHaveCount(0);
   });
+
+  test("the pause after a fault of one's own outlasts the update of the link", async ({ page }) => {
+    await openLab(page, "single_leader", "live=165ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=");
+    await page.getByRole("button", { name: /^Crash A/ }).click();
+    await expect(button(page, "Keep playing")).toBeVisible({ timeout: 15_000 });
+    await expect(page).toHaveURL(/[?&]at=/);
+    await expect(page.locator(".stage-caption")).toHaveText(/^Paused at the first/);
+  });
+
+  for (const [name, query] of [
+    ["quorum", `live=210ms&${QUORUM}&${CUT}`],
+    ["store", "do=2.4 cut eu&at=201ms"],
+  ]) {
+    test(`${name}: an explanation stays open while its moments play`, async ({ page }) => {
+      await openLab(page, name, query);
+      const before = page.url();
+      await button(page, "Why?").click();
+      await expect(page).not.toHaveURL(before);
+      await button(page, "Next").click();
+      await expect(guide(page).getByRole("listitem")).toHaveCount(2);
+    });
+  }
 
   test("a drag is not interrupted, and pausing can be switched off", async ({ page }) => {
     await openLab(page, "quorum", `live=186ms&at=186ms&${QUORUM}&${CUT}`);
@@ -91,7 +112,7 @@ test.describe("without motion", () => {
   for (const [name, query, first, remedy] of [
     ["cap", "live=120ms&workload=value&lat=3ms&timeout=14ms&do=49 partition r0 r1 | r2", "S3 missed the 2", /^CP/],
     ["single_leader", "live=260ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=205 crash r0", "A told Ana", /^1 synchronous/],
-    ["multi_leader", "live=260ms&followers=0&between=0ms&lat=10ms&set=180ms gap=2ms&do=", "B missed the 11", /^Keep siblings/],
+    ["multi_leader", "live=260ms&followers=0&between=0ms&lat=10ms&set=180ms gap=2ms&do=", "B had not received the 11", /^Keep siblings/],
     ["store", "w=ONE&r=ONE&at=100ms", "A confirmed the 1", /^Read at ALL/],
     ["quorum", "r=1&lat=2ms&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 x=2;40 restart r2;41 read c1 r2 x", "C missed the 2", /^R\s=\s2/],
   ]) {
@@ -108,14 +129,14 @@ test.describe("without motion", () => {
   }
 
   test("a goal is not explained", async ({ page }) => {
-    await openLab(page, "quorum", `live=260ms&${QUORUM}&${CUT}&goal=reads_survive:2`);
+    await open(page, `labs/quorum/?live=260ms&at=260ms&${QUORUM}&${CUT}&embed=1&goal=reads_survive:2`);
     await expect(page.locator(".felt")).toContainText("stale read");
     await expect(button(page, "Why?")).toHaveCount(0);
   });
 });
 
 test.describe("in an embed", () => {
-  test.use({ ...STILL, viewport: FRAME });
+  test.use({ ...STILL, viewport: { width: 688, height: 600 } });
 
   test("the notice leaves the controls in view, and a locked setting is not offered", async ({ page }) => {
     await open(page, `labs/quorum/?live=206.187ms&${QUORUM}&${CUT}&embed=1&lock=r`);

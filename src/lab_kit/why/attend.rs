@@ -326,7 +326,7 @@ fn of_inquiry(open: &Open, view: View, (guide, steps): (Html, Option<Html>)) -> 
         }
         View::Watch(_) => {
             why.aside = open.watched.as_ref().map(|watched| watched.before.clone());
-            why.hint = Some("The same moves will follow by themselves.");
+            why.hint = Some("Watch the run with this change.");
         }
     }
     why
@@ -359,7 +359,7 @@ fn of_notice(
         resumed.toggle();
         browser::focus(".player .play");
     });
-    let has_stopped = is_paused && pauses && playhead.at < playhead.end && PAUSES.get();
+    let has_stopped = is_paused && pauses && playhead.at < playhead.end;
     let notice = html! {
         <div class="why-notice">
             <p class="say"><b>{ with_terms(&name) }</b>{ " " }{ with_terms(&statement) }</p>

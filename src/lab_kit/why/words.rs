@@ -5,7 +5,7 @@ use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Cause, N_TIMINGS
 use super::inquiry::{Change, Reruns};
 use crate::ui::format::{capitalised, join_words};
 
-const NO_GUARANTEE: &str = "That holds for these faults. Other faults were not tested.";
+const NO_GUARANTEE: &str = "Only the faults of this run were tested, so this is no guarantee.";
 
 pub fn verdict(verdict: Verdict) -> &'static str {
     match verdict {
@@ -36,7 +36,7 @@ pub fn outcome(anomaly: &Anomaly, change: &Change, outcome: &Outcome) -> String 
 pub fn assurance(change: &Change, verdict: Verdict) -> &str {
     match verdict {
         Verdict::Guaranteed => change.theorem.as_deref().unwrap_or_default(),
-        Verdict::Held => NO_GUARANTEE,
+        Verdict::Held if change.candidate != Candidate::Removal => NO_GUARANTEE,
         Verdict::Luck { .. } => "You are watching one of them.",
         _ => "",
     }

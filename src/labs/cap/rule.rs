@@ -30,10 +30,14 @@ fn rule(verdicts: &[Verdict]) -> (&'static str, &'static str) {
         (Some(_), Some(_), _) if verdicts.len() == 1 => ("Both lost", "This system was unavailable and wrong too."),
         (Some(_), Some(_), _) => ("C or A", "One system was unavailable, and another answered wrongly."),
         (Some(verdict), None, network) => ("C lost", why_inconsistent(verdict.consistency, network)),
-        (None, _, Network::Healed) if verdicts.iter().any(|it| it.answers_alone && keeps_both(it)) => (
-            "C or A",
-            "AP kept C only in this run: a read during the partition could have been stale. CP refuses instead.",
-        ),
+        (None, _, Network::Healed)
+            if verdicts.iter().any(|it| it.answers_alone && keeps_both(it) && !it.was_lost[0]) =>
+        {
+            (
+                "C or A",
+                "AP kept C only in this run: a read during the partition could have been stale. CP refuses instead.",
+            )
+        }
         (None, Some(_), Network::Healed) => ("A lost", "The failed request had begun before the partition healed."),
         (None, Some(_), Network::Crashed(2..)) => {
             ("A lost", "Crashes are not a partition, but a server cannot tell them apart.")
@@ -83,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_timeout_is_not_called_a_refusal() {
+    fn the_rule_denies_neither_a_timeout_nor_an_earlier_stale_read() {
         let timed_out = Verdict {
             network: Network::Healed,
             consistency: Corner::Kept,
@@ -100,5 +104,9 @@ mod tests {
         for verdicts in [vec![timed_out], vec![both], vec![timed_out, stale]] {
             assert!(!rule(&verdicts).1.contains("refused"), "{verdicts:?}");
         }
+        let lucky = Verdict { availability: Corner::Kept, answers_alone: true, ..timed_out };
+        let recovered = Verdict { was_lost: [true, false], ..lucky };
+        assert!(rule(&[timed_out, lucky]).1.starts_with("AP kept C"));
+        assert!(!rule(&[timed_out, recovered]).1.starts_with("AP kept C"));
     }
 }

@@ -119,7 +119,7 @@ impl QuorumConfig {
         let cost = match self.total() {
             _ if size >= current => format!("every {request} waits for {awaited}"),
             Some(total) if size > total.saturating_sub(other) => "the quorums overlap less".to_owned(),
-            _ => "stale reads become more likely".to_owned(),
+            _ => "in general stale reads become more likely".to_owned(),
         };
         Remedy::new(key, size, format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase()), cost)
     }

@@ -26,7 +26,6 @@ use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::memo::{memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::dynamic_text;
-use crate::viz::names::Names;
 use crate::viz::playback::transport::{Progress, transport};
 use crate::viz::playback::{Playhead, animated};
 
@@ -56,7 +55,7 @@ pub fn StoreLab() -> Html {
     let run = RunOnScreen {
         systems: vec![playable.run.facts().clone()],
         titles: Vec::new(),
-        names: Names::LETTERS,
+        names: super::words::NAMES,
         is_live: true,
         moves: session.config.scenario.events.iter().map(|(at, _)| *at).collect(),
         reached: playhead.at,

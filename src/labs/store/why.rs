@@ -68,7 +68,7 @@ impl StoreConfig {
         } else if after.overlap().is_guaranteed() {
             "it reaches fewer replicas".to_owned()
         } else {
-            "a read can be stale".to_owned()
+            "in general a read can be stale".to_owned()
         };
         let name = format!("{} at {}", if client == Client::Writer { "Write" } else { "Read" }, level.name());
         Remedy::new(key, level.name(), name, cost)
@@ -185,6 +185,8 @@ impl Rerun for StoreConfig {
 }
 
 impl Explained for StoreConfig {
+    const NAMES: Names = words::NAMES;
+
     fn facts(&self) -> Vec<Rc<RunFacts>> {
         vec![StoreRun::new(&self.scenario, self.now()).facts().clone()]
     }
@@ -245,5 +247,20 @@ impl Explained for StoreConfig {
             _ if case.anomaly.is_refused => Some("A coordinator refuses a request whose level it cannot meet."),
             _ => None,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::why::explain_query;
+
+    #[test]
+    fn nodes_have_the_names_that_the_picture_gives_them() {
+        for id in (0..).take_while(|id| node_name(*id) != "?") {
+            assert_eq!(StoreConfig::NAMES.server(id), node_name(id));
+        }
+        let timeout = explain_query::<StoreConfig>("do=30.7 cut eu&at=201ms").remove(0);
+        assert!(timeout.moments[0].sentence.starts_with("H, J and L missed the 1"));
     }
 }

@@ -11,6 +11,11 @@ use faultline_model::tick::Tick;
 use super::playable::Playable;
 use crate::ui::format::capitalised;
 use crate::ui::format::{fixed_rounded_down, from_millionths, join_words, pluralise, with_percent_sign};
+use crate::viz::names::Names;
+
+/// The nodes' names, which skip some letters.
+pub const NAMES: Names =
+    Names(&["A", "B", "C", "D", "E", "F", "G", "H", "J", "K", "L", "M", "P", "S", "T", "U", "V", "X"]);
 
 pub fn region(region: u8) -> &'static str {
     ["Europe", "America", "Asia"][usize::from(region)]

@@ -18,6 +18,9 @@ const PAGE_RESERVE: u64 = 90_000;
 /// The chunks whose pages have the same ceiling as the labs.
 const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "quiz"];
 const MAX_ROUNDS: usize = 10;
+/// A round raises the weight of a chunk whose excess is at least this percentage of the largest. Weights are relative, so
+/// raising them all would only push unneeded bytes onto the remaining pages.
+const WORST_PERCENT: u64 = 70;
 /// The initial weight of a chunk that blocks a page's first load.
 const BLOCKING_WEIGHT: u64 = 10_000;
 /// The weight of a chunk that loads after its page is interactive.
@@ -111,16 +114,17 @@ fn fit_to_allowances<'a>(
         };
         let excess_of =
             |chunk: usize| allowances[chunk].map_or(0, |bytes| bytes_loaded_by(chunk).saturating_sub(bytes));
-        let too_large: Vec<usize> = (0..allowances.len()).filter(|chunk| excess_of(*chunk) > 0).collect();
         let excess = (0..allowances.len()).map(excess_of).max().unwrap_or_default();
+        let is_among_worst = |chunk: &usize| excess_of(*chunk) * 100 >= excess * WORST_PERCENT;
+        let worst: Vec<usize> = (0..allowances.len()).filter(is_among_worst).collect();
         if excess < least_excess {
             least_excess = excess;
             best = groups;
         }
-        if too_large.is_empty() {
+        if excess == 0 {
             break;
         }
-        too_large.into_iter().for_each(|chunk| weights[chunk] *= 2);
+        worst.into_iter().for_each(|chunk| weights[chunk] *= 2);
     }
     best
 }

@@ -1,8 +1,9 @@
 // A lab writes its URL after a debounce. On a busy machine, that timer can fire in the middle of a navigation.
 import { openLab } from "../pages/lab.js";
-import { expect, parameter, STILL, test, WARM } from "../support/faultline.js";
+import { expect, parameter, STILL, test } from "../support/faultline.js";
 
-test.use({ ...STILL, ...WARM });
+// Not in a warm app, because the replaced timers would outlast the test.
+test.use(STILL);
 
 /** `URL_DEBOUNCE_MS` in src/lab_kit/page_state/address_bar.rs. */
 const DEBOUNCE_MS = 300;

@@ -103,7 +103,7 @@ test("in live mode a cut link causes a stale read, and the shared link replays i
   await live.speedUp();
   await press("Cut the link between Ana and C");
   await expect(live.marks("wrong").first()).toBeAttached(STEP);
-  await live.button("Pause").click();
+  await expect(page.locator(".stage-caption")).toHaveText("Paused at the first stale read.");
   await expect.poll(() => parameter(page, "do")).not.toBe("");
   const history = await live.markLabels();
   const link = await live.shareLink();

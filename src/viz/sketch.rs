@@ -38,11 +38,15 @@ pub enum Tone {
     Lit,
     /// Light yellow.
     Glow,
+    /// Yellow with a soft outline: waiting or delayed.
+    Wait,
     /// Dashed: absent.
     Ghost,
     Good,
     /// Light red.
     Bad,
+    /// Light red and dashed: lost or discarded.
+    Lost,
     /// Filled with red.
     Red,
 }
@@ -62,9 +66,11 @@ impl Tone {
             Tone::New => "t-new",
             Tone::Lit => "t-lit",
             Tone::Glow => "t-glow",
+            Tone::Wait => "t-wait",
             Tone::Ghost => "t-ghost",
             Tone::Good => "t-good",
             Tone::Bad => "t-bad",
+            Tone::Lost => "t-lost",
             Tone::Red => "t-red",
         }
     }
@@ -122,6 +128,12 @@ pub fn gliding(key: impl Into<yew::virtual_dom::Key>, [x, y]: [i32; 2], content:
 /// Renders an SVG path as a line. `class` may have `dashed`, `thin`, `thick` and `faded`.
 pub fn stroke(class: &'static str, path: String, tone: Tone) -> Html {
     html! { <path class={classes!("stroke", tone.class(), class)} d={path} /> }
+}
+
+/// Renders a cross around its centre. `class` is as for [`stroke`].
+pub fn cross(class: &'static str, [x, y]: [i32; 2], radius: i32, tone: Tone) -> Html {
+    let side = 2 * radius;
+    stroke(class, format!("M{} {}l{side} {side}m0 -{side}l-{side} {side}", x - radius, y - radius), tone)
 }
 
 /// The control points of a cubic Bézier curve.

@@ -20,11 +20,13 @@ pub fn missing_from_outcomes(step: &StoryStep) -> Option<&'static str> {
     let n_labelled = outcomes.iter().filter(|outcome| !outcome.choice.is_empty()).count();
     let has_buttons = n_labelled == outcomes.len() && (2..=4).contains(&n_labelled);
     let has_changes = n_labelled == 0 && outcomes.iter().all(|outcome| outcome.change.contains('='));
+    let asks_for_presses = n_labelled == 0 && outcomes.len() == 1;
     let (is_valid, needs) = match step.answer {
         Some(AnswerKind::Prediction) => (has_buttons && n_right == 1, "two to four choices, one of them `right`"),
         Some(AnswerKind::Decision) => (has_buttons && n_right == 0, "two to four choices, none of them `right`"),
         Some(AnswerKind::Task) => {
-            ((has_buttons || has_changes) && n_right > 0, "a `choice` or a `change` in each, and one `right`")
+            let can_be_made = has_buttons || has_changes || asks_for_presses;
+            (can_be_made && n_right > 0, "a `choice` or a `change` in each, and one `right`")
         }
         None => (n_labelled == 0, "`answer`, because they have choices"),
     };

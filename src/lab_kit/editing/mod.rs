@@ -3,3 +3,4 @@
 pub mod crash_drag;
 pub mod drag_surface;
 pub mod editor_controls;
+pub mod presses;

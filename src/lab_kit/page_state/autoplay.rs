@@ -23,12 +23,16 @@ const ANSWER_MS: u64 = 4_000;
 pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Playhead {
     let (mode, n_cues) = (session.mode(), session.state.n_cues);
     let is_new = use_mut_ref(|| None).replace(Some(n_cues)) != Some(n_cues);
+    if let Some(effect) = session.state.press_effect().filter(|_| is_new) {
+        return playhead.playing(PlaySegment { from: Some(effect.start), until: Some(effect.end), lasts_ms: None });
+    }
     match (mode, segment(&session.state.exercises().story, mode)) {
         // On every render, because a slow run arrives later and may be longer than the one before.
         (Mode::Challenge { exercise, phase: Phase::Open }, _) if !playhead.is_open_ended() || mode.is_prediction() => {
             playhead.jumped(start_time(exercise), false)
         }
         _ if !is_new => playhead,
+        _ if session.state.is_part_way() => playhead.returned(),
         _ if mode.is_text_only() => playhead.jumped(Tick::ZERO, false),
         // The end of Play's run would answer the predictions about it.
         (Mode::ChallengeList, _) if !playhead.is_open_ended() => playhead.jumped(Tick::ZERO, false),

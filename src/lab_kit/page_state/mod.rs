@@ -8,15 +8,20 @@ pub mod address_bar;
 pub mod autoplay;
 mod mode;
 mod moves;
+mod presses;
 mod revealed;
 pub mod scene;
 pub mod session;
 mod url;
 
+use std::ops::Range;
 use std::rc::Rc;
+
+use faultline_model::tick::Tick;
 
 pub use self::access::{Access, FAULTS_KEY, Shown};
 pub use self::mode::{Help, Mode, Move, Phase};
+pub use self::presses::{PressChange, PressableConfig};
 pub use self::url::{KEYS, scene_in_link, scene_query};
 use crate::content::{self, Answer, Exercise, LabExercises, OwnStory};
 use crate::lab_kit::settings::setting::Config;
@@ -100,6 +105,8 @@ pub struct PageState<C> {
     pub cause: Cause,
     /// Counts the changes after which playback starts afresh.
     pub n_cues: u32,
+    /// The cue of the latest press in the picture, and the part of the run that shows its effect.
+    press_effect: Option<(u32, Range<Tick>)>,
     revealed: Vec<&'static str>,
     host: HostOptions,
 }
@@ -114,6 +121,11 @@ pub enum Action<C> {
     Edit {
         is_gesture: bool,
         change: Change<C>,
+    },
+    /// Presses a part of the picture, with the playhead at `at`.
+    Press {
+        at: Tick,
+        change: PressChange<C>,
     },
     /// Replaces the scene, and plays it afresh even if it is the same.
     Restart(C),
@@ -210,6 +222,7 @@ impl<C: Config> PageState<C> {
                 change(&mut scene);
                 next.edit(scene, is_gesture);
             }
+            Action::Press { at, change } => next.press(at, change),
             Action::Restart(scene) => {
                 next.edit(scene, false);
                 (next.cause, next.n_cues) = (Cause::Move, self.n_cues + 1);
@@ -310,7 +323,7 @@ impl<C: Config> PageState<C> {
             _ if is_own(shown) => stay,
             Some(next) if is_own(next) => advance(next),
             _ if scene::fits(scene, shown) => stay,
-            _ if scene::fits(scene, step) => in_phase(Phase::start(step)),
+            _ if scene::fits(scene, step) || scene::is_part_way(scene, step) => in_phase(Phase::start(step)),
             _ if attempt.is_some() => in_phase(Phase::Answered(attempt)),
             Some(next) if !next.is_goal() && scene::fits(scene, next) => advance(next),
             _ => in_phase(Phase::TakenOver),

@@ -2,6 +2,7 @@
 
 use faultline_model::tick::Tick;
 
+use super::FAULTS_KEY;
 use crate::content::{Exercise, Scene};
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::{encode_query, value_of};
@@ -19,6 +20,11 @@ pub fn with_playhead<C: Config>(mut config: C, at: Tick) -> C {
         let _ = row.value.read(&mut config, &at.compact());
     }
     config
+}
+
+/// Returns the playhead, if the lab has one and the configuration places it.
+pub fn playhead<C: Config>(config: &C) -> Option<Tick> {
+    parse_time(&value(config, "at"))
 }
 
 /// Returns the time at which a scene's playback stops, or `None` for the end of the run.
@@ -47,6 +53,26 @@ pub fn is_prefix_of<C: Config>(config: &C, whole: &C) -> bool {
     live_until(config).is_some_and(|until| Some(until) <= live_until(whole))
         && config.is_same_run(whole, "")
         && value(config, "set") == value(whole, "set")
+}
+
+/// Returns whether `whole` is the run of `config`, or that run with further presses.
+pub fn leads_to<C: Config>(config: &C, whole: &C) -> bool {
+    let (made, all) = (value(config, FAULTS_KEY), value(whole, FAULTS_KEY));
+    let is_prefix = all.strip_prefix(&made).is_some_and(|rest| rest.is_empty() || rest.starts_with(';'));
+    (is_prefix || made.is_empty()) && differs_only_in(config, whole, FAULTS_KEY)
+}
+
+/// Returns the scene that a step's presses make, if it is a task that asks for presses.
+pub fn pressed_solution<C: Config>(step: &Exercise) -> Option<C> {
+    let [outcome] = step.outcomes.as_slice() else { return None };
+    (step.is_task() && outcome.change.is_empty()).then(|| parse(&outcome.shown.scene.query))
+}
+
+/// Returns whether `config` has some of the presses that a step's task asks for, but not all.
+pub fn is_part_way<C: Config>(config: &C, step: &Exercise) -> bool {
+    let Some(solution) = pressed_solution::<C>(step) else { return false };
+    let is_before = |earlier: &C, later: &C| leads_to(earlier, later) && !is_same(earlier, later);
+    is_before(&parse(&step.scene.query), config) && is_before(config, &solution)
 }
 
 /// Returns whether a step's text is true of `config`: it is the step's run, or differs only in the step's control, in a

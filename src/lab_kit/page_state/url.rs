@@ -114,6 +114,7 @@ impl<C: Config> PageState<C> {
             warnings,
             cause: Cause::Link,
             n_cues: 0,
+            press_effect: None,
             revealed: Vec::new(),
             host,
         };
@@ -317,6 +318,7 @@ fn in_scene<C: Config>(own: Screen<C>, given: Option<C>, story: &[Exercise]) -> 
     let Some(scene) = given else { return own };
     match own.mode {
         _ if own.mode.shown().is_some_and(|shown| scene::fits(&scene, shown)) => Screen { scene, ..own },
+        Mode::Story { step, phase: Phase::Open, .. } if scene::is_part_way(&scene, step) => Screen { scene, ..own },
         Mode::Story { step, .. } if scene::is_former(&scene, step) => own,
         Mode::Summary if scene::is_same(&scene, &own.scene) => Screen { scene, ..own },
         Mode::Summary if story.last().is_some_and(|last| last.is_goal() && scene::fits(&scene, last)) => {

@@ -58,6 +58,14 @@ pub enum ViewOption {
     RateLimits,
     /// Hides where the crash is, during a question.
     AnyPoint,
+    /// Shows the parity bit, and no other code.
+    ParityOnly,
+    /// Shows the parity bit and the checksum.
+    SumsOnly,
+    /// Shows only ECC memory, and how it locates an error.
+    EccOnly,
+    /// Hides the consistency models that are weaker than the selected one.
+    ModelsSoFar,
 }
 
 /// Each option with its word in content files and style sheets.
@@ -88,6 +96,10 @@ const WORDS: &[(ViewOption, &str)] = &[
     (ViewOption::NoCurve, "no-curve"),
     (ViewOption::RateLimits, "rate-limits"),
     (ViewOption::AnyPoint, "any-point"),
+    (ViewOption::ParityOnly, "parity-only"),
+    (ViewOption::SumsOnly, "sums-only"),
+    (ViewOption::EccOnly, "ecc-only"),
+    (ViewOption::ModelsSoFar, "models-so-far"),
 ];
 
 impl ViewOption {

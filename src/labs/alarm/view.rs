@@ -11,6 +11,7 @@ use super::run::{AlertMetrics, metrics, outcome, trace_index};
 use super::settings::{AT, AlarmConfig};
 use super::svg::AlertRenderer;
 use super::tabs::{self, AlarmRun, AlarmTabProps};
+use crate::content::ViewOption;
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::page_state::session::use_session;
 use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
@@ -53,7 +54,7 @@ pub fn AlarmLab() -> Html {
         |layout| html! { if !session.is_fixed("errors") && !session.access.locks("errors") { <CurveEditor session={session.clone()} {layout} /> } },
     );
     let caption = caption(&session.config.run, &prepared.outcome, &prepared.metrics, playhead.at);
-    let working = working(&session.config.run);
+    let working = working(&session.config.run).filter(|_| !session.mode().has_view(ViewOption::NoWorking));
     let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };
     let props = AlarmTabProps { run, page: page.clone() };
     let slots = TimelineSlots {

@@ -1,6 +1,6 @@
 //! Caption of the error-codes lab: which codes cope with the damage, and why the others do not.
 
-use faultline_model::error_codes::{CheckOutcome, Code};
+use faultline_model::error_codes::{CODES, CheckOutcome, Code};
 
 use super::run::{CodeResult, undetected_error};
 use super::settings::FlipsConfig;
@@ -14,7 +14,7 @@ pub fn question(config: &FlipsConfig) -> String {
     }
 }
 
-/// Explains the outcomes in one or two sentences.
+/// Explains the outcomes of the codes on screen in one or two sentences.
 pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
     if config.is_long() {
         let distance = undetected_error(config.length).map_or("at least 6".to_owned(), |flips| flips.len().to_string());
@@ -41,6 +41,12 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
             "With {damage}, {n_failed} {accept} a corrupt message. {}{rescue}",
             cause_of_miss(strongest.code, config)
         );
+    }
+    if results.len() < CODES.len() {
+        return match corrects(Code::Hamming) {
+            true => format!("With {damage}, the failed checks add up to the position of the error."),
+            false => format!("With {damage}, the check bits differ. They do not say which bit is wrong."),
+        };
     }
     let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
         (false, true) if config.lost > 0 => {

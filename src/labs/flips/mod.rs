@@ -9,6 +9,7 @@ mod bits;
 mod caption;
 mod challenge;
 mod crc_view;
+mod parity_sets;
 mod report;
 mod run;
 mod settings;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::run::{CodeResult, bit_flipped_by_ecc, byte_sum};
 use super::settings::{FlipsConfig, mask};
-use super::strings;
+use super::{parity_sets, strings};
 use crate::viz::primitives::text;
 use crate::viz::sketch::{self, SMALL, Tone, chip, rounded_rect, stroke};
 
@@ -65,13 +65,18 @@ const NARROW: Geometry = Geometry {
 /// Renders the message and each code's comparison. If `is_asking`, all that the bank computes is a question mark.
 pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_asking: bool) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let flipped_by_ecc = bit_flipped_by_ecc(config).filter(|_| !is_asking);
+    let flipped_by_ecc = bit_flipped_by_ecc(config).filter(|_| !is_asking && has_code(results, Code::Hamming));
+    let parity_sets = match results {
+        [result] if result.code == Code::Hamming => Some(parity_sets::render(config, result, is_narrow, is_asking)),
+        _ => None,
+    };
     let content = html! {
         <g class="flips-picture">
             { geometry.headings() }
             { for (0..N_CHARACTERS).map(|at| geometry.character(config, at)) }
             <g>{ for flipped_by_ecc.map(|bit| geometry.ecc_mark(bit)) }</g>
-            { geometry.totals(config, is_asking) }
+            { geometry.totals(config, results, is_asking) }
+            <g>{ for parity_sets }</g>
             { for (0..).zip(results).map(|(row, result)| geometry.code_row(result, row, is_asking)) }
         </g>
     };
@@ -159,7 +164,7 @@ impl Geometry {
     }
 
     /// Renders the two totals from which the checksum and the parity bit follow, as sent and as they arrive.
-    fn totals(&self, config: &FlipsConfig, is_asking: bool) -> Html {
+    fn totals(&self, config: &FlipsConfig, results: &[CodeResult], is_asking: bool) -> Html {
         let arrived = (config.lost == 0 && !is_asking).then(|| config.arriving());
         let [left, right] = self.totals_x;
         let line = |name: &'static str, y: i32, total: fn(u64) -> u32| {
@@ -176,9 +181,13 @@ impl Geometry {
         let rules = format!("M{} {y}h28M{} {y}h28", left - 14, right - 14, y = self.totals[0] - self.font_size - 1);
         html! {
             <>
-                { stroke("thin", rules, Tone::Ink) }
-                { line(strings::SUM, self.totals[0], byte_sum) }
-                { line(strings::ONES, self.totals[1], u64::count_ones) }
+                if has_code(results, Code::Sum) {
+                    { stroke("thin", rules, Tone::Ink) }
+                    { line(strings::SUM, self.totals[0], byte_sum) }
+                }
+                if has_code(results, Code::Parity) {
+                    { line(strings::ONES, self.totals[1], u64::count_ones) }
+                }
             </>
         }
     }
@@ -219,6 +228,10 @@ impl Geometry {
             </g>
         }
     }
+}
+
+fn has_code(results: &[CodeResult], code: Code) -> bool {
+    results.iter().any(|result| result.code == code)
 }
 
 fn verdict_class(outcome: CheckOutcome) -> &'static str {

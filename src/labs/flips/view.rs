@@ -1,17 +1,19 @@
 //! Page component of the error-codes lab: the bits and each code's verdict, with the story beside them and the tabs.
 
-use faultline_model::error_codes::N_BITS;
+use faultline_model::error_codes::{CODES, Code, N_BITS};
 use yew::prelude::*;
 
 use super::bits::Bits;
 use super::caption::{caption, question};
-use super::run::{decode_all, fingerprint};
+use super::run::{CodeResult, decode_all, fingerprint};
 use super::settings::FlipsConfig;
 use super::svg::render;
 use super::tabs::{self, FlipsTabProps};
 use super::{crc_view, strings};
+use crate::content::ViewOption;
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{self, Controls, PageSlots};
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
@@ -28,14 +30,16 @@ pub fn FlipsLab() -> Html {
     let results = use_memo(config.clone(), decode_all);
     let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
     let is_asking = layout.is_asking();
-    let caption = if is_asking { question(config) } else { caption(config, &results) };
+    let codes = shown_codes(session.mode());
+    let shown: Vec<CodeResult> = results.iter().filter(|result| codes.contains(&result.code)).cloned().collect();
+    let caption = if is_asking { question(config) } else { caption(config, &shown) };
     let is_narrow = layout.viewport.is_narrow;
     let svg = if config.is_long() {
         crc_view::render(config.length, is_narrow, is_asking)
     } else {
         html! {
             <div class={classes!("with-bits", is_narrow.then_some("upright"))}>
-                { render(config, &results, is_narrow, is_asking) }<Bits session={session.clone()} />
+                { render(config, &shown, is_narrow, is_asking) }<Bits session={session.clone()} />
             </div>
         }
     };
@@ -55,6 +59,19 @@ pub fn FlipsLab() -> Html {
         ..PageSlots::default()
     };
     layout.view(&session, page)
+}
+
+/// Returns the codes that the picture compares. The story introduces them one by one.
+fn shown_codes(mode: &Mode) -> &'static [Code] {
+    if mode.has_view(ViewOption::ParityOnly) {
+        &[Code::Parity]
+    } else if mode.has_view(ViewOption::SumsOnly) {
+        &[Code::Parity, Code::Sum]
+    } else if mode.has_view(ViewOption::EccOnly) {
+        &[Code::Hamming]
+    } else {
+        &CODES
+    }
 }
 
 /// Renders the button that restores the original message.

@@ -16,8 +16,13 @@ use crate::ui::widgets::{dynamic_text, hint};
 const OVERVIEW_WIDTH: u32 = 600;
 const COLUMN: u32 = 4;
 
-/// Renders the six models with their verdicts. `on_select` is `None` while a question is open.
-pub fn hierarchy(assessment: Option<&Assessment>, selected: Model, on_select: Option<Callback<Model>>) -> Html {
+/// Renders `models` with their verdicts. `on_select` is `None` while a question is open.
+pub fn hierarchy(
+    models: &[Model],
+    assessment: Option<&Assessment>,
+    selected: Model,
+    on_select: Option<Callback<Model>>,
+) -> Html {
     let button = |model: Model| {
         let verdict = assessment.and_then(|assessment| assessment.verdict(model).is_allowed());
         let (class, words) = match verdict {
@@ -39,7 +44,7 @@ pub fn hierarchy(assessment: Option<&Assessment>, selected: Model, on_select: Op
         <Lockable setting="model">
             <div class="hierarchy" role="group" aria-label={strings::MODEL_LABEL}>
                 <p>{ "Which models allow it?" }<span>{ " An arrow means “implies”." }</span></p>
-                { for Model::ALL.map(button) }
+                { for models.iter().copied().map(button) }
             </div>
         </Lockable>
     }

@@ -12,6 +12,7 @@ use super::settings::HistoryConfig;
 use super::svg::{self, GRIP, Interaction, OP};
 use super::view_model::{Geometry, Scene, Window, last_tick};
 use super::{results, strings};
+use crate::content::ViewOption;
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::frame::{Controls, PageSlots};
 use crate::lab_kit::page_state::Mode;
@@ -112,7 +113,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
         <div class={classes!("editor-sheet", "history-sheet", is_narrow.then_some("narrow"))} data-setting="h model">
             { picture }
             <div class="history-details">{ overview }</div>
-            { results::hierarchy(assessment, session.config.model, (!is_asking).then_some(on_model)) }
+            { results::hierarchy(shown_models(session), assessment, session.config.model, (!is_asking).then_some(on_model)) }
             <p id="history-keys" hidden=true>{ strings::KEYS }</p>
         </div>
     };
@@ -129,6 +130,15 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     }
     let caption = results::caption(&props.judged, assessment, session.config.model, props.status);
     PageSlots { picture, caption, controls, selection, ..PageSlots::default() }
+}
+
+/// Returns the models whose verdicts are listed. The story introduces them one by one, the strongest first.
+fn shown_models(session: &Session<HistoryConfig>) -> &'static [Model] {
+    let selected = Model::ALL.iter().position(|model| *model == session.config.model);
+    match selected.filter(|_| session.mode().has_view(ViewOption::ModelsSoFar)) {
+        Some(last) => &Model::ALL[..=last],
+        None => &Model::ALL,
+    }
 }
 
 impl Editor {

@@ -192,8 +192,8 @@ fn every_claim_holds() {
 #[test]
 fn story_questions_are_answered_by_the_next_run() {
     for (source, story) in stories() {
-        let is_question = |step: &StoryStep| !step.choices.is_empty() || step.answer == Some(AnswerKind::Prediction);
-        assert!(story.steps.iter().any(is_question), "{source} has no question");
+        let is_question = |step: &&StoryStep| !step.choices.is_empty() || step.answer == Some(AnswerKind::Prediction);
+        assert!(story.steps.iter().filter(is_question).count() >= 2, "{source} has fewer than two questions");
         for (question, answer) in story.steps.iter().zip(&story.steps[1..]) {
             let Some(right) = question.choices.first() else { continue };
             let output = report(story.lab.get_ref(), answer.scenario.as_deref().unwrap_or_default()).text;

@@ -11,7 +11,7 @@ test("the story drives the picture, the settings and the verdicts", async ({ pag
   await story.follow("Make every request fail");
   await expect(lab.picture).toHaveAccessibleName(/98\s% of the error budget is left. Ana is being paged/);
   await expect(lab.caption).toContainText("Ana is paged after 52 s");
-  await story.follow("Make only 1 in 100 fail");
+  await story.follow("Make only 1 in 100 fail", "After 3.6 hours");
   await expect(lab.caption).toContainText("burn rate of 10, so Ana is paged after 3.6 h");
   await story.follow("Try a ten-minute outage");
   await expect(lab.caption).toContainText("the alert is still firing");

@@ -12,7 +12,7 @@ test("the story and the settings drive the picture and the tables", async ({ pag
   await expect(lab.picture).toContainText("? ms");
   await expect(lab.stage).not.toContainText("301");
   await expect(lab.picture).toHaveAccessibleName(/before any request is shown/);
-  await lab.story.follow("About 300 ms", "Check all servers, once a second");
+  await lab.story.follow("About 300 ms", "Compare all servers", "Report the load once a second", "Over two seconds");
   await expect(lab.caption).toContainText("the herd effect");
   await lab.story.follow("Go back to two choices");
   await expect(rule).toHaveValue("two");

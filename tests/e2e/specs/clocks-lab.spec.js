@@ -45,7 +45,7 @@ test("named processes are drawn with their names", async ({ page }) => {
 });
 
 test("a step keeps its next button once its goal has been reached", async ({ page }) => {
-  const lab = await openLab(page, "clocks", "step=6");
+  const lab = await openLab(page, "clocks", "step=8");
   await lab.button("Total", { exact: true }).click();
   await expect(lab.button("Skip this goal")).toBeVisible();
   await lab.button("FIFO", { exact: true }).click();

@@ -34,7 +34,7 @@ test("the story hides its answer, and keeps a step while the crash is moved as i
 
   await policy.selectOption({ label: "aborts on a timeout" });
   await expect(story.currentStep).toHaveText("4");
-  await story.follow("Ask the other bank");
+  await story.follow("Only A commits", "Ask the other bank");
   await lab.slider("Crash point").press("ArrowLeft");
   await expect(story.caption).toContainText("both banks are still blocked");
   await expect(lab.slider("Crash point")).toBeFocused();

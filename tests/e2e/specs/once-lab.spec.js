@@ -14,11 +14,11 @@ test("the story drives the picture, and its crash and steps work by keyboard", a
   await story.follow("Twice");
   await expect(chargedTwice).toHaveAttribute("aria-pressed", "true");
   await expect(lab.picture).toContainText("redeliver");
-  await story.follow("Acknowledge first");
+  await story.follow("Acknowledge first", "Never");
   await lab.button("Swap ack and charge").click();
   await lab.expectParameter("order", "pay-done-note");
   await expect(lab.caption).toContainText("Ana is charged twice");
-  await story.follow("Back to the story", "Use a transaction");
+  await story.follow("Back to the story", "Never", "Use a transaction");
   await expect(lab.setting("In one transaction")).toHaveValue("pay-note");
   await expect(story.region).toContainText("the effect is exactly-once");
   await expect(lab.caption).toContainText("Every crash point is safe");

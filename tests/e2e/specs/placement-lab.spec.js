@@ -49,6 +49,7 @@ test("dragging a boundary and across keys follows the story, and a drag is one u
   await expect(lab.caption).toContainText("from cleo to gus asks 2 servers");
   await expect(lab.story.currentStep).toHaveText("2");
   await lab.button("Timestamps", { exact: true }).click();
+  await lab.story.follow("One");
   await lab.button("Hash", { exact: true }).click();
   await expect(lab.story.currentStep).toHaveText("4");
   await lab.story.follow("Query a range of names");

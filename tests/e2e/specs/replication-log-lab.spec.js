@@ -18,8 +18,9 @@ test("the story can be followed in the picture and with the switches", async ({ 
   await expect(lab.stage).toContainText("reran it at 12:00:05");
 
   await button(lab.stage, "Insert with RANDOM()").press("Enter");
+  await expect(page.locator(".guide.asks .say")).toBeFocused();
+  await lab.story.follow("It draws its own number");
   await expect(lab.stage).toContainText("2 rows differ on B");
-  await expect(button(lab.stage, "Update 10,000 old rows")).toBeFocused();
   await format.selectOption({ label: "Rows" });
   await expect(lab.stage).toContainText("B matches A");
   await button(lab.stage, "Update 10,000 old rows").press("Space");

@@ -36,7 +36,7 @@ test("the story is followed by hand, in the picture and with its controls", asyn
   await expect(story.currentStep).toHaveText("6");
   await expect(cut).toHaveAttribute("aria-valuetext", "after “write the log”: can tear");
 
-  await story.follow("Say “Saved” too early");
+  await story.follow("Say “Saved” too early", "Not always");
   await expect(caption).toContainText("violates durability");
   await drag(lab, stage.getByRole("slider", { name: "Say “Saved”" }), 1);
   await expect(story.verdict).toContainText("Goal reached");
@@ -79,7 +79,7 @@ test("an embed can lock the power cut", async ({ page }) => {
 });
 
 test("“Show me” in the last step keeps the keyboard in the story", async ({ page }) => {
-  const lab = await openLab(page, "saved", "step=7");
+  const lab = await openLab(page, "saved", "step=8");
   await lab.waitUntilLoaded();
   await lab.button("Show me", { exact: true }).press("Enter");
   await expect(lab.button("Sum it up")).toBeFocused();

@@ -145,7 +145,7 @@ test.describe("with reduced motion", () => {
   });
 
   test("doing what a step asks keeps the step and confirms it", async ({ page }) => {
-    const lab = await openLab(page, "clocks", "step=6");
+    const lab = await openLab(page, "clocks", "step=8");
     await lab.waitUntilLoaded();
     await lab.controls.getByText("FIFO").first().click();
     await expect(lab.story.verdict).toHaveText("Goal reached.");

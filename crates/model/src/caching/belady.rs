@@ -3,7 +3,7 @@
 
 use std::collections::BinaryHeap;
 
-use super::Cache;
+use super::{Cache, ManagedCache, sorted_keys};
 
 /// Next-use time of a key that is never requested again.
 const NEVER: u64 = u64::MAX;
@@ -76,5 +76,16 @@ impl Cache for Belady {
 
     fn len(&self) -> u32 {
         self.len
+    }
+}
+
+impl ManagedCache for Belady {
+    fn remove(&mut self, key: u32) {
+        self.len -= u32::from(std::mem::take(&mut self.is_cached[key as usize]));
+    }
+
+    fn keys(&self) -> Vec<u32> {
+        let cached = (0..self.is_cached.len() as u32).filter(|key| self.has(*key));
+        sorted_keys(cached.map(|key| (self.next_use[key as usize], key)).collect())
     }
 }

@@ -218,7 +218,7 @@ struct Query {
 }
 
 /// A single FIFO server with a constant service time.
-struct Database {
+pub(super) struct Database {
     service_us: u64,
     /// Time at which the queue will be empty.
     free_us: u64,
@@ -230,7 +230,7 @@ struct Database {
 }
 
 impl Database {
-    fn new(capacity: u32, n_coalesced_keys: u32) -> Database {
+    pub(super) fn new(capacity: u32, n_coalesced_keys: u32) -> Database {
         Database {
             service_us: (1_000_000 / u64::from(capacity.max(1))).max(1),
             free_us: 0,
@@ -241,7 +241,7 @@ impl Database {
     }
 
     /// Submits a query. Returns its completion time, or `None` if it is rejected.
-    fn submit(&mut self, key: u32, now_us: u64, mitigations: Mitigations) -> Option<u64> {
+    pub(super) fn submit(&mut self, key: u32, now_us: u64, mitigations: Mitigations) -> Option<u64> {
         let number = self.latest_query.get(key as usize).copied().unwrap_or_default();
         if let Some(at) = number.checked_sub(self.n_answered + 1) {
             let query = &self.queue[at as usize];
@@ -269,7 +269,7 @@ impl Database {
     }
 
     /// Returns the queue length, and the number of queued queries whose client has timed out.
-    fn backlog(&self, now_us: u64) -> [u32; 2] {
+    pub(super) fn backlog(&self, now_us: u64) -> [u32; 2] {
         let n_stale = self.queue.partition_point(|query| query.arrived_us + CLIENT_TIMEOUT_US < now_us);
         [self.queue.len(), n_stale].map(|n| n as u32)
     }

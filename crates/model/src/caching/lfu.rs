@@ -5,7 +5,7 @@
 
 use std::collections::BinaryHeap;
 
-use super::Cache;
+use super::{Cache, ManagedCache, sorted_keys};
 
 /// A perfect-LFU cache.
 pub(super) struct Lfu {
@@ -68,5 +68,19 @@ impl Cache for Lfu {
 
     fn len(&self) -> u32 {
         self.len
+    }
+}
+
+impl ManagedCache for Lfu {
+    fn remove(&mut self, key: u32) {
+        if std::mem::take(&mut self.is_cached[key as usize]) {
+            self.len -= 1;
+            self.heap.retain(|(_, other)| *other != key);
+        }
+    }
+
+    fn keys(&self) -> Vec<u32> {
+        let current = self.heap.iter().map(|(_, key)| (!self.uses[*key as usize], *key));
+        sorted_keys(current.collect())
     }
 }

@@ -41,6 +41,12 @@ impl KeyList {
         }
     }
 
+    /// Returns the keys from the newest to the oldest.
+    pub fn newest_first(&self) -> impl Iterator<Item = u32> {
+        let keys = std::iter::successors(Some(self.sentinel), |key| Some(self.older[*key as usize]));
+        keys.skip(1).take(self.len as usize)
+    }
+
     /// Appends a key as the newest. It must not be in the list.
     pub fn push(&mut self, key: u32) {
         let next = self.older[self.sentinel as usize];

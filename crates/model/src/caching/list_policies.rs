@@ -1,7 +1,7 @@
 //! Eviction policies that use a single linked list: FIFO, LRU, CLOCK and SIEVE.
 
 use super::linked_list::KeyList;
-use super::{Cache, EvictionPolicy};
+use super::{Cache, EvictionPolicy, ManagedCache};
 
 /// A cache backed by one linked list of keys.
 pub(super) struct ListCache {
@@ -31,10 +31,15 @@ impl ListCache {
             };
         }
         if self.policy == EvictionPolicy::Sieve {
-            // After the newest key, the hand restarts at whichever key is oldest at the next eviction.
-            self.hand = Some(self.list.newer(key)).filter(|next| *next != self.list.oldest());
+            self.advance_hand(key);
         }
         self.list.remove(key);
+    }
+
+    /// Moves SIEVE's hand past a key that is about to be removed.
+    fn advance_hand(&mut self, key: u32) {
+        // After the newest key, the hand restarts at whichever key is oldest at the next eviction.
+        self.hand = Some(self.list.newer(key)).filter(|next| *next != self.list.oldest());
     }
 }
 
@@ -67,5 +72,22 @@ impl Cache for ListCache {
 
     fn len(&self) -> u32 {
         self.list.len()
+    }
+}
+
+impl ManagedCache for ListCache {
+    fn remove(&mut self, key: u32) {
+        if !self.list.contains(key) {
+            return;
+        }
+        if self.hand == Some(key) {
+            self.advance_hand(key);
+        }
+        self.is_used[key as usize] = false;
+        self.list.remove(key);
+    }
+
+    fn keys(&self) -> Vec<u32> {
+        self.list.newest_first().collect()
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! Keys are integers from 0 and all entries have the same size. Each policy implements [`Cache`]. [`workload`]
 //! generates the requests, [`hits`] measures each policy's hit ratio on the same requests, [`step_through`] traces a
-//! cache request by request, and [`cold_start`] puts a database behind the cache and flushes it. The closed forms,
-//! including Che's approximation, are in [`crate::maths::caching`].
+//! cache request by request, [`cache_aside`] adds a database and writes to that trace, and [`cold_start`] flushes a
+//! cache under load. The closed forms, including Che's approximation, are in [`crate::maths::caching`].
 //!
 //! The eviction policies and their sources:
 //!
@@ -15,9 +15,10 @@
 //! - Bélády's algorithm (1966) evicts the entry whose next use is furthest away. It needs to know the future, and is
 //!   optimal (`belady`).
 //!
-//! Not modelled: entries of different sizes, writes, multiple caches, and the cost of a hit.
+//! Not modelled: entries of different sizes, and multiple caches.
 
 mod belady;
+pub mod cache_aside;
 pub mod cold_start;
 pub mod hits;
 mod lfu;
@@ -26,6 +27,8 @@ mod list_policies;
 mod s3fifo;
 pub mod step_through;
 pub mod workload;
+
+use std::collections::BinaryHeap;
 
 /// The policy that chooses which entry a full cache evicts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -81,9 +84,27 @@ pub trait Cache {
     }
 }
 
+/// A cache whose keys can also be listed and deleted. It is separate from [`Cache`], which other crates may implement.
+trait ManagedCache: Cache {
+    /// Deletes a key. Does nothing if the key is not cached.
+    fn remove(&mut self, key: u32);
+
+    /// Returns the cached keys, ending with the first that an eviction considers.
+    fn keys(&self) -> Vec<u32>;
+}
+
+/// Returns the keys of a heap, ending with the one that it would pop first.
+fn sorted_keys(heap: BinaryHeap<(u64, u32)>) -> Vec<u32> {
+    heap.into_sorted_vec().into_iter().map(|(_, key)| key).collect()
+}
+
 /// Creates an empty cache for keys below `n_keys`, with a capacity of at least one. Only [`EvictionPolicy::Belady`]
 /// reads `future_requests`, which must then be exactly the lookups that follow.
 pub fn cache(policy: EvictionPolicy, capacity: u32, n_keys: u32, future_requests: &[u32]) -> Box<dyn Cache> {
+    managed_cache(policy, capacity, n_keys, future_requests)
+}
+
+fn managed_cache(policy: EvictionPolicy, capacity: u32, n_keys: u32, future_requests: &[u32]) -> Box<dyn ManagedCache> {
     let capacity = capacity.max(1);
     match policy {
         EvictionPolicy::Fifo | EvictionPolicy::Lru | EvictionPolicy::Clock | EvictionPolicy::Sieve => {

@@ -4,8 +4,8 @@
 //! queue. The rest are evicted but remembered in a ghost queue, and a key that returns while it is there goes straight
 //! to the main queue.
 
-use super::Cache;
 use super::linked_list::KeyList;
+use super::{Cache, ManagedCache};
 
 /// Cap on a key's access counter.
 const USES_MAX: u8 = 3;
@@ -102,5 +102,20 @@ impl Cache for S3Fifo {
 
     fn len(&self) -> u32 {
         self.small.len() + self.main.len()
+    }
+}
+
+impl ManagedCache for S3Fifo {
+    fn remove(&mut self, key: u32) {
+        for queue in [&mut self.small, &mut self.main] {
+            if queue.contains(key) {
+                queue.remove(key);
+            }
+        }
+        self.uses[key as usize] = 0;
+    }
+
+    fn keys(&self) -> Vec<u32> {
+        self.main.newest_first().chain(self.small.newest_first()).collect()
     }
 }

@@ -1,29 +1,19 @@
-//! The caption of the caching lab: what the current settings lead to, and why.
+//! The captions of the caching lab's charts: what the current settings lead to, and why.
 
 use faultline_model::caching::EvictionPolicy;
 use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S};
 use faultline_model::caching::hits::HitCounts;
-use faultline_model::caching::step_through::CacheStep;
-use faultline_model::tick::Tick;
 
-use super::run::{CacheRun, is_healthy, outage, warm_misses};
+use super::run::{is_healthy, outage, warm_misses};
 use super::settings::CacheConfig;
-use super::strings::{self, misses_per_thousand, n_hits, policy_name, since_emptied};
+use super::strings::{self, misses_per_thousand, policy_name, since_emptied};
 use crate::ui::format;
 
 /// Seconds after the restart from which an outage is described as lasting.
 const LASTING_S: u32 = 60;
 
-/// Explains a run. Only the cold start depends on the playhead, `at`.
-pub fn caption(config: &CacheConfig, run: &CacheRun, at: Tick) -> String {
-    match run {
-        CacheRun::ColdStart(run) => cold_start(config, run, (at.0 / Tick::SECOND.0) as u32),
-        CacheRun::Policies(counts) => policies(counts, config.rule),
-        CacheRun::Steps(all) => steps(all, config.rule),
-    }
-}
-
-fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> String {
+/// Explains a cold start at one of its seconds.
+pub fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> String {
     if warm_misses(run) > config.capacity {
         return format!(
             "Even before the restart, the cache is too small for this traffic. {}",
@@ -76,7 +66,7 @@ fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> Stri
 }
 
 /// Compares the selected policy with LRU, or with the optimum if LRU is selected.
-fn policies(counts: &[HitCounts], selected: EvictionPolicy) -> String {
+pub fn policies(counts: &[HitCounts], selected: EvictionPolicy) -> String {
     let misses = |rule| counts.iter().find(|counts| counts.rule == rule).map(misses_per_thousand).unwrap_or_default();
     let (other, name) = match selected {
         EvictionPolicy::Lru => (EvictionPolicy::Belady, "the optimal policy"),
@@ -87,17 +77,6 @@ fn policies(counts: &[HitCounts], selected: EvictionPolicy) -> String {
         evicts(selected),
         misses(selected),
         misses(other)
-    )
-}
-
-fn steps(all: &[Vec<CacheStep>], selected: EvictionPolicy) -> String {
-    let hits = |rule: EvictionPolicy| all.get(rule as usize).map_or(0, |accesses| n_hits(accesses));
-    let n = hits(selected);
-    format!(
-        "{} That gives {n} {}; the optimal policy, which knows the future, gets {}.",
-        evicts(selected),
-        if n == 1 { "hit" } else { "hits" },
-        hits(EvictionPolicy::Belady)
     )
 }
 
@@ -117,6 +96,9 @@ fn evicts(policy: EvictionPolicy) -> String {
 
 #[cfg(test)]
 mod tests {
+    use faultline_model::tick::Tick;
+
+    use super::super::run::CacheRun;
     use super::*;
     use crate::lab_kit::settings::setting::Config;
 
@@ -134,7 +116,8 @@ mod tests {
             ),
         ] {
             let config = CacheConfig::from_query(query).0;
-            let text = caption(&config, &CacheRun::compute(&config), config.at);
+            let CacheRun::ColdStart(run) = CacheRun::compute(&config) else { panic!("not a cold start") };
+            let text = cold_start(&config, &run, (config.at.0 / Tick::SECOND.0) as u32);
             assert!(text.contains(expected), "{query}: {text}");
         }
     }

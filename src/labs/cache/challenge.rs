@@ -6,6 +6,7 @@ use faultline_model::caching::cold_start::EMPTIED_S;
 
 use super::run::{CacheRun, outage};
 use super::settings::{CacheConfig, RULES};
+use super::slots::run::Score;
 use super::strings;
 use crate::lab_kit::guide::challenges::Condition;
 use crate::platform::query_values::parse_choice;
@@ -36,7 +37,7 @@ pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) 
         "beats_lru" => {
             let rule = parse_choice(value, RULES).ok()?;
             let hits = |rule: EvictionPolicy| match run {
-                CacheRun::Steps(rules) => rules.get(rule as usize).map_or(0, |accesses| strings::n_hits(accesses)),
+                CacheRun::Slots(run) => Score::new(run.steps(rule)).n_hits,
                 _ => 0,
             };
             (strings::goal_beats(rule, hits(rule), hits(EvictionPolicy::Lru)), hits(rule) > hits(EvictionPolicy::Lru))

@@ -55,16 +55,16 @@ const WIDE: Layout = Layout {
 };
 
 const NARROW: Layout = Layout {
-    size: [360, 342],
-    client: [44, 58],
+    size: [360, 300],
+    client: [44, 48],
     scale: 72,
-    cache: [92, 10, 140, 106],
-    queue: [346, 140],
-    cells: [16, 4],
-    database: [262, 10, 84, 80],
-    lane: 60,
+    cache: [92, 6, 140, 90],
+    queue: [346, 122],
+    cells: [16, 3],
+    database: [262, 6, 84, 68],
+    lane: 50,
     pitch: 14,
-    chart: [40, 234, 312, 80],
+    chart: [40, 208, 312, 66],
     step: 5,
 };
 

@@ -1,20 +1,21 @@
-//! Caching lab: hit ratios, cache eviction policies (LRU, FIFO, CLOCK, SIEVE, S3-FIFO, LFU), TTL expiry, and the cache
-//! stampede (thundering herd) that overloads the database after a cold start.
+//! Caching lab: hit ratios, cache eviction policies (LRU, FIFO, CLOCK, SIEVE, S3-FIFO, LFU), invalidation, TTL
+//! expiry, and the cache stampede (thundering herd) that overloads the database after a cold start.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs the model. There are three views, each with
-//! its own visualisation: `cold_start` (the cache is flushed under load), `policies` (hit ratios side by side) and
-//! `steps` (a few requests, one at a time). `timeline` is the playback index of the cold start, `strings` holds the UI
-//! strings and `challenge` checks goals. `view` assembles the page, and `tabs` shows the `panels` below the
-//! visualisation.
+//! `settings` and `presses` map the configuration to the query string, and `run` runs the model. `slots` draws a few
+//! requests one at a time. Large runs have `charts`: `cold_start` (the cache is flushed under load) and `policies` (hit
+//! ratios side by side). `timeline` drives playback, `strings` holds the UI strings and `challenge` checks goals. `view`
+//! assembles the page, and `tabs` shows the `panels` below the visualisation.
 
 mod caption;
 mod challenge;
+mod charts;
 mod cold_start;
 mod panels;
 mod policies;
+mod presses;
 mod run;
 mod settings;
-mod steps;
+mod slots;
 mod strings;
 mod tabs;
 mod theory;
@@ -23,10 +24,12 @@ mod view;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::labs::{self, EmbedOption};
 use run::CacheRun;
 use settings::CacheConfig;
+use slots::run::Moment;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::CACHE;
@@ -53,7 +56,17 @@ impl LabSpec for CacheConfig {
     fn picture(&self, props: &StaticViewProps) -> Html {
         // Cache the run, because a lesson re-renders its figures whenever the page changes.
         let run = LAST_STATIC_RUN.with(|cache| cache.get_or_compute(&self.scenario(), CacheRun::compute));
-        view::render(self, &run, self.at, props.viewport.is_narrow, false, false)
+        let is_narrow = props.viewport.is_narrow;
+        match &*run {
+            CacheRun::ColdStart(run) => cold_start::render(self, run, self.at, is_narrow, false),
+            CacheRun::Policies(counts) => policies::render(counts, self.rule, is_narrow, false),
+            CacheRun::Slots(run) => {
+                let compares = !run.has_photos;
+                let presses = Presses::default();
+                let options = slots::Options { is_narrow, compares, is_asking: false, n_users: 1, presses };
+                slots::picture(Moment::new(run, self.rule, self.at, false), &options)
+            }
+        }
     }
 
     fn summary(&self) -> RunSummary {

@@ -2,6 +2,7 @@
 //! settings.
 
 use faultline_model::caching::EvictionPolicy;
+use faultline_model::caching::cache_aside::Step;
 use faultline_model::caching::cold_start::{CLIENT_TIMEOUT_US, ColdStartOutcome, END_S};
 use faultline_model::caching::hits::HitCounts;
 use faultline_model::maths::caching::measured_hit_ratio;
@@ -10,6 +11,7 @@ use yew::prelude::*;
 
 use super::run::{CacheRun, SIZES_PERCENT, charted_policies, outage};
 use super::settings::CacheConfig;
+use super::slots::run::Score;
 use super::strings;
 use super::tabs::CacheTabProps;
 use super::view::JOB_STRINGS;
@@ -94,12 +96,12 @@ pub fn metrics(props: &CacheTabProps) -> Html {
             let rows = counts.iter().map(line).collect();
             vec![table(strings::METRICS, &head(&strings::POLICIES_COLUMNS), rows), hint(strings::FORMULAS)]
         }
-        CacheRun::Steps(all) => {
-            let line = |(rule, accesses): (EvictionPolicy, &Vec<_>)| {
-                row(strings::policy_name(rule), vec![strings::n_hits(accesses).to_string()])
+        CacheRun::Slots(run) => {
+            let line = |(rule, steps): &(EvictionPolicy, Vec<Step>)| {
+                let Score { n_hits, n_requests } = Score::new(steps);
+                row(strings::policy_name(*rule), vec![n_hits.to_string(), (n_requests - n_hits).to_string()])
             };
-            let rows = EvictionPolicy::ALL.into_iter().zip(all).map(line).collect();
-            vec![table(strings::METRICS, &head(&strings::STEPS_COLUMNS), rows), hint(strings::STEPS_HINT)]
+            vec![table(strings::METRICS, &head(&strings::SLOTS_COLUMNS), run.policies.iter().map(line).collect())]
         }
     };
     panel("figures", strings::METRICS, children)
@@ -148,7 +150,7 @@ pub fn more(session: &Session<CacheConfig>) -> Html {
         View::ColdStart if session.config.traffic.is_some() => &["rule", "asks", "db", "keys"],
         View::ColdStart => &["rule", "asks", "db", "busy", "keys"],
         View::Policies => &["keys"],
-        View::Steps => &[],
+        View::Photos | View::Typed => return placeholder(),
     };
     let fields = fields(session, "", keys);
     panel("more", strings::MORE, vec![fields])

@@ -7,16 +7,16 @@ use yew::prelude::*;
 use super::strings;
 use crate::ui::format;
 
-const ROW: i32 = 44;
 const TOP: i32 = 44;
 
 /// Renders the chart, highlighting the selected policy. The hit ratios are hidden if `is_asking`.
 pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool, is_asking: bool) -> Html {
     // A square represents 2 % of the requests, or 4 % on a narrow viewport.
     let (width, left, pitch, per_square) = if is_narrow { (360, 96, 8, 4) } else { (900, 140, 13, 2) };
-    let height = TOP + ROW * rules.len() as i32 + 6;
+    let row_height = if is_narrow { 35 } else { 44 };
+    let height = TOP + row_height * rules.len() as i32 + 6;
     let row = |(at, counts): (usize, &HitCounts)| {
-        let (y, square, n) = (TOP + ROW * at as i32, pitch - 3, 100 / per_square);
+        let (y, square, n) = (TOP + row_height * at as i32, pitch - 3, 100 / per_square);
         let n_hits = (counts.ppm() as i32 + 5_000 * per_square) / (10_000 * per_square);
         let (n_hits, ratio) =
             if is_asking { (0, "?".to_owned()) } else { (n_hits, format::percent_from_ppm(counts.ppm(), 1)) };

@@ -3,12 +3,12 @@
 use faultline_model::caching::EvictionPolicy;
 use faultline_model::caching::cold_start::{self, ColdStartJob, ColdStartOutcome, SecondStats};
 use faultline_model::caching::hits::{HitCountJob, HitCounts, count};
-use faultline_model::caching::step_through::{CacheStep, walk};
 use faultline_model::job::{self, Job};
 use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::tick::Tick;
 
 use super::settings::{CacheConfig, View};
+use super::slots::run::SlotsRun;
 
 /// Enough requests to resolve the hit ratio to 0.01 % and for frequency-based policies to warm up.
 pub const N_REQUESTS: u32 = 1_000_000;
@@ -23,8 +23,7 @@ pub enum CacheRun {
     ColdStart(ColdStartOutcome),
     /// Hit counts of each policy, in the order of [`EvictionPolicy::ALL`].
     Policies(Vec<HitCounts>),
-    /// Each policy's handling of the typed requests, in the same order.
-    Steps(Vec<Vec<CacheStep>>),
+    Slots(SlotsRun),
 }
 
 impl CacheRun {
@@ -45,9 +44,14 @@ impl CacheRun {
                 }
             }
             CacheRun::Policies(rules) => rules.iter().for_each(|counts| take(&counts.hits)),
-            CacheRun::Steps(rules) => {
-                for access in rules.iter().flatten() {
-                    take(&[access.key, access.is_hit.into(), access.thrown_out.map_or(0, |key| key + 1)]);
+            CacheRun::Slots(run) => {
+                for step in run.policies.iter().flat_map(|(_, steps)| steps) {
+                    let is_hit = step.read.is_some_and(|read| read.is_hit);
+                    take(&[step.key, is_hit.into(), step.removed.map_or(0, |entry| entry.key + 1)]);
+                    // Typed requests have none of these, and their fingerprints are released.
+                    if let Some(read) = step.read.filter(|_| run.has_photos) {
+                        take(&[read.n_users, read.version, read.n_queries, read.n_timeouts]);
+                    }
                 }
             }
         }
@@ -74,10 +78,7 @@ pub fn run_job(config: &CacheConfig, n_requests: u32) -> CacheJob {
             let caches = EvictionPolicy::ALL.map(|rule| (rule, config.cache_size)).to_vec();
             JobKind::Policies(Box::new(count(config.workload(), n_requests, caches)))
         }
-        View::Steps => {
-            let (_, requests) = config.requests();
-            JobKind::Typed(EvictionPolicy::ALL.map(|rule| walk(rule, config.n_slots.into(), &requests)).to_vec())
-        }
+        View::Photos | View::Typed => JobKind::Slots,
     };
     CacheJob { config: config.clone(), job }
 }
@@ -107,7 +108,7 @@ pub struct CacheJob {
 enum JobKind {
     ColdStart(Box<ColdStartJob>),
     Policies(Box<HitCountJob>),
-    Typed(Vec<Vec<CacheStep>>),
+    Slots,
 }
 
 impl Job for CacheJob {
@@ -117,7 +118,7 @@ impl Job for CacheJob {
         let run = match &mut self.job {
             JobKind::ColdStart(running) => running.advance(units).map(CacheRun::ColdStart),
             JobKind::Policies(counting) => counting.advance(units).map(CacheRun::Policies),
-            JobKind::Typed(steps) => Some(CacheRun::Steps(std::mem::take(steps))),
+            JobKind::Slots => Some(CacheRun::Slots(SlotsRun::new(&self.config))),
         };
         run.map(|run| FinishedRun { config: self.config.clone(), run })
     }
@@ -126,7 +127,7 @@ impl Job for CacheJob {
         match &self.job {
             JobKind::ColdStart(running) => running.done_permille(),
             JobKind::Policies(counting) => counting.done_permille(),
-            JobKind::Typed(_) => 0,
+            JobKind::Slots => 0,
         }
     }
 }
@@ -175,6 +176,7 @@ mod tests {
     fn settings_of_other_views_do_not_affect_the_run() {
         let same = [
             ("show=steps&places=3", "show=steps&places=3&seed=9&keys=500&room=7"),
+            ("show=photos&do=get+cat+x12", "show=photos&do=get+cat+x12&places=1&queue=on&users=12"),
             ("show=rules&keys=500", "show=rules&keys=500&typed=1+2&db=10&rule=lfu"),
             ("keys=500&db=50", "keys=500&db=50&typed=1+2&places=2&ttl=1s&at=1m"),
         ];

@@ -1,12 +1,14 @@
 //! Settings of the caching lab and their query-string encoding.
 
 use faultline_model::caching::EvictionPolicy;
+use faultline_model::caching::cache_aside::Operation;
 use faultline_model::caching::cold_start::{ColdStartConfig, END_S, Mitigations, RATE_MAX};
 use faultline_model::caching::workload::{AccessPattern, Workload};
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::caching::{capacity_for, hit_ratio};
 use faultline_model::tick::Tick;
 
+use super::presses::{CROWD, PressesSetting};
 use super::strings;
 use crate::lab_kit::settings::service_inputs::{LOAD_RANGE, NumberInput, PER_SECOND, SentencePart, ServiceInputs};
 use crate::lab_kit::settings::setting::{
@@ -20,11 +22,13 @@ const N_KEYS_MAX: u32 = 100_000;
 /// Maximum Zipf exponent, in hundredths.
 pub const ZIPF_MAX: u16 = 150;
 /// Maximum number of typed requests. `NAME_MAX` is the maximum length of a key's name.
-const TYPED_MAX: usize = 40;
+pub const TYPED_MAX: usize = 40;
 const NAME_MAX: usize = 3;
 pub const END: Tick = Tick(END_S as u64 * Tick::SECOND.0);
 
-const VIEWS: Choices<View> = &[("morning", View::ColdStart), ("rules", View::Policies), ("steps", View::Steps)];
+const VIEWS: Choices<View> =
+    &[("photos", View::Photos), ("steps", View::Typed), ("morning", View::ColdStart), ("rules", View::Policies)];
+const USERS: Choices<u32> = &[("1", 1), ("12", CROWD)];
 pub const RULES: Choices<EvictionPolicy> = &[
     ("lru", EvictionPolicy::Lru),
     ("fifo", EvictionPolicy::Fifo),
@@ -48,15 +52,17 @@ const CAPACITY_RANGE: [u32; 2] = [10, 10_000];
 const HITS_MAX: u8 = 99;
 const BUSY_DEFAULT: u8 = 80;
 
-/// The lab's three views.
+/// The lab's views.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum View {
     /// The cache is flushed under load.
     ColdStart,
     /// All eviction policies on the same requests.
     Policies,
-    /// A few requests, one at a time.
-    Steps,
+    /// Four photos, which the student requests and edits by pressing them.
+    Photos,
+    /// Typed requests, in the same picture as the photos.
+    Typed,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -81,9 +87,15 @@ pub struct CacheConfig {
     /// The arrival rate on the traffic slider.
     pub traffic: Option<u32>,
     pub mitigations: Mitigations,
-    /// Requests for the step-through view: short key names separated by spaces.
+    /// The requests and edits of the photos.
+    pub presses: Vec<Operation>,
+    /// Whether an edit deletes the cached copy.
+    pub invalidates: bool,
+    /// Number of users for whom the next press requests a photo.
+    pub n_users: u32,
+    /// Typed requests: short key names separated by spaces.
     pub typed: String,
-    /// Cache capacity in the step-through view.
+    /// Cache capacity for the typed requests.
     pub n_slots: u8,
     /// Interval between reads of the key in the TTL calculator.
     pub read_interval: Tick,
@@ -110,6 +122,9 @@ impl Default for CacheConfig {
             per_s: None,
             traffic: None,
             mitigations: Mitigations::default(),
+            presses: Vec::new(),
+            invalidates: false,
+            n_users: 1,
             typed: "1 2 3 4 5 1 2 3 4 5".to_owned(),
             n_slots: 4,
             read_interval: Tick(10 * Tick::SECOND.0),
@@ -183,6 +198,9 @@ impl CacheConfig {
         let (current, default) = (self.clone(), CacheConfig { view: self.view, ..CacheConfig::default() });
         match self.view {
             View::ColdStart => CacheConfig {
+                presses: default.presses,
+                invalidates: default.invalidates,
+                n_users: default.n_users,
                 typed: default.typed,
                 n_slots: default.n_slots,
                 read_interval: default.read_interval,
@@ -200,7 +218,13 @@ impl CacheConfig {
                 seed: current.seed,
                 ..default
             },
-            View::Steps => CacheConfig { typed: current.typed, n_slots: current.n_slots, ..default },
+            View::Photos => CacheConfig {
+                presses: current.presses,
+                invalidates: current.invalidates,
+                mitigations: Mitigations { asks_once: current.mitigations.asks_once, ..default.mitigations },
+                ..default
+            },
+            View::Typed => CacheConfig { typed: current.typed, n_slots: current.n_slots, ..default },
         }
     }
 }
@@ -338,6 +362,9 @@ impl Config for CacheConfig {
         ),
         row("each", strings::COALESCE, &BoolSetting { lens: lens!(mitigations.asks_once), is_inverted: false }),
         row("late", strings::LATE, &BoolSetting { lens: lens!(mitigations.keeps_late), is_inverted: false }),
+        row("invalidate", strings::INVALIDATE, &BoolSetting { lens: lens!(invalidates), is_inverted: false }),
+        row("users", strings::USERS, &ChoiceSetting { lens: lens!(n_users), choices: USERS, name: strings::users }),
+        row("do", strings::PRESSES, &PressesSetting),
         row(
             "typed",
             strings::TYPED,
@@ -367,6 +394,13 @@ impl Config for CacheConfig {
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
 
     fingerprint_field!(trace);
+
+    /// Shows the end of a run that has been replaced, because the playhead belongs to the old one.
+    fn follow_edit(&mut self, key: &str) {
+        if matches!(key, "show" | "typed") {
+            self.at = END;
+        }
+    }
 }
 
 fn parse_hits(text: &str) -> Result<Option<u8>, String> {

@@ -1,15 +1,18 @@
 //! UI strings of the caching lab: labels, descriptions of the visualisations and the text report.
 
 use faultline_model::caching::EvictionPolicy;
+use faultline_model::caching::cache_aside::Step;
 use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S, RATE_MAX, SecondStats};
 use faultline_model::caching::hits::HitCounts;
-use faultline_model::caching::step_through::CacheStep;
 use faultline_model::caching::workload::{AccessPattern, FAVOURITES, PERIOD, SCAN};
 use faultline_model::maths::caching::{hit_ratio, measured_hit_ratio, sample_ttl_hit_ratio, ttl_hit_ratio};
 use faultline_model::tick::Tick;
 
+use super::presses::{CROWD, format_press};
 use super::run::{CacheRun, N_REQUESTS, outage, second_at, warm_misses};
 use super::settings::{CacheConfig, View, format_zipf};
+use super::slots::run::{Score, SlotsRun};
+use super::slots::wording::lookup_label;
 use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{
@@ -34,6 +37,9 @@ pub const HIT_RATIO: &str = "Hit ratio, %";
 pub const SHORT_QUEUE: &str = "Load shedding: reject excess queries";
 pub const COALESCE: &str = "Request coalescing: one query per photo";
 pub const LATE: &str = "Cache late replies too";
+pub const INVALIDATE: &str = "Invalidate the copy after an edit";
+pub const USERS: &str = "Who asks next";
+pub const PRESSES: &str = "Requests and edits in the picture";
 pub const TYPED: &str = "Your requests";
 pub const TYPED_HINT: &str = "Up to 40 keys, separated by spaces, such as 1 2 3 1.";
 pub const SLOTS: &str = "Cache size, in keys";
@@ -47,7 +53,6 @@ pub const MORE: &str = "Workload";
 pub const VISUALISATION: &str = "Users, cache and database";
 pub const BY_SIZE: &str = "Hit ratio by cache size";
 pub const GUARANTEES: &str = "Guarantees";
-pub const REQUESTS_ONLY: &str = "The requests, from left to right";
 pub const ASKING: &str = "The result stays hidden until you have made your prediction.";
 pub const METRICS: &str = "Measurements";
 pub const EXPIRY: &str = "Expiry and TTL";
@@ -62,20 +67,34 @@ pub fn view(view: View) -> &'static str {
     match view {
         View::ColdStart => "A cache restart",
         View::Policies => "Eviction policies",
-        View::Steps => "Your own requests, step by step",
+        View::Photos => "Four photos",
+        View::Typed => "Your own keys",
     }
+}
+
+pub fn users(n_users: u32) -> &'static str {
+    if n_users == CROWD { "12 users at once" } else { "Ana" }
+}
+
+/// Says that the picture takes no more presses, and what to do about it.
+pub fn run_is_full(config: &CacheConfig) -> String {
+    let fix = if config.view == View::Typed { "Delete some requests" } else { "Press Undo or Start again" };
+    format!("This run has reached its limit of {} steps. {fix}.", config.n_operations())
 }
 
 /// Returns what Play says in the views to which the story's prompt does not apply.
 pub fn play_prompt(view: View) -> Option<&'static str> {
     match view {
-        View::ColdStart => None,
+        View::Photos => None,
+        View::ColdStart => Some(
+            "Change the cache size or the traffic. Then try [load shedding](term:load-shedding), or a remedy under Settings.",
+        ),
         View::Policies => Some(
             "Change the cache size and the requests, and see which [eviction](term:eviction) policy gets the most hits.",
         ),
-        View::Steps => Some(
-            "Type your own requests: they fill the top row. Each column shows the cache after its request. A bold box has just been loaded, and a filled one is a hit.",
-        ),
+        View::Typed => {
+            Some("Type your own requests, or press “get” to add one. Then play the run, or step through it.")
+        }
     }
 }
 
@@ -286,32 +305,9 @@ pub const SIZES_DESCRIPTION: &str = "Hit ratio against cache size. A larger cach
 pub const SIZES_HINT: &str = "The vertical line marks your cache size. The optimal policy knows all \
     future requests, so no real cache can use it.";
 
-// --- Step-through view
-
-pub const HIT: &str = "hit";
-/// The names of the row of requests, and of the rows below it.
-pub const STEP_ROWS: [&str; 2] = ["request", "cache"];
-
-/// Summarises a policy's hits on the typed requests.
-pub fn steps(rule: EvictionPolicy, accesses: &[CacheStep]) -> String {
-    format!("{}: {}", policy_name(rule), hit_count(accesses))
-}
-
-fn hit_count(accesses: &[CacheStep]) -> String {
-    format!("{} of {} requests are hits.", n_hits(accesses), accesses.len())
-}
-
-pub fn n_hits(accesses: &[CacheStep]) -> usize {
-    accesses.iter().filter(|access| access.is_hit).count()
-}
-
-pub const STEPS_COLUMNS: [&str; 2] = ["Policy", "Hits"];
-pub const STEPS_HINT: &str = "Read the picture from left to right. Each column shows a request, and below \
-    it the cache contents afterwards. A solid cell is a hit, and a bold frame marks a key that has just been \
-    added.";
-
 // --- Metrics
 
+pub const SLOTS_COLUMNS: [&str; 3] = ["Policy", "Hits", "Misses"];
 pub const QUEUE_X: &str = "Time, s";
 pub const QUEUE_Y: &str = "Waiting time at the database, s";
 pub const QUEUE_SERIES: &str = "Wait for a new query";
@@ -363,7 +359,8 @@ pub fn report(config: &CacheConfig, run: &CacheRun) -> String {
     let mut lines = match run {
         CacheRun::ColdStart(run) => cold_start_lines(config, run),
         CacheRun::Policies(rules) => policy_lines(config, rules),
-        CacheRun::Steps(rules) => step_lines(config, rules),
+        CacheRun::Slots(run) if run.has_photos => photo_lines(config, run),
+        CacheRun::Slots(run) => typed_lines(config, run),
     };
     lines.push(report_expiry(config));
     // Content files use ordinary spaces.
@@ -429,21 +426,54 @@ fn policy_lines(config: &CacheConfig, rules: &[HitCounts]) -> Vec<String> {
     [workload_line(config), head].into_iter().chain(rules.iter().map(line)).collect()
 }
 
-fn step_lines(config: &CacheConfig, rules: &[Vec<CacheStep>]) -> Vec<String> {
-    let head = format!("Requests: {}; room for {}", config.typed, config.n_slots);
-    let all = EvictionPolicy::ALL
-        .iter()
-        .zip(rules)
-        .map(|(rule, accesses)| format!("{}: {}", report_policy_name(*rule), hit_count(accesses)));
-    let (names, _) = config.requests();
-    let name = |key: u32| names.get(key as usize).copied().unwrap_or_default();
-    let selected = EvictionPolicy::ALL.iter().position(|rule| *rule == config.rule).unwrap_or_default();
-    let line = |access: &CacheStep| match (access.is_hit, access.thrown_out) {
-        (true, _) => format!("{}: hit", name(access.key)),
-        (false, None) => format!("{}: miss", name(access.key)),
-        (false, Some(evicted)) => format!("{}: miss, {} is thrown out", name(access.key), name(evicted)),
+/// Returns each policy's hits.
+fn score_lines(run: &SlotsRun) -> impl Iterator<Item = String> {
+    run.policies.iter().map(|(rule, steps)| {
+        let Score { n_hits, n_requests } = Score::new(steps);
+        format!("{}: {n_hits} of {n_requests} requests are hits.", report_policy_name(*rule))
+    })
+}
+
+fn typed_lines(config: &CacheConfig, run: &SlotsRun) -> Vec<String> {
+    let head = format!("Requests: {}; room for {}", config.typed, run.n_slots);
+    let line = |step: &Step| match (step.read.is_some_and(|read| read.is_hit), step.removed) {
+        (true, _) => format!("{}: hit", run.name(step.key)),
+        (false, None) => format!("{}: miss", run.name(step.key)),
+        (false, Some(evicted)) => format!("{}: miss, {} is thrown out", run.name(step.key), run.name(evicted.key)),
     };
-    std::iter::once(head).chain(all).chain(rules[selected].iter().map(line)).collect()
+    std::iter::once(head).chain(score_lines(run)).chain(run.steps(config.rule).iter().map(line)).collect()
+}
+
+fn photo_lines(config: &CacheConfig, run: &SlotsRun) -> Vec<String> {
+    let steps = run.steps(config.rule);
+    let mut lines = vec![format!("Cache: {}, room for {}", policy_name(config.rule), run.n_slots)];
+    lines.extend(score_lines(run));
+    for (nth, (press, step)) in (1..).zip(config.presses.iter().zip(steps)) {
+        lines.push(format!("{nth}. {}: {}", format_press(*press), report_step(run, step)));
+    }
+    let entries = steps.last().map_or(&[][..], |step| &step.entries);
+    let held: Vec<String> = entries.iter().map(|entry| format!("{} v{}", run.name(entry.key), entry.version)).collect();
+    lines.push(format!("Cached at the end: {}", if held.is_empty() { "nothing".to_owned() } else { held.join(", ") }));
+    lines
+}
+
+/// Lists the facts of a request or an edit: `miss, v1, 1 query, 100 ms, evicts boat`.
+fn report_step(run: &SlotsRun, step: &Step) -> String {
+    let mut facts = match step.read {
+        None => vec![format!("v{}", step.versions[step.key as usize])],
+        Some(read) => vec![
+            lookup_label(read),
+            format!("v{}", read.version),
+            counted(read.n_queries.into(), "query", "queries"),
+            match read.n_timeouts {
+                0 => format::milliseconds(read.response_time),
+                n => counted(n.into(), "timeout", "timeouts"),
+            },
+        ],
+    };
+    let verb = if step.read.is_some() { "evicts" } else { "invalidates" };
+    facts.extend(step.removed.map(|entry| format!("{verb} {}", run.name(entry.key))));
+    facts.join(", ")
 }
 
 fn report_waiting(second: &SecondStats) -> String {
@@ -551,7 +581,7 @@ pub fn goal_recovers(max: &str, run: Option<&ColdStartOutcome>) -> ConditionText
     }
 }
 
-pub fn goal_beats(rule: EvictionPolicy, hits: usize, lru: usize) -> ConditionText {
+pub fn goal_beats(rule: EvictionPolicy, hits: u32, lru: u32) -> ConditionText {
     let wanted = format!("{} has more hits than LRU", policy_name(rule));
     ConditionText::now(wanted, format!("{hits} against {lru}"))
 }

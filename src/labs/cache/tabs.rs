@@ -48,7 +48,7 @@ static TABS: TabSet<CacheTabProps> = TabSet {
         section(Tab::Settings, strings::MORE, |props| client_only(|| more(&props.session))),
         section(Tab::Settings, service_inputs::SUMMARY, |props| match props.session.config.view {
             View::ColdStart => service_inputs::own_numbers(&props.session),
-            View::Policies | View::Steps => placeholder(),
+            View::Policies | View::Photos | View::Typed => placeholder(),
         }),
         section(Tab::Settings, ADVANCED, |props| advanced_with(&props.session, || zipf_slider(&props.session))),
     ],

@@ -1,17 +1,21 @@
 //! Page component of the caching lab: the visualisation and its timeline, with the story and main controls beside it
 //! and the tabs.
 
+use std::rc::Rc;
+
 use faultline_model::caching::cold_start::ColdStartOutcome;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::caption::caption;
-use super::run::{CacheRun, N_REQUESTS, run_job, size_sweep_job};
+use super::charts::{self, ChartProps};
+use super::run::{CacheRun, FinishedRun, N_REQUESTS, run_job, size_sweep_job};
 use super::settings::{CacheConfig, View, ZIPF_MAX, format_zipf};
+use super::slots::run::Moment;
 use super::tabs::{self, CacheTabProps};
-use super::timeline::trace_index;
-use super::{cold_start, policies, steps, strings};
-use crate::lab_kit::frame::layout::{pending_picture, use_layout, use_prerendered_view};
+use super::timeline::{Operations, trace_index};
+use super::{slots, strings};
+use crate::lab_kit::editing::presses::Presses;
+use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
 use crate::lab_kit::frame::tabs::Tab;
 use crate::lab_kit::frame::{self, Controls, PageSlots};
 use crate::lab_kit::page_state::autoplay::use_autoplay;
@@ -19,11 +23,12 @@ use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::settings::lockable::Lockable;
 use crate::lab_kit::settings::service_inputs;
 use crate::platform::jobs::{self, use_job, use_job_if};
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
+use crate::ui::term::with_terms;
 use crate::ui::widgets::button;
 use crate::viz::playback::transport::finite_transport;
-use crate::viz::playback::use_playhead;
+use crate::viz::playback::{Playhead, Timeline, animated, use_timeline};
 
 /// UI strings of the progress bar.
 pub const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -40,6 +45,7 @@ const ZIPF_STEP: u16 = 10;
 type CacheSession = Session<CacheConfig>;
 
 lazy_view! { static LAZY_TABS: CacheTabProps = cache_tabs::cache_tabs(tabs::render_tabs); }
+lazy_view! { static LAZY_CHART: ChartProps => Option<(Html, String)> = cache_tabs::cache_chart(charts::chart); }
 
 /// The lab's root component.
 #[component]
@@ -47,22 +53,25 @@ pub fn CacheLab() -> Html {
     let session = use_session::<CacheConfig>();
     let config = &session.config;
     let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let has_slots = matches!(config.view, View::Photos | View::Typed);
+    let chart = use_lazy_fn(&LAZY_CHART, !has_slots);
     let is_comparison = config.view == View::Policies;
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
     let sweep =
         use_job_if(layout.is_open(Tab::Theory), (config.workload(), config.rule), || Some(size_sweep_job(config)));
-    let indexes = use_memo((), |()| [trace_index()]);
+    let indexes = use_memo((), |()| vec![trace_index()]);
+    let timeline: Rc<dyn Timeline> =
+        if has_slots { Rc::new(Operations(config.n_operations())) } else { indexes.clone() };
     let on_pause = {
         let session = session.clone();
         Callback::from(move |at| session.update_view_state(move |config| config.at = at))
     };
-    let playhead = use_playhead(&*indexes, config.at, &on_pause);
+    let playhead = use_timeline(timeline, config.at, &on_pause);
     let playhead = use_autoplay(&session, playhead);
     let use_preview = !job.is_settled && preview.is_settled && is_comparison;
     let output = if use_preview { preview.output } else { job.output.clone() };
     let prerendered = use_prerendered_view();
-    let is_asking = layout.is_asking();
     let page = PageSlots {
         class: "cache",
         aria_labels: [strings::VISUALISATION, strings::BESIDE],
@@ -82,12 +91,19 @@ pub fn CacheLab() -> Html {
     };
     // Render with the configuration of the available run, but highlight the currently selected policy.
     let run_config = CacheConfig { rule: config.rule, ..finished.config.clone() };
-    let is_narrow = layout.viewport.is_narrow;
-    let svg = render(&run_config, &finished.run, playhead.at, is_narrow, playhead.is_playing, is_asking);
-    let caption = match () {
-        () if config.view != View::ColdStart && is_asking => strings::ASKING.to_owned(),
-        () if is_comparison && !job.is_settled => strings::PRELIMINARY.to_owned(),
-        () => caption(&run_config, &finished.run, playhead.at),
+    let chart_props = ChartProps {
+        config: run_config.clone(),
+        finished: finished.clone(),
+        is_settled: job.is_settled,
+        at: playhead.at,
+        is_narrow: layout.viewport.is_narrow,
+        is_playing: playhead.is_playing,
+        is_asking: layout.is_asking(),
+    };
+    let (picture, caption) = match chart.map(|chart| chart(&chart_props)) {
+        Ok(Some((svg, caption))) => (frame::squared(svg), frame::caption(&caption)),
+        Err(loading) if !matches!(finished.run, CacheRun::Slots(_)) => (frame::squared(loading), frame::caption("")),
+        _ => animated_slots(&session, &layout, &finished, &playhead),
     };
     let props = CacheTabProps {
         session: session.clone(),
@@ -102,10 +118,14 @@ pub fn CacheLab() -> Html {
     let page = PageSlots {
         fingerprint: Some(&|| finished.run.fingerprint()),
         is_stale: !job.is_settled,
-        picture: frame::squared(svg),
-        caption: frame::caption(&caption),
+        picture,
+        caption,
         progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
-        clock: (config.view == View::ColdStart).then(|| finite_transport(&playhead, &*indexes)),
+        clock: match config.view {
+            View::Photos | View::Typed => Some(slots::clock::clock(&playhead)),
+            View::ColdStart => Some(finite_transport(&playhead, &indexes)),
+            View::Policies => None,
+        },
         controls: main_controls(&session, &finished.run),
         tabs: tabs.render(&props),
         ..page
@@ -113,23 +133,38 @@ pub fn CacheLab() -> Html {
     layout.view(&session, page)
 }
 
-/// Renders the visualisation of a run. The views without a playhead hide their results if `is_asking`.
-pub fn render(
-    config: &CacheConfig,
-    run: &CacheRun,
-    at: Tick,
-    is_narrow: bool,
-    is_playing: bool,
-    is_asking: bool,
-) -> Html {
-    match run {
-        CacheRun::ColdStart(run) => cold_start::render(config, run, at, is_narrow, is_playing),
-        CacheRun::Policies(counts) => policies::render(counts, config.rule, is_narrow, is_asking),
-        CacheRun::Steps(all) => {
-            let accesses = all.get(config.rule as usize).map_or(&[][..], Vec::as_slice);
-            steps::render(&config.requests().0, config.rule, accesses, is_narrow, is_asking)
-        }
-    }
+/// Returns the picture of the slots and its caption, which both follow the playhead frame by frame.
+fn animated_slots(
+    session: &CacheSession,
+    layout: &LabLayout,
+    finished: &Rc<FinishedRun>,
+    playhead: &Playhead,
+) -> (Html, Html) {
+    let config = &session.config;
+    let is_typed = config.view == View::Typed;
+    let is_locked = is_typed && session.access.locks("typed");
+    let options = slots::Options {
+        is_narrow: layout.viewport.is_narrow,
+        compares: is_typed || !layout.mode.is_story(),
+        is_asking: layout.is_asking(),
+        n_users: if is_typed { 1 } else { config.n_users },
+        presses: if is_locked { Presses::default() } else { Presses::new(session, Some(playhead)) },
+    };
+    // A question about typed requests is about all of them.
+    let is_rewound = is_typed && options.is_asking;
+    let (rule, is_playing) = (config.rule, playhead.is_playing);
+    let follow = |view: fn(Moment, &slots::Options) -> Html| {
+        let (finished, options) = (finished.clone(), options.clone());
+        animated(playhead, move |at| {
+            let CacheRun::Slots(run) = &finished.run else { return Html::default() };
+            view(Moment::new(run, rule, if is_rewound { Tick::ZERO } else { at }, is_playing), &options)
+        })
+    };
+    let sentence = follow(|moment, options| with_terms(&slots::wording::caption(moment, options)));
+    let is_full = config.is_full() && options.presses.are_offered();
+    let limit = is_full.then(|| format!(" {}", strings::run_is_full(config)));
+    let caption = frame::caption_of(html! { <><span>{ sentence }</span>{ for limit }</> }, true);
+    (frame::squared(follow(slots::picture)), caption)
 }
 
 /// Returns the controls of the current view.
@@ -138,7 +173,15 @@ fn main_controls(session: &CacheSession, run: &CacheRun) -> Controls {
         View::ColdStart if session.config.traffic.is_some() => &["room", "traffic", "queue", "show", "each", "late"],
         View::ColdStart => &["room", "queue", "show", "each", "late"],
         View::Policies => return Controls::default().fields(session, &["room", "rule", "show", "asks"]),
-        View::Steps => return Controls::default().fields(session, &["rule", "typed", "show", "places"]),
+        View::Photos => {
+            // Request coalescing matters only once several users ask together.
+            let keys = match session.config.n_users {
+                1 => ["rule", "users", "invalidate", "show", "each"],
+                _ => ["rule", "users", "each", "show", "invalidate"],
+            };
+            return Controls::default().fields(session, &keys);
+        }
+        View::Typed => return Controls::default().fields(session, &["rule", "typed", "show", "places"]),
     };
     let mut controls = service_inputs::service_controls(session, keys);
     controls.result = derived_traffic(session, run);

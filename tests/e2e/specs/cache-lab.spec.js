@@ -4,17 +4,46 @@ import { expect, STILL, test, WARM } from "../support/faultline.js";
 
 test.use({ ...STILL, ...WARM });
 
-test("the story, a slider and typed requests drive the picture", async ({ page }) => {
+test("presses in the picture play the story, by mouse and by keyboard", async ({ page }) => {
   const lab = await openLab(page, "cache");
   const { story } = lab;
-  const picture = lab.region("Users, cache and database").getByRole("img");
-  await expect(picture).toHaveAccessibleName(/100\s% of requests succeed/);
-  await story.follow("Restart the cache", "Predict what happens", "All of them");
-  await expect(story.verdict).toContainText("You said “All of them”");
+  const ring = lab.stage.getByRole("button").filter({ has: page.locator(".awaited") });
+  await expect(ring).toHaveAccessibleName("Get the cat");
+  await ring.click();
+  await expect(lab.caption).toContainText("A miss");
+  await story.follow("Ask again");
+  await ring.press("Enter");
+  await expect(lab.caption).toContainText("A hit");
+  await story.follow("Fill the cache", "The cat");
+  await expect(story.verdict).toContainText("You said “The cat”");
+  await expect(lab.caption).toContainText("LRU evicts the boat");
+  await story.goTo(5);
+  await expect(ring).toHaveAccessibleName("Edit the cat");
+  await ring.click();
+  await expect(lab.caption).toContainText("invalidates the cached copy");
+  await expect(ring).toHaveAccessibleName("Get the cat");
+  await ring.click();
+  await expect(story.verdict).toContainText("Ana has the new cat");
+
+  await test.step("in Play, a button keeps the focus and a press can be undone", async () => {
+    await lab.reopen("show=photos");
+    await lab.button("Get the moon").press("Space");
+    await expect(lab.caption).toContainText("A miss");
+    await page.keyboard.press("Space");
+    await expect(lab.caption).toContainText("A hit");
+    await page.getByRole("slider", { name: "Operations played" }).fill("1");
+    await expect(lab.caption).toContainText("A miss");
+    await lab.button("Undo").click();
+    await lab.expectParameter("do", "get moon");
+  });
+});
+
+test("a checkbox, a slider and typed requests drive the other views", async ({ page }) => {
+  const lab = await openLab(page, "cache", "room=2000&traffic=1040");
+  const picture = lab.stage.locator("svg[aria-label]");
   await expect(lab.caption).toContainText("too late to be cached");
   await expect(picture).toHaveAccessibleName(/After 270\ss, 56\s% of requests succeed/);
-  await story.follow("Turn on load shedding");
-  await expect(lab.setting("Load shedding: reject excess queries")).toBeChecked();
+  await lab.setting("Load shedding: reject excess queries").check();
   await expect(lab.caption).toContainText("recovered 5 s after the restart");
   await expect(picture).toHaveAccessibleName(/After 270\ss, 100\s% of requests succeed/);
 
@@ -29,11 +58,11 @@ test("the story, a slider and typed requests drive the picture", async ({ page }
 
   await test.step("typed requests are validated and replayed", async () => {
     await lab.reopen("show=steps");
-    await expect(picture).toHaveAccessibleName("LRU: 0 of 10 requests are hits.");
+    await expect(picture).toHaveAccessibleName(/LRU: 0 hits in 10 requests/);
     await enter(lab.setting("Your requests", { exact: true }), "a b a photo");
     await expect(page.getByText(/up to 3 letters or digits/)).toBeVisible();
     await enter(lab.setting("Your requests", { exact: true }), "a b a");
-    await expect(picture).toHaveAccessibleName("LRU: 1 of 3 requests are hits.");
+    await expect(picture).toHaveAccessibleName(/LRU: 1 hit in 3 requests/);
   });
 });
 

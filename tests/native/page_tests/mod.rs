@@ -3,6 +3,7 @@
 
 mod access;
 mod addresses;
+mod cache_lab;
 mod challenge_list;
 mod closed_tabs;
 mod goals;

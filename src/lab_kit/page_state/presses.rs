@@ -78,6 +78,8 @@ impl<C: PressableConfig> PageState<C> {
         let Some(solution) = scene::pressed_solution(step) else { return false };
         let mut pressed = self.scene().clone();
         pressed.press(press, self.press_time(playhead));
-        !scene::is_same(&pressed, self.scene()) && scene::leads_to(&pressed, &solution)
+        // A press that takes an earlier one back leads away from the solution.
+        let is_added = scene::leads_to(self.scene(), &pressed) && !scene::is_same(&pressed, self.scene());
+        is_added && scene::leads_to(&pressed, &solution)
     }
 }

@@ -15,13 +15,15 @@
 //!
 //! The first tenth of the requests is a warm-up and is not counted. The confidence interval of the mean comes from ten
 //! consecutive batches, because neighbouring requests have correlated waits; tests check that it covers the exact value
-//! for about 95 of 100 seeds. The closed forms are in [`crate::maths::queueing`].
+//! for about 95 of 100 seeds. The closed forms are in [`crate::maths::queueing`]. [`schedule`] serves a few given
+//! requests instead.
 //!
 //! Not modelled: retries, timeouts, priorities, bounded queues, and requests that visit several services.
 
 mod decision;
 mod histogram;
 pub mod rate_limit;
+pub mod schedule;
 mod simulation;
 mod workload;
 
@@ -128,6 +130,13 @@ pub struct Request {
     pub server: u16,
 }
 
+impl Request {
+    /// Returns the time that it spent in the queue.
+    pub fn wait(&self) -> Tick {
+        self.began - self.arrived
+    }
+}
+
 /// A batch of consecutive requests: their number and total response time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Batch {
@@ -185,6 +194,11 @@ impl Setup {
     pub fn gap_ns(&self) -> u64 {
         let work = self.service.0 * 1_000 * 100 * u64::from(self.slowness);
         (work / (u64::from(self.busy_percent.max(1)) * self.capacity())).max(1)
+    }
+
+    /// Returns the length of the outcome's `window`.
+    pub fn window_length(&self) -> Tick {
+        Tick(self.service.0 * WINDOW_SERVICES)
     }
 
     /// Returns whether every queue is stable: its load is below its servers' capacity.

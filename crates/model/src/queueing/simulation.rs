@@ -4,8 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::{
-    BalancingPolicy, Batch, Decision, N_BATCHES, N_MOMENTS, QueueOutcome, Request, Setup, WINDOW_SERVICES, Workload,
-    random_below,
+    BalancingPolicy, Batch, Decision, N_BATCHES, N_MOMENTS, QueueOutcome, Request, Setup, Workload, random_below,
 };
 use crate::job::Job;
 use crate::maths::service_time::{exponential, sample_service_time};
@@ -71,6 +70,9 @@ pub struct Simulation {
     now_ns: u64,
     n_begun: u32,
     n_warm: u32,
+    /// The sum of the counted requests' waits, and their number.
+    total_wait: Tick,
+    n_counted: u64,
     hash: Fnv1a,
     outcome: QueueOutcome,
     /// Decisions are recorded if they involve only queues below this number.
@@ -104,6 +106,8 @@ impl Simulation {
             now_ns: 0,
             n_begun: 0,
             n_warm: setup.n_requests / 10,
+            total_wait: Tick::ZERO,
+            n_counted: 0,
             hash: Fnv1a::default(),
             outcome: QueueOutcome {
                 batches: vec![Batch::default(); N_BATCHES],
@@ -125,6 +129,11 @@ impl Simulation {
     /// Removes and returns the decisions recorded so far, in order.
     pub fn take_decisions(&mut self) -> Vec<Decision> {
         std::mem::take(&mut self.decisions)
+    }
+
+    /// Returns the mean time that the requests counted so far have spent in a queue. It remains after the run ends.
+    pub fn mean_wait(&self) -> Tick {
+        Tick(self.total_wait.0 / self.n_counted.max(1))
     }
 
     /// Simulates the next request from arrival to completion.
@@ -201,7 +210,7 @@ impl Simulation {
 
     fn record_decision(&mut self, Pick { queue, rival, client }: Pick, at: Tick) {
         let is_watched = queue.max(rival.unwrap_or_default()) < self.n_watched && self.n_begun >= self.n_warm;
-        if is_watched && at - self.outcome.counted_from <= Tick(self.setup.service.0 * WINDOW_SERVICES) {
+        if is_watched && at - self.outcome.counted_from <= self.setup.window_length() {
             let watched = self.observed.iter().take(self.n_watched.into());
             let scores = watched.filter_map(|stats| stats.score(self.setup.rule)).collect();
             self.decisions.push(Decision { at, queue, rival, client, scores, age: at - self.observed_at });
@@ -230,7 +239,7 @@ impl Simulation {
             drop_completed(&mut outcome.window);
         }
         outcome.served[usize::from(request.queue)] += 1;
-        if request.arrived - outcome.counted_from <= Tick(self.setup.service.0 * WINDOW_SERVICES) {
+        if request.arrived - outcome.counted_from <= self.setup.window_length() {
             outcome.window.push(*request);
         }
         if self.setup.is_failing && request.queue == 0 {
@@ -243,6 +252,8 @@ impl Simulation {
         outcome.times.add(time);
         outcome.n_waited += u32::from(request.began > request.arrived);
         outcome.n_found += u64::from(n_present);
+        self.total_wait = self.total_wait + request.wait();
+        self.n_counted += 1;
     }
 }
 

@@ -85,3 +85,14 @@ fn overloaded_queue_grows_without_bound() {
     let [early, late] = [N_MOMENTS / 4, N_MOMENTS - 1].map(|at| outcome.moments[at].1);
     assert!(late > 2 * early && late > 2_000, "{early}, then {late}");
 }
+
+#[test]
+fn mean_wait_matches_the_formula_for_constant_service_times() {
+    // M/D/1: W = ρS / 2(1 − ρ).
+    for (busy_percent, expected_us) in [(50, 50_000), (80, 200_000)] {
+        let mut job = Simulation::new(&Setup { busy_percent, work: ServiceTimeDist::Even, ..Setup::DEFAULT });
+        while job.advance(10_000).is_none() {}
+        let measured_us = job.mean_wait().0;
+        assert!(measured_us.abs_diff(expected_us) < expected_us / 20, "{busy_percent} %: {measured_us} µs");
+    }
+}

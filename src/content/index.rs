@@ -227,7 +227,7 @@ pub static THUMBNAIL_QUERIES: &[&str] = &[
     "live=680ms&watch=monitor&every=100ms&silence=250ms&lat=65ms..85ms&loss=10&seed=4&do=400 crash r0",
     "run=60s",
     "rule=chance",
-    "busy=95&seed=8",
+    "example=burst",
     "show=photos&do=get cat;get boat;get tree;get cat;get moon",
     "row=2",
     "",

@@ -17,7 +17,6 @@ pub mod names;
 pub mod narrated;
 pub mod playback;
 pub mod primitives;
-pub mod queue;
 pub mod replica_table;
 pub mod sketch;
 pub mod space_time;

@@ -52,8 +52,6 @@ pub enum ViewOption {
     UntriedPartition,
     /// Hides the table of false positives.
     NoTradeOff,
-    /// Hides the chart of response time against utilisation.
-    NoCurve,
     /// Shows the rate limiters in place of the balancer.
     RateLimits,
     /// Hides where the crash is, during a question.
@@ -93,7 +91,6 @@ const WORDS: &[(ViewOption, &str)] = &[
     (ViewOption::UntriedRegion, "untried-region"),
     (ViewOption::UntriedPartition, "untried-partition"),
     (ViewOption::NoTradeOff, "no-trade-off"),
-    (ViewOption::NoCurve, "no-curve"),
     (ViewOption::RateLimits, "rate-limits"),
     (ViewOption::AnyPoint, "any-point"),
     (ViewOption::ParityOnly, "parity-only"),

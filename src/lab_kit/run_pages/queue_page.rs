@@ -8,16 +8,14 @@ use web_sys::Node;
 use yew::prelude::*;
 
 use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
-use crate::lab_kit::frame::{PageSlots, caption};
+use crate::lab_kit::frame::{Controls, PageSlots, caption};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::settings::controls::fields;
-use crate::lab_kit::settings::service_inputs::service_controls;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::format;
 use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
 use crate::ui::widgets::{client_only, panel};
-use crate::viz::playback::player::{Step, clip_clock};
-use crate::viz::playback::{Playhead, animated, use_playhead};
+use crate::viz::playback::{Playhead, use_playhead};
 use crate::viz::verdicts::{VerdictLine, verdicts};
 
 pub const GUARANTEES: &str = "Guarantees";
@@ -57,24 +55,20 @@ pub struct QueueTabProps<C: Config, R> {
 /// A run and how to display it.
 pub struct QueuePageSpec<'a, R> {
     pub run: Rc<R>,
-    /// The time that the picture shows.
-    pub clip: Playhead,
-    pub draw: Callback<Tick, Html>,
-    pub step: Option<Step>,
+    pub picture: Html,
+    /// The controls that play the run.
+    pub clock: Option<Html>,
+    /// The playhead, if the story and the challenges drive the picture.
+    pub playhead: Option<Playhead>,
     /// What the settings lead to and why. It may link glossary terms.
     pub caption: String,
     pub fingerprint: &'a dyn Fn() -> String,
     /// Whether the run matches the current settings. If not, `progress_bar` shows the pending run's progress.
     pub is_settled: bool,
     pub progress_bar: Html,
-    /// The keys of the settings in the sidebar.
-    pub sidebar_keys: &'static [&'static str],
-    /// The working for the current settings, shown below the controls.
-    pub working: Option<Html>,
-    /// Takes the place of the animated picture.
-    pub other_picture: Option<Html>,
-    /// The result's figure.
-    pub figure: Option<Html>,
+    pub controls: Controls,
+    /// Replaces the lab's sentence in Play mode.
+    pub play_prompt: Option<&'static str>,
 }
 
 /// Creates the page host. The tabs load after the first render.
@@ -103,27 +97,23 @@ impl<C: Config, R> QueuePage<C, R> {
 
     /// Renders the page.
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
-        let QueuePageSpec { run, clip, draw, step, .. } = spec;
         let props = QueueTabProps {
             session: self.session,
             layout: self.layout,
-            run,
+            run: spec.run,
             is_settled: spec.is_settled,
             playhead: self.playhead,
         };
-        let mut controls = service_controls(&props.session, spec.sidebar_keys);
-        controls.result = spec.working;
-        controls.figure = spec.figure;
         let page = PageSlots {
             fingerprint: Some(spec.fingerprint),
             is_stale: !spec.is_settled,
-            clock: spec.other_picture.is_none().then(|| clip_clock(&clip, step)),
-            picture: spec.other_picture.unwrap_or_else(
-                || html! { <div class="squared played">{ animated(&clip, move |at| draw.emit(at)) }</div> },
-            ),
+            picture: spec.picture,
+            clock: spec.clock,
+            playhead: spec.playhead,
             caption: caption(&spec.caption),
             progress: spec.progress_bar,
-            controls,
+            controls: spec.controls,
+            play_prompt: spec.play_prompt,
             tabs: self.tabs.render(&props),
             ..self.page
         };

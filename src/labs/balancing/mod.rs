@@ -7,6 +7,7 @@
 
 mod caption;
 mod challenge;
+mod queue_layout;
 mod rate_limits;
 mod run;
 mod settings;

@@ -11,9 +11,9 @@ use faultline_model::queueing::{
 };
 use faultline_model::tick::Tick;
 
+use super::queue_layout::QUEUES_SHOWN;
 use super::settings::{BalancingConfig, RULES};
 use crate::lab_kit::sections::last_result::LastResult;
-use crate::viz::queue::layout::QUEUES_SHOWN;
 
 /// The 99th percentile, as a quantile in millionths.
 const P99: u32 = 990_000;

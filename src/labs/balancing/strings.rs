@@ -8,9 +8,10 @@ use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
 use crate::lab_kit::guide::challenges::ConditionText;
 use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, percent_number_against};
-use crate::viz::queue::ON_AVERAGE;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
+/// The second line of Ana's speech bubble, below a mean response time.
+pub const ON_AVERAGE: &str = "on average";
 pub const VISUALISATION: &str = "The load balancer and its servers";
 pub const BALANCER: &str = "Load balancer";
 pub const NEXT_REQUEST: &str = "Next request";

@@ -3,15 +3,14 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::queue_layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
 use super::run::PolicyResult;
-use super::strings;
+use super::strings::{self, ON_AVERAGE};
 use super::view_model::{BalancerView, Role};
 use crate::ui::format::fixed;
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::queue::ON_AVERAGE;
-use crate::viz::queue::layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
 use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, disc, straight, stroke};
 
 /// With more workers than this, a server is drawn as one box.
@@ -61,13 +60,8 @@ pub fn render(scene: &Scene) -> Html {
     let &Scene { result, at, timeout, is_narrow, .. } = scene;
     let geometry = if is_narrow { &NARROW } else { &WIDE };
     let mut balancer = BalancerView::new(result, at);
-    let mut queues = queue_view_model(
-        &result.setup,
-        &result.outcome,
-        balancer.time_shown,
-        timeout,
-        QueueGeometry::behind_balancer(is_narrow),
-    );
+    let mut queues =
+        queue_view_model(&result.setup, &result.outcome, balancer.time_shown, timeout, QueueGeometry::new(is_narrow));
     if scene.is_asking {
         queues.clear_requests();
         (balancer.earlier, balancer.reason) = Default::default();

@@ -15,10 +15,11 @@ use super::tabs::{self, BalancingTabProps};
 use super::view_model::next_decision;
 use crate::content::ViewOption;
 use crate::lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
+use crate::lab_kit::settings::service_inputs::service_controls;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::lazy_view;
-use crate::viz::playback::player::{Step, use_player};
-use crate::viz::queue::layout::window_length;
+use crate::viz::playback::animated;
+use crate::viz::playback::player::{Step, clip_clock, use_player};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,
@@ -41,14 +42,14 @@ pub fn BalancingLab() -> Html {
     let played = job
         .output
         .as_ref()
-        .map(|run| (Rc::as_ptr(run) as usize + rule as usize, window_length(&run.result(rule).setup)));
+        .map(|run| (Rc::as_ptr(run) as usize + rule as usize, run.result(rule).setup.window_length()));
     let clip = use_player(played, at, &page.session.drag);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
     let is_asking = page.layout.is_asking();
     let draw = {
         let run = run.clone();
-        Callback::from(move |at| render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking }))
+        move |at| render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking })
     };
     let next = {
         let run = run.clone();
@@ -62,18 +63,21 @@ pub fn BalancingLab() -> Html {
     } else {
         caption(result)
     };
+    let picture = match is_about_limits {
+        true => rate_limits::picture(limit, is_asking),
+        false => html! { <div class="squared played">{ animated(&clip, draw) }</div> },
+    };
+    let controls = service_controls(&page.session, &["rule", "busy", "trouble", "news"]);
     page.view(QueuePageSpec {
         run: run.clone(),
-        clip,
-        draw,
-        step: Some(Step { label: strings::NEXT_REQUEST, next }),
+        picture,
+        clock: (!is_about_limits).then(|| clip_clock(&clip, Some(Step { label: strings::NEXT_REQUEST, next }))),
+        playhead: None,
         caption,
         fingerprint: &|| run.fingerprint(),
         is_settled: job.is_settled,
         progress_bar: bar,
-        sidebar_keys: &["rule", "busy", "trouble", "news"],
-        working: None,
-        other_picture: is_about_limits.then(|| rate_limits::picture(limit, is_asking)),
-        figure: None,
+        controls,
+        play_prompt: None,
     })
 }

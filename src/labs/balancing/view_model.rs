@@ -3,9 +3,9 @@
 use faultline_model::queueing::{BalancingPolicy, Decision};
 use faultline_model::tick::Tick;
 
+use super::queue_layout::QUEUES_SHOWN;
 use super::run::PolicyResult;
 use crate::ui::format;
-use crate::viz::queue::layout::{QUEUES_SHOWN, window_length};
 
 /// The number of earlier decisions that are drawn faintly, so that a herd shows in a still picture.
 const N_EARLIER: usize = 5;
@@ -36,7 +36,7 @@ pub struct BalancerView {
 
 /// Returns the number of recorded decisions up to `at`, which counts from the end of the warm-up.
 fn n_decided(result: &PolicyResult, at: Tick) -> usize {
-    let now = result.outcome.counted_from + at.min(window_length(&result.setup));
+    let now = result.outcome.counted_from + at.min(result.setup.window_length());
     result.decisions.partition_point(|decision| decision.at <= now)
 }
 
@@ -188,7 +188,7 @@ mod tests {
 
     #[test]
     fn fresh_loads_match_the_requests_in_the_picture() {
-        use crate::viz::queue::layout::{QueueGeometry, queue_view_model};
+        use crate::labs::balancing::queue_layout::{QueueGeometry, queue_view_model};
         let run = BalancingRun::compute(&scene::parse("busy=10&requests=10000"));
         let result = run.result(BalancingPolicy::Fewest);
         for at in (10..40).map(|tenths| Tick(tenths * 100_000)) {
@@ -198,7 +198,7 @@ mod tests {
                 &result.outcome,
                 view.time_shown,
                 Tick::SECOND,
-                QueueGeometry::behind_balancer(false),
+                QueueGeometry::new(false),
             );
             let known: usize =
                 view.servers.iter().map(|(_, load)| load.as_ref().unwrap().parse::<usize>().unwrap()).sum();

@@ -14,40 +14,30 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
         return format!("{} So the queue grows without bound.", strings::stability_sentence(run));
     }
     let (setup, mean, p99) = (&run.setup, run.mean.value, format::response_time(run.p99().0 as f64));
-    let service = setup.service.0 as f64;
     let has_waits = run.outcome.n_waited > 0;
-    // The sample's own service times vary a little, so a short wait would not add up.
-    let is_wait_tiny = mean < service * 1.01;
-    // With a slow server, the mean service time depends on how many requests that server takes.
+    let is_wait_tiny = run.mean_wait.0 < setup.service.0 / 100;
     let parts = match setup.slowness {
-        1 if !has_waits || is_wait_tiny => ", with hardly any wait on average".to_owned(),
-        1 => format!(
-            ": {} in the queue plus {} of service",
-            format::response_time(mean - service),
-            format::response_time(service)
-        ),
+        1 if is_wait_tiny => ", with hardly any wait on average".to_owned(),
+        1 => format!(", including {} in the queue", strings::mean_wait(run)),
         n => format!(", with one server {n} times slower than normal"),
     };
     let cause = match setup.work {
         ServiceTimeDist::Uneven if has_waits => " A few very slow requests hold up the rest.",
         _ if setup.n_queues > 1 => " A request can wait while another server is idle.",
         _ if setup.n_servers > 1 && has_waits && setup.slowness == 1 && is_wait_tiny => {
-            " Requests wait only in rare peaks, when every server is busy. The picture may show such a peak."
+            " Requests wait only in rare peaks, when every server is busy."
         }
         _ if setup.n_servers > 1 => " A request waits only if every server is busy.",
-        ServiceTimeDist::Even => " Constant service times halve the wait.",
-        ServiceTimeDist::Random | ServiceTimeDist::Uneven => "",
+        _ => "",
     };
-    let verdict = match target {
-        Some(target) if run.p99() <= target => ", which meets your target",
-        Some(_) => ", which misses your target",
-        None => "",
-    };
+    let verdict = target.map(|target| {
+        let verb = if run.p99() <= target { "meets" } else { "misses" };
+        format!(" The [p99](term:percentile) is {p99}, which {verb} your target.")
+    });
     format!(
-        "At {}\u{a0}% [utilisation](term:utilisation), the measured mean [response time](term:response-time) is \
-         {}{parts}. The [p99](term:percentile) is {p99}{verdict}.{cause}{}",
-        utilisation(run),
+        "The mean [response time](term:response-time) is {}{parts}.{}{cause}{}",
         format::response_time(mean),
+        verdict.unwrap_or_default(),
         untypical_run(run.mean, run.closed_form.as_ref().ok().map(|closed| closed.mean_us())),
     )
 }
@@ -93,39 +83,15 @@ mod tests {
     }
 
     #[test]
-    fn response_time_is_split_into_waiting_and_service() {
-        let text = caption(&run("busy=75"), None).replace('\u{a0}', " ");
-        assert!(text.contains("is 404 ms: 304 ms in the queue plus 100 ms of service"), "{text}");
+    fn the_response_time_includes_the_wait() {
+        let text = caption(&run("busy=50&work=even"), None).replace('\u{a0}', " ");
+        assert!(text.contains("is 150 ms, including 50.5 ms in the queue"), "{text}");
     }
 
     #[test]
     fn only_a_run_far_from_the_formula_is_called_untypical() {
         let is_untypical = |query| caption(&run(query), None).contains("too short to be typical");
         assert_eq!(["busy=75", "busy=95&seed=3", "busy=99"].map(is_untypical), [false, false, true]);
-    }
-
-    #[test]
-    fn hidden_requests_leave_no_trace_in_the_picture() {
-        use crate::labs::queues::view::queue_view;
-        use crate::viz::queue::{QueueView, queue};
-        const QUERY: &str = "n=10&slow=3&line=turns&busy=50&at=8s";
-        let markup = |hides_requests| {
-            let (config, run) = (QueuesConfig::from_query(QUERY).0, run(QUERY));
-            format!("{:?}", queue(&QueueView { hides_requests, ..queue_view(&run, config.at, config.slo, false) }))
-        };
-        for trace in ["ask late", "older than", "+ ", "waiting"] {
-            assert_eq!([false, true].map(|hides| markup(hides).contains(trace)), [true, false], "{trace}");
-        }
-    }
-
-    #[test]
-    fn the_storys_still_frames_hold_the_mean_number_of_requests() {
-        use crate::viz::queue::layout::{QueueGeometry, queue_view_model};
-        for (query, mean) in [("busy=50&at=1s", 1), ("busy=75&at=2s", 3)] {
-            let (config, run) = (QueuesConfig::from_query(query).0, run(query));
-            let frame = queue_view_model(&run.setup, &run.outcome, config.at, config.slo, QueueGeometry::new(false));
-            assert_eq!(frame.n_waiting + frame.n_served, mean, "{query}");
-        }
     }
 
     #[test]

@@ -3,15 +3,23 @@
 use faultline_model::maths::queueing::median_of_slowest_ppm;
 use faultline_model::tick::Tick;
 
+use super::example::ExampleRun;
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
 use crate::lab_kit::guide::challenges::Condition;
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun) -> Option<Condition> {
+/// Evaluates one challenge condition. `long_run` is `None` beside an example. Returns `None` if the condition's name is
+/// unknown or its value is invalid.
+pub fn condition(name: &str, value: &str, config: &QueuesConfig, long_run: Option<&QueuesRun>) -> Option<Condition> {
     let number: u16 = value.parse().ok()?;
     let limit = Tick(u64::from(number) * Tick::MILLISECOND.0);
+    if name == "ana_wait_max" {
+        let Some(example) = ExampleRun::new(config) else { return Some(Condition::new(strings::GOAL_EXAMPLE, false)) };
+        let wait = example.anas_wait();
+        return Some(Condition::new(strings::goal_anas_wait(limit, wait), wait <= limit));
+    }
+    let Some(run) = long_run else { return Some(Condition::new(strings::GOAL_LONG_RUN, false)) };
     let is_within = |time: Tick| run.is_stable() && time <= limit;
     let (label, is_met) = match name {
         "busy_min" => (strings::goal_busy(number).into(), run.workload().busy_permille() >= u64::from(number) * 10),

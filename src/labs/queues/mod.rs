@@ -1,13 +1,20 @@
 //! Queueing theory lab: how response time and tail latency grow with utilisation, by closed form (M/M/1, M/M/c, M/G/1)
 //! and by simulation. It also covers shared and per-server queues, fan-out and the universal scalability law.
 //!
-//! `settings` maps the configuration to the query string. `run` simulates the requests, evaluates the closed forms and
-//! samples the latency curve. `strings` and `caption` hold the text, and `challenge` checks goals. The rest is Yew: `view` has
-//! the animated queue, and the lazy-loaded `tabs` show the `panels`.
+//! It has two kinds of run. An `example` is one second of requests, which `presses` and `drag` change. The long `run` is
+//! a simulation with its closed forms. Each has a picture (`example_svg`, `long_run_svg`) and its text (`example_text`,
+//! `caption` and `strings`). `view` is the page, and the lazy-loaded `tabs` show the `panels`.
 
 mod caption;
 mod challenge;
+mod drag;
+mod example;
+mod example_svg;
+mod example_text;
+mod load_columns;
+mod long_run_svg;
 mod panels;
+mod presses;
 mod run;
 mod settings;
 mod strings;
@@ -18,8 +25,10 @@ mod view;
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::labs::{self, EmbedOption};
-use crate::viz::queue::queue;
-use run::QueuesRun;
+use example::ExampleRun;
+use example_svg::ExampleScene;
+use long_run_svg::LongRunScene;
+use run::{LoadSweep, QueuesRun};
 use settings::QueuesConfig;
 use yew::{Html, html};
 
@@ -30,7 +39,7 @@ pub type Spec = QueuesConfig;
 impl LabSpec for QueuesConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         ("beside", strings::BESIDE),
-        ("by-load", strings::CURVE),
+        ("by-load", strings::BY_LOAD),
         ("times", strings::TIMES),
         ("presence", strings::QUEUE_LENGTH),
         ("ways", strings::ARRANGEMENTS),
@@ -46,10 +55,20 @@ impl LabSpec for QueuesConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        queue(&view::queue_view(&QueuesRun::compute(self), self.at, self.slo, props.viewport.is_narrow))
+        let is_narrow = props.viewport.is_narrow;
+        match ExampleRun::new(self) {
+            Some(example) => example_svg::render(&ExampleScene::still(example, is_narrow), self.at),
+            None => {
+                let scene = LongRunScene::still(QueuesRun::compute(self), LoadSweep::compute(self), is_narrow);
+                long_run_svg::render(&scene, self.setup().window_length())
+            }
+        }
     }
 
     fn summary(&self) -> RunSummary {
+        if let Some(example) = ExampleRun::new(self) {
+            return RunSummary { text: example_text::report(&example), fingerprint: example.fingerprint() };
+        }
         let run = QueuesRun::compute(self);
         RunSummary { text: strings::report(self, &run), fingerprint: run.outcome.fingerprint_text() }
     }

@@ -1,13 +1,14 @@
 //! Charts and tables of the queueing lab. Each shows the closed form, if there is one, next to the simulation.
 
 use faultline_model::decimal::Decimal;
-use faultline_model::maths::queueing::closed_form;
 use faultline_model::maths::throughput::scaled;
-use faultline_model::queueing::{SERVERS_MAX, Setup};
+use faultline_model::queueing::{Request, SERVERS_MAX, Workload};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::{LatencyCurve, QueuesRun};
+use super::example::ExampleRun;
+use super::example_text::whole_ms;
+use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
 use crate::lab_kit::page_state::session::Session;
@@ -20,8 +21,6 @@ use crate::viz::chart::{Axis, Chart, Series, chart};
 
 /// Number of points on a plotted curve.
 const N_POINTS: u32 = 60;
-/// Height of the latency axis in multiples of the service time, unless the current load needs more.
-const Y_AXIS_SERVICE_TIMES: f64 = 10.0;
 const MS: f64 = 1_000.0;
 
 fn axis(label: &str, to: f64, decimals: u32) -> Axis {
@@ -32,35 +31,15 @@ fn series(name: &str, points: Vec<(f64, f64)>) -> Series {
     Series { name: name.to_owned(), points, band: Vec::new() }
 }
 
-/// Renders mean response time against utilisation: the closed form, the simulation with its confidence intervals, and
-/// the current load.
-pub fn by_load(run: &QueuesRun, curve: Option<&LatencyCurve>, is_narrow: bool) -> Html {
-    let exact = |busy_percent: u16| {
-        let mean = closed_form(&Setup { busy_percent, ..run.setup }).ok()?.mean_us() / MS;
-        Some((f64::from(busy_percent), mean))
+/// Renders each request of an example, with the times that add up to its response time.
+pub fn example_table(example: &ExampleRun) -> Html {
+    let line = |(index, request): (usize, &Request)| {
+        let times = [request.arrived, request.wait(), request.done - request.began, request.done - request.arrived];
+        row(example.name(index), times.map(whole_ms).to_vec())
     };
-    let formula: Vec<(f64, f64)> = (1..100).filter_map(exact).collect();
-    let points = curve.map(|curve| curve.points.as_slice()).unwrap_or_default();
-    let simulated = Series {
-        name: strings::SIMULATED.to_owned(),
-        points: points.iter().map(|(utilisation, mean)| (f64::from(*utilisation), mean.value / MS)).collect(),
-        band: points.iter().map(|(_, mean)| ((mean.value - mean.half) / MS, (mean.value + mean.half) / MS)).collect(),
-    };
-    let current = if run.is_stable() { run.mean.value / MS * 1.15 } else { 0.0 };
-    let y_max = (run.setup.service.0 as f64 / MS * Y_AXIS_SERVICE_TIMES).max(current);
-    let utilisation = run.workload().busy_permille() as f64 / 10.0;
-    let formula = (!formula.is_empty()).then(|| series(strings::FORMULA, formula));
-    let spec = Chart {
-        description: strings::curve_description(run),
-        x: axis(strings::CURVE_X, 100.0, 0),
-        y: axis(strings::CURVE_Y, y_max, 1),
-        series: formula.into_iter().chain([simulated]).collect(),
-        markers: Vec::new(),
-        cursor: (utilisation <= 100.0).then_some(utilisation),
-        is_narrow,
-    };
-    let overload = (!run.is_stable()).then(|| hint(strings::CURVE_OVERLOAD));
-    html! { <section class="by-load" aria-label={strings::CURVE}><div>{ for overload }</div>{ chart(&spec) }</section> }
+    let rows = example.requests.iter().enumerate().map(line).collect();
+    let table = table(strings::EXAMPLE_REQUESTS, &head(&strings::EXAMPLE_COLUMNS), rows);
+    panel("times", strings::EXAMPLE_REQUESTS, vec![table, hint(strings::EXAMPLE_HINT)])
 }
 
 /// Renders the distribution of response times, as percentiles and as a tail plot.
@@ -86,7 +65,7 @@ pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: b
         series: exact
             .map(|points| series(strings::FORMULA, points))
             .into_iter()
-            .chain([series(strings::SIMULATED_PLAIN, simulated)])
+            .chain([series(strings::SIMULATED, simulated)])
             .collect(),
         markers: Vec::new(),
         cursor: Some(config.slo.0 as f64 / MS).filter(|slo| *slo <= last as f64 / MS),
@@ -118,16 +97,13 @@ pub fn queue_length(run: &QueuesRun, is_narrow: bool) -> Html {
 }
 
 /// Renders the mean response time of three arrangements with the same load and total capacity.
-pub fn arrangements(run: &QueuesRun) -> Html {
-    let n = run.setup.n_queues * run.setup.n_servers;
+pub fn arrangements(workload: &Workload) -> Html {
+    let n = workload.setup.n_queues * workload.setup.n_servers;
     let line = |(name, mean): (String, Option<f64>)| {
         row(name, vec![mean.map_or_else(strings::no_formula, format::response_time)])
     };
-    let rows = strings::arrangement_names(n)
-        .into_iter()
-        .zip(super::run::arrangement_means(&run.workload()))
-        .map(line)
-        .collect();
+    let rows =
+        strings::arrangement_names(n).into_iter().zip(super::run::arrangement_means(workload)).map(line).collect();
     if n == 1 {
         return panel("ways", strings::ARRANGEMENTS, vec![hint(strings::ARRANGEMENTS_NEED_SERVERS)]);
     }

@@ -13,9 +13,9 @@ use crate::lab_kit::sections::last_result::LastResult;
 
 /// The 99th percentile, as a quantile in millionths.
 pub const P99: u32 = 990_000;
-/// Utilisations at which the latency curve is sampled, in per cent.
-const LOADS: [u16; 12] = [10, 20, 30, 40, 50, 60, 70, 75, 80, 85, 90, 95];
-/// Maximum number of requests simulated per point of the curve.
+/// The utilisations of a [`LoadSweep`], in per cent.
+pub const LOADS: [u16; 5] = [50, 60, 70, 80, 90];
+/// Maximum number of requests simulated for each of them.
 const SAMPLED_MAX: u32 = 100_000;
 
 /// Result of a queueing run.
@@ -28,6 +28,8 @@ pub struct QueuesRun {
     pub closed_form: Result<ClosedForm, NoClosedForm>,
     /// Mean response time in microseconds.
     pub mean: Mean,
+    /// Mean time in the queue.
+    pub mean_wait: Tick,
 }
 
 /// Resumable job that computes a [`QueuesRun`].
@@ -48,8 +50,9 @@ impl Job for QueuesJob {
     fn advance(&mut self, units: u32) -> Option<QueuesRun> {
         let outcome = self.simulation.advance(units)?;
         let mean = mean_of(&outcome);
+        let mean_wait = self.simulation.mean_wait();
         let Workload { setup, rate, .. } = self.workload;
-        Some(QueuesRun { setup, rate, closed_form: closed_form_under(&self.workload), mean, outcome })
+        Some(QueuesRun { setup, rate, closed_form: closed_form_under(&self.workload), mean, mean_wait, outcome })
     }
 
     fn done_permille(&self) -> u16 {
@@ -64,10 +67,11 @@ fn mean_of(outcome: &QueueOutcome) -> Mean {
 
 thread_local! {
     static LAST_RESULT: LastResult<Workload, QueuesRun> = const { LastResult::new() };
+    static LAST_SWEEP: LastResult<Setup, LoadSweep> = const { LastResult::new() };
 }
 
 impl QueuesRun {
-    /// Runs the job to completion. The last result is cached because playback requests it on every animation frame.
+    /// Runs the job to completion. The last result is cached because a figure requests it on every render.
     pub fn compute(config: &QueuesConfig) -> Rc<QueuesRun> {
         LAST_RESULT
             .with(|cache| cache.get_or_compute(&config.workload(), |workload| job::run(QueuesJob::new(*workload))))
@@ -114,47 +118,55 @@ pub fn arrangement_means(&Workload { setup, rate, .. }: &Workload) -> [Option<f6
     setups.map(|setup| closed_form_under(&Workload::new(setup, rate)).ok().map(|closed| closed.mean_us()))
 }
 
-/// Mean response time, with its confidence interval, at several utilisations.
+/// The same system at each of the [`LOADS`].
 #[derive(Debug, Clone, PartialEq)]
-pub struct LatencyCurve {
-    pub points: Vec<(u16, Mean)>,
+pub struct LoadSweep {
+    pub runs: Vec<QueuesRun>,
 }
 
-/// Resumable job that samples a [`LatencyCurve`].
-pub struct CurveJob {
-    setup: Setup,
-    current: Option<Simulation>,
-    points: Vec<(u16, Mean)>,
-    n_done: usize,
-}
+impl LoadSweep {
+    /// Returns what a sweep of this configuration depends on, which excludes its utilisation.
+    pub fn key(config: &QueuesConfig) -> Setup {
+        Setup { busy_percent: 0, n_requests: config.n_requests.min(SAMPLED_MAX), ..config.setup() }
+    }
 
-impl CurveJob {
-    /// Creates the job. It ignores the setup's own utilisation.
-    pub fn new(setup: Setup) -> CurveJob {
-        let setup = Setup { n_requests: setup.n_requests.min(SAMPLED_MAX), ..setup };
-        CurveJob { setup, current: None, points: Vec::new(), n_done: 0 }
+    /// Runs the job to completion, and caches the result as [`QueuesRun::compute`] does.
+    pub fn compute(config: &QueuesConfig) -> Rc<LoadSweep> {
+        LAST_SWEEP.with(|cache| cache.get_or_compute(&Self::key(config), |setup| job::run(SweepJob::new(*setup))))
     }
 }
 
-impl Job for CurveJob {
-    type Output = LatencyCurve;
+/// Resumable job that computes a [`LoadSweep`].
+pub struct SweepJob {
+    setup: Setup,
+    current: Option<QueuesJob>,
+    runs: Vec<QueuesRun>,
+}
 
-    fn advance(&mut self, units: u32) -> Option<LatencyCurve> {
-        let Some(&busy_percent) = LOADS.get(self.n_done) else {
-            return Some(LatencyCurve { points: std::mem::take(&mut self.points) });
+impl SweepJob {
+    pub fn new(setup: Setup) -> SweepJob {
+        SweepJob { setup, current: None, runs: Vec::new() }
+    }
+}
+
+impl Job for SweepJob {
+    type Output = LoadSweep;
+
+    fn advance(&mut self, units: u32) -> Option<LoadSweep> {
+        let Some(&busy_percent) = LOADS.get(self.runs.len()) else {
+            return Some(LoadSweep { runs: std::mem::take(&mut self.runs) });
         };
         let setup = Setup { busy_percent, ..self.setup };
-        let simulation = self.current.get_or_insert_with(|| Simulation::new(&setup));
-        if let Some(outcome) = simulation.advance(units) {
-            // An unstable system has no mean.
-            self.points.extend(setup.is_stable().then(|| (busy_percent, mean_of(&outcome))));
-            (self.current, self.n_done) = (None, self.n_done + 1);
+        let current = self.current.get_or_insert_with(|| QueuesJob::new(setup.into()));
+        if let Some(run) = current.advance(units) {
+            self.runs.push(run);
+            self.current = None;
         }
         None
     }
 
     fn done_permille(&self) -> u16 {
-        (self.n_done * 1_000 / LOADS.len()) as u16
+        (self.runs.len() * 1_000 / LOADS.len()) as u16
     }
 }
 
@@ -163,14 +175,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sampled_curve_matches_the_closed_form() {
-        let setup = QueuesConfig { n: 3, ..QueuesConfig::default() }.setup();
-        let curve = job::run(CurveJob::new(setup));
-        assert_eq!(curve.points.len(), LOADS.len());
-        for (busy_percent, mean) in curve.points {
-            let exact = closed_form(&Setup { busy_percent, ..setup }).expect("Erlang").mean_us();
+    fn sweep_matches_the_closed_form_and_the_run_at_the_same_load() {
+        let config = QueuesConfig { n: 3, ..QueuesConfig::default() };
+        let sweep = LoadSweep::compute(&config);
+        assert_eq!(sweep.runs.len(), LOADS.len());
+        for (busy_percent, QueuesRun { mean, .. }) in LOADS.into_iter().zip(&sweep.runs) {
+            let exact = closed_form(&Setup { busy_percent, ..config.setup() }).expect("Erlang").mean_us();
             assert!((mean.value - exact).abs() < 2.0 * mean.half, "{busy_percent} %: {mean:?} against {exact}");
         }
+        assert!(sweep.runs.contains(&QueuesRun::compute(&config)));
     }
 
     #[test]

@@ -4,12 +4,14 @@ use faultline_model::decimal::Decimal;
 use faultline_model::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist, Setup, Workload};
 use faultline_model::tick::Tick;
 
+use super::example::{COUNT_MAX, COUNT_MIN, Pattern};
+use super::presses::{PressList, PressListSetting};
 use super::strings;
 use crate::lab_kit::settings::arrivals::Arrivals;
 use crate::lab_kit::settings::queue_settings::{self, QueueConfig};
 use crate::lab_kit::settings::service_inputs::{self, NumberInput, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS};
 use crate::lab_kit::settings::setting::{
-    ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, PercentSetting, SeedSetting, Setting,
+    ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, PercentSetting, SeedSetting, Setting, SliderSetting,
     fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query::QueryParams;
@@ -29,6 +31,9 @@ pub enum Queueing {
 const QUEUEINGS: Choices<Queueing> =
     &[("one", Queueing::Shared), ("turns", Queueing::RoundRobin), ("chance", Queueing::Random)];
 
+const EXAMPLES: Choices<Option<Pattern>> =
+    &[("even", Some(Pattern::Even)), ("burst", Some(Pattern::Burst)), ("off", None)];
+
 /// Slider stops.
 const BUSY: &[u32] = &[
     5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80, 85, 90, 92, 94, 95, 96, 97, 98, 99, 100, 105, 110,
@@ -39,11 +44,19 @@ const REQUESTS: &[u32] = &[10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_
 const CALLS: &[u32] = &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000];
 const SLOWNESS: &[u32] = &[1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const BUSY_DEFAULT: u16 = 80;
-/// Latest playhead position that a URL may specify. Playback ends earlier if the run does.
-const AT_MAX: Tick = Tick(1_000 * Tick::SECOND.0);
+/// The default of `at`, which lies after the end of every example.
+pub const AT_DEFAULT: Tick = Tick(6 * Tick::SECOND.0);
+/// Latest playhead position that a URL may specify. No run's playback ends later.
+pub const AT_MAX: Tick = Tick(1_000 * Tick::SECOND.0);
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct QueuesConfig {
+    /// The one-second example that is shown in place of the long run.
+    pub example: Option<Pattern>,
+    /// The number of requests in the example.
+    pub count: u8,
+    /// What the student has changed in the example's picture.
+    pub presses: PressList,
     /// Utilisation in per cent. Ignored if `arrivals` is set.
     pub busy: u16,
     /// Arrival rate, if the user entered one.
@@ -66,7 +79,7 @@ pub struct QueuesConfig {
     pub coherency: Decimal,
     pub n_requests: u32,
     pub seed: u64,
-    /// Playhead position, measured from the end of the warm-up. It does not affect the run.
+    /// The time at which a story step or a figure stops. It does not affect the run.
     pub at: Tick,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
@@ -75,6 +88,9 @@ pub struct QueuesConfig {
 impl Default for QueuesConfig {
     fn default() -> Self {
         QueuesConfig {
+            example: None,
+            count: 8,
+            presses: PressList::default(),
             busy: BUSY_DEFAULT,
             arrivals: None,
             n: 1,
@@ -88,7 +104,7 @@ impl Default for QueuesConfig {
             coherency: parse_builtin("0.1"),
             n_requests: 100_000,
             seed: 1,
-            at: Tick(6 * Tick::SECOND.0),
+            at: AT_DEFAULT,
             trace: None,
         }
     }
@@ -117,6 +133,14 @@ impl QueuesConfig {
         Workload::new(self.setup(), self.arrivals.map(Arrivals::rate))
     }
 }
+
+const COUNT_LENS: Lens<QueuesConfig, u8> = Lens {
+    get: |config| config.count,
+    set: |config, count| {
+        config.count = count;
+        config.presses.keep_first_requests(count);
+    },
+};
 
 const BUSY_LENS: Lens<QueuesConfig, u16> =
     Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.arrivals) = (busy, None) };
@@ -151,12 +175,13 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
         },
         SentencePart::Text(" ms."),
     ],
-    is_active: |config| config.arrivals.is_some(),
+    is_active: |config| config.arrivals.is_some() && config.example.is_none(),
     activate: |config| {
-        (QueuesConfig::ARRIVALS.set)(
-            config,
-            Some(Arrivals::for_utilisation(config.busy, config.n.into(), config.service)),
-        )
+        config.example = None;
+        if config.arrivals.is_none() {
+            let arrivals = Arrivals::for_utilisation(config.busy, config.n.into(), config.service);
+            (QueuesConfig::ARRIVALS.set)(config, Some(arrivals));
+        }
     },
     result: |config| queue_settings::utilisation(config.arrivals, config.n.into(), 1, config.service),
     replaces: &["busy", "n"],
@@ -166,6 +191,13 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
 impl Config for QueuesConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
+        row(
+            "example",
+            strings::EXAMPLE,
+            &ChoiceSetting { lens: lens!(example), choices: EXAMPLES, name: strings::example },
+        ),
+        row("count", strings::COUNT, &SliderSetting { lens: COUNT_LENS, min: COUNT_MIN, max: |_| COUNT_MAX }),
+        row("do", strings::PRESSES, &PressListSetting),
         row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_LENS, min: 5, max: 120, stops: BUSY }),
         queue_settings::load(),
         row("n", strings::SERVERS, &IntegerSetting { lens: lens!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
@@ -200,6 +232,16 @@ impl Config for QueuesConfig {
 
     fn apply_aliases(fields: &mut QueryParams) {
         service_inputs::apply_key_aliases(fields, &[("servers", "n"), ("work", "s"), ("timeout", "promise")]);
+    }
+
+    fn follow_edit(&mut self, key: &str) {
+        match key {
+            // These two choose new arrival times.
+            "example" | "count" => self.presses.forget_moves(),
+            "do" => {}
+            // All other settings belong to the long run, so their effect would be out of sight.
+            _ => self.example = None,
+        }
     }
 
     fingerprint_field!(trace);
@@ -257,6 +299,30 @@ mod tests {
         let (mut converted, _) = QueuesConfig::from_query("busy=75");
         (SERVICE_INPUTS.activate)(&mut converted);
         assert_eq!(converted.to_query(), "load=7.5");
+    }
+
+    #[test]
+    fn a_bad_press_is_reported_and_the_others_are_kept() {
+        testing::check::<QueuesConfig>(
+            "example=even&count=6&do=slow 2;slow 7;move 3 2s;jump;slow 2;move 1 40;server",
+            expect![[r#"
+                example=even&count=6&do=slow+2;move+1+40ms;server
+                do: in `slow 7`, expected a request from 1 to 6; ignored
+                do: in `move 3 2s`, expected a time from 0ms to 1000ms; ignored
+                do: expected `slow 2`, `move 2 300ms` or `server`, not `jump`; ignored
+                do: `slow 2` repeats an earlier press, so keep only one of them; ignored"#]],
+        );
+    }
+
+    #[test]
+    fn a_control_leads_to_the_run_that_it_changes() {
+        let after = |key| {
+            let (mut config, _) = QueuesConfig::from_query("example=burst&do=move+1+0ms;slow+2");
+            config.follow_edit(key);
+            config.to_query()
+        };
+        assert_eq!(after("count"), "example=burst&do=slow+2");
+        assert_eq!(after("work"), "do=move+1+0ms;slow+2");
     }
 
     #[test]

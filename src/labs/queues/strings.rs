@@ -5,18 +5,22 @@ use faultline_model::maths::estimates::slowest_of;
 use faultline_model::maths::probability::Probability;
 use faultline_model::maths::queueing::median_of_slowest_ppm;
 use faultline_model::maths::throughput::{best_number, scaled};
-use faultline_model::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist};
+use faultline_model::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist, Setup};
 use faultline_model::tick::Tick;
 
+use super::example::Pattern;
+use super::example_text::whole_ms;
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
 use crate::lab_kit::guide::challenges::ConditionText;
 use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, significant_ms, time_in_ms};
-use crate::viz::queue::ON_AVERAGE;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const VISUALISATION: &str = "The queue and its servers";
+pub const VISUALISATION: &str = "Arrivals, waits and service";
 pub const BESIDE: &str = "Story and controls";
+pub const EXAMPLE: &str = "Arrivals";
+pub const COUNT: &str = "Requests a second";
+pub const PRESSES: &str = "Changes in the picture";
 pub const BUSY: &str = "Utilisation (%)";
 pub const SERVERS: &str = "Servers";
 pub const QUEUEING: &str = "Queues";
@@ -27,22 +31,25 @@ pub const SERIAL: &str = "Serial share of the work, %";
 pub const COHERENCY: &str = "Coordination cost per pair of servers, %";
 pub const REQUESTS: &str = "Requests to simulate";
 pub const SEED: &str = "Seed";
-pub const SETTINGS: &str = "Workload";
-pub const ASKING: &str = "The response time stays hidden until you have made your prediction.";
-pub const ASKING_ALONE: &str = "The queue’s contents stay hidden until you have made your prediction.";
+pub const SETTINGS: &str = "Workload of the long run";
+pub const ASKING: &str = "The waits stay hidden until you have made your prediction.";
+pub const PLAYING: &str = "Each upright bar is a wait, drawn at the moment when its request arrived.";
+pub const PLAY_LONG_RUN: &str =
+    "Raise the [utilisation](term:utilisation) and watch the waits grow. Then add servers: traffic grows with them.";
 
 pub const RUNNING: &str = "Simulating the requests …";
 pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
-pub const CURVE: &str = "Response time against utilisation";
-pub const CURVE_OVERLOAD: &str = "This run is off the chart: an overloaded queue has no mean response time.";
-pub const CURVE_X: &str = "Utilisation, %";
-pub const CURVE_Y: &str = "Mean response time, ms";
+pub const BY_LOAD: &str = "Mean wait by utilisation";
 pub const FORMULA: &str = "formula";
-pub const SIMULATED: &str = "simulated, with 95 % confidence interval";
-pub const SIMULATED_PLAIN: &str = "simulated";
+pub const SIMULATED: &str = "simulated";
+
+pub const EXAMPLE_REQUESTS: &str = "The requests";
+pub const EXAMPLE_COLUMNS: [&str; 5] = ["Request", "Arrival", "Wait", "Service", "Response time"];
+pub const EXAMPLE_HINT: &str =
+    "Response time = wait + service time. For percentiles and formulae, choose the long run under Arrivals.";
 
 pub const TIMES: &str = "Response time percentiles";
 pub const TIMES_UNBOUNDED: &str =
@@ -70,6 +77,14 @@ pub const WITHOUT_COHERENCY: &str = "without coordination";
 pub const MACHINES_HINT: &str = "The curves follow the universal scalability law (Gunther, 1993). The queues \
     in the picture ignore the cost of coordination.";
 
+pub fn example(example: Option<Pattern>) -> &'static str {
+    match example {
+        Some(Pattern::Even) => "Evenly spaced",
+        Some(Pattern::Burst) => "In a burst",
+        None => "Long run",
+    }
+}
+
 pub fn queueing(queueing: Queueing) -> &'static str {
     match queueing {
         Queueing::Shared => "One shared queue",
@@ -89,12 +104,32 @@ fn servers(n: u16) -> String {
 
 // --- The visualisation
 
-/// Returns the two lines of Ana's speech bubble.
-pub fn ana(run: &QueuesRun) -> (String, &'static str) {
-    match run.is_stable() {
-        true => (format::response_time(run.mean.value), ON_AVERAGE),
-        false => ("Too long".to_owned(), "and growing"),
+/// Names the kind of queue, in Kendall's notation where that applies.
+pub fn queue_kind(setup: &Setup) -> String {
+    let service = match setup.work {
+        ServiceTimeDist::Even => 'D',
+        ServiceTimeDist::Random => 'M',
+        ServiceTimeDist::Uneven => 'G',
+    };
+    match setup.n_queues {
+        1 if setup.slowness == 1 => format!("M/{service}/{}", setup.n_servers),
+        n => format::pluralise(n.into(), "queue"),
     }
+}
+
+/// Formats the mean wait, for the picture and its caption.
+pub fn mean_wait(run: &QueuesRun) -> String {
+    match run.is_stable() {
+        true if run.mean_wait < Tick(50) => "0 ms".to_owned(),
+        true => format::response_time(run.mean_wait.0 as f64),
+        false => "grows without bound".to_owned(),
+    }
+}
+
+/// Formats the mean and the p99 of the response time. An unstable queue has neither.
+pub fn response_times(run: &QueuesRun) -> String {
+    let [mean, p99] = [run.mean.value, run.p99().0 as f64].map(format::response_time);
+    if run.is_stable() { format!("mean response time: {mean}, p99: {p99}") } else { String::new() }
 }
 
 /// Summarises a run for screen readers.
@@ -109,10 +144,6 @@ pub fn outcome(run: &QueuesRun) -> String {
         }
         false => "The queue grows without bound.".to_owned(),
     }
-}
-
-pub fn curve_description(run: &QueuesRun) -> String {
-    format!("{CURVE}. Utilisation is {} %. {}", utilisation(run), outcome(run))
 }
 
 /// Formats the utilisation in per cent. It keeps one decimal, because the user's own figures rarely give a whole
@@ -261,6 +292,7 @@ pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
         lines.push(format!("The same power. {}", arrangements.join("; ")));
         lines.push(format!("If they must agree: {}", report_scalability_summary(config)));
     }
+    lines.extend(run.is_stable().then(|| format!("Mean wait: {}", time_in_ms(run.mean_wait))));
     lines.join("\n").replace('\u{a0}', " ") + "\n"
 }
 
@@ -353,6 +385,13 @@ fn report_fan_out_summary(config: &QueuesConfig, run: &QueuesRun) -> String {
 }
 
 // --- Challenge conditions
+
+pub const GOAL_LONG_RUN: &str = "Under Arrivals, choose “Long run”";
+pub const GOAL_EXAMPLE: &str = "Under Arrivals, choose “In a burst”";
+
+pub fn goal_anas_wait(limit: Tick, now: Tick) -> ConditionText {
+    ConditionText::now(format!("Ana waits at most {}", whole_ms(limit)), whole_ms(now))
+}
 
 pub fn goal_busy(percent: u16) -> String {
     format!("Utilisation is at least {percent} %")

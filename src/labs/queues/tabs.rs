@@ -1,29 +1,35 @@
 //! Lazy-loaded chunk of the queueing lab: the tabs.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::panels::{arrangements, latency_distribution, queue_length, scalability};
+use super::example::ExampleRun;
+use super::example_text;
+use super::panels::{arrangements, example_table, latency_distribution, queue_length, scalability};
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
 use super::theory::theory;
-use crate::lab_kit::frame::tabs::{Tab, TabSet, section};
+use super::view::fingerprint;
+use crate::lab_kit::frame::tabs::{Tab, TabSet, optional_section, section};
 use crate::lab_kit::run_pages::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::advanced::{ADVANCED, advanced_with};
 use crate::lab_kit::settings::service_inputs;
 use crate::lab_kit::settings::setting::Config;
 
-/// Props of the lazy-loaded views.
-pub type QueuesTabProps = QueueTabProps<QueuesConfig, QueuesRun>;
+/// Props of the lazy-loaded views. Their run is the long run, or `None` beside an example.
+pub type QueuesTabProps = QueueTabProps<QueuesConfig, Option<Rc<QueuesRun>>>;
 
 static TABS: TabSet<QueuesTabProps> = TabSet {
     sections: &[
-        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run)),
-        section(Tab::Run, GUARANTEES, |props| props.guarantees(&strings::verdicts(&props.session.config, &props.run))),
-        section(Tab::Run, "Percentiles", latency_tab),
-        section(Tab::Theory, "Three designs", |props| arrangements(&props.run)),
+        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.session.config)),
+        optional_section(Tab::Run, GUARANTEES, is_long_run, guarantees_tab),
+        optional_section(Tab::Run, "Percentiles", is_long_run, latency_tab),
+        optional_section(Tab::Run, "Requests", |props| !is_long_run(props), requests_tab),
+        section(Tab::Theory, "Three designs", |props| arrangements(&props.session.config.workload())),
         section(Tab::Settings, strings::SETTINGS, |props| {
             props.settings(strings::SETTINGS, &["work", "s", "slow", "promise"])
         }),
@@ -32,17 +38,36 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
             advanced_with(&props.session, || scalability(&props.session, props.layout.viewport.is_narrow))
         }),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config, &props.run),
-    report: |props| strings::report(&props.session.config, &props.run),
+    condition: |props, name, value| condition(name, value, &props.session.config, props.run.as_deref()),
+    report,
 };
 
 pub fn render_tabs(props: &QueuesTabProps) -> Html {
     props.layout.render_tabs(props, &TABS, &props.memo_key(), |props| {
-        props.session.config.to_permalink_query(&props.run.outcome.fingerprint_text())
+        props.session.config.to_permalink_query(&fingerprint(&props.session.config, props.run.as_deref()))
     })
 }
 
+fn report(props: &QueuesTabProps) -> String {
+    let config = &props.session.config;
+    let of_example = || ExampleRun::new(config).as_ref().map(example_text::report).unwrap_or_default();
+    props.run.as_deref().map_or_else(of_example, |run| strings::report(config, run))
+}
+
+fn is_long_run(props: &QueuesTabProps) -> bool {
+    props.run.is_some()
+}
+
+fn guarantees_tab(props: &QueuesTabProps) -> Html {
+    props.run.iter().map(|run| props.guarantees(&strings::verdicts(&props.session.config, run))).collect()
+}
+
+fn requests_tab(props: &QueuesTabProps) -> Html {
+    ExampleRun::new(&props.session.config).iter().map(example_table).collect()
+}
+
 fn latency_tab(props: &QueuesTabProps) -> Html {
-    let (config, run, is_narrow) = (&props.session.config, &props.run, props.layout.viewport.is_narrow);
+    let Some(run) = props.run.as_deref() else { return Html::default() };
+    let (config, is_narrow) = (&props.session.config, props.layout.viewport.is_narrow);
     html! { <div class="panels">{ latency_distribution(config, run, is_narrow) }{ queue_length(run, is_narrow) }</div> }
 }

@@ -4,20 +4,21 @@ use faultline_model::maths::queueing::closed_form;
 use faultline_model::queueing::Setup;
 use yew::prelude::*;
 
-use super::run::QueuesRun;
+use super::settings::QueuesConfig;
 use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
 use crate::ui::format::{response_time, with_percent_sign};
 
 /// The utilisations of the figure, in per cent. Each halves the idle time of the one before.
 const UTILISATIONS: [u16; 4] = [60, 80, 90, 95];
 
-pub fn theory(run: &QueuesRun) -> Html {
-    let service = run.setup.service;
+pub fn theory(config: &QueuesConfig) -> Html {
+    let own_permille = config.example.is_none().then(|| config.workload().busy_permille());
+    let service = config.service;
     let row = |busy_percent: u16| {
         let setup = Setup { busy_percent, service, ..Setup::DEFAULT };
         let mean = closed_form(&setup).ok()?.mean_us();
         let name = format!("{} busy, {} idle", with_percent_sign(busy_percent), with_percent_sign(100 - busy_percent));
-        let class = if u64::from(busy_percent) * 10 == run.workload().busy_permille() { "own" } else { "" };
+        let class = if Some(u64::from(busy_percent) * 10) == own_permille { "own" } else { "" };
         Some(NamedBar { name, length: mean, value: response_time(mean), class })
     };
     main_idea(Chapter {
@@ -27,8 +28,9 @@ pub fn theory(run: &QueuesRun) -> Html {
             "Requests arrive at random, so they sometimes come in bursts. A burst leaves a queue, and the server can work \
              it off only in the time that it would otherwise be idle."
                 .to_owned(),
-            "With one server and a mean service time S, the mean [response time](term:response-time) is *S / (1 − ρ)*, \
-             where ρ is the [utilisation](term:utilisation). More servers on one queue absorb bursts better."
+            "With one server and random service times of mean S (M/M/1), the mean [response time](term:response-time) is *S / (1 − ρ)*, \
+             where ρ is the [utilisation](term:utilisation). Constant service times (M/D/1), as in the story, \
+             halve the wait. More servers on one queue absorb bursts better."
                 .to_owned(),
         ],
         figure: named_bars(

@@ -1,28 +1,32 @@
-//! Page component of the queueing lab: the animated queue with the latency curve below it, and the story and controls
-//! beside it.
+//! Page component of the queueing lab: the picture of an example or of the long run, with its caption and controls.
 
 use std::rc::Rc;
 
-use faultline_model::queueing::Setup;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::caption::{caption, working};
-use super::panels::by_load;
-use super::run::{CurveJob, QueuesJob, QueuesRun};
-use super::settings::QueuesConfig;
-use super::strings;
+use super::drag::{ArrivalDrag, Mover, use_arrival_drag};
+use super::example::ExampleRun;
+use super::example_svg::{self, ExampleScene};
+use super::long_run_svg::{self, Concealed, LongRunScene};
+use super::presses::Press;
+use super::run::{LoadSweep, QueuesJob, QueuesRun, SweepJob};
+use super::settings::{AT_MAX, QueuesConfig};
 use super::tabs::{self, QueuesTabProps};
-use crate::content::ViewOption;
+use super::{example_text, strings};
+use crate::lab_kit::editing::presses::Presses;
+use crate::lab_kit::frame::{Controls, squared};
+use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
-use crate::platform::browser::IS_BROWSER;
-use crate::platform::jobs::{self, use_job};
+use crate::lab_kit::settings::service_inputs::service_controls;
+use crate::platform::jobs::{self, use_job, use_job_if};
 use crate::ui::lazy::lazy_view;
 use crate::ui::term::with_terms;
-use crate::viz::avatar::Expression;
-use crate::viz::playback::player::use_player;
-use crate::viz::queue::layout::{QueueGeometry, window_length};
-use crate::viz::queue::{QueueView, queue};
+use crate::ui::text_field::InputValue;
+use crate::viz::playback::player::clip_clock;
+use crate::viz::playback::{Playhead, animated, use_clip};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,
@@ -37,63 +41,119 @@ lazy_view! { static LAZY_TABS: QueuesTabProps = queues_tabs::queues_tabs(tabs::r
 #[component]
 pub fn QueuesLab() -> Html {
     let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
-    let QueuesConfig { at, slo, arrivals, .. } = page.session.config;
-    let (workload, is_narrow) = (page.session.config.workload(), page.layout.viewport.is_narrow);
+    let session = page.session.clone();
+    let config = &session.config;
+    let example = ExampleRun::new(config);
+    // This runs beside an example too, so that the page has a picture at once when the student switches.
+    let workload = config.workload();
     let job = use_job(workload, || Some(QueuesJob::new(workload)));
-    let setup = workload.setup;
-    let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
-    let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
-    let played = job.output.as_ref().map(|run| (Rc::as_ptr(run) as usize, window_length(&run.setup)));
-    let clip = use_player(played, at, &page.session.drag);
-    let Some(run) = job.output.clone() else { return page.pending(bar) };
-    // A story's question builds on the run so far, so it keeps the requests.
-    let (is_asking, hides_requests) = (page.layout.is_asking(), page.layout.mode.is_asking_alone());
-    let hides_curve = is_asking || page.layout.mode.has_view(ViewOption::NoCurve);
-    let draw = {
-        let run = run.clone();
-        Callback::from(move |now| {
-            queue(&QueueView { hides_requests, ..queue_view(&run, now, slo, is_narrow) }.asking(is_asking))
-        })
+    let sweep_key = LoadSweep::key(config);
+    let sweep = use_job_if(example.is_none(), sweep_key, || Some(SweepJob::new(sweep_key)));
+    let end = example.as_ref().map_or(workload.setup.window_length(), ExampleRun::end);
+    // The picture has a time axis, so at rest it shows all of it.
+    let playhead = use_clip(AT_MAX, end);
+    let playhead = use_autoplay(&session, playhead);
+    let drag = use_arrival_drag();
+    let long_run = job.output.filter(|_| example.is_none());
+    // The tabs are memoised on the identity of their run.
+    let tab_run = use_memo(long_run.as_ref().map(Rc::as_ptr), |_| long_run.clone());
+    let is_settled = job.is_settled || example.is_some();
+    let progress_bar =
+        if example.is_some() { Html::default() } else { jobs::progress_bar(&job.progress, &JOB_STRINGS) };
+    let stage = Stage { session: &session, playhead: &playhead, is_narrow: page.layout.viewport.is_narrow };
+    let Parts { picture, caption, controls, play_prompt } = match (example, &long_run) {
+        (Some(example), _) => stage.example(example, &drag),
+        (None, Some(run)) => stage.long_run(run.clone(), sweep.output.filter(|_| sweep.is_settled)),
+        (None, None) => return page.pending(progress_bar),
     };
     page.view(QueuePageSpec {
-        run: run.clone(),
-        clip,
-        draw,
-        step: None,
-        caption: if hides_requests {
-            strings::ASKING_ALONE.to_owned()
-        } else if is_asking {
-            strings::ASKING.to_owned()
-        } else {
-            caption(&run, arrivals.map(|_| slo))
-        },
-        fingerprint: &|| run.outcome.fingerprint_text(),
-        is_settled: job.is_settled,
-        progress_bar: bar,
-        sidebar_keys: &["busy", "n", "line"],
-        working: working_box(&working(&run)),
-        other_picture: None,
-        figure: (!hides_curve).then(|| by_load(&run, curve.output.as_deref().filter(|_| curve.is_settled), true)),
+        run: tab_run,
+        picture,
+        clock: Some(clip_clock(&playhead, None)),
+        playhead: Some(playhead),
+        caption,
+        fingerprint: &|| fingerprint(config, long_run.as_deref()),
+        is_settled,
+        progress_bar,
+        controls,
+        play_prompt,
     })
+}
+
+/// Returns the fingerprint of the run on screen: the long run if there is one, or else the example.
+pub fn fingerprint(config: &QueuesConfig, long_run: Option<&QueuesRun>) -> String {
+    let of_example = || ExampleRun::new(config).map(|example| example.fingerprint()).unwrap_or_default();
+    long_run.map_or_else(of_example, |run| run.outcome.fingerprint_text())
+}
+
+/// The parts of the page that differ between an example and the long run.
+struct Parts {
+    picture: Html,
+    caption: String,
+    controls: Controls,
+    play_prompt: Option<&'static str>,
+}
+
+/// What both kinds of run need in order to be shown.
+struct Stage<'a> {
+    session: &'a Session<QueuesConfig>,
+    playhead: &'a Playhead,
+    is_narrow: bool,
+}
+
+impl Stage<'_> {
+    fn example(&self, example: ExampleRun, drag: &ArrivalDrag) -> Parts {
+        let Stage { session, playhead, is_narrow } = *self;
+        let mode = session.mode();
+        let presses = Presses::new(session, Some(playhead));
+        // A story keeps the second server for the step that asks for it.
+        let is_server_due = !mode.is_scripted() || session.state.awaits_press(&Press::Server, playhead.at);
+        let scene = ExampleScene {
+            example: example.clone(),
+            is_narrow,
+            offers_server: presses.are_offered() && is_server_due,
+            awaits_drag: mode.is_scripted() && mode.goal().is_some() && !mode.is_goal_reached(),
+            presses,
+        };
+        let is_asking = mode.is_asking();
+        let shown_time = move |now| if is_asking { Tick::ZERO } else { now };
+        let caption = example_text::caption(&example, shown_time(playhead.at));
+        let svg = animated(playhead, move |now| example_svg::render(&scene, shown_time(now)));
+        let mover = Mover { example, session: session.clone(), playhead: playhead.clone() };
+        let controls = Controls::default().fields(session, &["example", "count"]);
+        Parts { picture: drag.view(svg, mover, is_narrow), caption, controls, play_prompt: None }
+    }
+
+    fn long_run(&self, run: Rc<QueuesRun>, sweep: Option<Rc<LoadSweep>>) -> Parts {
+        let Stage { session, playhead, is_narrow } = *self;
+        let (config, mode) = (&session.config, session.mode());
+        let concealed = match mode.is_asking() {
+            false => Concealed::Nothing,
+            true if mode.is_story() => Concealed::Run,
+            true => Concealed::Everything,
+        };
+        let caption = match concealed {
+            Concealed::Run | Concealed::Everything => strings::ASKING.to_owned(),
+            Concealed::Nothing if playhead.at < playhead.end => strings::PLAYING.to_owned(),
+            Concealed::Nothing => caption(&run, config.arrivals.map(|_| config.slo)),
+        };
+        let mut controls = service_controls(session, &["example", "busy", "n", "line"]);
+        controls.result = working_box(&working(&run));
+        let scene = LongRunScene { run, sweep, concealed, is_narrow, on_load: self.on_load() };
+        let picture = squared(animated(playhead, move |now| long_run_svg::render(&scene, now)));
+        Parts { picture, caption, controls, play_prompt: Some(strings::PLAY_LONG_RUN) }
+    }
+
+    /// Returns the handler that sets the utilisation, unless a question, a lock or the student's own rate forbids that.
+    fn on_load(&self) -> Option<Callback<u16>> {
+        let session = self.session.clone();
+        let is_free = !session.mode().is_asking() && !session.access.locks("busy") && session.config.arrivals.is_none();
+        let set = move |busy: u16| session.set("busy", InputValue { text: busy.to_string(), is_gesture: false });
+        is_free.then(|| Callback::from(set))
+    }
 }
 
 fn working_box(lines: &[String]) -> Option<Html> {
     let line = |line: &String| html! { <span>{ with_terms(line) }</span> };
     (!lines.is_empty()).then(|| html! { <p class="working">{ for lines.iter().map(line) }</p> })
-}
-
-/// Describes the picture of the queues at time `at`.
-pub fn queue_view(run: &QueuesRun, at: Tick, slo: Tick, is_narrow: bool) -> QueueView<'_> {
-    let is_good = run.is_stable() && run.p99() <= slo;
-    QueueView {
-        setup: &run.setup,
-        outcome: &run.outcome,
-        at,
-        latency_target: slo,
-        expression: if is_good { Expression::Good } else { Expression::Bad },
-        speech: strings::ana(run),
-        description: strings::outcome(run),
-        geometry: QueueGeometry::new(is_narrow),
-        hides_requests: false,
-    }
 }

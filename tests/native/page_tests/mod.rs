@@ -14,6 +14,7 @@ mod outcomes;
 pub mod page;
 mod predictions;
 mod prominence;
+mod queues_story;
 mod random_presses;
 mod texts;
 

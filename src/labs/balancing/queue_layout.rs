@@ -1,9 +1,9 @@
-//! Layout of the queue visualisation at one instant. Pure geometry.
+//! Layout of the queues behind the balancer at one instant. Pure geometry.
 //!
 //! Each card is a request. Waiting requests line up towards the servers, and each server contains the request it is
 //! serving.
 
-use faultline_model::queueing::{QueueOutcome, Request, Setup, WINDOW_SERVICES};
+use faultline_model::queueing::{QueueOutcome, Request, Setup};
 use faultline_model::tick::Tick;
 
 /// Maximum number of queues drawn.
@@ -14,7 +14,6 @@ const GAP: f64 = 5.0;
 /// The fixed bounds of the visualisation, its queues and its servers.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct QueueGeometry {
-    pub is_narrow: bool,
     pub size: (f64, f64),
     left: f64,
     right: f64,
@@ -26,26 +25,6 @@ pub struct QueueGeometry {
 }
 
 const WIDE: QueueGeometry = QueueGeometry {
-    is_narrow: false,
-    size: (900.0, 264.0),
-    left: 196.0,
-    right: 694.0,
-    top: 38.0,
-    bottom: 254.0,
-    servers: (716.0, 884.0),
-    cell: 27.0,
-};
-const NARROW: QueueGeometry = QueueGeometry {
-    is_narrow: true,
-    size: (390.0, 318.0),
-    left: 30.0,
-    right: 268.0,
-    top: 124.0,
-    bottom: 308.0,
-    servers: (284.0, 376.0),
-    cell: 19.0,
-};
-const WIDE_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
     size: (688.0, 320.0),
     left: 284.0,
     right: 596.0,
@@ -53,9 +32,8 @@ const WIDE_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
     bottom: 298.0,
     servers: (602.0, 666.0),
     cell: 19.0,
-    ..WIDE
 };
-const NARROW_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
+const NARROW: QueueGeometry = QueueGeometry {
     size: (358.0, 300.0),
     left: 136.0,
     right: 282.0,
@@ -63,7 +41,6 @@ const NARROW_BEHIND_BALANCER: QueueGeometry = QueueGeometry {
     bottom: 295.0,
     servers: (286.0, 338.0),
     cell: 15.0,
-    ..NARROW
 };
 
 /// A request's card.
@@ -117,20 +94,10 @@ impl QueueGeometry {
         if is_narrow { NARROW } else { WIDE }
     }
 
-    /// Returns the geometry that leaves room for a load balancer in front of the queues.
-    pub fn behind_balancer(is_narrow: bool) -> QueueGeometry {
-        if is_narrow { NARROW_BEHIND_BALANCER } else { WIDE_BEHIND_BALANCER }
-    }
-
     /// Returns the x range of the links, from the left end of the queues to the servers.
     pub fn link_span(&self) -> (f64, f64) {
         (self.left, self.servers.0)
     }
-}
-
-/// Returns the length of the window that can be played back.
-pub fn window_length(setup: &Setup) -> Tick {
-    Tick(setup.service.0 * WINDOW_SERVICES)
 }
 
 /// Lays out the run at `at` after the end of the warm-up.
@@ -141,7 +108,7 @@ pub fn queue_view_model(
     latency_target: Tick,
     layout: QueueGeometry,
 ) -> QueueViewModel {
-    let now = outcome.counted_from + at.min(window_length(setup));
+    let now = outcome.counted_from + at.min(setup.window_length());
     let present: Vec<&Request> =
         outcome.window.iter().filter(|request| request.arrived <= now && now < request.done).collect();
     let n_shown = setup.n_queues.min(QUEUES_SHOWN);

@@ -23,19 +23,26 @@
 //!    pods or reach four in total, which is slower from three pods or fewer.
 //! 6. The liveness probe's `initialDelaySeconds` covers the start-up, so it never kills a starting container. The
 //!    default is no delay.
+//! 7. A [`Script`] may delete pods, switch nodes off and on, and change the replica count. A node that returns is ready
+//!    at once, and running pods never move to it. A surplus is deleted from the pods that are not ready, then from the
+//!    newest.
 //!
 //! Sources: the defaults in `nodelifecycle/config/v1alpha1`, `defaulttolerationseconds/admission.go`, `apps/v1`,
 //! `core/v1`, `podautoscaler/config` and `autoscaling/v2`, and the backoff in `kubelet.go`.
 //!
-//! Not modelled: full nodes, scheduler preferences, scaling down, graceful termination, startup probes, and client
-//! retries (see [`crate::retry_storm`]).
+//! Not modelled: full nodes, scheduler preferences, autoscaling down, graceful termination, startup probes, and
+//! client retries (see [`crate::retry_storm`]).
 
 pub mod closed_form;
+mod details;
 mod event;
 mod run;
+mod script;
 
+pub use details::{ActionRecord, DetailedOutcome, Details, NodeStatus, PodStatus};
 pub use event::{Event, EventKind};
-pub use run::run;
+pub use run::{run, run_script};
+pub use script::{Action, Script, TimedAction};
 
 pub use crate::deprecated::in_kubernetes::*;
 use crate::prng::{Fnv1a, base32_id};
@@ -215,6 +222,13 @@ impl Snapshot {
     pub fn failed_permille(&self) -> u32 {
         self.failed * 1_000 / self.asked.max(1)
     }
+
+    /// Returns whether exactly the desired pods are working, all on one version.
+    fn is_converged(&self) -> bool {
+        let n_new = self.pods.iter().filter(|pod| pod.is_new).count();
+        let is_one_version = n_new == 0 || n_new == self.pods.len();
+        is_one_version && self.n_working() == self.pods.len() && self.pods.len() == self.n_wanted.into()
+    }
 }
 
 /// Result of a run.
@@ -236,26 +250,20 @@ impl KubernetesOutcome {
     /// Returns the seconds from the incident to the last failed request: 0 if none failed, `None` if they still fail at
     /// the end.
     pub fn errors_end_after_s(&self) -> Option<u32> {
-        self.stable_after_s(|snapshot| snapshot.failed == 0)
+        self.stable_after_s(INCIDENT_S, |snapshot| snapshot.failed == 0)
     }
 
     /// Returns the seconds from the incident until exactly the desired pods are working, all on one version; `None` if
     /// that never happens.
     pub fn converged_after_s(&self) -> Option<u32> {
-        self.stable_after_s(|snapshot| {
-            let n_new = snapshot.pods.iter().filter(|pod| pod.is_new).count();
-            let is_one_version = n_new == 0 || n_new == snapshot.pods.len();
-            is_one_version
-                && snapshot.n_working() == snapshot.pods.len()
-                && snapshot.pods.len() == snapshot.n_wanted.into()
-        })
+        self.stable_after_s(INCIDENT_S, Snapshot::is_converged)
     }
 
-    /// Returns the seconds from the incident until a condition holds for the rest of the run.
-    fn stable_after_s(&self, is_good: impl Fn(&Snapshot) -> bool) -> Option<u32> {
+    /// Returns the seconds from `origin_s` until a condition holds for the rest of the run.
+    fn stable_after_s(&self, origin_s: u32, is_good: impl Fn(&Snapshot) -> bool) -> Option<u32> {
         let n_good = self.moments.iter().rev().take_while(|snapshot| is_good(snapshot)).count();
         let from_s = (self.moments.len() - n_good) as u32;
-        (n_good > 0).then(|| from_s.saturating_sub(INCIDENT_S))
+        (n_good > 0).then(|| from_s.saturating_sub(origin_s))
     }
 
     /// Returns the lowest number of working pods in any second.
@@ -279,5 +287,7 @@ impl KubernetesOutcome {
     }
 }
 
+#[cfg(test)]
+mod script_tests;
 #[cfg(test)]
 mod tests;

@@ -1,9 +1,11 @@
 //! The simulation loop: runs the kubelet, node controller, autoscaler and Deployment controller once per second.
 
 use super::closed_form::{detection_s, rollout_limits};
+use super::script::is_replica_count;
 use super::{
-    DEADLINE_S, Event, EventKind, INCIDENT_S, Incident, KubernetesOutcome, PODS_MAX, PROCESSOR, PodPhase, PodSnapshot,
-    SCALE_S, Settings, Snapshot, Version,
+    Action, ActionRecord, DEADLINE_S, DetailedOutcome, Details, Event, EventKind, INCIDENT_S, Incident,
+    KubernetesOutcome, NodeStatus, PODS_MAX, PROCESSOR, PodPhase, PodSnapshot, PodStatus, SCALE_S, Script, Settings,
+    Snapshot, Version,
 };
 
 /// Initial and maximum restart backoff, in seconds.
@@ -12,32 +14,63 @@ const BACKOFF_MAX_S: u32 = 300;
 
 /// Runs the simulation.
 pub fn run(settings: &Settings) -> KubernetesOutcome {
-    let mut cluster = Cluster::new(settings);
+    run_script(settings, &Script::default()).outcome
+}
+
+/// Runs the simulation with an operator's actions, and records the timers and decisions of every second.
+pub fn run_script(settings: &Settings, script: &Script) -> DetailedOutcome {
+    // The load follows from the settings alone, so a run without an incident must not name a spike.
+    let incident = if script.has_incident { settings.trouble } else { Incident::Silent };
+    let settings = Settings { trouble: incident, ..*settings };
+    let mut cluster = Cluster::new(&settings, script.has_incident);
+    let mut actions = Vec::new();
     for second in 0..settings.end_s.into() {
         cluster.second = second;
+        for due in script.actions.iter().filter(|timed| timed.at_s == second) {
+            let has_effect = cluster.apply(due.action);
+            actions.push(ActionRecord { at_s: second, action: due.action, has_effect });
+        }
         cluster.inject_incident();
         cluster.start();
         cluster.probe();
-        cluster.watch_node();
+        cluster.watch_nodes();
         cluster.serve();
+        cluster.record_details();
         cluster.scale();
         cluster.deploy();
     }
-    KubernetesOutcome { moments: cluster.snapshots, events: cluster.events }
+    let first_action_s = actions.iter().find(|record| record.has_effect).map(|record| record.at_s);
+    let disturbed_s = first_action_s.into_iter().chain(script.has_incident.then_some(INCIDENT_S)).min();
+    let outcome = KubernetesOutcome { moments: cluster.snapshots, events: cluster.events };
+    DetailedOutcome { outcome, details: cluster.details, actions, disturbed_s }
 }
 
 struct Cluster<'a> {
     settings: &'a Settings,
+    has_incident: bool,
     second: u32,
+    nodes: Vec<Node>,
     pods: Vec<Pod>,
     n_wanted: u32,
     n_created: u16,
-    /// Whether the failed node has been marked not ready.
-    is_not_ready: bool,
     /// Time of the rolling update's last progress; `None` if no update is running.
     last_progress_s: Option<u32>,
     snapshots: Vec<Snapshot>,
+    details: Vec<Details>,
     events: Vec<Event>,
+}
+
+#[derive(Clone, Copy)]
+struct Node {
+    /// The second in which it failed; `None` while it runs.
+    failed_s: Option<u32>,
+    is_ready: bool,
+    /// Whether its pods have been evicted since it failed.
+    is_evicted: bool,
+}
+
+impl Node {
+    const RUNNING: Node = Node { failed_s: None, is_ready: true, is_evicted: false };
 }
 
 struct Pod {
@@ -47,6 +80,7 @@ struct Pod {
     state: State,
     /// Consecutive liveness probe failures.
     n_failures: u8,
+    n_restarts: u16,
     /// Backoff for the next restart, and the time at which it was set.
     backoff: Option<(u32, u32)>,
 }
@@ -61,17 +95,25 @@ enum State {
     BackingOff(u32),
 }
 
+impl Pod {
+    fn new(id: u16, node: u8, is_new: bool, state: State) -> Pod {
+        Pod { id, node, is_new, state, n_failures: 0, n_restarts: 0, backoff: None }
+    }
+}
+
 impl<'a> Cluster<'a> {
-    fn new(settings: &'a Settings) -> Cluster<'a> {
+    fn new(settings: &'a Settings, has_incident: bool) -> Cluster<'a> {
         let mut cluster = Cluster {
             settings,
+            has_incident,
             second: 0,
+            nodes: vec![Node::RUNNING; settings.n_nodes.into()],
             pods: Vec::new(),
             n_wanted: settings.n_pods.into(),
             n_created: 0,
-            is_not_ready: false,
             last_progress_s: None,
             snapshots: Vec::new(),
+            details: Vec::new(),
             events: Vec::new(),
         };
         for _ in 0..settings.n_pods {
@@ -92,7 +134,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn is_active(&self, incident: Incident) -> bool {
-        self.settings.trouble == incident && self.second >= INCIDENT_S
+        self.has_incident && self.settings.trouble == incident && self.second >= INCIDENT_S
     }
 
     fn is_database_slow(&self) -> bool {
@@ -105,18 +147,63 @@ impl<'a> Cluster<'a> {
     }
 
     fn is_unreachable(&self, pod: &Pod) -> bool {
-        self.is_active(Incident::Silent) && pod.node == self.last_node()
+        self.nodes[usize::from(pod.node)].failed_s.is_some()
+    }
+
+    /// Applies an operator's action, and returns whether it changed anything.
+    fn apply(&mut self, action: Action) -> bool {
+        match action {
+            Action::DeletePod(id) => {
+                let n_before = self.pods.len();
+                self.pods.retain(|pod| pod.id != id);
+                self.pods.len() < n_before
+            }
+            Action::PowerOff(node) => self.power_off(node),
+            Action::PowerOn(node) => self.power_on(node),
+            Action::SetReplicas(n) => {
+                let is_change = is_replica_count(n) && u32::from(n) != self.n_wanted;
+                if is_change {
+                    self.n_wanted = n.into();
+                }
+                is_change
+            }
+        }
+    }
+
+    /// Fails a node. Returns whether it was running.
+    fn power_off(&mut self, node: u8) -> bool {
+        let running = self.nodes.get_mut(usize::from(node)).filter(|node| node.failed_s.is_none());
+        let Some(running) = running else { return false };
+        running.failed_s = Some(self.second);
+        true
+    }
+
+    /// Brings a node back, and starts its remaining pods afresh. Returns whether it had failed.
+    fn power_on(&mut self, node: u8) -> bool {
+        let failed = self.nodes.get_mut(usize::from(node)).filter(|node| node.failed_s.is_some());
+        let Some(failed) = failed else { return false };
+        *failed = Node::RUNNING;
+        for at in 0..self.pods.len() {
+            let Pod { id, is_new, .. } = self.pods[at];
+            if self.pods[at].node == node {
+                self.pods[at] = Pod::new(id, node, is_new, self.starting(is_new));
+            }
+        }
+        true
     }
 
     /// Starts or ends the incident when it is due.
     fn inject_incident(&mut self) {
         let Settings { trouble: incident, version, load_times: times, slow_s, .. } = *self.settings;
-        if self.second == INCIDENT_S {
+        if self.has_incident && self.second == INCIDENT_S {
             self.record(EventKind::Trouble { trouble: incident, version, node: self.last_node(), times });
             self.last_progress_s = (incident == Incident::Update).then_some(self.second);
+            if incident == Incident::Silent {
+                self.power_off(self.last_node());
+            }
             if incident == Incident::Bug {
-                let all = (0..self.pods.len()).collect();
-                self.end_containers(all, |n| EventKind::Crashed { n });
+                let running = (0..self.pods.len()).filter(|at| !self.is_unreachable(&self.pods[*at])).collect();
+                self.end_containers(running, |n| EventKind::Crashed { n });
             }
         }
         if incident == Incident::Database && self.second == INCIDENT_S + u32::from(slow_s) {
@@ -144,6 +231,7 @@ impl<'a> Cluster<'a> {
                     let before = pod.backoff.map_or(BACKOFF_S, |(backoff_s, _)| backoff_s);
                     pod.backoff = Some(((2 * before).min(BACKOFF_MAX_S), second));
                     pod.state = State::Starting(Some(started_s));
+                    pod.n_restarts += 1;
                 }
                 _ => {}
             }
@@ -164,7 +252,8 @@ impl<'a> Cluster<'a> {
         let mut dead = Vec::new();
         for (at, pod) in self.pods.iter_mut().enumerate() {
             let is_due = (self.second + u32::from(pod.id)).is_multiple_of(period_s);
-            if !is_due || !matches!(pod.state, State::Working(_)) {
+            let has_power = self.nodes[usize::from(pod.node)].failed_s.is_none();
+            if !is_due || !has_power || !matches!(pod.state, State::Working(_)) {
                 continue;
             }
             pod.n_failures = if is_slow { pod.n_failures + 1 } else { 0 };
@@ -191,6 +280,7 @@ impl<'a> Cluster<'a> {
                 None => {
                     pod.backoff = Some((BACKOFF_S, second));
                     pod.state = State::Starting(Some(second + start_s));
+                    pod.n_restarts += 1;
                 }
             }
             let pause_s = pause_s.unwrap_or_default() as u16;
@@ -204,23 +294,44 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Runs the node controller: marks the failed node not ready, and later evicts its pods.
-    fn watch_node(&mut self) {
-        if !self.is_active(Incident::Silent) {
-            return;
-        }
-        let node = self.last_node();
-        let detected_s = INCIDENT_S + detection_s(self.settings)[1] - u32::from(self.settings.luck_s);
-        if self.second == detected_s {
-            self.is_not_ready = true;
-            self.record(EventKind::Noticed { node });
+    /// Returns the seconds from a node's failure until it is marked not ready.
+    fn detection_after_s(&self) -> u32 {
+        detection_s(self.settings)[1].saturating_sub(self.settings.luck_s.into())
+    }
+
+    /// Returns the seconds from a node's failure until its pods are evicted.
+    fn eviction_after_s(&self) -> u32 {
+        self.detection_after_s() + u32::from(self.settings.toleration_s)
+    }
+
+    fn has_ready_node(&self) -> bool {
+        self.nodes.iter().any(|node| node.is_ready)
+    }
+
+    /// Runs the node controller: marks failed nodes not ready, and later evicts their pods.
+    fn watch_nodes(&mut self) {
+        let second = self.second;
+        let is_silent_for = |node: Node, span_s: u32| node.failed_s.is_some_and(|failed_s| second >= failed_s + span_s);
+        for node in 0..self.settings.n_nodes {
+            let at = usize::from(node);
+            if self.nodes[at].is_ready && is_silent_for(self.nodes[at], self.detection_after_s()) {
+                self.nodes[at].is_ready = false;
+                self.record(EventKind::Noticed { node });
+            }
         }
         // The controller suspends evictions while no node is ready.
-        if self.second == detected_s + u32::from(self.settings.toleration_s) && self.settings.n_nodes > 1 {
-            let n_before = self.pods.len();
-            self.pods.retain(|pod| pod.node != node);
-            let n = (n_before - self.pods.len()) as u8;
-            self.record(EventKind::Deleted { node, n });
+        if !self.has_ready_node() {
+            return;
+        }
+        for node in 0..self.settings.n_nodes {
+            let at = usize::from(node);
+            if !self.nodes[at].is_evicted && is_silent_for(self.nodes[at], self.eviction_after_s()) {
+                self.nodes[at].is_evicted = true;
+                let n_before = self.pods.len();
+                self.pods.retain(|pod| pod.node != node);
+                let n = (n_before - self.pods.len()) as u8;
+                self.record(EventKind::Deleted { node, n });
+            }
         }
     }
 
@@ -231,7 +342,7 @@ impl<'a> Cluster<'a> {
             State::Starting(_) => !self.settings.has_readiness,
             State::BackingOff(_) => false,
         };
-        is_ready && !(self.is_not_ready && self.is_unreachable(pod))
+        is_ready && self.nodes[usize::from(pod.node)].is_ready
     }
 
     /// Returns a pod's capacity per second, in units of the old version's work.
@@ -276,19 +387,65 @@ impl<'a> Cluster<'a> {
         self.snapshots.push(Snapshot { asked: load, failed: load - answered, n_wanted: self.n_wanted as u8, pods });
     }
 
+    /// Records the timers behind the latest snapshot. The Deployment controller adds its decisions.
+    fn record_details(&mut self) {
+        let Some(snapshot) = self.snapshots.last() else { return };
+        let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
+        let cpu_sum: u32 = working.map(|pod| self.cpu_percent(pod)).sum();
+        self.details.push(Details {
+            nodes: self.nodes.iter().map(|node| self.node_status(node)).collect(),
+            pods: self.pods.iter().map(|pod| self.pod_status(pod)).collect(),
+            cpu_percent: (cpu_sum / snapshot.n_working().max(1) as u32) as u16,
+            is_updating: self.last_progress_s.is_some(),
+            is_database_slow: self.is_database_slow(),
+            created_on: Vec::new(),
+            deleted: Vec::new(),
+        });
+    }
+
+    fn node_status(&self, node: &Node) -> NodeStatus {
+        let silent_s = node.failed_s.map(|failed_s| self.second - failed_s);
+        let time_until = |due_s: u32| silent_s.map(|silent_s| due_s.saturating_sub(silent_s));
+        let awaits_eviction = !node.is_ready && !node.is_evicted && self.has_ready_node();
+        NodeStatus {
+            silent_s,
+            is_ready: node.is_ready,
+            detection_in_s: time_until(self.detection_after_s()).filter(|_| node.is_ready),
+            eviction_in_s: time_until(self.eviction_after_s()).filter(|_| awaits_eviction),
+        }
+    }
+
+    fn pod_status(&self, pod: &Pod) -> PodStatus {
+        let (started_s, backoff) = match pod.state {
+            _ if self.is_unreachable(pod) => (None, None),
+            State::Starting(until_s) => (until_s, None),
+            State::BackingOff(_) => (None, pod.backoff),
+            State::Working(_) => (None, None),
+        };
+        PodStatus {
+            started_in_s: started_s.map(|started_s| started_s.saturating_sub(self.second) as u16),
+            backoff_s: backoff.map(|(backoff_s, _)| backoff_s as u16),
+            n_restarts: pod.n_restarts,
+            n_failed_probes: pod.n_failures,
+        }
+    }
+
+    /// Returns the CPU that a working pod uses, in percent of its request.
+    fn cpu_percent(&self, pod: &PodSnapshot) -> u32 {
+        u32::from(pod.load_percent).min(100) * u32::from(self.settings.limit)
+    }
+
     /// Runs the horizontal pod autoscaler if it is due.
     fn scale(&mut self) {
         let Some(target) = self.settings.target_percent.map(u32::from) else { return };
         if !self.second.is_multiple_of(SCALE_S) {
             return;
         }
-        let limit = u32::from(self.settings.limit) * 100;
         let Some(snapshot) = self.snapshots.last() else { return };
         let is_counted = |pod: &Pod| matches!(pod.state, State::Working(since) if since + SCALE_S <= self.second);
         let counted =
             self.pods.iter().zip(&snapshot.pods).filter(|(pod, now)| is_counted(pod) && now.stage == PodPhase::Working);
-        // In percent of a CPU.
-        let used: Vec<u32> = counted.map(|(_, now)| u32::from(now.load_percent).min(100) * limit / 100).collect();
+        let used: Vec<u32> = counted.map(|(_, now)| self.cpu_percent(now)).collect();
         let sum: u32 = used.iter().sum();
         // The autoscaler tolerates 10 % above the target.
         if sum * 10 <= self.pods.len() as u32 * target * 11 {
@@ -304,7 +461,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Runs the Deployment controller: continues a rolling update, or creates missing pods.
+    /// Runs the Deployment controller: continues a rolling update, or corrects the number of pods.
     fn deploy(&mut self) {
         if self.last_progress_s.is_some() {
             return self.update();
@@ -312,6 +469,22 @@ impl<'a> Cluster<'a> {
         let is_new = self.is_active(Incident::Update);
         let n_missing = self.n_wanted.saturating_sub(self.pods.len() as u32);
         self.create_pods(n_missing, is_new);
+        self.delete_surplus();
+    }
+
+    /// Deletes the pods beyond the desired count: first those that are not ready, and then the newest.
+    fn delete_surplus(&mut self) {
+        while self.pods.len() as u32 > self.n_wanted {
+            let not_ready = self.pods.iter().rposition(|pod| !self.is_ready(pod));
+            self.delete_pod(not_ready.unwrap_or(self.pods.len() - 1));
+        }
+    }
+
+    fn delete_pod(&mut self, at: usize) {
+        let pod = self.pods.remove(at);
+        if let Some(details) = self.details.last_mut() {
+            details.deleted.push(pod.id);
+        }
     }
 
     /// Advances the rolling update as far as `maxSurge` and `maxUnavailable` allow.
@@ -338,29 +511,37 @@ impl<'a> Cluster<'a> {
     /// Deletes up to `n_max` pods of the old version and returns how many it deleted.
     fn delete_old(&mut self, n_max: u32) -> u32 {
         let mut n = 0;
-        self.pods.retain(|pod| {
-            let is_deleted = !pod.is_new && n < n_max;
-            n += u32::from(is_deleted);
-            !is_deleted
-        });
+        while n < n_max {
+            let Some(oldest) = self.pods.iter().position(|pod| !pod.is_new) else { break };
+            self.delete_pod(oldest);
+            n += 1;
+        }
         self.record_if_any(n as usize, |n| EventKind::Replaced { n });
         n
     }
 
-    fn create_pods(&mut self, n: u32, is_new: bool) {
+    /// Returns the state of a container that begins to start now.
+    fn starting(&self, is_new: bool) -> State {
         let is_broken = is_new && self.settings.version == Version::Broken;
-        let until = (!is_broken).then_some(self.second + u32::from(self.settings.start_s));
-        let n_created = (0..n).filter(|_| self.create_pod(is_new, State::Starting(until))).count();
+        State::Starting((!is_broken).then_some(self.second + u32::from(self.settings.start_s)))
+    }
+
+    fn create_pods(&mut self, n: u32, is_new: bool) {
+        let state = self.starting(is_new);
+        let n_created = (0..n).filter(|_| self.create_pod(is_new, state)).count();
         self.record_if_any(n_created, |n| EventKind::Made { n });
     }
 
     /// Creates a pod on the ready node with the fewest pods. Returns whether there was such a node.
     fn create_pod(&mut self, is_new: bool, state: State) -> bool {
-        let is_free = |node: &u8| !(self.is_not_ready && *node == self.last_node());
+        let is_free = |node: &u8| self.nodes[usize::from(*node)].is_ready;
         let n_on = |node: &u8| self.pods.iter().filter(|pod| pod.node == *node).count();
         let Some(node) = (0..self.settings.n_nodes).filter(is_free).min_by_key(n_on) else { return false };
-        self.pods.push(Pod { id: self.n_created, node, is_new, state, n_failures: 0, backoff: None });
+        self.pods.push(Pod::new(self.n_created, node, is_new, state));
         self.n_created += 1;
+        if let Some(details) = self.details.last_mut() {
+            details.created_on.push(node);
+        }
         true
     }
 }

@@ -18,7 +18,7 @@ use crate::ui::memo::Memo;
 use crate::ui::widgets::{dynamic_text, panel};
 use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::transport::finite_transport;
-use crate::viz::playback::{Playhead, use_playhead};
+use crate::viz::playback::{Playhead, Timeline, use_timeline};
 
 const STAGE_LABEL: &str = "The run";
 const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow keys step forwards and backwards.";
@@ -77,11 +77,23 @@ pub fn use_timeline_page<C: Config>(
     trace_index: &Rc<TraceIndex>,
     spec: &'static TimelinePageSpec<C>,
 ) -> TimelinePage {
+    use_paced_timeline_page(session, layout, trace_index, Rc::new(vec![trace_index.clone()]), spec)
+}
+
+/// Like [`use_timeline_page`], for a run that is played at the pace of `timeline`.
+#[hook]
+pub fn use_paced_timeline_page<C: Config>(
+    session: &Session<C>,
+    layout: LabLayout,
+    trace_index: &Rc<TraceIndex>,
+    timeline: Rc<dyn Timeline>,
+    spec: &'static TimelinePageSpec<C>,
+) -> TimelinePage {
     let on_stop = {
         let session = session.clone();
         Callback::from(move |at: Tick| session.update_view_state(move |config| (spec.at.set)(config, at)))
     };
-    let playhead = use_playhead(std::slice::from_ref(trace_index), (spec.at.get)(&session.config), &on_stop);
+    let playhead = use_timeline(timeline, (spec.at.get)(&session.config), &on_stop);
     let playhead = use_autoplay(session, playhead);
     let permalink = {
         let (mut config, trace_index) = (session.config.clone(), trace_index.clone());

@@ -1,81 +1,97 @@
 //! Caption of the self-healing lab: what is happening at the playhead, or how the incident ended, and why.
 
-use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot};
+use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident};
 use faultline_model::tick::Tick;
 
-use super::run::fails_empty_node;
-use super::strings::{ONLY_NODE_DOWN, no_recovery_reason, pods};
-use super::view_model::{Activity, activity_in};
-use crate::ui::format::percent_from_permille;
+use super::control_loop::ControlLoop;
+use super::history::Activity;
+use super::run::{Moment, Run};
+use super::settings::whole_seconds;
+use super::strings::{ONLY_NODE_DOWN, failed_share, no_recovery_reason, pods};
+use crate::ui::format::capitalised;
+
+const COPING: &str = "The working pods can carry the load, so no request is failing.";
 
 /// Explains the run at time `at`. The text may link to the glossary.
-pub fn caption(settings: &Settings, outcome: &KubernetesOutcome, at: Tick) -> String {
-    let second = (at.0 / Tick::SECOND.0) as u32;
-    if let Some(snapshot) = outcome.moments.get(second as usize).filter(|_| second < INCIDENT_S) {
-        // The autoscaler may add pods before the incident.
-        if snapshot.failed > 0 {
-            return "Without a [readiness probe](term:readiness-probe), the autoscaler’s new pods fail requests."
-                .to_owned();
-        }
-        let n_working = snapshot.n_working().max(1);
-        let (pods, busy) = (pods(n_working), snapshot.asked as usize / n_working / 10);
-        return format!(
-            "The load is spread over {pods}, at {busy}\u{a0}% [utilisation](term:utilisation). No request fails."
-        );
+pub fn caption(run: &Run, at: Tick) -> String {
+    let (second, moment) = (whole_seconds(at), run.moment_at(at));
+    let is_quiet = moment.snapshot.failed == 0 && !moment.is_acting() && Activity::at(run, moment).is_none();
+    if run.sole_incident().is_none() {
+        return if is_quiet { at_rest(run, moment) } else { ongoing(run, moment) };
     }
-    if fails_empty_node(settings, outcome) {
+    if second < INCIDENT_S {
+        return before_incident(moment);
+    }
+    if run.fails_empty_node() {
         return "There are more nodes than pods, and the node that failed held none.".to_owned();
     }
-    match outcome.moments.get(second as usize).filter(|_| second < u32::from(settings.end_s)) {
-        Some(snapshot) if snapshot.failed > 0 || activity_in(settings, snapshot).is_some() => {
-            ongoing(settings, snapshot)
-        }
-        _ if second < u32::from(settings.end_s) && !has_recovered(outcome, second) => {
-            "The working pods can carry the load, so no request is failing.".to_owned()
-        }
-        _ => summary(settings, outcome),
+    match () {
+        () if second >= u32::from(run.settings.end_s) => summary(run),
+        () if !is_quiet => ongoing(run, moment),
+        () if has_recovered(run, second) => summary(run),
+        () => COPING.to_owned(),
     }
 }
 
-fn has_recovered(outcome: &KubernetesOutcome, second: u32) -> bool {
-    let recovery = outcome.converged_after_s().zip(outcome.errors_end_after_s());
+fn at_rest(run: &Run, moment: Moment) -> String {
+    match ControlLoop::at(run, moment) {
+        ControlLoop::Replicas { .. } => "The actual state matches the desired state, and no request fails.".to_owned(),
+        _ => COPING.to_owned(),
+    }
+}
+
+fn before_incident(moment: Moment) -> String {
+    // The autoscaler may add pods before the incident.
+    if moment.snapshot.failed > 0 {
+        return "Without a [readiness probe](term:readiness-probe), the autoscaler’s new pods fail requests."
+            .to_owned();
+    }
+    let n_working = moment.snapshot.n_working().max(1);
+    let (pods, busy) = (pods(n_working), moment.snapshot.asked as usize / n_working / 10);
+    format!("The load is spread over {pods}, at {busy}\u{a0}% [utilisation](term:utilisation). No request fails.")
+}
+
+fn has_recovered(run: &Run, second: u32) -> bool {
+    let recovery = run.result.converged_after_s().zip(run.result.errors_end_after_s());
     recovery.is_some_and(|(pods_s, errors_s)| second >= INCIDENT_S + pods_s.max(errors_s))
 }
 
-fn ongoing(settings: &Settings, snapshot: &Snapshot) -> String {
-    let activity = activity_in(settings, snapshot);
-    if settings.trouble == Incident::Silent && settings.n_nodes == 1 && !matches!(activity, Some(Activity::Detecting)) {
-        return ONLY_NODE_DOWN.to_owned();
+fn ongoing(run: &Run, moment: Moment) -> String {
+    if let ControlLoop::Replicas { n_seen, n_wanted } = ControlLoop::at(run, moment)
+        && moment.is_acting()
+    {
+        return format!("The controller sees {} and wants {n_wanted}, so it acts.", pods(n_seen));
     }
+    let activity = Activity::at(run, moment);
     let cause = match activity {
-        Some(Activity::Detecting) => {
-            "Kubernetes has not detected the failure yet, so it still sends requests to the dead node."
-        }
+        Some(Activity::WaitingForNode) if run.settings.n_nodes == 1 => return ONLY_NODE_DOWN.to_owned(),
+        Some(Activity::WaitingForNode) => "No node is ready, so there is nowhere to start a pod.",
+        Some(Activity::Detecting) => "Kubernetes has not detected the failure, so the dead node still gets requests.",
         Some(Activity::Tolerating) => "Kubernetes avoids the dead node, but has not evicted its pods yet.",
-        Some(Activity::Creating { .. }) => "New pods are starting and cannot serve requests yet.",
-        Some(Activity::WaitingForReady) => "The new pods never become ready, so the update has stalled.",
+        Some(Activity::Starting) => "New pods are starting and cannot serve requests yet.",
+        Some(Activity::Stalled) => "The new pods never become ready, so the update has stalled.",
         Some(Activity::Restarting) => "Kubernetes is restarting pods, which cannot serve requests meanwhile.",
-        Some(Activity::BackingOff) => "Pods are in a [crash loop](term:crash-loop), waiting for their next restart.",
+        Some(Activity::BackingOff(_)) => "Pods are in a [crash loop](term:crash-loop), waiting for their next restart.",
+        None if moment.is_acting() => "The new pods are ready, so the update deletes old ones.",
         None => "The load exceeds the capacity of the pods.",
     };
-    let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
-    let load = working.map(|pod| pod.load_percent).max().unwrap_or_default();
-    let failing = match snapshot.failed_permille() {
-        0 if snapshot.failed == 0 => "no request fails".to_owned(),
-        0..=9 => "a few requests fail".to_owned(),
-        permille => format!("{} of requests fail", percent_from_permille(permille.into(), 0)),
+    let failing = match moment.failed_permille() {
+        0 => "no request fails".to_owned(),
+        permille => format!("{} of requests fail", failed_share(permille)),
     };
-    match activity {
-        Some(Activity::Tolerating) if load > 0 => {
+    match (activity, moment.load_percent()) {
+        (Some(Activity::Tolerating), Some(load)) => {
             format!("{cause} The load on the others is {load}\u{a0}%, so {failing}.")
         }
-        _ => format!("{cause} At the moment, {failing}."),
+        _ => format!("{cause} {}.", capitalised(failing)),
     }
 }
 
-fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
+/// Explains how the incident ended, in a run without presses.
+fn summary(run: &Run) -> String {
+    let (settings, outcome) = (&run.settings, run.outcome());
     let Some((pods_s, errors_s)) = outcome.converged_after_s().zip(outcome.errors_end_after_s()) else {
-        return no_recovery_reason(settings).to_owned();
+        return no_recovery_reason(run).to_owned();
     };
     let failed = format!("Requests failed until {errors_s}\u{a0}s after the incident began");
     let unready =
@@ -123,17 +139,18 @@ fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
 
 /// Works out the load on the pods that survive a node failure, or that meet a spike. For an update, it notes
 /// impossible limits.
-pub fn working(settings: &Settings, outcome: &KubernetesOutcome) -> Option<String> {
+pub fn working(run: &Run) -> Option<String> {
+    let (settings, outcome, incident) = (&run.settings, run.outcome(), run.sole_incident()?);
     let n_left = outcome.moments.get(INCIDENT_S as usize + 1)?.n_working();
     let (busy, n) = (usize::from(settings.busy_permille / 10), usize::from(settings.n_pods));
-    if settings.trouble == Incident::Update && settings.surge_percent == 0 && settings.unavailable_percent == 0 {
+    if incident == Incident::Update && settings.surge_percent == 0 && settings.unavailable_percent == 0 {
         return Some("Kubernetes rejects 0 for both limits. This run lets one pod be unavailable.".to_owned());
     }
-    if settings.trouble == Incident::Load {
+    if incident == Incident::Load {
         let times = usize::from(settings.load_times);
         return Some(format!("Demand in the spike: {busy}\u{a0}% × {times} = {}\u{a0}%", busy * times));
     }
-    let load = (busy * n).checked_div(n_left).filter(|_| settings.trouble == Incident::Silent)?;
+    let load = (busy * n).checked_div(n_left).filter(|_| incident == Incident::Silent)?;
     let spread = format!("{busy}\u{a0}% × {n} ÷ {}", pods(n_left));
     // Utilisation is a share of the CPU request, but a pod's load is a share of its limit.
     Some(match usize::from(settings.limit) {
@@ -145,8 +162,8 @@ pub fn working(settings: &Settings, outcome: &KubernetesOutcome) -> Option<Strin
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::settings::setting::Config;
-    use crate::labs::healing::{run::outcome, settings::HealingConfig};
+    use crate::lab_kit::page_state::scene::parse;
+    use crate::labs::healing::settings::HealingConfig;
 
     #[test]
     fn caption_names_the_cause() {
@@ -169,29 +186,33 @@ mod tests {
             ("pods=9&nodes=10", "the node that failed held none"),
             ("nodes=1&at=5m", "Kubernetes evicts no pods"),
             ("nodes=1", "The only node is down"),
+            ("trouble=none", "matches the desired state"),
+            ("pods=6&do=20s delete 5&at=20s", "sees 5 pods and wants 6"),
+            ("nodes=2&do=5s off A&at=3m", "No node is ready"),
+            ("trouble=none&do=5s replicas 3", "exceeds the capacity"),
         ] {
-            let config = HealingConfig::from_query(query).0;
-            let caption = caption(&config.run, &outcome(&config.run), config.initial_time()).replace('\u{a0}', " ");
+            let config: HealingConfig = parse(query);
+            let caption = caption(&Run::cached(&config), config.initial_time()).replace('\u{a0}', " ");
             assert!(caption.contains(expected), "{query}: {caption}");
         }
     }
 
     #[test]
     fn the_working_and_the_caption_agree_under_a_higher_limit() {
-        let config = HealingConfig::from_query("pods=9&busy=80&limit=2&at=5m").0;
-        let outcome = outcome(&config.run);
-        assert!(caption(&config.run, &outcome, config.initial_time()).contains("others is 60\u{a0}%"));
-        assert!(working(&config.run, &outcome).is_some_and(|text| text.ends_with("÷ limit 2 = 60\u{a0}%")));
+        let run = Run::of("pods=9&busy=80&limit=2");
+        assert!(caption(&run, Tick(300 * Tick::SECOND.0)).contains("others is 60\u{a0}%"));
+        assert!(working(&run).is_some_and(|text| text.ends_with("÷ limit 2 = 60\u{a0}%")));
     }
 
     #[test]
     fn the_failure_of_an_empty_node_does_not_test_recovery() {
-        use crate::labs::healing::strings::verdicts;
+        use crate::labs::healing::strings::{results, verdicts};
         use crate::viz::verdicts::VerdictStatus;
-        let is_untested = ["pods=9&nodes=10", "pods=9"].map(|query| {
-            let settings = HealingConfig::from_query(query).0.run;
-            verdicts(&settings, &outcome(&settings)).iter().any(|line| line.status == VerdictStatus::NotTested)
-        });
+        let is_untested = ["pods=9&nodes=10", "pods=9"]
+            .map(|query| verdicts(&Run::of(query)).iter().any(|line| line.status == VerdictStatus::NotTested));
         assert_eq!(is_untested, [true, false]);
+        let rows = results(&Run::of("pods=9&nodes=10"));
+        assert!(rows.iter().all(|[.., formula]| formula.is_empty()), "{rows:?}");
+        assert!(rows.iter().any(|[_, result, _]| result == "nobody had to: no pod was lost"), "{rows:?}");
     }
 }

@@ -2,27 +2,30 @@
 //! slow database or a crash loop. It covers reconciliation, liveness and readiness probes, pod eviction and
 //! autoscaling.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs the model and builds the playback index.
-//! `view_model` and `pods` compute what is drawn, `strings`, `caption` and `report` hold the text, and `challenge`
-//! checks goals. The rest is Yew: `view` (the page), `svg` and the lazy-loaded `tabs`.
+//! `settings` and `presses` map the configuration to the query string, `run` runs the model and `pace` plays it.
+//! `control_loop` and `history` derive the facts that `picture` draws. `strings`, `caption` and `report` hold the text,
+//! and `challenge` checks goals. `view` is the page, and `tabs` is lazy-loaded.
 
 mod caption;
 mod challenge;
-mod pods;
+mod control_loop;
+mod history;
+mod pace;
+mod picture;
+mod presses;
 mod report;
 mod run;
 mod settings;
 mod strings;
-mod svg;
 mod tabs;
 mod theory;
 mod view;
-mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::run_pages::timeline_page;
 use crate::labs::{self, EmbedOption};
+pub use presses::Press;
 use settings::HealingConfig;
 use yew::{Html, html};
 
@@ -55,7 +58,7 @@ impl LabSpec for HealingConfig {
     }
 
     fn summary(&self) -> RunSummary {
-        let outcome = run::outcome(&self.run);
-        RunSummary { text: report::report(&self.run, &outcome), fingerprint: outcome.fingerprint() }
+        let run = run::Run::cached(self);
+        RunSummary { text: report::report(&run), fingerprint: run.outcome().fingerprint() }
     }
 }

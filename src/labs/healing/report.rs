@@ -1,7 +1,8 @@
 //! Plain-text report of the self-healing lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::kubernetes::{KubernetesOutcome, Settings};
+use faultline_model::kubernetes::EventKind;
 
+use super::run::Run;
 use super::strings::results;
 
 /// Names of the rows of [`results`].
@@ -16,14 +17,13 @@ const RESULTS: [&str; 7] = [
 ];
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
-pub fn report(settings: &Settings, outcome: &KubernetesOutcome) -> String {
-    let results = RESULTS.into_iter().zip(results(settings, outcome)).map(|(name, [_, result, closed_form])| {
-        match closed_form.as_str() {
+pub fn report(run: &Run) -> String {
+    let results =
+        RESULTS.into_iter().zip(results(run)).map(|(name, [_, result, closed_form])| match closed_form.as_str() {
             "" => format!("{name}: {result}"),
             closed_form => format!("{name}: {result} (closed form: {closed_form})"),
-        }
-    });
-    let events = outcome.events.iter().map(|event| event.to_string());
+        });
+    let events = run.log(EventKind::to_string).into_iter().map(|(at_s, sentence)| format!("{at_s} s: {sentence}"));
     // Content files use ordinary spaces.
     results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }

@@ -1,22 +1,25 @@
 //! Settings of the self-healing lab and their query-string encoding.
 
-use faultline_model::kubernetes::{Incident, Settings, Version};
+use faultline_model::kubernetes::{INCIDENT_S, Incident, Script, Settings, Version};
 use faultline_model::tick::Tick;
 
+use super::presses::{format_actions, parse_actions};
 use super::strings;
+use crate::lab_kit::page_state::FAULTS_KEY;
 use crate::lab_kit::settings::setting::{
-    BoolSetting, ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, Setting, SliderSetting,
-    fingerprint_field, lens, row, state_row,
+    BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, Setting, SliderSetting,
+    TextSetting, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::query_values::Choices;
 
 /// Incidents with their names in the query string.
-pub const INCIDENTS: Choices<Incident> = &[
-    ("node", Incident::Silent),
-    ("load", Incident::Load),
-    ("update", Incident::Update),
-    ("database", Incident::Database),
-    ("bug", Incident::Bug),
+pub const INCIDENTS: Choices<Option<Incident>> = &[
+    ("none", None),
+    ("node", Some(Incident::Silent)),
+    ("load", Some(Incident::Load)),
+    ("update", Some(Incident::Update)),
+    ("database", Some(Incident::Database)),
+    ("bug", Some(Incident::Bug)),
 ];
 const VERSIONS: Choices<Version> = &[("good", Version::Good), ("slow", Version::Slow), ("broken", Version::Broken)];
 /// Target utilisations of the autoscaler.
@@ -30,11 +33,15 @@ const SLOWS: &[u32] = &[30, 60, 120, 180, 300, 600, 900];
 const GRACES: &[u32] = &[20, 30, 40, 50, 60, 90, 120];
 const TOLERATIONS: &[u32] = &[0, 10, 30, 60, 120, 300, 600];
 const PERCENTS: &[u32] = &[0, 10, 20, 25, 30, 50, 75, 100];
-const LENGTHS: &[u32] = &[3, 5, 8, 10, 15, 20, 30, 45, 60];
+const LENGTHS: &[u32] = &[3, 4, 5, 8, 10, 15, 20, 30, 45, RUN_MINUTES_MAX];
+
+pub const RUN_MINUTES_MAX: u32 = 60;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct HealingConfig {
     pub run: Settings,
+    /// Whether the incident occurs, and the presses in the picture.
+    pub script: Script,
     /// Initial playhead position. `None` means the end of the run.
     pub at: Option<Tick>,
     /// Fingerprint of the run at the time its URL was shared.
@@ -43,11 +50,15 @@ pub struct HealingConfig {
 
 impl Default for HealingConfig {
     fn default() -> Self {
-        HealingConfig { run: Settings::DEFAULT, at: None, trace: None }
+        HealingConfig { run: Settings::DEFAULT, script: Script::default(), at: None, trace: None }
     }
 }
 
 impl HealingConfig {
+    pub fn incident(&self) -> Option<Incident> {
+        self.script.has_incident.then_some(self.run.trouble)
+    }
+
     pub fn end(&self) -> Tick {
         seconds(self.run.end_s.into())
     }
@@ -63,6 +74,11 @@ pub fn seconds(n: u32) -> Tick {
     Tick(u64::from(n) * Tick::SECOND.0)
 }
 
+/// Converts a time to whole seconds, rounded down.
+pub fn whole_seconds(at: Tick) -> u32 {
+    (at.0 / Tick::SECOND.0) as u32
+}
+
 impl Config for HealingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
@@ -70,7 +86,7 @@ impl Config for HealingConfig {
         row(
             "trouble",
             strings::INCIDENT,
-            &ChoiceSetting { lens: lens!(run.trouble), choices: INCIDENTS, name: strings::incident },
+            &ChoiceSetting { lens: INCIDENT, choices: INCIDENTS, name: strings::incident },
         ),
         row("times", strings::LOAD_FACTOR, &SliderSetting { lens: lens!(run.load_times), min: 2, max: |_| 10 })
             .in_optional_section(),
@@ -117,13 +133,38 @@ impl Config for HealingConfig {
             strings::TARGET,
             &ChoiceSetting { lens: lens!(run.target_percent), choices: TARGETS, name: strings::target },
         ),
-        row("run", strings::RUN, &IntegerSetting { lens: MINUTES, min: 3, max: 60, stops: LENGTHS })
+        row("run", strings::RUN, &IntegerSetting { lens: MINUTES, min: 3, max: RUN_MINUTES_MAX, stops: LENGTHS })
             .advanced("what-happens"),
+        row(
+            FAULTS_KEY,
+            strings::PRESSES,
+            &TextSetting {
+                lens: lens!(script.actions),
+                parse: parse_actions,
+                format: |actions| format_actions(actions),
+                control: Control::Hidden,
+            },
+        ),
         state_row("at", &DurationSetting { lens: AT, min: Tick::ZERO, max: Tick(3_600 * Tick::SECOND.0) }),
     ];
 
     fingerprint_field!(trace);
+
+    fn follow_edit(&mut self, key: &str) {
+        // Before the incident, the picture would show no effect of choosing one.
+        if key == "trouble" && self.script.has_incident && self.initial_time() < seconds(INCIDENT_S) {
+            self.at = None;
+        }
+    }
 }
+
+const INCIDENT: Lens<HealingConfig, Option<Incident>> = Lens {
+    get: HealingConfig::incident,
+    set: |config, incident| {
+        config.script.has_incident = incident.is_some();
+        config.run.trouble = incident.unwrap_or(Settings::DEFAULT.trouble);
+    },
+};
 
 /// Lens for a pod's utilisation, in per cent of its CPU request.
 const BUSY_PERCENT: Lens<HealingConfig, u16> = Lens {
@@ -157,16 +198,17 @@ mod tests {
     #[test]
     fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<HealingConfig>(
-            "busy=0&trouble=fire&nodes=11&start=1h&ready=maybe&scale=55&colour=red",
+            "busy=0&trouble=fire&nodes=11&start=1h&ready=maybe&scale=55&do=5s+off+A;6s+boil+B&colour=red",
             expect![[r#"
 
             busy: expected a whole number from 10 to 100, not `0`; used 60 instead
-            trouble: expected node, load, update, database, bug, not `fire`; used node instead
+            trouble: expected none, node, load, update, database, bug, not `fire`; used node instead
             nodes: expected a number from 1 to 10, not `11`; used 3 instead
             start: expected a whole number from 1 to 300, not `1h`; used 30 instead
             ready: expected off, on, not `maybe`; used on instead
             scale: expected off, 50, 60, 70, 80, 90, not `55`; used off instead
-            colour: this page has no such setting and ignored it; it knows busy, trouble, times, version, slow, nodes, pods, limit, start, grace, luck, tolerate, ready, asks, probe, failures, surge, missing, scale, run, at, trace"#]],
+            do: expected `20s delete 5`, `20s off C`, `20s on C` or `20s replicas 4`, with a time below 3600s and 1 to 100 replicas, not `6s boil B`; ignored
+            colour: this page has no such setting and ignored it; it knows busy, trouble, times, version, slow, nodes, pods, limit, start, grace, luck, tolerate, ready, asks, probe, failures, surge, missing, scale, run, do, at, trace"#]],
         );
     }
 }

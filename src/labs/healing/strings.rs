@@ -1,19 +1,15 @@
 //! UI strings of the self-healing lab.
 
 use faultline_model::kubernetes::closed_form::{recovery_s, replaced_s, rollout_limits, scale_up_s};
-use faultline_model::kubernetes::{
-    EventKind, INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot, Version,
-};
+use faultline_model::kubernetes::{ActionRecord, EventKind, INCIDENT_S, Incident, Settings, Version};
 use faultline_model::placement::ring::node_label;
 
-use super::run::fails_empty_node;
+use super::presses::{PRESSES_MAX, PressLimit};
+use super::run::{Moment, Run};
 use super::settings::seconds;
-use super::view_model::Activity;
 use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::settings::service_inputs::from_ms;
-use crate::ui::format::{
-    counted, duration_against, percent_from_permille, pluralise, seconds_rounded_down, with_percent_sign,
-};
+use crate::ui::format::{duration_against, pluralise, seconds_rounded_down, with_percent_sign};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const BUSY: &str = "Utilisation of each pod (%)";
@@ -36,6 +32,7 @@ pub const SURGE: &str = "Rolling update: maximum surge (%)";
 pub const UNAVAILABLE: &str = "Rolling update: maximum unavailable (%)";
 pub const TARGET: &str = "Autoscaler: target utilisation";
 pub const RUN: &str = "Length of the run (minutes)";
+pub const PRESSES: &str = "Presses on pods and nodes";
 
 pub const CLUSTER: &str = "Nodes and pods";
 pub const NODE_FAILURE: &str = "Node failure";
@@ -56,15 +53,10 @@ pub const GUARANTEES: &str = "Guarantees";
 /// Summary of the Settings tab.
 pub const SETTINGS: &str = "Cluster · Probes";
 
-// Labels in the visualisation.
-pub const KUBERNETES: &str = "Kubernetes";
-pub const ANSWERED: &str = "all served";
-pub const NONE: &str = "none";
-pub const NEW_VERSION: &str = "new version";
-
 pub const RESULTS_HEAD: [&str; 3] = ["Measure", "This run", "Formula"];
 
-pub fn incident(incident: Incident) -> &'static str {
+pub fn incident(incident: Option<Incident>) -> &'static str {
+    let Some(incident) = incident else { return "None" };
     match incident {
         Incident::Silent => "A node fails",
         Incident::Load => "The load spikes",
@@ -93,93 +85,20 @@ pub fn target(target: Option<u8>) -> &'static str {
     }
 }
 
-/// Returns a node's label. Narrow nodes show only their letter.
-pub fn node(letter: &str, is_silent: bool, is_narrow: bool) -> String {
-    match (is_narrow, is_silent) {
-        (true, _) => letter.to_owned(),
-        (false, true) => format!("Node {letter} is down"),
-        (false, false) => format!("Node {letter}"),
-    }
-}
-
-/// Describes a failure rate given in thousandths.
-pub fn failure_rate(permille: u32) -> String {
+/// Formats a share of the requests, given in thousandths. Only none or all of them round to 0 % or 100 %.
+pub fn failed_share(permille: u32) -> String {
     match permille {
-        0 => "No request fails".to_owned(),
-        1..=9 => "A few fail".to_owned(),
-        1_000 => "All fail".to_owned(),
-        _ => match [2, 3, 4, 5, 6].into_iter().find(|n| 1_000 / n == permille) {
-            Some(n) => format!("1 in {n} fails"),
-            None => format!("{} fail", percent_from_permille(permille.into(), 0)),
-        },
+        1..=4 => "<1\u{a0}%".to_owned(),
+        995..=999 => ">99\u{a0}%".to_owned(),
+        _ => format!("{}\u{a0}%", (permille + 5) / 10),
     }
 }
 
-/// Returns the text of Ana's speech bubble.
-pub fn speech(permille: u32, is_slow: bool) -> String {
-    match permille {
-        0 if is_slow => "It’s slow today".to_owned(),
-        0 => "All is well".to_owned(),
-        _ => failure_rate(permille),
+pub fn press_limit(limit: PressLimit) -> String {
+    match limit {
+        PressLimit::Count => format!("A run holds at most {PRESSES_MAX} presses. Undo one to make another."),
+        PressLimit::Length => "A run lasts at most an hour. Go back in time to press a pod or a node.".to_owned(),
     }
-}
-
-/// Returns three labels for an activity of Kubernetes that lasts `for_s` seconds, from longest to shortest.
-pub fn activity_labels(activity: Activity, for_s: u32) -> [String; 3] {
-    let short = format!("{for_s}\u{a0}s");
-    let long = if for_s.is_multiple_of(60) && for_s > 60 { format!("{} minutes", for_s / 60) } else { short.clone() };
-    match activity {
-        Activity::Detecting => [format!("detects it after {long}"), format!("detects: {short}"), short],
-        Activity::Tolerating => [format!("waits {long} before evicting the pods"), format!("waits {long}"), short],
-        Activity::Creating { n } => {
-            [format!("starts {}", pods(n as usize)), format!("+{}", pods(n as usize)), "new".to_owned()]
-        }
-        Activity::Restarting => ["restarts pods".to_owned(), "restarts".to_owned(), String::new()],
-        Activity::BackingOff => [format!("backs off for {long} before a restart"), format!("waits {long}"), short],
-        Activity::WaitingForReady => {
-            ["waits until the new pods are ready".to_owned(), "waits".to_owned(), String::new()]
-        }
-    }
-}
-
-/// Like [`activity_labels`], for an activity that outlasts the run, so that its duration is not known.
-pub fn unfinished_labels(activity: Activity, n_nodes: u8) -> Option<[String; 3]> {
-    let labels = match activity {
-        Activity::Detecting => ["has not detected it yet", "not yet", ""],
-        Activity::Tolerating if n_nodes == 1 => ["evicts nothing while every node is down", "evicts nothing", ""],
-        Activity::Tolerating => ["has not evicted the pods yet", "still waits", ""],
-        Activity::BackingOff => ["waits to restart", "waits", ""],
-        Activity::Creating { .. } | Activity::Restarting | Activity::WaitingForReady => return None,
-    };
-    Some(labels.map(str::to_owned))
-}
-
-/// Describes a snapshot for screen readers.
-pub fn describe(settings: &Settings, snapshot: &Snapshot) -> String {
-    let count = |phase: PodPhase| snapshot.pods.iter().filter(|pod| pod.stage == phase).count();
-    let mut description =
-        format!("{} on {}.", pluralise(snapshot.pods.len(), "pod"), pluralise(settings.n_nodes.into(), "node"));
-    let unreachable = snapshot.pods.iter().find(|pod| pod.stage == PodPhase::Unreachable);
-    if let Some(pod) = unreachable {
-        let requests = if pod.is_asked { "requests still go" } else { "no more requests go" };
-        description +=
-            &format!(" One node is down, and {requests} to its {}.", pluralise(count(PodPhase::Unreachable), "pod"));
-    }
-    for (phase, activity) in [(PodPhase::Starting, "starting"), (PodPhase::Paused, "in restart back-off")] {
-        let n = count(phase);
-        if n > 0 {
-            description += &format!(" {} {activity}.", counted(n as u64, "is", "are"));
-        }
-    }
-    let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
-    match working.map(|pod| pod.load_percent).max() {
-        Some(load) => {
-            description +=
-                &format!(" {} working, at {load} % of capacity.", counted(count(PodPhase::Working) as u64, "is", "are"))
-        }
-        None => description += " No pod is working.",
-    }
-    format!("{description} {}.", failure_rate(snapshot.failed_permille()))
 }
 
 // --- Verdicts and results
@@ -198,12 +117,19 @@ fn after(after_s: Option<u32>) -> String {
 }
 
 /// Names the component that resolved the incident.
-fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static str {
-    let is_healed = outcome.errors_end_after_s().is_some() && outcome.converged_after_s().is_some();
-    match settings.trouble {
-        _ if !is_healed => "nobody: not within the run",
-        Incident::Silent if fails_empty_node(settings, outcome) => "nobody had to: no pod was lost",
-        Incident::Silent => "the Deployment, which made new pods",
+fn recovered_by(run: &Run) -> &'static str {
+    const DEPLOYMENT: &str = "the Deployment, which made new pods";
+    let (settings, outcome) = (&run.settings, run.outcome());
+    if run.result.errors_end_after_s().is_none() || run.result.converged_after_s().is_none() {
+        return "nobody: not within the run";
+    }
+    let Some(incident) = run.sole_incident() else {
+        let has_created = outcome.events.iter().any(|event| matches!(event.what, EventKind::Made { .. }));
+        return if has_created { DEPLOYMENT } else { "nobody had to: no pod was replaced" };
+    };
+    match incident {
+        Incident::Silent if run.fails_empty_node() => "nobody had to: no pod was lost",
+        Incident::Silent => DEPLOYMENT,
         Incident::Load if outcome.equivalent_downtime_ms() == 0 => "nobody had to",
         Incident::Load => "the autoscaler",
         Incident::Update => "the rolling update, which waits for its new pods",
@@ -219,8 +145,11 @@ fn is_still_slow(settings: &Settings) -> bool {
 }
 
 /// Explains why the cluster has not recovered by the end of the run.
-pub fn no_recovery_reason(settings: &Settings) -> &'static str {
-    match (settings.trouble, settings.version) {
+pub fn no_recovery_reason(run: &Run) -> &'static str {
+    const UNFINISHED: &str = "The run ends while requests are still failing or pods are missing.";
+    let settings = &run.settings;
+    let Some(incident) = run.sole_incident() else { return UNFINISHED };
+    match (incident, settings.version) {
         (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
         (Incident::Silent, _) => {
             "The run ends before the lost pods are replaced. You can lengthen it under Settings, Advanced."
@@ -246,36 +175,44 @@ pub fn no_recovery_reason(settings: &Settings) -> &'static str {
         (Incident::Bug, _) => {
             "Every restart hits the same bug, so the pods stay in a crash loop (CrashLoopBackOff). The wait between restarts doubles, up to a limit."
         }
-        _ => "The run ends while requests are still failing or pods are missing.",
+        _ => UNFINISHED,
     }
 }
 
 /// Returns a verdict for each guarantee, violations first.
-pub fn verdicts(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<VerdictLine> {
-    let (downtime_ms, restored) = (outcome.equivalent_downtime_ms(), outcome.converged_after_s());
+pub fn verdicts(run: &Run) -> Vec<VerdictLine> {
+    let (downtime_ms, restored) = (run.outcome().equivalent_downtime_ms(), run.result.converged_after_s());
+    let disturbed_s = run.result.disturbed_s;
     let line = |name: &str, holds: bool, sentence: String| VerdictLine {
         name: name.to_owned(),
         status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
         sentence,
-        show_at: (!holds).then(|| seconds(INCIDENT_S + 1)),
+        show_at: disturbed_s.filter(|_| !holds).map(|at_s| seconds(at_s + 1)),
     };
     let downtime = match downtime_ms {
         0 => "No request failed.".to_owned(),
         _ => format!("The failed requests are equivalent to {} of full downtime.", downtime_against(downtime_ms, 0)),
     };
-    let is_healed = restored.is_some() && outcome.errors_end_after_s().is_some();
+    let is_healed = restored.is_some() && run.result.errors_end_after_s().is_some();
     let healed = match restored.filter(|_| is_healed) {
         Some(0) => "The desired number of pods was working throughout.".to_owned(),
         Some(after_s) => format!("The desired number of pods was working after {after_s}\u{a0}s."),
-        None => no_recovery_reason(settings).to_owned(),
+        None => no_recovery_reason(run).to_owned(),
     };
     let mut lines = vec![
         line("No request fails", downtime_ms == 0, downtime),
         line("The cluster recovers by itself", is_healed, healed),
     ];
-    let heals_in_the_end =
-        settings.trouble == Incident::Database || settings.trouble == Incident::Silent && settings.n_nodes > 1;
-    let is_untested = if is_healed { fails_empty_node(settings, outcome) } else { heals_in_the_end };
+    let may_heal_later = match run.sole_incident() {
+        Some(Incident::Database) => true,
+        Some(Incident::Silent) => run.settings.n_nodes > 1,
+        Some(_) => false,
+        None => {
+            let last = run.moment(run.settings.end_s.into());
+            !run.script.has_incident && restored.is_none() && last.has_ready_node()
+        }
+    };
+    let is_untested = if is_healed { disturbed_s.is_none() || run.fails_empty_node() } else { may_heal_later };
     if is_untested {
         lines[1].status = VerdictStatus::NotTested;
     }
@@ -284,38 +221,37 @@ pub fn verdicts(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<Verdict
 }
 
 /// Returns the rows of the results table: name, simulated value and closed form (empty if there is none).
-pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String; 3]> {
+pub fn results(run: &Run) -> Vec<[String; 3]> {
+    let (settings, outcome) = (&run.settings, run.outcome());
     let range = |[min, max]: [u32; 2]| {
         if min == max { format!("{max}\u{a0}s") } else { format!("{min} to {max}\u{a0}s") }
     };
     let n = u32::from(settings.n_pods);
     let left = n - rollout_limits(settings, n)[1];
-    let is_update = settings.trouble == Incident::Update && settings.has_readiness;
-    let (answered, restored) = match settings.trouble {
-        _ if fails_empty_node(settings, outcome) => Default::default(),
-        Incident::Silent if settings.target_percent.is_none() && settings.n_nodes > 1 => {
+    let is_update = run.sole_incident() == Some(Incident::Update) && settings.has_readiness;
+    let (answered, restored) = match run.sole_incident() {
+        _ if run.fails_empty_node() => Default::default(),
+        Some(Incident::Silent) if settings.target_percent.is_none() && settings.n_nodes > 1 => {
             // A missing readiness probe matters only once there are replacements.
             let is_replaced = outcome.events.iter().any(|event| matches!(event.what, EventKind::Deleted { .. }));
             let within_run = Settings { has_readiness: settings.has_readiness || !is_replaced, ..*settings };
             (range(recovery_s(&within_run)), range(replaced_s(settings)))
         }
         // The formula leaves out the requests that are sent to pods which are still starting.
-        Incident::Load if !settings.has_readiness && settings.target_percent.is_some() => Default::default(),
-        Incident::Load => match scale_up_s(settings) {
+        Some(Incident::Load) if !settings.has_readiness && settings.target_percent.is_some() => Default::default(),
+        Some(Incident::Load) => match scale_up_s(settings) {
             None => ("never".to_owned(), String::new()),
             Some(0) => (after(Some(0)), String::new()),
             Some(max) => (format!("at most {max}\u{a0}s"), String::new()),
         },
         _ => Default::default(),
     };
-    let working =
-        outcome.moments.iter().flat_map(|snapshot| &snapshot.pods).filter(|pod| pod.stage == PodPhase::Working);
-    let load = working.map(|pod| pod.load_percent).max().unwrap_or_default();
+    let load = run.moments().filter_map(Moment::load_percent).max().unwrap_or_default();
     let all = [
         ("Equivalent full downtime", seconds_rounded_down(from_ms(outcome.equivalent_downtime_ms()), 1), String::new()),
-        ("Every request succeeds (from the incident on)", after(outcome.errors_end_after_s()), answered),
-        ("The desired number of pods is running", after(outcome.converged_after_s()), restored),
-        ("Recovered by", recovered_by(settings, outcome).to_owned(), String::new()),
+        ("Every request succeeds (from the incident on)", after(run.result.errors_end_after_s()), answered),
+        ("The desired number of pods is running", after(run.result.converged_after_s()), restored),
+        ("Recovered by", recovered_by(run).to_owned(), String::new()),
         (
             "Fewest working pods",
             outcome.n_working_min().to_string(),
@@ -362,6 +298,11 @@ pub fn event(kind: &EventKind) -> String {
     }
 }
 
+/// Describes a press for the log.
+pub fn action(record: &ActionRecord) -> String {
+    if record.has_effect { record.action.to_string() } else { format!("{}, which changes nothing", record.action) }
+}
+
 /// Formats a number of pods: `1 pod`, `3 pods`.
 pub fn pods(n: usize) -> String {
     pluralise(n, "pod")
@@ -390,7 +331,7 @@ pub fn goal_answered(max: &str, now: Option<u32>) -> ConditionText {
 pub fn goal_incident(required: Incident) -> String {
     match required {
         Incident::Silent => "The node that fails holds at least one pod".to_owned(),
-        _ => format!("Incident: {}", incident(required)),
+        _ => format!("Incident: {}", incident(Some(required))),
     }
 }
 

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use faultline_model::kubernetes::Incident;
-use faultline_model::kubernetes::{INCIDENT_S, KubernetesOutcome};
 use yew::prelude::*;
 
 use super::challenge::condition;
+use super::run::Run;
 use super::settings::HealingConfig;
 use super::theory::theory;
 use super::view::sidebar_keys;
@@ -26,7 +26,7 @@ use crate::viz::verdicts::verdicts;
 #[derive(Clone)]
 pub struct HealingRun {
     pub session: Session<HealingConfig>,
-    pub outcome: Rc<KubernetesOutcome>,
+    pub finished: Rc<Run>,
 }
 
 /// Props of the lazy-loaded views.
@@ -41,8 +41,8 @@ static TABS: TabSet<HealingTabProps> = TabSet {
         section(Tab::Settings, strings::SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.run.session)),
     ],
-    condition: |HealingTabProps { run, .. }, name, value| condition(name, value, &run.session.config.run, &run.outcome),
-    report: |props| report::report(&props.run.session.config.run, &props.run.outcome),
+    condition: |HealingTabProps { run, .. }, name, value| condition(name, value, &run.finished),
+    report: |props| report::report(&props.run.finished),
 };
 
 pub fn render_tabs(props: &HealingTabProps) -> Html {
@@ -50,23 +50,24 @@ pub fn render_tabs(props: &HealingTabProps) -> Html {
 }
 
 fn guarantees_tab(HealingTabProps { run, page }: &HealingTabProps) -> Html {
-    let lines = strings::verdicts(&run.session.config.run, &run.outcome);
+    let lines = strings::verdicts(&run.finished);
     panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &page.playhead)])
 }
 
 fn results_tab(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
-    let rows = strings::results(&run.session.config.run, &run.outcome).into_iter();
+    let rows = strings::results(&run.finished).into_iter();
     let rows = rows.map(|[name, result, closed_form]| row(name, vec![result, closed_form]));
-    let origin =
-        hint(format!("These times count from the incident, which is at {INCIDENT_S}\u{a0}s in the chart and the log."));
+    let origin = run.finished.result.disturbed_s.map_or_else(placeholder, |at_s| {
+        hint(format!("These times count from the first incident or press, which is at {at_s}\u{a0}s in the log."))
+    });
     panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect()), origin])
 }
 
 /// Renders the settings that are not beside the picture. Those that describe another incident are left out.
 fn settings_tab(session: &Session<HealingConfig>) -> Html {
-    let incident = session.config.run.trouble;
+    let incident = session.config.incident();
     let details = [("times", Incident::Load), ("version", Incident::Update), ("slow", Incident::Database)];
-    let details = details.into_iter().filter(|(key, of)| *of == incident || session.reveals(key));
+    let details = details.into_iter().filter(|(key, of)| Some(*of) == incident || session.reveals(key));
     let details: Vec<&str> = details.map(|(key, _)| key).collect();
     let group = |part: &'static str, title, keys: &[&'static str], note: Option<&'static str>| {
         let keys: Vec<&str> = keys.iter().copied().filter(|key| !sidebar_keys(incident).contains(key)).collect();

@@ -18,7 +18,7 @@ pub fn theory(settings: &Settings) -> Html {
         title: "Self-healing is not instant",
         paragraphs: vec![
             "Kubernetes keeps comparing the [pods](term:pod) that run with those that you asked for, and corrects the \
-             difference. After a node fails, the time to recover ([MTTR](term:mttr)) is *detection + eviction delay + \
+             difference. This is a *control loop*. After a node fails, the time to recover ([MTTR](term:mttr)) is *detection + eviction delay + \
              start-up*."
                 .to_owned(),
             "Until the failure is detected, the dead node’s share of the requests fails. After that, requests fail \

@@ -3,19 +3,23 @@
 use std::rc::Rc;
 
 use faultline_model::kubernetes::Incident;
-use faultline_model::kubernetes::KubernetesOutcome;
 use yew::prelude::*;
 
 use super::caption::{caption, working};
-use super::run::{outcome, trace_index};
+use super::pace::{Pace, use_running_timers};
+use super::picture::{Interaction, Picture};
+use super::run::Run;
 use super::settings::{AT, HealingConfig};
-use super::svg::HealingRenderer;
+use super::strings;
 use super::tabs::{self, HealingRun, HealingTabProps};
+use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::frame::layout::use_layout;
-use crate::lab_kit::page_state::session::use_session;
-use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
+use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};
+use crate::platform::{browser, embed};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::Viewport;
+use crate::viz::playback::Playhead;
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
@@ -25,9 +29,19 @@ lazy_view! { static LAZY_TABS: HealingTabProps = healing_tabs::healing_tabs(tabs
 
 /// A run with everything derived from it for rendering.
 struct PreparedRun {
-    outcome: Rc<KubernetesOutcome>,
+    run: Rc<Run>,
     trace_index: Rc<TraceIndex>,
-    renderer: HealingRenderer,
+    pace: Rc<Pace>,
+    picture: Picture,
+}
+
+impl PreparedRun {
+    fn new(config: &HealingConfig, is_narrow: bool) -> PreparedRun {
+        let run = Run::cached(config);
+        let trace_index = run.trace_index();
+        let pace = Rc::new(Pace::new(&run, trace_index.clone()));
+        PreparedRun { picture: Picture::new(run.clone(), is_narrow), run, trace_index, pace }
+    }
 }
 
 /// The lab's root component.
@@ -35,46 +49,56 @@ struct PreparedRun {
 pub fn HealingLab() -> Html {
     let session = use_session::<HealingConfig>();
     let layout = use_layout(&session);
-    let prepared = use_memo((session.config.run, layout.viewport.is_narrow), |(run, is_narrow)| {
-        let outcome = outcome(run);
-        PreparedRun {
-            trace_index: trace_index(run, &outcome),
-            renderer: HealingRenderer::new(run, &outcome, *is_narrow),
-            outcome,
-        }
-    });
+    let config = &session.config;
+    let inputs = (config.run, config.script.clone(), layout.viewport.is_narrow);
+    let prepared = use_memo(inputs, |(.., is_narrow)| PreparedRun::new(config, *is_narrow));
     let tabs = use_lazy_idle(&LAZY_TABS);
-    let page = use_timeline_page(&session, layout, &prepared.trace_index, &PAGE_SPEC);
-    let outcome = prepared.outcome.clone();
-    let caption = caption(&session.config.run, &outcome, page.playhead.at);
-    let working = working(&session.config.run, &outcome);
-    let props = HealingTabProps { run: HealingRun { session, outcome }, page: page.clone() };
+    let page = use_paced_timeline_page(&session, layout, &prepared.trace_index, prepared.pace.clone(), &PAGE_SPEC);
     let playhead = &page.playhead;
+    use_running_timers(playhead);
+    let mut caption = caption(&prepared.run, playhead.at);
+    let mut interaction = interaction(&session, playhead);
+    if let Some(limit) = config.press_limit(playhead.at).filter(|_| interaction.presses.are_offered()) {
+        caption = format!("{caption} {}", strings::press_limit(limit));
+        interaction.presses = Presses::default();
+    }
+    let run = HealingRun { session: session.clone(), finished: prepared.run.clone() };
     let slots = TimelineSlots {
-        visualisation: prepared.renderer.render(playhead.at, Some(playhead)),
+        visualisation: prepared.picture.render(playhead.at, &interaction),
         caption,
         progress_bar: Html::default(),
         is_settled: true,
-        working,
-        tabs: tabs.render(&props),
+        working: working(&prepared.run),
+        tabs: tabs.render(&HealingTabProps { run, page: page.clone() }),
     };
-    let spec =
-        TimelinePageSpec { sidebar_keys: sidebar_keys(props.run.session.config.run.trouble), at: AT, ..PAGE_SPEC };
-    page.view(&props.run.session, &spec, slots)
+    let spec = TimelinePageSpec { sidebar_keys: sidebar_keys(config.incident()), at: AT, ..PAGE_SPEC };
+    page.view(&session, &spec, slots)
+}
+
+fn interaction(session: &Session<HealingConfig>, playhead: &Playhead) -> Interaction {
+    // An embed's goal is about the settings. Switching the failed node back on must not reach it.
+    let presses = if embed::goal_text().is_some() { Presses::default() } else { Presses::new(session, Some(playhead)) };
+    Interaction {
+        presses,
+        offers_scaling: !session.mode().is_scripted() && !session.access.locks("pods"),
+        is_motion_reduced: browser::IS_BROWSER && browser::prefers_reduced_motion(),
+        is_playing: playhead.is_playing,
+    }
 }
 
 /// Renders the static visualisation for a configuration.
 pub fn static_view(config: &HealingConfig, viewport: Viewport) -> Html {
-    HealingRenderer::new(&config.run, &outcome(&config.run), viewport.is_narrow).render(config.initial_time(), None)
+    Picture::new(Run::cached(config), viewport.is_narrow).render(config.initial_time(), &Interaction::default())
 }
 
 /// Returns the settings beside the picture, which end with the remedies for the incident.
-pub fn sidebar_keys(incident: Incident) -> &'static [&'static str] {
+pub fn sidebar_keys(incident: Option<Incident>) -> &'static [&'static str] {
     match incident {
-        Incident::Silent => &["busy", "trouble", "grace", "tolerate"],
-        Incident::Load => &["busy", "trouble", "scale"],
-        Incident::Update => &["busy", "trouble", "ready", "missing"],
-        Incident::Database => &["busy", "trouble", "asks"],
-        Incident::Bug => &["busy", "trouble"],
+        None => &["busy", "trouble", "ready"],
+        Some(Incident::Silent) => &["busy", "trouble", "grace", "tolerate"],
+        Some(Incident::Load) => &["busy", "trouble", "scale"],
+        Some(Incident::Update) => &["busy", "trouble", "ready", "missing"],
+        Some(Incident::Database) => &["busy", "trouble", "asks"],
+        Some(Incident::Bug) => &["busy", "trouble"],
     }
 }

@@ -58,7 +58,7 @@ test("a definition opens, playback waits for it, and Escape returns the focus", 
   await expect.poll(drawing).not.toBe(waiting);
 });
 
-for (const id of ["storm", "healing"]) {
+for (const id of ["storm"]) {
   test(`${id}: a change in the first step leaves the story and plays to the end`, async ({ page }) => {
     const lab = await openLab(page, id);
     await expect(lab.playback.pause.or(lab.replay)).toBeVisible();

@@ -7,6 +7,7 @@ mod cache_lab;
 mod challenge_list;
 mod closed_tabs;
 mod goals;
+mod healing_lab;
 mod instants;
 pub mod live;
 mod number_fields;

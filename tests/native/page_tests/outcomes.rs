@@ -68,6 +68,7 @@ fn each_answer_shows_its_own_run_and_sentence() {
     check::<availability::Spec>();
     check::<faultline::labs::cache::Spec>();
     check::<commit::Spec>();
+    check::<faultline::labs::healing::Spec>();
     check::<faultline::labs::placement::Spec>();
     check::<faultline::labs::store::Spec>();
 }

@@ -96,6 +96,6 @@ fn seeking_is_withheld_only_before_a_question_about_the_same_run() {
         ["step=1", "step=5", "mode=play"].map(|query| open::<C>(query).has_question_ahead())
     }
     assert_eq!(limits::<storm::Spec>(), [true, false, false]);
-    assert_eq!(limits::<healing::Spec>(), [true, false, false]);
+    assert_eq!(limits::<healing::Spec>(), [true, true, false]);
     assert_eq!(limits::<alarm::Spec>(), [false; 3]);
 }

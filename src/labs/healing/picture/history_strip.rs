@@ -1,0 +1,72 @@
+//! The history under the loop: a row for the failed requests, a row for the waits, and a time axis.
+
+use yew::prelude::*;
+
+use super::{Frame, first_fitting, wording};
+use crate::labs::healing::history::{Failures, History, Span};
+use crate::viz::primitives::text;
+use crate::viz::sketch::{SMALL, Tone, chip, rect};
+
+const ROW_HEIGHT: i32 = 15;
+const ROW_PITCH: i32 = 18;
+/// The shortest time on the axis, in seconds. Beyond it the axis ends at the playhead, so the past fills the strip.
+const AXIS_MIN_S: usize = 200;
+/// The room that a label on the axis needs.
+const TICK_PITCH_MIN: i32 = 70;
+
+/// Maps seconds to positions.
+#[derive(Clone, Copy)]
+struct Axis {
+    sides: [i32; 2],
+    length_s: usize,
+}
+
+impl Axis {
+    fn x(self, second: usize) -> i32 {
+        let [left, right] = self.sides;
+        left + (right - left) * second as i32 / self.length_s as i32
+    }
+
+    /// Renders a span with the longest of its labels that fits.
+    fn band<T>(self, span: &Span<T>, top: i32, tone: Tone, labels: Vec<String>) -> Html {
+        let left = self.x(span.from);
+        let width = (self.x(span.to) - left).max(1);
+        let label = first_fitting(labels, SMALL, width - 2);
+        chip([left + width / 2, top + ROW_HEIGHT / 2], [width, ROW_HEIGHT], tone, SMALL, &label)
+    }
+
+    fn ticks(self, y: i32) -> Html {
+        let [left, right] = self.sides;
+        let is_roomy = |minutes: &usize| self.x(60 * minutes) - left >= TICK_PITCH_MIN;
+        let step = [1, 2, 5, 10].into_iter().find(is_roomy).unwrap_or(15);
+        let tick = |minute: usize| {
+            let x = self.x(60 * minute);
+            text(if x + 20 > right { "end soft" } else { "soft" }, [x, y], SMALL, wording::minutes(minute))
+        };
+        (step..=self.length_s / 60).step_by(step).map(tick).collect()
+    }
+}
+
+/// Renders the history before the second `now`.
+pub fn render(frame: &Frame, history: &History, now: usize) -> Html {
+    let layout = frame.layout;
+    let axis = Axis { sides: layout.sides, length_s: now.max(AXIS_MIN_S) };
+    let [left, right] = layout.sides;
+    let tops = [layout.history_top, layout.history_top + ROW_PITCH];
+    let failures = history.failures(now).into_iter().map(|span| {
+        let tone = if span.value == Failures::Steady(0) { Tone::Wash } else { Tone::Red };
+        axis.band(&span, tops[0], tone, wording::failure_labels(&span))
+    });
+    let waits = history.activities(now).into_iter();
+    let waits = waits.map(|span| axis.band(&span, tops[1], Tone::Glow, wording::activity_labels(&span)));
+    let names = wording::HISTORY_ROWS.into_iter().zip(tops).filter(|_| !layout.is_narrow);
+    html! {
+        <g class="history-strip">
+            { rect([left, tops[0]], [right - left, ROW_HEIGHT], Tone::Well) }
+            <g>{ for names.map(|(name, top)| text("end soft", [left - 8, top + 12], SMALL, name)) }</g>
+            <g>{ for failures }</g>
+            <g>{ for waits }</g>
+            { axis.ticks(tops[1] + ROW_PITCH + 11) }
+        </g>
+    }
+}

@@ -1,0 +1,91 @@
+//! The picture: Ana and the cluster above, its control loop below, and the history at the bottom.
+
+mod cluster;
+mod controller;
+mod history_strip;
+mod layout;
+mod users;
+mod wording;
+
+use std::rc::Rc;
+
+use faultline_model::kubernetes::Action;
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use self::layout::{Layout, NARROW, Slots, WIDE};
+use super::control_loop::ControlLoop;
+use super::history::History;
+use super::presses::Press;
+use super::run::{Moment, Run};
+use super::settings::whole_seconds;
+use crate::lab_kit::editing::presses::{PressTarget, Presses};
+use crate::viz::sketch;
+
+/// Renderer for one run. Holds everything that does not depend on the playhead.
+pub struct Picture {
+    run: Rc<Run>,
+    layout: &'static Layout,
+    slots: Slots,
+    history: History,
+}
+
+/// What a page adds to the picture. The default is a still picture without controls.
+#[derive(Default)]
+pub struct Interaction {
+    pub presses: Presses<Press>,
+    /// Whether the desired number of pods can be changed.
+    pub offers_scaling: bool,
+    pub is_motion_reduced: bool,
+    pub is_playing: bool,
+}
+
+/// Everything that a part of the picture is drawn from.
+struct Frame<'a> {
+    run: &'a Run,
+    layout: &'static Layout,
+    moment: Moment<'a>,
+    control_loop: ControlLoop,
+    interaction: &'a Interaction,
+}
+
+impl Picture {
+    pub fn new(run: Rc<Run>, is_narrow: bool) -> Picture {
+        let layout = if is_narrow { &NARROW } else { &WIDE };
+        Picture { layout, slots: Slots::new(run.outcome()), history: History::new(&run), run }
+    }
+
+    pub fn render(&self, at: Tick, interaction: &Interaction) -> Html {
+        let (run, layout) = (&*self.run, self.layout);
+        let moment = run.moment_at(at);
+        let frame = Frame { run, layout, moment, control_loop: ControlLoop::at(run, moment), interaction };
+        let content = html! {
+            <g class="healing-picture">
+                { users::render(&frame) }
+                { cluster::render(&frame, &self.slots) }
+                { controller::render(&frame) }
+                { history_strip::render(&frame, &self.history, whole_seconds(at) as usize) }
+            </g>
+        };
+        let description = wording::describe(frame.control_loop, moment);
+        sketch::picture(sketch::size(layout.is_narrow), description, interaction.presses.are_offered(), content)
+    }
+}
+
+impl Frame<'_> {
+    /// Makes `content` a button for an action. The area that takes the press is given by its corner and its size.
+    fn button(&self, action: Action, label: String, [corner, size]: [[i32; 2]; 2], content: Html) -> Html {
+        let press = Press { action, pauses: self.interaction.is_motion_reduced };
+        self.interaction.presses.button(PressTarget { press, label, corner, size }, content)
+    }
+}
+
+/// Estimates the width of a label. The font's characters average just under half its size.
+fn text_width(label: &str, font_size: i32) -> i32 {
+    label.chars().count() as i32 * font_size * 47 / 100
+}
+
+/// Returns the first label that fits into `width`, or an empty one.
+fn first_fitting(labels: Vec<String>, font_size: i32, width: i32) -> String {
+    labels.into_iter().find(|label| text_width(label, font_size) <= width).unwrap_or_default()
+}

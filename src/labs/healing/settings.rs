@@ -198,7 +198,7 @@ mod tests {
     #[test]
     fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<HealingConfig>(
-            "busy=0&trouble=fire&nodes=11&start=1h&ready=maybe&scale=55&do=5s+off+A;6s+boil+B&colour=red",
+            "busy=0&trouble=fire&nodes=11&start=1h&ready=maybe&scale=55&do=5s off A;6s boil B&colour=red",
             expect![[r#"
 
             busy: expected a whole number from 10 to 100, not `0`; used 60 instead

@@ -16,6 +16,7 @@
 
 use std::collections::VecDeque;
 
+use super::FailureCount;
 pub use crate::deprecated::in_retry_storm_breaker::*;
 use crate::tick::Tick;
 
@@ -112,8 +113,13 @@ struct Bucket {
 impl CircuitBreaker {
     /// Creates a closed breaker.
     pub fn new(breaker: Breaker) -> CircuitBreaker {
+        CircuitBreaker::from_defaults(breaker.defaults())
+    }
+
+    /// Creates a closed breaker with any rules.
+    pub fn from_defaults(defaults: Defaults) -> CircuitBreaker {
         CircuitBreaker {
-            defaults: breaker.defaults(),
+            defaults,
             state: State::Closed,
             generation: 0,
             since: Tick::ZERO,
@@ -123,6 +129,11 @@ impl CircuitBreaker {
             calls: VecDeque::new(),
             buckets: VecDeque::new(),
         }
+    }
+
+    /// Returns the calls and failures that it has counted in its current state.
+    pub fn failure_count(&self) -> FailureCount {
+        FailureCount { n_calls: self.n_ended, n_failed: self.n_failed }
     }
 
     /// Asks to make a call. If it is admitted, returns the generation to pass to [`CircuitBreaker::record`].

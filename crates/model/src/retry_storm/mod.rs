@@ -11,18 +11,22 @@
 //!    earn.
 //! 5. All clients share one circuit breaker ([`breaker`]). It counts attempts, and calls that it rejects are not
 //!    retried.
-//! 6. An [`Incident`] affects the servers from `trouble_at` for `trouble_for`.
+//! 6. An [`Incident`] affects the servers from `trouble_at` for `trouble_for`. [`Options`] adds earlier ones.
+//! 7. A fallback changes what a failed client gets, and nothing else. It is never goodput.
 //!
 //! Individual messages say little about an overloaded service, so a run is a [`Job`](crate::job::Job) that records
 //! counts for every tenth of a second instead of a trace. The next event is the earliest of five candidates: an
 //! arrival, a timeout, a completion, a retry, and the end of the incident. Timeouts expire in the order of their
 //! attempts, so a FIFO queue holds them; only backoffs need a heap. The closed forms are in [`crate::maths::storm`].
+//! A [`RecordingJob`] also returns a [`Record`], from which a small run can be drawn request by request.
 //!
 //! Not modelled: network delays, chains of services, connection pools, and adaptive limits.
 
 pub mod breaker;
 pub mod contention;
+mod options;
 mod outcome;
+mod record;
 mod recovery;
 mod run;
 
@@ -30,8 +34,10 @@ use crate::tick::Tick;
 
 pub use crate::deprecated::in_retry_storm::*;
 pub use breaker::Breaker;
+pub use options::{Options, Outage};
 pub use outcome::{Event, EventKind, Recovery, SLOTS_IN_SECOND, ServiceOutcome, Slot};
-pub use run::ServiceJob;
+pub use record::{AttemptRecord, ClientRecord, FailureCount, Record, Reply};
+pub use run::{RecordingJob, ServiceJob};
 
 /// Number of first attempts whose earnings a retry budget can bank.
 pub const BUDGET_WINDOW: u32 = 1_000;

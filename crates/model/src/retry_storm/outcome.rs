@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::recovery::recovery;
-use super::{Incident, SLOT, Settings};
+use super::{Incident, Outage, SLOT, Settings};
 use crate::prng::{Fnv1a, base32_id};
 use crate::tick::Tick;
 
@@ -91,11 +91,13 @@ impl ServiceOutcome {
     }
 
     /// Derives the recovery time from the counts, and adds the incident and recovery events.
-    pub(super) fn finalise(&mut self, settings: &Settings) {
+    pub(super) fn finalise(&mut self, settings: &Settings, outages: &[Outage]) {
         self.recovery = recovery(settings, &self.slots);
-        if settings.trouble_for > Tick::ZERO {
-            self.insert_event(settings.trouble_at, EventKind::Trouble(settings.trouble));
-            self.insert_event(settings.incident_end(), EventKind::TroubleOver);
+        for (nth, Outage { incident, span }) in outages.iter().enumerate() {
+            self.insert_event(span.start, EventKind::Trouble(*incident));
+            if outages.get(nth + 1).is_none_or(|next| next.span.start > span.end) {
+                self.insert_event(span.end, EventKind::TroubleOver);
+            }
         }
         if let Recovery::After(after) = self.recovery {
             self.insert_event(settings.incident_end() + after, EventKind::Recovered);

@@ -8,8 +8,8 @@ use rand_xoshiro::rand_core::Rng;
 
 use super::breaker::{CircuitBreaker, State};
 use super::{
-    BASE_BACKOFF, BUDGET_WINDOW, Event, EventKind, Incident, QueueDiscipline, RetryBackoff, SLOT, ServiceOutcome,
-    Settings, Slot,
+    BASE_BACKOFF, BUDGET_WINDOW, Event, EventKind, Incident, Options, Outage, QueueDiscipline, Record, RetryBackoff,
+    SLOT, ServiceOutcome, Settings, Slot,
 };
 use crate::job::Job;
 use crate::maths::latency::{Latency, Leg};
@@ -20,6 +20,8 @@ use crate::tick::Tick;
 #[derive(Clone, Copy)]
 struct Attempt {
     sent: Tick,
+    /// The client's number, in order of arrival.
+    client: u32,
     /// Attempt number, from 1.
     nth: u8,
     state: AttemptState,
@@ -45,7 +47,10 @@ struct Task {
 /// A retry storm run as a resumable job. One unit of work is one event.
 pub struct ServiceJob {
     settings: Settings,
+    options: Options,
+    outages: Vec<Outage>,
     now: Tick,
+    n_clients: u32,
     next_arrival_at: Tick,
     /// Attempts whose timeout has not expired, numbered consecutively from `n_expired`.
     attempts: VecDeque<Attempt>,
@@ -58,8 +63,8 @@ pub struct ServiceJob {
     working: Vec<Task>,
     /// Earliest completion time in `working`. Cached, since there may be a hundred servers.
     done_at: Tick,
-    /// Pending retries: time and attempt number.
-    retries: BinaryHeap<Reverse<(Tick, u8)>>,
+    /// Pending retries: time, attempt number and client.
+    retries: BinaryHeap<Reverse<(Tick, u8, u32)>>,
     /// Balance of the retry budget, in hundredths of a retry.
     budget: u32,
     breaker: Option<CircuitBreaker>,
@@ -69,17 +74,26 @@ pub struct ServiceJob {
     /// Whether any client has given up.
     has_failure: bool,
     outcome: ServiceOutcome,
+    record: Record,
 }
 
 impl ServiceJob {
     pub fn new(settings: &Settings) -> ServiceJob {
+        ServiceJob::with_options(settings, &Options::default())
+    }
+
+    /// Like [`ServiceJob::new`], with optional inputs.
+    pub fn with_options(settings: &Settings, options: &Options) -> ServiceJob {
         let mean = |per_s: u32| Tick(Tick::SECOND.0 / u64::from(per_s));
         let distribution =
             |is_random, mean| if is_random { Latency::Exponential { mean } } else { Latency::Constant(mean) };
         let work = Tick(mean(settings.capacity_per_s).0 * u64::from(settings.n_servers));
         let mut run = ServiceJob {
             settings: *settings,
+            options: options.clone(),
+            outages: options.outages(settings),
             now: Tick::ZERO,
+            n_clients: 0,
             next_arrival_at: Tick::ZERO,
             attempts: VecDeque::new(),
             n_expired: 0,
@@ -89,7 +103,7 @@ impl ServiceJob {
             done_at: Tick(u64::MAX),
             retries: BinaryHeap::new(),
             budget: 0,
-            breaker: settings.breaker.map(CircuitBreaker::new),
+            breaker: options.breaker_rules(settings).map(CircuitBreaker::from_defaults),
             arrivals: (
                 distribution(settings.is_random, mean(settings.asked_per_s)),
                 stream(settings.seed, "callers", ""),
@@ -98,6 +112,7 @@ impl ServiceJob {
             rng: stream(settings.seed, "luck", ""),
             has_failure: false,
             outcome: ServiceOutcome::new(settings),
+            record: Record::default(),
         };
         run.next_arrival_at = run.sample_next_arrival();
         run
@@ -112,10 +127,9 @@ impl ServiceJob {
     fn step(&mut self) -> bool {
         let done = self.done_at;
         let timed_out = self.attempts.front().map_or(Tick(u64::MAX), |front| front.sent + self.settings.timeout);
-        let retry_at = self.retries.peek().map_or(Tick(u64::MAX), |Reverse((at, _))| *at);
+        let retry_at = self.retries.peek().map_or(Tick(u64::MAX), |Reverse((at, ..))| *at);
         // Stalled servers must resume when the incident ends.
-        let incident_end =
-            if self.now < self.settings.incident_end() { self.settings.incident_end() } else { Tick(u64::MAX) };
+        let incident_end = self.next_outage().map_or(Tick(u64::MAX), |outage| outage.span.end);
         let next = done.min(timed_out).min(retry_at).min(incident_end).min(self.next_arrival_at);
         if next > self.settings.end {
             self.record_queue_until(self.settings.end);
@@ -128,18 +142,27 @@ impl ServiceJob {
         } else if next == timed_out {
             self.time_out();
         } else if next == retry_at {
-            if let Some(Reverse((_, nth))) = self.retries.pop() {
-                self.send(nth);
+            if let Some(Reverse((_, nth, client))) = self.retries.pop() {
+                self.send(client, nth);
             }
         } else if next == self.next_arrival_at {
-            self.next_arrival_at = self.sample_next_arrival();
-            self.slot().n_asked += 1;
-            let earned = u32::from(self.settings.budget_percent.unwrap_or_default());
-            self.budget = (self.budget + earned).min(earned * BUDGET_WINDOW);
-            self.send(1);
+            self.arrive();
         }
         self.dispatch();
         true
+    }
+
+    /// Admits a new client, which sends its first attempt.
+    fn arrive(&mut self) {
+        self.next_arrival_at = self.sample_next_arrival();
+        self.slot().n_asked += 1;
+        let earned = u32::from(self.settings.budget_percent.unwrap_or_default());
+        self.budget = (self.budget + earned).min(earned * BUDGET_WINDOW);
+        if self.options.records_requests {
+            self.record.add_client(self.now);
+        }
+        self.n_clients += 1;
+        self.send(self.n_clients - 1, 1);
     }
 
     fn slot(&mut self) -> &mut Slot {
@@ -162,16 +185,20 @@ impl ServiceJob {
         }
     }
 
+    /// Returns the first outage that has not ended.
+    fn next_outage(&self) -> Option<&Outage> {
+        self.outages.iter().find(|outage| self.now < outage.span.end)
+    }
+
     fn active_incident(&self) -> Option<Incident> {
-        let is_active = self.now >= self.settings.trouble_at && self.now < self.settings.incident_end();
-        is_active.then_some(self.settings.trouble)
+        self.next_outage().filter(|outage| outage.span.start <= self.now).map(|outage| outage.incident)
     }
 
     /// Sends a client's `nth` attempt.
-    fn send(&mut self, nth: u8) {
+    fn send(&mut self, client: u32, nth: u8) {
         let Some(generation) = self.ask_breaker() else {
             self.slot().n_cut_off += 1;
-            return self.record_failure(self.now);
+            return self.record_failure(client, self.now);
         };
         self.slot().n_sent += 1;
         let is_broken = match self.active_incident() {
@@ -183,8 +210,11 @@ impl ServiceJob {
             && !(self.queue.is_empty() && self.has_idle());
         let state = if is_broken || is_full { AttemptState::Done } else { AttemptState::Queued };
         let number = self.n_expired + self.attempts.len() as u32;
-        let sent = Attempt { sent: self.now, nth, state, generation };
+        let sent = Attempt { sent: self.now, client, nth, state, generation };
         self.attempts.push_back(sent);
+        if self.options.records_requests {
+            self.record.add_attempt(self.now, nth > 1);
+        }
         match state {
             AttemptState::Queued => {
                 self.queue.push_back(number);
@@ -192,6 +222,7 @@ impl ServiceJob {
             }
             _ => {
                 self.slot().n_refused += 1;
+                self.record.handle(number, self.now, self.now);
                 self.fail(sent);
             }
         }
@@ -209,6 +240,7 @@ impl ServiceJob {
         let before = breaker.state;
         let result = act(breaker);
         let after = breaker.state;
+        self.record.count_failures(self.now, breaker.failure_count());
         if before != after {
             let kind = match after {
                 State::Closed => EventKind::Closed,
@@ -221,7 +253,7 @@ impl ServiceJob {
     }
 
     /// Handles a failed attempt: the client retries or gives up.
-    fn fail(&mut self, Attempt { sent, nth, generation, .. }: Attempt) {
+    fn fail(&mut self, Attempt { sent, client, nth, generation, .. }: Attempt) {
         let now = self.now;
         self.with_breaker(|breaker| breaker.record(now, generation, true));
         let is_allowed = match self.settings.budget_percent {
@@ -229,18 +261,18 @@ impl ServiceJob {
             Some(_) => self.budget >= 100,
         };
         if nth >= self.settings.n_tries || !is_allowed {
-            return self.record_failure(sent);
+            return self.record_failure(client, sent);
         }
         if self.settings.budget_percent.is_some() {
             self.budget -= 100;
         }
         let longest = BASE_BACKOFF.0 << (nth - 1);
         match self.settings.pause {
-            RetryBackoff::None => self.send(nth + 1),
-            RetryBackoff::Doubling => self.retries.push(Reverse((now + Tick(longest), nth + 1))),
+            RetryBackoff::None => self.send(client, nth + 1),
+            RetryBackoff::Doubling => self.retries.push(Reverse((now + Tick(longest), nth + 1, client))),
             RetryBackoff::Jitter => {
                 let delay = self.rng.next_u64() % longest;
-                self.retries.push(Reverse((now + Tick(delay), nth + 1)));
+                self.retries.push(Reverse((now + Tick(delay), nth + 1, client)));
             }
         }
     }
@@ -254,15 +286,17 @@ impl ServiceJob {
             AttemptState::Queued => self.n_alive -= 1,
             AttemptState::InService => {}
         }
+        self.record.time_out(attempt.client);
         self.fail(attempt);
     }
 
     /// Records that a client has given up after its last attempt, sent at `sent`.
-    fn record_failure(&mut self, sent: Tick) {
+    fn record_failure(&mut self, client: u32, sent: Tick) {
         if !std::mem::replace(&mut self.has_failure, true) {
             self.outcome.events.push(Event { at: self.now, what: EventKind::FirstFailure });
         }
         self.slot_at(sent).n_failed += 1;
+        self.record.give_up(client, self.now, self.options.has_fallback(self.now));
     }
 
     /// Returns the attempt with this number, unless its timeout has expired.
@@ -279,7 +313,8 @@ impl ServiceJob {
         let now = self.now;
         let Some(answered) = self.live_attempt(number) else { return };
         answered.state = AttemptState::Done;
-        let generation = answered.generation;
+        let Attempt { client, generation, .. } = *answered;
+        self.record.answer(client, now);
         self.slot().n_answered += 1;
         self.with_breaker(|breaker| breaker.record(now, generation, false));
     }
@@ -303,6 +338,7 @@ impl ServiceJob {
             });
             self.n_alive -= u32::from(until.is_some());
             if until.is_none() && self.settings.drops_expired {
+                self.record.handle(number, self.now, self.now);
                 continue;
             }
             let (work, rng) = &mut self.service_times;
@@ -311,6 +347,7 @@ impl ServiceJob {
                 work = work + work;
             }
             let end = self.now + work;
+            self.record.handle(number, self.now, end);
             self.working.push(Task { until: end, number });
             self.done_at = self.done_at.min(end);
             let slot = self.slot();
@@ -328,7 +365,7 @@ impl Job for ServiceJob {
     fn advance(&mut self, units: u32) -> Option<ServiceOutcome> {
         for _ in 0..units.max(1) {
             if !self.step() {
-                self.outcome.finalise(&self.settings);
+                self.outcome.finalise(&self.settings, &self.outages);
                 return Some(std::mem::replace(&mut self.outcome, ServiceOutcome::new(&Settings::DEFAULT)));
             }
         }
@@ -337,5 +374,27 @@ impl Job for ServiceJob {
 
     fn done_permille(&self) -> u16 {
         (self.now.0 * 1_000 / self.settings.end.0.max(1)) as u16
+    }
+}
+
+/// A [`ServiceJob`] that also returns the run's [`Record`].
+pub struct RecordingJob(ServiceJob);
+
+impl RecordingJob {
+    pub fn new(settings: &Settings, options: &Options) -> RecordingJob {
+        RecordingJob(ServiceJob::with_options(settings, options))
+    }
+}
+
+impl Job for RecordingJob {
+    type Output = (ServiceOutcome, Record);
+
+    fn advance(&mut self, units: u32) -> Option<Self::Output> {
+        let outcome = self.0.advance(units)?;
+        Some((outcome, std::mem::take(&mut self.0.record)))
+    }
+
+    fn done_permille(&self) -> u16 {
+        self.0.done_permille()
     }
 }

@@ -1,7 +1,7 @@
 //! Invariant tests of the retry storm simulation, and tests of the circuit breakers' published behaviour. Comparisons
 //! with formulae are in `maths::storm`.
 
-use super::breaker::{CircuitBreaker, State};
+use super::breaker::{CircuitBreaker, Defaults, State, Window};
 use super::*;
 use crate::job::{self, Job};
 use crate::prng::stream;
@@ -83,6 +83,100 @@ fn events_are_in_chronological_order() {
     assert_eq!(sentences.last().map(String::as_str), Some("people get answers again"), "{sentences:#?}");
     assert!(outcome.events.is_sorted_by_key(|event| event.at));
     assert!(outcome.events.iter().any(|event| event.what == EventKind::HalfOpen));
+}
+
+fn ms(ms: u64) -> Tick {
+    Tick(ms * 1_000)
+}
+
+/// A client arrives every 250 ms and needs 200 ms of work. The server stalls from 2 s to 6 s.
+const SMALL: Settings = Settings {
+    asked_per_s: 4,
+    capacity_per_s: 5,
+    is_random: false,
+    is_work_random: false,
+    trouble_at: Tick(2_000_000),
+    trouble_for: Tick(4_000_000),
+    end: Tick(15_000_000),
+    ..Settings::DEFAULT
+};
+
+fn recording() -> Options {
+    Options { records_requests: true, ..Options::default() }
+}
+
+fn n_queued(record: &Record, at: Tick) -> u32 {
+    record.attempts.iter().filter(|attempt| attempt.is_queued(at)).count() as u32
+}
+
+#[test]
+fn a_lull_in_failures_under_a_light_load_is_no_recovery() {
+    for seed in 1..=50 {
+        let settings = Settings { is_random: true, is_work_random: true, end: Tick(120_000_000), seed, ..SMALL };
+        let (outcome, record) = job::run(RecordingJob::new(&settings, &recording()));
+        let Recovery::After(after) = outcome.recovery else { continue };
+        let later = record.clients.iter().filter(|client| client.arrived >= settings.incident_end() + after);
+        let replies: Vec<Reply> = later.filter_map(|client| Some(client.ended?.1)).collect();
+        let n_answered = replies.iter().filter(|reply| **reply == Reply::Answered).count();
+        assert!(2 * n_answered > replies.len(), "seed {seed}: {n_answered} of {} answered", replies.len());
+    }
+}
+
+#[test]
+fn the_record_agrees_with_the_counts_and_does_not_change_them() {
+    for settings in samples() {
+        let settings = Settings { asked_per_s: 8, capacity_per_s: 10, ..settings };
+        let (outcome, record) = job::run(RecordingJob::new(&settings, &recording()));
+        assert_eq!(outcome, job::run(ServiceJob::new(&settings)));
+        let replies: Vec<Reply> = record.clients.iter().filter_map(|client| Some(client.ended?.1)).collect();
+        let n_answered = replies.iter().filter(|reply| **reply == Reply::Answered).count();
+        let counted = [record.clients.len(), record.attempts.len(), n_answered, replies.len() - n_answered];
+        let counters: [fn(&Slot) -> u32; 4] = [|it| it.n_asked, |it| it.n_sent, |it| it.n_answered, |it| it.n_failed];
+        assert_eq!(counted.map(|n| n as u64), counters.map(|count| outcome.sum(count)), "{settings:?}");
+        for (nth, slot) in (1..).zip(&outcome.slots) {
+            assert_eq!(n_queued(&record, Tick(nth * SLOT.0 - 1)), slot.n_waiting, "{settings:?}, slot {nth}");
+        }
+    }
+}
+
+/// Worked out by hand. Attempts time out every 250 ms from 3 s, so the fifth does at 4 s. By then, eight first attempts
+/// and four retries are queued. They take 2.4 s from 6 s. The client at 9 s makes the trial call.
+#[test]
+fn a_tuned_breaker_opens_after_five_failures_and_its_trial_closes_it() {
+    let rules = Defaults { window: Window::Row, failed_percent: 100, n_min: 5, open_for: ms(5_000), n_trials: 1 };
+    let settings = Settings { breaker: Some(Breaker::Gobreaker), ..SMALL };
+    let (outcome, record) = job::run(RecordingJob::new(&settings, &Options { breaker: Some(rules), ..recording() }));
+    let time_of = |kind| outcome.events.iter().find(|event| event.what == kind).map(|event| event.at);
+    let changes = [EventKind::Opened, EventKind::HalfOpen, EventKind::Closed].map(time_of);
+    assert_eq!(changes, [4_000, 9_000, 9_200].map(|at| Some(ms(at))));
+    assert_eq!([2_900, 3_000, 3_600, 3_900].map(|at| record.failure_count(ms(at)).n_failed), [0, 1, 3, 4]);
+    assert_eq!([4_000, 5_900, 8_100, 8_200].map(|at| n_queued(&record, ms(at))), [12, 12, 1, 0]);
+    let end_of = |arrived| record.clients.iter().find(|client| client.arrived == ms(arrived))?.ended;
+    assert_eq!(end_of(3_750), Some((ms(4_750), Reply::TimedOut)));
+    assert_eq!(end_of(4_000), Some((ms(4_000), Reply::FailedFast)));
+    assert_eq!(end_of(9_000), Some((ms(9_200), Reply::Answered)));
+}
+
+#[test]
+fn a_fallback_relabels_failures_and_is_no_goodput() {
+    let options = Options { fallback: Vec::from([ms(5_000)..ms(7_000)]), ..recording() };
+    let (outcome, record) = job::run(RecordingJob::new(&SMALL, &options));
+    assert_eq!(outcome, job::run(ServiceJob::new(&SMALL)));
+    // Four clients give up each second.
+    let n_relabelled = record.clients.iter().filter(|client| matches!(client.ended, Some((_, Reply::Fallback))));
+    assert_eq!((record.n_fallbacks, n_relabelled.count()), (8, 8));
+}
+
+#[test]
+fn an_earlier_outage_acts_like_the_incident() {
+    let later = Settings { trouble_at: ms(12_000), trouble_for: ms(1_000), ..SMALL };
+    let earlier = Outage::new(Incident::Stopped, ms(2_000)..ms(6_000));
+    let options = Options { earlier_outages: vec![earlier], ..Options::default() };
+    let both = job::run(ServiceJob::with_options(&later, &options));
+    assert_eq!(both.slots[..120], job::run(ServiceJob::new(&SMALL)).slots[..120]);
+    assert!(both.slots[120..130].iter().all(|slot| slot.worked == Tick::ZERO));
+    let ends = both.events.iter().filter(|event| event.what == EventKind::TroubleOver);
+    assert_eq!(ends.map(|event| event.at).collect::<Vec<_>>(), [ms(6_000), ms(13_000)]);
 }
 
 /// Returns when a breaker opens, given one call every `gap` whose failures `fails` decides.

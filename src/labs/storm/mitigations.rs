@@ -3,15 +3,15 @@
 
 use faultline_model::job::Job;
 use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::storm::conclusive_end;
+use faultline_model::maths::storm::{ClosedForm, conclusive_end};
 use faultline_model::retry_storm::contention::{BackoffStrategy, Effort, update};
 use faultline_model::retry_storm::{Breaker, QueueDiscipline, Recovery, RetryBackoff, ServiceJob, Settings};
-use faultline_model::tick::Tick;
+
+use super::run::Inputs;
+use super::settings::{RUN_MAX, StormConfig};
 
 /// Number of runs per mitigation or backoff strategy.
 const N_RUNS: u32 = 10;
-/// Maximum length of a run in this lab.
-const RUN_LENGTH_MAX: Tick = Tick(900 * Tick::SECOND.0);
 
 /// A change of settings that may end a retry storm.
 pub struct Mitigation {
@@ -33,8 +33,8 @@ pub const MITIGATIONS: [Mitigation; 9] = [
 ];
 
 impl Mitigation {
-    /// Returns the settings with only this mitigation enabled, and a run long enough to show its effect.
-    pub fn apply_alone(&self, base: &Settings) -> Settings {
+    /// Returns the configuration with only this mitigation enabled, and a run long enough to show its effect.
+    pub fn apply_alone(&self, base: &StormConfig) -> StormConfig {
         let mut settings = Settings {
             pause: RetryBackoff::None,
             budget_percent: None,
@@ -42,10 +42,12 @@ impl Mitigation {
             order: QueueDiscipline::OldestFirst,
             drops_expired: false,
             breaker: None,
-            ..*base
+            ..base.run
         };
         (self.apply)(&mut settings);
-        Settings { end: conclusive_end(&settings).min(RUN_LENGTH_MAX), ..settings }
+        let mut config = StormConfig { run: settings, breaker_rules: None, at: None, ..base.clone() };
+        config.run.end = conclusive_end(&Inputs::new(&config).settings).min(RUN_MAX);
+        config
     }
 }
 
@@ -53,6 +55,7 @@ impl Mitigation {
 #[derive(Debug, Clone, PartialEq)]
 pub struct TrialResult {
     pub settings: Settings,
+    pub formula: Option<ClosedForm>,
     pub n_runs: u32,
     /// Number of runs in which the service recovered.
     pub n_recovered: u32,
@@ -70,7 +73,7 @@ impl TrialResult {
 
 /// Resumable job that tries all [`MITIGATIONS`].
 pub struct TrialsJob {
-    base: Settings,
+    base: StormConfig,
     results: Vec<TrialResult>,
     /// Number of finished runs with the current mitigation. `after_s` has their recovery times in seconds.
     n_done: u32,
@@ -79,13 +82,14 @@ pub struct TrialsJob {
 }
 
 impl TrialsJob {
-    pub fn new(base: &Settings) -> TrialsJob {
-        TrialsJob { base: *base, results: Vec::new(), n_done: 0, after_s: Vec::new(), run: None }
+    pub fn new(base: &StormConfig) -> TrialsJob {
+        TrialsJob { base: base.clone(), results: Vec::new(), n_done: 0, after_s: Vec::new(), run: None }
     }
 
-    fn settings(&self) -> Settings {
-        let seed = self.base.seed.wrapping_add(self.n_done.into());
-        MITIGATIONS[self.results.len()].apply_alone(&Settings { seed, ..self.base })
+    fn inputs(&self) -> Inputs {
+        let mut config = MITIGATIONS[self.results.len()].apply_alone(&self.base);
+        config.run.seed = config.run.seed.wrapping_add(self.n_done.into());
+        Inputs::new(&config)
     }
 }
 
@@ -93,8 +97,10 @@ impl Job for TrialsJob {
     type Output = Vec<TrialResult>;
 
     fn advance(&mut self, units: u32) -> Option<Vec<TrialResult>> {
-        let settings = self.settings();
-        let outcome = self.run.get_or_insert_with(|| ServiceJob::new(&settings)).advance(units)?;
+        let inputs = self.inputs();
+        let settings = inputs.settings;
+        let outcome =
+            self.run.get_or_insert_with(|| ServiceJob::with_options(&settings, &inputs.options)).advance(units)?;
         self.run = None;
         self.n_done += 1;
         match outcome.goodput_recovery(&settings) {
@@ -108,6 +114,7 @@ impl Job for TrialsJob {
         let after_s = std::mem::take(&mut self.after_s);
         let result = TrialResult {
             settings,
+            formula: inputs.closed_form(),
             n_runs: std::mem::take(&mut self.n_done),
             n_recovered: after_s.len() as u32,
             recovery_time: Mean::from_samples(after_s.into_iter()),
@@ -138,12 +145,13 @@ pub fn contention_results() -> [(BackoffStrategy, [Option<Mean>; 2]); 4] {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::page_state::scene::parse;
     use faultline_model::job;
 
     #[test]
     fn a_bounded_queue_always_recovers_and_jitter_never_does() {
         // Any mitigation in the base settings is removed first.
-        let results = job::run(TrialsJob::new(&Settings { queue_max: Some(30), ..Settings::DEFAULT }));
+        let results = job::run(TrialsJob::new(&parse("queue=30&breaker=simple")));
         let n_recovered = |name: &str| {
             let at = MITIGATIONS.iter().position(|mitigation| mitigation.name == name).expect("a mitigation");
             results[at].n_recovered

@@ -2,17 +2,20 @@
 //! triggered them has ended. It compares mitigations: load shedding, LIFO queues, dropping expired requests, circuit
 //! breakers, retry budgets and exponential backoff with jitter.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs the model and builds the playback index.
-//! `view_model` computes what is drawn, `strings` holds the UI strings, `challenge` checks goals and `mitigations`
-//! tries each mitigation in turn. The rest is Yew: `view` (the page), `svg` and the lazy-loaded `tabs`.
+//! `settings` and `presses` map the configuration to the query string, and `run` runs the model. `view_model` computes
+//! one instant and `curves` the chart of a large run. `strings` holds the UI strings, `challenge` checks goals and
+//! `mitigations` tries each mitigation in turn. The rest is Yew: `view` (the page), `picture` and the lazy-loaded `tabs`.
 
 mod caption;
 mod challenge;
+mod curves;
+mod geometry;
 mod mitigations;
+mod picture;
+mod presses;
 mod run;
 mod settings;
 mod strings;
-mod svg;
 mod tabs;
 mod theory;
 mod view;
@@ -26,6 +29,8 @@ use settings::StormConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::STORM;
+
+pub use presses::Press;
 
 pub type Spec = StormConfig;
 
@@ -54,7 +59,7 @@ impl LabSpec for StormConfig {
     }
 
     fn summary(&self) -> RunSummary {
-        let outcome = run::outcome(&self.run);
-        RunSummary { text: strings::report(&self.run, &outcome), fingerprint: outcome.fingerprint() }
+        let run = run::simulate(self);
+        RunSummary { text: strings::report(&run), fingerprint: run.outcome.fingerprint() }
     }
 }

@@ -1,9 +1,12 @@
 //! Settings of the retry storm lab and their query-string encoding.
 
+use faultline_model::retry_storm::breaker::{Defaults, Window};
 use faultline_model::retry_storm::{Breaker, Incident, QueueDiscipline, RetryBackoff, Settings};
 use faultline_model::tick::Tick;
 
+use super::presses::{PressList, TimedPress};
 use super::strings;
+use crate::lab_kit::page_state::FAULTS_KEY;
 use crate::lab_kit::settings::service_inputs::{
     NumberInput, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms,
 };
@@ -22,6 +25,23 @@ const SERVERS_MAX: u8 = 100;
 const INITIAL_SERVICE_TIME: Tick = from_ms(40);
 
 const TRIES_MAX: u8 = 4;
+const RUN_MAX_S: u16 = 900;
+/// Maximum length of a run.
+pub const RUN_MAX: Tick = Tick(RUN_MAX_S as u64 * Tick::SECOND.0);
+
+/// The circuit breakers on offer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BreakerChoice {
+    Off,
+    /// A breaker with `SIMPLE_RULES`.
+    Simple,
+    /// A breaker with a library's default settings.
+    Library(Breaker),
+}
+
+/// Rules that suit a small run. The libraries' defaults need far more calls, or stay open for a minute.
+const SIMPLE_RULES: Defaults =
+    Defaults { window: Window::Row, failed_percent: 100, n_min: 5, open_for: Tick(5 * Tick::SECOND.0), n_trials: 1 };
 
 /// Backoff strategies with their names in the query string.
 const BACKOFFS: Choices<RetryBackoff> =
@@ -49,25 +69,31 @@ pub const QUEUES: Choices<Option<u32>> = &[
 ];
 pub const DISCIPLINES: Choices<QueueDiscipline> =
     &[("oldest", QueueDiscipline::OldestFirst), ("newest", QueueDiscipline::NewestFirst)];
-pub const BREAKERS: Choices<Option<Breaker>> = &[
-    ("off", None),
-    ("resilience4j", Some(Breaker::Resilience4j)),
-    ("polly", Some(Breaker::Polly)),
-    ("hystrix", Some(Breaker::Hystrix)),
-    ("gobreaker", Some(Breaker::Gobreaker)),
+const BREAKERS: Choices<BreakerChoice> = &[
+    ("off", BreakerChoice::Off),
+    ("simple", BreakerChoice::Simple),
+    ("resilience4j", BreakerChoice::Library(Breaker::Resilience4j)),
+    ("polly", BreakerChoice::Library(Breaker::Polly)),
+    ("hystrix", BreakerChoice::Library(Breaker::Hystrix)),
+    ("gobreaker", BreakerChoice::Library(Breaker::Gobreaker)),
 ];
 const INCIDENTS: Choices<Incident> =
     &[("stop", Incident::Stopped), ("slow", Incident::Slow), ("shard", Incident::Shard), ("down", Incident::Down)];
 
 // Slider stops.
 const LOADS: &[u32] = &[
-    1, 2, 5, 10, 20, 50, 100, 120, 140, 145, 155, 170, 200, 220, 240, 260, 280, 290, 300, 350, 400, 600, 1_000, 2_000,
+    1, 2, 4, 5, 10, 20, 50, 100, 120, 140, 145, 155, 170, 200, 220, 240, 260, 280, 290, 300, 350, 400, 600, 1_000,
+    2_000,
 ];
-const CAPACITIES: &[u32] = &[10, 50, 100, 200, 300, 400, 500, 600, 800, 1_000, 2_000];
+const CAPACITIES: &[u32] = &[5, 10, 50, 100, 200, 300, 400, 500, 600, 800, 1_000, 2_000];
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct StormConfig {
     pub run: Settings,
+    /// Rules that replace the defaults of the run's circuit breaker.
+    pub breaker_rules: Option<Defaults>,
+    /// The presses in the picture, in order of time.
+    pub presses: Vec<TimedPress>,
     /// Mean service time, if the user entered their own figures. The capacity is then derived from it.
     pub service_time: Option<Tick>,
     /// Initial playhead position. `None` means the end of the run.
@@ -78,7 +104,14 @@ pub struct StormConfig {
 
 impl Default for StormConfig {
     fn default() -> Self {
-        StormConfig { run: Settings::DEFAULT, service_time: None, at: None, trace: None }
+        StormConfig {
+            run: Settings::DEFAULT,
+            breaker_rules: None,
+            presses: Vec::new(),
+            service_time: None,
+            at: None,
+            trace: None,
+        }
     }
 }
 
@@ -98,6 +131,20 @@ impl StormConfig {
     }
 }
 
+const BREAKER: Lens<StormConfig, BreakerChoice> = Lens {
+    get: |config| match (config.run.breaker, config.breaker_rules) {
+        (None, _) => BreakerChoice::Off,
+        (Some(_), Some(_)) => BreakerChoice::Simple,
+        (Some(library), None) => BreakerChoice::Library(library),
+    },
+    set: |config, choice| {
+        (config.run.breaker, config.breaker_rules) = match choice {
+            BreakerChoice::Off => (None, None),
+            BreakerChoice::Simple => (Some(Breaker::Gobreaker), Some(SIMPLE_RULES)),
+            BreakerChoice::Library(library) => (Some(library), None),
+        };
+    },
+};
 const CAPACITY: Lens<StormConfig, u32> = Lens {
     get: |config| {
         if config.service_time.is_some() { Settings::DEFAULT.capacity_per_s } else { config.run.capacity_per_s }
@@ -164,7 +211,7 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
         config.set_service_time(Some(INITIAL_SERVICE_TIME));
     },
     result: |config| strings::derived_metrics(&config.run, config.service_time.unwrap_or(INITIAL_SERVICE_TIME)),
-    replaces: &["load"],
+    replaces: &["load", "tries"],
     extra_keys: &[],
 };
 
@@ -206,11 +253,7 @@ impl Config for StormConfig {
             &ChoiceSetting { lens: lens!(run.order), choices: DISCIPLINES, name: strings::discipline },
         ),
         row("forget", strings::DROP_EXPIRED, &BoolSetting { lens: lens!(run.drops_expired), is_inverted: false }),
-        row(
-            "breaker",
-            strings::BREAKER,
-            &ChoiceSetting { lens: lens!(run.breaker), choices: BREAKERS, name: strings::breaker },
-        ),
+        row("breaker", strings::BREAKER, &ChoiceSetting { lens: BREAKER, choices: BREAKERS, name: strings::breaker }),
         row(
             "capacity",
             strings::CAPACITY,
@@ -246,10 +289,15 @@ impl Config for StormConfig {
             &Seconds { lens: lens!(run.trouble_at), min: Tick::ZERO, max_s: 60, is_typed: false },
         )
         .advanced("trouble-settings"),
-        row("run", strings::RUN, &Seconds { lens: lens!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false })
-            .advanced("trouble-settings"),
+        row(
+            "run",
+            strings::RUN,
+            &Seconds { lens: lens!(run.end), min: Tick(10_000_000), max_s: RUN_MAX_S, is_typed: false },
+        )
+        .advanced("trouble-settings"),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }).advanced("trouble-settings"),
-        state_row("at", &Seconds { lens: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
+        row(FAULTS_KEY, strings::PRESSES, &PressList),
+        state_row("at", &Seconds { lens: AT, min: Tick::ZERO, max_s: RUN_MAX_S, is_typed: false }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
@@ -337,9 +385,9 @@ mod tests {
             load: expected a whole number from 1 to 2000, not `0`; used 280 instead
             tries: expected a number from 1 to 4, not `9`; used 2 instead
             queue: expected endless, 10000, 1000, 300, 100, 30, 10, 1, not `7`; used endless instead
-            breaker: expected off, resilience4j, polly, hystrix, gobreaker, not `fuse`; used off instead
+            breaker: expected off, simple, resilience4j, polly, hystrix, gobreaker, not `fuse`; used off instead
             for: expected a duration from 0s to 1m, not `2min`; used 10s instead
-            colour: this page has no such setting and ignored it; it knows load, random, timeout, tries, pause, budget, queue, order, forget, breaker, capacity, servers, work, vary, trouble, for, from, run, seed, at, trace"#]],
+            colour: this page has no such setting and ignored it; it knows load, random, timeout, tries, pause, budget, queue, order, forget, breaker, capacity, servers, work, vary, trouble, for, from, run, seed, do, at, trace"#]],
         );
     }
 }

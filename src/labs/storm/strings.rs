@@ -3,15 +3,17 @@
 use faultline_model::maths::capacity::{Fleet, Service};
 use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::storm::{self, ClosedForm};
+use faultline_model::retry_storm::breaker::{Defaults, State};
 use faultline_model::retry_storm::contention::BackoffStrategy;
 use faultline_model::retry_storm::{
-    Breaker, EventKind, Incident, QueueDiscipline, Recovery, RetryBackoff, SLOT, ServiceOutcome, Settings, Slot,
+    Breaker, EventKind, FailureCount, Incident, QueueDiscipline, Recovery, RetryBackoff, SLOT, Settings,
 };
 use faultline_model::tick::Tick;
 
 use super::mitigations::TrialResult;
-use super::run::{events, recovers_by_chance, sheds_when_healthy, times_out_when_healthy};
-use super::view_model::ServerState;
+use super::run::Run;
+use super::settings::BreakerChoice;
+use super::view_model::{BreakerView, ServerState, Snapshot, UserResult, sum_last_second};
 use crate::lab_kit::guide::challenges::ConditionText;
 use crate::lab_kit::settings::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{
@@ -23,14 +25,14 @@ use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 pub const LOAD: &str = "Load: new requests per second";
 pub const RANDOM: &str = "Requests arrive at random times";
 pub const TIMEOUT: &str = "Client timeout";
-pub const TRIES: &str = "Attempts, including the first";
+pub const TRIES: &str = "Attempts per request";
 pub const BACKOFF: &str = "Back-off: the pause before a retry";
 pub const BUDGET: &str = "Retry budget: retries per 100 requests";
 pub const BUDGET_HINT: &str = "Clients stop retrying once the budget is used up.";
 pub const QUEUE: &str = "Queue limit (load shedding)";
 pub const DISCIPLINE: &str = "Which request is served next";
 pub const DROP_EXPIRED: &str = "Drop requests that have timed out";
-pub const BREAKER: &str = "Circuit breaker, with its default settings";
+pub const BREAKER: &str = "Circuit breaker";
 pub const CAPACITY: &str = "Capacity: requests per second";
 pub const SERVERS: &str = "Servers";
 pub const SERVICE_TIME: &str = "Service time";
@@ -40,6 +42,7 @@ pub const DURATION: &str = "Incident duration";
 pub const START: &str = "Start of the incident";
 pub const RUN: &str = "Length of the run";
 pub const SEED: &str = "Seed";
+pub const PRESSES: &str = "Presses in the picture";
 
 pub const CALLERS: &str = "Clients";
 pub const SERVICE: &str = "Service";
@@ -49,25 +52,46 @@ pub const STOPPED: &str = "Stopped. The picture still shows the previous setting
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
-// Labels in the visualisation.
+pub const TOO_MANY_PRESSES: &str = " This run has as many presses as it can hold. Undo one, or start again.";
+pub const RUN_AT_LIMIT: &str = " The run cannot get any longer. To press the server, move the time slider back.";
+
+// Labels in the picture. `\n` breaks a line.
+pub const ANA: &str = "Ana";
+pub const SERVER: &str = "Server";
+pub const SERVER_RUNNING: &str = "running";
+pub const WASTED: &str = "wasted work";
+pub const STALL_SERVER: &str = "Stall the server";
+pub const RESUME_SERVER: &str = "Resume the server";
+pub const REPAIR_SERVER: &str = "Repair the server";
+pub const BREAKER_LANE: &str = "Breaker";
+pub const FAILURES: &str = "failures";
+pub const FAIL_FAST: &str = "fail fast";
+pub const ADD_FALLBACK: &str = "Add a fallback";
+pub const REMOVE_FALLBACK: &str = "Remove the fallback";
+pub const ADD_FALLBACK_CHIP: &str = "Add a\nfallback";
+pub const FALLBACK_CHIP: &str = "Fallback:\nbest sellers";
+pub const STRIP_TITLE: &str = "What each\nuser got";
+pub const STRIP_TITLE_NARROW: &str = "Users";
+
+// Labels in the chart.
 pub const PER_SECOND: &str = "Requests per second";
+pub const PER_SECOND_NARROW: &str = "Requests/s";
 pub const IN_TIME: &str = "goodput";
-pub const OUTAGE: &str = "outage";
-pub const DEGRADED: &str = "incident";
-pub const SENT: &str = "with retries";
+pub const SENT: &str = "all attempts";
+pub const CAPACITY_LINE: &str = "capacity";
 pub const OVERLOADED: &str = "overloaded";
 pub const NO_ANSWERS: &str = "no goodput";
 pub const FEWER_ANSWERS: &str = "reduced goodput";
 pub const AT_CAPACITY: &str = "at capacity";
 pub const RECOVERED: &str = "recovered";
-pub const OPEN: &str = "breaker open";
-pub const HATCHED: &str = "Hatched requests have already timed out";
 
 pub const GUARANTEES: &str = "Guarantees";
 pub const RESULTS_HEAD: [&str; 2] = ["Measure", "Result"];
 pub const MITIGATIONS: &str = "Remedies compared";
 pub const MITIGATIONS_HINT: &str = "The same incident with one remedy at a time, best first. Each remedy is run \
     ten times with different seeds. ± gives the 95 % confidence interval of the mean.";
+pub const MITIGATIONS_NEED_OUTAGE: &str = "To compare the remedies, make an outage: press the server to stall it, \
+    and press it again to resume it.";
 pub const MITIGATIONS_HEAD: [&str; 2] = ["Remedy", "Time to recover"];
 pub const MITIGATIONS_PROGRESS: &str = "Running each remedy ten times …";
 const NO_INCIDENT: &str = "the run has no incident";
@@ -128,13 +152,14 @@ pub fn discipline(discipline: QueueDiscipline) -> &'static str {
     }
 }
 
-pub fn breaker(breaker: Option<Breaker>) -> &'static str {
-    match breaker {
-        None => "None",
-        Some(Breaker::Resilience4j) => "Opens if 50 of 100 calls fail",
-        Some(Breaker::Polly) => "Opens if 10\u{a0}% fail in 30\u{a0}s",
-        Some(Breaker::Hystrix) => "Opens if 50\u{a0}% fail in 10\u{a0}s",
-        Some(Breaker::Gobreaker) => "Opens if 6 calls in a row fail",
+pub fn breaker(choice: BreakerChoice) -> &'static str {
+    match choice {
+        BreakerChoice::Off => "None",
+        BreakerChoice::Simple => "Opens if 5 calls in a row fail",
+        BreakerChoice::Library(Breaker::Resilience4j) => "Opens if 50 of 100 calls fail",
+        BreakerChoice::Library(Breaker::Polly) => "Opens if 10\u{a0}% fail in 30\u{a0}s",
+        BreakerChoice::Library(Breaker::Hystrix) => "Opens if 50\u{a0}% fail in 10\u{a0}s",
+        BreakerChoice::Library(Breaker::Gobreaker) => "Opens for 60\u{a0}s if 6 in a row fail",
     }
 }
 
@@ -151,47 +176,123 @@ fn times(permille: u32) -> String {
     fixed(f64::from(permille) / 1_000.0, 2)
 }
 
-/// Returns the caption below the server.
-pub fn server(server: ServerState, capacity_per_s: u32) -> String {
-    let caption = match server {
-        ServerState::Healthy => return format!("capacity {}/s", format_thousands(capacity_per_s.into())),
-        ServerState::Wasting => "wasted work",
-        ServerState::Impaired(Incident::Stopped) => "down",
-        ServerState::Impaired(Incident::Slow) => "half speed",
-        ServerState::Impaired(Incident::Shard) => "one shard fails",
-        ServerState::Impaired(Incident::Down) => "rejects all",
+// --- The picture
+
+/// Names an incident below the server and in its lane.
+pub fn fault(incident: Incident) -> &'static str {
+    match incident {
+        Incident::Stopped => "stalled",
+        Incident::Slow => "half speed",
+        Incident::Shard => "shard fails",
+        Incident::Down => "rejects all",
+    }
+}
+
+/// Returns the label inside the server. A long number leaves no room for a word.
+pub fn capacity(per_s: u32, is_narrow: bool) -> String {
+    let word = match (is_narrow, per_s) {
+        (false, ..10_000) => "capacity ",
+        (true, ..1_000) => "max ",
+        _ => "",
     };
-    caption.to_owned()
+    format!("{word}{}/s", format_thousands(per_s.into()))
 }
 
-/// Returns the legend that says how many requests a card represents.
+pub fn new_rate(per_s: u32) -> String {
+    format!("{} new/s", format_thousands(per_s.into()))
+}
+
+pub fn retry_rate(per_s: u32) -> String {
+    if per_s == 0 { String::new() } else { format!("+ {}/s", counted(per_s.into(), "retry", "retries")) }
+}
+
+pub fn queue_length(n: u32) -> String {
+    if n == 0 { "Queue: empty".to_owned() } else { format!("Queue: {}", format_thousands(n.into())) }
+}
+
+pub fn expired(n: u32, is_narrow: bool) -> String {
+    let already = if is_narrow { "" } else { "already " };
+    if n == 0 { String::new() } else { format!("{} {already}timed out", format_thousands(n.into())) }
+}
+
+/// Says how many requests a square represents, unless it is one.
 pub fn unit(unit: u32) -> String {
-    if unit == 1 { "= 1 request".to_owned() } else { format!("= up to {} requests", format_thousands(unit.into())) }
+    if unit == 1 { String::new() } else { format!("1 square: up to {}", format_thousands(unit.into())) }
 }
 
-/// Says how many queued requests are not drawn.
-pub fn more(n: u32) -> String {
-    format!("{} more queued", format_thousands(n.into()))
+pub fn breaker_state(state: State) -> &'static str {
+    match state {
+        State::Closed => "closed",
+        State::Open => "open",
+        State::HalfOpen => "half-open",
+    }
 }
 
-/// Describes the visualisation at one instant for screen readers.
-pub fn describe(settings: &Settings, server: ServerState, slot: &Slot, [sent, answered]: [u32; 2]) -> String {
-    let stale = slot.n_waiting - slot.n_alive;
+/// Returns two lines: what a breaker with a window has counted, and what it needs to open.
+pub fn failure_count(breaker: &BreakerView) -> String {
+    let FailureCount { n_calls, n_failed, .. } = breaker.count;
+    let Defaults { n_min, failed_percent, .. } = breaker.rules;
+    match breaker.lacks_calls() {
+        true => format!("{n_failed} of {n_calls} failed\nneeds {n_min} calls"),
+        false => format!("{}\u{a0}% failed\nopens at {failed_percent}\u{a0}%", n_failed * 100 / n_calls.max(1)),
+    }
+}
+
+pub fn time_left(time: Tick) -> String {
+    format!("{}\u{a0}s left", time.0.div_ceil(Tick::SECOND.0))
+}
+
+pub fn trials(n: u32) -> String {
+    format!("{n} trial\n{}", if n == 1 { "request" } else { "requests" })
+}
+
+pub fn page_title(result: UserResult) -> &'static str {
+    match result {
+        UserResult::Answered => "For you",
+        UserResult::TimedOut => "Timeout",
+        UserResult::FailedFast => "Error",
+        UserResult::Fallback => "Best sellers",
+        UserResult::Waiting => "Loading …",
+    }
+}
+
+pub fn user_result(result: UserResult) -> &'static str {
+    match result {
+        UserResult::Answered => "answered",
+        UserResult::TimedOut => "timed out",
+        UserResult::FailedFast => "failed fast",
+        UserResult::Fallback => "fallback",
+        UserResult::Waiting => "waiting",
+    }
+}
+
+/// Describes the picture at one instant for screen readers.
+pub fn describe(run: &Run, at: Tick) -> String {
+    let snapshot = Snapshot::new(run, at);
+    let server = match snapshot.server {
+        ServerState::Healthy => "is up",
+        ServerState::Wasting => "is working on requests that have timed out",
+        ServerState::Impaired(Incident::Stopped) => "is stalled",
+        ServerState::Impaired(Incident::Slow) => "runs at half speed",
+        ServerState::Impaired(Incident::Shard) => "is up, but one shard is failing",
+        ServerState::Impaired(Incident::Down) => "rejects every request",
+    };
+    let page = match snapshot.page {
+        UserResult::Answered => "gets her recommendations",
+        UserResult::TimedOut => "gets a timeout",
+        UserResult::FailedFast => "gets an error at once",
+        UserResult::Fallback => "gets the fallback: best sellers",
+        UserResult::Waiting => "is waiting",
+    };
+    let breaker = snapshot.breaker.map(|view| format!(" The circuit breaker is {}.", breaker_state(view.state)));
     format!(
-        "The service {}. Each second brings {}, {} and {} in time. {} queued, and {} timed out.",
-        match server {
-            ServerState::Healthy => "is up",
-            ServerState::Wasting => "is working on requests that have timed out",
-            ServerState::Impaired(Incident::Stopped) => "is down",
-            ServerState::Impaired(Incident::Slow) => "runs at half speed",
-            ServerState::Impaired(Incident::Shard) => "is up, but one shard is failing",
-            ServerState::Impaired(Incident::Down) => "rejects every request",
-        },
-        pluralise_large(settings.asked_per_s.into(), "new request"),
-        pluralise_large(sent.into(), "attempt"),
-        counted(answered.into(), "reply", "replies"),
-        counted(slot.n_waiting.into(), "request is", "requests are"),
-        counted(stale.into(), "of them has", "of them have")
+        "The server {server}.{} Each second brings {}, {} and {} in time. {} queued, and {} timed out. Ana {page}.",
+        breaker.unwrap_or_default(),
+        pluralise_large(run.settings().asked_per_s.into(), "new request"),
+        counted(snapshot.n_retries.into(), "retry", "retries"),
+        counted(sum_last_second(run, at, |slot| slot.n_answered).into(), "reply", "replies"),
+        counted(snapshot.queue.n_requests.into(), "request is", "requests are"),
+        counted(snapshot.queue.n_expired.into(), "of them has", "of them have")
     )
 }
 
@@ -244,10 +345,10 @@ pub fn recovered(recovery: Recovery) -> String {
     }
 }
 
-fn run_recovered(settings: &Settings, outcome: &ServiceOutcome) -> String {
-    match recovers_by_chance(settings, outcome) {
+fn run_recovered(run: &Run) -> String {
+    match run.recovers_by_chance() {
         true => NEVER_HEALTHY.to_owned(),
-        false => recovered(outcome.goodput_recovery(settings)),
+        false => recovered(run.goodput_recovery()),
     }
 }
 
@@ -267,10 +368,11 @@ pub fn timeout_too_short(settings: &Settings) -> String {
 }
 
 /// Returns a verdict for each guarantee, violations first.
-pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
+pub fn verdicts(run: &Run) -> Vec<VerdictLine> {
+    let (settings, outcome) = (run.settings(), &run.outcome);
     let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
-    let is_chance = recovers_by_chance(settings, outcome);
-    let has_recovered = match outcome.goodput_recovery(settings) {
+    let is_chance = run.recovers_by_chance();
+    let has_recovered = match run.goodput_recovery() {
         _ if is_chance => false,
         Recovery::NeverDown => true,
         Recovery::After(after) => after <= RECOVERY_TIME_MAX,
@@ -283,12 +385,12 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         sentence,
         show_at: (!holds && end < settings.end).then_some(end),
     };
-    let blocked = blocked_permille(settings, outcome);
+    let blocked = blocked_permille(run);
     let mut lines = vec![
         line(
             "The service recovers when the incident ends",
             has_recovered,
-            format!("Recovered: {}.", run_recovered(settings, outcome)),
+            format!("Recovered: {}.", run_recovered(run)),
         ),
         line(
             "Little work is wasted",
@@ -312,10 +414,10 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
     if !has_recovered && !is_chance && matches!(outcome.recovery, Recovery::After(_)) {
         lines[0].sentence += &format!(" The limit for this guarantee is {}.", short_seconds(RECOVERY_TIME_MAX));
     }
-    if !has_recovered && times_out_when_healthy(settings, outcome) {
+    if !has_recovered && run.times_out_when_healthy() {
         lines[0].sentence += &format!(" {}", timeout_too_short(settings));
     }
-    if !has_recovered && sheds_when_healthy(settings, outcome) {
+    if !has_recovered && run.sheds_when_healthy() {
         lines[0].sentence += " The queue limit is so low that requests were rejected even before the incident.";
     }
     if settings.breaker.is_some() {
@@ -331,32 +433,33 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
 
 /// Returns the share of calls, in thousandths, that the circuit breaker blocked while the service was at least partly
 /// available.
-fn blocked_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
-    let is_down = |at: usize| {
-        let at = Tick(at as u64 * SLOT.0);
-        let is_in_incident = at >= settings.trouble_at && at < settings.incident_end();
-        is_in_incident && matches!(settings.trouble, Incident::Stopped | Incident::Down)
-    };
+fn blocked_permille(run: &Run) -> u32 {
+    let outcome = &run.outcome;
+    let is_down =
+        |at: usize| matches!(run.incident_at(Tick(at as u64 * SLOT.0)), Some(Incident::Stopped | Incident::Down));
     let slots = outcome.slots.iter().enumerate().filter(|(at, _)| !is_down(*at));
     let blocked: u64 = slots.map(|(_, slot)| u64::from(slot.n_cut_off)).sum();
     (blocked * 1_000 / outcome.sum(|slot| slot.n_asked).max(1)) as u32
 }
 
 /// Returns the rows of the results table as (name, value).
-pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
+pub fn results(run: &Run) -> Vec<[String; 2]> {
+    let (settings, outcome) = (run.settings(), &run.outcome);
     let [asked, answered, failed, rest @ .., by_formula, shortest] =
-        measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]);
+        measures(run).map(|(name, _, value)| [name.to_owned(), value]);
     let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
     let waiting = ["Clients still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
-    let recovered = if has_incident { run_recovered(settings, outcome) } else { NO_INCIDENT.to_owned() };
+    let recovered = if has_incident { run_recovered(run) } else { NO_INCIDENT.to_owned() };
     let by_formula = has_incident.then_some(by_formula);
     let rest = rest.into_iter().chain(by_formula).chain([shortest]);
     [["Recovered".to_owned(), recovered], asked, answered, failed, waiting].into_iter().chain(rest).collect()
 }
 
 /// Returns the measures of a run as (name on the page, name in the report, value).
-fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'static str, String); 10] {
+fn measures(run: &Run) -> [(&'static str, &'static str, String); 12] {
+    let (settings, outcome) = (run.settings(), &run.outcome);
+    let longest_queue = outcome.slots.iter().map(|slot| slot.n_waiting).max().unwrap_or_default();
     let sum = |count| format_thousands(outcome.sum(count));
     let mut opened = outcome.events.iter().filter(|event| event.what == EventKind::Opened);
     let first = opened.next().map(|event| event.at);
@@ -371,12 +474,18 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
         ("New requests", "People who asked", sum(|slot| slot.n_asked)),
         ("Replies in time, in total", "Requests answered in time", sum(|slot| slot.n_answered)),
         ("Failed requests", "People who got no answer", sum(|slot| slot.n_failed)),
+        (
+            "Failed requests that got the fallback",
+            "People who got the fallback",
+            format_thousands(run.record.n_fallbacks.into()),
+        ),
+        ("Longest queue", "Longest queue", format_thousands(longest_queue.into())),
         ("Wasted work", "Work for nobody", percent_rounded_down(outcome.wasted_permille(), 1_000)),
         ("Attempts per request", "Load multiplied by", times(outcome.load_permille())),
         ("Rejected by the service", "Requests refused by the service", sum(|slot| slot.n_refused)),
         ("Blocked by the circuit breaker", "Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
         ("Circuit breaker", "Circuit breaker", breaker),
-        ("Time to recover, by formula", "Closed form, recovered", closed_form(settings)),
+        ("Time to recover, by formula", "Closed form, recovered", closed_form(run)),
         (
             "Outage whose backlog outlasts the timeout (formula, no remedy)",
             "Closed form, shortest outage that starts a storm",
@@ -389,8 +498,9 @@ fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'
 }
 
 /// Formats the closed-form recovery time.
-pub fn closed_form(settings: &Settings) -> String {
-    let prediction = match storm::closed_form(settings) {
+fn closed_form(run: &Run) -> String {
+    let settings = run.settings();
+    let prediction = match run.inputs.closed_form() {
         _ if !settings.reaches_incident() => return NO_INCIDENT.to_owned(),
         None => return "no formula".to_owned(),
         Some(ClosedForm::Harmless) => "the outage is too short to start a storm".to_owned(),
@@ -405,10 +515,10 @@ pub fn closed_form(settings: &Settings) -> String {
 }
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
-pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
-    let measures = measures(settings, outcome).map(|(_, name, value)| format!("{name}: {value}"));
-    let results = std::iter::once(format!("Recovered: {}", report_recovered(settings, outcome))).chain(measures);
-    let events = events(settings, outcome).map(|event| format!("{}: {}", short_seconds(event.at), event.what));
+pub fn report(run: &Run) -> String {
+    let measures = measures(run).map(|(_, name, value)| format!("{name}: {value}"));
+    let results = std::iter::once(format!("Recovered: {}", report_recovered(run))).chain(measures);
+    let events = run.events().map(|event| format!("{}: {}", short_seconds(event.at), event.what));
     // Content files use ordinary spaces.
     results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
@@ -417,7 +527,7 @@ pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
 /// closed form.
 pub fn trial_result(trial: &TrialResult) -> [String; 2] {
     let observed = Tick(trial.settings.end.0.saturating_sub(trial.settings.incident_end().0));
-    let (formula, n_recovered) = (storm::closed_form(&trial.settings), trial.n_recovered);
+    let (formula, n_recovered) = (trial.formula, trial.n_recovered);
     let [headline, margin] = match trial.recovery_time {
         _ if n_recovered == 0 && formula == Some(ClosedForm::Never) => ["never".to_owned(), String::new()],
         _ if n_recovered == 0 => [format!("not within {}", short_seconds(observed)), String::new()],
@@ -448,9 +558,9 @@ fn mean(mean: Option<Mean>, decimals: u32) -> String {
     }
 }
 
-fn report_recovered(settings: &Settings, outcome: &ServiceOutcome) -> String {
-    match outcome.recovery {
-        _ if recovers_by_chance(settings, outcome) => NEVER_HEALTHY.to_owned(),
+fn report_recovered(run: &Run) -> String {
+    match run.outcome.recovery {
+        _ if run.recovers_by_chance() => NEVER_HEALTHY.to_owned(),
         Recovery::NeverDown => "it was never down for long".to_owned(),
         Recovery::After(Tick::ZERO) => "as soon as the trouble was over".to_owned(),
         Recovery::After(after) => format!("{} after the trouble", short_seconds(after)),

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_model::retry_storm::{ServiceOutcome, Settings};
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
 use super::mitigations::{MITIGATIONS, TrialsJob, contention_results};
+use super::run::{Inputs, Run};
 use super::settings::StormConfig;
 use super::strings;
 use super::theory::theory;
@@ -34,22 +35,21 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
 #[derive(Clone)]
 pub struct StormRun {
     pub session: Session<StormConfig>,
-    /// The settings that produced this run, which may lag behind the session's.
-    pub settings: Settings,
-    pub outcome: Rc<ServiceOutcome>,
+    /// The latest run, which may lag behind the session's settings.
+    pub run: Rc<Run>,
 }
 
 /// Props of the lazy-loaded views.
 pub type StormTabProps = TimelineTabProps<StormRun>;
 
 fn guarantees(StormTabProps { run, page }: &StormTabProps) -> Html {
-    let lines = strings::verdicts(&run.settings, &run.outcome);
+    let lines = strings::verdicts(&run.run);
     panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &page.playhead)])
 }
 
 static TABS: TabSet<StormTabProps> = TabSet {
     sections: &[
-        section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run.settings)),
+        section(Tab::Theory, MAIN_IDEA, |props| theory(props.run.run.settings())),
         section(Tab::Theory, strings::MITIGATIONS, mitigations_tab),
         section(Tab::Run, strings::GUARANTEES, guarantees),
         section(Tab::Run, RESULTS, results_tab),
@@ -58,8 +58,8 @@ static TABS: TabSet<StormTabProps> = TabSet {
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.run.session)),
     ],
-    condition: |StormTabProps { run, .. }, name, value| condition(name, value, &run.settings, &run.outcome),
-    report: |props| strings::report(&props.run.settings, &props.run.outcome),
+    condition: |StormTabProps { run, .. }, name, value| condition(name, value, &run.run),
+    report: |props| strings::report(&props.run.run),
 };
 
 pub fn render_tabs(props: &StormTabProps) -> Html {
@@ -68,11 +68,12 @@ pub fn render_tabs(props: &StormTabProps) -> Html {
 
 fn mitigations_tab(StormTabProps { run, page }: &StormTabProps) -> Html {
     let is_open = page.layout.is_open(Tab::Theory);
-    client_only(|| html! { <Mitigations session={run.session.clone()} base={run.settings} {is_open} /> })
+    let base = StormConfig { at: None, trace: None, ..run.session.config.clone() };
+    client_only(|| html! { <Mitigations session={run.session.clone()} {base} {is_open} /> })
 }
 
 fn results_tab(StormTabProps { run, .. }: &StormTabProps) -> Html {
-    let rows = strings::results(&run.settings, &run.outcome).into_iter().map(|[name, result]| row(name, vec![result]));
+    let rows = strings::results(&run.run).into_iter().map(|[name, result]| row(name, vec![result]));
     panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect())])
 }
 
@@ -80,7 +81,7 @@ fn settings_tab(session: &Session<StormConfig>) -> Html {
     let all = |keys: &[&str]| vec![fields(session, "", keys)];
     // If the user entered a service time, the capacity is derived from it.
     let capacity = if session.config.service_time.is_some() { "work" } else { "capacity" };
-    let callers = all(&["timeout", "tries"]);
+    let callers = all(&["timeout"]);
     html! {
         <div class="panels">
             { panel("callers", strings::CALLERS, callers) }
@@ -95,7 +96,7 @@ fn settings_tab(session: &Session<StormConfig>) -> Html {
 #[derive(Properties, PartialEq)]
 struct MitigationsProps {
     session: Session<StormConfig>,
-    base: Settings,
+    base: StormConfig,
     /// Whether the tab is open. The trials only run if it is.
     is_open: bool,
 }
@@ -103,23 +104,28 @@ struct MitigationsProps {
 /// Table of mitigations, best first, each with a button that applies it.
 #[component]
 fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -> Html {
-    let job = use_job_if(*is_open, *base, || Some(TrialsJob::new(base)));
+    let inputs = Inputs::new(base);
+    // Without an end of the outage, there is no time to recover.
+    let can_compare = !inputs.stays_stalled();
+    let lacks_outage = !can_compare || inputs.settings.trouble_for == Tick::ZERO;
+    let job = use_job_if(*is_open && can_compare, base.clone(), || Some(TrialsJob::new(base)));
     let contention = use_memo(*is_open, |is_open| contention_panel(*is_open));
     let row = |(mitigation, result): (&'static super::mitigations::Mitigation, &super::mitigations::TrialResult)| {
         let session = session.clone();
         let on_try = Callback::from(move |_| {
-            session.change(false, |config| (config.run, config.at) = (mitigation.apply_alone(&config.run), None));
+            session.change(false, |config| *config = mitigation.apply_alone(config));
         });
         let name = html! { <>{ mitigation.name }{ " " }{ button(strings::TRY_IT, on_try) }</> };
         let [recovery, more] = strings::trial_result(result);
         let recovery = html! { <><strong>{ recovery }</strong>{ " " }<span class="soft">{ more }</span></> };
         Row { class: "", name, cells: vec![recovery] }
     };
-    let mut ranked: Vec<_> = job.output.iter().flat_map(|results| MITIGATIONS.iter().zip(results.iter())).collect();
+    let results = job.output.iter().filter(|_| can_compare);
+    let mut ranked: Vec<_> = results.flat_map(|results| MITIGATIONS.iter().zip(results.iter())).collect();
     ranked.sort_by_key(|(_, result)| result.rank());
     let rows = ranked.into_iter().map(row).collect();
     let children = vec![
-        hint(strings::MITIGATIONS_HINT),
+        hint(if lacks_outage { strings::MITIGATIONS_NEED_OUTAGE } else { strings::MITIGATIONS_HINT }),
         jobs::progress_bar(&job.progress, &JOB_STRINGS),
         table(strings::MITIGATIONS, &head(&strings::MITIGATIONS_HEAD), rows),
     ];

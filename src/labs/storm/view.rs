@@ -1,29 +1,32 @@
-//! Page component of the retry storm lab: the timeline, with the story and main controls beside it and the tabs.
+//! Page component of the retry storm lab: the picture, with the story and main controls beside it and the tabs.
 
 use std::rc::Rc;
 
-use faultline_model::retry_storm::{ServiceJob, ServiceOutcome, Settings};
 use yew::prelude::*;
 
 use super::caption::caption;
-use super::run::{outcome, trace_index};
-use super::settings::{AT, StormConfig};
+use super::picture::Picture;
+use super::picture::chart::{ChartProps, chart};
+use super::presses::{PRESSES_MAX, Press};
+use super::run::{Inputs, Run, RunJob, simulate};
+use super::settings::{AT, RUN_MAX, StormConfig};
 use super::strings;
-use super::svg::StormRenderer;
 use super::tabs::{self, StormTabProps};
+use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::frame::PageSlots;
 use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout};
 use crate::lab_kit::page_state::session::{Session, use_session};
-use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
+use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::Viewport;
+use crate::viz::playback::Playhead;
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<StormConfig> = TimelinePageSpec {
     class: "simulated storm",
     at: AT,
-    sidebar_keys: &["queue", "pause", "budget", "breaker", "load"],
+    sidebar_keys: &["breaker", "tries", "queue", "pause", "budget", "load"],
 };
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -34,24 +37,22 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
 };
 
 lazy_view! { static LAZY_TABS: StormTabProps = storm_tabs::storm_tabs(tabs::render_tabs); }
+lazy_view! { static LAZY_CHART: ChartProps = storm_tabs::storm_chart(chart); }
 
 /// The lab's root component. Owns the settings and the job that computes their run.
 #[component]
 pub fn StormLab() -> Html {
     let session = use_session::<StormConfig>();
-    let run = session.config.run;
-    let job = use_job(run, || Some(StormJob(run, ServiceJob::new(&run))));
+    let inputs = Inputs::new(&session.config);
+    let job = use_job(inputs.clone(), || Some(RunJob::new(&inputs)));
     let layout = use_layout(&session);
-    let viewport = layout.viewport;
-    // The memoised value keeps the outcome alive, so no other outcome can reuse its address.
-    let finished = job.output.as_ref().map(|finished| Rc::as_ptr(&finished.1) as usize);
-    let prepared = use_memo((finished, viewport.is_narrow), |_| {
-        job.output.as_deref().map(|finished| Rc::new(PreparedRun::new(finished, viewport)))
-    });
+    // The memoised value keeps the run alive, so no other run can reuse its address.
+    let finished = job.output.as_ref().map(|run| Rc::as_ptr(run) as usize);
+    let prepared = use_memo(finished, |_| job.output.as_ref().map(|run| (run.clone(), run.trace_index())));
     let progress = jobs::progress_bar(&job.progress, &JOB_STRINGS);
-    match &*prepared {
-        Some(prepared) => {
-            html! { <Page {session} {layout} prepared={prepared.clone()} {progress} is_settled={job.is_settled} /> }
+    match (*prepared).clone() {
+        Some((run, trace_index)) => {
+            html! { <Page {session} {layout} {run} {trace_index} {progress} is_settled={job.is_settled} /> }
         }
         None => {
             let page =
@@ -65,9 +66,10 @@ pub fn StormLab() -> Html {
 struct PageProps {
     layout: LabLayout,
     session: Session<StormConfig>,
-    prepared: Rc<PreparedRun>,
+    run: Rc<Run>,
+    trace_index: Rc<TraceIndex>,
     progress: Html,
-    /// Whether `prepared` is the run of the current settings.
+    /// Whether `run` is that of the current settings.
     is_settled: bool,
 }
 
@@ -80,60 +82,48 @@ impl PartialEq for PageProps {
 
 /// The page for a finished run. It mounts only once there is a run, because the story starts playback immediately.
 #[component]
-fn Page(PageProps { session, layout, prepared, progress, is_settled }: &PageProps) -> Html {
+fn Page(PageProps { session, layout, run, trace_index, progress, is_settled }: &PageProps) -> Html {
     let tabs = use_lazy_idle(&LAZY_TABS);
-    let page = use_timeline_page(session, layout.clone(), &prepared.trace_index, &PAGE_SPEC);
+    let lazy_chart = use_lazy_idle(&LAZY_CHART);
+    let timeline = run.timeline(trace_index.clone());
+    let page = use_paced_timeline_page(session, layout.clone(), trace_index, timeline, &PAGE_SPEC);
     let playhead = &page.playhead;
-    let caption = caption(&prepared.settings, &prepared.outcome, playhead.at);
-    let run =
-        tabs::StormRun { session: session.clone(), settings: prepared.settings, outcome: prepared.outcome.clone() };
-    let props = StormTabProps { run, page: page.clone() };
+    let picture = pressable_picture(session, layout, run, playhead);
+    let limit = match () {
+        () if !picture.presses.are_offered() => "",
+        () if session.config.presses.len() >= PRESSES_MAX => strings::TOO_MANY_PRESSES,
+        () if playhead.at >= RUN_MAX => strings::RUN_AT_LIMIT,
+        () => "",
+    };
+    let props =
+        StormTabProps { run: tabs::StormRun { session: session.clone(), run: run.clone() }, page: page.clone() };
     let slots = TimelineSlots {
-        visualisation: prepared.renderer.render(playhead.at, Some(playhead)),
-        caption,
+        visualisation: picture.render(playhead.at, Some(playhead), |props| lazy_chart.render(props)),
+        caption: caption(run, playhead.at) + limit,
         progress_bar: progress.clone(),
         is_settled: *is_settled,
         working: None,
         tabs: tabs.render(&props),
     };
-    page.view(&props.run.session, &PAGE_SPEC, slots)
+    page.view(session, &PAGE_SPEC, slots)
 }
 
-/// Job that returns its settings together with its outcome.
-struct StormJob(Settings, ServiceJob);
-
-impl faultline_model::job::Job for StormJob {
-    type Output = (Settings, Rc<ServiceOutcome>);
-
-    fn advance(&mut self, units: u32) -> Option<Self::Output> {
-        self.1.advance(units).map(|outcome| (self.0, Rc::new(outcome)))
-    }
-
-    fn done_permille(&self) -> u16 {
-        self.1.done_permille()
-    }
-}
-
-/// A run with everything derived from it for rendering.
-pub struct PreparedRun {
-    settings: Settings,
-    outcome: Rc<ServiceOutcome>,
-    trace_index: Rc<TraceIndex>,
-    renderer: StormRenderer,
-}
-
-impl PreparedRun {
-    fn new((settings, outcome): &(Settings, Rc<ServiceOutcome>), viewport: Viewport) -> PreparedRun {
-        PreparedRun {
-            settings: *settings,
-            outcome: outcome.clone(),
-            trace_index: trace_index(settings, outcome),
-            renderer: StormRenderer::new(settings, outcome, viewport.is_narrow),
-        }
-    }
+fn pressable_picture(
+    session: &Session<StormConfig>,
+    layout: &LabLayout,
+    run: &Rc<Run>,
+    playhead: &Playhead,
+) -> Picture {
+    let presses = Presses::new(session, Some(playhead));
+    // The story brings the fallback in at its own step, and no challenge needs it.
+    let is_free = !session.mode().is_scripted() && !session.mode().is_challenges();
+    let offers_fallback =
+        presses.are_offered() && (is_free || session.state.awaits_press(&Press::FallbackOn, playhead.at));
+    let still = Picture::new(run.clone(), layout.viewport.is_narrow);
+    Picture { presses, offers_fallback, is_asking: layout.is_asking(), ..still }
 }
 
 /// Renders the static visualisation for a configuration.
 pub fn static_view(config: &StormConfig, viewport: Viewport) -> Html {
-    StormRenderer::new(&config.run, &outcome(&config.run), viewport.is_narrow).render(config.initial_time(), None)
+    Picture::new(simulate(config), viewport.is_narrow).render(config.initial_time(), None, chart)
 }

@@ -4,24 +4,50 @@ import { expect, open, STILL, test, WARM } from "../support/faultline.js";
 
 test.use({ ...STILL, ...WARM });
 
-test("the story drives the picture and the verdicts, and a mitigation can be tried and undone", async ({ page }) => {
-  test.slow();
+const part = (lab, name) => lab.stage.getByRole("button", { name, exact: true });
+
+test("the story is played by pressing the server and the fallback", async ({ page }) => {
   const lab = await openLab(page, "storm");
-  const { story, verdicts } = lab;
-  await expect(story.region).toContainText("280 requests a second");
-  await story.follow("Stop the server for 10 seconds", "Predict the recovery", "At once");
-  await expect(story.region).toContainText("metastable failure");
+  const { story } = lab;
+  await expect(part(lab, "Stall the server").locator(".awaited")).toBeVisible();
+  await part(lab, "Stall the server").click();
+  await expect(story.region).toContainText("the load doubles");
+  await story.follow("Predict the recovery");
+  await expect(part(lab, "Resume the server")).toHaveCount(0);
+  await story.choices.filter({ hasText: "At once" }).click();
   await expect(lab.picture).toHaveAccessibleName(/working on requests that have timed out/);
+  await expect(lab.caption).toContainText("the load is 8 a second");
+  await story.follow("Add a circuit breaker");
+  await part(lab, "Stall the server").press("Enter");
+  await expect(lab.picture).toHaveAccessibleName(/The circuit breaker is open/);
+  await story.follow("Help Ana");
+  await part(lab, "Add a fallback").press("Space");
+  await expect(lab.picture).toHaveAccessibleName(/Ana gets the fallback/);
+  await story.follow("Predict the recovery");
+  await story.choices.filter({ hasText: "It will drain" }).click();
+  await story.follow("Wait for the breaker");
+  await expect(lab.caption).toContainText("half-open");
+  await story.follow("Finish the trial");
+  await expect(lab.caption).toContainText("The service recovered");
+});
+
+test("in Play, the keyboard stays on the server, and Undo takes a press back", async ({ page }) => {
+  const lab = await openLab(page, "storm", "mode=play");
+  await part(lab, "Stall the server").press("Enter");
+  await expect(part(lab, "Resume the server")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await lab.expectParameter("do", "2s stall;6s resume");
+  await lab.undo.click();
+  await lab.expectParameter("do", "2s stall");
+  await expect(lab.picture).toHaveAccessibleName(/The server is stalled/);
+});
+
+test("a large run drives the verdicts, and a mitigation can be tried and undone", async ({ page }) => {
+  test.slow();
+  const lab = await openLab(page, "storm", "run=60s");
   await expect(lab.caption).toContainText("the load is 560 a second");
   await lab.tabs.open("This run");
-  await expect(verdicts.violated("The service recovers")).toBeVisible();
-  await lab.tabs.open("Guide");
-  await story.follow("Hold back the retries");
-  await expect(lab.caption).toContainText("the load is 308 a second");
-  await story.follow("Limit the queue");
-  await expect(lab.setting("Queue limit")).toHaveValue("100");
-  await expect(lab.caption).toContainText("because load shedding limited the backlog");
-  await expect(verdicts.violated("The service recovers")).toHaveCount(0);
+  await expect(lab.verdicts.violated("The service recovers")).toBeVisible();
   await lab.tabs.open("Theory");
   await expect(page.getByRole("row", { name: /No retries/ })).toBeVisible({ timeout: 60_000 });
 
@@ -48,7 +74,7 @@ test("the lesson's figure gives the time of its long run in seconds", async ({ p
 test("the story's run cannot be played ahead until its question is answered", async ({ page }) => {
   const lab = await openLab(page, "storm");
   const scrubber = lab.playback.playhead;
-  await lab.story.follow("Stop the server for 10 seconds");
+  await lab.story.follow("Show me");
   await expect(scrubber).toBeHidden();
   await expect(lab.playback.keyboardTarget).toHaveCount(0);
   await lab.stage.getByRole("group", { name: "The picture" }).press("End");

@@ -16,7 +16,7 @@ pub const LAWS: &[Law] = &[
         labs: &["storm"],
         statement: "A service that is said to recover answers its callers afterwards, and is no longer stopped",
         check: |case| {
-            let left_s = case.seconds("run") - incident_end_s(case) - recovery_s(case)?;
+            let left_s = case.seconds("run") - incident_end_s(case)? - recovery_s(case)?;
             Some(left_s > 0.0 && case.figure("Requests answered in time:")? >= left_s * case.number("load") / 4.0)
         },
     },
@@ -24,7 +24,7 @@ pub const LAWS: &[Law] = &[
         labs: &["storm"],
         statement: "A service that stops for ten seconds has been down",
         check: |case| {
-            let stopped_s = incident_end_s(case).min(case.seconds("run")) - case.seconds("from");
+            let stopped_s = incident_end_s(case)?.min(case.seconds("run")) - case.seconds("from");
             given(["stop", "down"].contains(&case.value("trouble")) && stopped_s >= 10.0)?;
             Some(!case.says("never down"))
         },
@@ -33,6 +33,15 @@ pub const LAWS: &[Law] = &[
         labs: &["storm"],
         statement: "A recovery time by formula that is not called rough is within a factor of two and 10 s of the run's",
         check: storm_formula_agrees,
+    },
+    Law {
+        labs: &["storm"],
+        statement: "A server that is stalled and never resumed does not recover",
+        check: |case| {
+            let stalled_at_s = *numbers(case.value("do").strip_suffix("stall")?).last()?;
+            given(stalled_at_s < case.seconds("run"))?;
+            Some(recovery_s(case).is_none())
+        },
     },
     Law {
         labs: &["healing"],
@@ -141,8 +150,10 @@ fn is_within_factor(one: f64, other: f64, factor: f64) -> bool {
     one <= other * factor && other <= one * factor
 }
 
-fn incident_end_s(case: &Case) -> f64 {
-    case.seconds("from") + case.seconds("for")
+/// Returns the end of the incident that the settings describe, unless a press on the server may have changed it.
+fn incident_end_s(case: &Case) -> Option<f64> {
+    given(!case.value("do").contains("stall"))?;
+    Some(case.seconds("from") + case.seconds("for"))
 }
 
 /// Returns the time from the end of the incident to the recovery, if there was one.
@@ -157,7 +168,7 @@ fn storm_formula_agrees(case: &Case) -> Option<bool> {
         "the outage is too short to start a storm" => 0.0,
         time => time.strip_suffix(" s")?.parse().ok()?,
     };
-    let observed_s = case.seconds("run") - incident_end_s(case) - case.seconds("timeout");
+    let observed_s = case.seconds("run") - incident_end_s(case)? - case.seconds("timeout");
     given(observed_s > MARGIN_S && !case.says("no clear time"))?;
     let actual_s = if case.says("never down") { 0.0 } else { recovery_s(case).unwrap_or(f64::INFINITY) };
     let [one, other] = [predicted_s, actual_s].map(|time| time.min(observed_s) + MARGIN_S);

@@ -76,6 +76,13 @@ fn a_storm_is_over_only_once_requests_are_answered() {
 }
 
 #[test]
+fn a_storm_under_a_light_load_does_not_recover_in_its_last_seconds() {
+    for query in ["load=4&capacity=5&from=2s&for=4s", "load=4&capacity=5&random=off&vary=off&from=2s&for=4s"] {
+        check("storm", query, &["Recovered: not within the run"], &["get answers again"]);
+    }
+}
+
+#[test]
 fn a_lull_in_timeouts_is_no_recovery() {
     check("storm", "load=100&timeout=0.01s", &["Recovered: no clear time"], &["get answers again"]);
 }

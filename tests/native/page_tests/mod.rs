@@ -14,9 +14,11 @@ mod number_fields;
 mod outcomes;
 pub mod page;
 mod predictions;
+mod presses;
 mod prominence;
 mod queues_story;
 mod random_presses;
+mod retry_storm;
 mod texts;
 
 use self::live::{LiveControls, NotLive, Probe};

@@ -71,6 +71,7 @@ fn each_answer_shows_its_own_run_and_sentence() {
     check::<faultline::labs::healing::Spec>();
     check::<faultline::labs::placement::Spec>();
     check::<faultline::labs::store::Spec>();
+    check::<faultline::labs::storm::Spec>();
 }
 
 fn slide(state: &PageState<quorum::Spec>, key: &'static str, value: &str) -> PageState<quorum::Spec> {

@@ -95,7 +95,8 @@ fn seeking_is_withheld_only_before_a_question_about_the_same_run() {
     fn limits<C: Config>() -> [bool; 3] {
         ["step=1", "step=5", "mode=play"].map(|query| open::<C>(query).has_question_ahead())
     }
-    assert_eq!(limits::<storm::Spec>(), [true, false, false]);
+    let storm_limits = ["step=1&guess=1", "step=6", "mode=play"].map(open::<storm::Spec>);
+    assert_eq!(storm_limits.map(|state| state.has_question_ahead()), [true, false, false]);
     assert_eq!(limits::<healing::Spec>(), [true, true, false]);
     assert_eq!(limits::<alarm::Spec>(), [false; 3]);
 }

@@ -1,6 +1,5 @@
 //! Folded and removed settings are out of sight in Play. A link that sets one shows it, and it stays while it is used.
 
-use faultline::content;
 use faultline::lab_kit::page_state::{Action, Move};
 use faultline::lab_kit::settings::setting::{Config, Control, Prominence, Setting};
 use faultline::labs::{placement, storm};
@@ -56,14 +55,12 @@ fn a_link_shows_a_removed_setting_that_it_sets_to_the_default() {
 
 #[test]
 fn a_story_has_only_the_controls_that_it_needs_or_that_a_link_has_changed() {
-    let story = &content::exercises("storm").story;
-    let index = story.iter().position(|step| step.controls == ["queue"]).expect("a step limits the queue");
-    let step = press(&open::<storm::Spec>(""), Move::OpenStep(index));
+    let step = open::<storm::Spec>("step=3");
     let page = Page::new(&step);
-    assert!(page.has_control("queue") && !page.has_control("breaker"));
-    let changed = set(&step, "breaker", "polly");
+    assert!(page.has_control("breaker") && !page.has_control("budget"));
+    let changed = set(&step, "budget", "10");
+    assert!(Page::new(&changed).has_control("budget"));
+    assert!(!set(&changed, "budget", "off").story_omits("budget"));
     // The guide has three main controls, and the others begin the Settings tab.
-    assert_eq!(Page::new(&changed).controls_in_tabs("breaker"), [true]);
-    assert!(!set(&changed, "breaker", "off").story_omits("breaker"));
-    assert_eq!(Page::new(&press(&step, Move::Play)).controls_in_tabs("breaker"), [true]);
+    assert_eq!(Page::new(&press(&step, Move::Play)).controls_in_tabs("budget"), [true]);
 }

@@ -1,0 +1,81 @@
+//! The chart of a large run: goodput and load over time, revealed up to the playhead.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::lanes::n_lanes;
+use crate::lab_kit::sections::last_result::LastResult;
+use crate::labs::storm::curves::{Curves, Note};
+use crate::labs::storm::geometry::{Geometry, LANE_PITCH};
+use crate::labs::storm::run::{Inputs, Run};
+use crate::labs::storm::strings;
+use crate::viz::playback::Playhead;
+use crate::viz::playback::reveal::reveal;
+use crate::viz::primitives::{path, text};
+use crate::viz::sketch::SMALL;
+
+thread_local! {
+    static LAST_CURVES: LastResult<(Inputs, [i32; 4]), Curves> = const { LastResult::new() };
+}
+
+pub struct ChartProps {
+    pub run: Rc<Run>,
+    pub geometry: &'static Geometry,
+    pub at: Tick,
+    /// Reveals more of the chart on every animation frame.
+    pub playhead: Option<Playhead>,
+}
+
+pub fn chart(ChartProps { run, geometry, at, playhead }: &ChartProps) -> Html {
+    let bounds = geometry.chart(n_lanes(run));
+    let [left, right, _, bottom] = bounds;
+    let curves =
+        LAST_CURVES.with(|last| last.get_or_compute(&(run.inputs.clone(), bounds), |_| Curves::new(run, bounds)));
+    let [drawing, now] = reveal(playhead.as_ref(), [*at, run.settings().end], bounds, drawing(&curves));
+    let across = |y: i32| format!("M{left} {y}H{right}");
+    let times_y = bottom + n_lanes(run) * LANE_PITCH + 15;
+    let level = |(value, y): &(String, i32)| text("end soft", [left - 6, y + 3], SMALL, value.clone());
+    let time = |(time, x): &(String, i32)| text("soft", [*x, times_y], SMALL, time.clone());
+    html! {
+        <g class="over-time">
+            { legend(geometry, curves.capacity_y.is_some()) }
+            { path("asked", across(curves.demand_y)) }
+            { path("axis", across(bottom)) }
+            { path("capacity", curves.capacity_y.map(across).unwrap_or_default()) }
+            { drawing }
+            <g>{ for curves.levels.iter().map(level) }</g>
+            <g>{ for curves.times.iter().map(time) }</g>
+            { now }
+        </g>
+    }
+}
+
+fn drawing(Curves { answered_area, missing, sent, answered, notes, .. }: &Curves) -> Html {
+    let note = |note: &Note| text(if note.is_bad { "red haloed" } else { "pen haloed" }, note.at, SMALL, note.text);
+    html! {
+        <>
+            { path("good-area", answered_area.clone()) }
+            { path("missing", missing.clone()) }
+            { path("sent", sent.clone()) }
+            { path("answered", answered.clone()) }
+            { for notes.iter().map(note) }
+        </>
+    }
+}
+
+fn legend(geometry: &Geometry, has_capacity: bool) -> Html {
+    let y = geometry.band_top + 15;
+    let lines = [("answered", strings::IN_TIME), ("sent", strings::SENT), ("capacity", strings::CAPACITY_LINE)];
+    let entry = |(x, (class, name)): (i32, (&'static str, &'static str))| {
+        html! { <>{ path(class, format!("M{x} {}h19", y - 4)) }{ text("start soft", [x + 24, y], SMALL, name) }</> }
+    };
+    let places = geometry.pick([160, 260, 380], [82, 168, 272]);
+    html! {
+        <g>
+            { text("start soft", [8, y], SMALL, geometry.pick(strings::PER_SECOND, strings::PER_SECOND_NARROW)) }
+            { for places.into_iter().zip(lines).take(2 + usize::from(has_capacity)).map(entry) }
+        </g>
+    }
+}

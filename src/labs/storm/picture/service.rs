@@ -1,0 +1,100 @@
+//! The queue and the server.
+
+use faultline_model::retry_storm::Incident;
+use yew::prelude::*;
+
+use super::Picture;
+use super::shapes::requests;
+use crate::lab_kit::editing::presses::PressTarget;
+use crate::labs::storm::geometry::{Geometry, QUEUE_ROWS};
+use crate::labs::storm::presses::Press;
+use crate::labs::storm::strings;
+use crate::labs::storm::view_model::{Queue, ServerState, Snapshot, Square};
+use crate::viz::playback::reveal::translate;
+use crate::viz::primitives::{server_box_with_overshoot, text};
+use crate::viz::sketch::{SMALL, Tone, rect};
+
+/// The order in which a column fills, in rows from the wire.
+const ROW_ORDER: [i32; QUEUE_ROWS as usize] = [0, -1, 1, -2, 2];
+const CRACK: &str = "M3-20-6-5 6 4-3 20";
+
+/// Returns the number of columns that the queue fills.
+pub fn n_columns(geometry: &Geometry, queue: &Queue) -> i32 {
+    (queue.squares.len().div_ceil(ROW_ORDER.len()) as i32).min(geometry.queue_columns)
+}
+
+/// Renders the queue. If it is too long for its box, dots stand for all but its oldest and newest requests.
+pub fn queue(geometry: &Geometry, queue: &Queue) -> Html {
+    let Geometry { wire_y, queue_head, queue_columns, pitch, font_size, .. } = *geometry;
+    let column_x = |column: i32| queue_head - column * pitch - pitch / 2;
+    let place = |(nth, square): (i32, &Square)| {
+        (*square, [column_x(nth / QUEUE_ROWS), wire_y + ROW_ORDER[(nth % QUEUE_ROWS) as usize] * pitch])
+    };
+    let squares = &queue.squares;
+    let gap_column = queue_columns - 3;
+    let overflows = squares.len() as i32 > queue_columns * QUEUE_ROWS;
+    let placed: Vec<_> = if overflows {
+        let oldest = (0..gap_column * QUEUE_ROWS).zip(squares);
+        let newest = ((gap_column + 1) * QUEUE_ROWS..).zip(&squares[squares.len() - 2 * ROW_ORDER.len()..]);
+        oldest.chain(newest).map(place).collect()
+    } else {
+        (0..).zip(squares).map(place).collect()
+    };
+    let (tail, height) = (geometry.queue_tail(), geometry.box_height());
+    let middle = tail.midpoint(queue_head);
+    html! {
+        <g class="storm-queue">
+            { rect([tail - 2, wire_y - height / 2], [queue_head - tail + 4, height], Tone::Paper) }
+            { requests(&placed, pitch - 4) }
+            { text("", [middle, geometry.title_y()], font_size, strings::queue_length(queue.n_requests)) }
+            { text("soft", [column_x(gap_column), wire_y + 1], SMALL, if overflows { "…" } else { "" }) }
+            { text("red", [middle, geometry.note_y()], font_size, strings::expired(queue.n_expired, geometry.is_narrow)) }
+            { text("soft", [middle, geometry.note_y() + 18], SMALL, strings::unit(queue.unit)) }
+        </g>
+    }
+}
+
+/// Renders the server, which a press stalls or resumes.
+pub fn server(picture: &Picture, snapshot: &Snapshot) -> Html {
+    let geometry = picture.geometry;
+    let Geometry { wire_y, server: [left, right], font_size, .. } = *geometry;
+    let (x, height) = (left.midpoint(right), geometry.box_height());
+    let is_down = matches!(snapshot.server, ServerState::Impaired(Incident::Stopped | Incident::Down));
+    let inside = if is_down {
+        html! { <g class="crack" transform={translate(x, wire_y)}><path d={CRACK} /></g> }
+    } else {
+        let work = snapshot.in_service.map(|square| (square, [x, wire_y - 8]));
+        let capacity = strings::capacity(picture.run.settings().capacity_per_s, geometry.is_narrow);
+        html! {
+            <>
+                { requests(work.as_slice(), geometry.pick(36, 26)) }
+                { text("soft", [x, wire_y + height / 2 - 9], SMALL, capacity) }
+            </>
+        }
+    };
+    let machine = html! {
+        <>
+            <g class={classes!("server", is_down.then_some("down"))}>
+                { server_box_with_overshoot([x, wire_y], [right - left, height], 2) }
+            </g>
+            { inside }
+        </>
+    };
+    let (press, label, note) = match snapshot.server {
+        ServerState::Impaired(incident @ Incident::Stopped) => {
+            (Press::Resume, strings::RESUME_SERVER, strings::fault(incident))
+        }
+        ServerState::Impaired(incident) => (Press::Resume, strings::REPAIR_SERVER, strings::fault(incident)),
+        _ if snapshot.in_service == Some(Square::Expired) => (Press::Stall, strings::STALL_SERVER, strings::WASTED),
+        _ => (Press::Stall, strings::STALL_SERVER, ""),
+    };
+    let corner = [left - 4, wire_y - height / 2 - 3];
+    let target = PressTarget { press, label: label.to_owned(), corner, size: [right - left + 8, height + 7] };
+    html! {
+        <g class="storm-server">
+            { text("", [x, geometry.title_y()], font_size, strings::SERVER) }
+            { picture.presses.button(target, machine) }
+            { text("red", [x, geometry.note_y() + 1], font_size, note) }
+        </g>
+    }
+}

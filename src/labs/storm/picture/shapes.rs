@@ -1,0 +1,42 @@
+//! Many small shapes as one path, so that a frame of playback creates no elements.
+
+use yew::prelude::*;
+
+use crate::labs::storm::view_model::Square;
+use crate::viz::sketch::{Tone, stroke};
+
+/// A rectangle's centre and size.
+pub type Cell = ([i32; 2], [i32; 2]);
+
+/// Renders rectangles in one tone.
+pub fn cells(cells: &[Cell], tone: Tone) -> Html {
+    let outline =
+        |([x, y], [width, height]): &Cell| format!("M{} {}h{width}v{height}h-{width}z", x - width / 2, y - height / 2);
+    html! { <path class={classes!("shape", tone.class())} d={cells.iter().map(outline).collect::<String>()} /> }
+}
+
+/// Renders a cross in each rectangle.
+pub fn crosses(cells: &[Cell], class: &'static str) -> Html {
+    let cross = |([x, y], [width, height]): &Cell| {
+        let radius = (width.min(height) + 2) / 4;
+        let side = 2 * radius;
+        format!("M{} {}l{side} {side}m0 -{side}l-{side} {side}", x - radius, y - radius)
+    };
+    stroke(class, cells.iter().map(cross).collect(), Tone::Red)
+}
+
+/// Renders requests around their centres: a first attempt is solid, a retry is light, and an expired one is crossed.
+pub fn requests(squares: &[(Square, [i32; 2])], side: i32) -> Html {
+    let of_kind = |kind: Square| -> Vec<Cell> {
+        squares.iter().filter(|(square, _)| *square == kind).map(|(_, centre)| (*centre, [side; 2])).collect()
+    };
+    let expired = of_kind(Square::Expired);
+    html! {
+        <g>
+            { cells(&of_kind(Square::Fresh), Tone::Pen) }
+            { cells(&of_kind(Square::Retry), Tone::Wash) }
+            { cells(&expired, Tone::Bad) }
+            { crosses(&expired, if side > 20 { "thick" } else { "thin" }) }
+        </g>
+    }
+}

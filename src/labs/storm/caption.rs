@@ -195,7 +195,7 @@ mod tests {
             ("run=60s&from=60s", "ends before the incident starts"),
             ("load=2&random=off&trouble=down&for=60s&from=0s&run=60s", "rejects every request"),
             ("load=2&tries=1&breaker=polly&trouble=down&for=60s&from=0s&run=60s", "fewer than 100 calls"),
-            ("load=100&tries=1&breaker=polly&trouble=shard&for=60s&from=0s&run=60s&at=10s", "nine healthy shards"),
+            ("load=100&tries=1&breaker=polly&trouble=shard&for=60s&from=0s&run=60s&at=14s", "nine healthy shards"),
             ("run=60s&at=20.2s", "has just stalled"),
             ("run=60s&queue=1", "even while the server is healthy"),
             ("run=60s&pause=jitter", "Back-off only delays"),

@@ -15,6 +15,7 @@
 //! 4 duplicate m12
 //! 1 write c0 r0 x=7              client c0 asks replica r0; the defaults are c0 and the client's own replica
 //! 1 write x                      writes a unique value
+//! 1 write c0 cart={eggs, milk}   overwrites a whole set; `{}` is the empty set
 //! 2 read c1 x
 //! 2 add c0 cart=milk             adds to a set
 //! 2 withdraw c0 balance=80       subtracts from a number, unless it would become negative
@@ -350,10 +351,15 @@ fn parse_request(name: &str, text: &str) -> Result<ClientRequest, StepError> {
         "increment" => "increment c0 likes=1",
         _ => "withdraw c0 balance=80",
     };
-    let mut words: Vec<&str> = text.split_whitespace().collect();
-    let operand = words.pop().ok_or(StepError::Shape(example))?;
+    // The operand is the last word, except that a set may contain spaces.
+    let before_set = text.split('{').next().unwrap_or(text);
+    let endpoints = before_set.trim_end_matches(|c: char| !c.is_whitespace());
+    let operand = &text[endpoints.len()..];
+    if operand.is_empty() {
+        return Err(StepError::Shape(example));
+    }
     let (mut client, mut replica) = (None, None);
-    for word in words {
+    for word in endpoints.split_whitespace() {
         match parse_endpoint(word)? {
             Endpoint::Client(c) if client.is_none() && replica.is_none() => client = Some(c),
             Endpoint::Replica(r) if replica.is_none() => replica = Some(r),
@@ -375,8 +381,19 @@ fn parse_request(name: &str, text: &str) -> Result<ClientRequest, StepError> {
     Ok(ClientRequest { client: client.unwrap_or(0), replica, key: word(key)?, action })
 }
 
-/// Parses a number if the text is in canonical form, and a string otherwise, so that values round-trip.
+/// Parses the rest of a set after its opening brace: `eggs, milk}`.
+fn parse_set(text: &str) -> Result<Value, StepError> {
+    let list = text.strip_suffix('}').ok_or(StepError::Shape("write c0 cart={eggs, milk}"))?;
+    let words = list.split([',', ' ']).filter(|word| !word.is_empty());
+    let elements: Result<Vec<ShortStr>, IdError> = words.map(str::parse).collect();
+    Ok(Value::union(&[], &elements.map_err(StepError::Id)?))
+}
+
+/// Parses a set in braces, a number if the text is in canonical form, and a string otherwise, so that values round-trip.
 fn parse_value(text: &str) -> Result<Value, StepError> {
+    if let Some(rest) = text.strip_prefix('{') {
+        return parse_set(rest);
+    }
     match text.parse::<i64>() {
         Ok(number) if number.to_string() == text => Ok(Value::Number(number)),
         _ => text.parse().map(Value::Word).map_err(StepError::Id),
@@ -522,6 +539,22 @@ mod tests {
         let (steps, bad) = parse_steps(all);
         assert_eq!(bad, []);
         assert_eq!(write_steps(&steps), all);
+    }
+
+    #[test]
+    fn a_set_is_sorted_and_round_trips() {
+        let (steps, bad) = parse_steps("1 write c1 r0 cart={milk,eggs, milk};2 write cart={}");
+        assert_eq!(bad, []);
+        assert_eq!(write_steps(&steps), "1 write c1 r0 cart={eggs, milk};2 write c0 cart={}");
+        assert_eq!(parse_steps(&write_steps(&steps)).0, steps);
+    }
+
+    #[test]
+    fn a_malformed_set_is_rejected() {
+        let error = |text: &str| text.parse::<Step>().unwrap_err();
+        assert_eq!(error("1 write cart={milk"), StepError::Shape("write c0 cart={eggs, milk}"));
+        assert_eq!(error("1 write cart={Milk}"), StepError::Id(IdError::Word("Milk".into())));
+        assert_eq!(error("1 add cart={milk}"), StepError::Id(IdError::Word("{milk}".into())));
     }
 
     #[test]

@@ -176,6 +176,13 @@ pub fn run<P: Protocol>(protocol: &P, setup: &Setup) -> Run<P> {
     World::new(protocol, setup).run_to_end()
 }
 
+/// Like [`run`], but calls `watch` after each event at a replica.
+pub fn run_watched<P: Protocol>(protocol: &P, setup: &Setup, watch: &mut dyn FnMut(&ReplicaSnapshot<P>)) -> Run<P> {
+    let mut world = World::new(protocol, setup);
+    world.advance_watched(TIME_MAX, watch);
+    world.run_to_end()
+}
+
 /// Runs a scenario up to `until`. The result is an exact prefix of [`run`]'s.
 pub fn run_until<P: Protocol>(protocol: &P, setup: &Setup, until: Tick) -> Run<P> {
     let mut world = World::new(protocol, setup);

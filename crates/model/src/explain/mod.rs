@@ -53,7 +53,7 @@ use crate::history::Operation;
 use crate::ids::OpId;
 use crate::tick::Tick;
 use crate::trace::Trace;
-use crate::world::{Setup, TIME_MAX, World};
+use crate::world::{Setup, run_watched};
 
 /// A run of any protocol, with its anomalies.
 pub struct RunFacts {
@@ -81,9 +81,7 @@ impl RunFacts {
     /// it missing at the end.
     pub fn from_scenario<P: Explainable>(protocol: &P, setup: &Setup) -> RunFacts {
         let mut elections = Elections::default();
-        let mut world = World::new(protocol, setup);
-        world.advance_watched(TIME_MAX, &mut |snapshot| elections.observe(snapshot));
-        let run = world.run_to_end();
+        let run = run_watched(protocol, setup, &mut |snapshot| elections.observe(snapshot));
         let vanished = losses::vanished(protocol, setup, &run);
         let source = TypedSource { trace: Rc::new(run.trace), phases: vec![(Tick::ZERO, protocol.clone())] };
         let mut facts = RunFacts::new(Box::new(source), elections);

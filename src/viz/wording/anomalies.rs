@@ -32,9 +32,16 @@ impl Wording<'_> {
         let client = self.client(op);
         match anomaly.kind {
             AnomalyKind::LostWrite if self.was_doomed(anomaly) => {
-                format!("{client} was told that the {} was saved, but it is already lost.", self.written(op))
+                let it_is = self.agreeing_with(op, ["it is", "they are"]);
+                format!("{client} was told that the {}, but {it_is} already lost.", self.saved(op))
             }
-            AnomalyKind::LostWrite => format!("{client}’s {} was saved, and then it disappeared.", self.written(op)),
+            AnomalyKind::LostWrite => {
+                format!(
+                    "{client}’s {}, and then {} disappeared.",
+                    self.saved(op),
+                    self.agreeing_with(op, ["it", "they"])
+                )
+            }
             AnomalyKind::TwoLeaders => {
                 let leader = |op| match self.facts.result(self.facts.operation(op))?.fact {
                     Fact::Acknowledged(replies) => replies.coordinator,
@@ -50,7 +57,8 @@ impl Wording<'_> {
                 };
                 let is_value = matches!(self.facts.operation(witness).action, Command::Write(_));
                 let owner = if is_value { String::new() } else { format!("{}’s ", self.client(witness)) };
-                format!("{saw} {}, although {owner}{} was already saved.", self.got(op), self.written(witness))
+                let was = self.agreeing_with(witness, ["was", "were"]);
+                format!("{saw} {}, although {owner}{} {was} already saved.", self.got(op), self.written(witness))
             }
             AnomalyKind::NonMonotonicRead => {
                 let first = self.client(witness);
@@ -78,7 +86,9 @@ impl Wording<'_> {
         let operation = self.facts.operation(op);
         let client = self.client(op);
         match anomaly.kind {
-            AnomalyKind::LostWrite => format!("Why was the {} lost?", self.written(op)),
+            AnomalyKind::LostWrite => {
+                format!("Why {} the {} lost?", self.agreeing_with(op, ["was", "were"]), self.written(op))
+            }
             AnomalyKind::TwoLeaders => "Why were there two leaders?".to_owned(),
             AnomalyKind::StaleRead => match (&operation.action, &self.facts.operation(witness).action) {
                 (Command::Read, Command::Write(value)) => {

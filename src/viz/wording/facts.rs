@@ -48,7 +48,7 @@ impl Wording<'_> {
 
     /// Returns the sentence that follows the last moment of a lost write.
     pub fn conclusion(&self, write: OpId) -> String {
-        format!("The {} is lost.", self.written(write))
+        format!("The {} {} lost.", self.written(write), self.agreeing_with(write, ["is", "are"]))
     }
 
     /// Names the value that won against another.
@@ -181,7 +181,7 @@ impl Wording<'_> {
         let server = self.coordinator(replies);
         match replies.needs {
             Needs::OwnCopy => {
-                format!("{server} told {client} that the {written} was saved, without waiting for another server.")
+                format!("{server} told {client} that the {}, without waiting for another server.", self.saved(op))
             }
             Needs::Followers(_) => format!(
                 "{} confirmed the {written}, so the leader, {server}, told {client} that it was saved.",

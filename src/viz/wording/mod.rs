@@ -44,6 +44,19 @@ impl Wording<'_> {
         }
     }
 
+    /// Chooses the form that agrees with what a write stores, which may be a plural such as `eggs`.
+    fn agreeing_with(&self, op: OpId, [one, several]: [&'static str; 2]) -> &'static str {
+        match &self.facts.operation(op).action {
+            Command::Add(item) if item.as_str().ends_with('s') && !item.as_str().ends_with("ss") => several,
+            _ => one,
+        }
+    }
+
+    /// Says that a write was saved, for use after "the": `milk was saved`.
+    fn saved(&self, op: OpId) -> String {
+        format!("{} {} saved", self.written(op), self.agreeing_with(op, ["was", "were"]))
+    }
+
     /// Returns the distinct values that an operation saw, oldest first.
     fn values(&self, op: OpId) -> Vec<String> {
         let mut seen: Vec<(OpId, String)> = Vec::new();

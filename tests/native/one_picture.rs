@@ -1,11 +1,11 @@
-//! The five core labs draw every story step, listed challenge, lesson figure and card in their own picture.
+//! These labs draw every story step, listed challenge, lesson figure and card in their own picture.
 
 use std::collections::BTreeSet;
 
 use faultline::content;
 use faultline::lab_kit::page_state::Move;
 use faultline::lab_kit::settings::setting::Config;
-use faultline::labs::{self, StaticViewProps, availability, cap, quorum, raft, single_leader};
+use faultline::labs::{self, StaticViewProps, availability, cap, multi_leader, quorum, raft, single_leader};
 use faultline::platform::query::encode_query;
 use faultline::ui::viewport::Viewport;
 use faultline_model::ids::Endpoint;
@@ -28,6 +28,11 @@ fn cap() {
 #[test]
 fn single_leader() {
     check::<single_leader::Spec>("replica-logs");
+}
+
+#[test]
+fn multi_leader() {
+    check::<multi_leader::Spec>("city-leaders");
 }
 
 #[test]

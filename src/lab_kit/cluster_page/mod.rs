@@ -1,7 +1,7 @@
 //! The page of every lab that runs the simulator.
 //!
 //! It shows either a live run ([`crate::lab_kit::live`]) or a finite scenario, whose clients stop. Both use the same renderer,
-//! clock and controls. The story is a live run, so the code for finite scenarios is loaded with the tabs.
+//! clock and controls. Most stories are live runs, so the code for finite scenarios is loaded with the tabs.
 
 pub mod dispatch;
 pub(crate) mod events;
@@ -29,7 +29,7 @@ use self::stage::{MenuProps, Rewind, Stage};
 use self::timeline::LiveTimeline;
 use crate::lab_kit::frame::layout::{LabLayout, use_layout};
 use crate::lab_kit::frame::{Controls, PageSlots};
-use crate::lab_kit::live::{LiveLab, n_user_actions, use_live_run};
+use crate::lab_kit::live::{LiveLab, PictureHost, n_user_actions, use_live_run};
 use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::page_state::{FAULTS_KEY, Mode, Move};
@@ -56,7 +56,7 @@ use crate::viz::playback::{Playhead, Timeline, use_timeline};
 const NEXT_TENTH: Tick = Tick(100);
 const FINITE_PROMPT: &str = "Run this scenario. Then press a part of the picture to add a fault or a request.";
 const FIXED_PROMPT: &str = "This scenario has fixed requests and faults. Run it, and see what the settings change.";
-const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";
+pub const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";
 
 #[derive(Properties)]
 pub struct ClusterPageProps<C: LiveLab> {
@@ -142,7 +142,9 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         Staged::Live(run) => with_rule(page.live_stage(run, &current.config, input, notice_span), None),
         Staged::Finite(finite) => with_rule(page.finite_stage(finite, input), Some((finite.scrubber)(playhead))),
         Staged::Loading(loading) => {
-            let picture = html! { <div class="squared unfinished">{ loading.clone() }</div> };
+            // A run at rest would give away the answer to a question.
+            let still = C::still_picture(&page.picture_host()).filter(|_| !layout.is_asking());
+            let picture = html! { <div class="squared unfinished">{ for still }{ loading.clone() }</div> };
             (None, PageSlots { picture, ..PageSlots::default() })
         }
     };
@@ -171,6 +173,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         playhead: Some(playhead.clone()),
         play_prompt: match live {
             Some(_) => session.config.play_prompt(),
+            None if can_act && session.config.is_built_by_presses() => None,
             None => Some(if can_act { FINITE_PROMPT } else { FIXED_PROMPT }),
         },
         controls,
@@ -202,6 +205,7 @@ fn run_on_screen<C: LiveLab>(
         Staged::Loading(_) => None,
     };
     let is_live = matches!(staged, Staged::Live(_));
+    let has_moves = is_live || session.config.is_built_by_presses();
     let titles = match staged {
         Staged::Finite(finite) if finite.systems.len() > 1 => finite.systems.iter().map(|system| system.name).collect(),
         Staged::Live(_) => session.config.rows_of_systems().iter().map(|(name, _)| *name).collect(),
@@ -222,8 +226,8 @@ fn run_on_screen<C: LiveLab>(
         names: Names(run.map_or(&[], |run| run.model.server_names())),
         titles,
         is_live,
-        // A scenario's faults are part of its script.
-        moves: run.iter().filter(|_| is_live).flat_map(|run| run.actions.iter().map(|action| action.at)).collect(),
+        // Any other scenario's faults are part of its script.
+        moves: run.iter().filter(|_| has_moves).flat_map(|run| run.actions.iter().map(|action| action.at)).collect(),
         reached: if is_live { playhead.at.max(rewind.get().from) } else { playhead.at },
         on_hold,
     }
@@ -366,7 +370,7 @@ impl<C: LiveLab> Page<C> {
         if is_live && selected != self.selection.selected {
             let (selector, focus): (_, fn(&str)) = match selected {
                 Some(_) => (".server-menu button", browser::focus),
-                None => (".living [data-hand][tabindex='0']", browser::focus_if_lost),
+                None => (".living :is([data-hand], .pressable)[tabindex='0']", browser::focus_if_lost),
             };
             browser::focus_after_render(selector.to_owned(), focus);
         }
@@ -376,6 +380,10 @@ impl<C: LiveLab> Page<C> {
     /// Changes a setting of the live run at the playhead.
     fn set(&self, (key, input): (&'static str, InputValue)) {
         self.act(UserActionKind::Set(key, input.text), input.is_gesture);
+    }
+
+    fn picture_host(&self) -> PictureHost<'_, C> {
+        PictureHost { session: &self.session, playhead: &self.playhead, is_narrow: self.layout.viewport.is_narrow }
     }
 
     fn canvas(&self, run: ClusterRun, layouts: Vec<Rc<ClusterLayout>>, input: Option<CanvasInput>) -> Canvas {
@@ -413,6 +421,7 @@ impl<C: LiveLab> Page<C> {
         let scripted = self.layout.mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
         Stage {
             canvas: self.canvas(run.clone(), layouts, input),
+            draw: C::picture(&self.picture_host()),
             playhead: self.playhead.clone(),
             rewind: self.rewind.clone(),
             caption: Rc::new(move |instant| match is_full || instant.at >= AT_MAX {
@@ -435,8 +444,10 @@ impl<C: LiveLab> Page<C> {
 
     fn finite_stage(&self, finite: &FiniteRun, input: Option<CanvasInput>) -> Stage {
         let FiniteRun { run, layouts, rows, time_scale, caption, .. } = finite.clone();
+        let history = self.history.filter(|_| !rows.is_empty());
         Stage {
             canvas: self.canvas(run, layouts, input),
+            draw: C::picture(&self.picture_host()),
             playhead: self.playhead.clone(),
             rewind: self.rewind.clone(),
             caption,
@@ -446,7 +457,7 @@ impl<C: LiveLab> Page<C> {
             is_narrow: self.layout.viewport.is_narrow,
             describe_change: C::describe_change,
             summarise: self.config().summariser(),
-            history: self.history,
+            history,
             why: self.why.clone(),
         }
     }

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::history_strip::StripProps;
 use crate::lab_kit::frame::{PageSlots, caption_of};
+use crate::lab_kit::live::DrawPicture;
 use crate::lab_kit::why::Why;
 use crate::platform::browser;
 use crate::ui::icon::icon;
@@ -39,6 +40,7 @@ pub struct Rewind {
 /// Inputs of the stage. Not generic over the lab.
 pub struct Stage {
     pub canvas: Canvas,
+    pub draw: DrawPicture,
     pub playhead: Playhead,
     pub rewind: Rc<Cell<Rewind>>,
     pub caption: Rc<dyn Fn(&Instant) -> String>,
@@ -76,7 +78,7 @@ impl Stage {
     }
 
     fn picture(&self, at: Tick) -> Html {
-        html! { <div class={classes!("living", (at < self.rewind.get().from && self.why.held_at.is_none()).then_some("past"))}>{ self.canvas.view(at) }</div> }
+        html! { <div class={classes!("living", (at < self.rewind.get().from && self.why.held_at.is_none()).then_some("past"))}>{ (self.draw)(&self.canvas, at) }</div> }
     }
 
     /// Renders a rule about the picture, which follows the playhead.

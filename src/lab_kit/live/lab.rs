@@ -1,17 +1,21 @@
 //! The [`LiveLab`] trait, through which a lab supplies the simulation, layout, settings and UI strings of its live
 //! mode.
 
+use std::rc::Rc;
+
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
 use super::counters::Counter;
 use crate::content::Exercise;
+use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::canvas::{Canvas, OverlayContext, Staging};
 use crate::viz::cluster::clients::{Summarise, summarise_ops};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
+use crate::viz::playback::Playhead;
 use yew::Html;
 
 /// A guarantee's name, which may link a glossary term, and whether a result is known to violate it at a time.
@@ -55,6 +59,16 @@ pub struct LiveStrings {
 /// A function like [`LiveLab::simulate`].
 pub type Simulate<C> = fn(&[(Tick, C)], Tick) -> LiveViewModel;
 
+/// Draws the run of a canvas at a time.
+pub type DrawPicture = Rc<dyn Fn(&Canvas, Tick) -> Html>;
+
+/// The page on which a lab draws its picture.
+pub struct PictureHost<'a, C: SimConfig> {
+    pub session: &'a Session<C>,
+    pub playhead: &'a Playhead,
+    pub is_narrow: bool,
+}
+
 /// A lab with a live mode. The initial configuration is [`SimConfig::LIVE_QUERY`].
 pub trait LiveLab: SimConfig {
     const STRINGS: &'static LiveStrings;
@@ -90,6 +104,21 @@ pub trait LiveLab: SimConfig {
 
     /// Returns the layout at `at` of the system with index `panel`.
     fn layout(&self, model: &LiveViewModel, panel: usize, at: Tick, is_narrow: bool) -> ClusterLayout;
+
+    /// Returns what draws the page's picture. A lab that overrides this does not load the cluster renderer.
+    fn picture(_: &PictureHost<Self>) -> DrawPicture {
+        Rc::new(Canvas::view)
+    }
+
+    /// Draws a finite scenario at rest while the code that plays it loads. A lab whose story is finite needs this.
+    fn still_picture(_: &PictureHost<Self>) -> Option<Html> {
+        None
+    }
+
+    /// Returns whether the user builds this finite scenario by pressing its picture. Its steps then count as their moves.
+    fn is_built_by_presses(&self) -> bool {
+        false
+    }
 
     /// Explains in a sentence or two what the current settings imply.
     fn explain_settings(&self) -> String;

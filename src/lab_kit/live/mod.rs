@@ -34,7 +34,10 @@ pub use counts::{finite_counts, live_counts};
 pub use essential_hops::{Essential, essential_hops};
 pub use explanations::{explain_from_facts, live_facts};
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
-pub use lab::{Guarantee, LiveLab, LiveStrings, Liveness, MONOTONIC_READS, READ_WRITE_GUARANTEES, Simulate};
+pub use lab::{
+    DrawPicture, Guarantee, LiveLab, LiveStrings, Liveness, MONOTONIC_READS, PictureHost, READ_WRITE_GUARANTEES,
+    Simulate,
+};
 pub use replica_logs::{LogRecorder, LogState, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
 pub use run_cache::{n_user_actions, use_live_run, user_actions};

@@ -37,7 +37,7 @@ pub struct FiniteRun {
     pub run: ClusterRun,
     /// One for each system.
     pub layouts: Vec<Rc<ClusterLayout>>,
-    /// Row labels of the history chart. The last row shows the faults.
+    /// Row labels of the history chart. The last row shows the faults. Without rows, there is no chart.
     pub rows: Rc<[&'static str]>,
     /// Simulated milliseconds per unit of the history chart.
     pub time_scale: f64,
@@ -212,7 +212,7 @@ fn is_item_lost(facts: &RunFacts, write: OpId, at: Tick) -> bool {
 }
 
 fn recorded_cluster(system: &System) -> RecordedCluster {
-    let System { experiment, index, styles, sites, stored_at, explanations, facts, .. } = system.clone();
+    let System { experiment, index, styles, stored_at, explanations, facts, .. } = system.clone();
     let (has_values, n_replicas) = (!experiment.recording.operations().is_empty(), experiment.recording.n_replicas());
     experiment.verdicts();
     // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
@@ -252,7 +252,7 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
         }
     }
     let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
-    RecordedCluster { styles, explanations, facts, sites, first_spare, ..cluster }
+    RecordedCluster { styles, explanations, facts, first_spare, ..cluster }
 }
 
 /// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline_model::explain::RunFacts;
-use faultline_model::network::Sites;
 use faultline_model::protocol::StoredValue;
 use faultline_model::tick::Tick;
 
@@ -22,8 +21,6 @@ pub struct System {
     pub experiment: Experiment,
     pub index: Rc<TraceIndex>,
     pub styles: &'static [MessageStyle],
-    /// The replicas' data centres, if there are several.
-    pub sites: Option<Sites>,
     /// Computes the replicas' states at a time.
     pub stored_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
     /// The protocol's own account of each operation's result, by operation. It may have none.
@@ -48,7 +45,6 @@ impl System {
             experiment,
             index,
             styles,
-            sites: None,
             stored_at,
             explanations: Rc::default(),
             facts: None,
@@ -58,11 +54,6 @@ impl System {
 
     pub fn with_facts(self, facts: Rc<RunFacts>) -> System {
         System { facts: Some(facts), ..self }
-    }
-
-    /// Assigns the replicas to data centres for drawing.
-    pub fn with_sites(self, sites: Sites) -> System {
-        System { sites: Some(sites), ..self }
     }
 }
 

@@ -115,6 +115,11 @@ pub fn inquire<C: Explained>(Question { config, subject, locked }: &Question<C>)
     let case = Case { facts, anomaly, moments: &moments };
     let in_force = config.in_force(case.operation().invoked);
     let mut steps: Vec<Step> = moments.iter().map(|moment| step(&wording, subject.system, moment)).collect();
+    if let Some(extra) = in_force.extra_moment(&case) {
+        // The anomaly itself stays last.
+        let index = moments.partition_point(|moment| moment.at <= extra.at).min(moments.len().saturating_sub(1));
+        steps.insert(index, step(&wording, subject.system, &extra));
+    }
     if let Some(last) = steps.last_mut().filter(|_| anomaly.kind == AnomalyKind::LostWrite) {
         last.sentence = format!("{} {}", last.sentence, wording.conclusion(anomaly.op));
     }

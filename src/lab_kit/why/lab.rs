@@ -100,6 +100,11 @@ pub trait Explained: Rerun {
     /// Returns the general rule that closes the explanation, if one applies.
     fn rule(&self, case: &Case) -> Option<&'static str>;
 
+    /// Returns a moment to show besides the anomaly's own, such as the acknowledgement of the write that won.
+    fn extra_moment(&self, _: &Case) -> Option<Moment> {
+        None
+    }
+
     /// Returns a remark on the last moment.
     fn remark(&self, _: &Case) -> Option<&'static str> {
         None

@@ -38,6 +38,9 @@ fn count(subject: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<(&
         "between_ms" => (strings::WAN_LATENCY, (config.wan_latency.0 / 1_000) as usize),
         "conflicts" => (strings::GOAL_CONFLICTS, stats.conflicts.len()),
         "lost" => (strings::LOST, run.losses.len()),
+        "newer_lost" => {
+            (strings::GOAL_NEWER_LOST, run.lost_writes().iter().filter(|it| it.loser.at > it.winner.at).count())
+        }
         "overtook" => (strings::OUT_OF_ORDER, run.propagation.n_out_of_order),
         "refused" => (strings::GOAL_REFUSED, stats.n_refused()),
         "steps" => (strings::GOAL_STEPS, config.scenario.steps.len()),
@@ -117,6 +120,7 @@ mod tests {
                 ("conflicts_min", "1", true),
                 ("lost_max", "0", false),
                 ("lost_min", "1", true),
+                ("newer_lost_min", "1", false),
                 ("overtook_min", "1", false),
                 ("refused_max", "0", true),
                 ("steps_max", "6", false),
@@ -138,25 +142,8 @@ mod tests {
 
     #[test]
     fn every_challenge_starts_unsolved_and_has_a_solution() {
-        let solution = [
-            (
-                "cut-and-nothing-lost",
-                "conflicts=siblings&do=0 write c0 x=1;100 partition r0 r1 c0 | r2 r3 c1;150 write c0 x=2;\
-                 150 write c1 x=3;300 heal;800 read c0 x;820 write c0 x=4",
-            ),
-            (
-                "quick-and-in-order",
-                "between=100ms&do=0 write c0 x=1;150 write c1 x=2;300 write c0 x=3;450 write c1 x=4",
-            ),
-            (
-                "overtake",
-                "sites=3&followers=0&do=0 hold r0 > r2;1 write c0 x=1;100 read c1 x;120 write c1 x=2;300 release",
-            ),
-            ("lose-a-write-to-another", "do=0 write c0 x=1;10 write c1 x=2"),
-        ];
         for challenge in exercises(LAB.id).goals().filter(|goal| !goal.requirements().is_empty()) {
-            let (_, solution) =
-                solution.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
+            let solution = challenge.solution.as_deref().expect("each challenge has a solution");
             let is_solved = |query: &str| {
                 let (config, run) = run_query(query);
                 let is_met = |it: &crate::content::Requirement| {

@@ -4,11 +4,14 @@ use yew::prelude::*;
 
 use super::settings::MultiConfig;
 use super::strings;
+use crate::content::exercises;
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::frame::Controls;
+use crate::lab_kit::page_state::scene;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::controls::field;
 use crate::lab_kit::settings::controls::fields;
+use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::ui::widgets::{button, hint, panel};
 
@@ -19,21 +22,27 @@ type MultiLeaderSession = Session<MultiConfig>;
 pub fn main_controls(session: &MultiLeaderSession) -> Controls {
     match session.config.scenario().live.until {
         Some(_) => timed_controls(session, field),
-        None => Controls::default().fields(session, &["sites", "between", "conflicts"]),
+        None => {
+            // With two data centres, all topologies are the same.
+            let [third, fourth] =
+                if session.config.sites > 2 { ["topology", "between"] } else { ["between", "topology"] };
+            Controls::default().fields(session, &["conflicts", "sites", third, fourth])
+        }
     }
 }
 
-/// Renders the settings for the workload, followers, topology and request routing.
+/// Renders the settings for the workload, followers and request routing.
 pub fn more(session: &MultiLeaderSession) -> Html {
     let parts = match session.config.scenario().live.until {
         Some(_) => {
             let session = session.clone();
             let on_open = Callback::from(move |_| {
-                session.play_in_view(MultiConfig { conflicts: session.config.conflicts, ..MultiConfig::default() });
+                let cart: MultiConfig = scene::parse(&exercises(MultiConfig::LAB).play.scene.query);
+                session.play_in_view(MultiConfig { conflicts: session.config.conflicts, ..cart });
             });
             vec![hint(strings::FINITE_ONLY), html! { <p class="actions">{ button(strings::AS_SCENARIO, on_open) }</p> }]
         }
-        None => vec![fields(session, "", &["story", "followers", "topology", "ask"])],
+        None => vec![fields(session, "", &["story", "followers", "ask"])],
     };
     panel("more", strings::MORE, parts)
 }

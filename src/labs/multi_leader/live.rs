@@ -17,16 +17,16 @@ use faultline_model::trace::Trace;
 use faultline_model::world::Setup;
 use yew::Html;
 
+use super::record::{Recorder, RunRecord};
 use super::settings::MultiConfig;
-use super::timestamps::{self, Timestamps};
+use super::view;
 use crate::lab_kit::live::{
-    Bubble, ClientHistory, ClientSlot, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, MessageGlyph,
-    Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, Rect, ServerView, TimeSeries, UserActionKind, ValueCard,
-    ValueStyle, client_history, explain_from_facts, message_hops, streak, trace_fingerprint, with_clients,
+    Bubble, ClientHistory, ClientSlot, ClusterLayout, Counter, DrawPicture, LiveLab, LiveStrings, LiveViewModel,
+    MessageGlyph, Panel, Participant, PictureHost, READ_WRITE_GUARANTEES, REFUSED, Rect, ServerView, Simulate,
+    TimeSeries, UserActionKind, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops, streak,
+    trace_fingerprint, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
-use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::view_model::{AnyTrace, LabData};
 
 /// One-way latency between a client and a replica.
@@ -41,7 +41,7 @@ const MERGE_NOTE: &str = "Carts and counters would merge. Overwrites of a number
 impl LiveLab for MultiConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Cleo saved", "Ben got", "You"],
-        label: "Two data centres with a leader each, and Ben between them",
+        label: "Two data centres with a leader each",
         hint: "Each leader acknowledges a write at once, and replicates it to the other leader afterwards.",
         guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
@@ -66,19 +66,20 @@ impl LiveLab for MultiConfig {
         }),
     ];
 
+    /// The story is a finite scenario, so live runs load with the tabs.
+    fn first_simulate(&self) -> Option<Simulate<Self>> {
+        None
+    }
+
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
         let phases: Vec<Phase<MultiLeader>> = phases.iter().map(|(from, config)| config.phase(*from)).collect();
         let key = parse_builtin("x");
         let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); 2];
         servers.iter_mut().for_each(|server| server.push(Tick::ZERO, replica_view(&[], true)));
-        let mut stamps = Timestamps::default();
+        let mut recorder = Recorder::new(phases.iter().map(|phase| (phase.from, phase.protocol)).collect());
         let run = play(&config.live_setup(), &phases, until, &mut |moment| {
-            let phase = phases.iter().rfind(|phase| phase.from <= moment.at);
-            let is_used =
-                phase.is_some_and(|phase| phase.protocol.conflicts == Conflicts::LastWriteWins) && moment.is_up;
-            let stamp = moment.state.stored_versions(key).iter().map(|version| version.stamp.clock).max();
-            stamps.record(moment.replica, moment.at, stamp.filter(|_| is_used));
+            recorder.observe(moment);
             if let Some(server) = servers.get_mut(usize::from(moment.replica)) {
                 let mut values: Vec<i64> = moment
                     .state
@@ -92,19 +93,32 @@ impl LiveLab for MultiConfig {
         });
         let trace = Rc::new(run.trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
-        view_model(trace, facts, servers, stamps)
+        let record = recorder.finish(&trace, facts.clone());
+        view_model(trace, facts, servers, record)
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
         trace_fingerprint::<MultiLeader>(&*traces[0])
     }
 
-    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_tall: bool) -> ClusterLayout {
-        cluster_layout(is_tall)
+    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, _: bool) -> ClusterLayout {
+        participants()
     }
 
-    fn overlay(context: &OverlayContext) -> Html {
-        timestamps::overlay(context)
+    fn picture(host: &PictureHost<Self>) -> DrawPicture {
+        view::page_picture(host)
+    }
+
+    fn still_picture(host: &PictureHost<Self>) -> Option<Html> {
+        view::still_picture(host)
+    }
+
+    fn is_built_by_presses(&self) -> bool {
+        self.has_cart()
+    }
+
+    fn play_prompt(&self) -> Option<&'static str> {
+        Some("Move Ana’s and Cleo’s writes closer together, or press the leaders’ link to cut it.")
     }
 
     fn explain_settings(&self) -> String {
@@ -142,12 +156,22 @@ impl LiveLab for MultiConfig {
             Action::Skew(skewed, by) if skewed == server => Some(by),
             _ => None,
         });
+        let is_down = steps.iter().rev().find_map(|step| match step.deed {
+            Action::Crash(crashed) if crashed == server => Some(true),
+            Action::Restart(restarted) if restarted == server => Some(false),
+            _ => None,
+        });
+        let power = match is_down {
+            Some(true) => ("Restart", Action::Restart(server)),
+            _ => ("Crash", Action::Crash(server)),
+        };
         match skew.unwrap_or_default() {
             0 => vec![
+                power,
                 ("Clock 5 s ahead", Action::Skew(server, 5_000_000)),
                 ("Clock 5 s behind", Action::Skew(server, -5_000_000)),
             ],
-            _ => vec![("Correct the clock", Action::Skew(server, 0))],
+            _ => vec![power, ("Correct the clock", Action::Skew(server, 0))],
         }
     }
 }
@@ -182,7 +206,7 @@ fn view_model(
     trace: Rc<Trace<MultiLeader>>,
     facts: Rc<RunFacts>,
     servers: Vec<TimeSeries<ServerView>>,
-    stamps: Timestamps,
+    record: RunRecord,
 ) -> LiveViewModel {
     let hops = message_hops(&trace, |message| match message {
         Message::Update { entry, .. } => {
@@ -193,7 +217,7 @@ fn view_model(
     });
     let row = |client| [0, 2, 1][usize::from(client)];
     let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 3, row, REFUSED);
-    let lab_data = LabData::new(stamps);
+    let lab_data = LabData::new(Rc::new(record));
     LiveViewModel {
         panels: vec![Panel {
             hops,
@@ -211,74 +235,13 @@ fn view_model(
     }
 }
 
-/// Lays out one data centre on each side, with Ben below and between them.
-fn cluster_layout(is_tall: bool) -> ClusterLayout {
-    let mut layout = ClusterLayout { is_narrow: is_tall, ..ClusterLayout::default() };
-    let (ana, ben, cleo) = (Participant::Client(ANA), Participant::Client(BEN), Participant::Client(CLEO));
-    let (a, b) = (Participant::Server(0), Participant::Server(1));
-    if is_tall {
-        layout.size = (390.0, 340.0);
-        layout.clients = vec![
-            Some(ClientSlot {
-                at: (34.0, 48.0),
-                scale: 0.68,
-                bubble: Bubble::new((72.0, 20.0), (112.0, 48.0), 15.0, (62.0, 46.0)),
-            }),
-            Some(ClientSlot {
-                at: (108.0, 300.0),
-                scale: 0.72,
-                bubble: Bubble::new((154.0, 278.0), (150.0, 50.0), 16.5, (142.0, 304.0)),
-            }),
-            Some(ClientSlot {
-                at: (232.0, 48.0),
-                scale: 0.68,
-                bubble: Bubble::new((270.0, 20.0), (112.0, 48.0), 15.0, (260.0, 46.0)),
-            }),
-        ];
-        layout.servers = vec![Rect::new((88.0, 156.0), (148.0, 76.0)), Rect::new((302.0, 156.0), (148.0, 76.0))];
-        layout.sites = vec![
-            (Rect::new((96.0, 117.0), (182.0, 218.0)), "Oslo", false),
-            (Rect::new((294.0, 117.0), (182.0, 218.0)), "Rome", true),
-        ];
-        layout.stems = "M52 74h14q10 0 10 10M250 74h14q10 0 10 10".to_owned();
-        layout.add_link(ana, a, [(76.0, 84.0), (76.0, 96.0), (64.0, 104.0), (64.0, 118.0)], false);
-        layout.add_link(cleo, b, [(274.0, 84.0), (274.0, 96.0), (274.0, 104.0), (274.0, 118.0)], false);
-        layout.add_link(a, b, [(162.0, 160.0), (180.0, 160.0), (210.0, 160.0), (228.0, 160.0)], true);
-        layout.add_link(ben, a, [(98.0, 270.0), (98.0, 250.0), (98.0, 220.0), (98.0, 194.0)], false);
-        layout.add_link(ben, b, [(122.0, 270.0), (130.0, 240.0), (290.0, 256.0), (290.0, 194.0)], false);
-        return layout;
-    }
-    layout.size = (900.0, 392.0);
-    layout.clients = vec![
-        Some(ClientSlot {
-            at: (86.0, 154.0),
-            scale: 1.05,
-            bubble: Bubble::new((18.0, 42.0), (150.0, 58.0), 20.0, (86.0, 108.0)),
-        }),
-        Some(ClientSlot {
-            at: (450.0, 302.0),
-            scale: 1.05,
-            bubble: Bubble::new((524.0, 272.0), (164.0, 66.0), 21.0, (502.0, 306.0)),
-        }),
-        Some(ClientSlot {
-            at: (814.0, 154.0),
-            scale: 1.05,
-            bubble: Bubble::new((732.0, 42.0), (150.0, 58.0), 20.0, (770.0, 112.0)),
-        }),
-    ];
-    layout.servers = vec![Rect::new((286.0, 132.0), (196.0, 108.0)), Rect::new((614.0, 132.0), (196.0, 108.0))];
-    layout.ports = vec![(146.0, 150.0), (754.0, 150.0), (424.0, 258.0), (476.0, 258.0)];
-    layout.sites = vec![
-        (Rect::new((201.0, 130.0), (390.0, 244.0)), "Oslo", false),
-        (Rect::new((699.0, 130.0), (390.0, 244.0)), "Rome", true),
-    ];
-    layout.add_link(ana, a, [(146.0, 150.0), (160.0, 150.0), (174.0, 150.0), (188.0, 150.0)], false);
-    layout.add_link(cleo, b, [(754.0, 150.0), (740.0, 150.0), (726.0, 150.0), (712.0, 150.0)], false);
-    // The gap between the servers is narrower than the label of a partition.
-    layout.label_spots.push((Anchor::Link(layout.links.len()), Some((450.0, 40.0))));
-    layout.add_link(a, b, [(384.0, 132.0), (420.0, 132.0), (480.0, 132.0), (516.0, 132.0)], true);
-    layout.add_link(ben, a, [(424.0, 258.0), (420.0, 214.0), (300.0, 262.0), (300.0, 186.0)], false);
-    layout.add_link(ben, b, [(476.0, 258.0), (480.0, 214.0), (600.0, 262.0), (600.0, 186.0)], false);
+/// Lists who takes part, for the lanes of the timeline. The lab's own picture decides where they stand.
+fn participants() -> ClusterLayout {
+    let origin = (0.0, 0.0);
+    let client = ClientSlot { at: origin, scale: 1.0, bubble: Bubble::new(origin, origin, 0.0, origin) };
+    let servers = vec![Rect::new(origin, origin); 2];
+    let mut layout = ClusterLayout { clients: vec![Some(client); 3], servers, ..ClusterLayout::default() };
+    layout.add_link(Participant::Server(0), Participant::Server(1), [origin; 4], true);
     layout
 }
 

@@ -2,20 +2,26 @@
 //! last write wins, siblings or merging. It also covers version vectors and replication topologies.
 //!
 //! `settings` maps the configuration to the query string. `run` runs the scenario, and for comparison the same workload
-//! with a single remote leader and with the other topologies. `live` implements live mode, `strings` holds the UI
-//! strings and `challenge` checks goals. The rest is Yew: `view`, `controls`, and the lazy-loaded `tabs` with `panels`
+//! with a single remote leader and with the other topologies. `live` and `finite` each make a `record` of their run,
+//! which `picture` draws and `captions` narrates. `presses` turns a press in the picture into steps. `strings` holds the
+//! UI strings and `challenge` checks goals. The rest is Yew: `view`, `controls`, and the lazy-loaded `tabs` with `panels`
 //! and `version_vectors`.
 
+mod captions;
 mod challenge;
+mod comparison;
 mod controls;
+mod finite;
 mod live;
 mod panels;
+mod picture;
+mod presses;
+mod record;
 mod run;
 mod settings;
 mod strings;
 mod tabs;
 mod theory;
-mod timestamps;
 mod version_vectors;
 mod view;
 mod why;
@@ -23,10 +29,11 @@ mod why;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{live_summary, static_picture};
+use crate::lab_kit::live::live_summary;
 use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::why::{Explain, explain_query};
 use crate::labs::{self, EmbedOption};
+pub use presses::CartPress;
 use run::MultiLeaderRun;
 use settings::MultiConfig;
 use yew::{Html, html};
@@ -62,7 +69,7 @@ impl LabSpec for MultiConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, view::finite_run)
+        view::static_picture(self, props.viewport.is_narrow)
     }
 
     fn summary(&self) -> RunSummary {

@@ -57,7 +57,7 @@ pub fn single_leader_comparison(config: &MultiConfig, run: &MultiLeaderRun) -> H
             cell(multi, closed_form.map(|closed_form| closed_form.0)),
             cell(single, closed_form.map(|closed_form| closed_form.1)),
         ];
-        Row { class: "", name: text(strings::site(site)), cells }
+        Row { class: "", name: text(strings::city(site).to_owned()), cells }
     };
     let count = |name, metric: fn(&ClientStats) -> usize| {
         row(name, vec![metric(multi).to_string(), metric(single).to_string()])

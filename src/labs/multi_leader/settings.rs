@@ -173,6 +173,16 @@ impl MultiConfig {
         Sites { n: self.sites, size: 1 + self.followers, between: self.wan_latency }
     }
 
+    /// Returns the replica that leads a data centre.
+    pub fn leader(&self, site: u8) -> u8 {
+        site * (1 + self.followers)
+    }
+
+    /// Returns whether this is a finite scenario about the shopping cart.
+    pub fn has_cart(&self) -> bool {
+        self.workload == Workload::Cart && self.scenario.live.until.is_none()
+    }
+
     /// Returns the cluster and scenario.
     pub fn setup(&self) -> Setup {
         let network = NetworkSetup {

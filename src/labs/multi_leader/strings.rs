@@ -1,7 +1,7 @@
 //! UI strings and text report of the multi-leader lab.
 
-use faultline_model::history::Operation;
-use faultline_model::ids::OpId;
+use faultline_model::history::{Operation, Value};
+use faultline_model::ids::{Endpoint, OpId, ShortStr};
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
@@ -13,11 +13,12 @@ use super::settings::{MultiConfig, Workload};
 use crate::lab_kit::sim::client_stats::{ClientStats, Latencies};
 use crate::lab_kit::sim::conflicts::Conflict;
 use crate::lab_kit::sim::strings::{self, duration};
+use crate::viz::names::Names;
 
 pub const GAP: &str = "Time between writes";
 
 pub const MAIN_CONTROLS: &str = "Data centres and leaders";
-pub const SITES: &str = "Data centres, each with a leader";
+pub const SITES: &str = "Data centres";
 pub const FOLLOWERS: &str = "Followers in each data centre";
 pub const WAN_LATENCY: &str = "One-way delay between data centres, in ms";
 pub const WORKLOAD: &str = "Example";
@@ -26,8 +27,9 @@ pub const TOPOLOGY: &str = "Topology";
 pub const ROUTING: &str = "Clients send requests to";
 
 pub const WRITE: &str = "Write x";
-pub const ADD_TEA: &str = "Add tea";
-pub const ADD_JAM: &str = "Add jam";
+pub const ADD_BREAD: &str = "Add bread";
+pub const ADD_MILK: &str = "Add milk";
+pub const ADD_EGGS: &str = "Add eggs";
 pub const LIKE: &str = "Like";
 pub const CALL_NOON: &str = "Call it “noon”";
 pub const CALL_NIGHT: &str = "Call it “night”";
@@ -59,7 +61,7 @@ pub const OUT_OF_ORDER: &str = "Updates that overtook";
 
 pub const MORE: &str = "Requests and leaders";
 pub const FINITE_ONLY: &str = "The live run always has two leaders and one number. A scenario can have carts, counters, followers and more data centres.";
-pub const AS_SCENARIO: &str = "Open a scenario with editable steps";
+pub const AS_SCENARIO: &str = "Open the shopping cart";
 pub const COMPARING: &str = "Comparing version vectors";
 pub const COMPARING_HINT: &str = "Choose how many writes of each leader the versions A and B contain.";
 pub const COMPARED: [&str; 4] = ["Writes", "A", "is", "B"];
@@ -71,6 +73,7 @@ pub const CONCURRENT_B: &str = "concurrent";
 
 pub const GOAL_CONVERGED: &str = "The replicas have converged at the end";
 pub const GOAL_CONFLICTS: &str = "Conflicts";
+pub const GOAL_NEWER_LOST: &str = "Writes lost to an older write";
 pub const GOAL_REFUSED: &str = "Failed requests";
 pub const GOAL_STEPS: &str = "Steps";
 pub const GOAL_VALUES: &str = "Values that a key ends up with";
@@ -124,7 +127,26 @@ pub fn routing(routing: Routing) -> &'static str {
     }
 }
 
-/// Names a data centre, numbering from 1.
+/// Names the city of a data centre.
+pub fn city(site: u8) -> &'static str {
+    ["Oslo", "Rome", "Lima"][usize::from(site)]
+}
+
+/// Names a client.
+pub fn person(client: u8) -> String {
+    Names::LETTERS.name(Endpoint::Client(client))
+}
+
+/// Formats a value without braces: `7`, `sea`, `bread, milk`.
+pub fn value(value: &Value) -> String {
+    match value {
+        Value::Set(items) if items.is_empty() => "no items".to_owned(),
+        Value::Set(items) => items.iter().map(ShortStr::as_str).collect::<Vec<_>>().join(", "),
+        other => other.to_string(),
+    }
+}
+
+/// Names a data centre in reports, numbering from 1.
 pub fn site(site: u8) -> String {
     format!("Data centre {}", site + 1)
 }

@@ -59,7 +59,7 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
             .finite_only(),
         section(
             Tab::Settings,
-            "Example · Topology · Network",
+            "Example · Network",
             |page| html! { <div class="panels">{ more(&page.session) }{ network(&page.session) }</div> },
         ),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
@@ -81,7 +81,7 @@ fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {
 pub fn action_menu(page: &SimPage<MultiConfig>) -> Html {
     let operations = client_operations(page.config().workload);
     page.action_menu(
-        &MenuOptions { operations: &operations, slow: Tick(40_000), skew_us: Some(-50_000) },
+        &MenuOptions { operations: &operations, slow: Tick(40_000), skew_us: Some(5_000_000) },
         placeholder(),
     )
 }
@@ -96,7 +96,7 @@ fn client_operations(workload: Workload) -> Vec<ClientOpButton> {
         Workload::Register => vec![button(strings::WRITE, key, None), read],
         Workload::Cart => {
             let add = |label, item| button(label, key, Some(Command::Add(parse_builtin(item))));
-            vec![add(strings::ADD_TEA, "tea"), add(strings::ADD_JAM, "jam"), read]
+            vec![add(strings::ADD_BREAD, "bread"), add(strings::ADD_MILK, "milk"), add(strings::ADD_EGGS, "eggs"), read]
         }
         Workload::Likes => vec![button(strings::LIKE, key, Some(Command::Increment(1))), read],
         Workload::Text => vec![rename(strings::CALL_NOON, "noon"), rename(strings::CALL_NIGHT, "night"), read],

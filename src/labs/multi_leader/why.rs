@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{AnomalyKind, Fact, RunFacts};
+use faultline_model::explain::{AnomalyKind, Fact, Moment, RunFacts};
 use faultline_model::protocols::multi_leader::Conflicts;
 
 use super::settings::MultiConfig;
@@ -46,6 +46,11 @@ impl Explained for MultiConfig {
             _ => return None,
         };
         Some(theorem.to_owned())
+    }
+
+    fn extra_moment(&self, case: &Case) -> Option<Moment> {
+        let rival = case.facts.loss_of(case.anomaly.op)?.last_copy?.replaced_by?;
+        case.facts.result(case.facts.operation(rival)).filter(|moment| moment.at <= case.anomaly.at)
     }
 
     fn rule(&self, case: &Case) -> Option<&'static str> {

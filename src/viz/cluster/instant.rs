@@ -38,6 +38,11 @@ impl<'a> Instant<'a> {
         Instant { run, at, is_asking }
     }
 
+    /// Returns whether a question about what happens next is open.
+    pub fn is_asking(&self) -> bool {
+        self.is_asking
+    }
+
     /// Returns the results so far, retired or not: what the counters count.
     pub fn results(&self) -> &'a [ClientResult] {
         &self.run.model.results[..self.run.model.n_results(self.at)]

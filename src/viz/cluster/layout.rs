@@ -59,8 +59,6 @@ pub struct ClusterLayout {
     pub ports: Vec<Point>,
     /// SVG path data that joins clients to links which start beyond their speech bubbles.
     pub stems: String,
-    /// Boxes around groups of servers: the box, its name, and whether the name is right-aligned.
-    pub sites: Vec<(Rect, &'static str, bool)>,
     /// The position of a round button that partitions the whole network.
     pub partition_knob: Option<Point>,
     /// The links that cross the partition.

@@ -22,7 +22,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         let controls = props.controls.clone();
         Callback::from(move |()| {
             controls.close();
-            browser::focus("[data-hand][tabindex='0']");
+            browser::focus(":is([data-hand], .pressable)[tabindex='0']");
         })
     };
     let onkeydown = {

@@ -98,7 +98,7 @@ export function labPage(page, id) {
     result: page.locator(".lab-result"),
     working: page.locator(".lab .working").first(),
     /** A button in a simulator lab's picture: "Crash B", "Cut the link between Ana and C", "More faults for A". */
-    target: (name) => page.locator("#picture .hands").getByRole("button", { name }).first(),
+    target: (name) => page.locator("#picture :is(.hands, .sketch)").getByRole("button", { name }).first(),
     /** The target that stands for the story's main button. */
     suggestedTarget: page.locator("#picture .hand.asked").first(),
     /** The open fault menu: of a server in a live run, or of any selection in a finite scenario. */
@@ -444,7 +444,7 @@ function live(page) {
     /** The history strip's single tab stop. */
     historyTabStop: region.locator("[data-mark][tabindex='0']"),
     /** What a phone must show without scrolling: picture, caption and playback controls. */
-    essentials: [".pictures", ".stage-caption", ".timeline"].map((part) => region.locator(part).first()),
+    essentials: [".pictures, .sketch", ".stage-caption", ".timeline"].map((part) => region.locator(part).first()),
     /** The marks in the history strip with any of these outcomes: "fine", "wrong", "gone" or "none". */
     marks: (...outcomes) => region.locator(outcomes.map((outcome) => `.mark.${outcome}`).join()),
     markLabels: () => region.locator("[data-mark]").evaluateAll((marks) => marks.map((mark) => mark.ariaLabel)),

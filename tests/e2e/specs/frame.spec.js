@@ -14,7 +14,7 @@ const SIDEWAYS = { width: 844, height: 390 };
 /** The smallest text in a picture, in screen pixels. */
 const MIN_PICTURE_FONT = 12;
 /** The labs whose drawings have yet to be fitted to the frame. */
-const UNFITTED = ["multi_leader", "membership"];
+const UNFITTED = ["membership"];
 
 for (const id of LAB_IDS) {
   test(`${id}: picture, sentence and main control are on screen together`, async ({ page }) => {

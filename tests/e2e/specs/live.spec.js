@@ -19,8 +19,8 @@ const FAULTS = {
   },
   multi_leader: {
     query: "live=156ms&followers=0&between=0ms&lat=10ms&do=",
-    fault: "Crash A",
-    outcomes: ["none"],
+    fault: "Cut the link between Oslo and Rome",
+    outcomes: ["wrong"],
   },
   cap: {
     // A phone shows one system at a time, and only AP overdraws.

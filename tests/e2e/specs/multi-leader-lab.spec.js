@@ -1,11 +1,11 @@
 // The multi-leader lab.
-import { enter, openLabWithAllTabs } from "../pages/lab.js";
+import { enter, openLab, openLabWithAllTabs } from "../pages/lab.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
 
 test.use({ ...STILL, ...WARM });
 
 test("the settings drive the picture, the conflicts, the log and a challenge", async ({ page }) => {
-  const lab = await openLabWithAllTabs(page, "multi_leader");
+  const lab = await openLabWithAllTabs(page, "multi_leader", "scene=default");
   const select = (name) => page.getByRole("combobox", { name, exact: true });
   const conflicts = lab.region("Conflicts");
   await expect(conflicts).toContainText("[A:2] and [A:1 C:1]: concurrent");
@@ -21,20 +21,20 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
     await select("Conflict resolution").selectOption("merge");
     await lab.playback.playhead.press("End");
     await expect(lab.eventLog).toContainText("Ben’s read of likes returned 12");
-    await (await lab.openFaultMenu("A", "c1")).getByRole("button", { name: "Like", exact: true }).click();
+    await (await lab.openFaultMenu("Oslo", "c1")).getByRole("button", { name: "Like", exact: true }).click();
     await lab.expectParameter("do", expect.stringContaining("increment c1 likes=1"));
   });
 
   await test.step("sliders change the latency and add a data centre", async () => {
     await lab.reopen("do=0 write c0 x=1;200 write c1 x=2");
     await lab.slider(/^One-way delay/).fill("200");
-    const latency = lab.region("Write latency: a local or a remote leader").getByRole("row", { name: /^Data centre 2/ });
+    const latency = lab.region("Write latency: a local or a remote leader").getByRole("row", { name: /^Rome/ });
     await expect(latency).toContainText("403 ms");
-    await expect(lab.cluster.getByText("Data centre 2")).toBeVisible();
-    await expect(lab.cluster.getByText("Data centre 3")).toHaveCount(0);
-    await lab.slider("Data centres, each with a leader").fill("3");
-    await expect(lab.cluster.getByText("Data centre 3")).toBeVisible();
-    await expect(lab.target("Crash E")).toBeAttached();
+    await expect(lab.cluster.getByText("Rome", { exact: true })).toBeVisible();
+    await expect(lab.cluster.getByText("Lima", { exact: true })).toHaveCount(0);
+    await lab.slider("Data centres").fill("3");
+    await expect(lab.cluster.getByText("Lima", { exact: true })).toBeVisible();
+    await expect(lab.target("Cut the link between Oslo and Lima")).toBeAttached();
     await lab.expectParameter("sites", "3");
   });
 
@@ -46,6 +46,34 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
     await enter(lab.script, "0 write c0 x=1\n150 write c1 x=2\n300 write c0 x=3\n450 write c1 x=4");
     await expect(solved).toBeVisible();
   });
+});
+
+test("the keyboard loses the milk, and “Why?” names the rival write", async ({ page }) => {
+  const lab = await openLab(page, "multi_leader", "mode=play");
+  for (const name of ["Cut the link", "Add milk for Ana", "Add eggs for Ben"]) await lab.press(name);
+  await expect(lab.target("Remove eggs for Ben")).toBeFocused();
+  await lab.press("Repair the link");
+  await expect(lab.cluster.getByText("discarded")).toBeVisible();
+  await lab.button("Why?").click();
+  const guide = page.getByRole("region", { name: "Why?" });
+  await expect(guide).toContainText("B missed the milk");
+  await expect(lab.cluster.getByText("missed it")).toBeVisible();
+  for (const sentence of ["A told Ana that the milk was saved", "B told Ben that the eggs were saved"]) {
+    await lab.button("Next").click();
+    await expect(guide).toContainText(sentence);
+  }
+  await lab.button("Changes").click();
+  await guide.getByRole("button", { name: /^Keep siblings/ }).click();
+  await lab.expectParameter("conflicts", "siblings");
+});
+
+test("a live run takes a cut in the picture, and a crash from a leader's menu", async ({ page }) => {
+  const lab = await openLab(page, "multi_leader", "live=on");
+  await lab.press("Cut the link between Oslo and Rome");
+  await lab.playback.stepUntil(async () => expect(await lab.live.marks("wrong").count()).toBeGreaterThan(0));
+  await lab.press("More faults for Rome");
+  await lab.button("Crash").press("Enter");
+  await lab.expectParameter("do", expect.stringContaining("crash r1"));
 });
 
 test("version vectors are compared by keyboard", async ({ page }) => {

@@ -89,8 +89,11 @@ fn check<C: LiveLab>() {
 /// Presses faults, repairs and settings in Play, and returns the state with a time some way after the last press.
 fn press_randomly<C: LiveLab>(rng: &mut impl Rng) -> (PageState<C>, Tick) {
     let (live, mut state) = (Probe::<C>::LIVE.expect("a live lab"), open::<C>("mode=play"));
+    if scene::live_until(state.scene()).is_none() {
+        state = open("live=on");
+    }
     let time_scale = state.scene().strings().time_scale;
-    let mut at = scene::live_until(state.scene()).expect("Play is live");
+    let mut at = scene::live_until(state.scene()).expect("a live run");
     for _ in 0..N_PRESSES {
         at = at + Tick(rng.random_range(1_000..8 * SECOND) * time_scale);
         let row = C::SETTINGS.iter().filter(|row| live.timed_keys.contains(&row.key)).collect::<Vec<_>>();

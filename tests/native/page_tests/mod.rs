@@ -10,6 +10,7 @@ mod goals;
 mod healing_lab;
 mod instants;
 pub mod live;
+mod multi_leader_lab;
 mod number_fields;
 mod outcomes;
 pub mod page;

@@ -1,4 +1,4 @@
-//! The parts of the picture that change only on events: sites, links and servers.
+//! The parts of the picture that change only on events: links and servers.
 
 use std::f64::consts::PI;
 use std::rc::Rc;
@@ -32,7 +32,7 @@ fn separate(points: impl Iterator<Item = Option<(f64, f64)>>, distance: f64) -> 
     })
 }
 
-/// Renders the links, sites and servers, which change only on events.
+/// Renders the links and servers, which change only on events.
 pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
     let is_dense = layout.links.iter().filter(|link| !link.is_quiet).count() > DENSE_FROM;
     let crack_scale = layout.symbol_scale() * if is_dense { 0.5 } else { 0.8 };
@@ -60,16 +60,6 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
             </g>
         }
     };
-    let site = |(rect, name, is_right): &(Rect, &'static str, bool)| {
-        let x = if *is_right { rect.right() - 12.0 } else { rect.left() + 12.0 };
-        html! {
-            <g key={*name} class="town">
-                <rect x={coord(rect.left())} y={coord(rect.top())} width={coord(rect.size.0)} height={coord(rect.size.1)} rx="10" />
-                <text class={if *is_right { "end" } else { "start" }} x={coord(x)} y={coord(rect.bottom() - 10.0)}
-                    font-size={if layout.is_narrow { "14" } else { "18" }}>{ *name }</text>
-            </g>
-        }
-    };
     let server = |(index, (server, rect)): (usize, (&ServerView, &Rect))| {
         let all = layout.clone();
         let tags = [&snapshot.quorums.write, &snapshot.quorums.read].map(|quorum| quorum.contains(&(index as u8)));
@@ -85,7 +75,6 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
     };
     html! {
         <g class={classes!(is_dense.then_some("dense"))}>
-            <g>{ for layout.sites.iter().map(site) }</g>
             <path class="cable" d={layout.stems.clone()} />
             <g>{ for layout.links.iter().enumerate().filter(|(index, _)| snapshot.shows_link(layout, *index)).map(line) }</g>
             <g>{ for layout.rifts.iter().zip(&snapshot.rifts).map(|(rift, state)| rift.view(*state)) }</g>

@@ -85,8 +85,7 @@ impl RecordedCluster {
         let is_idle = !instant.results().is_empty()
             && !self.index.recording().operations().is_empty()
             && instant.latest_pending().is_none();
-        // Between sites, the replication that follows the responses is the subject.
-        is_idle && self.sites.is_none() && (is_routine || instant.at >= self.index.end())
+        is_idle && (is_routine || instant.at >= self.index.end())
     }
 
     fn describe(&self, event: &Event, instant: &Instant) -> String {

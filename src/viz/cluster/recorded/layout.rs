@@ -1,25 +1,12 @@
-//! A layout for any number of servers and clients: servers on an ellipse between the clients, or grouped by site.
+//! A layout for any number of servers and clients: servers on an ellipse between the clients.
 
 use std::f64::consts::{PI, TAU};
-
-use faultline_model::network::Sites;
 
 use super::routing::{label_spot, route};
 use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point, Rect, bezier_point};
 use crate::viz::cluster::view_model::Participant;
 
-const SITE_NAMES: [&str; 9] = [
-    "Data centre 1",
-    "Data centre 2",
-    "Data centre 3",
-    "Data centre 4",
-    "Data centre 5",
-    "Data centre 6",
-    "Data centre 7",
-    "Data centre 8",
-    "Data centre 9",
-];
 /// Height of a row of compact clients, including their labels.
 const CLIENT_ROW: f64 = 74.0;
 /// With up to this many servers, every pair has a link that can be pressed.
@@ -32,7 +19,6 @@ const ROUTED_MAX: u8 = 12;
 pub struct Census {
     pub n_servers: u8,
     pub n_clients: u8,
-    pub sites: Option<Sites>,
 }
 
 /// The space available to one system.
@@ -71,11 +57,9 @@ pub fn general_layout(
     is_used: &dyn Fn(Participant, Participant) -> bool,
 ) -> ClusterLayout {
     let mut layout = ClusterLayout { is_narrow: format != Format::Wide, ..ClusterLayout::default() };
-    let sites = census.sites.filter(|sites| sites.n > 1);
-    let seats = match (sites, format) {
-        (Some(sites), ..) => place_at_sites(&mut layout, census, sites, format),
-        (None, Format::Wide) => place_wide(&mut layout, census),
-        (None, Format::Upright(width)) => place_upright(&mut layout, census, width),
+    let seats = match format {
+        Format::Wide => place_wide(&mut layout, census),
+        Format::Upright(width) => place_upright(&mut layout, census, width),
     };
     layout.clients = seats.iter().map(|seat| Some(seat.slot)).collect();
     layout.label_spots = (0..).zip(&seats).map(|(client, seat)| (Anchor::Client(client), Some(seat.label))).collect();
@@ -89,9 +73,9 @@ pub fn general_layout(
     let is_small = census.n_servers <= FULL_MESH_MAX;
     for (from, from_rect) in ports.chain(servers.iter().copied()) {
         let is_client = matches!(from, Participant::Client(_));
-        let is_linked = |to: Participant| from < to && (is_used(from, to) || !is_client && is_small && sites.is_none());
+        let is_linked = |to: Participant| from < to && (is_used(from, to) || !is_client && is_small);
         for (to, to_rect) in servers.iter().copied().filter(|(to, _)| is_linked(*to)) {
-            let can_partition = is_small || is_client || sites.is_some();
+            let can_partition = is_small || is_client;
             let curve = route(from_rect, to_rect, avoided, layout.size);
             layout.add_link(from, to, curve, can_partition);
         }
@@ -212,47 +196,6 @@ fn seat_above_and_below(census: Census, width: f64, bottom: f64) -> Vec<Seat> {
     (0..census.n_clients).map(seat).collect()
 }
 
-fn place_at_sites(layout: &mut ClusterLayout, census: Census, sites: Sites, format: Format) -> Vec<Seat> {
-    let (width, n_columns, box_max, gap): (f64, u8, Point, Point) = match format {
-        Format::Wide => (856.0, 2, (150.0, 76.0), (90.0, if sites.n == 2 { 50.0 } else { 26.0 })),
-        Format::Upright(width) => (width, 1, (122.0, 62.0), (0.0, 26.0)),
-    };
-    let n_rows = sites.n.div_ceil(n_columns);
-    let n_local = |site: u8| (0..census.n_clients).filter(|client| sites.of_client(*client) == site).count();
-    let band = rows_height(n_local(0));
-    let padding = if n_rows == 1 { 60.0 } else { 30.0 };
-    let cell =
-        ((width - 12.0 - gap.0 * f64::from(n_columns - 1)) / f64::from(n_columns), band + padding + box_max.1 + 34.0);
-    layout.size = (width, f64::from(n_rows) * (cell.1 + gap.1) - if n_rows == 1 { 0.0 } else { gap.1 - 12.0 });
-    let mut seats = Vec::new();
-    for site in 0..sites.n {
-        let (row, column) = (site / n_columns, site % n_columns);
-        let is_alone = column == 0 && site + 1 == sites.n;
-        let left = if is_alone { (width - cell.0) / 2.0 } else { 6.0 + f64::from(column) * (cell.0 + gap.0) };
-        let top = 6.0 + f64::from(row) * (cell.1 + gap.1);
-        // Clients sit on the outside, so that the links between sites do not cross them.
-        let faces_down = row == 0 || row + 1 < n_rows;
-        let frame = Rect::new((left + cell.0 / 2.0, top + cell.1 / 2.0), cell);
-        layout.sites.push((frame, SITE_NAMES[usize::from(site) % SITE_NAMES.len()], column == 1 || !faces_down));
-        let n = (0..census.n_servers).filter(|server| sites.of_replica(*server) == site).count();
-        let step = cell.0 / n.max(1) as f64;
-        let size = (box_max.0.min(step - 22.0), box_max.1);
-        let y = top + size.1 / 2.0 + if faces_down { band + padding } else { 30.0 };
-        // The first server of a site is its leader, which faces the other sites.
-        let position = |nth: usize| if column == 0 { n - 1 - nth } else { nth };
-        layout.servers.extend((0..n).map(|nth| Rect::new((left + step * (position(nth) as f64 + 0.5), y), size)));
-        let corner = (left, if faces_down { top } else { top + cell.1 - band - 4.0 });
-        let clients = (0..census.n_clients).filter(|client| sites.of_client(*client) == site);
-        seats.extend(
-            clients
-                .enumerate()
-                .map(|(nth, client)| (client, seat_in_rows(nth, n_local(site), corner, cell.0, faces_down))),
-        );
-    }
-    let seat_of = |client: u8| seats.iter().find(|(other, _)| *other == client).map(|(_, seat)| *seat);
-    (0..census.n_clients).filter_map(seat_of).collect()
-}
-
 /// Spaces `n` boxes evenly on an ellipse that fills `area`, the first at angle `start`. They shrink until none touch.
 fn ring(n: u8, area: Rect, start: f64, box_max: Point) -> Vec<Rect> {
     let mut size = box_max;
@@ -324,11 +267,7 @@ mod tests {
             for (n_servers, n_clients) in
                 (1..=12).flat_map(|n| [1, 2, 4, 9].map(|n_clients| (n, n_clients))).chain([(25, 0)])
             {
-                check(Census { n_servers, n_clients, sites: None }, format);
-            }
-            for (n, size) in (2..=4).flat_map(|n| [(n, 1), (n, 3)]) {
-                let sites = Some(Sites { n, size, between: faultline_model::tick::Tick::ZERO });
-                check(Census { n_servers: n * size, n_clients: 2 * n, sites }, format);
+                check(Census { n_servers, n_clients }, format);
             }
         }
     }

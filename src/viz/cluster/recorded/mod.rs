@@ -16,7 +16,6 @@ use std::rc::Rc;
 
 use faultline_model::explain::RunFacts;
 use faultline_model::ids::OpId;
-use faultline_model::network::Sites;
 use faultline_model::tick::Tick;
 
 use self::layout::{Census, Format};
@@ -75,13 +74,12 @@ pub struct RecordedCluster {
     pub explanations: Rc<[Option<String>]>,
     /// The anomalies and their causes, if the protocol can tell them.
     pub facts: Option<Rc<RunFacts>>,
-    pub sites: Option<Sites>,
     /// Servers from this one on are spares, which store only hints.
     pub first_spare: Option<u8>,
 }
 
 impl RecordedCluster {
-    /// Creates a cluster without sites or spares. `violating` lists operations with the time their anomaly appears.
+    /// Creates a cluster without spares. `violating` lists operations with the time their anomaly appears.
     pub fn new(index: Rc<TraceIndex>, holdings_at: Rc<dyn Fn(Tick) -> Holdings>, violating: &[(OpId, Tick)]) -> Self {
         let anomalies = violating.iter().map(|&(op, at)| Anomaly { op, at, term: None, witness: None }).collect();
         RecordedCluster {
@@ -91,22 +89,20 @@ impl RecordedCluster {
             anomalies,
             explanations: Rc::default(),
             facts: None,
-            sites: None,
             first_spare: None,
         }
     }
 
-    /// Returns the number of clients to draw: those that send requests, and at least one for each side or site.
+    /// Returns the number of clients to draw: those that send requests, and at least one for each side.
     pub fn n_clients(&self) -> u8 {
         let recording = self.index.recording();
         let n_active = recording.operations().iter().map(|operation| operation.client + 1).max().unwrap_or_default();
-        n_active.max(self.sites.map_or(2, |sites| sites.n)).min(recording.n_clients())
+        n_active.max(2).min(recording.n_clients())
     }
 
     /// Returns the general layout for this cluster.
     pub fn layout(&self, format: Format) -> ClusterLayout {
-        let census =
-            Census { n_servers: self.index.recording().n_replicas(), n_clients: self.n_clients(), sites: self.sites };
+        let census = Census { n_servers: self.index.recording().n_replicas(), n_clients: self.n_clients() };
         let is_linked = |a, b| self.index.has_message_between(to_endpoint(a), to_endpoint(b));
         let server_names = Names::of(self.index.recording()).0;
         ClusterLayout { server_names, ..layout::general_layout(census, format, &is_linked) }

@@ -1,0 +1,203 @@
+//! Draws the clients of a data centre with what they say, and the buttons that change the cart.
+
+use faultline_model::explain::AnomalyKind;
+use faultline_model::history::{Command, Operation, Outcome, Value};
+use faultline_model::ids::ShortStr;
+use yew::prelude::*;
+
+use super::Scene;
+use super::layout::{Area, Seat, Site, area};
+use super::values::{GOODS, good, n_letters, placed, wrapped};
+use crate::lab_kit::editing::presses::PressTarget;
+use crate::labs::multi_leader::presses::{CART, CartPress};
+use crate::labs::multi_leader::record::{Stored, items};
+use crate::labs::multi_leader::strings::{self, city, person};
+use crate::platform::query_values::parse_builtin;
+use crate::ui::format::join_words;
+use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
+use crate::viz::cluster::actions::is_link_down;
+use crate::viz::cluster::view_model::{self, Participant, Speech};
+use crate::viz::primitives::{self, text};
+use crate::viz::sketch::{SMALL, Tone, pressable, rounded_rect};
+
+/// The clients of a live run in each data centre. Ben reads from both leaders in turn.
+const LIVE_CLIENTS: [&[u8]; 2] = [&[0, 1], &[2]];
+
+/// What a client says, and the face that goes with it.
+type Remark = (String, Expression);
+
+pub fn clients(scene: &Scene, site: u8, place: &Site) -> Html {
+    let tray = place.tray.filter(|_| scene.offers_cart());
+    // The tray's buttons are those of one client.
+    let shown = if tray.is_some() { vec![site] } else { residents(scene, site, place.seats.len()) };
+    let seats = if shown.len() == 1 { std::slice::from_ref(&place.single_seat) } else { place.seats.as_slice() };
+    let people = shown.iter().zip(seats).map(|(client, seat)| seated(scene, *client, site, seat));
+    html! { <><g>{ for people }</g><g>{ for tray.map(|tray| buttons(scene, site, tray)) }</g></> }
+}
+
+/// Returns the clients of a data centre. If there are too few seats, those with the latest requests get them.
+fn residents(scene: &Scene, site: u8, n_seats: usize) -> Vec<u8> {
+    if scene.is_live() {
+        return LIVE_CLIENTS[usize::from(site)].to_vec();
+    }
+    let recent = scene.record.operations_until(scene.at).iter().rev();
+    let active = recent.chain(scene.record.facts.operations()).map(|operation| operation.client);
+    let mut clients = Vec::new();
+    for client in active.filter(|client| client % scene.n_sites() == site) {
+        if clients.len() < n_seats && !clients.contains(&client) {
+            clients.insert(clients.partition_point(|other| *other < client), client);
+        }
+    }
+    if clients.is_empty() { vec![site] } else { clients }
+}
+
+fn seated(scene: &Scene, client: u8, site: u8, seat: &Seat) -> Html {
+    let (words, expression) = remark(scene, client, site).unwrap_or((String::new(), Expression::Calm));
+    let is_large = seat.side == SpeakerSide::Below;
+    let font_size = if is_large { 15 } else { 13 };
+    let lines = wrapped(&words, n_letters(seat.bubble.width - 8, font_size)).map(AttrValue::from);
+    let bubble = (!words.is_empty())
+        .then(|| speech_bubble(seat.bubble.centre(), seat.bubble.size(), seat.side, expression, font_size, lines));
+    let [x, y] = seat.face;
+    let figure = html! {
+        <>
+            { avatar(client, seat.face, seat.scale, expression) }
+            { text("", [x, y + seat.name_offset], if is_large { 14 } else { SMALL }, person(client)) }
+        </>
+    };
+    let figure = match scene.menu_opener(Participant::Client(client)).filter(|_| !scene.is_live()) {
+        Some(on_press) => {
+            let target = Area::around([x, y + 8], if is_large { [52, 72] } else { [34, 40] });
+            let content = html! { <>{ figure }{ primitives::rect("touch-target", target.corner(), target.size()) }</> };
+            pressable(format!("Send a request as {}", person(client)), None, on_press, content)
+        }
+        None => figure,
+    };
+    html! { <g class={scene.dimming(Participant::Client(client))}>{ figure }<g>{ for bubble }</g></g> }
+}
+
+fn remark(scene: &Scene, client: u8, site: u8) -> Option<Remark> {
+    let latest = scene.record.operations_until(scene.at).iter().rfind(|request| request.client == client);
+    let (words, expression) = match &scene.utterances {
+        Some(utterances) => live_remark(&utterances.get(usize::from(client))?.speech)?,
+        None => {
+            let is_reading = latest.is_some_and(|latest| latest.action == Command::Read);
+            if let Some(complaint) = complaint(scene, client, site).filter(|_| !is_reading) {
+                return Some(complaint);
+            }
+            result(scene, latest?)
+        }
+    };
+    let Some(latest) = latest else { return Some((words, expression)) };
+    let asked = scene.record.protocol().site_of(latest.replica);
+    let ends = (Participant::Client(client), Participant::Server(latest.replica));
+    let is_cut_off = !latest.outcome.is_answer() && is_link_down(scene.actions, latest.invoked, ends.0, ends.1);
+    let words = match asked == site {
+        _ if is_cut_off => format!("{words} (link\u{a0}cut)"),
+        true => words,
+        false => format!("{words} in\u{a0}{}", city(asked)),
+    };
+    Some((words, expression))
+}
+
+fn live_remark(speech: &Speech) -> Option<Remark> {
+    let values: Vec<String> = speech.cards.iter().flatten().map(|card| card.value.to_string()).collect();
+    let words = format!("{} {}", speech.text, values.join(" and ")).trim_end().to_owned();
+    let expression = match speech.expression {
+        view_model::Expression::Calm => Expression::Calm,
+        view_model::Expression::Good => Expression::Good,
+        view_model::Expression::Failed | view_model::Expression::Bad => Expression::Bad,
+    };
+    (!words.is_empty()).then_some((words, expression))
+}
+
+fn carts<'a>(scene: &Scene<'a>, site: u8) -> Vec<&'a Stored> {
+    scene.record.values_of(scene.record.leader(site), parse_builtin(CART), scene.at)
+}
+
+/// Returns what a client has to say about a lost write, an undone removal or sibling carts.
+fn complaint(scene: &Scene, client: u8, site: u8) -> Option<Remark> {
+    let record = scene.record;
+    let carts = carts(scene, site);
+    let removal = |item: ShortStr| format!("I removed the\u{a0}{item}!");
+    if let Some(lost) = record.recent_losses(scene.at).into_iter().find(|lost| lost.client == client) {
+        let removed = record.write_of(lost.id).and_then(|write| write.removed.first());
+        let words = match (&lost.action, removed) {
+            (Command::Add(item), _) => {
+                format!("Where {} my\u{a0}{item}?", if item.as_str() == "eggs" { "are" } else { "is" })
+            }
+            (_, Some(item)) => removal(*item),
+            (Command::Write(value @ (Value::Number(_) | Value::Word(_))), _) => format!("Where is my\u{a0}{value}?"),
+            _ => "Where is my\u{a0}change?".to_owned(),
+        };
+        return Some((words, Expression::Bad));
+    }
+    let mut undone = carts.iter().flat_map(|cart| record.undone_removals(cart));
+    if let Some((_, item)) = undone.find(|(write, _)| record.facts.operation(write.version.op).client == client) {
+        return Some((removal(item), Expression::Bad));
+    }
+    (carts.len() > 1).then(|| ("Which cart?".to_owned(), Expression::Calm))
+}
+
+/// Describes a request while it is under way, and then its result.
+fn result(scene: &Scene, request: &Operation) -> Remark {
+    if request.returned.is_none_or(|returned| returned > scene.at) {
+        return (if request.action.is_write() { "Writing…" } else { "Reading…" }.to_owned(), Expression::Calm);
+    }
+    let words = match (&request.outcome, &request.action) {
+        (Outcome::Done(_), Command::Read) => format!("Got {}", values_read(request)),
+        (Outcome::Done(_), Command::Add(item)) => format!("Added {item}"),
+        (Outcome::Done(_), Command::Increment(amount)) => format!("Added {amount}"),
+        (Outcome::Done(_), Command::Withdraw(amount)) => format!("Withdrew {amount}"),
+        (Outcome::Done(_), Command::Write(value)) => saved(scene, request, value),
+        (Outcome::Declined(_), _) => "Declined".to_owned(),
+        _ => "Timed out".to_owned(),
+    };
+    // A lost write has a complaint of its own, and siblings are not an error.
+    let is_wrong = |kind| !matches!(kind, AnomalyKind::Conflict | AnomalyKind::LostWrite);
+    let is_bad = scene.record.facts.anomaly_of(request.id, scene.at).is_some_and(|anomaly| is_wrong(anomaly.kind));
+    (words, if is_bad { Expression::Bad } else { Expression::Good })
+}
+
+fn saved(scene: &Scene, request: &Operation, value: &Value) -> String {
+    let write = scene.record.write_of(request.id).filter(|_| matches!(value, Value::Set(_)));
+    match write.map(|write| (write.removed.first(), write.resolves_siblings)) {
+        Some((Some(item), _)) => format!("Removed {item}"),
+        Some((None, true)) => "Merged them".to_owned(),
+        _ => format!("Saved {}", strings::value(value)),
+    }
+}
+
+fn values_read(request: &Operation) -> String {
+    let mut values: Vec<&Value> = request.outcome.seen().iter().map(|seen| &seen.value).collect();
+    values.dedup();
+    match values[..] {
+        [] => "nothing".to_owned(),
+        [Value::Set(_), _, ..] => format!("{} siblings", values.len()),
+        _ => join_words(&values.into_iter().map(strings::value).collect::<Vec<_>>(), "and"),
+    }
+}
+
+/// Draws a button for each item, which adds it or removes it.
+fn buttons(scene: &Scene, site: u8, tray: Area) -> Html {
+    let carts = carts(scene, site);
+    let button = |(index, name): (i32, &'static str)| {
+        let column = tray.column(index, GOODS.len() as i32);
+        let room = area(column.x + 1, column.y, column.width - 2, column.height);
+        let is_in_cart = carts.iter().flat_map(|cart| items(&cart.value)).any(|item| item.as_str() == name);
+        let (tone, sign, verb) = if is_in_cart { (Tone::Ghost, '−', "Remove") } else { (Tone::Wash, '+', "Add") };
+        let [x, y] = room.centre();
+        let content = html! {
+            <g class={tone.class()}>
+                { rounded_rect(room.corner(), room.size(), 5, if is_in_cart { Tone::Plain } else { tone }) }
+                { placed([x, y - 7], 72, good(name)) }
+                { text("toned", [x, y + 17], SMALL, format!("{sign}{name}")) }
+            </g>
+        };
+        let label = format!("{verb} {name} for {}", person(site));
+        let target =
+            PressTarget { press: CartPress::Toggle(site, name), label, corner: room.corner(), size: room.size() };
+        scene.inputs.presses.button(target, content)
+    };
+    (0..).zip(GOODS).map(button).collect()
+}

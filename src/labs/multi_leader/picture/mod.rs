@@ -1,0 +1,146 @@
+//! The lab's one picture: a leader in each city with its clients, the links between the leaders, and below them the
+//! comparison that decided between two versions.
+
+mod clients;
+mod comparison;
+mod layout;
+mod leader;
+mod links;
+mod values;
+
+use faultline_model::protocols::multi_leader::Conflicts;
+use faultline_model::scenario::ms;
+use faultline_model::tick::Tick;
+use faultline_model::version::VersionVector;
+use yew::prelude::*;
+
+use self::layout::Layout;
+use super::presses::CartPress;
+use super::record::{RunRecord, Stored};
+use super::strings::{self, city};
+use crate::lab_kit::editing::presses::Presses;
+use crate::ui::format::join_words;
+use crate::viz::cluster::actions::UserAction;
+use crate::viz::cluster::canvas::Press;
+use crate::viz::cluster::draw::Utterance;
+use crate::viz::cluster::spotlight::Spotlight;
+use crate::viz::cluster::view_model::Participant;
+use crate::viz::sketch::{self, Tone, rounded_rect};
+
+/// A run at one time, and how to draw it.
+pub struct Scene<'a> {
+    pub record: &'a RunRecord,
+    /// The faults of the whole run.
+    pub actions: &'a [UserAction],
+    pub at: Tick,
+    /// Whether the run is about the shopping cart, even before anything is in it.
+    pub has_cart: bool,
+    pub is_narrow: bool,
+    /// Whether a question is open. The comparison is then hidden, because it shows how the rule decides.
+    pub is_asking: bool,
+    /// What each client says, if the run is live.
+    pub utterances: Option<Vec<Utterance>>,
+    /// The moment that "Why?" explains.
+    pub spotlight: Option<&'a Spotlight>,
+    pub inputs: Inputs,
+}
+
+/// What can be pressed. The default is nothing.
+#[derive(Default)]
+pub struct Inputs {
+    /// Receives the presses that extend a finite scenario.
+    pub presses: Presses<CartPress>,
+    /// Opens a menu, or injects a fault into a live run.
+    pub on_press: Option<Callback<Press>>,
+    pub has_menus: bool,
+}
+
+impl<'a> Scene<'a> {
+    /// Creates the scene of a finite scenario in which nothing can be pressed.
+    pub fn new(record: &'a RunRecord, actions: &'a [UserAction], at: Tick, has_cart: bool, is_narrow: bool) -> Self {
+        let inputs = Inputs::default();
+        Scene { record, actions, at, has_cart, is_narrow, is_asking: false, utterances: None, spotlight: None, inputs }
+    }
+
+    pub fn view(&self) -> Html {
+        let layout = Layout::new(self.n_sites(), self.has_cart, self.is_narrow);
+        let grounds = layout.sites.iter().filter_map(|site| site.ground);
+        let grounds = grounds.map(|ground| rounded_rect(ground.corner(), ground.size(), 8, Tone::Paper));
+        let sites = (0..).zip(&layout.sites).map(|(site, place)| {
+            html! { <g>{ clients::clients(self, site, place) }{ leader::leader(self, site, place.leader) }</g> }
+        });
+        let content = html! {
+            <g class="city-leaders">
+                <g>{ for grounds }</g>
+                <g>{ for sites }</g>
+                { links::links(self, &layout) }
+                { comparison::comparison(self, &layout) }
+                { links::updates(self, &layout) }
+            </g>
+        };
+        sketch::picture(sketch::size(self.is_narrow), self.description(), self.inputs.on_press.is_some(), content)
+    }
+
+    fn n_sites(&self) -> u8 {
+        self.record.protocol().sites
+    }
+
+    fn is_live(&self) -> bool {
+        self.utterances.is_some()
+    }
+
+    /// Returns whether the cart can be changed in the picture.
+    fn offers_cart(&self) -> bool {
+        self.has_cart && self.inputs.presses.are_offered()
+    }
+
+    /// Returns the handler that opens a participant's menu, if menus are offered.
+    fn menu_opener(&self, participant: Participant) -> Option<Callback<()>> {
+        let on_press = self.inputs.on_press.as_ref().filter(|_| self.inputs.has_menus)?;
+        Some(on_press.reform(move |()| Press::Menu(participant)))
+    }
+
+    /// Returns the class that dims a participant whom the explained moment is not about.
+    fn dimming(&self, participant: Participant) -> Option<&'static str> {
+        self.spotlight.filter(|spotlight| !spotlight.lights(participant)).map(|_| "faded")
+    }
+
+    /// Formats a version vector with an entry for each data centre: `[2, 0]`.
+    fn vector_text(&self, vector: VersionVector) -> String {
+        let counts = (0..self.n_sites()).map(|site| vector.count(self.record.leader(site)).to_string());
+        format!("[{}]", counts.collect::<Vec<_>>().join(", "))
+    }
+
+    /// Returns the name and the text of what decides a value's conflicts.
+    fn metadata(&self, stored: &Stored) -> (&'static str, String) {
+        match self.record.rule(self.at) {
+            Conflicts::LastWriteWins => {
+                let latest = stored.versions.iter().map(|version| version.stamp.clock).max();
+                ("timestamp", timestamp_text(latest.unwrap_or_default()))
+            }
+            Conflicts::Siblings | Conflicts::Merge => ("version vector", self.vector_text(stored.vector())),
+        }
+    }
+
+    /// Describes what each leader holds and which links are cut.
+    fn description(&self) -> String {
+        let holdings = |site: u8| {
+            let state = self.record.replica(self.record.leader(site), self.at);
+            let value = |stored: &Stored| {
+                let (name, metadata) = self.metadata(stored);
+                format!("{} = {} ({name} {metadata})", stored.key, strings::value(&stored.value))
+            };
+            let values: Vec<String> = state.values.iter().map(value).collect();
+            let held = if values.is_empty() { "nothing".to_owned() } else { join_words(&values, "and") };
+            format!("The leader in {} {}holds {held}.", city(site), if state.is_down { "is down, and " } else { "" })
+        };
+        let cut = links::pairs(self).into_iter().filter(|pair| links::is_cut(self, *pair));
+        let cuts = cut.map(|[one, other]| format!("The link between {} and {} is cut.", city(one), city(other)));
+        (0..self.n_sites()).map(holdings).chain(cuts).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Formats a timestamp without rounding, because any digit may decide a conflict.
+fn timestamp_text(clock: Tick) -> String {
+    format!("{} ms", ms(clock))
+}

@@ -1,0 +1,155 @@
+//! Draws a value into the room that it has: a shopping cart as its goods, and anything else as text.
+
+use faultline_model::history::Value;
+use faultline_model::ids::ShortStr;
+use yew::prelude::*;
+
+use super::layout::Area;
+use crate::labs::multi_leader::presses::CART;
+use crate::labs::multi_leader::record::items;
+use crate::labs::multi_leader::strings;
+use crate::viz::primitives::path;
+use crate::viz::sketch::{SMALL, Tone, cross, disc, lines, rect, stroke};
+
+/// The goods that can be drawn. Each has its own place in a cart, so that two carts can be compared at a glance.
+pub const GOODS: [&str; 3] = ["bread", "milk", "eggs"];
+/// The distance between two of those places.
+const PITCH: i32 = 36;
+/// The size of the goods alone, and of the cart around them.
+const GOODS_SIZE: [i32; 2] = [108, 34];
+const CART_SIZE: [i32; 2] = [146, 58];
+const FONT_MAX: i32 = 24;
+
+/// Moves `content`, which is drawn around the origin, to a position and scales it.
+pub fn placed([x, y]: [i32; 2], percent: i32, content: Html) -> Html {
+    let scale = format!("scale({}.{:02})", percent / 100, percent % 100);
+    html! { <g transform={format!("translate({x} {y})")}><g transform={scale}>{ content }</g></g> }
+}
+
+fn fitted(room: Area, [width, height]: [i32; 2], content: Html) -> Html {
+    placed(room.centre(), (room.width * 100 / width).min(room.height * 100 / height).min(100), content)
+}
+
+/// Draws one of the [`GOODS`] around the origin.
+pub fn good(name: &str) -> Html {
+    let shape = |class, outline: &str| path(class, outline.to_owned());
+    let [body, detail] = match name {
+        "bread" => [
+            shape("shape t-lit", "M-11 13V-2C-18-6-13-14 0-14S18-6 11-2V13Z"),
+            shape("stroke thin t-grey", "M-5 0l4-4M-3 6l8-8"),
+        ],
+        "milk" => [
+            shape("shape t-ink", "M-9 14V-5L-5-11V-15H5V-11L9-5V14ZM-9-5H9M-5-11H5"),
+            shape("shape t-pen", "M-8 0H8V9H-8Z"),
+        ],
+        _ => [
+            shape("shape t-ink", "M-13 4C-15-14 1-14-1 4ZM1 4C-1-14 15-14 13 4Z"),
+            shape("shape t-grey", "M-15 3H15L12 13H3L0 9-3 13H-12Z"),
+        ],
+    };
+    html! { <>{ body }{ detail }</> }
+}
+
+fn has(items: &[ShortStr], name: &str) -> bool {
+    items.iter().any(|item| item.as_str() == name)
+}
+
+/// Draws the goods among `present`. Those that are `wrong` are marked: they have been lost, or have come back.
+fn goods(present: &[ShortStr], wrong: &[ShortStr]) -> Html {
+    let mark = |tone| rect([-17, -19], [34, 37], tone);
+    let place = |(index, name): (i32, &str)| {
+        let content = match (has(present, name), has(wrong, name)) {
+            (true, false) => good(name),
+            (true, true) => html! { <>{ mark(Tone::Bad) }{ good(name) }</> },
+            (false, true) => html! {
+                <>{ mark(Tone::Lost) }<g class="faded">{ good(name) }</g>{ cross("thick", [0, 0], 10, Tone::Bad) }</>
+            },
+            (false, false) => Html::default(),
+        };
+        placed([index * PITCH, 0], 100, content)
+    };
+    (-1..).zip(GOODS).map(place).collect()
+}
+
+/// Draws a cart with its goods. `wrong` is as for [`goods`].
+pub fn cart(room: Area, present: &[ShortStr], wrong: &[ShortStr]) -> Html {
+    let content = html! {
+        <>
+            { path("shape t-paper", "M-62-12H62L55 21H-55Z".to_owned()) }
+            { stroke("thick", "M-72-20H-64L-55 21H55L62-12".to_owned(), Tone::Ink) }
+            { disc([-40, 28], 4, Tone::Solid) }
+            { disc([40, 28], 4, Tone::Solid) }
+            { goods(present, wrong) }
+        </>
+    };
+    fitted(room, CART_SIZE, placed([4, -5], 100, content))
+}
+
+/// Returns whether a value is a cart whose items can all be drawn.
+pub fn is_cart(key: ShortStr, value: &Value) -> bool {
+    key.as_str() == CART && matches!(value, Value::Set(_)) && items(value).iter().all(|it| GOODS.contains(&it.as_str()))
+}
+
+/// Draws a value with its key. A cart is reduced to its goods.
+pub fn keyed_value(room: Area, key: ShortStr, value: &Value) -> Html {
+    match is_cart(key, value) {
+        true => bare_value(room, key, value),
+        false => fitted_text("", room, FONT_MAX, &format!("{key} = {}", strings::value(value))),
+    }
+}
+
+/// Like [`keyed_value`], without the key.
+pub fn bare_value(room: Area, key: ShortStr, value: &Value) -> Html {
+    match is_cart(key, value) && !items(value).is_empty() {
+        true => fitted(room, GOODS_SIZE, goods(items(value), &[])),
+        false => fitted_text("", room, 16, &strings::value(value)),
+    }
+}
+
+/// Returns about how many letters of a font size fit into a width.
+pub fn n_letters(width: i32, font_size: i32) -> usize {
+    (width * 2 / font_size).max(2) as usize
+}
+
+/// Draws text as large as its room allows, up to `font_max`. If it is too long for one line, it is wrapped or cut short.
+pub fn fitted_text(class: &'static str, room: Area, font_max: i32, text: &str) -> Html {
+    let n_wanted = text.chars().count().max(1) as i32;
+    let font_size = (room.width * 2 / n_wanted).min(room.height - 2).min(font_max).max(SMALL);
+    let n_fitting = n_letters(room.width, font_size);
+    let label = match room.height >= 2 * SMALL + 2 {
+        true => wrapped(text, n_fitting).join("\n"),
+        false => shortened(text, n_fitting),
+    };
+    lines(class, room.centre(), font_size, label.trim_end())
+}
+
+/// Breaks text at a space into two lines of at most `n` letters. The second is empty if one line will do.
+pub fn wrapped(text: &str, n: usize) -> [String; 2] {
+    let Some((limit, _)) = text.char_indices().nth(n) else { return [text.to_owned(), String::new()] };
+    let space = if text[limit..].starts_with(' ') { Some(limit) } else { text[..limit].rfind(' ') };
+    match space {
+        Some(space) => [text[..space].to_owned(), shortened(&text[space + 1..], n)],
+        None => [shortened(text, n), String::new()],
+    }
+}
+
+fn shortened(text: &str, n: usize) -> String {
+    match text.chars().count() > n {
+        true => text.chars().take(n - 1).chain(['…']).collect(),
+        false => text.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_is_broken_at_a_space_and_then_cut_short() {
+        assert_eq!(wrapped("Got 4", 8), ["Got 4", ""]);
+        assert_eq!(wrapped("Where is my milk?", 8), ["Where is", "my milk?"]);
+        assert_eq!(wrapped("Got bread, eggs, milk", 10), ["Got bread,", "eggs, milk"]);
+        assert_eq!(wrapped("Got 1 and 2 and 3 and 4", 9), ["Got 1 and", "2 and 3 …"]);
+        assert_eq!(wrapped("123456789012", 8), ["1234567…", ""]);
+    }
+}

@@ -199,7 +199,7 @@ pub static LAB_SUMMARIES: &[LabSummary] = &[
     LabSummary { minutes: 10, key_terms: "shard, partitioning, hot spot, hot key, skew, range query, scatter-gather" },
     LabSummary { minutes: 8, key_terms: "hash mod N, consistent hashing, ring, successor, virtual node, rebalancing" },
     LabSummary { minutes: 10, key_terms: "heartbeat, timeout, suspect, false positive, failure detector" },
-    LabSummary { minutes: 12, key_terms: "retry storm, timeout, back-off, load shedding, goodput, metastable failure, retry budget" },
+    LabSummary { minutes: 12, key_terms: "retry storm, timeout, goodput, metastable failure, circuit breaker, graceful degradation" },
     LabSummary { minutes: 10, key_terms: "round robin, least connections, power of two choices, herd effect, utilisation, p99" },
     LabSummary { minutes: 10, key_terms: "utilisation, arrival rate, service time, response time, M/M/1, Little’s law, percentile" },
     LabSummary { minutes: 12, key_terms: "hit ratio, miss, eviction, stale, invalidation, stampede, request coalescing" },
@@ -207,7 +207,7 @@ pub static LAB_SUMMARIES: &[LabSummary] = &[
     LabSummary { minutes: 8, key_terms: "two-phase commit, participant, prepare, commit, abort, in doubt, blocking, atomicity" },
     LabSummary { minutes: 10, key_terms: "write-ahead log, fsync, torn write, atomicity, durability, recovery" },
     LabSummary { minutes: 8, key_terms: "checksum, error detection, error correction, parity, bit flip, burst error" },
-    LabSummary { minutes: 10, key_terms: "heartbeat, evict, reschedule, headroom, N+1, MTTR" },
+    LabSummary { minutes: 10, key_terms: "desired state, control loop, heartbeat, evict, reschedule, headroom, N+1, MTTR" },
     LabSummary { minutes: 10, key_terms: "SLO, SLI, error budget, burn rate, alert, multi-window" },
     LabSummary { minutes: 20, key_terms: "sharding, preference list, availability zone, correlated failure, region, stale read, PACELC" },
 ];
@@ -225,7 +225,7 @@ pub static THUMBNAIL_QUERIES: &[&str] = &[
     "example=names&by=hash&requests=hot",
     "data=photos",
     "live=680ms&watch=monitor&every=100ms&silence=250ms&lat=65ms..85ms&loss=10&seed=4&do=400 crash r0",
-    "run=60s",
+    "load=4&capacity=5&random=off&vary=off&for=0s&run=15s&breaker=simple&do=2s stall;5s fallback on;6s resume&at=7s",
     "rule=chance",
     "example=burst",
     "show=photos&do=get cat;get boat;get tree;get cat;get moon",
@@ -233,7 +233,7 @@ pub static THUMBNAIL_QUERIES: &[&str] = &[
     "",
     "pages=2",
     "flips=44",
-    "pods=9&run=8&at=2m30s",
+    "pods=6&tolerate=60&trouble=none&run=4&do=20s off C&at=2m15s",
     "six=off&ticket=off&short=off&at=653s",
     "regions=1&nodes=6&down=eu2&at=15ms",
 ];
@@ -251,7 +251,7 @@ pub static STORY_CARDS: &[&[&str]] = &[
     &["interview-hot-spot", "strategy-hundred-neighbours", "hot-another-hash", "salting-reads", "strategy-users-week"],
     &["ring-by-hand-owner", "predict-one-token-fails", "interview-mod-n", "ring-ten-caches", "fixed-thousand-shards"],
     &["detector-patience-price", "detector-slow-leader", "witnesses-two-say-so", "detector-own-network", "detector-two-properties"],
-    &["storm-short-outage", "interview-rate-limit", "retry-back-off-steady", "storm-half-the-load", "storm-still-down"],
+    &["storm-short-outage", "interview-rate-limit", "breaker-states", "storm-half-the-load", "storm-still-down"],
     &["balancer-p99-count", "balancer-avoids-slow-server", "balancer-herd", "balancer-stale-data-unaffected", "balancer-two-choices"],
     &["queueing-utilisation-from-rate", "number-response-time", "queueing-90-to-95", "queueing-twice-as-fast", "queueing-common-queue"],
     &["eviction-lru-after-a-hit", "eviction-loop", "cache-cold", "cache-stampede", "cache-mean-time"],
@@ -277,7 +277,7 @@ pub static GUIDES: &[Guide] = &[
     Guide { minutes: 10, aim: "Choose between ranges and hashes, and recognise a hot key.", belief: "A good hash spreads any load evenly.", ask: "Most writes are for one user. How many servers share them?" },
     Guide { minutes: 8, aim: "Explain why consistent hashing moves few keys when a server joins, and hash mod N moves most.", belief: "A new server moves only its own share of the keys.", ask: "Keys are placed by hash mod N. An eleventh server joins. How many keys move?" },
     Guide { minutes: 10, aim: "Weigh detection time against false positives when choosing a timeout.", belief: "A server that does not answer has crashed.", ask: "How long would you wait for a silent server, and what does the wait cost?" },
-    Guide { minutes: 12, aim: "Explain how retries keep a service down, and name what brings it back.", belief: "Retries make a service reliable.", ask: "The outage lasts ten seconds. When does the service recover?" },
+    Guide { minutes: 12, aim: "Explain how retries keep a service down, and how a circuit breaker brings it back.", belief: "Retries make a service reliable.", ask: "The outage lasts four seconds. When does the service recover?" },
     Guide { minutes: 10, aim: "Compare load-balancing algorithms, including when the load figures are stale.", belief: "The emptiest server is always the best choice.", ask: "The balancer’s figures are a second old. Where do all requests go?" },
     Guide { minutes: 10, aim: "Estimate a response time from the servers’ utilisation.", belief: "Waiting time grows in proportion to the load.", ask: "A server is busy half of the time, then three quarters. How much longer do people wait?" },
     Guide { minutes: 12, aim: "Work out what a cache spares the database, and what happens when it is empty.", belief: "A site without its cache is only slower.", ask: "The cache answers nine of ten requests. How much load hits the database when the cache is cold?" },
@@ -285,7 +285,7 @@ pub static GUIDES: &[Guide] = &[
     Guide { minutes: 8, aim: "Follow two-phase commit, and say when it blocks.", belief: "A bank that hears nothing can safely give up.", ask: "Both banks have voted yes, and the coordinator is silent. What may they do?" },
     Guide { minutes: 10, aim: "Put the steps of a write-ahead log in order, and say when a change is safe.", belief: "What a program has written is on the disk.", ask: "At which step may the program say “saved”?" },
     Guide { minutes: 8, aim: "Distinguish error detection from error correction.", belief: "A checksum notices every change.", ask: "Two characters are swapped. Which checksum detects it?" },
-    Guide { minutes: 10, aim: "Add up the delays between a node failure and its repair, and plan N+1 headroom.", belief: "Kubernetes replaces a failed node at once.", ask: "A node falls silent. For how long do requests fail?" },
+    Guide { minutes: 10, aim: "Explain a control loop, add up the delays between a node failure and its repair, and plan N+1 headroom.", belief: "Kubernetes replaces a failed node at once.", ask: "A node loses power. How many pods does the controller see 30 seconds later?" },
     Guide { minutes: 10, aim: "Derive a multi-window burn-rate alert from an error budget.", belief: "An alert should fire whenever the error rate is above the SLO’s limit.", ask: "The errors have stopped. How long does the alert keep firing?" },
     Guide { minutes: 20, aim: "Choose the replica placement and the consistency levels that meet a set of requirements, and recognise requirements that no design can meet.", belief: "Three replicas survive any single failure.", ask: "Every key has three replicas, and one of three zones loses power. How many keys are unavailable?" },
 ];
@@ -303,7 +303,7 @@ pub static LISTED_CHALLENGES: &[&[&str]] = &[
     &["query-one-server", "ranges-before-data", "eight-shards-on-six", "more-nodes-do-not-cool", "salt-and-key-ranges", "few-sub-keys", "unlucky-sub-keys", "a-week-in-one-place"],
     &["rebalancing-relieve-b", "mod-n-one-more", "ring-one-more", "fixed-shards", "too-few-shards", "empty-database", "one-token", "rebalancing-four-each"],
     &["detect-a-crash", "false-positive", "late-not-lost", "quick-and-careful", "a-crash-among-ten", "slow-not-dead", "cut-in-two"],
-    &["storm-back-off", "storm-half-the-load", "storm-four-tries", "storm-shortest-outage", "storm-refuse-nobody"],
+    &["storm-back-off", "storm-half-the-load", "storm-four-tries", "storm-breaker", "storm-shortest-outage", "storm-refuse-nobody"],
     &["balancing-slow-server", "balancing-old-news", "balancing-live-with-old-news", "balancing-failing-server", "balancing-hundred-a-minute"],
     &["queues-nearly-full", "queues-same-power", "queues-uneven-work", "queues-slow-machine"],
     &["cache-beat-lru", "cache-new-favourites", "cache-short-queue", "cache-worse-is-safer", "cache-back-without-refusing"],
@@ -329,7 +329,7 @@ pub static STORY_LENGTHS: &[u8] = &[
     7,
     7,
     6,
-    6,
+    7,
     7,
     6,
     7,
@@ -337,7 +337,7 @@ pub static STORY_LENGTHS: &[u8] = &[
     7,
     8,
     6,
-    6,
+    7,
     6,
     8,
 ];
@@ -356,7 +356,7 @@ pub const FAMILIES: Lab = Lab { id: "families", title: "Replication models compa
 pub const PLACEMENT: Lab = Lab { id: "placement", title: "Sharding and hot keys", question: "Which server gets which key?" };
 pub const REBALANCING: Lab = Lab { id: "rebalancing", title: "Consistent hashing", question: "A server joins. How many keys have to move?" };
 pub const MEMBERSHIP: Lab = Lab { id: "membership", title: "Failure detectors", question: "A server goes silent. How soon is it declared dead, and how often wrongly?" };
-pub const STORM: Lab = Lab { id: "storm", title: "Retry storms", question: "A busy service stops for ten seconds. What do the retries do to it?" };
+pub const STORM: Lab = Lab { id: "storm", title: "Retry storms", question: "A busy service stops for a few seconds. What do the retries do to it?" };
 pub const BALANCING: Lab = Lab { id: "balancing", title: "Load balancing", question: "Which server should get the next request?" };
 pub const QUEUES: Lab = Lab { id: "queues", title: "Queueing and utilisation", question: "Why do waits explode long before a server is full?" };
 pub const CACHE: Lab = Lab { id: "cache", title: "Caching", question: "How much does a cache spare the database, and what if it is empty?" };

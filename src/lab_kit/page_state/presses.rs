@@ -58,8 +58,10 @@ impl<C: Config> PageState<C> {
         self.history.present.scene = scene::with_playhead(self.scene().clone(), at);
         self.edit(scene::with_playhead(pressed, effect.end), false);
         self.n_cues += 1;
-        // A press that completes a task opens its outcome, which has its own part of the run.
-        if !self.mode().is_scripted() || self.is_part_way() {
+        // A press that completes a task opens its outcome, which has its own playhead and part of the run.
+        if let Some(outcome) = self.mode().outcome() {
+            self.history.present.scene = scene::parse(&outcome.shown.scene.query);
+        } else if !self.mode().is_scripted() || self.is_part_way() {
             self.press_effect = Some((self.n_cues, effect));
         }
     }

@@ -16,11 +16,12 @@
 //! The first tenth of the requests is a warm-up and is not counted. The confidence interval of the mean comes from ten
 //! consecutive batches, because neighbouring requests have correlated waits; tests check that it covers the exact value
 //! for about 95 of 100 seeds. The closed forms are in [`crate::maths::queueing`]. [`schedule`] serves a few given
-//! requests instead.
+//! requests instead. [`Health`] adds crashes and health checks.
 //!
 //! Not modelled: retries, timeouts, priorities, bounded queues, and requests that visit several services.
 
 mod decision;
+mod health;
 mod histogram;
 pub mod rate_limit;
 pub mod schedule;
@@ -34,6 +35,7 @@ use crate::tick::Tick;
 
 pub use crate::deprecated::in_queueing::*;
 pub use decision::Decision;
+pub use health::Health;
 pub use histogram::Histogram;
 pub use simulation::Simulation;
 pub use workload::{ArrivalRate, Workload};
@@ -206,29 +208,33 @@ impl Setup {
         Workload::from(*self).is_stable()
     }
 
-    /// Like [`Setup::is_stable`], for a load of `load / unit` in the units of [`Setup::capacity`].
-    fn is_stable_under(&self, [load, unit]: [u64; 2]) -> bool {
-        let (all, slowness) = (self.capacity(), u64::from(self.slowness));
+    /// Like [`Setup::is_stable`], for a load of `load / unit` in the units of [`Setup::capacity`], shared by `queues`.
+    fn is_stable_under(&self, [load, unit]: [u64; 2], queues: &[u16]) -> bool {
+        let slowness = u64::from(self.slowness);
         let others = u64::from(self.n_servers) * slowness;
-        let queue_capacity = |queue: usize| if queue == 0 { others - slowness + 1 } else { others };
-        let n = usize::from(self.n_queues);
+        let queue_capacity = |queue: u16| if queue == 0 { others - slowness + 1 } else { others };
+        let n = queues.len() as u64;
         // Whether a queue can serve the fraction `numerator / denominator` of the load.
-        let is_enough = |queue: usize, numerator: u64, denominator: u64| {
+        let is_enough = |queue: u16, numerator: u64, denominator: u64| {
             load * numerator < unit * queue_capacity(queue) * denominator
         };
-        match self.rule {
-            BalancingPolicy::Turns | BalancingPolicy::Random => is_enough(0, 1, n as u64),
+        match (self.rule, queues) {
+            (BalancingPolicy::Turns | BalancingPolicy::Random, _) => queues.iter().all(|queue| is_enough(*queue, 1, n)),
             // The weights assume that all of the first queue's servers are slow, so the last queue fills up first.
-            BalancingPolicy::Weighted if n > 1 => is_enough(n - 1, slowness, (n as u64 - 1) * slowness + 1),
+            (BalancingPolicy::Weighted, [0, .., last]) => is_enough(*last, slowness, (n - 1) * slowness + 1),
             // These policies send less to a slower queue, so only the total matters.
-            BalancingPolicy::Weighted
-            | BalancingPolicy::TwoChoices
-            | BalancingPolicy::Fewest
-            | BalancingPolicy::Quickest => load < unit * all,
-            BalancingPolicy::Client => {
-                let queues = self.queues_of_clients();
-                let n_clients = |queue: usize| queues.iter().filter(|it| usize::from(**it) == queue).count() as u64;
-                (0..n).all(|queue| is_enough(queue, n_clients(queue), N_CLIENTS))
+            (
+                BalancingPolicy::Weighted
+                | BalancingPolicy::TwoChoices
+                | BalancingPolicy::Fewest
+                | BalancingPolicy::Quickest,
+                _,
+            ) => load < unit * queues.iter().map(|queue| queue_capacity(*queue)).sum::<u64>(),
+            (BalancingPolicy::Client, _) => {
+                let homes = self.queues_of_clients();
+                let used = || (0..).zip(&homes).map(|(client, home)| sticky_queue(client, *home, queues));
+                let n_clients = |queue: u16| used().filter(|other| *other == queue).count() as u64;
+                queues.iter().all(|queue| is_enough(*queue, n_clients(*queue), N_CLIENTS))
             }
         }
     }
@@ -250,6 +256,11 @@ impl QueueOutcome {
     pub fn fingerprint_text(&self) -> String {
         base32_id(self.fingerprint)
     }
+}
+
+/// Returns a client's queue under sticky sessions: its `home`, or a fixed substitute while that is not in service.
+fn sticky_queue(client: u16, home: u16, in_service: &[u16]) -> u16 {
+    if in_service.contains(&home) { home } else { in_service[usize::from(client) % in_service.len()] }
 }
 
 /// Returns a uniformly random number below `n`, with a bias of at most 2⁻⁴⁸.

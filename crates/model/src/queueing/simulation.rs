@@ -4,7 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::{
-    BalancingPolicy, Batch, Decision, N_BATCHES, N_MOMENTS, QueueOutcome, Request, Setup, Workload, random_below,
+    BalancingPolicy, Batch, Decision, Health, N_BATCHES, N_MOMENTS, QueueOutcome, Request, Setup, Workload,
+    random_below, sticky_queue,
 };
 use crate::job::Job;
 use crate::maths::service_time::{exponential, sample_service_time};
@@ -78,6 +79,11 @@ pub struct Simulation {
     /// Decisions are recorded if they involve only queues below this number.
     n_watched: u16,
     decisions: Vec<Decision>,
+    health: Health,
+    /// The queues that the balancer uses, as of the health check at `checked_at`.
+    in_service: Vec<u16>,
+    checked_at: Option<Tick>,
+    n_failed: u32,
 }
 
 impl Simulation {
@@ -116,7 +122,23 @@ impl Simulation {
             },
             n_watched: 0,
             decisions: Vec::new(),
+            health: Health::default(),
+            in_service: (0..setup.n_queues).collect(),
+            checked_at: None,
+            n_failed: 0,
         }
+    }
+
+    /// Adds outages and health checks. During the warm-up, the checks find only a server that returns errors.
+    #[must_use]
+    pub fn with_health(self, health: Health) -> Simulation {
+        let in_service = Health::new(health.check_interval()).in_service(&self.setup, Tick::ZERO);
+        Simulation { health, in_service, ..self }
+    }
+
+    /// Returns how many of the requests since the warm-up have failed. It remains after the run ends.
+    pub fn n_failed(&self) -> u32 {
+        self.n_failed
     }
 
     /// Records the balancer's decisions during the outcome's `window`, unless they pick or draw a queue beyond the
@@ -146,6 +168,13 @@ impl Simulation {
                 *queue = queue.after_response(done - arrived);
             }
         }
+        if self.n_begun == self.n_warm {
+            self.end_warm_up(arrived);
+        }
+        let origin = (self.n_begun >= self.n_warm).then_some(self.outcome.counted_from);
+        if let Some(origin) = origin {
+            self.check_health(arrived - origin);
+        }
         if arrived - self.observed_at >= self.setup.news {
             self.observed.copy_from_slice(&self.queues);
             self.observed_at = arrived;
@@ -160,10 +189,10 @@ impl Simulation {
             (0, 0) => Tick(work.0 * u64::from(self.setup.slowness)),
             _ => work,
         };
-        let done = began + service_time;
-        *first = Reverse((done, server));
+        let request = Request { done: began + service_time, arrived, began, queue, server };
+        let request = origin.map_or(request, |origin| self.health.cut_short(request, origin));
+        *first = Reverse((request.done, server));
         drop(first);
-        let request = Request { done, arrived, began, queue, server };
         self.record(&request);
         self.record_decision(pick, arrived);
         self.in_flight.push(Reverse(request));
@@ -171,20 +200,51 @@ impl Simulation {
         self.n_begun += 1;
     }
 
+    /// Starts the clock of the outages, and applies them to the requests that are under way.
+    fn end_warm_up(&mut self, origin: Tick) {
+        self.outcome.counted_from = origin;
+        self.outcome.window.retain(|request| request.done > origin);
+        if !self.health.has_outages() {
+            return;
+        }
+        for request in &mut self.outcome.window {
+            *request = self.health.cut_short(*request, origin);
+        }
+        self.in_flight = self.outcome.window.iter().copied().map(Reverse).collect();
+        for (queue, servers) in (0..).zip(&mut self.free) {
+            let cut = |Reverse((done, server))| {
+                let work = Request { done, arrived: origin, began: origin, queue, server };
+                Reverse((self.health.cut_short(work, origin).done, server))
+            };
+            *servers = servers.drain().map(cut).collect();
+        }
+    }
+
+    fn check_health(&mut self, now: Tick) {
+        let latest = self.health.latest_check(now);
+        if latest != self.checked_at {
+            self.checked_at = latest;
+            self.in_service = self.health.in_service(&self.setup, now);
+        }
+    }
+
     /// Picks the queue for the next request.
     fn choose(&mut self) -> Pick {
-        let (n, rng) = (self.setup.n_queues, &mut self.choices);
+        let n = self.in_service.len() as u16;
+        let rng = &mut self.choices;
+        let queue_at = |index: u16| self.in_service[usize::from(index)];
         let queue = match self.setup.rule {
-            BalancingPolicy::Turns => (self.n_begun % u32::from(n)) as u16,
-            BalancingPolicy::Weighted => {
+            BalancingPolicy::Weighted if queue_at(0) == 0 => {
                 let others = u32::from(n - 1);
                 let turn = self.n_begun % (others * u32::from(self.setup.slowness) + 1);
-                if turn == 0 { 0 } else { ((turn - 1) % others + 1) as u16 }
+                queue_at(if turn == 0 { 0 } else { ((turn - 1) % others + 1) as u16 })
             }
-            BalancingPolicy::Random => random_below(n, rng),
+            BalancingPolicy::Turns | BalancingPolicy::Weighted => queue_at((self.n_begun % u32::from(n)) as u16),
+            BalancingPolicy::Random => queue_at(random_below(n, rng)),
             BalancingPolicy::TwoChoices => {
                 let one = random_below(n, rng);
                 let other = if n == 1 { one } else { (one + 1 + random_below(n - 1, rng)) % n };
+                let [one, other] = [one, other].map(queue_at);
                 let present = |queue: u16| self.observed[usize::from(queue)].n_present;
                 let (queue, rival) = if present(other) < present(one) { (other, one) } else { (one, other) };
                 return Pick { queue, rival: Some(rival), client: None };
@@ -192,7 +252,8 @@ impl Simulation {
             BalancingPolicy::Fewest | BalancingPolicy::Quickest => self.least(),
             BalancingPolicy::Client => {
                 let client = random_below(self.clients.len() as u16, rng);
-                return Pick { queue: self.clients[usize::from(client)], rival: None, client: Some(client) };
+                let queue = sticky_queue(client, self.clients[usize::from(client)], &self.in_service);
+                return Pick { queue, rival: None, client: Some(client) };
             }
         };
         Pick { queue, ..Pick::default() }
@@ -200,12 +261,11 @@ impl Simulation {
 
     /// Returns the queue with the lowest score, breaking ties at random.
     fn least(&mut self) -> u16 {
-        let policy = self.setup.rule;
-        let metric = |stats: &QueueStats| stats.score(policy).unwrap_or_default();
-        let least = self.observed.iter().map(metric).min().unwrap_or_default();
-        let tied = || self.observed.iter().enumerate().filter(|(_, stats)| metric(stats) == least);
+        let metric = |queue: &u16| self.observed[usize::from(*queue)].score(self.setup.rule).unwrap_or_default();
+        let least = self.in_service.iter().map(metric).min().unwrap_or_default();
+        let tied = || self.in_service.iter().filter(|queue| metric(queue) == least);
         let nth = random_below(tied().count() as u16, &mut self.choices);
-        tied().nth(nth.into()).map_or(0, |(queue, _)| queue as u16)
+        tied().nth(nth.into()).copied().unwrap_or_default()
     }
 
     fn record_decision(&mut self, Pick { queue, rival, client }: Pick, at: Tick) {
@@ -227,22 +287,18 @@ impl Simulation {
             outcome.moments.push((request.arrived, n_present));
         }
         // Requests still in progress at the end of the warm-up are drawn too. Drop completed ones periodically.
-        let drop_completed = |window: &mut Vec<Request>| window.retain(|earlier| earlier.done > request.arrived);
         let Some(nth) = self.n_begun.checked_sub(self.n_warm) else {
             if outcome.window.len() > 2 * self.in_flight.len() + 1_000 {
-                drop_completed(&mut outcome.window);
+                outcome.window.retain(|earlier| earlier.done > request.arrived);
             }
             return outcome.window.push(*request);
         };
-        if nth == 0 {
-            outcome.counted_from = request.arrived;
-            drop_completed(&mut outcome.window);
-        }
         outcome.served[usize::from(request.queue)] += 1;
         if request.arrived - outcome.counted_from <= self.setup.window_length() {
             outcome.window.push(*request);
         }
-        if self.setup.is_failing && request.queue == 0 {
+        if self.setup.is_failing && request.queue == 0 || self.health.has_failed(request, outcome.counted_from) {
+            self.n_failed += 1;
             return;
         }
         let time = request.done - request.arrived;

@@ -1,6 +1,6 @@
 //! How fast requests arrive: at the setup's utilisation, or at an explicit rate.
 
-use super::Setup;
+use super::{Health, Setup};
 use crate::tick::Tick;
 
 /// A mean arrival rate. It is a fraction, so that 20 requests a minute is exact.
@@ -70,7 +70,12 @@ impl Workload {
 
     /// Returns whether every queue is stable: its load is below its servers' capacity.
     pub fn is_stable(&self) -> bool {
-        self.setup.is_stable_under(self.load())
+        self.is_stable_with(&Health::default())
+    }
+
+    /// Like [`Self::is_stable`], for the queues that the health checks leave in service in the end.
+    pub fn is_stable_with(&self, health: &Health) -> bool {
+        self.setup.is_stable_under(self.load(), &health.in_service(&self.setup, Tick(Health::NEVER.0 - 1)))
     }
 }
 

@@ -73,11 +73,14 @@ impl Membership {
     /// Sets the timer that declares a suspect dead unless it refutes the suspicion first.
     fn start_suspicion_timer(&self, replica: &Replica, swim: &Swim, about: u8, out: &mut Outbox<Self>) {
         let member = &replica.members[usize::from(about)];
-        let n_confirmed = member.accusers.count_ones() as u8 - 1;
-        let end = member.since
-            + suspicion(self.min_suspicion_timeout(swim), n_confirmed, self.n_expected_confirmations(swim));
-        let left = Tick(end.0.saturating_sub(out.clock.0));
+        let left = Tick(self.suspicion_end(member, swim).0.saturating_sub(out.clock.0));
         out.background(left, Timer::Verdict { about, alarm: member.timer_epoch });
+    }
+
+    /// Returns the local time at which a suspect is declared dead.
+    pub(super) fn suspicion_end(&self, member: &Member, swim: &Swim) -> Tick {
+        let n_confirmed = member.accusers.count_ones() as u8 - 1;
+        member.since + suspicion(self.min_suspicion_timeout(swim), n_confirmed, self.n_expected_confirmations(swim))
     }
 
     /// Returns the number of confirmations that reduce the suspicion timeout to its minimum, or 0 if the cluster is too

@@ -94,6 +94,26 @@ pub enum State {
     Dead,
 }
 
+/// What one node believes about a member.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Belief {
+    pub state: State,
+    /// The member's highest incarnation that the node has accepted.
+    pub incarnation: u16,
+    /// `None` unless the member is suspected.
+    pub suspicion: Option<Suspicion>,
+}
+
+/// The timer of a suspicion, by the clock of the node that has it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Suspicion {
+    pub since: Tick,
+    /// When the suspect will be declared dead. Confirmations by other nodes bring this forward.
+    pub until: Tick,
+}
+
 /// A node's state.
 #[derive(Clone, Debug)]
 pub struct Replica {
@@ -150,6 +170,24 @@ impl Membership {
     /// Creates `n` SWIM nodes with memberlist's defaults.
     pub fn new(n: u8) -> Membership {
         Membership { n, detector: Detector::Swim(Swim::default()), interval: Tick::SECOND }
+    }
+
+    /// Returns what a node believes about a member, which may be the node itself.
+    ///
+    /// # Panics
+    /// If there is no such member.
+    pub fn belief(&self, replica: &Replica, about: u8) -> Belief {
+        if about == replica.id {
+            return Belief { incarnation: replica.incarnation, ..Belief::default() };
+        }
+        let member = &replica.members[usize::from(about)];
+        let suspicion = match &self.detector {
+            Detector::Swim(swim) if member.state == State::Suspected => {
+                Some(Suspicion { since: member.since, until: self.suspicion_end(member, swim) })
+            }
+            _ => None,
+        };
+        Belief { state: member.state, incarnation: member.incarnation, suspicion }
     }
 
     /// Returns the minimum suspicion timeout.

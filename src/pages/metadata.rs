@@ -3,6 +3,11 @@
 use crate::content;
 use crate::platform::route::Route;
 
+/// Returns what follows a lab's title where it could be mistaken for the title of its lesson.
+pub fn lab_suffix(lab: &content::Lab) -> &'static str {
+    if content::topic_of_lab(lab.id).is_some_and(|topic| topic.title == lab.title) { " lab" } else { "" }
+}
+
 impl Route {
     /// Returns the page title without the site name.
     pub fn title(&self) -> String {
@@ -41,6 +46,7 @@ impl Route {
     pub fn document_title(&self) -> String {
         match self {
             Route::Home => self.title(),
+            Route::Lab(lab) => format!("{}{} · Faultline", lab.title, lab_suffix(lab)),
             _ => format!("{} · Faultline", self.title()),
         }
     }

@@ -99,7 +99,8 @@ fn no_two_pages_have_the_same_title_or_heading() {
         let mut seen = BTreeSet::new();
         check(|page| page.by_tag(name).filter(|it| it.text.trim().is_empty()).map(Element::tag).collect());
         for page in PAGES.iter() {
-            let text = page.by_tag(name).map(|element| element.text.trim()).collect::<String>();
+            // Any later `<title>` belongs to a picture.
+            let text = page.by_tag(name).take(1).map(|element| element.text.trim()).collect::<String>();
             assert!(seen.insert((name, text.clone())), "{}: <{name}> `{text}` is also used by another page", page.path);
         }
     }

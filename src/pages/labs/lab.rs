@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::card_origin::CardOrigin;
 use crate::content::{self, Lab, Topic};
 use crate::lab_kit::frame::Heading;
+use crate::pages::metadata::lab_suffix;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::term::Definitions;
@@ -13,7 +14,7 @@ use crate::ui::term::Definitions;
 pub fn lab_page(lab: &'static Lab, view: fn() -> Html) -> Html {
     let topic = content::topic_of_lab(lab.id);
     // Someone who only hears the heading must be able to tell the lab from its lesson.
-    let suffix = if topic.is_some_and(|topic| topic.title == lab.title) { " lab" } else { "" };
+    let suffix = lab_suffix(lab);
     let heading = Heading {
         title: html! { <>{ lab.title }<span class="hidden-name">{ suffix }</span></> },
         subtitle: lab.question,

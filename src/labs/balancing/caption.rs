@@ -16,7 +16,23 @@ pub fn caption(result: &PolicyResult) -> String {
     // The formula for two choices is only a limit.
     let exact = result.closed_form_mean().filter(|_| result.setup.rule != TwoChoices && result.is_stable());
     let outcome = strings::outcome(result) + &untypical_run(result.mean, exact);
-    format!("{} {}", cause(&result.workload()), outcome.replace(" ms", "\u{a0}ms"))
+    let cause = health_cause(result).unwrap_or_else(|| cause(&result.workload()));
+    format!("{cause} {}", outcome.replace(" ms", "\u{a0}ms"))
+}
+
+/// Explains what a crash or a health check does to the run, if there is one that matters.
+fn health_cause(result: &PolicyResult) -> Option<&'static str> {
+    let has_checks = result.health.check_interval().is_some();
+    match (result.health.has_outages(), has_checks) {
+        (true, true) => {
+            Some("A crashed server keeps getting requests until a [health check](term:health-check) finds it.")
+        }
+        (true, false) => Some("Without [health checks](term:health-check), the balancer keeps using a crashed server."),
+        (false, true) if result.setup.is_failing => {
+            Some("Server 1 fails its [health checks](term:health-check), so the balancer leaves it out.")
+        }
+        (false, _) => None,
+    }
 }
 
 fn cause(workload: &Workload) -> &'static str {

@@ -1,12 +1,15 @@
 //! Load-balancing lab: compares seven policies, including round robin, least connections and the power of two choices,
-//! on the same requests. It also covers stale load information, slow or failing servers and rate limiting.
+//! on the same requests. It also covers stale load information, slow, failing or crashed servers, health checks and rate
+//! limiting.
 //!
 //! `settings` maps the configuration to the query string. `run` simulates all policies as one job, `strings` holds the
-//! UI strings and `challenge` checks goals. `view_model` explains the balancer's latest decision. The rest is Yew: `svg`
-//! and `view` show one policy, and the lazy-loaded `tabs` compare them all and include the rate limiters.
+//! UI strings and `challenge` checks goals. `view_model` explains the balancer's latest decision, and `presses` crash
+//! servers. The rest is Yew: `svg`, `outages` and `view` show one policy, and the lazy-loaded `tabs` compare them all and include the rate limiters.
 
 mod caption;
 mod challenge;
+mod outages;
+mod presses;
 mod queue_layout;
 mod rate_limits;
 mod run;
@@ -20,6 +23,7 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::editing::presses::Presses;
 use crate::labs::{self, EmbedOption};
 use run::BalancingRun;
 use settings::BalancingConfig;
@@ -52,6 +56,7 @@ impl LabSpec for BalancingConfig {
             timeout: self.timeout,
             is_narrow,
             is_asking: false,
+            presses: &Presses::default(),
         })
     }
 

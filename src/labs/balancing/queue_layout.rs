@@ -71,6 +71,7 @@ pub struct QueueViewModel {
     pub servers: Vec<Server>,
     /// The y coordinate of each queue.
     pub lanes: Vec<f64>,
+    pub lane_height: f64,
     /// For each overflowing queue, its y coordinate and the number of requests not drawn.
     pub overflow: Vec<(f64, usize)>,
     /// Numbers of waiting and of served requests, including those not drawn.
@@ -120,6 +121,7 @@ pub fn queue_view_model(
         cards: Vec::new(),
         servers: Vec::new(),
         lanes: (0..n_shown).map(middle).collect(),
+        lane_height: height,
         overflow: Vec::new(),
         n_waiting,
         n_served: present.len() - n_waiting,

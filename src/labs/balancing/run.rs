@@ -7,7 +7,7 @@ use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::queueing::{choices_response, closed_form_under, mean_response};
 use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::queueing::{
-    ArrivalRate, BalancingPolicy, Decision, QueueOutcome, ServiceTimeDist, Setup, Simulation, Workload,
+    ArrivalRate, BalancingPolicy, Decision, Health, QueueOutcome, ServiceTimeDist, Setup, Simulation, Workload,
 };
 use faultline_model::tick::Tick;
 
@@ -30,7 +30,10 @@ pub struct PolicyResult {
     pub setup: Setup,
     /// Explicit arrival rate. `None` derives it from the setup.
     pub rate: Option<ArrivalRate>,
+    pub health: Health,
     pub outcome: QueueOutcome,
+    /// Number of requests that failed after the warm-up.
+    pub n_failed: u32,
     /// Mean response time in microseconds.
     pub mean: Mean,
     /// The decisions that can be drawn: those during playback that involve only the servers shown.
@@ -58,12 +61,20 @@ impl Job for ComparisonJob {
             return Some(BalancingRun { results: std::mem::take(&mut self.results) });
         };
         let workload = self.config.workload(*policy);
-        let simulation = self.current.get_or_insert_with(|| Simulation::under(&workload).watching(QUEUES_SHOWN));
+        let start = || Simulation::under(&workload).with_health(self.config.health()).watching(QUEUES_SHOWN);
+        let simulation = self.current.get_or_insert_with(start);
         if let Some(outcome) = simulation.advance(units) {
             // There are always ten batches, so there is always a mean.
             let mean = mean_response(&outcome).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
-            let decisions = simulation.take_decisions();
-            self.results.push(PolicyResult { setup: workload.setup, rate: workload.rate, mean, outcome, decisions });
+            self.results.push(PolicyResult {
+                setup: workload.setup,
+                rate: workload.rate,
+                health: self.config.health(),
+                outcome,
+                n_failed: simulation.n_failed(),
+                mean,
+                decisions: simulation.take_decisions(),
+            });
             self.current = None;
         }
         None
@@ -75,15 +86,13 @@ impl Job for ComparisonJob {
 }
 
 thread_local! {
-    static LAST_RESULT: LastResult<Workload, BalancingRun> = const { LastResult::new() };
+    static LAST_RESULT: LastResult<(Workload, Health), BalancingRun> = const { LastResult::new() };
 }
 
 impl BalancingRun {
     /// Runs the job to completion. The last result is cached because playback requests it on every animation frame.
     pub fn compute(config: &BalancingConfig) -> Rc<BalancingRun> {
-        LAST_RESULT.with(|cache| {
-            cache.get_or_compute(&config.workload(BalancingPolicy::Random), |_| job::run(ComparisonJob::new(config)))
-        })
+        LAST_RESULT.with(|cache| cache.get_or_compute(&config.run_key(), |_| job::run(ComparisonJob::new(config))))
     }
 
     /// Returns the result of one policy.
@@ -107,7 +116,7 @@ impl PolicyResult {
 
     /// Returns whether the system is stable, meaning that no queue grows without bound.
     pub fn is_stable(&self) -> bool {
-        self.workload().is_stable()
+        self.workload().is_stable_with(&self.health)
     }
 
     pub fn p99(&self) -> Tick {
@@ -122,7 +131,7 @@ impl PolicyResult {
     /// Returns whether this policy has a lower mean response time than `other` without causing more errors.
     pub fn is_better_than(&self, other: &PolicyResult) -> bool {
         let is_faster = !other.is_stable() || self.mean.value < other.mean.value;
-        let has_more_errors = self.setup.is_failing && self.first_server_share() > other.first_server_share() * 1.1;
+        let has_more_errors = self.failed_share() > other.failed_share() * 1.1;
         self.is_stable() && self.has_successes() && is_faster && !has_more_errors
     }
 
@@ -134,7 +143,28 @@ impl PolicyResult {
 
     /// Returns the share of all requests that fail.
     pub fn failed_share(&self) -> f64 {
-        if self.setup.is_failing { self.first_server_share() } else { 0.0 }
+        f64::from(self.n_failed) / f64::from((self.outcome.n_counted() + self.n_failed).max(1))
+    }
+
+    /// Returns whether server 1 returns errors, and no health check takes it out.
+    pub fn has_unchecked_errors(&self) -> bool {
+        self.setup.is_failing && self.health.check_interval().is_none()
+    }
+
+    /// Returns whether a server has failed its latest health check at `at`, which counts from the end of the warm-up.
+    pub fn is_left_out(&self, server: u16, at: Tick) -> bool {
+        !self.health.in_service(&self.setup, at).contains(&server)
+    }
+
+    /// Counts the requests since the warm-up that a server's outages have failed by `at`.
+    pub fn n_failed_at(&self, server: u16, at: Tick) -> usize {
+        let origin = self.outcome.counted_from;
+        let ended = self
+            .outcome
+            .window
+            .iter()
+            .filter(|it| it.queue == server && origin <= it.arrived && it.done <= origin + at);
+        ended.filter(|request| self.health.has_failed(request, origin)).count()
     }
 
     /// Returns the closed-form mean response time in microseconds, if there is one. The formula for two choices is
@@ -145,6 +175,7 @@ impl PolicyResult {
         let is_plain =
             (n_servers, slowness, is_failing, news, work) == (1, 1, false, Tick::ZERO, ServiceTimeDist::Random);
         match policy {
+            _ if self.health.has_outages() || is_failing && !self.has_unchecked_errors() => None,
             BalancingPolicy::TwoChoices if is_plain => {
                 (utilisation < 1.0).then(|| choices_response(utilisation, 2) * service.0 as f64)
             }

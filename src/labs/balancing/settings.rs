@@ -1,9 +1,11 @@
 //! Settings of the load-balancing lab and their query-string encoding.
 
-use faultline_model::queueing::{BalancingPolicy, ServiceTimeDist, Setup, Workload};
+use faultline_model::queueing::{BalancingPolicy, Health, ServiceTimeDist, Setup, Workload};
 use faultline_model::tick::Tick;
 
+use super::presses::{PressList, TimedPress};
 use super::strings;
+use crate::lab_kit::page_state::FAULTS_KEY;
 use crate::lab_kit::settings::arrivals::Arrivals;
 use crate::lab_kit::settings::queue_settings::{self, QueueConfig};
 use crate::lab_kit::settings::service_inputs::{
@@ -42,6 +44,9 @@ const FAULTS: Choices<ServerFault> =
 /// Service-time multiplier of a slow server.
 const SLOWNESS: u16 = 3;
 const BUSY_DEFAULT: u16 = 90;
+const CHECKS: Choices<Option<Tick>> = &[("off", None), ("1s", Some(Tick::SECOND))];
+/// The latest time of the playhead and of a press.
+pub const AT_MAX: Tick = Tick(1_000 * Tick::SECOND.0);
 
 /// Slider stops.
 const BUSY: &[u32] = &[10, 20, 30, 40, 50, 60, 70, 75, 80, 85, 90, 95, 98];
@@ -66,6 +71,10 @@ pub struct BalancingConfig {
     /// Maximum age of the load information that the balancer uses.
     pub staleness: Tick,
     pub fault: ServerFault,
+    /// Time between two health checks, if there are any.
+    pub check_interval: Option<Tick>,
+    /// Sorted by time.
+    pub presses: Vec<TimedPress>,
     /// Number of requests that a server processes concurrently.
     pub workers: u16,
     /// Distribution of service times.
@@ -92,6 +101,8 @@ impl Default for BalancingConfig {
             timeout: Tick::SECOND,
             staleness: Tick::ZERO,
             fault: ServerFault::Healthy,
+            check_interval: None,
+            presses: Vec::new(),
             workers: 1,
             work: ServiceTimeDist::Random,
             limit: 100,
@@ -124,6 +135,11 @@ impl BalancingConfig {
     /// Returns the model's setup for one policy, together with the arrival rate.
     pub fn workload(&self, rule: BalancingPolicy) -> Workload {
         Workload::new(self.setup(rule), self.arrivals.map(Arrivals::rate))
+    }
+
+    /// Returns what determines the runs of all policies.
+    pub fn run_key(&self) -> (Workload, Health) {
+        (self.workload(BalancingPolicy::Random), self.health())
     }
 }
 
@@ -227,6 +243,11 @@ impl Config for BalancingConfig {
             &DurationSetting { lens: lens!(staleness), min: Tick::ZERO, max: Tick(10 * Tick::SECOND.0) },
         ),
         row("trouble", strings::FAULT, &FaultSetting),
+        row(
+            "check",
+            strings::CHECK,
+            &ChoiceSetting { lens: lens!(check_interval), choices: CHECKS, name: strings::check },
+        ),
         row("workers", strings::WORKERS, &IntegerSetting { lens: lens!(workers), min: 1, max: 20, stops: WORKERS }),
         queue_settings::distribution(),
         row("limit", strings::LIMIT, &IntegerSetting { lens: lens!(limit), min: 10, max: 1_000, stops: &[] }),
@@ -237,7 +258,8 @@ impl Config for BalancingConfig {
         )
         .link_only("more"),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
-        state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: Tick::MINUTE }),
+        row(FAULTS_KEY, strings::PRESSES, &PressList),
+        state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: AT_MAX }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);

@@ -22,6 +22,8 @@ pub const TIMEOUT: &str = "Mark requests older than";
 pub const BUSY: &str = "Utilisation (%)";
 pub const STALENESS: &str = "Maximum age of load data";
 pub const FAULT: &str = "Server 1";
+pub const CHECK: &str = "Health checks";
+pub const PRESSES: &str = "Crashes and restarts";
 pub const WORKERS: &str = "Concurrent requests per server";
 pub const LIMIT: &str = "Limit: requests per client per minute";
 pub const REQUESTS: &str = "Requests to simulate per algorithm";
@@ -67,13 +69,25 @@ pub fn fault(fault: ServerFault, n_workers: u16) -> &'static str {
     }
 }
 
+pub fn check(interval: Option<Tick>) -> &'static str {
+    if interval.is_some() { "Every second" } else { "Off" }
+}
+
+/// Returns the failed requests as a share, or as a number if their share would round to nothing.
+fn failures(result: &PolicyResult) -> String {
+    match result.failed_share() {
+        ..0.001 => format_thousands(result.n_failed.into()),
+        share => format::percent(share, 1),
+    }
+}
+
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(result: &PolicyResult) -> (String, String) {
     let mean = format::response_time(result.mean.value);
     match result.is_stable() {
         false => ("Too long".to_owned(), "and growing".to_owned()),
         true if !result.has_successes() => ("Errors".to_owned(), "every time".to_owned()),
-        true if result.setup.is_failing => (mean, format!("{} fail", format::percent(result.failed_share(), 1))),
+        true if result.n_failed > 0 => (mean, format!("{} failed", failures(result))),
         true => (mean, ON_AVERAGE.to_owned()),
     }
 }
@@ -82,14 +96,17 @@ const OVERLOADED: &str = "One server gets more than it can handle, so its queue 
 
 /// Summarises a policy's result in a sentence.
 pub fn outcome(result: &PolicyResult) -> String {
-    let (mean, first) = (format::response_time(result.mean.value), format::percent(result.first_server_share(), 1));
+    let mean = format::response_time(result.mean.value);
+    let failed =
+        format!("{} of the requests {}", failures(result), if result.n_failed == 1 { "fails" } else { "fail" });
     match () {
-        () if !result.is_stable() && result.setup.is_failing => {
-            format!("{first} of the requests fail, and another server’s queue grows without bound.")
+        () if !result.is_stable() && result.n_failed > 0 => {
+            format!("{failed}, and another server’s queue grows without bound.")
         }
         () if !result.is_stable() => OVERLOADED.to_owned(),
+        () if !result.has_successes() && result.health.has_outages() => "Every request fails.".to_owned(),
         () if !result.has_successes() => "Server 1 gets every request, and they all fail.".to_owned(),
-        () if result.setup.is_failing => format!("{first} of the requests fail. The rest take {mean} on average."),
+        () if result.n_failed > 0 => format!("{failed}. The rest take {mean} on average."),
         () => format!(
             "The mean response time is {mean}, and the p99 is {}.",
             format::response_time(result.p99().0 as f64)
@@ -141,7 +158,7 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
         show_at: None,
     };
     let random = run.result(BalancingPolicy::Random);
-    let failed = if result.setup.is_failing { result.first_server_share() } else { 0.0 };
+    let failed = result.failed_share();
     let stability = match result.is_stable() {
         true => "No server gets more requests than it can handle.",
         false => OVERLOADED,
@@ -198,6 +215,10 @@ pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
         format_thousands(config.n_requests.into()),
     )];
     let selected = run.result(config.rule);
+    if config.check_interval.is_some() || selected.health.has_outages() {
+        let checks = check(config.check_interval).to_lowercase();
+        lines.push(format!("Health checks: {checks}; failed requests: {}", selected.n_failed));
+    }
     lines.push(format!("The next request goes {}: {}", report_rule(config.rule), report_outcome(selected).join(" ")));
     lines.extend(RULES.iter().zip(&run.results).map(|((_, rule), result)| {
         let [mean, p99, formula, first] = cells_with(result, ["nobody is answered", "grows without end"]);
@@ -252,11 +273,14 @@ fn report_outcome(result: &PolicyResult) -> [String; 2] {
     if !result.is_stable() {
         return ["A queue grows without end.".to_owned(), "Its server gets more than it can do.".to_owned()];
     }
+    if !result.has_successes() && result.health.has_outages() {
+        return ["Nobody gets an answer.".to_owned(), "All requests fail.".to_owned()];
+    }
     if !result.has_successes() {
         return ["Nobody gets an answer.".to_owned(), "Server 1 gets all requests, and all of them fail.".to_owned()];
     }
     let headline = format!("{} on average.", format::response_time(result.mean.value));
-    let detail = match result.setup.is_failing {
+    let detail = match result.has_unchecked_errors() {
         true => {
             format!(
                 "Server 1 gets {} of the requests, and all of them fail.",

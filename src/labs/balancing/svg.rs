@@ -3,10 +3,13 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::outages::outages;
+use super::presses::Press;
 use super::queue_layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
 use super::run::PolicyResult;
 use super::strings::{self, ON_AVERAGE};
 use super::view_model::{BalancerView, Role};
+use crate::lab_kit::editing::presses::Presses;
 use crate::ui::format::fixed;
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
@@ -17,6 +20,8 @@ use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, disc, strai
 const N_WORKER_BOXES_MAX: usize = 4;
 /// Highest mean response time that Ana is happy with.
 const ACCEPTABLE_MEAN: Tick = Tick(600_000);
+/// The share of failed requests that Ana puts up with.
+const TOLERATED_FAILURES: f64 = 0.001;
 const LOAD_SIZE: [i32; 2] = [38, 18];
 
 /// Inputs of the picture.
@@ -29,6 +34,7 @@ pub struct Scene<'a> {
     pub is_narrow: bool,
     /// Whether the mean response time is hidden, and with it the requests, whose queues would give it away.
     pub is_asking: bool,
+    pub presses: &'a Presses<Press>,
 }
 
 /// Positions of everything but the queues, in SVG units.
@@ -76,6 +82,7 @@ pub fn render(scene: &Scene) -> Html {
             { servers(scene, &queues) }
             { by_key(queues.cards.iter().enumerate().map(card)) }
             { overflow_counts(&queues) }
+            { outages(result, at, &queues, scene.presses) }
             { text("start", [x, y], 14, reason) }
             { text("start soft", [x, y + 17], 14, remark) }
             { for geometry.legend.map(|at| legend(at, timeout)) }
@@ -83,7 +90,12 @@ pub fn render(scene: &Scene) -> Html {
             { ana(scene) }
         </g>
     };
-    sketch::picture(sketch::size(is_narrow), description(scene, &balancer, &queues), false, content)
+    sketch::picture(
+        sketch::size(is_narrow),
+        description(scene, &balancer, &queues),
+        scene.presses.are_offered(),
+        content,
+    )
 }
 
 fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) -> String {
@@ -111,6 +123,7 @@ impl Geometry {
         let server = |(nth, ((role, load), &y)): (usize, (&(Role, Option<String>), &i32))| {
             let (tone, way) = match role {
                 Role::Ignored => (Tone::Paper, Html::default()),
+                Role::LeftOut => (Tone::Lost, Html::default()),
                 Role::Candidate => (Tone::Wash, stroke("thin dashed", curve_path(branch(y)), Tone::Pen)),
                 Role::Chosen => {
                     let out =
@@ -213,8 +226,9 @@ fn overflow_counts(queues: &QueueViewModel) -> Html {
 
 /// Renders Ana, who represents all clients, and her link to the balancer.
 fn ana(&Scene { result, timeout, is_narrow, is_asking, .. }: &Scene) -> Html {
-    let is_good =
-        result.is_stable() && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64 && !result.setup.is_failing;
+    let is_good = result.is_stable()
+        && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64
+        && result.failed_share() < TOLERATED_FAILURES;
     let (expression, (first, second)) = match is_good {
         _ if is_asking => (Expression::Calm, ("? ms".to_owned(), ON_AVERAGE.to_owned())),
         true => (Expression::Good, strings::ana(result)),

@@ -52,7 +52,7 @@ fn comparison(selected: BalancingPolicy, run: &BalancingRun) -> Html {
         ..row(strings::rule(*rule), strings::cells(result).to_vec())
     };
     let rows = RULES.iter().zip(&run.results).map(line).collect();
-    let columns = strings::compared_columns(run.result(selected).setup.is_failing);
+    let columns = strings::compared_columns(run.result(selected).has_unchecked_errors());
     let table = table(strings::COMPARED, &head(&columns), rows);
     panel("compared", strings::COMPARED, vec![table, hint(strings::COMPARED_HINT)])
 }

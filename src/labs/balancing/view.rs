@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use faultline_model::queueing::BalancingPolicy;
 use yew::prelude::*;
 
 use super::caption::caption;
@@ -14,6 +13,7 @@ use super::svg::{Scene, render};
 use super::tabs::{self, BalancingTabProps};
 use super::view_model::next_decision;
 use crate::content::ViewOption;
+use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
 use crate::lab_kit::settings::service_inputs::service_controls;
 use crate::platform::jobs::{self, use_job};
@@ -36,20 +36,21 @@ pub fn BalancingLab() -> Html {
     let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
     let config = &page.session.config;
     let BalancingConfig { at, rule, timeout, limit, .. } = *config;
-    let job = use_job(config.workload(BalancingPolicy::Random), || Some(ComparisonJob::new(config)));
+    let job = use_job(config.run_key(), || Some(ComparisonJob::new(config)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     // Each policy has a separate run, so it needs a separate identity.
     let played = job
         .output
         .as_ref()
         .map(|run| (Rc::as_ptr(run) as usize + rule as usize, run.result(rule).setup.window_length()));
-    let clip = use_player(played, at, &page.session.drag);
+    let clip = use_player(played, config.playback_start()..at, &page.session.drag);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
     let is_asking = page.layout.is_asking();
     let draw = {
         let run = run.clone();
-        move |at| render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking })
+        let presses = Presses::new(&page.session, Some(&clip));
+        move |at| render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking, presses: &presses })
     };
     let next = {
         let run = run.clone();
@@ -67,7 +68,7 @@ pub fn BalancingLab() -> Html {
         true => rate_limits::picture(limit, is_asking),
         false => html! { <div class="squared played">{ animated(&clip, draw) }</div> },
     };
-    let controls = service_controls(&page.session, &["rule", "busy", "trouble", "news"]);
+    let controls = service_controls(&page.session, &["rule", "trouble", "check", "busy", "news"]);
     page.view(QueuePageSpec {
         run: run.clone(),
         picture,

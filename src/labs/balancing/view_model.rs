@@ -16,6 +16,8 @@ pub enum Role {
     Ignored,
     Candidate,
     Chosen,
+    /// It has failed its latest health check.
+    LeftOut,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -50,7 +52,11 @@ impl BalancerView {
     pub fn new(result: &PolicyResult, at: Tick) -> BalancerView {
         let (setup, decided) = (&result.setup, &result.decisions[..n_decided(result, at)]);
         let latest = decided.last();
+        let time_shown = latest.filter(|it| !it.scores.is_empty()).map_or(at, |it| it.at - result.outcome.counted_from);
         let server = |queue: u16| {
+            if result.is_left_out(queue, at) && latest.is_none_or(|decision| decision.queue != queue) {
+                return (Role::LeftOut, Some("out".to_owned()));
+            }
             let Some(decision) = latest else { return (Role::Ignored, None) };
             let score = decision.scores.get(usize::from(queue)).map(|score| score_text(setup.rule, *score));
             let role = match decision.rival {
@@ -70,12 +76,13 @@ impl BalancerView {
             servers: (0..setup.n_queues.min(QUEUES_SHOWN)).map(server).collect(),
             heading,
             latest: latest.map(|decision| decision.at),
-            time_shown: latest.filter(|it| !it.scores.is_empty()).map_or(at, |it| it.at - result.outcome.counted_from),
+            time_shown,
             earlier: decided.iter().rev().skip(1).take(N_EARLIER).map(|decision| decision.queue).collect(),
             reason: match latest {
                 Some(decision) => [
-                    reason(setup.rule, decision),
-                    remark(setup.rule, decision, decided, setup.n_queues <= QUEUES_SHOWN),
+                    reason(result, decision),
+                    health_remark(result, at)
+                        .unwrap_or_else(|| remark(setup.rule, decision, decided, setup.n_queues <= QUEUES_SHOWN)),
                 ],
                 None => ["No new request has gone to these servers yet.".to_owned(), String::new()],
             },
@@ -90,10 +97,14 @@ fn score_text(policy: BalancingPolicy, score: u64) -> String {
     }
 }
 
-fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
+fn reason(result: &PolicyResult, decision: &Decision) -> String {
+    let policy = result.setup.rule;
+    let in_service = result.health.in_service(&result.setup, decision.at - result.outcome.counted_from);
+    let compared = (0..).zip(&decision.scores).filter(|(queue, _)| in_service.contains(queue));
     let server = decision.queue + 1;
     let score = |queue: u16| decision.scores[usize::from(queue)];
     match (policy, decision.rival) {
+        _ if in_service.len() == 1 => format!("Only server {server} is left."),
         (_, Some(rival)) => {
             let pair = format!("Picks servers {} and {}", server.min(rival + 1), server.max(rival + 1));
             match score(rival) == score(decision.queue) {
@@ -104,10 +115,10 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
         }
         (BalancingPolicy::Turns | BalancingPolicy::Weighted, _) => format!("It is the turn of server {server}."),
         (BalancingPolicy::Client, _) => {
-            format!("Client {} always goes to server {server}.", decision.client.unwrap_or_default() + 1)
+            format!("Client {} sticks to server {server}.", decision.client.unwrap_or_default() + 1)
         }
         (BalancingPolicy::Fewest | BalancingPolicy::Quickest, _)
-            if decision.scores.iter().filter(|other| **other == score(decision.queue)).count() > 1 =>
+            if compared.clone().filter(|(_, other)| **other == score(decision.queue)).count() > 1 =>
         {
             format!("Compares all: a tie, so server {server} at random.")
         }
@@ -115,6 +126,24 @@ fn reason(policy: BalancingPolicy, decision: &Decision) -> String {
         (BalancingPolicy::Quickest, _) => format!("Compares all: server {server} seems the fastest."),
         _ => format!("Picks server {server} at random."),
     }
+}
+
+/// Says what the balancer knows about the first server that is down or left out, if there is one.
+fn health_remark(result: &PolicyResult, at: Tick) -> Option<String> {
+    let health = &result.health;
+    let servers = || 0..result.setup.n_queues.min(QUEUES_SHOWN);
+    let is_unnoticed = |queue: &u16| health.is_down(*queue, at) && !health.has_failed_check(&result.setup, *queue, at);
+    if let Some(queue) = servers().find(is_unnoticed) {
+        let server = queue + 1;
+        return Some(match health.latest_check(at).zip(health.check_interval()) {
+            Some((latest, interval)) => {
+                format!("Server {server} is down. Next health check in {}.", format::seconds(latest + interval - at, 1))
+            }
+            None => format!("Server {server} is down, but nothing checks it."),
+        });
+    }
+    let queue = servers().find(|queue| health.has_failed_check(&result.setup, *queue, at))?;
+    Some(format!("Server {} failed its latest health check.", queue + 1))
 }
 
 fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], are_all_shown: bool) -> String {
@@ -171,8 +200,10 @@ mod tests {
             It is the turn of server 6. The balancer ignores the queues.
             Picks servers 2 and 4: server 4 is emptier. The load data is up to date.
             Picks servers 2 and 4: server 4 is emptier. The load data is up to date.
+            Compares all: a tie, so server 10 at random. The load data is up to date.
             Compares all: server 4 seems the emptiest. The data is 709 ms old; 88 sent there since.
-            Picks servers 2 and 4: server 2 seems emptier. The data is 709 ms old; 15 sent there since."#]]
+            Picks servers 2 and 4: server 2 seems emptier. The data is 709 ms old; 15 sent there since.
+            It is the turn of server 1. The balancer ignores the queues."#]]
         .assert_eq(&reasons.collect::<Vec<_>>().join("\n"));
     }
 

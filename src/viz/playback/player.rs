@@ -1,7 +1,9 @@
 //! The clock of a short clip from a long run: a play button and a time slider.
 //!
-//! A new run plays from its start, except while a slider on the page is dragged, when each run is shown at the same
+//! A new run plays, except while a slider on the page is dragged, when each run is shown at the same
 //! time. Under reduced motion it shows the end.
+
+use std::ops::Range;
 
 use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
@@ -21,17 +23,17 @@ pub struct Step {
     pub next: Callback<Tick, Option<Tick>>,
 }
 
-/// Returns the playhead of a clip. `run` has the run's identity and its end, and automatic playback stops at `at`.
+/// Returns the playhead of a clip. `run` has the run's identity and its end, and a new run plays the `part`.
 #[hook]
-pub fn use_player(run: Option<(usize, Tick)>, at: Tick, drag: &Drag) -> Playhead {
+pub fn use_player(run: Option<(usize, Tick)>, part: Range<Tick>, drag: &Drag) -> Playhead {
     let (run_id, end) = run.unwrap_or_default();
-    let at = at.min(end);
+    let at = part.end.min(end);
     let playhead = use_clip(at, end);
     let played = playhead.clone();
     let is_dragged = drag.get();
     use_effect_with((run_id, at), move |_| {
         if !is_dragged {
-            played.play_briefly(Tick::ZERO, at);
+            played.play_briefly(part.start.min(at), at);
         }
     });
     playhead

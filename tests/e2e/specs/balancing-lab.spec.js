@@ -51,3 +51,14 @@ test("a challenge is not judged on the previous run", async ({ page }) => {
   await challenges.showSolution();
   await expect(challenges.reached).toBeVisible();
 });
+
+test("a press crashes a server, and only a health check takes it out", async ({ page }) => {
+  const lab = await openLab(page, "balancing", "step=8");
+  await lab.press("Crash server 1");
+  await expect(lab.picture.getByText("9 failed").first()).toBeVisible();
+  await expect(lab.picture.getByText("out", { exact: true })).toBeVisible();
+  await lab.reopen("rule=turns&n=5&busy=60&requests=10000&at=3s");
+  await lab.press("Crash server 2");
+  await expect(lab.caption).toContainText("20.0 % of the requests fail");
+  await expect(lab.picture.getByText("Server 2 is down, but nothing checks it.")).toBeVisible();
+});

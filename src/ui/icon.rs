@@ -8,6 +8,7 @@ pub const SCISSORS: &str =
     "M-5-8 4 4M5-8-4 4M-8.1 6a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0-5.2 0M2.9 6a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0-5.2 0";
 pub const LINK: &str = "M-9 0H-3M3 0H9M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0";
 pub const CLOCK: &str = "M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0M0-4.5V0L3 2";
+pub const HEART: &str = "M0 7C-11 0-7-9 0-3.5 7-9 11 0 0 7Z";
 pub const MENU: &str = "M-8-6H8M-8 0H8M-8 6H8";
 pub const TICK: &str = "M-7 .5-2.5 5 7-5.5";
 pub const CROSS: &str = "M-5.5-5.5 5.5 5.5M5.5-5.5-5.5 5.5";

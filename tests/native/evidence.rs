@@ -192,7 +192,9 @@ fn every_claim_holds() {
 #[test]
 fn story_questions_are_answered_by_the_next_run() {
     for (source, story) in stories() {
-        let is_question = |step: &&StoryStep| !step.choices.is_empty() || step.answer == Some(AnswerKind::Prediction);
+        let is_question = |step: &&StoryStep| {
+            !step.choices.is_empty() || matches!(step.answer, Some(AnswerKind::Prediction | AnswerKind::Decision))
+        };
         assert!(story.steps.iter().filter(is_question).count() >= 2, "{source} has fewer than two questions");
         for (question, answer) in story.steps.iter().zip(&story.steps[1..]) {
             let Some(right) = question.choices.first() else { continue };

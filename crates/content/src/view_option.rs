@@ -50,8 +50,10 @@ pub enum ViewOption {
     UntriedRegion,
     /// Hides whether the store survives a partition.
     UntriedPartition,
-    /// Hides the table of false positives.
+    /// Hides the table and the histogram of false positives.
     NoTradeOff,
+    /// Gossip: beliefs show their incarnation numbers from the start.
+    Incarnations,
     /// Shows the rate limiters in place of the balancer.
     RateLimits,
     /// Hides where the crash is, during a question.
@@ -91,6 +93,7 @@ const WORDS: &[(ViewOption, &str)] = &[
     (ViewOption::UntriedRegion, "untried-region"),
     (ViewOption::UntriedPartition, "untried-partition"),
     (ViewOption::NoTradeOff, "no-trade-off"),
+    (ViewOption::Incarnations, "incarnations"),
     (ViewOption::RateLimits, "rate-limits"),
     (ViewOption::AnyPoint, "any-point"),
     (ViewOption::ParityOnly, "parity-only"),

@@ -63,11 +63,22 @@ impl<P: Clone + 'static> Presses<P> {
     }
 
     /// Makes `content` a button, or returns it as it is if no presses are offered.
-    pub fn button(&self, PressTarget { press, label, corner, size }: PressTarget<P>, content: Html) -> Html {
+    pub fn button(&self, target: PressTarget<P>, content: Html) -> Html {
         let Some(Handlers { on_press, is_awaited }) = &self.0 else { return content };
-        let class = if is_awaited(&press) { "touch-target awaited" } else { "touch-target" };
-        let content = html! { <>{ content }{ rect(class, corner, size) }</> };
-        let button = pressable(label, None, on_press.reform(move |()| press.clone()), content);
-        html! { <g data-setting={FAULTS_KEY}>{ button }</g> }
+        let is_awaited = is_awaited(&target.press);
+        press_button(target, is_awaited, on_press, content)
     }
+}
+
+/// Makes `content` a button, with a ring if the story asks for it. A live run uses this in place of [`Presses`].
+pub fn press_button<P: Clone + 'static>(
+    PressTarget { press, label, corner, size }: PressTarget<P>,
+    is_awaited: bool,
+    on_press: &Callback<P>,
+    content: Html,
+) -> Html {
+    let class = if is_awaited { "touch-target awaited" } else { "touch-target" };
+    let content = html! { <>{ content }{ rect(class, corner, size) }</> };
+    let button = pressable(label, None, on_press.reform(move |()| press.clone()), content);
+    html! { <g data-setting={FAULTS_KEY}>{ button }</g> }
 }

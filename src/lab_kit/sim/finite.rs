@@ -16,6 +16,7 @@ use super::panels::holdings;
 use super::system::{System, end, fingerprint, trace_indexes};
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
+use crate::viz::cluster::actions::{UserAction, UserActionKind};
 use crate::viz::cluster::canvas::{Canvas, Overlay};
 use crate::viz::cluster::cast::{CLIENTS_MAX, Cast, Route};
 use crate::viz::cluster::draw::participant_name;
@@ -42,14 +43,17 @@ pub struct FiniteRun {
     /// Simulated milliseconds per unit of the history chart.
     pub time_scale: f64,
     pub timeline: Rc<dyn Timeline>,
-    pub caption: Rc<dyn Fn(&Instant) -> String>,
+    pub caption: Caption,
     pub fingerprint: Rc<dyn Fn() -> String>,
     /// Renders the time slider.
     pub scrubber: Rc<dyn Fn(&Playhead) -> Html>,
 }
 
+/// Words the caption of an instant.
+pub type Caption = Rc<dyn Fn(&Instant) -> String>;
+
 /// The history chart's last row. It has the scenario's faults, which the user may not have caused.
-pub const FAULTS_ROW: &str = "Faults";
+const FAULTS_ROW: &str = "Faults";
 
 /// The names of anomalies. If an operation violates several guarantees, the first one listed names it.
 const ANOMALY_TERMS: [(Property, &Term); 6] = [
@@ -119,6 +123,33 @@ impl FiniteRun {
         }
     }
 
+    /// Wraps a system for a lab that draws `model` itself, without the cluster renderer or the history chart.
+    pub fn with_own_renderer(system: System, model: LiveViewModel, caption: Caption) -> FiniteRun {
+        let steps = system.index.steps_until(NEVER);
+        let actions = steps.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.deed.clone()) });
+        let actions = Rc::new(actions.collect());
+        let systems = Rc::new(vec![system]);
+        let indexes = trace_indexes(&systems);
+        let fingerprinted = systems.clone();
+        FiniteRun {
+            systems,
+            run: ClusterRun { model: Rc::new(model), actions, stale_from: NEVER, kind: RunKind::Finite },
+            layouts: Vec::new(),
+            rows: Rc::default(),
+            time_scale: 1.0,
+            timeline: Rc::new(indexes.clone()),
+            caption,
+            fingerprint: Rc::new(move || fingerprint(&fingerprinted)),
+            scrubber: Rc::new(move |playhead| scrubber(playhead, &indexes)),
+        }
+    }
+
+    /// Returns the start, the times at which something happens, and the end.
+    pub fn stops(&self) -> Vec<Tick> {
+        let stops = std::iter::successors(Some(Tick::ZERO), |at| self.timeline.stop_after(*at));
+        stops.chain([self.timeline.end()]).collect()
+    }
+
     /// Returns the view model for a lab to adjust.
     pub fn model_mut(&mut self) -> &mut LiveViewModel {
         Rc::make_mut(&mut self.run.model)
@@ -132,8 +163,7 @@ impl FiniteRun {
     /// Returns the run as a card plays it. A card's picture is about square, so the run should have the narrow layout.
     pub fn clip(self, overlay: Overlay) -> RunClip {
         let run = Rc::new(self);
-        let stops = std::iter::successors(Some(Tick::ZERO), |at| run.timeline.stop_after(*at));
-        let stops = stops.chain([run.timeline.end()]).collect();
+        let stops = run.stops();
         let (caption, captioned, drawn) = (run.caption.clone(), run.run.clone(), run.clone());
         let result = move |at| run.latest_results(at);
         RunClip {

@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use super::run::MembershipRun;
 use super::settings::MembershipConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::guide::challenges::{Condition, ConditionText};
 use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::strings as labels;
 
@@ -21,23 +21,27 @@ pub fn condition(name: &str, value: &str, config: &MembershipConfig, run: &Membe
         Some(subject) => (subject, true),
         None => (name.strip_suffix("_min")?, false),
     };
-    let views = &run.views;
+    let views = &run.record.views;
     let count = |n: usize| (Some(n as u64), n.to_string());
-    let (label, (actual, text)) = match subject {
-        "wrong" => (strings::GOAL_FALSE_POSITIVES, count(views.alarms.len())),
-        "crashes" => (strings::GOAL_CRASHES, count(views.deaths.len())),
-        "known_ms" => (strings::GOAL_KNOWN, millis(slowest_detection(&views.deaths))),
-        "stuck_ms" => {
-            let longest = longest_hold(&config.scenario.steps, run.experiment.recording.end());
-            (strings::GOAL_STUCK, millis(Some(longest)))
-        }
+    let (measure, (actual, text)) = match subject {
+        "wrong" => (Measure::FalsePositives, count(views.alarms.len())),
+        "crashes" => (Measure::Crashes, count(views.deaths.len())),
+        "known_ms" => (Measure::DetectionMs, millis(slowest_detection(&views.deaths))),
+        "stuck_ms" => (Measure::DelayMs, millis(Some(longest_hold(&config.scenario.steps, run.record.end)))),
         _ => return None,
     };
     let goal: u64 = value.parse().ok()?;
-    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = actual.is_some_and(|actual| if is_max { actual <= goal } else { actual >= goal });
-    let unit = if subject.ends_with("_ms") { "\u{a0}ms" } else { "" };
-    Some(Condition::new(labels::goal(label, relation, &format!("{value}{unit}"), &text), is_met))
+    Some(Condition::new(ConditionText::this_run(strings::goal(measure, is_max, goal), text), is_met))
+}
+
+/// What a condition limits.
+#[derive(Clone, Copy)]
+pub enum Measure {
+    FalsePositives,
+    Crashes,
+    DetectionMs,
+    DelayMs,
 }
 
 /// Returns a duration in whole milliseconds, rounded down as in the history chart, as a number and as text.

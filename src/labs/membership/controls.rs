@@ -3,13 +3,13 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::settings::{DetectorKind, MembershipConfig};
+use super::settings::{DetectorKind, GOSSIP_QUERY, MembershipConfig};
 use super::strings;
 use crate::content::ViewOption;
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::frame::Controls;
-use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::page_state::{Mode, scene};
 use crate::lab_kit::settings::controls::{basic_field, field, wrapper_classes};
 use crate::lab_kit::settings::lockable::Lockable;
 use crate::lab_kit::settings::setting::Config;
@@ -41,7 +41,7 @@ fn detector_controls(session: &Session<MembershipConfig>) -> Controls {
     let keys: &[&str] = match config.detector {
         _ if config.has_monitor() => return timeout_controls(session),
         DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session, basic_field),
-        DetectorKind::Swim => &["servers", "helpers", "patience"],
+        DetectorKind::Swim => &["helpers", "patience", "servers"],
         DetectorKind::Timeout => {
             let timeout = html! { <Deferred<Session<MembershipConfig>> key="silence" view={&TIMEOUT_FIELD} input={session.clone()} /> };
             return Controls::default().basic_fields(session, &["servers"]).with("silence", timeout);
@@ -113,7 +113,7 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Controls {
     let slider = slider(field, &session.drag, on_slide);
     let slider = html! { <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider }</div> };
     let mut controls = Controls::default().with("silence", slider);
-    if matches!(session.mode(), Mode::Story { step, .. } if step.has_view(ViewOption::NoTradeOff)) {
+    if session.mode().is_story() && session.mode().shown().is_some_and(|shown| shown.has_view(ViewOption::NoTradeOff)) {
         return controls;
     }
     controls.figure = Some(html! {
@@ -145,7 +145,7 @@ fn examples(session: &Session<MembershipConfig>) -> Html {
     let on_select = Callback::from(move |value: String| match value.as_str() {
         "monitor" => session.restart(initial_config()),
         "all" => session.restart(MembershipConfig::from_query("live=on").0),
-        _ => session.edit(MembershipConfig::default()),
+        _ => session.edit(scene::parse(GOSSIP_QUERY)),
     });
     html! { <div class="fields">{ select(strings::WATCHER, options, selected, on_select) }</div> }
 }

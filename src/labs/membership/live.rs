@@ -3,33 +3,33 @@
 
 use std::rc::Rc;
 
-use faultline_model::closed_loop::{Phase, Round, play};
+use faultline_model::closed_loop::{Phase, ReplicaSnapshot, Round, play};
 use faultline_model::ids::Endpoint;
 use faultline_model::protocols::membership::Membership;
-use faultline_model::protocols::membership::{MembershipViews, Message, State};
+use faultline_model::protocols::membership::{Message, State};
 use faultline_model::scenario::{AT_MAX, Action, HoldTarget, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::world::{EVENTS_MAX, Setup};
 use yew::Html;
 
 use super::monitor::{self, MONITOR, Monitor};
-use super::monitor_picture::{self, monitor_layout};
-use super::observations::{LATE, downtime_bands, history_rows, last_transition, name};
-use super::ring::{self, ring_layout};
+use super::observations::{self, LATE, Verdict, downtime_bands, last_transition, name};
+use super::record::ClusterRecord;
 use super::settings::{DetectorKind, MembershipConfig, Watcher};
+use super::view;
 use crate::lab_kit::live::{
-    ClientResult, ClusterLayout, Counter, GoalContext, LiveLab, LiveStrings, LiveViewModel, Liveness, MessageGlyph,
-    OpStatus, Panel, Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
+    ClientResult, ClusterLayout, Counter, DrawPicture, GoalContext, LiveLab, LiveStrings, LiveViewModel, Liveness,
+    MessageGlyph, OpStatus, Panel, Participant, PictureHost, Rect, ServerView, TimeSeries, message_hops,
+    trace_fingerprint,
 };
 use crate::ui::format::milliseconds;
-use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::LabData;
 use crate::viz::time_order::sort_by_time;
 
 const ONE_MONITOR: LiveStrings = LiveStrings {
-    rows: &history_rows("You"),
+    rows: &["Down", "Detected (ms)", "False\u{a0}positive", "You"],
     label: "Three servers send heartbeats to a monitor",
     hint: "Every heartbeat that arrives sets its server’s bar back to zero.",
     guarantees: &[("Accuracy: no [false positives](term:false-positive)", |result, _| {
@@ -82,8 +82,9 @@ impl LiveLab for MembershipConfig {
             })
             .collect();
         let setup = Setup { settle: AT_MAX, n_events_max: EVENTS_MAX, ..simulated(config).setup() };
-        let trace = play(&setup, &protocols, until, &mut |_| {}).trace;
-        let views = MembershipViews::from_trace(&trace);
+        let simulation = |watch: &mut dyn FnMut(&ReplicaSnapshot<Membership>)| play(&setup, &protocols, until, watch);
+        let (record, run) = ClusterRecord::from_simulation(protocols[0].protocol, &simulation);
+        let trace = run.trace;
         let mut hops = message_hops(&trace, |message| match message {
             Message::Beat => Some((MessageGlyph::Heartbeat, false)),
             Message::Ack { .. } => Some((MessageGlyph::Ack, false)),
@@ -94,12 +95,12 @@ impl LiveLab for MembershipConfig {
         let servers = (0..setup.n_replicas).map(|server| server_views(steps, server)).collect();
         let mut panel = Panel { hops, servers, time_scale: ONE_MONITOR.time_scale, ..Panel::default() };
         let marks = if has_monitor {
-            let (monitor, marks, narration) = monitor::observe(phases, &views, &trace.journeys, until);
+            let (monitor, marks, narration) = monitor::observe(phases, &record.views, &trace.journeys, until);
             (panel.lab_data, panel.narration) = (LabData::new(monitor), narration);
             marks
         } else {
-            let marks = ring::marks(&views, config.detector, &trace.journeys, steps);
-            panel.lab_data = LabData::new(views);
+            let marks = observations::marks(&record.views, config.detector, &trace.journeys, steps);
+            panel.lab_data = LabData::new(Rc::new(record));
             marks
         };
         let view_model = LiveViewModel::new(vec![panel], marks, vec![Rc::new(trace)]);
@@ -110,20 +111,34 @@ impl LiveLab for MembershipConfig {
         trace_fingerprint::<Membership>(&*traces[0])
     }
 
-    fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
-        match model.panels[0].lab_data.get::<Monitor>() {
-            Some(_) => monitor_layout(is_narrow),
-            None => ring_layout(model.panels[0].servers.len() as u8, is_narrow),
+    /// Lists the servers and the links that can be cut. The lab draws its own picture, so they need no positions.
+    fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, _: bool) -> ClusterLayout {
+        let n = model.panels[0].servers.len() as u8;
+        let origin = (0.0, 0.0);
+        let mut layout =
+            ClusterLayout { servers: vec![Rect::new(origin, origin); n.into()], ..ClusterLayout::default() };
+        for other in (0..n).filter(|other| !self.has_monitor() || *other == MONITOR) {
+            for one in 0..other {
+                layout.add_link(Participant::Server(one), Participant::Server(other), [origin; 4], true);
+            }
         }
+        layout
     }
 
-    fn overlay(context: &OverlayContext) -> Html {
-        let data = &context.run.model.panels[context.index].lab_data;
-        match (data.get::<Monitor>(), data.get::<MembershipViews>()) {
-            (Some(monitor), _) => monitor_picture::overlay(monitor, context),
-            (_, Some(views)) => ring::overlay(views, context),
-            _ => Html::default(),
-        }
+    fn picture(host: &PictureHost<Self>) -> DrawPicture {
+        view::page_picture(host)
+    }
+
+    fn still_picture(host: &PictureHost<Self>) -> Option<Html> {
+        view::still_picture(host)
+    }
+
+    fn is_built_by_presses(&self) -> bool {
+        true
+    }
+
+    fn play_prompt(&self) -> Option<&'static str> {
+        Some("Press a server to crash it. Which timeout detects that quickly, with few false positives?")
     }
 
     fn explain_settings(&self) -> String {
@@ -181,11 +196,12 @@ impl LiveLab for MembershipConfig {
 fn undetected(panel: &Panel, at: Tick) -> Vec<u8> {
     let n = panel.servers.len();
     let is_down = |server: usize| panel.servers[server].at(at).is_some_and(|view| view.is_down);
-    let matrix = panel.lab_data.get::<MembershipViews>().map(|views| views.at(at));
+    let matrix = panel.lab_data.get::<Rc<ClusterRecord>>().map(|record| record.views.at(at));
     let is_missed = |server: usize| match (panel.lab_data.get::<Monitor>(), &matrix) {
-        (Some(monitor), _) => monitor.servers.get(server).is_some_and(|watched| {
-            !matches!(watched.verdict.at(at), Some(monitor::Verdict::Dead | monitor::Verdict::FalsePositive))
-        }),
+        (Some(monitor), _) => monitor
+            .servers
+            .get(server)
+            .is_some_and(|watched| !matches!(watched.verdict.at(at), Some(Verdict::Dead | Verdict::FalsePositive))),
         (_, Some(matrix)) => (0..n).any(|other| !is_down(other) && matrix[other * n + server] != State::Dead),
         _ => false,
     };

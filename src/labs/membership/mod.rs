@@ -1,19 +1,25 @@
 //! Failure detection and group membership lab: compares fixed-timeout heartbeats, the phi accrual failure detector and
 //! SWIM gossip. It shows the trade-off between detection time and false positives.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs a finite scenario. `live` is live mode, in which
-//! either a `monitor` (drawn by `monitor_picture`) or the whole `ring` watches the servers; `observations` finds their
+//! `settings` maps the configuration to the query string. `run` and `finite` run a finite scenario, which `presses` extend,
+//! and `live` is live mode. Either a `monitor` watches the servers, or they watch each other: then a `record` of the run
+//! gives the `focus` on the one server that the `faults` single out. `picture` draws both, and `observations` finds their
 //! detections and false positives. `view_matrix` shows all membership views, and `large_cluster` simulates a crash in a
 //! much larger cluster. `view` is the page, `controls` stand beside the picture, and `tabs` is lazy-loaded.
 
+mod captions;
 mod challenge;
 mod controls;
+mod faults;
+mod finite;
+mod focus;
 mod large_cluster;
 mod live;
 mod monitor;
-mod monitor_picture;
 mod observations;
-mod ring;
+mod picture;
+mod presses;
+mod record;
 mod run;
 mod settings;
 mod strings;
@@ -25,7 +31,7 @@ mod view_matrix;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
-use crate::lab_kit::live::{live_summary, static_picture};
+use crate::lab_kit::live::live_summary;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use run::MembershipRun;
@@ -60,7 +66,7 @@ impl LabSpec for MembershipConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, view::finite_run)
+        view::static_picture(self, props.viewport.is_narrow)
     }
 
     fn summary(&self) -> RunSummary {

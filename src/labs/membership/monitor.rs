@@ -8,25 +8,13 @@ use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord};
 
-use super::observations::{Mark, cause, detection, false_positive, last_transition, name};
+use super::observations::{Mark, Verdict, cause, detection, false_positive, last_transition, name};
 use super::settings::MembershipConfig;
 use crate::lab_kit::live::{TimeSeries, lost_at};
 use crate::viz::time_order::sort_by_time;
 
 /// The monitor's index, which is also the number of servers that it watches.
 pub const MONITOR: u8 = 3;
-
-/// What the monitor concludes about a server.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
-    Alive,
-    /// A heartbeat is overdue, but the timeout has not run out.
-    Suspected,
-    /// Declared dead after it had crashed.
-    Dead,
-    /// Declared dead while it was running.
-    FalsePositive,
-}
 
 /// The monitor's knowledge of one server over time.
 #[derive(Default)]

@@ -3,16 +3,24 @@
 use std::collections::BTreeSet;
 
 use faultline_model::ids::Endpoint;
-use faultline_model::protocols::membership::{State, StateChange};
+use faultline_model::protocols::membership::{MembershipViews, State, StateChange};
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord};
 
+use super::settings::DetectorKind;
 use crate::lab_kit::live::{Band, ClientResult, OpStatus, Participant, participant_name};
 
-/// Returns the rows of the history chart, given the name of the row of actions.
-pub const fn history_rows(actions: &'static str) -> [&'static str; 4] {
-    ["Down", "Detected (ms)", "False\u{a0}positive", actions]
+/// What a watcher concludes about a server, from the mildest to the gravest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Verdict {
+    Alive,
+    /// It is silent, but the timeout has not run out.
+    Suspected,
+    /// Declared dead after it had crashed.
+    Dead,
+    /// Declared dead while it was running.
+    FalsePositive,
 }
 
 /// A mark of the history chart with its explanation.
@@ -58,6 +66,37 @@ pub fn downtime_bands(steps: &[Step]) -> Vec<Band> {
         }
     }
     bands
+}
+
+/// Returns a mark for each crash that all servers have detected, and for each false positive.
+pub fn marks(views: &MembershipViews, detector: DetectorKind, messages: &[MessageRecord], steps: &[Step]) -> Vec<Mark> {
+    let mut all = Vec::new();
+    for crash in &views.deaths {
+        // There is nothing to detect if all had already declared the server dead.
+        let Some(known) = crash.known.filter(|known| *known > crash.at) else { continue };
+        let [first, last] = [crash.declared.unwrap_or(known), known].map(|at| (at - crash.at).0 / 1_000);
+        let who = name(crash.replica);
+        let sentence = match crash.declared == Some(crash.at) {
+            true => format!("{who} crashed. Some had already declared it dead, and the last did after {last} ms."),
+            false => format!(
+                "{who} crashed. The first server declared it dead after {first} ms, and the last after {last} ms."
+            ),
+        };
+        all.push(detection(crash.at, known, sentence));
+    }
+    // Only the first accusation is marked, until all servers consider the accused alive again.
+    let mut accused = vec![0_u32; usize::from(views.n)];
+    for change @ &StateChange { at, replica, about, state, .. } in &views.changes {
+        let accusers = &mut accused[usize::from(about)];
+        if state == State::Dead && *accusers == 0 && !last_transition(steps, about, at).1 {
+            all.push(match detector {
+                DetectorKind::Swim => false_positive(change, "it did not refute the suspicion in time"),
+                _ => false_positive(change, &cause(change, messages, steps)),
+            });
+        }
+        *accusers = if state == State::Dead { *accusers | 1 << replica } else { *accusers & !(1 << replica) };
+    }
+    all
 }
 
 /// Returns the mark of a crash at `crashed` that was detected at `detected`.

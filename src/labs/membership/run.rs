@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use faultline_model::protocols::membership::{MembershipViews, Message};
+use faultline_model::protocols::membership::Message;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Payload;
-use faultline_model::world::run;
 
+use super::record::ClusterRecord;
 use super::settings::MembershipConfig;
 use crate::lab_kit::sim::Experiment;
 
@@ -14,7 +14,7 @@ use crate::lab_kit::sim::Experiment;
 #[derive(Clone)]
 pub struct MembershipRun {
     pub experiment: Experiment,
-    pub views: Rc<MembershipViews>,
+    pub record: Rc<ClusterRecord>,
     /// Number of pings and heartbeats. `n_sent` counts all messages.
     pub n_probes: u64,
     pub n_sent: u64,
@@ -24,12 +24,12 @@ impl MembershipRun {
     /// Simulates the cluster.
     pub fn compute(config: &MembershipConfig) -> MembershipRun {
         let protocol = config.protocol();
-        let finished = run(&protocol, &config.setup());
-        let views = Rc::new(MembershipViews::from_trace(&finished.trace));
+        let (record, finished) = ClusterRecord::from_scenario(config);
         let payloads = &finished.trace.parcels;
         let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Beat));
         let (n_probes, n_sent) = (payloads.iter().filter(is_probe).count() as u64, payloads.len() as u64);
-        MembershipRun { experiment: Experiment::from_run(&protocol, finished, config.servers), views, n_probes, n_sent }
+        let experiment = Experiment::from_run(&protocol, finished, config.servers);
+        MembershipRun { experiment, record: Rc::new(record), n_probes, n_sent }
     }
 
     /// Converts a count into a mean rate per second over the run.

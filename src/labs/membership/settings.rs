@@ -21,6 +21,8 @@ use crate::platform::query_values::{Choices, millionths, parse_latency, steps_pa
 
 /// The default scenario: one node crashes.
 const STEPS: &str = "1300 crash r3";
+/// The six servers of the story, whose messages and gossip are slow enough to follow.
+pub const GOSSIP_QUERY: &str = "servers=6&helpers=2&fanout=1&gossip=500ms&lat=80ms&seed=184699&do=&at=0ms";
 /// Event limit of a run. It is high because all-to-all heartbeats generate many events.
 const N_EVENTS_MAX: usize = 300_000;
 
@@ -60,6 +62,10 @@ pub struct MembershipConfig {
     pub interval: Tick,
     /// SWIM: time to wait for an ack before probing indirectly.
     pub ack_timeout: Tick,
+    /// SWIM: number of nodes told in each round of gossip.
+    pub fanout: u8,
+    /// SWIM: time between rounds of gossip.
+    pub gossip_interval: Tick,
     /// Timeout of the fixed-timeout detector.
     pub heartbeat_timeout: Tick,
     /// Phi accrual: the suspicion level at which a node is declared dead.
@@ -76,7 +82,7 @@ pub struct MembershipConfig {
 
 impl Default for MembershipConfig {
     fn default() -> Self {
-        let Swim { timeout, n_helpers, patience, .. } = Swim::default();
+        let Swim { timeout, n_helpers, patience, gossip, n_told } = Swim::default();
         MembershipConfig {
             servers: 10,
             detector: DetectorKind::Swim,
@@ -85,6 +91,8 @@ impl Default for MembershipConfig {
             suspicion_multiplier: patience,
             interval: Tick::SECOND,
             ack_timeout: timeout,
+            fanout: n_told,
+            gossip_interval: gossip,
             heartbeat_timeout: Tick(5 * Tick::SECOND.0),
             phi: 8,
             intervals: Intervals::Normal,
@@ -113,7 +121,8 @@ impl MembershipConfig {
             timeout: self.ack_timeout,
             n_helpers: self.helpers,
             patience: self.suspicion_multiplier,
-            ..Swim::default()
+            gossip: self.gossip_interval,
+            n_told: self.fanout,
         }
     }
 
@@ -219,6 +228,12 @@ impl Config for MembershipConfig {
             "answer",
             strings::ACK_TIMEOUT,
             &DurationSetting { lens: lens!(ack_timeout), min: Tick(10_000), max: Tick(10 * Tick::SECOND.0) },
+        ),
+        row("fanout", strings::FANOUT, &SliderSetting { lens: lens!(fanout), min: 1, max: |_| 5 }),
+        row(
+            "gossip",
+            strings::GOSSIP_INTERVAL,
+            &DurationSetting { lens: lens!(gossip_interval), min: Tick(100_000), max: Tick(2 * Tick::SECOND.0) },
         ),
         row(
             "silence",

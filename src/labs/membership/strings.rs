@@ -10,6 +10,7 @@ use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Event;
 
+use super::challenge::Measure;
 use super::large_cluster::{Means, sample_means};
 use super::run::MembershipRun;
 use super::settings::{DetectorKind, MembershipConfig, Watcher};
@@ -30,15 +31,17 @@ pub const SERVERS: &str = "Servers";
 pub const WATCHER: &str = "Who watches whom";
 /// The choices of who watches whom: value and label.
 pub const EXAMPLES: [(&str, &str); 3] = [
-    ("monitor", "One monitor watches three servers"),
-    ("all", "Every server watches every other"),
-    ("gossip", "Gossip: each server probes one other"),
+    ("monitor", "A monitor watches three servers"),
+    ("all", "All send heartbeats to all"),
+    ("gossip", "Gossip: each probes one other"),
 ];
 pub const DETECTOR_KIND: &str = "Protocol";
 pub const HELPERS: &str = "Indirect probes (helpers)";
 pub const SUSPICION_MULTIPLIER: &str = "Suspicion timeout (× interval)";
 pub const EVERY: &str = "Heartbeat or probe interval";
 pub const ACK_TIMEOUT: &str = "Probe timeout, before the helpers try";
+pub const FANOUT: &str = "Gossip fan-out: servers told in each round";
+pub const GOSSIP_INTERVAL: &str = "Time between rounds of gossip";
 pub const HEARTBEAT_TIMEOUT: &str = "Timeout";
 pub const PHI: &str = "Threshold (φ)";
 pub const INTERVALS: &str = "Times between heartbeats are assumed to be";
@@ -76,10 +79,20 @@ pub const JOB_STRINGS: ProgressStrings = ProgressStrings {
     resume: "Resume",
 };
 
-pub const GOAL_FALSE_POSITIVES: &str = "False positives";
-pub const GOAL_CRASHES: &str = "Crashes";
-pub const GOAL_KNOWN: &str = "Time until all know of a crash";
-pub const GOAL_STUCK: &str = "Longest delay";
+/// Words a goal's upper or lower limit.
+pub fn goal(measure: Measure, is_max: bool, limit: u64) -> String {
+    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
+    match (measure, is_max, limit) {
+        (Measure::FalsePositives, true, 0) => "No running server is declared dead".to_owned(),
+        (Measure::FalsePositives, false, 1) => "A running server is declared dead".to_owned(),
+        (Measure::FalsePositives, ..) => format!("Running servers declared dead: {relation} {limit}"),
+        (Measure::Crashes, true, 0) => "No server crashes".to_owned(),
+        (Measure::Crashes, false, 1) => "A server crashes".to_owned(),
+        (Measure::Crashes, ..) => format!("Crashes: {relation} {limit}"),
+        (Measure::DetectionMs, ..) => format!("All servers learn of each crash in {relation} {limit}\u{a0}ms"),
+        (Measure::DelayMs, ..) => format!("Messages are delayed for {relation} {limit}\u{a0}ms"),
+    }
+}
 
 pub fn detector(detector: DetectorKind) -> &'static str {
     match detector {
@@ -185,7 +198,8 @@ pub fn verdicts(views: &MembershipViews) -> Vec<VerdictLine> {
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &MembershipConfig, run: &MembershipRun) -> String {
-    let MembershipRun { experiment, views, n_probes, n_sent } = run;
+    let MembershipRun { experiment, record, n_probes, n_sent } = run;
+    let views = &record.views;
     let recording = &*experiment.recording;
     let mut lines = vec![format!("Servers: {}", config.servers)];
     lines.extend(scenario::missing_replica_warnings(recording.steps(), config.servers));
@@ -299,7 +313,7 @@ mod tests {
     #[test]
     fn a_lossless_network_does_not_rule_out_false_suspicions() {
         let config: MembershipConfig = crate::lab_kit::page_state::scene::parse("lat=2s");
-        assert!(MembershipRun::compute(&config).views.n_false_suspicions > 0);
+        assert!(MembershipRun::compute(&config).record.views.n_false_suspicions > 0);
         assert!(closed_forms(&config).ends_with("if replies arrive in time."));
     }
 }

@@ -36,7 +36,7 @@ struct MembershipTabProps {
 
 /// Renders the verdicts on completeness and accuracy.
 fn guarantees(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
-    let views = run.views.clone();
+    let views = run.record.views.clone();
     page.memo("promises", move |page| guarantees_panel(&strings::verdicts(&views), &page.playhead))
 }
 
@@ -74,10 +74,10 @@ pub fn render_tabs(page: &SimPage<MembershipConfig>) -> Html {
 fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     let (index, at) = (&page.systems()[0].index, page.playhead.at);
     let views = match page.layout.is_open(Tab::Run) {
-        true => render_matrix(&Snapshot::new(&run.views, ClusterState::from_index(index, at), at)),
+        true => render_matrix(&Snapshot::new(&run.record.views, ClusterState::from_index(index, at), at)),
         false => placeholder(),
     };
-    panel("views", strings::VIEWS, vec![detection_times(&run.views, at), views])
+    panel("views", strings::VIEWS, vec![detection_times(&run.record.views, at), views])
 }
 
 /// Renders the times from the latest crash until it was first suspected, first declared and known to all.
@@ -109,7 +109,7 @@ fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
     let (session, config) = (&page.session, page.config());
     let keys: &[&str] = match config.detector {
         _ if config.has_monitor() => &["every"],
-        DetectorKind::Swim => &["way", "every", "answer"],
+        DetectorKind::Swim => &["way", "every", "answer", "fanout", "gossip"],
         _ => &["way", "every"],
     };
     html! {

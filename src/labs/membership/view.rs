@@ -1,30 +1,38 @@
-//! The failure-detector lab's page, and its finite scenarios.
+//! Page component of the failure-detector lab, and its picture on the page, in a lesson and on a card.
 
 use std::rc::Rc;
 
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
 use super::controls::controls;
-use super::observations::{downtime_bands, history_rows};
-use super::ring::{self, omit_fault_labels};
-use super::run::MembershipRun;
+use super::faults::Faults;
+use super::finite::finite_run;
+use super::focus::Focus;
+use super::monitor::Monitor;
+use super::picture::{Inputs, Style, beliefs_picture, monitor_picture};
+use super::record::ClusterRecord;
 use super::settings::MembershipConfig;
 use super::tabs;
+use crate::content::{ViewOption, strip_terms};
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::cluster_spec;
 use crate::lab_kit::descriptor::StaticViewProps;
-use crate::lab_kit::live::{LiveLab, LiveViewModel};
+use crate::lab_kit::editing::presses::Presses;
+use crate::lab_kit::live::{DrawPicture, LiveLab, Panel, PictureHost, user_actions};
 use crate::lab_kit::settings::setting::Config;
-use crate::lab_kit::sim::finite::{FAULTS_ROW, FiniteRun};
-use crate::lab_kit::sim::message_styles::MEMBERSHIP;
-use crate::lab_kit::sim::stored_at;
-use crate::lab_kit::sim::system::System;
+use crate::lab_kit::sim::live_params::phases;
+use crate::lab_kit::sim::scenario::SimConfig;
 use crate::ui::lazy::lazy_view;
-use crate::viz::cluster::view_model::LabData;
+use crate::viz::cluster::actions::UserAction;
+use crate::viz::cluster::canvas::Canvas;
+use crate::viz::cluster::instant::Instant;
 
 cluster_spec! {
     pub static PAGE: MembershipConfig = {
         class: "simulated membership",
         controls: controls,
-        story_shows_history: true,
+        story_shows_history: false,
         lazy_chunk: membership_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,
@@ -33,26 +41,67 @@ cluster_spec! {
     }
 }
 
-/// Runs a finite scenario. Its history shows crashes, detections and false positives, as in a live run.
-pub fn finite_run((config, is_narrow): &(MembershipConfig, bool)) -> FiniteRun {
-    let MembershipRun { experiment, views, .. } = MembershipRun::compute(config);
-    let (protocol, setup, steps) = (config.protocol(), config.setup(), &config.scenario.steps);
-    let marks = ring::marks(&views, config.detector, experiment.recording.journeys(), steps);
-    let stored_values = Rc::new(move |at| stored_at(&protocol, &setup, at));
-    let mut finite =
-        FiniteRun::new(vec![System::new(super::LAB.title, experiment, MEMBERSHIP, stored_values)], *is_narrow);
-    finite.panel_mut(0).lab_data = LabData::new((*views).clone());
-    let model = finite.model_mut();
-    let marked = LiveViewModel::new(std::mem::take(&mut model.panels), marks, Vec::new());
-    *model = LiveViewModel { bands: downtime_bands(steps), ..marked };
-    omit_fault_labels(Rc::make_mut(&mut finite.layouts[0]));
-    FiniteRun { rows: history_rows(FAULTS_ROW).into(), ..finite }
+/// Returns what draws the picture on the lab's page.
+pub fn page_picture(host: &PictureHost<MembershipConfig>) -> DrawPicture {
+    let mode = host.session.mode();
+    let has_view = |option| mode.shown().is_some_and(|shown| mode.is_story() && shown.has_view(option));
+    let style = Style {
+        is_narrow: host.is_narrow,
+        shows_gaps: !has_view(ViewOption::NoTradeOff),
+        shows_incarnations: has_view(ViewOption::Incarnations),
+    };
+    let is_finite = host.session.config.scenario.live.until.is_none();
+    let presses = is_finite.then(|| Presses::new(host.session, Some(host.playhead)));
+    let has_menus = !mode.is_story();
+    Rc::new(move |canvas: &Canvas, at| {
+        let inputs = Inputs { canvas: canvas.input.clone(), presses: presses.clone(), has_menus };
+        let picture = draw(&canvas.run.model.panels[0], &canvas.run.actions, at, style, &inputs);
+        html! { <div class="squared">{ picture }</div> }
+    })
+}
+
+/// Draws a finite scenario where its link has put the playhead, without the code that plays it.
+pub fn still_picture(host: &PictureHost<MembershipConfig>) -> Option<Html> {
+    let config = &host.session.config;
+    let at = config.scenario.at.filter(|_| config.scenario.live.until.is_none())?;
+    let (record, _) = ClusterRecord::from_scenario(config);
+    let actions = user_actions(config);
+    Some(beliefs_picture(Focus::new(&record, &actions, at), Style::new(host.is_narrow), &Inputs::default()))
+}
+
+/// Draws a live run or a finite scenario at its playhead, for lesson figures and previews.
+pub fn static_picture(config: &MembershipConfig, is_narrow: bool) -> Html {
+    let style = Style::new(is_narrow);
+    let Some(until) = config.scenario.live.until else {
+        let finite = finite_run(&(config.clone(), is_narrow));
+        let at = config.initial_playhead(finite.timeline.end());
+        return draw(&finite.run.model.panels[0], &finite.run.actions, at, style, &Inputs::default());
+    };
+    let model = MembershipConfig::simulate(&phases(config), until);
+    let at = config.scenario.at.unwrap_or(until).min(until);
+    draw(&model.panels[0], &user_actions(config), at, style, &Inputs::default())
+}
+
+fn draw(panel: &Panel, actions: &[UserAction], at: Tick, style: Style, inputs: &Inputs) -> Html {
+    if let Some(monitor) = panel.lab_data.get::<Monitor>() {
+        return monitor_picture(monitor, panel, Faults { actions, at }, style, inputs);
+    }
+    let record = panel.lab_data.get::<Rc<ClusterRecord>>().expect("a run without a monitor has a record");
+    beliefs_picture(Focus::new(record, actions, at), style, inputs)
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = membership_static::membership_clip(clip); }
 
-/// Runs a scenario for a card to play.
+/// Runs a scenario for a card to play. A card's picture is about square, so it has the narrow layout.
 fn clip(props: &StaticViewProps) -> RunClip {
-    let config = MembershipConfig::from_query(&props.query).0;
-    finite_run(&(config, true)).clip(MembershipConfig::overlay)
+    let finite = finite_run(&(MembershipConfig::from_query(&props.query).0, true));
+    let stops = finite.stops();
+    let drawn = finite.run.clone();
+    let frame = move |at| draw(&drawn.model.panels[0], &drawn.actions, at, Style::new(true), &Inputs::default());
+    RunClip {
+        stops,
+        frame: Rc::new(frame),
+        caption: Rc::new(move |at| strip_terms(&(finite.caption)(&Instant::at(&finite.run, at, false)))),
+        result: Rc::new(|_| None),
+    }
 }

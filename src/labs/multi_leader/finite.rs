@@ -15,12 +15,10 @@ use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MULTI_LEADER;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::lab_kit::sim::system::{System, fingerprint, trace_indexes};
-use crate::viz::cluster::actions::{UserAction, UserActionKind};
-use crate::viz::cluster::instant::{Instant, RunKind};
-use crate::viz::cluster::view_model::{ClusterRun, LabData, NEVER};
+use crate::lab_kit::sim::system::System;
+use crate::viz::cluster::instant::Instant;
+use crate::viz::cluster::view_model::{LabData, NEVER};
 use crate::viz::playback::Timeline;
-use crate::viz::playback::controls::scrubber;
 use crate::viz::playback::trace_index::TraceIndex;
 
 /// How much faster playback is while nothing moves in the picture.
@@ -31,27 +29,13 @@ const SPEED_MIN: u64 = 10_000;
 /// Runs a finite scenario.
 pub fn finite_run((config, _): &(MultiConfig, bool)) -> FiniteRun {
     let record = Rc::new(RunRecord::from_scenario(config));
-    let systems = Rc::new(vec![system(config, &record)]);
-    let indexes = trace_indexes(&systems);
-    let steps = indexes[0].steps_until(NEVER);
-    let actions = steps.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.deed.clone()) }).collect();
+    let system = system(config, &record);
+    let timeline = PacedTimeline::new(config, &record, vec![system.index.clone()]);
     let panel = Panel { facts: Some(record.facts.clone()), lab_data: LabData::new(record.clone()), ..Panel::default() };
     let model = LiveViewModel::new(vec![panel], Vec::new(), Vec::new());
-    let timeline = PacedTimeline::new(config, &record, indexes.clone());
     let config = config.clone();
-    let caption = move |instant: &Instant| captions::caption(&config, &record, instant);
-    let fingerprinted = systems.clone();
-    FiniteRun {
-        systems,
-        run: ClusterRun { model: Rc::new(model), actions: Rc::new(actions), stale_from: NEVER, kind: RunKind::Finite },
-        layouts: Vec::new(),
-        rows: Rc::default(),
-        time_scale: 1.0,
-        timeline: Rc::new(timeline),
-        caption: Rc::new(caption),
-        fingerprint: Rc::new(move || fingerprint(&fingerprinted)),
-        scrubber: Rc::new(move |playhead| scrubber(playhead, &indexes)),
-    }
+    let caption = Rc::new(move |instant: &Instant| captions::caption(&config, &record, instant));
+    FiniteRun { timeline: Rc::new(timeline), ..FiniteRun::with_own_renderer(system, model, caption) }
 }
 
 /// Runs the scenario for the tabs.

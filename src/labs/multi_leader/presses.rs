@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use faultline_model::history::{Command, Value};
-use faultline_model::ids::{Endpoint, ShortStr};
-use faultline_model::scenario::{AT_MAX, Action, ClientRequest, Links, STEPS_MAX};
+use faultline_model::ids::ShortStr;
+use faultline_model::scenario::{AT_MAX, Action, ClientRequest, STEPS_MAX};
 use faultline_model::tick::Tick;
 
 use super::record::{RunRecord, items};
@@ -12,6 +12,7 @@ use super::settings::MultiConfig;
 use crate::lab_kit::page_state::PressableConfig;
 use crate::lab_kit::sim::panels::forked;
 use crate::platform::query_values::parse_builtin;
+use crate::viz::cluster::actions::link_between;
 
 /// The key of the shopping cart.
 pub const CART: &str = "cart";
@@ -81,9 +82,4 @@ impl MultiConfig {
         let read = has_siblings.then_some(Command::Read);
         read.into_iter().chain([Command::Write(Value::union(&[], &wanted))]).map(request).collect()
     }
-}
-
-/// Returns the link between two replicas, in both directions.
-pub fn link_between(replicas: [u8; 2]) -> Links {
-    Links::Between(replicas.map(|replica| vec![Endpoint::Replica(replica)]).into())
 }

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::controls::main_controls;
@@ -104,8 +103,7 @@ fn clip(props: &StaticViewProps) -> RunClip {
     let config = MultiConfig::from_query(&props.query).0;
     let has_cart = config.has_cart();
     let finite = finite_run(&(config, true));
-    let stops = std::iter::successors(Some(Tick::ZERO), |at| finite.timeline.stop_after(*at));
-    let stops = stops.chain([finite.timeline.end()]).collect();
+    let stops = finite.stops();
     let [drawn, captioned, answered] = [(); 3].map(|()| finite.run.clone());
     let caption = finite.caption;
     RunClip {

@@ -44,6 +44,11 @@ pub fn to_endpoint(participant: Participant) -> Endpoint {
     }
 }
 
+/// Returns the link between two servers, in both directions.
+pub fn link_between(servers: [u8; 2]) -> Links {
+    Links::Between(servers.map(|server| vec![Endpoint::Replica(server)]).into())
+}
+
 /// Returns the simulator actions up to and including `until`.
 fn steps_until(history: &[UserAction], until: Tick) -> impl DoubleEndedIterator<Item = &Action> {
     history.iter().filter(move |entry| entry.at <= until).filter_map(|entry| match &entry.kind {

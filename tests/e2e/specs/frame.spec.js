@@ -13,8 +13,6 @@ const SIDEWAYS = { width: 844, height: 390 };
 
 /** The smallest text in a picture, in screen pixels. */
 const MIN_PICTURE_FONT = 12;
-/** The labs whose drawings have yet to be fitted to the frame. */
-const UNFITTED = ["membership"];
 
 for (const id of LAB_IDS) {
   test(`${id}: picture, sentence and main control are on screen together`, async ({ page }) => {
@@ -25,7 +23,7 @@ for (const id of LAB_IDS) {
     const check = async (size, screen) => {
       await expect(page.locator("[data-stale], #picture progress")).toHaveCount(0, { timeout: 30_000 });
       const found = await problemsOf(page, frameProblems);
-      if (size !== SIDEWAYS && !UNFITTED.includes(id)) {
+      if (size !== SIDEWAYS) {
         found.push(...(await smallLetters(page, lab.stageSelector, MIN_PICTURE_FONT)).slice(0, 1));
       }
       problems.push(...found.map((problem) => `${size.width} px, ${screen}: ${problem}`));

@@ -4,25 +4,48 @@ import { expect, STILL, test, WARM } from "../support/faultline.js";
 
 test.use({ ...STILL, ...WARM });
 
-test("the story shows a suspicion, a detection and a false positive with its cause", async ({ page }) => {
+test("the story's monitor detects a crash, and then makes a false positive", async ({ page }) => {
   const lab = await openLab(page, "membership");
   const label = (term) => lab.stage.getByRole("button", { name: `${term}: show the definition` });
   await lab.press("Crash A");
-  await expect(label("suspected")).toHaveCount(1);
-  await lab.story.follow("Keep waiting");
   await expect(label("declared dead")).toHaveCount(1);
   await lab.story.follow("Shorten the timeout to 150 ms");
   await expect(lab.caption).toHaveText("One of B’s recent heartbeats was lost on the way.");
   await expect(label("false positive")).toHaveCount(0);
   await lab.story.follow("Declare B dead");
   await expect(label("false positive")).toHaveCount(1);
-  await lab.story.follow("Try 450 ms, and cut C’s link");
-  await expect(lab.caption).toContainText("lost at the cut link");
+  await expect(lab.caption).toContainText("one lost heartbeat was enough");
+});
+
+test("presses in the story cause an indirect probe, a suspicion and a refutation", async ({ page }) => {
+  const lab = await openLab(page, "membership", "step=4");
+  const drawn = (text) => lab.picture.getByText(text, { exact: true });
+  await lab.press("Cut the link between A and D");
+  await expect(drawn("try D")).toHaveCount(2);
+  await lab.story.follow("Try a real crash");
+  await lab.press("Crash D");
+  await expect(drawn("D suspect")).toHaveCount(1);
+  await lab.story.follow("Spread the news", "Three");
+  await expect(drawn("D suspect")).toHaveCount(5);
+  await expect(lab.picture.locator(".message-labels text")).toHaveText(["1", "2", "2", "3"]);
+  await lab.story.goTo(8);
+  await expect(drawn("D dead #0")).toHaveCount(5);
+  await lab.press("Repair the link between A and D");
+  await expect(drawn("D alive #1")).toHaveCount(5);
+});
+
+test("in Play, the picture follows the server that was pressed", async ({ page }) => {
+  const lab = await openLab(page, "membership", "mode=play");
+  await lab.press("Crash B");
+  await expect(lab.caption).toContainText("All running servers had declared B dead");
+  await expect(lab.target("Restart B")).toBeFocused();
+  await lab.undo.click();
+  await expect(lab.target("Crash B")).toBeAttached();
 });
 
 test("the settings of a gossip scenario drive the picture and the large-cluster estimate", async ({ page }) => {
   const lab = await openLab(page, "membership", "at=9800ms&do=1300 hold r3 | r0 r1 r2 r4 r5 r6 r7 r8 r9;10300 release");
-  await expect(lab.stage.getByRole("img", { name: "D: declared dead by 9 of 9, a false positive" })).toBeVisible();
+  await expect(lab.picture).toHaveAccessibleName(/D is running\. It is wrongly declared dead by A, B, C, E, F, G, H, I and J\./);
 
   await test.step("the fault menu holds a server's messages", async () => {
     await lab.reopen("servers=4&at=2s&do=");
@@ -44,6 +67,7 @@ test("the settings of a gossip scenario drive the picture and the large-cluster 
 
   await test.step("adding a server keeps the elements of the others", async () => {
     await lab.reopen("servers=4&do=");
+    await lab.tabs.open("Settings");
     const servers = page.locator("#picture .server");
     const first = await servers.first().elementHandle();
     await page.getByRole("slider", { name: "Servers", exact: true }).press("ArrowRight");

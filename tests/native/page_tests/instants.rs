@@ -8,7 +8,9 @@ use faultline::lab_kit::page_state::{Move, PageState, scene};
 use faultline::lab_kit::sections::history_link::operations_of;
 use faultline::lab_kit::settings::setting::Config;
 use faultline::lab_kit::sim::live_params::phases;
+use faultline::lab_kit::sim::scenario::SimConfig;
 use faultline::labs::{cap, membership, multi_leader, quorum, raft, single_leader};
+use faultline::platform::query::encode_query;
 use faultline::viz::cluster::actions::UserActionKind;
 use faultline::viz::cluster::caption::{CaptionOptions, caption};
 use faultline::viz::cluster::clients::Summarise;
@@ -57,12 +59,18 @@ fn raft() {
 #[test]
 fn membership() {
     check::<membership::Spec>();
+    check_from::<membership::Spec>(&encode_query(membership::Spec::LIVE_QUERY));
 }
 
 fn check<C: LiveLab>() {
+    check_from::<C>("mode=play");
+}
+
+/// Checks the live run at `query`, or the lab's default one if that is a finite scenario.
+fn check_from<C: LiveLab>(query: &str) {
     for seed in 0..N_SEEDS {
         let rng = &mut prng::stream(seed, "instants", C::LAB);
-        let (state, until) = press_randomly::<C>(rng);
+        let (state, until) = press_randomly::<C>(query, rng);
         let (config, time_scale) = (state.scene(), state.scene().strings().time_scale);
         let (model, actions) = (Rc::new(C::simulate(&phases(config), until)), Rc::new(user_actions(config)));
         let run = ClusterRun { model, actions, stale_from: NEVER, kind: RunKind::Live { time_scale } };
@@ -87,8 +95,8 @@ fn check<C: LiveLab>() {
 }
 
 /// Presses faults, repairs and settings in Play, and returns the state with a time some way after the last press.
-fn press_randomly<C: LiveLab>(rng: &mut impl Rng) -> (PageState<C>, Tick) {
-    let (live, mut state) = (Probe::<C>::LIVE.expect("a live lab"), open::<C>("mode=play"));
+fn press_randomly<C: LiveLab>(query: &str, rng: &mut impl Rng) -> (PageState<C>, Tick) {
+    let (live, mut state) = (Probe::<C>::LIVE.expect("a live lab"), open::<C>(query));
     if scene::live_until(state.scene()).is_none() {
         state = open("live=on");
     }
@@ -275,11 +283,8 @@ fn a_read_that_is_only_not_linearizable_is_marked() {
 #[test]
 fn routine_messages_count_as_something_happening() {
     let (_, answered) = prediction::<membership::Spec>("all-watch-all");
-    assert!(
-        answered.text_of(&["stage-caption"]).contains("Only routine messages"),
-        "{}",
-        answered.text_of(&["stage-caption"])
-    );
+    let caption = answered.text_of(&["stage-caption"]);
+    assert!(caption.contains("D has sent 24 heartbeats"), "{caption}");
 }
 
 #[test]

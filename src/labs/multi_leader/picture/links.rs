@@ -7,17 +7,16 @@ use yew::prelude::*;
 use super::Scene;
 use super::layout::{Area, Layout};
 use super::values::bare_value;
-use crate::lab_kit::editing::presses::PressTarget;
-use crate::lab_kit::page_state::FAULTS_KEY;
-use crate::labs::multi_leader::presses::{CartPress, link_between};
+use crate::lab_kit::editing::presses::{PressTarget, press_button};
+use crate::labs::multi_leader::presses::CartPress;
 use crate::labs::multi_leader::record::Update;
 use crate::labs::multi_leader::strings::city;
 use crate::ui::icon::{LINK, SCISSORS};
-use crate::viz::cluster::actions::is_link_down;
+use crate::viz::cluster::actions::{is_link_down, link_between};
 use crate::viz::cluster::canvas::Press;
 use crate::viz::cluster::view_model::Participant;
-use crate::viz::primitives::{self, path, text};
-use crate::viz::sketch::{SMALL, Tone, arrow, curve_path, disc, glyph, pressable, rounded_rect, straight, stroke};
+use crate::viz::primitives::{path, text};
+use crate::viz::sketch::{SMALL, Tone, arrow, curve_path, disc, glyph, rounded_rect, straight, stroke};
 
 /// The most updates that are drawn at once.
 const UPDATES_MAX: usize = 8;
@@ -88,9 +87,8 @@ fn handle(scene: &Scene, pair: [u8; 2], middle: [i32; 2]) -> Option<Html> {
     }
     let link = link_between(pair.map(|site| scene.record.leader(site)));
     let action = if is_cut { Action::Heal(Some(link)) } else { Action::Partition(link) };
-    let on_press = scene.inputs.on_press.as_ref()?.reform(move |()| Press::Act(action.clone()));
-    let content = html! { <>{ content }{ primitives::rect("touch-target", target.corner(), target.size()) }</> };
-    Some(html! { <g data-setting={FAULTS_KEY}>{ pressable(label, None, on_press, content) }</g> })
+    let target = PressTarget { press: Press::Act(action), label, corner: target.corner(), size: target.size() };
+    Some(press_button(target, false, scene.inputs.on_press.as_ref()?, content))
 }
 
 pub fn updates(scene: &Scene, layout: &Layout) -> Html {

@@ -4,6 +4,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::{bezier_path, card, coord};
+use crate::ui::icon::HEART;
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
 use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel, Participant, ValueCard, ValueStyle};
 
@@ -13,8 +14,6 @@ const VISIBLE_MAX: Tick = Tick(60_000);
 const FALL: Tick = Tick(5_000);
 /// How long a lost message or a reply's trail stays visible.
 const LINGER: Tick = Tick(12_000);
-
-const HEART: &str = "M0 7C-11 0-7-9 0-3.5 7-9 11 0 0 7Z";
 
 /// Renders the messages in flight.
 pub fn messages(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {

@@ -1,0 +1,167 @@
+//! Draws a cluster in which each server shows what it believes about one of them.
+
+use faultline_model::protocols::membership::{Belief, State};
+use yew::prelude::*;
+
+use super::inputs::{Inputs, ServerPlace, link_fault};
+use super::messages::messages;
+use super::ring::{Ring, Scale};
+use super::tally::tally;
+use super::{Style, along, tone_of};
+use crate::labs::membership::captions::description;
+use crate::labs::membership::focus::Focus;
+use crate::labs::membership::observations::{Verdict, name};
+use crate::viz::primitives::text;
+use crate::viz::sketch::{self, SMALL, Tone, chip, curve_path, rounded_rect, straight, stroke};
+
+pub fn beliefs_picture(focus: Focus, style: Style, inputs: &Inputs) -> Html {
+    let n = focus.record.protocol.n;
+    let ring = Ring::new(n, focus.subject, style.is_narrow);
+    let is_numbered = style.shows_incarnations || focus.belief(focus.subject).incarnation > 0;
+    let scene = Scene { focus, ring: &ring, inputs, is_narrow: style.is_narrow, is_numbered };
+    let [arrows, labels] = messages(focus, &ring);
+    let content = html! {
+        <g class="beliefs">
+            <g>{ for focus.observers().map(|observer| scene.spoke(observer)) }</g>
+            { arrows }
+            <g>{ for (0..n).filter_map(|server| scene.cut_between_neighbours(server)) }</g>
+            <g>{ for (0..n).map(|server| scene.server(server)) }</g>
+            <g>{ for focus.observers().map(|observer| scene.handle(observer)) }</g>
+            { labels }
+            { tally(focus, style.is_narrow) }
+        </g>
+    };
+    sketch::picture(sketch::size(style.is_narrow), description(focus), inputs.are_offered(), content)
+}
+
+/// Returns a belief as one word.
+pub fn state_word(state: State) -> &'static str {
+    match state {
+        State::Alive => "alive",
+        State::Suspected => "suspect",
+        State::Dead => "dead",
+    }
+}
+
+struct Scene<'a> {
+    focus: Focus<'a>,
+    ring: &'a Ring,
+    inputs: &'a Inputs,
+    is_narrow: bool,
+    /// Whether incarnation numbers are shown.
+    is_numbered: bool,
+}
+
+impl Scene<'_> {
+    fn spoke(&self, observer: u8) -> Html {
+        let [from, to] = self.ring.wire(observer, self.focus.subject, 0);
+        stroke("thin dashed", curve_path(straight(from, to)), Tone::Paper)
+    }
+
+    /// Draws the handle of an observer's link to the subject. In the largest clusters, only a fault has room.
+    fn handle(&self, observer: u8) -> Html {
+        let link = [observer, self.focus.subject];
+        let centre = self.ring.handle(observer);
+        match self.ring.scale {
+            Scale::Large => self.inputs.link(self.focus.faults, link, centre, 32),
+            Scale::Medium => self.inputs.link(self.focus.faults, link, centre, 24),
+            Scale::Small => link_fault(self.focus.faults, link, centre).unwrap_or_default(),
+        }
+    }
+
+    /// Marks a fault on the link from a server to the next in the ring, which shows where a partition divides it.
+    fn cut_between_neighbours(&self, server: u8) -> Option<Html> {
+        let link = [server, (server + 1) % self.focus.record.protocol.n];
+        let centre = along(self.ring.wire(link[0], link[1], 0), 50);
+        link_fault(self.focus.faults, link, centre).filter(|_| !link.contains(&self.focus.subject))
+    }
+
+    fn server(&self, server: u8) -> Html {
+        let faults = self.focus.faults;
+        let centre = self.ring.centre(server);
+        let size = self.ring.size(server);
+        let verdict = self.focus.verdict(server).filter(|_| server != self.focus.subject);
+        let is_large = self.ring.scale == Scale::Large || server == self.focus.subject;
+        let place = ServerPlace { centre, size, has_menu: is_large };
+        let content = match (verdict, self.ring.scale) {
+            (_, Scale::Small) if !is_large => {
+                return self.inputs.server_button(faults, server, centre, size, sign(server, verdict, place));
+            }
+            (Some(verdict), _) => self.observer(server, verdict, place),
+            (None, _) => self.status(server, place),
+        };
+        self.inputs.server(faults, server, place, content)
+    }
+
+    /// Draws what the subject or a crashed server is really doing.
+    fn status(&self, server: u8, ServerPlace { centre: [x, y], size: [_, height], .. }: ServerPlace) -> Html {
+        let faults = self.focus.faults;
+        let (class, status) = match () {
+            () if faults.is_down(server) => ("red", "crashed".to_owned()),
+            () if faults.is_slow(server) => ("pen", self.numbered("slow", server)),
+            () => ("pen", self.numbered("running", server)),
+        };
+        let name_size = height * 2 / 5;
+        let status_size = if height > 50 { 14 } else { SMALL };
+        html! {
+            <>{ text("", [x, y - 1], name_size, name(server)) }{ text(class, [x, y + height / 2 - 6], status_size, status) }</>
+        }
+    }
+
+    /// Appends the incarnation number that `observer` knows, if those are shown.
+    fn numbered(&self, label: &str, observer: u8) -> String {
+        match self.is_numbered {
+            true => format!("{label} #{}", self.focus.belief(observer).incarnation),
+            false => label.to_owned(),
+        }
+    }
+
+    fn observer(&self, server: u8, verdict: Verdict, place: ServerPlace) -> Html {
+        let ServerPlace { centre: [x, y], size: [width, height], .. } = place;
+        let belief = self.focus.belief(server);
+        let word = state_word(belief.state);
+        let sentence = format!("{} {word}", name(self.focus.subject));
+        let label = match self.ring.scale {
+            Scale::Large if self.is_narrow && self.is_numbered => self.numbered(word, server),
+            Scale::Large => self.numbered(&sentence, server),
+            _ => word.to_owned(),
+        };
+        let is_roomy = height > 50;
+        let font_size = if is_roomy && !self.is_numbered { 14 } else { SMALL };
+        let chip_size = [width - 6, height * 2 / 5];
+        let chip_y = y + height / 2 - chip_size[1] / 2 - 3;
+        let left = x - width / 2 + 5;
+        let baseline = y - height / 2 + if is_roomy { 18 } else { 14 };
+        let remark = match self.ring.scale {
+            _ if self.focus.faults.is_slow(server) => "(slow)",
+            Scale::Large => "thinks",
+            _ => "",
+        };
+        html! {
+            <>
+                { text("start", [left, baseline], if is_roomy { 16 } else { 13 }, name(server)) }
+                <g class={Tone::Ghost.class()}>{ text("start toned", [left + 13, baseline], SMALL, remark) }</g>
+                { chip([x, chip_y], chip_size, tone_of(verdict), font_size, &label) }
+                <g>{ for self.timer(belief, [x - chip_size[0] / 2, chip_y - chip_size[1] / 2 - 4], chip_size[0]) }</g>
+            </>
+        }
+    }
+
+    /// Draws the bar that runs out when a suspect is declared dead.
+    fn timer(&self, belief: Belief, corner: [i32; 2], width: i32) -> Option<Html> {
+        let suspicion = belief.suspicion?;
+        let left = suspicion.until.0.saturating_sub(self.focus.at.0);
+        let whole = (suspicion.until - suspicion.since).0.max(left).max(1);
+        Some(rounded_rect(corner, [(width as u64 * left / whole) as i32, 2], 0, Tone::Solid))
+    }
+}
+
+/// Draws a server of the largest clusters: its name, with a sign for its belief.
+fn sign(server: u8, verdict: Option<Verdict>, place: ServerPlace) -> Html {
+    let sign = match verdict {
+        None | Some(Verdict::Alive) => "",
+        Some(Verdict::Suspected) => "?",
+        Some(Verdict::Dead | Verdict::FalsePositive) => "×",
+    };
+    chip(place.centre, place.size, verdict.map_or(Tone::Ghost, tone_of), 13, &format!("{}{sign}", name(server)))
+}

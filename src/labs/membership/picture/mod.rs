@@ -1,0 +1,47 @@
+//! The lab's pictures: one monitor that watches three servers, and a cluster whose servers watch each other.
+
+mod beliefs;
+mod gaps;
+mod inputs;
+mod messages;
+mod monitor;
+mod ring;
+mod tally;
+
+pub use beliefs::beliefs_picture;
+pub use inputs::Inputs;
+pub use monitor::monitor_picture;
+
+use super::observations::Verdict;
+use crate::viz::sketch::Tone;
+
+/// How a picture is drawn.
+#[derive(Clone, Copy)]
+pub struct Style {
+    pub is_narrow: bool,
+    /// Whether the monitor has the histogram of the gaps between heartbeats.
+    pub shows_gaps: bool,
+    /// Whether beliefs show their incarnation numbers even while all of those are 0.
+    pub shows_incarnations: bool,
+}
+
+impl Style {
+    /// Returns the style of a picture that no story step changes.
+    pub fn new(is_narrow: bool) -> Style {
+        Style { is_narrow, shows_gaps: true, shows_incarnations: false }
+    }
+}
+
+fn tone_of(verdict: Verdict) -> Tone {
+    match verdict {
+        Verdict::Alive => Tone::Wash,
+        Verdict::Suspected => Tone::Wait,
+        Verdict::Dead => Tone::Solid,
+        Verdict::FalsePositive => Tone::Red,
+    }
+}
+
+/// Returns the point that lies `percent` of the way along a line.
+fn along([from, to]: [[i32; 2]; 2], percent: i32) -> [i32; 2] {
+    [0, 1].map(|axis| from[axis] + (to[axis] - from[axis]) * percent / 100)
+}

@@ -1,0 +1,248 @@
+//! Draws the monitor: a row for each server with its heartbeats, its silence and its verdict. One timeout line crosses
+//! the rows and the histogram below them.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::gaps::{GAP_MAX, gaps};
+use super::inputs::{Inputs, ServerPlace};
+use super::{Style, along};
+use crate::lab_kit::live::{MessageHop, Panel, Participant};
+use crate::labs::membership::faults::Faults;
+use crate::labs::membership::monitor::{MONITOR, Monitor, overdue_after};
+use crate::labs::membership::observations::{Verdict, name};
+use crate::ui::format::milliseconds;
+use crate::ui::icon::HEART;
+use crate::ui::memo::memo;
+use crate::viz::cluster::labels::{self, Term, pill};
+use crate::viz::primitives::text;
+use crate::viz::sketch::{self, SMALL, Tone, cross, curve_path, glyph, rect, rounded_rect, straight, stroke};
+
+const SUSPECTED: Term = Term { text: "suspected", id: "failure-detector", tone: labels::Tone::Highlight };
+const DECLARED_DEAD: Term = Term { text: "declared dead", id: "time-out", tone: labels::Tone::Failure };
+const FALSE_POSITIVE: Term = Term { text: "false positive", id: "false-positive", tone: labels::Tone::Anomaly };
+/// How long after it was sent a heartbeat may still be on its way.
+const HEARTBEAT_AGE_MAX: Tick = Tick::SECOND;
+/// Where the rows begin, below the headings.
+const TOP: i32 = 48;
+
+/// Dimensions of the picture, in SVG units.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Geometry {
+    pub is_narrow: bool,
+    pub size: [i32; 2],
+    server_size: [i32; 2],
+    row_height: i32,
+    /// The left edge of the monitor's box, and its width.
+    monitor: [i32; 2],
+    /// The two ends of the bars.
+    pub bars: [i32; 2],
+    interval: Tick,
+}
+
+impl Geometry {
+    fn new(Style { is_narrow, shows_gaps, .. }: Style, interval: Tick) -> Geometry {
+        let size = sketch::size(is_narrow);
+        let row_height = (size[1] - TOP - if shows_gaps { 94 } else { 8 }) / i32::from(MONITOR);
+        let (server_size, monitor, bars) = match is_narrow {
+            true => ([54, 40], [104, 28], [142, 350]),
+            false => ([76, 44], [226, 44], [286, 556]),
+        };
+        Geometry { is_narrow, size, server_size, row_height, monitor, bars, interval }
+    }
+
+    fn y(self, row: u8) -> i32 {
+        TOP + self.row_height * i32::from(row) + self.row_height / 2
+    }
+
+    /// Returns the bottom of the rows.
+    pub fn bottom(self) -> i32 {
+        TOP + self.row_height * i32::from(MONITOR)
+    }
+
+    /// Returns the x coordinate of a silence.
+    pub fn x(self, silence: Tick) -> i32 {
+        let longest = self.interval.0 * (u64::from(GAP_MAX) * 10 + 4) / 10;
+        self.bars[0] + (silence.0.min(longest) * (self.bars[1] - self.bars[0]) as u64 / longest) as i32
+    }
+
+    /// Returns the top of a row's bar, and its height. A narrow picture has the verdict above it.
+    fn bar(self, row: u8) -> [i32; 2] {
+        if self.is_narrow { [self.y(row) + 4, 14] } else { [self.y(row) - 11, 22] }
+    }
+
+    fn wire(self, row: u8) -> [[i32; 2]; 2] {
+        [[self.server_size[0] + 8, self.y(row)], [self.monitor[0], self.y(row)]]
+    }
+}
+
+pub fn monitor_picture(monitor: &Monitor, panel: &Panel, faults: Faults, style: Style, inputs: &Inputs) -> Html {
+    let geometry = Geometry::new(style, monitor.interval);
+    let at = faults.at;
+    let timeout = monitor.timeout.at(at).copied().unwrap_or_default();
+    let known = monitor.servers.iter().filter(|_| !faults.is_down(MONITOR));
+    let verdicts: Vec<Verdict> = known.filter_map(|watched| watched.verdict.at(at).copied()).collect();
+    let silences = (0..).zip(&verdicts).map(|(row, verdict)| silence(geometry, monitor, row, *verdict, at));
+    let heartbeats = panel.hops_near(at, HEARTBEAT_AGE_MAX).filter_map(|(_, hop)| heartbeat(geometry, hop, at));
+    let loss = style.shows_gaps.then_some(monitor.loss);
+    let has_terms = inputs.canvas.is_some();
+    let content = html! {
+        <g class="monitor">
+            { memo((geometry, timeout, loss), |&(geometry, timeout, loss)| background(geometry, timeout, loss)) }
+            <g>{ for silences }</g>
+            { memo((geometry, timeout, style.shows_gaps), |&(geometry, timeout, is_long)| timeout_line(geometry, timeout, is_long)) }
+            <g>{ for (0..=MONITOR).map(|server| server_box(geometry, faults, server, inputs)) }</g>
+            <g>{ for (0..MONITOR).map(|row| inputs.link(faults, [row, MONITOR], along(geometry.wire(row), 50), 32)) }</g>
+            <g class="message-labels">{ for heartbeats }</g>
+            { memo((geometry, verdicts.clone(), has_terms), |(geometry, verdicts, has_terms)| {
+                html! { <g>{ for (0..).zip(verdicts).map(|(row, it)| verdict_labels(*geometry, row, *it, *has_terms)) }</g> }
+            }) }
+        </g>
+    };
+    sketch::picture(geometry.size, description(faults, &verdicts, timeout), has_terms, content)
+}
+
+fn description(faults: Faults, verdicts: &[Verdict], timeout: Tick) -> String {
+    let server = |server: u8| {
+        let state = match () {
+            () if faults.is_down(server) => "has crashed",
+            () if faults.is_cut([server, MONITOR]) => "is cut off",
+            () => "is running",
+        };
+        let verdict = match verdicts.get(usize::from(server)) {
+            None => "is not watched, because the monitor is down",
+            Some(Verdict::Alive) => "is thought alive",
+            Some(Verdict::Suspected) => "is suspected",
+            Some(Verdict::Dead) => "is declared dead",
+            Some(Verdict::FalsePositive) => "is wrongly declared dead",
+        };
+        format!(" {} {state}, and {verdict}.", name(server))
+    };
+    let servers: String = (0..MONITOR).map(server).collect();
+    format!("Three servers send heartbeats to a monitor with a timeout of {}.{servers}", milliseconds(timeout))
+}
+
+/// Draws the wires, the empty bars, and the histogram for a probability of loss.
+fn background(geometry: Geometry, timeout: Tick, loss: Option<f64>) -> Html {
+    let Geometry { is_narrow, size: [width, _], monitor: [left, monitor_width], bars, interval, .. } = geometry;
+    let board_left = left + monitor_width;
+    let overdue = geometry.x(overdue_after(interval));
+    let row = |row: u8| {
+        let [top, height] = geometry.bar(row);
+        let [from, to] = geometry.wire(row);
+        html! {
+            <g>
+                { stroke("thin", curve_path(straight(from, to)), Tone::Plain) }
+                { rect([bars[0], top], [bars[1] - bars[0], height], Tone::Well) }
+                { rect([overdue, top], [geometry.x(timeout) - overdue, height], Tone::Glow) }
+            </g>
+        }
+    };
+    let heading =
+        if is_narrow { "Monitor D: time since last heartbeat" } else { "Monitor D: time since the last heartbeat" };
+    html! {
+        <g>
+            { rounded_rect([board_left, 4], [width - board_left - 2, geometry.bottom() - 4], 6, Tone::Paper) }
+            { text("start", [bars[0], 21], if is_narrow { SMALL } else { 14 }, heading) }
+            { text("pen", [along(geometry.wire(0), 50)[0], TOP - 4], if is_narrow { SMALL } else { 14 }, "heartbeats") }
+            { for (0..MONITOR).map(row) }
+            <g>{ for loss.map(|loss| gaps(geometry, interval, timeout, loss)) }</g>
+        </g>
+    }
+}
+
+fn server_box(geometry: Geometry, faults: Faults, server: u8, inputs: &Inputs) -> Html {
+    let [left, width] = geometry.monitor;
+    let (centre, size) = match server {
+        MONITOR => ([left + width / 2, geometry.y(1)], [width, geometry.bottom() - TOP - 8]),
+        _ => ([geometry.server_size[0] / 2 + 6, geometry.y(server)], geometry.server_size),
+    };
+    let [x, y] = centre;
+    let is_crashed = faults.is_down(server) && server != MONITOR;
+    let content = html! {
+        <>
+            { text("", [x, y + if is_crashed { 1 } else { 7 }], 18, name(server)) }
+            { text("red", [x, y + 15], SMALL, if is_crashed { "crashed" } else { "" }) }
+        </>
+    };
+    inputs.server(faults, server, ServerPlace { centre, size, has_menu: true }, content)
+}
+
+/// Draws a heartbeat on its way, or where it was lost a moment ago.
+fn heartbeat(geometry: Geometry, hop: &MessageHop, at: Tick) -> Option<Html> {
+    let Participant::Server(row) = hop.from else { return None };
+    let lost = hop.lost.filter(|lost| *lost <= at);
+    let is_visible = hop.sent <= at && lost.map_or(at < hop.due, |lost| at < lost + geometry.interval);
+    if !is_visible {
+        return None;
+    }
+    let elapsed = (lost.unwrap_or(at) - hop.sent).0 * 100 / (hop.due - hop.sent).0.max(1);
+    let [x, y] = along(geometry.wire(row), elapsed.min(100) as i32);
+    Some(match lost {
+        Some(_) => html! { <g>{ cross("", [x, y], 5, Tone::Bad) }{ text("red", [x, y + 23], SMALL, "lost") }</g> },
+        None => html! { <g>{ glyph(HEART, [x, y], Tone::Pen) }</g> },
+    })
+}
+
+/// Draws a server's silence. If it began before the timeout changed, marks the timeout that applies to it.
+fn silence(geometry: Geometry, monitor: &Monitor, row: u8, verdict: Verdict, at: Tick) -> Html {
+    let watched = &monitor.servers[usize::from(row)];
+    let silence = Tick(at.0.saturating_sub(watched.silent_since.at(at).copied().unwrap_or_default().0));
+    let [own, current] = [&watched.timeout, &monitor.timeout].map(|it| it.at(at).copied().unwrap_or_default());
+    let tone = match verdict {
+        Verdict::Alive => Tone::Pen,
+        Verdict::Suspected => Tone::Wait,
+        Verdict::Dead | Verdict::FalsePositive => Tone::Solid,
+    };
+    let [top, height] = geometry.bar(row);
+    // Once the silence is longer than both timeouts, the difference explains nothing.
+    let has_earlier_timeout = own != current && verdict != Verdict::Alive && silence < own.max(current);
+    let earlier_timeout = has_earlier_timeout.then(|| {
+        let x = geometry.x(own);
+        let (class, label_x) = if x > geometry.bars[1] - 90 { ("end", x - 4) } else { ("start", x + 4) };
+        html! {
+            <>
+                { stroke("", format!("M{x} {}v{}", top - 2, height + 14), Tone::Ink) }
+                { text(class, [label_x, top + height + 11], SMALL, "earlier timeout") }
+            </>
+        }
+    });
+    html! {
+        <g>
+            { rect([geometry.bars[0], top], [geometry.x(silence) - geometry.bars[0], height], tone) }
+            <g>{ for earlier_timeout }</g>
+        </g>
+    }
+}
+
+/// Draws the timeout. The line `is_long` if it also crosses the histogram.
+fn timeout_line(geometry: Geometry, timeout: Tick, is_long: bool) -> Html {
+    let x = geometry.x(timeout);
+    let bottom = if is_long { geometry.size[1] - 22 } else { geometry.bottom() - 4 };
+    let label_x = x.max(geometry.bars[0] + 46).min(geometry.size[0] - 54);
+    html! {
+        <g>
+            { stroke("", format!("M{x} {}V{bottom}", TOP - 2), Tone::Ink) }
+            { text("", [label_x, TOP - 7], 13, format!("timeout {}", milliseconds(timeout))) }
+        </g>
+    }
+}
+
+/// Draws a verdict. With `has_terms`, its labels open their definitions.
+fn verdict_labels(geometry: Geometry, row: u8, verdict: Verdict, has_terms: bool) -> Html {
+    let y = geometry.y(row);
+    let (alone, pair) = match geometry.is_narrow {
+        true => ([302, y - 11], [[302, y - 11], [194, y - 11]]),
+        false => ([622, y], [[622, y - 13], [622, y + 13]]),
+    };
+    let font_size = if geometry.is_narrow { 12.0 } else { 13.0 };
+    let label =
+        |term: &Term, [x, y]: [i32; 2]| pill(term, (x.into(), y.into()), font_size, geometry.size[0].into(), has_terms);
+    let labels = match verdict {
+        Verdict::Alive => vec![text("pen", [alone[0], alone[1] + 5], 14, "alive")],
+        Verdict::Suspected => vec![label(&SUSPECTED, alone)],
+        Verdict::Dead => vec![label(&DECLARED_DEAD, alone)],
+        Verdict::FalsePositive => vec![label(&DECLARED_DEAD, pair[0]), label(&FALSE_POSITIVE, pair[1])],
+    };
+    html! { <g>{ for labels }</g> }
+}

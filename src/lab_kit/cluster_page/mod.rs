@@ -98,10 +98,10 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     );
     let (action_menu, tabs) = (use_lazy_idle(spec.action_menu), use_lazy_idle(spec.tabs));
     let server_menu = use_lazy_idle(spec.server_menu);
-    let is_history_wanted = spec.first_history.is_none() && !layout.mode.is_scripted();
-    let lazy_history = use_lazy_fn(spec.history, is_history_wanted).ok().filter(|_| is_history_wanted);
+    let is_history_wanted = !layout.mode.is_scripted();
+    let history = use_lazy_fn(spec.history, is_history_wanted).ok().filter(|_| is_history_wanted);
     let why = use_why(spec.why, &session, &layout, &playhead, run_on_screen(&staged, &session, &playhead, &rewind));
-    let page = Page { session, layout, playhead, rewind, selection, why, history: spec.first_history.or(lazy_history) };
+    let page = Page { session, layout, playhead, rewind, selection, why, history };
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
     let linked = page.config().scenario().trace.as_ref().filter(|_| live.is_some()).map(|_| page.config().clone());

@@ -8,7 +8,7 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::why::WhySpec;
-use crate::ui::lazy::{LazyView, RenderFn};
+use crate::ui::lazy::LazyView;
 
 /// What a lab supplies to its page, besides its [`LiveLab`] implementation.
 pub struct ClusterSpec<C: LiveLab> {
@@ -16,8 +16,7 @@ pub struct ClusterSpec<C: LiveLab> {
     pub class: &'static str,
     /// Returns the lab's controls.
     pub controls: fn(&Session<C>) -> Controls,
-    /// The history chart, if the story's first screen has one. Otherwise it loads with the tabs, as `history`.
-    pub first_history: Option<RenderFn<StripProps>>,
+    /// The history chart, which no story step or prediction shows.
     pub history: &'static LazyView<StripProps>,
     /// The menu of a server in a live run.
     pub server_menu: &'static LazyView<MenuProps>,
@@ -39,7 +38,6 @@ macro_rules! cluster_spec {
     (pub static $spec:ident: $config:ty = {
         class: $class:literal,
         controls: $controls:path,
-        story_shows_history: $shows_history:literal,
         lazy_chunk: $chunk:ident,
         finite: $finite:path,
         action_menu: $action_menu:path,
@@ -67,7 +65,6 @@ macro_rules! cluster_spec {
             $crate::lab_kit::cluster_page::ClusterSpec {
                 class: $class,
                 controls: $controls,
-                first_history: if $shows_history { Some(history_strip) } else { None },
                 history: &HISTORY,
                 server_menu: &SERVER_MENU,
                 simulate: &SIMULATE,

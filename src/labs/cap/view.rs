@@ -15,7 +15,6 @@ cluster_spec! {
     pub static PAGE: CapConfig = {
         class: "simulated core cap side-by-side",
         controls: controls,
-        story_shows_history: false,
         lazy_chunk: cap_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,

@@ -32,7 +32,6 @@ cluster_spec! {
     pub static PAGE: MembershipConfig = {
         class: "simulated membership",
         controls: controls,
-        story_shows_history: false,
         lazy_chunk: membership_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,

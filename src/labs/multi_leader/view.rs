@@ -29,7 +29,6 @@ cluster_spec! {
     pub static PAGE: MultiConfig = {
         class: "simulated leaders",
         controls: main_controls,
-        story_shows_history: false,
         lazy_chunk: multi_leader_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,

@@ -16,7 +16,6 @@ cluster_spec! {
     pub static PAGE: QuorumConfig = {
         class: "simulated core quorum",
         controls: sizes,
-        story_shows_history: false,
         lazy_chunk: quorum_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,

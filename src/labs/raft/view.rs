@@ -9,7 +9,6 @@ cluster_spec! {
     pub static PAGE: RaftConfig = {
         class: "simulated raft",
         controls: controls::controls,
-        story_shows_history: true,
         lazy_chunk: raft_tabs,
         finite: finite::finite_run,
         action_menu: tabs::action_menu,

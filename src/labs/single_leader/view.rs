@@ -17,7 +17,6 @@ cluster_spec! {
     pub static PAGE: LeaderConfig = {
         class: "simulated single-leader",
         controls: main_controls,
-        story_shows_history: true,
         lazy_chunk: single_leader_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,

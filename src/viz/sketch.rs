@@ -190,6 +190,23 @@ pub fn pressable(label: String, is_pressed: Option<bool>, on_press: Callback<()>
     }
 }
 
+/// Lays a button over a `drawing` whose text is a state rather than a label. Inside the button, that text would be hidden
+/// from screen readers, and would contradict the button's name. `target` is the shape that shows the focus.
+pub fn pressable_over(
+    drawing: Html,
+    target: Html,
+    label: String,
+    is_pressed: Option<bool>,
+    on_press: Callback<()>,
+) -> Html {
+    html! {
+        <g class="press-area">
+            <g class="takes-click" onclick={on_press.reform(|_: MouseEvent| ())}>{ drawing }</g>
+            { pressable(label, is_pressed, on_press, target) }
+        </g>
+    }
+}
+
 /// A part that is dragged along a scale, as a screen reader announces it.
 pub struct Handle {
     /// Its `data-handle`, by which the drag surface's listeners recognise it.

@@ -9,7 +9,7 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Action, FAULTS_KEY, PressableConfig};
 use crate::viz::playback::Playhead;
 use crate::viz::primitives::rect;
-use crate::viz::sketch::pressable;
+use crate::viz::sketch::pressable_over;
 
 /// Handle through which a picture offers presses of type `P`. The default offers none, as in a figure or a card.
 #[derive(Clone)]
@@ -78,7 +78,7 @@ pub fn press_button<P: Clone + 'static>(
     content: Html,
 ) -> Html {
     let class = if is_awaited { "touch-target awaited" } else { "touch-target" };
-    let content = html! { <>{ content }{ rect(class, corner, size) }</> };
-    let button = pressable(label, None, on_press.reform(move |()| press.clone()), content);
+    let on_press = on_press.reform(move |()| press.clone());
+    let button = pressable_over(content, rect(class, corner, size), label, None, on_press);
     html! { <g data-setting={FAULTS_KEY}>{ button }</g> }
 }

@@ -7,7 +7,7 @@ use super::long_run_svg::LongRunScene;
 use super::run::{LOADS, QueuesRun};
 use crate::ui::format::{fixed, with_percent_sign};
 use crate::viz::primitives::{self, text};
-use crate::viz::sketch::{SMALL, Tone, lines, pressable, rect, rounded_rect};
+use crate::viz::sketch::{SMALL, Tone, lines, pressable_over, rect, rounded_rect};
 
 /// Positions of the columns, in SVG units.
 struct Geometry {
@@ -97,5 +97,5 @@ fn column(scene: &LongRunScene, scale: Scale, nth: usize, load: u16, run: Option
     let Some(on_load) = &scene.on_load else { return content };
     let target = primitives::rect("touch-target", [x - pitch / 2, base - full - 14], [pitch, full + 30]);
     let label = format!("Set the utilisation to {}{mean_wait}", with_percent_sign(load));
-    pressable(label, Some(is_current), on_load.reform(move |()| load), html! { <>{ content }{ target }</> })
+    pressable_over(content, target, label, Some(is_current), on_load.reform(move |()| load))
 }

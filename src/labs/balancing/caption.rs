@@ -24,10 +24,12 @@ pub fn caption(result: &PolicyResult) -> String {
 fn health_cause(result: &PolicyResult) -> Option<&'static str> {
     let has_checks = result.health.check_interval().is_some();
     match (result.health.has_outages(), has_checks) {
-        (true, true) => {
-            Some("A crashed server keeps getting requests until a [health check](term:health-check) finds it.")
+        (true, true) => Some(
+            "A server gets requests until it fails a [health check](term:health-check), and again once it passes one.",
+        ),
+        (true, false) => {
+            Some("Without [health checks](term:health-check), the balancer uses a server even while it is down.")
         }
-        (true, false) => Some("Without [health checks](term:health-check), the balancer keeps using a crashed server."),
         (false, true) if result.setup.is_failing => {
             Some("Server 1 fails its [health checks](term:health-check), so the balancer leaves it out.")
         }
@@ -95,6 +97,13 @@ mod tests {
         let caption = |query| caption(BalancingRun::compute(&BalancingConfig::from_query(query).0).result(Random));
         assert!(caption("busy=98").contains("too short to be typical: the formula gives a mean of 5"));
         assert!(!caption("").contains("typical"));
+    }
+
+    #[test]
+    fn lost_capacity_is_not_blamed_on_one_server() {
+        let query = "rule=fewest&busy=80&check=1s&requests=10000&do=1.5s+crash+2;2.3s+crash+3;2.6s+crash+4";
+        let text = caption(BalancingRun::compute(&BalancingConfig::from_query(query).0).result(Fewest));
+        assert!(text.contains("The remaining servers cannot keep up"), "{text}");
     }
 
     #[test]

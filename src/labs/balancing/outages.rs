@@ -1,4 +1,4 @@
-//! Draws the servers as buttons, with what a crash does to each: its cross and its failed requests.
+//! Draws the servers as buttons, with what a crash does to each: its label and its failed requests.
 
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -21,7 +21,11 @@ pub fn outages(result: &PolicyResult, at: Tick, queues: &QueueViewModel, presses
     let server = |(server, y): (u16, &f64)| {
         let y = *y as i32;
         let is_down = result.health.is_down(server, at);
-        let marks = html! { <g>{ for is_down.then(|| crash_marks(result, server, at, [left, y], width - 22)) }</g> };
+        let marks = match (is_down, server) {
+            (true, _) => crash_marks(result, server, at, [left, y], width - 22),
+            (false, 0) if result.setup.is_failing => fault_chip([left, y], width - 22, "errors"),
+            (false, _) => html! { <g /> },
+        };
         // Where the lanes are too close for a finger, the first server stands for all.
         if lane_height < TARGET_MIN && server > 0 && !is_down {
             return marks;
@@ -39,11 +43,15 @@ pub fn outages(result: &PolicyResult, at: Tick, queues: &QueueViewModel, presses
     html! { <g class="outages">{ for (0..).zip(&queues.lanes).map(server) }</g> }
 }
 
+fn fault_chip([left, y]: [i32; 2], width: i32, label: &str) -> Html {
+    chip([left + width / 2, y], [width, 16], Tone::Red, SMALL, label)
+}
+
 fn crash_marks(result: &PolicyResult, server: u16, at: Tick, [left, y]: [i32; 2], width: i32) -> Html {
     let failed = format!("{} failed", result.n_failed_at(server, at));
     html! {
         <>
-            { chip([left + width / 2, y], [width, 16], Tone::Red, SMALL, "crashed") }
+            { fault_chip([left, y], width, "crashed") }
             { text("end red haloed", [left - 6, y + 4], SMALL, failed) }
         </>
     }

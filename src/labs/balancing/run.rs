@@ -156,6 +156,11 @@ impl PolicyResult {
         !self.health.in_service(&self.setup, at).contains(&server)
     }
 
+    /// Returns whether the health checks leave a server out for good.
+    pub fn lacks_servers(&self) -> bool {
+        (0..self.setup.n_queues).any(|server| self.is_left_out(server, Tick(Health::NEVER.0 - 1)))
+    }
+
     /// Counts the requests since the warm-up that a server's outages have failed by `at`.
     pub fn n_failed_at(&self, server: u16, at: Tick) -> usize {
         let origin = self.outcome.counted_from;

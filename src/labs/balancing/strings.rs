@@ -92,6 +92,12 @@ pub fn ana(result: &PolicyResult) -> (String, String) {
     }
 }
 
+/// Returns the two lines of Ana's speech bubble in a run with crashes, whose state changes as it plays.
+pub fn ana_so_far(n_failed: usize) -> (String, String) {
+    (if n_failed == 0 { "No errors".to_owned() } else { format!("{n_failed} failed") }, "so far".to_owned())
+}
+
+const SHORT_OF_SERVERS: &str = "The remaining servers cannot keep up, so in the long run queues grow without bound.";
 const OVERLOADED: &str = "One server gets more than it can handle, so its queue grows without bound.";
 
 /// Summarises a policy's result in a sentence.
@@ -100,12 +106,14 @@ pub fn outcome(result: &PolicyResult) -> String {
     let failed =
         format!("{} of the requests {}", failures(result), if result.n_failed == 1 { "fails" } else { "fail" });
     match () {
+        () if !result.is_stable() && result.lacks_servers() => SHORT_OF_SERVERS.to_owned(),
         () if !result.is_stable() && result.n_failed > 0 => {
             format!("{failed}, and another server’s queue grows without bound.")
         }
         () if !result.is_stable() => OVERLOADED.to_owned(),
         () if !result.has_successes() && result.health.has_outages() => "Every request fails.".to_owned(),
         () if !result.has_successes() => "Server 1 gets every request, and they all fail.".to_owned(),
+        () if result.n_failed > 0 && result.health.has_outages() => format!("Over the whole run, {failed}."),
         () if result.n_failed > 0 => format!("{failed}. The rest take {mean} on average."),
         () => format!(
             "The mean response time is {mean}, and the p99 is {}.",
@@ -161,6 +169,7 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
     let failed = result.failed_share();
     let stability = match result.is_stable() {
         true => "No server gets more requests than it can handle.",
+        false if result.lacks_servers() => SHORT_OF_SERVERS,
         false => OVERLOADED,
     };
     let mut lines = vec![

@@ -225,12 +225,18 @@ fn overflow_counts(queues: &QueueViewModel) -> Html {
 }
 
 /// Renders Ana, who represents all clients, and her link to the balancer.
-fn ana(&Scene { result, timeout, is_narrow, is_asking, .. }: &Scene) -> Html {
+fn ana(&Scene { result, at, timeout, is_narrow, is_asking, .. }: &Scene) -> Html {
     let is_good = result.is_stable()
         && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64
         && result.failed_share() < TOLERATED_FAILURES;
     let (expression, (first, second)) = match is_good {
         _ if is_asking => (Expression::Calm, ("? ms".to_owned(), ON_AVERAGE.to_owned())),
+        _ if result.health.has_outages() && !result.setup.is_failing => {
+            let servers = || 0..result.setup.n_queues;
+            let is_hit = servers().any(|server| result.health.is_down(server, at) && !result.is_left_out(server, at));
+            let n_failed = servers().map(|server| result.n_failed_at(server, at)).sum();
+            (if is_hit { Expression::Bad } else { Expression::Calm }, strings::ana_so_far(n_failed))
+        }
         true => (Expression::Good, strings::ana(result)),
         false => (Expression::Bad, strings::ana(result)),
     };

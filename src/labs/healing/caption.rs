@@ -124,11 +124,11 @@ fn summary(run: &Run) -> String {
         }
         (Incident::Update, _) => unready,
         (Incident::Database, 0) if !settings.asks_database => {
-            "The database was slow, but no request failed. See what goes wrong if the [liveness probe](term:liveness-probe) queries it."
+            "No request has failed because of the slow database. See what goes wrong if the [liveness probe](term:liveness-probe) queries it."
                 .to_owned()
         }
         (Incident::Database, 0) => {
-            "The database was slow, but enough pods kept working, so no request failed.".to_owned()
+            "Despite the slow database, enough pods have kept working, so no request has failed.".to_owned()
         }
         (Incident::Database, _) => {
             format!("{failed}, because the [liveness probe](term:liveness-probe) restarted healthy pods.")

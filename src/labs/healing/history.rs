@@ -68,6 +68,15 @@ impl Activity {
 pub struct History {
     failed_permille: Vec<Span<u32>>,
     activities: Vec<Span<Option<Activity>>>,
+    /// The first second in which one wait hides another.
+    overlap_from: Option<usize>,
+}
+
+/// Returns whether several recoveries are under way, of which [`Activity::at`] names only one.
+fn has_overlap(moment: Moment) -> bool {
+    let mut nodes = moment.snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Unreachable).map(|pod| pod.node);
+    let Some(first) = nodes.next() else { return false };
+    nodes.any(|node| node != first) || moment.n_in_phase(PodPhase::Starting) > 0
 }
 
 impl History {
@@ -75,7 +84,13 @@ impl History {
         History {
             failed_permille: spans(run.moments().map(Moment::failed_permille)),
             activities: spans(run.moments().map(|moment| Activity::at(run, moment))),
+            overlap_from: run.moments().position(has_overlap),
         }
+    }
+
+    /// Returns whether each wait before the second `now` is as long as its span.
+    pub fn are_waits_whole(&self, now: usize) -> bool {
+        self.overlap_from.is_none_or(|from| now <= from)
     }
 
     /// Returns the failure rates before the second `now`.
@@ -139,6 +154,13 @@ mod tests {
         let waits = [(Activity::Detecting, 55), (Activity::Tolerating, 300), (Activity::Starting, 30)];
         assert_eq!(lengths(history.activities(480)), waits);
         assert_eq!(lengths(history.activities(70)), [(Activity::Detecting, 10)]);
+    }
+
+    #[test]
+    fn a_wait_that_a_second_failure_hides_has_no_length() {
+        let history = History::new(&Run::of("pods=6&tolerate=60&trouble=none&run=4&do=20s off C;109s off B"));
+        assert_eq!([100, 200].map(|now| history.are_waits_whole(now)), [true, false]);
+        assert!(History::new(&Run::of("pods=9&run=8")).are_waits_whole(480));
     }
 
     #[test]

@@ -21,9 +21,9 @@ pub const NODES: &str = "Nodes";
 pub const PODS: &str = "Desired pods (replicas)";
 pub const LIMIT: &str = "CPU limit per pod (its request is 1)";
 pub const START: &str = "Pod start-up time (s)";
-pub const GRACE: &str = "Grace period: heartbeat timeout (s)";
+pub const GRACE: &str = "Grace period for heartbeats (s)";
 pub const EARLY_DETECTION: &str = "Time saved by the timing of heartbeats and checks (s)";
-pub const TOLERATION: &str = "Toleration: wait before eviction (s)";
+pub const TOLERATION: &str = "Toleration before eviction (s)";
 pub const READINESS: &str = "Readiness probe";
 pub const PROBE_DATABASE: &str = "Liveness probe queries the database";
 pub const PROBE: &str = "Liveness probe interval (s)";
@@ -320,7 +320,7 @@ pub fn goal_downtime(max: u32, now_ms: u32) -> ConditionText {
 }
 
 pub fn goal_healed(max: &str, now: Option<u32>) -> ConditionText {
-    let wanted = format!("The desired number of pods is restored within {max} s");
+    let wanted = format!("All pods are back within {max} s");
     ConditionText::now_state(wanted, after(now))
 }
 

@@ -57,8 +57,9 @@ pub fn render(frame: &Frame, history: &History, now: usize) -> Html {
         let tone = if span.value == Failures::Steady(0) { Tone::Wash } else { Tone::Red };
         axis.band(&span, tops[0], tone, wording::failure_labels(&span))
     });
+    let are_whole = history.are_waits_whole(now);
     let waits = history.activities(now).into_iter();
-    let waits = waits.map(|span| axis.band(&span, tops[1], Tone::Glow, wording::activity_labels(&span)));
+    let waits = waits.map(|span| axis.band(&span, tops[1], Tone::Glow, wording::activity_labels(&span, are_whole)));
     let names = wording::HISTORY_ROWS.into_iter().zip(tops).filter(|_| !layout.is_narrow);
     html! {
         <g class="history-strip">

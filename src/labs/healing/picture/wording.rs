@@ -172,7 +172,8 @@ pub fn failure_labels(span: &Span<Failures>) -> Vec<String> {
     vec![format!("{share} fail for {}\u{a0}s", span.length_s()), format!("{share} fail"), share, "fail".to_owned()]
 }
 
-pub fn activity_labels(span: &Span<Activity>) -> Vec<String> {
+/// Returns the labels of a wait, longest first. They give its length only if it `is_whole`.
+pub fn activity_labels(span: &Span<Activity>, is_whole: bool) -> Vec<String> {
     let name = match span.value {
         Activity::Detecting => "detect",
         Activity::Tolerating => "tolerate",
@@ -185,6 +186,9 @@ pub fn activity_labels(span: &Span<Activity>) -> Vec<String> {
             return vec![format!("back-off {for_s}\u{a0}s"), format!("{for_s}\u{a0}s"), for_s.to_string()];
         }
     };
+    if !is_whole {
+        return vec![name.to_owned()];
+    }
     let length = format!("{}\u{a0}s", span.length_s());
     vec![format!("{name} {length}"), length]
 }

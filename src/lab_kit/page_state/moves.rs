@@ -46,9 +46,10 @@ impl<C: Config> PageState<C> {
         answer: Option<Option<usize>>,
     ) -> Option<Screen<C>> {
         let Some(step) = story.get(index) else {
-            // A question's own run stops before its answer.
+            // A question's own run stops before its answer, and a task's before its presses.
             let last = story.last()?;
-            let last = last.outcome(None).filter(|_| last.is_question()).map_or(last, |outcome| &outcome.shown);
+            let has_outcome = last.is_question() || scene::pressed_solution::<C>(last).is_some();
+            let last = last.outcome(None).filter(|_| has_outcome).map_or(last, |outcome| &outcome.shown);
             return Some(Screen { scene: scene::parse(&last.scene.query), mode: Mode::Summary });
         };
         let answer = answer.filter(|choice| choice.is_some() || !step.outcomes.is_empty());

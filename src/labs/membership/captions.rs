@@ -48,6 +48,11 @@ pub fn caption(focus: Focus) -> String {
             Some(time) => format!("All running servers had declared {who} dead {time} after the crash."),
             None => format!("{who} has been silent for too long: {belief}."),
         },
+        (Verdict::Suspected, Activity::Gossip { spread, .. })
+            if spread.iter().any(|it| it.state == State::Suspected) =>
+        {
+            format!("{belief}. The arrows show who told whom, round by round.")
+        }
         (Verdict::Suspected, _) if focus.is_subject_down() => {
             format!("{belief}. When a suspicion’s timer runs out, {who} is declared dead.")
         }

@@ -24,7 +24,7 @@ pub fn beliefs_picture(focus: Focus, style: Style, inputs: &Inputs) -> Html {
         <g class="beliefs">
             <g>{ for focus.observers().map(|observer| scene.spoke(observer)) }</g>
             { arrows }
-            <g>{ for (0..n).filter_map(|server| scene.cut_between_neighbours(server)) }</g>
+            <g>{ for scene.partition_line() }</g>
             <g>{ for (0..n).map(|server| scene.server(server)) }</g>
             <g>{ for focus.observers().map(|observer| scene.handle(observer)) }</g>
             { labels }
@@ -69,11 +69,20 @@ impl Scene<'_> {
         }
     }
 
-    /// Marks a fault on the link from a server to the next in the ring, which shows where a partition divides it.
-    fn cut_between_neighbours(&self, server: u8) -> Option<Html> {
-        let link = [server, (server + 1) % self.focus.record.protocol.n];
-        let centre = along(self.ring.wire(link[0], link[1], 0), 50);
-        link_fault(self.focus.faults, link, centre).filter(|_| !link.contains(&self.focus.subject))
+    /// Draws the line of a partition into two groups of neighbours. A server alone has the marks on its links instead.
+    fn partition_line(&self) -> Option<Html> {
+        let n = self.focus.record.protocol.n;
+        let faults = self.focus.faults;
+        let ends: Vec<u8> = (0..n).filter(|server| faults.is_cut([*server, (server + 1) % n])).collect();
+        let [first, last] = ends[..] else { return None };
+        let (inside, outside): (Vec<u8>, Vec<u8>) = (0..n).partition(|server| (first + 1..=last).contains(server));
+        let is_divided = inside.iter().all(|one| outside.iter().all(|other| faults.is_cut([*one, *other])));
+        if !is_divided || inside.len().min(outside.len()) < 2 || self.ring.scale != Scale::Large {
+            return None;
+        }
+        let gaps = [first, last].map(|server| along(self.ring.wire(server, (server + 1) % n, 0), 50));
+        let line = stroke("thick dashed", curve_path(straight(along(gaps, -12), along(gaps, 112))), Tone::Red);
+        Some(html! { <>{ line }{ chip(along(gaps, 80), [62, 17], Tone::Red, SMALL, "partition") }</> })
     }
 
     fn server(&self, server: u8) -> Html {

@@ -78,9 +78,9 @@ fn rumour_arrow<'a>(focus: Focus, ring: &Ring, rumour: &'a Rumour) -> Arrow<'a> 
     let round = || focus.record.round_of(rumour).to_string();
     let label = match observer_of(hop, focus.subject) {
         _ if ring.scale == Scale::Small => None,
-        None => Some((round(), 42)),
-        Some(observer) if !ring.is_long(observer) => None,
-        Some(_) if hop.from == focus.subject => Some((round(), 48)),
+        // A verdict starts at several servers, and a refutation has numbers of its own.
+        None => (rumour.state == State::Suspected).then(|| (round(), 42)),
+        Some(observer) if !ring.is_long(observer) || hop.from == focus.subject => None,
         Some(_) => Some((format!("{} #{}", state_word(rumour.state), rumour.incarnation), 22)),
     };
     Arrow { hop, tone, label: label.map(|(text, share)| Label { text, tone, share }) }

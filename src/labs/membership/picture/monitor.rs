@@ -127,6 +127,8 @@ fn background(geometry: Geometry, timeout: Tick, loss: Option<f64>) -> Html {
     let Geometry { is_narrow, size: [width, _], monitor: [left, monitor_width], bars, interval, .. } = geometry;
     let board_left = left + monitor_width;
     let overdue = geometry.x(overdue_after(interval));
+    let end = geometry.x(timeout);
+    let has_label = end - overdue >= 46;
     let row = |row: u8| {
         let [top, height] = geometry.bar(row);
         let [from, to] = geometry.wire(row);
@@ -134,7 +136,8 @@ fn background(geometry: Geometry, timeout: Tick, loss: Option<f64>) -> Html {
             <g>
                 { stroke("thin", curve_path(straight(from, to)), Tone::Plain) }
                 { rect([bars[0], top], [bars[1] - bars[0], height], Tone::Well) }
-                { rect([overdue, top], [geometry.x(timeout) - overdue, height], Tone::Glow) }
+                { rect([overdue, top], [end - overdue, height], Tone::Glow) }
+                { text("", [overdue.midpoint(end), top + height / 2 + 4], SMALL, if has_label { "suspect" } else { "" }) }
             </g>
         }
     };

@@ -38,6 +38,7 @@ impl Ring {
             _ => Scale::Small,
         };
         let (middle, reach, subject_size) = match is_narrow {
+            true if scale == Scale::Small => ([179, 119], [179, 119], [76, 48]),
             true => ([179, 119], [175, 115], [76, 48]),
             false => ([238, 160], [230, 152], [92, 58]),
         };

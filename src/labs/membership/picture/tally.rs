@@ -63,7 +63,7 @@ pub fn tally(focus: Focus, is_narrow: bool) -> Html {
             { text(class, [579, 65], 15, belief) }
             <g>{ for is_wrong.then(|| chip([579, 85], [104, 20], Tone::Red, 13, "false positive")) }</g>
             { text("", [579, 115], 13, doubts) }
-            { note([489, 146], "Beliefs over time".to_owned()) }
+            { note([489, 146], "Count of each belief over time".to_owned()) }
             { note([489, 274], format!("What {} was really doing", name(focus.subject))) }
             { memo((grid, columns(focus)), |(grid, columns)| html! { <g>{ history(*grid, columns) }{ truth(*grid, columns) }</g> }) }
         </g>

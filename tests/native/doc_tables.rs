@@ -6,6 +6,7 @@ use std::fs;
 use expect_test::expect_file;
 use faultline::content::{self, LABS};
 
+use crate::evidence::report;
 use crate::project;
 
 /// Asserts that the table with this header has exactly these rows.
@@ -24,7 +25,7 @@ fn the_list_of_labs_is_complete() {
     let Ok(content) = faultline_content::load(&project::root().join("content")) else { panic!("invalid content") };
     let rows = content.labs.iter().map(|lab| {
         let id = lab.id.get_ref();
-        let is_live = if content::exercises(id).play.scene.query.contains("live=") { "yes" } else { "no" };
+        let is_live = if report(id, "live=on").text.starts_with("Live run") { "yes" } else { "no" };
         assert!(!lab.teaches.is_empty(), "{id} needs `teaches` in content/labs.toml");
         format!("| `{id}` | {} | {} | {is_live} |", lab.title, lab.teaches)
     });

@@ -578,7 +578,7 @@ pub fn goal_recovery(max: &str, limit: Tick, actual: Recovery) -> ConditionText 
         Recovery::After(Tick::ZERO) => "almost at once".to_owned(),
         _ => recovered(actual),
     };
-    ConditionText::now_state(format!("The service recovers within {max} s of the incident"), now)
+    ConditionText::now_state(format!("Recovery takes at most {max} s"), now)
 }
 
 pub fn goal_refused(max: &str, actual: u64) -> ConditionText {

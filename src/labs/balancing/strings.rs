@@ -113,7 +113,11 @@ pub fn outcome(result: &PolicyResult) -> String {
         () if !result.is_stable() => OVERLOADED.to_owned(),
         () if !result.has_successes() && result.health.has_outages() => "Every request fails.".to_owned(),
         () if !result.has_successes() => "Server 1 gets every request, and they all fail.".to_owned(),
-        () if result.n_failed > 0 && result.health.has_outages() => format!("Over the whole run, {failed}."),
+        () if result.n_failed > 0 && result.health.has_outages() => {
+            let [n_failed, n_all] =
+                [result.n_failed, result.n_failed + result.outcome.n_counted()].map(|n| format_thousands(n.into()));
+            format!("Failed over the whole run: {n_failed} of {n_all} requests.")
+        }
         () if result.n_failed > 0 => format!("{failed}. The rest take {mean} on average."),
         () => format!(
             "The mean response time is {mean}, and the p99 is {}.",

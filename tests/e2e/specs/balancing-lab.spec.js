@@ -59,6 +59,6 @@ test("a press crashes a server, and only a health check takes it out", async ({ 
   await expect(lab.picture.getByText("out", { exact: true })).toBeVisible();
   await lab.reopen("rule=turns&n=5&busy=60&requests=10000&at=3s");
   await lab.press("Crash server 2");
-  await expect(lab.caption).toContainText("19.8 % of the requests fail");
+  await expect(lab.caption).toContainText(/Failed over the whole run: 1,7\d\d of 9,000 requests/);
   await expect(lab.picture.getByText("Server 2 is down, but nothing checks it.")).toBeVisible();
 });

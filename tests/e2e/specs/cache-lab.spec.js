@@ -1,5 +1,6 @@
 // The cache lab.
 import { enter, openLab } from "../pages/lab.js";
+import { presenter } from "../pages/presenter.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
 
 test.use({ ...STILL, ...WARM });
@@ -70,6 +71,8 @@ test("a presented question hides the hit ratios until it is answered", async ({ 
   const lab = await openLab(page, "cache", "show=rules&present=cache-best-possible");
   await expect(lab.picture).toContainText("Optimal");
   await expect(lab.picture).not.toContainText("%");
+  // The keys work once presenter mode has loaded.
+  await expect(presenter(lab).next).toBeVisible();
   await page.keyboard.press("PageDown");
   await expect(lab.picture).toContainText(/8\d\.\d\s%/);
 });

@@ -32,7 +32,7 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
     await expect(latency).toContainText("403 ms");
     await expect(lab.cluster.getByText("Rome", { exact: true })).toBeVisible();
     await expect(lab.cluster.getByText("Lima", { exact: true })).toHaveCount(0);
-    await lab.slider("Data centres").fill("3");
+    await lab.slider(/^Data centres/).fill("3");
     await expect(lab.cluster.getByText("Lima", { exact: true })).toBeVisible();
     await expect(lab.target("Cut the link between Oslo and Lima")).toBeAttached();
     await lab.expectParameter("sites", "3");

@@ -89,18 +89,23 @@ test("a part of the program that does not come is missed in words, and fetched w
   complaints,
 }) => {
   complaints.allow(/ERR_FAILED|\.bin|Failed to fetch/);
-  // What the lab needs and its lesson does not.
-  const lesson = ["opening", "reading", "once_static"].flatMap(filesOf);
-  const own = filesOf("once").filter((file) => !lesson.includes(file));
-  expect(own).not.toEqual([]);
+  // What a lab needs and its lesson does not. The build may put all of a small lab into files that its lesson loads.
+  const ownFiles = (lab) => {
+    const lesson = ["opening", "reading", `${lab}_static`].flatMap(filesOf);
+    return filesOf(lab).filter((file) => !lesson.includes(file));
+  };
+  const topics = { once: "messaging", raft: "consensus", multi_leader: "multi-leader" };
+  const lab = Object.keys(topics).find((lab) => ownFiles(lab).length > 0);
+  expect(lab).toBeDefined();
+  const own = ownFiles(lab);
   const isOwn = (url) => own.some((file) => url.pathname.endsWith(`/${file}`));
   await page.route(isOwn, (route) => route.abort());
-  await open(page, "topics/messaging/");
+  await open(page, `topics/${topics[lab]}/`);
   await page.getByRole("main").getByRole("link", { name: / lab$/ }).first().click();
   await expect(page.getByRole("alert")).toContainText("could not be fetched: a part of the program did not arrive");
   await page.unroute(isOwn);
   await page.getByRole("button", { name: "Try again" }).click();
-  await expect(labPage(page, "once").picture).toBeVisible();
+  await expect(labPage(page, lab).picture).toBeVisible();
 });
 
 test("a tab that is older than the host's release finds text that has moved", async ({ page, complaints }) => {

@@ -1,7 +1,7 @@
 // One application: going about loads no page, and a tab that is older than the host's release finds its way.
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { labPage } from "../pages/lab.js";
+import { LAB_IDS, labField, labPage } from "../pages/lab.js";
 import { navLink, openSearch } from "../pages/site.js";
 import { expect, follow, open, ready, test } from "../support/faultline.js";
 import { copyOfSite, openHost, remove, SITE } from "../support/builds.js";
@@ -89,19 +89,19 @@ test("a part of the program that does not come is missed in words, and fetched w
   complaints,
 }) => {
   complaints.allow(/ERR_FAILED|\.bin|Failed to fetch/);
-  // What a lab needs and its lesson does not. The build may put all of a small lab into files that its lesson loads.
+  // What a lab needs and its lesson does not. Which labs have such files depends on how the chunks were merged.
   const ownFiles = (lab) => {
-    const lesson = ["opening", "reading", `${lab}_static`].flatMap(filesOf);
+    const figures = LAB_IDS.filter((other) => labField(other, "topic") === labField(lab, "topic")).map((id) => `${id}_static`);
+    const lesson = ["opening", "reading", ...figures].flatMap(filesOf);
     return filesOf(lab).filter((file) => !lesson.includes(file));
   };
-  const topics = { once: "messaging", raft: "consensus", multi_leader: "multi-leader" };
-  const lab = Object.keys(topics).find((lab) => ownFiles(lab).length > 0);
+  const lab = LAB_IDS.find((lab) => ownFiles(lab).length > 0);
   expect(lab).toBeDefined();
   const own = ownFiles(lab);
   const isOwn = (url) => own.some((file) => url.pathname.endsWith(`/${file}`));
   await page.route(isOwn, (route) => route.abort());
-  await open(page, `topics/${topics[lab]}/`);
-  await page.getByRole("main").getByRole("link", { name: / lab$/ }).first().click();
+  await open(page, `topics/${labField(lab, "topic")}/`);
+  await page.locator(`main a[href$="/labs/${lab}/"]`).first().click();
   await expect(page.getByRole("alert")).toContainText("could not be fetched: a part of the program did not arrive");
   await page.unroute(isOwn);
   await page.getByRole("button", { name: "Try again" }).click();

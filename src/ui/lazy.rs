@@ -262,7 +262,7 @@ pub fn use_lazy_fn<T: 'static, R: 'static>(
 /// Unsplit build: the function is always available, if there is one.
 #[cfg(not(feature = "split"))]
 #[hook]
-pub fn use_optional_fn<T: 'static, R: 'static>(
+pub fn use_optional_lazy_fn<T: 'static, R: 'static>(
     lazy: Option<&'static LazyView<T, R>>,
     _is_urgent: bool,
 ) -> Option<RenderFn<T, R>> {
@@ -272,7 +272,7 @@ pub fn use_optional_fn<T: 'static, R: 'static>(
 /// Like [`use_lazy_fn`], for a function that a page can do without.
 #[cfg(feature = "split")]
 #[hook]
-pub fn use_optional_fn<T: 'static, R: 'static>(
+pub fn use_optional_lazy_fn<T: 'static, R: 'static>(
     lazy: Option<&'static LazyView<T, R>>,
     is_urgent: bool,
 ) -> Option<RenderFn<T, R>> {

@@ -10,18 +10,22 @@
 //! [`Explained`], which proposes the changes. Its page calls [`use_why`], and hands the result to the frame.
 //! All the rest loads with the lab's tabs.
 
-mod attend;
 mod inquiry;
+mod inquiry_view;
 mod lab;
 mod notice;
+mod notice_view;
+mod open_inquiry;
 mod page;
 mod panel;
+mod render;
 mod report;
+mod state;
 mod words;
 
-pub use self::attend::attend;
-pub use self::inquiry::{Inquiry, Question, Subject, inquire};
+pub use self::inquiry::{Question, Subject, inquire};
 pub use self::lab::{Case, Explained, Fault, Remedy, Rerun};
 pub(crate) use self::page::why_spec;
 pub use self::page::{RunOnScreen, Scene, Why, WhySpec, use_why};
+pub use self::render::render_why;
 pub use self::report::{ChangeReport, Explain, Explanation, MomentReport, explain_query};

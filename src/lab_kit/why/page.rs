@@ -14,7 +14,7 @@ use crate::lab_kit::frame::{PageSlots, caption};
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
-use crate::ui::lazy::{LazyView, use_optional_fn};
+use crate::ui::lazy::{LazyView, use_optional_lazy_fn};
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::history_chart::Aside;
 use crate::viz::cluster::spotlight::Lighting;
@@ -28,8 +28,8 @@ pub type WhySpec<C> = LazyView<Scene<C>, Why>;
 /// Declares the [`WhySpec`] of a configuration, whose code is in a chunk, and returns a reference to it.
 macro_rules! why_spec {
     ($config:ty, $chunk:ident) => {{
-        use $crate::lab_kit::why::{Scene, Why, attend};
-        $crate::ui::lazy::lazy_view! { static WHY: Scene<$config> => Why = $chunk::load_why(attend); }
+        use $crate::lab_kit::why::{Scene, Why, render_why};
+        $crate::ui::lazy::lazy_view! { static WHY: Scene<$config> => Why = $chunk::load_why(render_why); }
         &WHY
     }};
 }
@@ -58,7 +58,7 @@ pub struct Scene<C: Config> {
     pub(super) playhead: Playhead,
     pub(super) run: RunOnScreen,
     /// What "Why?" keeps between renders. Only its own chunk knows the type.
-    pub(super) memory: Rc<OnceCell<Rc<dyn Any>>>,
+    pub(super) state: Rc<OnceCell<Rc<dyn Any>>>,
 }
 
 /// What "Why?" adds to a page in this render.
@@ -112,10 +112,10 @@ pub fn use_why<C: Config>(
     playhead: &Playhead,
     run: RunOnScreen,
 ) -> Why {
-    let memory = use_memo((), |()| OnceCell::new());
-    let attend = use_optional_fn(spec, layout.mode == Mode::Play);
-    let scene = || Scene { session: session.clone(), layout: layout.clone(), playhead: playhead.clone(), run, memory };
-    let mut why = attend.map(|attend| attend(&scene())).unwrap_or_default();
+    let state = use_memo((), |()| OnceCell::new());
+    let render = use_optional_lazy_fn(spec, layout.mode == Mode::Play);
+    let scene = || Scene { session: session.clone(), layout: layout.clone(), playhead: playhead.clone(), run, state };
+    let mut why = render.map(|render| render(&scene())).unwrap_or_default();
     let after_render = why.after_render.take();
     use_effect(move || after_render.into_iter().for_each(|callback| callback.emit(())));
     why

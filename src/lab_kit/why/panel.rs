@@ -5,8 +5,8 @@ use std::rc::Rc;
 use faultline_model::explain::{Candidate, Findings, Outcome, Trial, Variation, Verdict};
 use yew::prelude::*;
 
-use super::attend::{Press, View, Watched};
 use super::inquiry::{Inquiry, Reruns};
+use super::open_inquiry::{Press, View, Watched};
 use super::words;
 use crate::platform::browser;
 use crate::platform::jobs::use_job;

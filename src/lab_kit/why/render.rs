@@ -1,0 +1,83 @@
+//! The entry point of the lazily loaded part of "Why?", which shows either the notice or the open inquiry.
+
+use std::rc::Rc;
+
+use faultline_model::explain::RunFacts;
+use faultline_model::ids::OpId;
+use faultline_model::tick::Tick;
+use yew::Callback;
+
+use super::inquiry::Subject;
+use super::inquiry_view::{ask_handler, show_inquiry};
+use super::lab::Explained;
+use super::notice_view::{pause_switch, show_notice};
+use super::open_inquiry::{View, run_identity};
+use super::page::{Scene, Why};
+use super::state::WhyState;
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::page_state::{Cause, Mode};
+use crate::platform::embed;
+use crate::viz::playback::Playhead;
+use crate::viz::wording::narrate;
+
+/// Returns whether the page explains its run. It must never answer an open question or goal.
+fn is_offered(layout: &LabLayout) -> bool {
+    layout.mode == Mode::Play
+        && !layout.is_editing()
+        && !layout.is_presented
+        && embed::goal_text().is_none()
+        && !embed::hides("beside")
+}
+
+/// Returns what "Why?" adds to a page in this render.
+pub fn render_why<C: Explained>(scene: &Scene<C>) -> Why {
+    let Scene { session, layout, playhead, run, .. } = scene;
+    let state = WhyState::of(scene);
+    let paused_run = state.paused_run.take();
+    if !is_offered(layout) || run.systems.is_empty() {
+        state.open.take();
+        return Why { narrate: Some(narrate), ..Why::default() };
+    }
+    let identity = || run_identity(&session.config.to_query());
+    let on_ask = ask_handler(scene, &state);
+    let mut reached = run.reached;
+    let mut why = match state.inquiry_about(identity) {
+        Some((open, view)) => {
+            if !matches!(view, View::Watch(_)) {
+                reached = open.reached;
+            }
+            show_inquiry(scene, &state, &open, view)
+        }
+        None => show_notice(scene, &state, &on_ask),
+    };
+    // A live run that has paused at an anomaly goes on when a setting changes, as it does after a fault.
+    if session.state.cause == Cause::Edit && paused_run.is_some_and(|paused_run| paused_run != identity()) {
+        let playhead = playhead.clone();
+        why.after_render = Some(Callback::from(move |()| {
+            if !playhead.latest().is_playing {
+                playhead.jump(playhead.now(), true);
+            }
+        }));
+    }
+    state.on_mark.replace(mark_handler(run.systems.clone(), reached, playhead, &on_ask));
+    Why {
+        narrate: Some(narrate),
+        switch: Some(pause_switch(playhead)),
+        on_ask: Some(state.on_mark_proxy.clone()),
+        ..why
+    }
+}
+
+/// Returns the handler that asks about a mark's operation, with the anomaly that it is known to have.
+fn mark_handler(
+    systems: Vec<Rc<RunFacts>>,
+    reached: Tick,
+    playhead: &Playhead,
+    on_ask: &Callback<Subject>,
+) -> Callback<(usize, OpId)> {
+    let playhead = playhead.clone();
+    on_ask.reform(move |(system, op): (usize, OpId)| {
+        let facts = systems[system].clone();
+        Subject { system, anomaly: facts.anomaly_of(op, reached.max(playhead.now())).copied(), facts, op }
+    })
+}

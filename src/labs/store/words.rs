@@ -15,18 +15,12 @@ use crate::ui::format::capitalised;
 use crate::ui::format::{fixed_rounded_down, from_millionths, join_words, pluralise, with_percent_sign};
 use crate::viz::names::Names;
 
-/// The nodes' letters, which skip some of the alphabet.
-const NAMES: Names = Names(&["A", "B", "C", "D", "E", "F", "G", "H", "J", "K", "L", "M", "P", "S", "T", "U", "V", "X"]);
-
-/// Returns the nodes' names for "Why?". They must be static, so each distinct list of own names is leaked once.
+/// Returns the nodes' names for "Why?". They must be static, so each distinct list is leaked once.
 pub fn names(topology: &Topology) -> Names {
     thread_local! {
         static KNOWN: RefCell<Vec<Names>> = const { RefCell::new(Vec::new()) };
     }
-    if topology.is_lettered() {
-        return NAMES;
-    }
-    let own = || (0..NAMES.0.len() as u8).map(|id| topology.name(id));
+    let own = || (0..).take_while(|id| node_name(*id) != "?").map(|id| topology.name(id));
     KNOWN.with_borrow_mut(|known| {
         if let Some(names) = known.iter().find(|names| own().zip(names.0).all(|(one, other)| one == *other)) {
             return *names;

@@ -151,14 +151,14 @@ impl PolicyResult {
         self.setup.is_failing && self.health.check_interval().is_none()
     }
 
-    /// Returns whether a server has failed its latest health check at `at`, which counts from the end of the warm-up.
-    pub fn is_left_out(&self, server: u16, at: Tick) -> bool {
-        !self.health.in_service(&self.setup, at).contains(&server)
+    /// Returns the servers that the balancer uses at `at`, which counts from the end of the warm-up.
+    pub fn in_service(&self, at: Tick) -> Vec<u16> {
+        self.health.in_service(&self.setup, at)
     }
 
     /// Returns whether the health checks leave a server out for good.
     pub fn lacks_servers(&self) -> bool {
-        (0..self.setup.n_queues).any(|server| self.is_left_out(server, Tick(Health::NEVER.0 - 1)))
+        self.in_service(Tick(Health::NEVER.0 - 1)).len() < usize::from(self.setup.n_queues)
     }
 
     /// Counts the requests since the warm-up that a server's outages have failed by `at`.

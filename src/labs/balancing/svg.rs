@@ -232,9 +232,8 @@ fn ana(&Scene { result, at, timeout, is_narrow, is_asking, .. }: &Scene) -> Html
     let (expression, (first, second)) = match is_good {
         _ if is_asking => (Expression::Calm, ("? ms".to_owned(), ON_AVERAGE.to_owned())),
         _ if result.health.has_outages() && !result.setup.is_failing => {
-            let servers = || 0..result.setup.n_queues;
-            let is_hit = servers().any(|server| result.health.is_down(server, at) && !result.is_left_out(server, at));
-            let n_failed = servers().map(|server| result.n_failed_at(server, at)).sum();
+            let is_hit = result.in_service(at).into_iter().any(|server| result.health.is_down(server, at));
+            let n_failed = (0..result.setup.n_queues).map(|server| result.n_failed_at(server, at)).sum();
             (if is_hit { Expression::Bad } else { Expression::Calm }, strings::ana_so_far(n_failed))
         }
         true => (Expression::Good, strings::ana(result)),

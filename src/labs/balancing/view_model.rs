@@ -53,8 +53,9 @@ impl BalancerView {
         let (setup, decided) = (&result.setup, &result.decisions[..n_decided(result, at)]);
         let latest = decided.last();
         let time_shown = latest.filter(|it| !it.scores.is_empty()).map_or(at, |it| it.at - result.outcome.counted_from);
+        let in_service = result.in_service(at);
         let server = |queue: u16| {
-            if result.is_left_out(queue, at) && latest.is_none_or(|decision| decision.queue != queue) {
+            if !in_service.contains(&queue) && latest.is_none_or(|decision| decision.queue != queue) {
                 return (Role::LeftOut, Some("out".to_owned()));
             }
             let Some(decision) = latest else { return (Role::Ignored, None) };

@@ -6,6 +6,7 @@ pub mod controls;
 mod key_cleanup;
 pub mod key_import_field;
 pub mod lockable;
+pub mod press_list;
 pub mod queue_settings;
 pub mod service_inputs;
 pub mod setting;

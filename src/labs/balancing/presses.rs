@@ -12,13 +12,10 @@ use faultline_model::tick::Tick;
 use super::queue_layout::QUEUES_SHOWN;
 use super::settings::BalancingConfig;
 use crate::lab_kit::page_state::PressableConfig;
-use crate::lab_kit::settings::setting::{Control, SettingValue};
+use crate::lab_kit::settings::press_list::{self, PRESSES_MAX, PressListSetting};
+use crate::lab_kit::settings::setting::lens;
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
-use crate::ui::format::from_millionths;
-
-/// The most presses that a run may have.
-const PRESSES_MAX: usize = 40;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verb {
@@ -35,12 +32,8 @@ pub struct Press {
     pub server: u16,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct TimedPress {
-    /// The time since the end of the warm-up.
-    pub at: Tick,
-    pub press: Press,
-}
+/// A press with its time since the end of the warm-up.
+pub type TimedPress = press_list::TimedPress<Press>;
 
 impl PressableConfig for BalancingConfig {
     type Press = Press;
@@ -92,54 +85,20 @@ impl BalancingConfig {
     }
 }
 
-/// Codec for the list of presses.
-pub struct PressList;
-
-impl SettingValue<BalancingConfig> for PressList {
-    fn read(&self, config: &mut BalancingConfig, text: &str) -> Result<(), String> {
-        let mut first_error = None;
-        let presses = parse_list(text, &mut |error| first_error = first_error.take().or(Some(error)));
-        first_error.map_or(Ok(()), Err)?;
-        config.presses = presses;
-        Ok(())
-    }
-
-    fn read_lenient(&self, config: &mut BalancingConfig, text: &str, warn: &mut dyn FnMut(String)) {
-        config.presses = parse_list(text, &mut |error| warn(format!("{error}; ignored")));
-    }
-
-    fn write(&self, config: &BalancingConfig) -> String {
-        let write = |TimedPress { at, press }: &TimedPress| {
-            format!("{}s {} {}", from_millionths(at.0 as i64), choice_name(press.verb, VERBS), press.server + 1)
-        };
-        config.presses.iter().map(write).collect::<Vec<_>>().join(";")
-    }
-
-    fn control(&self, _: &BalancingConfig) -> Control {
-        Control::Hidden
-    }
+impl BalancingConfig {
+    /// The value of `do=`.
+    pub const PRESS_LIST: PressListSetting<Self, Press> = PressListSetting {
+        lens: lens!(presses),
+        parse: |item| parse_press(item).ok_or_else(|| invalid_press(item)),
+        format: |press| format!("{} {}", choice_name(press.verb, VERBS), press.server + 1),
+    };
 }
 
-/// Returns the valid presses in order of time, and reports the others.
-fn parse_list(text: &str, report: &mut dyn FnMut(String)) -> Vec<TimedPress> {
-    let mut presses: Vec<TimedPress> = Vec::new();
-    for item in text.split(';').map(str::trim).filter(|item| !item.is_empty()) {
-        match parse_press(item) {
-            _ if presses.len() >= PRESSES_MAX => {
-                report(format!(
-                    "a run has at most {PRESSES_MAX} presses, so remove those from `{}` on",
-                    truncate(item)
-                ));
-                break;
-            }
-            Some(timed) => presses.insert(presses.partition_point(|other| other.at <= timed.at), timed),
-            None => report(format!(
-                "expected a time, `crash` or `restart`, and a server from 1 to {QUEUES_SHOWN}, such as `6s crash 1`, not `{}`",
-                truncate(item)
-            )),
-        }
-    }
-    presses
+fn invalid_press(item: &str) -> String {
+    format!(
+        "expected a time, `crash` or `restart`, and a server from 1 to {QUEUES_SHOWN}, such as `6s crash 1`, not `{}`",
+        truncate(item)
+    )
 }
 
 fn parse_press(item: &str) -> Option<TimedPress> {

@@ -3,7 +3,7 @@
 use faultline_model::queueing::{BalancingPolicy, Health, ServiceTimeDist, Setup, Workload};
 use faultline_model::tick::Tick;
 
-use super::presses::{PressList, TimedPress};
+use super::presses::TimedPress;
 use super::strings;
 use crate::lab_kit::page_state::FAULTS_KEY;
 use crate::lab_kit::settings::arrivals::Arrivals;
@@ -258,7 +258,7 @@ impl Config for BalancingConfig {
         )
         .link_only("more"),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
-        row(FAULTS_KEY, strings::PRESSES, &PressList),
+        row(FAULTS_KEY, strings::PRESSES, &Self::PRESS_LIST),
         state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: AT_MAX }),
     ];
 

@@ -12,13 +12,11 @@ use faultline_model::tick::Tick;
 use super::run::is_small;
 use super::settings::{RUN_MAX, StormConfig};
 use crate::lab_kit::page_state::PressableConfig;
-use crate::lab_kit::settings::setting::{Control, SettingValue};
+use crate::lab_kit::settings::press_list::{self, PRESSES_MAX, PressListSetting};
+use crate::lab_kit::settings::setting::lens;
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
-use crate::ui::format::from_millionths;
 
-/// The most presses that a run may have.
-pub const PRESSES_MAX: usize = 40;
 /// The end of an outage or a fallback that no press ends. It is after the end of every run.
 pub const NEVER: Tick = Tick(RUN_MAX.0 + Tick::SECOND.0);
 
@@ -57,17 +55,7 @@ impl Press {
 }
 
 /// A press and the time at which it takes effect.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct TimedPress {
-    pub at: Tick,
-    pub press: Press,
-}
-
-/// Adds a press after all those that are not later.
-fn insert(presses: &mut Vec<TimedPress>, new: TimedPress) {
-    let index = presses.partition_point(|other| other.at <= new.at);
-    presses.insert(index, new);
-}
+pub type TimedPress = press_list::TimedPress<Press>;
 
 impl PressableConfig for StormConfig {
     type Press = Press;
@@ -78,7 +66,7 @@ impl PressableConfig for StormConfig {
         if self.presses.len() >= PRESSES_MAX || begins > RUN_MAX {
             return at..at;
         }
-        insert(&mut self.presses, TimedPress { at: begins, press: *press });
+        press_list::insert(&mut self.presses, TimedPress { at: begins, press: *press });
         let until = (at + press.effect_duration(&self.run)).min(RUN_MAX);
         let whole_seconds = Tick(until.0.div_ceil(Tick::SECOND.0) * Tick::SECOND.0);
         self.run.end = self.run.end.max(whole_seconds);
@@ -127,52 +115,13 @@ pub fn fallback_spans(presses: &[TimedPress]) -> Vec<Range<Tick>> {
     spans
 }
 
-/// Codec for the list of presses.
-pub struct PressList;
-
-impl SettingValue<StormConfig> for PressList {
-    fn read(&self, config: &mut StormConfig, text: &str) -> Result<(), String> {
-        let (presses, errors) = parse_list(text);
-        if let Some(error) = errors.into_iter().next() {
-            return Err(error);
-        }
-        config.presses = presses;
-        Ok(())
-    }
-
-    fn read_lenient(&self, config: &mut StormConfig, text: &str, warn: &mut dyn FnMut(String)) {
-        let (presses, errors) = parse_list(text);
-        config.presses = presses;
-        for error in errors {
-            warn(format!("{error}; ignored"));
-        }
-    }
-
-    fn write(&self, config: &StormConfig) -> String {
-        let write =
-            |timed: &TimedPress| format!("{}s {}", from_millionths(timed.at.0 as i64), choice_name(timed.press, NAMES));
-        config.presses.iter().map(write).collect::<Vec<_>>().join(";")
-    }
-
-    fn control(&self, _: &StormConfig) -> Control {
-        Control::Hidden
-    }
-}
-
-/// Returns the valid presses in order of time, and what is wrong with the others.
-fn parse_list(text: &str) -> (Vec<TimedPress>, Vec<String>) {
-    let mut items = text.split(';').map(str::trim).filter(|item| !item.is_empty());
-    let (mut presses, mut errors) = (Vec::new(), Vec::new());
-    for item in items.by_ref().take(PRESSES_MAX) {
-        match parse_press(item) {
-            Ok(timed) => insert(&mut presses, timed),
-            Err(error) => errors.push(error),
-        }
-    }
-    if let Some(item) = items.next() {
-        errors.push(format!("a run has at most {PRESSES_MAX} presses, so remove those from `{}` on", truncate(item)));
-    }
-    (presses, errors)
+impl StormConfig {
+    /// The value of `do=`.
+    pub const PRESS_LIST: PressListSetting<Self, Press> = PressListSetting {
+        lens: lens!(presses),
+        parse: parse_press,
+        format: |press| choice_name(*press, NAMES).to_owned(),
+    };
 }
 
 fn parse_press(item: &str) -> Result<TimedPress, String> {
@@ -191,6 +140,7 @@ mod tests {
     use super::*;
     use crate::lab_kit::page_state::scene::parse;
     use crate::lab_kit::page_state::session::testing;
+    use crate::lab_kit::settings::setting::SettingValue;
 
     fn outages_s(query: &str) -> Vec<(Incident, u64, u64)> {
         let config: StormConfig = parse(query);
@@ -213,7 +163,7 @@ mod tests {
         let mut config: StormConfig = parse("load=4&run=15s");
         let effect = config.press(&Press::Stall, Tick(15_000_000));
         assert_eq!((effect.end, config.run.end), (Tick(19_000_000), Tick(19_000_000)));
-        assert_eq!(PressList.write(&config), "15.1s stall");
+        assert_eq!(StormConfig::PRESS_LIST.write(&config), "15.1s stall");
     }
 
     #[test]
@@ -226,7 +176,7 @@ mod tests {
             do: expected stall, resume, fallback on, fallback off, not `crash`; ignored
             do: expected a duration from 0s to 15m, not `2h`; ignored"#]],
         );
-        let (presses, errors) = parse_list(&"1s stall;".repeat(PRESSES_MAX + 2));
+        let (presses, errors) = StormConfig::PRESS_LIST.parse_list(&"1s stall;".repeat(PRESSES_MAX + 2));
         assert_eq!(presses.len(), PRESSES_MAX);
         assert_eq!(errors, ["a run has at most 40 presses, so remove those from `1s stall` on"]);
     }

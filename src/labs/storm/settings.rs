@@ -4,7 +4,7 @@ use faultline_model::retry_storm::breaker::{Defaults, Window};
 use faultline_model::retry_storm::{Breaker, Incident, QueueDiscipline, RetryBackoff, Settings};
 use faultline_model::tick::Tick;
 
-use super::presses::{PressList, TimedPress};
+use super::presses::TimedPress;
 use super::strings;
 use crate::lab_kit::page_state::FAULTS_KEY;
 use crate::lab_kit::settings::service_inputs::{
@@ -296,7 +296,7 @@ impl Config for StormConfig {
         )
         .advanced("trouble-settings"),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }).advanced("trouble-settings"),
-        row(FAULTS_KEY, strings::PRESSES, &PressList),
+        row(FAULTS_KEY, strings::PRESSES, &Self::PRESS_LIST),
         state_row("at", &Seconds { lens: AT, min: Tick::ZERO, max_s: RUN_MAX_S, is_typed: false }),
     ];
 

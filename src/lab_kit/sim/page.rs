@@ -79,6 +79,11 @@ impl<C: SimConfig> SimPage<C> {
         }
     }
 
+    /// Returns the finished run of a lab that has one system, or `None` in a live run.
+    pub fn system(&self) -> Option<&System> {
+        self.systems().first()
+    }
+
     /// Returns the selection controls for a system. With several systems, selecting a message selects its link instead,
     /// because a message belongs to only one run.
     pub fn controls(&self, system: &System) -> ClusterControls {
@@ -105,7 +110,7 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Renders the menu of faults and requests for the selection in a finite scenario, followed by `more`.
     pub fn action_menu(&self, options: &MenuOptions, more: Html) -> Html {
-        let Some(system) = self.systems().first() else { return placeholder() };
+        let Some(system) = self.system() else { return placeholder() };
         let controls = self.controls(system);
         if controls.partition().is_none() && controls.selected().is_none() {
             return placeholder();

@@ -21,6 +21,7 @@ use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
 use crate::lab_kit::sim::scenario::SimConfig;
+use crate::lab_kit::sim::system::System;
 use crate::ui::format::seconds;
 use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder};
 use crate::viz::fault_menu::{MenuOptions, Selection};
@@ -72,7 +73,8 @@ pub fn render_tabs(page: &SimPage<MembershipConfig>) -> Html {
 
 /// Renders the view matrix at the playhead, but only while its tab is open.
 fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
-    let (index, at) = (&page.systems()[0].index, page.playhead.at);
+    let Some(system) = page.system() else { return placeholder() };
+    let (index, at) = (&system.index, page.playhead.at);
     let views = match page.layout.is_open(Tab::Run) {
         true => render_matrix(&Snapshot::new(&run.record.views, ClusterState::from_index(index, at), at)),
         false => placeholder(),
@@ -123,21 +125,21 @@ fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
 /// Renders the menu of actions on the cluster at the playhead.
 pub fn action_menu(page: &SimPage<MembershipConfig>) -> Html {
     let actions = MenuOptions { operations: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
-    let system = &page.systems()[0];
+    let Some(system) = page.system() else { return placeholder() };
     let n = usize::from(page.config().servers);
     let hold = match page.controls(system).selected() {
-        Some(Selection::Replica(replica)) if usize::from(replica) < n => hold_button(page, replica),
+        Some(Selection::Replica(replica)) if usize::from(replica) < n => hold_button(page, system, replica),
         _ => placeholder(),
     };
     page.action_menu(&actions, hold)
 }
 
 /// Renders the button that holds or releases all of a node's messages. Holding them simulates a long process pause.
-fn hold_button(page: &SimPage<MembershipConfig>, replica: u8) -> Html {
+fn hold_button(page: &SimPage<MembershipConfig>, system: &System, replica: u8) -> Html {
     let others: Vec<Endpoint> =
         (0..page.config().servers).filter(|other| *other != replica).map(Endpoint::Replica).collect();
     let me = Endpoint::Replica(replica);
-    let is_held = ClusterState::from_index(&page.systems()[0].index, page.playhead.at).is_held(others[0], me);
+    let is_held = ClusterState::from_index(&system.index, page.playhead.at).is_held(others[0], me);
     let links = HoldTarget::Links(Links::Between(vec![vec![me], others]));
     let (name, action) = match is_held {
         false => (strings::HOLD, Action::Hold(links)),

@@ -60,7 +60,8 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
     ],
     condition: quorum_condition,
     report: |QuorumTabProps { page, exact, .. }| {
-        strings::report(page.config(), exact, &page.systems()[0].experiment, run::sampled(page.config()).as_ref())
+        let Some(system) = page.system() else { return String::new() };
+        strings::report(page.config(), exact, &system.experiment, run::sampled(page.config()).as_ref())
     },
 };
 
@@ -143,7 +144,7 @@ fn settings_tab(QuorumTabProps { page, .. }: &QuorumTabProps) -> Html {
 fn quorum_condition(props: &QuorumTabProps, name: &str, value: &str) -> Option<Condition> {
     let QuorumTabProps { page, exact, sampled, is_current } = props;
     let config = page.config();
-    let experiment = page.systems().first().map(|system| &system.experiment);
+    let experiment = page.system().map(|system| &system.experiment);
     condition(
         name,
         value,

@@ -56,8 +56,8 @@ static TABS: TabSet<RaftPage> = TabSet {
         section(Tab::Settings, "Timers · Network", settings),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
-    condition: |page, name, value| condition(name, value, page.config(), &page.systems()[0].experiment),
-    report: |page| strings::report(page.config(), &page.systems()[0].experiment),
+    condition: |page, name, value| condition(name, value, page.config(), &page.system()?.experiment),
+    report: |page| page.system().map_or_else(String::new, |system| strings::report(page.config(), &system.experiment)),
 };
 
 /// Renders the lab's tabs.

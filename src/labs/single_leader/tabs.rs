@@ -55,8 +55,8 @@ static TABS: TabSet<LeaderPage> = TabSet {
         section(Tab::Settings, "Reads · Failover · Network", settings_tab),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
-    condition: |page, name, value| condition(name, value, page.config(), &page.systems()[0].experiment),
-    report: |page| strings::report(page.config(), &page.systems()[0].experiment),
+    condition: |page, name, value| condition(name, value, page.config(), &page.system()?.experiment),
+    report: |page| page.system().map_or_else(String::new, |system| strings::report(page.config(), &system.experiment)),
 };
 
 pub fn render_tabs(page: &LeaderPage) -> Html {
@@ -76,7 +76,7 @@ fn settings_tab(page: &LeaderPage) -> Html {
 }
 
 fn failover_tab(page: &LeaderPage) -> Html {
-    failover_panel(page.config(), &page.systems()[0].experiment)
+    page.system().map_or_else(placeholder, |system| failover_panel(page.config(), &system.experiment))
 }
 
 /// Renders the menu of actions on the cluster at the playhead.

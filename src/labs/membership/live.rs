@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, ReplicaSnapshot, Round, play};
 use faultline_model::ids::Endpoint;
-use faultline_model::protocols::membership::Membership;
-use faultline_model::protocols::membership::{Message, State};
+use faultline_model::protocols::membership::{Membership, MembershipViews, Message, State};
 use faultline_model::scenario::{AT_MAX, Action, HoldTarget, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::world::{EVENTS_MAX, Setup};
@@ -84,7 +83,13 @@ impl LiveLab for MembershipConfig {
             .collect();
         let setup = Setup { settle: AT_MAX, n_events_max: EVENTS_MAX, ..simulated(config).setup() };
         let simulation = |watch: &mut dyn FnMut(&ReplicaSnapshot<Membership>)| play(&setup, &protocols, until, watch);
-        let (record, run) = ClusterRecord::from_simulation(protocols[0].protocol, &simulation);
+        // The monitor's picture shows no probes or beliefs.
+        let (record, run) = if has_monitor {
+            (None, simulation(&mut |_| {}))
+        } else {
+            let (record, run) = ClusterRecord::from_simulation(protocols[0].protocol, &simulation);
+            (Some(record), run)
+        };
         let trace = run.trace;
         let mut hops = message_hops(&trace, |message| match message {
             Message::Beat => Some((MessageGlyph::Heartbeat, false)),
@@ -95,13 +100,14 @@ impl LiveLab for MembershipConfig {
         hops.retain(|hop| !has_monitor || hop.to == Participant::Server(MONITOR));
         let servers = (0..setup.n_replicas).map(|server| server_views(steps, server)).collect();
         let mut panel = Panel { hops, servers, time_scale: ONE_MONITOR.time_scale, ..Panel::default() };
-        let marks = if has_monitor {
-            let (monitor, marks, narration) = monitor::observe(phases, &record.views, &trace.journeys, until);
-            (panel.lab_data, panel.narration) = (LabData::new(monitor), narration);
-            marks
-        } else {
+        let marks = if let Some(record) = record {
             let marks = observations::marks(&record.views, config.detector, &trace.journeys, steps);
             panel.lab_data = LabData::new(Rc::new(record));
+            marks
+        } else {
+            let views = MembershipViews::from_trace(&trace);
+            let (monitor, marks, narration) = monitor::observe(phases, &views, &trace.journeys, until);
+            (panel.lab_data, panel.narration) = (LabData::new(monitor), narration);
             marks
         };
         let view_model = LiveViewModel::new(vec![panel], marks, vec![Rc::new(trace)]);

@@ -3,9 +3,9 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::settings::{DetectorKind, GOSSIP_QUERY, MembershipConfig};
+use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
-use crate::content::ViewOption;
+use crate::content::{self, ViewOption};
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::session::Session;
@@ -145,7 +145,7 @@ fn examples(session: &Session<MembershipConfig>) -> Html {
     let on_select = Callback::from(move |value: String| match value.as_str() {
         "monitor" => session.restart(initial_config()),
         "all" => session.restart(MembershipConfig::from_query("live=on").0),
-        _ => session.edit(scene::parse(GOSSIP_QUERY)),
+        _ => session.edit(scene::parse(&content::exercises(MembershipConfig::LAB).play.scene.query)),
     });
     html! { <div class="fields">{ select(strings::WATCHER, options, selected, on_select) }</div> }
 }

@@ -21,8 +21,6 @@ use crate::platform::query_values::{Choices, millionths, parse_latency, steps_pa
 
 /// The default scenario: one node crashes.
 const STEPS: &str = "1300 crash r3";
-/// The six servers of the story, whose messages and gossip are slow enough to follow.
-pub const GOSSIP_QUERY: &str = "servers=6&helpers=2&fanout=1&gossip=500ms&lat=80ms&seed=184699&do=&at=0ms";
 /// Event limit of a run. It is high because all-to-all heartbeats generate many events.
 const N_EVENTS_MAX: usize = 300_000;
 

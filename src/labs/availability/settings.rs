@@ -127,12 +127,15 @@ impl AvailabilityConfig {
         self.set_mission(Some(compact_hours(time).parse().unwrap_or(time.into())));
     }
 
+    /// Returns the time to repair that a component's rating states, which takes the place of the default one.
+    pub fn own_mttr(&self, name: &Name) -> Option<Tick> {
+        self.diagram.rating(name)?.mttr()?;
+        self.diagram.spec(name)?.mttr()
+    }
+
     /// Returns a component's time to repair, unless neither its rating nor the user has given one.
     pub fn given_mttr(&self, name: &Name) -> Option<Tick> {
-        match self.diagram.rating(name)?.mttr() {
-            Some(_) => self.diagram.spec(name)?.mttr(),
-            None => Some(self.mttr).filter(|mttr| *mttr != MTTR_DEFAULT),
-        }
+        self.own_mttr(name).or(Some(self.mttr).filter(|mttr| *mttr != MTTR_DEFAULT))
     }
 
     /// Replaces the ratings of the named components. Nothing changes if the result would be invalid.

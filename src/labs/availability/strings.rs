@@ -608,7 +608,8 @@ pub fn year_tally(system: Option<&OutageTimeline>) -> String {
 pub fn repair_note(config: &AvailabilityConfig) -> String {
     // A component that is never up is never repaired either.
     let ignores_default = |name: &Name| {
-        config.diagram.spec(name).is_some_and(|spec| spec.mttr().is_some() || Probability::from_spec(spec).up == 0.0)
+        config.own_mttr(name).is_some()
+            || config.diagram.spec(name).is_some_and(|spec| Probability::from_spec(spec).up == 0.0)
     };
     if config.diagram.names().iter().any(ignores_default) {
         String::new()
@@ -619,10 +620,7 @@ pub fn repair_note(config: &AvailabilityConfig) -> String {
 
 /// Names the components whose own time to repair takes the place of the default one, if there are any.
 pub fn own_repair_times(config: &AvailabilityConfig) -> Option<String> {
-    let own_time = |name: &Name| {
-        config.diagram.rating(name)?.mttr()?;
-        Some(format!("“{}” ({})", component_label(name), config.diagram.spec(name)?.mttr()?))
-    };
+    let own_time = |name: &Name| Some(format!("“{}” ({})", component_label(name), config.own_mttr(name)?));
     let own: Vec<String> = config.diagram.names().iter().filter_map(own_time).collect();
     let has = if own.len() == 1 { "has its own MTTR" } else { "have their own MTTRs" };
     let names = join_words(&own, "and");

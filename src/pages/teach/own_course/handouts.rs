@@ -42,8 +42,9 @@ pub struct HandoutsProps {
 pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }: &HandoutsProps) -> Html {
     let site = use_site();
     let version = use_memo(contents.clone(), |contents| {
-        let edited_at = edit_time::record(&LocalStorage, &contents.id, &contents.sent(Channel::Link).to_file(), now());
-        (edited_at, course_query(contents, edited_at))
+        let file = contents.sent(Channel::Link).to_file();
+        let edited_at = edit_time::record(&LocalStorage, &contents.id, &file, now());
+        (edited_at, course_query(&file, edited_at))
     });
     let (edited_at, query) = &*version;
     let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));

@@ -17,8 +17,9 @@ pub fn can_be_unpacked(query: &str) -> bool {
     attachments.filter_map(|pair| pair.split_once('=')).all(|(key, value)| unpack(value, key).is_ok())
 }
 
-pub fn course_query(contents: &Contents, edited_at: u64) -> String {
-    format!("{}={}", attachment::COURSE, pack(&stamp(&contents.sent(Channel::Link).to_file(), edited_at)))
+/// Returns the query that attaches a course's file, stamped with the time of its last edit.
+pub fn course_query(file: &str, edited_at: u64) -> String {
+    format!("{}={}", attachment::COURSE, pack(&stamp(file, edited_at)))
 }
 
 /// Returns the query for the cards of the first `n_items`. `date` may be empty.

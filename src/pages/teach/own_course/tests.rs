@@ -287,7 +287,7 @@ fn a_deck_of_any_size_opens_from_the_files_that_are_saved() {
         lecturer.edit_deck(|deck| deck.cards.clone_from(&cards));
         let reopened = Browser::with_file(&lecturer.saved_file()).contents();
         assert!(deck_of(&reopened).cards == cards);
-        assert_eq!(can_be_unpacked(&course_query(&reopened, 1)), n_cards == 0);
+        assert_eq!(can_be_unpacked(&course_query(&reopened.sent(Channel::Link).to_file(), 1)), n_cards == 0);
         for text in [toml::write(&deck_of(&reopened)), csv::for_spreadsheets(&cards)].iter().filter(|_| n_cards > 0) {
             assert!(decks::parse("", text, Default::default()).unwrap().cards == cards);
         }

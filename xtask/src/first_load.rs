@@ -58,7 +58,7 @@ pub fn of_all_pages(site: &Path, sizes: &BTreeMap<String, Size>) -> Result<Vec<F
 
 /// Returns whether a path, relative to the site's root, is in the directory of content bundles.
 pub fn is_content(path: &str) -> bool {
-    path.starts_with(CONTENT_PREFIX)
+    path.strip_prefix(CONTENT_PREFIX).is_some_and(|rest| rest.contains('/'))
 }
 
 pub fn is_font(path: &str) -> bool {
@@ -117,6 +117,11 @@ pub fn reachable_files(site: &Path, page: &str, scope: Scope) -> Result<BTreeSet
 mod tests {
     use super::*;
     use crate::files::TempDir;
+
+    #[test]
+    fn an_asset_that_is_only_named_like_the_content_folder_is_not_content() {
+        assert_eq!(["assets/words-1/a.bin", "assets/words-1.js"].map(is_content), [true, false]);
+    }
 
     #[test]
     fn a_first_load_includes_only_eager_references() {

@@ -81,6 +81,7 @@ fn parse_labs(labs_toml: &str) -> Option<BTreeMap<String, bool>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::files;
 
     #[test]
     fn a_chunk_belongs_to_the_row_or_lab_that_it_is_named_after() {
@@ -89,5 +90,30 @@ mod tests {
         assert_eq!(chunks.map(is_blocking), [true, false, false, false]);
         assert!(check_owners(&chunks).is_ok());
         assert!(check_owners(&["capsule"]).unwrap_err().to_string().contains("unknown chunk `capsule`"));
+    }
+
+    /// Returns the chunks that a source file names for its lazy views. Those that are macro parameters are left out.
+    fn lazy_chunks(source: &str) -> Vec<&str> {
+        // How each declaration starts, and what comes just before its chunk.
+        const DECLARATIONS: [(&str, &str); 3] =
+            [("lazy_view! {", " ="), ("cluster_spec! {", "lazy_chunk:"), ("why_spec!(", ",")];
+        let names = DECLARATIONS.into_iter().flat_map(|(start, marker)| {
+            source.split(start).skip(1).filter_map(move |declaration| {
+                let rest = declaration.split(marker).skip(1).find(|rest| !rest.starts_with('>'))?;
+                rest.trim_start().split([':', ',', ')']).next()
+            })
+        });
+        names.filter(|name| !name.starts_with('$')).collect()
+    }
+
+    /// Only a split build compiles the names of the chunks.
+    #[test]
+    fn every_lazy_view_is_in_a_chunk_with_an_owner() {
+        let folder = crate::root().join("src");
+        let paths = files::list(&folder).unwrap().into_iter().filter(|path| path.ends_with(".rs"));
+        let source: String = paths.map(|path| files::read_to_string(&folder.join(path)).unwrap()).collect();
+        let chunks = lazy_chunks(&source);
+        assert!(["sharing", "raft_tabs", "store_tabs"].iter().all(|chunk| chunks.contains(chunk)), "{chunks:?}");
+        check_owners(&chunks).unwrap();
     }
 }

@@ -1,6 +1,7 @@
 //! Fact-checks the content: every claim that a card, myth, preset, story or lesson makes about a run is tested against
 //! that run's report.
 
+use std::path::Path;
 use std::sync::LazyLock;
 
 use faultline::content::{self, Block, Card, CardKind, Evidence, Figure, Inline, Target, plain};
@@ -123,10 +124,13 @@ pub fn with_setting(scenario: &str, key: &str, value: Option<&str>) -> String {
 }
 
 /// Returns the content as authored. The app's bundles lack the assertions.
-fn authored() -> &'static faultline_content::Content {
-    static CONTENT: LazyLock<faultline_content::Content> =
-        LazyLock::new(|| faultline_content::load(&project::root().join("content")).expect("the content is valid"));
+pub fn authored() -> &'static faultline_content::Content {
+    static CONTENT: LazyLock<faultline_content::Content> = LazyLock::new(|| load(&project::root().join("content")));
     &CONTENT
+}
+
+fn load(folder: &Path) -> faultline_content::Content {
+    faultline_content::load(folder).unwrap_or_else(|errors| panic!("{}", faultline_content::error_lines(errors)))
 }
 
 pub fn catalog() -> &'static Catalog {
@@ -373,12 +377,7 @@ fn the_example_card_in_the_guide_is_valid() {
             content.write(path, &(file.text + &added));
         }
     }
-    let loaded = match faultline_content::load(content.path()) {
-        Ok(loaded) => loaded.catalog(),
-        Err(diagnostics) => {
-            panic!("{}", diagnostics.iter().map(|diagnostic| format!("{diagnostic}\n")).collect::<String>())
-        }
-    };
+    let loaded = load(content.path()).catalog();
     let mut cards = loaded.cards().map(|(_, copied)| copied);
     let copied = cards.find(|copied| card.contains(&format!("\"{}\"", copied.id))).expect("it is among the cards");
     assert_eq!(failures(copied.evidence.as_ref().expect("it has evidence")), Vec::<String>::new());

@@ -422,3 +422,21 @@ pub fn more(n: usize) -> String {
 pub fn qualified(label: &str, system: &str) -> String {
     if system.is_empty() { label.to_owned() } else { format!("{label}, {system}") }
 }
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::trace::DeliveryStatus;
+
+    use super::*;
+    use crate::viz::test_trace::{TestTrace, ms};
+
+    #[test]
+    fn routine_messages_are_mentioned_while_the_log_is_empty() {
+        let trace =
+            TestTrace::new(2, 0, "").message("r0 > r1", "heartbeat", (5, 7), DeliveryStatus::Delivered, Some(7));
+        let index = trace.index();
+        assert!(index.latest_event(ms(10)).is_none());
+        assert_eq!(before_first_event(&index, ms(4)), "Nothing has happened yet.");
+        assert_eq!(before_first_event(&index, ms(10)), "Only routine messages have been sent so far.");
+    }
+}

@@ -45,7 +45,7 @@ impl TestTrace {
     }
 
     /// Adds a message on a route such as `r0 > r1`, with its send and due times, its delivery status and when that was
-    /// reached.
+    /// reached. A message with the label `heartbeat` is routine.
     pub fn message(
         mut self,
         route: &str,
@@ -138,6 +138,10 @@ impl Recording for TestTrace {
 
     fn label(&self, message: MessageId) -> String {
         self.labels[message.0 as usize].clone()
+    }
+
+    fn is_routine(&self, message: MessageId) -> bool {
+        self.label(message) == "heartbeat"
     }
 
     fn sentence(&self, event: &Event) -> String {

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, open, parameter, ROUTES } from "../support/faultline.js";
 import { expectNoProblems } from "../support/layout-probe.js";
+import { EMPTY_PAGE } from "../support/warm-app.js";
 
 /** The ids of all labs in the built site. */
 export const LAB_IDS = ROUTES.filter((route) => /^labs\/./.test(route)).map((route) => route.split("/")[1]);
@@ -107,7 +108,6 @@ export function labPage(page, id) {
     faultMenu: page.getByRole("group", { name: /^(More faults for |What to change)/ }).first(),
     replay: page.locator(".player").getByRole("button", { name: "Replay", exact: true }),
     menu: page.locator(".lab-menu > summary"),
-    startAgain: button("Start again", { exact: true }),
 
     modes: modes(page),
     story: story(page),
@@ -132,8 +132,8 @@ export function labPage(page, id) {
 
     /** Starts the lab afresh from `query`. Much cheaper than `open`, because the app stays loaded. */
     async reopen(query) {
-      await navigate("labs/none/");
-      await expect(lab.heading).toHaveText("There is no page at this address");
+      await navigate(EMPTY_PAGE.path);
+      await expect(lab.heading).toHaveText(EMPTY_PAGE.heading);
       await navigate(labPath(id, query));
       await lab.waitUntilLoaded();
       await page.evaluate(() => scrollTo(0, 0));
@@ -302,7 +302,6 @@ function playback(page) {
     play: player.getByRole("button", { name: /^(Run|Play)$/ }),
     pause: player.getByRole("button", { name: "Pause", exact: true }),
     stepForward: player.getByRole("button", { name: "Step forward" }),
-    stepBack: player.getByRole("button", { name: "Step back" }),
     /** In a simulator lab, each press selects the next speed: 1×, 2×, 4×, ¼×, ½×. */
     speed: player.getByRole("button", { name: /^Speed/ }),
     /** The element that takes the playback shortcuts. */
@@ -331,8 +330,6 @@ function tabs(page) {
     panels: page.locator(".drawers > .drawer:not([hidden])"),
     /** The numbered claims in a core lab's Theory tab. They are rendered only while that tab is open. */
     chapters: page.locator(".theory > .chapter"),
-    /** The detailed tables that are folded below them. */
-    details: page.locator(".theory-details"),
     /** The Advanced group under Settings. */
     advanced: page.locator(".advanced-settings"),
     selected: page.getByRole("tab", { selected: true }),

@@ -1,6 +1,9 @@
 // One page for each worker, in which the app keeps running from test to test. Starting the app and compiling its wasm
 // would otherwise take most of a short test. A spec opts in with `test.use(WARM)`.
 
+/** A route without a lab. Going there unmounts the open page, and leaves the app running. */
+export const EMPTY_PAGE = { path: "labs/none/", heading: "There is no page at this address" };
+
 /** The calls whose effects on a context, a page or a clock would outlast the test, or need a page load. */
 const LASTING_CALLS = {
   context: ["addInitScript", "exposeBinding", "exposeFunction", "newCDPSession", "newPage", "route", "setOffline"],
@@ -44,7 +47,7 @@ export class WarmApp {
   async release(baseURL) {
     const page = this.#page;
     const isReusable = !this.#isSpoiled && page.context().pages().length === 1 && page.url().startsWith(baseURL);
-    if (!isReusable || !(await page.evaluate(park, baseURL))) return this.close();
+    if (!isReusable || !(await page.evaluate(park, [baseURL, EMPTY_PAGE]))) return this.close();
     for (const event of EVENTS) page.removeAllListeners(event);
     await page.mouse.move(0, 0);
     await page.context().clearPermissions();
@@ -73,16 +76,16 @@ export class WarmApp {
 }
 
 /** In the page: unmounts the test's page, and forgets its progress. Returns whether the app can serve another test. */
-async function park(baseURL) {
+async function park([baseURL, empty]) {
   const { dataset } = document.documentElement;
   if (dataset.app !== "ready" || ["embed", "own", "theme"].some((name) => name in dataset)) return false;
   if (document.getElementById("panic")) return false;
-  history.pushState(null, "", `${baseURL}labs/none/`);
+  history.pushState(null, "", baseURL + empty.path);
   dispatchEvent(new PopStateEvent("popstate"));
   do {
     await new Promise(requestAnimationFrame);
     if (document.getElementById("panic")) return false;
-  } while (document.querySelector("h1")?.textContent !== "There is no page at this address");
+  } while (document.querySelector("h1")?.textContent !== empty.heading);
   globalThis.showOneTab?.();
   document.adoptedStyleSheets = [];
   document.activeElement.blur();
@@ -104,14 +107,14 @@ export async function openInRunningApp(page, path) {
   // On a small screen, a lab scrolls itself into view. Going through the history would undo that.
   const isSmall = page.viewportSize().width <= 1000;
   if (!parked.delete(page) || isReadAtStartUp || isSmall) return false;
-  await page.evaluate(async (path) => {
+  await page.evaluate(async ([path, empty]) => {
     const heading = document.querySelector("h1");
     history.replaceState(null, "", `../../${path}`);
     dispatchEvent(new PopStateEvent("popstate"));
     do await new Promise(requestAnimationFrame);
-    while (heading.isConnected && heading.textContent === "There is no page at this address");
+    while (heading.isConnected && heading.textContent === empty.heading);
     const placeholder = () => document.querySelector("#main > div > .page > h1 + [data-announce]:last-child");
     while (placeholder()?.textContent.startsWith("Fetching")) await new Promise(requestAnimationFrame);
-  }, path);
+  }, [path, EMPTY_PAGE]);
   return true;
 }

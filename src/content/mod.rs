@@ -19,8 +19,8 @@ pub use faultline_content::lesson;
 pub use faultline_content::term_links::{split_terms, strip_terms};
 pub use faultline_content::types::{
     Block, Card, CardKind, Distractor, Draw, Evidence, Figure, FigureControl, Inline, InterviewQuestion, ListEntry,
-    Misconception, Myth, Numeric, Passage, Picture, Place, Predict, Target, Term, Texts, TimedOperation, Tolerance,
-    Unit, plain, quoted,
+    Misconception, Myth, Numeric, Passage, Picture, Place, Target, Term, Texts, TimedOperation, Tolerance, Unit, plain,
+    quoted,
 };
 pub use faultline_content::view_option::ViewOption;
 

@@ -181,11 +181,6 @@ pub fn before_first_event(index: &TraceIndex, now: Tick) -> &'static str {
     }
 }
 
-/// Returns the name of a site from its index.
-pub fn site(at: usize) -> String {
-    format!("Data centre {}", at + 1)
-}
-
 /// Describes a replica's status and faults: `up, slowed by 30 ms`.
 pub fn replica_state(state: &ReplicaState) -> String {
     let mut text = if state.is_up { "up" } else { DOWN }.to_owned();
@@ -411,11 +406,6 @@ pub fn space_time(index: &TraceIndex, layout: &SpaceTimeLayout) -> String {
 /// Formats a value with its interval: `99.2 (98.9 to 99.4)`.
 pub fn with_band(value: &str, low: &str, high: &str) -> String {
     format!("{value} ({low} to {high})")
-}
-
-/// Formats the number of lines that do not fit on a card.
-pub fn more(n: usize) -> String {
-    format!("+ {n} more")
 }
 
 /// Appends the system's name to a label, if there are several systems: `Event log, CP`.

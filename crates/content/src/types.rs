@@ -507,11 +507,6 @@ pub struct Evidence {
 }
 
 impl Catalog {
-    /// Looks up a myth by id.
-    pub fn myth(&self, id: &str) -> Option<&Myth> {
-        self.myths.iter().find(|myth| myth.id == id)
-    }
-
     /// Returns every card with its topic's id.
     pub fn cards(&self) -> impl Iterator<Item = (&str, &Card)> {
         self.topics.iter().flat_map(|topic| topic.cards.iter().map(|card| (topic.id.as_str(), card)))

@@ -13,8 +13,6 @@ use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::service_inputs::service_controls;
 use crate::lab_kit::settings::setting::{Config, Lens};
-use crate::ui::lazy::RenderFn;
-use crate::ui::memo::Memo;
 use crate::ui::widgets::{dynamic_text, panel};
 use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::transport::finite_transport;
@@ -165,12 +163,6 @@ pub struct TimelineTabProps<R> {
 }
 
 impl<R: Clone + 'static> TimelineTabProps<R> {
-    /// Memoises a view that depends on the run but not on the playhead.
-    pub fn memo(&self, view: RenderFn<Self>) -> Html {
-        let props = self.clone();
-        html! { <Memo memo_key={self.page.memo_key.clone()} view={Callback::from(move |()| view(&props))} /> }
-    }
-
     /// Renders all tabs.
     pub fn render_tabs(&self, tab_set: &TabSet<Self>) -> Html {
         self.page.layout.render_tabs(self, tab_set, &self.page.memo_key, |props| (props.page.permalink)())

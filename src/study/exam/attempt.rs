@@ -139,11 +139,6 @@ impl Attempt {
     pub fn is_same_attempt(&self, other: &Attempt) -> bool {
         self.query == other.query && self.clock.started_at == other.clock.started_at
     }
-
-    /// Counts the answered questions.
-    pub fn n_answered(&self) -> usize {
-        self.answers.iter().filter(|answer| answer.response.is_some()).count()
-    }
 }
 
 const FLAG: &str = "flag";

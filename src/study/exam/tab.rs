@@ -122,7 +122,8 @@ mod tests {
 
     /// Returns the start time and the number of answers of the stored attempt.
     fn stored(disk: &FakeStorage) -> Option<(u64, usize)> {
-        load(&disk.view())?.0.map(|attempt| (attempt.clock.started_at, attempt.n_answered()))
+        let attempt = load(&disk.view())?.0?;
+        Some((attempt.clock.started_at, attempt.answers.iter().filter(|answer| answer.response.is_some()).count()))
     }
 
     fn two_tabs(disk: &FakeStorage) -> [AttemptTab; 2] {

@@ -63,8 +63,6 @@ impl Choice {
 }
 
 impl Format {
-    pub const ALL: [Format; 4] = [Format::Anki, Format::Moodle, Format::Gift, Format::Csv];
-
     /// Returns the file name and MIME type.
     pub fn file(self) -> (&'static str, &'static str) {
         match self {
@@ -147,6 +145,8 @@ mod tests {
     use crate::content::{self, TextBundle};
     use crate::study::decks;
     use expect_test::{Expect, expect};
+
+    const FORMATS: [Format; 4] = [Format::Anki, Format::Moodle, Format::Gift, Format::Csv];
 
     pub fn export(ids: &[&str]) -> Export {
         let lookup = |topic: &'static Topic| {
@@ -253,7 +253,7 @@ mod tests {
             let Some((_, card)) = found else { continue };
             let text = |format: Format| format.write(&export(&[&card.id]));
             assert!(
-                !Format::ALL.iter().any(|format| text(*format).contains("{answer}")),
+                !FORMATS.iter().any(|format| text(*format).contains("{answer}")),
                 "{} has unfilled placeholders",
                 card.id
             );
@@ -297,15 +297,15 @@ mod tests {
     #[test]
     fn units_are_named_only_in_auto_graded_formats() {
         let export = deck_export("id,question,answer,unit\na,How long?,90 s,duration\n");
-        let asks = Format::ALL.map(|format| format.write(&export).contains("(Answer in seconds.)"));
-        assert_eq!(asks, [false, true, true, false], "{:?}", Format::ALL);
+        let asks = FORMATS.map(|format| format.write(&export).contains("(Answer in seconds.)"));
+        assert_eq!(asks, [false, true, true, false], "{:?}", FORMATS);
         assert!(Format::Moodle.write(&export).contains("type=\"numerical\""));
     }
 
     #[test]
     fn every_card_is_in_every_file_under_its_own_id() {
         let all = export(&[]);
-        for format in Format::ALL {
+        for format in FORMATS {
             let text = format.write(&all);
             for (_, card) in &all.cards {
                 assert!(text.contains(&card.id), "{format:?} has no {}", card.id);

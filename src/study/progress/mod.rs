@@ -39,6 +39,5 @@ mod tab_sync;
 pub use provider::{BACKUP_FILE_NAME, ProgressHandle, ProgressProvider, StorageBanner, use_progress};
 pub use review::{AnswerMode, Rating, Review};
 pub use review_log::{CardCounts, Mastery, Progress, sorted_indices};
-pub use selected_topics::SelectedTopics;
 pub use settings::StudySettings;
 pub use storage::StorageStatus;

@@ -1,4 +1,8 @@
 //! What a screen reader gets in place of a picture or a formula.
+//!
+//! Most labs put their description in the `svg`'s name. The others render it just before the picture, and hide the
+//! loose SVG text. It follows the page's renders rather than its animation frames. Cards, lesson figures and problems
+//! use the same sentences as the name of their image.
 
 use yew::prelude::*;
 

@@ -1,4 +1,6 @@
 //! The ids of a lecturer's story and of its steps. They are given once, and students' progress is kept under them.
+//!
+//! They are separate from storage keys, so a file that has to be stored as a copy still makes the same handouts.
 
 use faultline_model::prng::Fnv1a;
 

@@ -1,4 +1,8 @@
 //! Who takes part in a run, and who is talking to whom: what a lab needs to lay its picture out.
+//!
+//! In a layout made from a cast, servers never move. The run's first partition decides their order, and room for rifts
+//! and hints is reserved from the start. A quiet link would crowd the picture, so it appears only under a message or a
+//! cut of its own. A run with more than `CLIENTS_MAX` clients gets the general layout in `recorded`.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::scenario::{Action, Links, Step};

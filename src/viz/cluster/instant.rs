@@ -2,6 +2,8 @@
 //!
 //! A client's result is retired when its next request starts. In a live run, it is also retired when a fault, a repair
 //! or a setting changes the system, and a read's result by a newer write.
+//!
+//! While a question is open, the client that it is about shows "?".
 
 use faultline_model::tick::Tick;
 

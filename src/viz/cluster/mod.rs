@@ -4,7 +4,7 @@
 //! trace ──lab──▶ LiveViewModel + ClusterLayout ──at(t)──▶ Instant ──▶ Canvas, caption, counters
 //! ```
 //!
-//! Every picture of a cluster is drawn here. A lab supplies a [`view_model`] and a [`layout`], and may add an overlay.
+//! A lab that uses this renderer supplies a [`view_model`] and a [`layout`], and may add an overlay.
 //! For a finished run of any protocol, [`recorded`] supplies both.
 //!
 //! Red is reserved for anomalies that clients see: a stale read or a lost acknowledged write. Faults are drawn in the

@@ -1,5 +1,5 @@
 //! The output Picture. `static/picture.js` reads the pictures off the page, or off a hidden frame with the same run as
-//! an open question.
+//! an open question, because only the page knows what each lab hides then.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};

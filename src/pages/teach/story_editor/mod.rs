@@ -9,6 +9,9 @@
 //! apply_settings, later_steps       carry a changed setting into the later steps
 //! film    all steps, below it
 //! ```
+//!
+//! A step holds its whole run, rather than the actions since the step before. Replaying actions would need a model of
+//! actions in every lab, and would let an edit falsify the text of later steps.
 
 mod apply_settings;
 mod bench;

@@ -1,5 +1,12 @@
 // Seven tasks that a blind student must be able to finish from Orca's speech alone. A task never reads the page: it
 // finds each control by its spoken name, and expects each term that it teaches inside a spoken sentence.
+//
+// The tasks expect Debian 12's Orca 43, which does not start while another copy is running. The browser can reach only
+// 127.0.0.1, because real keys can end up in its address bar.
+//
+// `cargo xtask test orca --no-build -- -g CAP` runs one task against the existing dist/. `FAULTLINE_TRANSCRIPT=1`
+// prints everything spoken, as a failed task does. On a busy machine, `FAULTLINE_QUIET_MS=2000` waits longer for
+// speech.
 import { STILL } from "../support/faultline.js";
 import { expect, test } from "./fixtures.js";
 

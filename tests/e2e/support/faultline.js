@@ -28,7 +28,15 @@ export function knobsOf(lab, kind) {
  */
 export const STILL = { contextOptions: { reducedMotion: "reduce" } };
 
-/** For `test.use`, where a test is not about loading: its first `open` navigates within the app of the test before. */
+/**
+ * For `test.use`, where a test is not about loading: its first `open` navigates within the app of the test before,
+ * whose progress has been cleared. Embeds, small screens and tests that install a script, route or clock still get a
+ * page load.
+ *
+ * Leave it out where a test is about scrolling to a link's target, or about state that the app keeps in memory, such as
+ * votes. `every-lab` and `pages` load afresh, so that a missing chunk shows. So does every test under
+ * `FAULTLINE_ISOLATED=1`, which the nightly run sets.
+ */
 export const WARM = { reusesApp: !FAULTLINE_ISOLATED };
 
 export const LAB = "labs/availability/";

@@ -271,7 +271,8 @@ pub struct SyllabusEntry {
     /// Whether the note itself answers it.
     #[serde(default = "default_true")]
     pub answered: bool,
-    /// For a question of the notes: the id of the recall card that asks it directly.
+    /// For a question of the notes: the id of the recall card that asks it directly, with an answer of at least three
+    /// sentences.
     pub card: Option<String>,
 }
 
@@ -314,7 +315,7 @@ pub struct Card {
     /// How much the card matters for an exam.
     #[serde(default)]
     pub tier: Tier,
-    /// The id of a later topic whose rounds ask the card. Exams keep it in the topic of its file.
+    /// The id of a later topic whose rounds ask the card. Exams keep it in the topic of its file, and ask it last.
     pub studied_in: Option<String>,
 }
 
@@ -335,13 +336,18 @@ pub enum Tier {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Numeric {
-    /// The name of the formula that computes the answer.
+    /// The name of the formula that computes the answer. Values that it rejects, such as a quorum of 5 out of 3, are
+    /// drawn again.
     pub model: String,
     /// The values for each `{placeholder}`: a list such as `["99", "99.9"]`, or an inclusive range such as `"3..9"`.
+    /// Percentages have no sign, and durations have a unit: `"30 min"`. The text may use values that the formula does
+    /// not.
     pub draw: std::collections::BTreeMap<String, toml::Value>,
-    /// `duration`, `percent`, `count`, `share` or `ms`.
+    /// `duration`, `percent`, `count`, `share` (a fraction of one) or `ms`.
     pub unit: String,
-    /// `1%`, `30 s`, `2` or `exact`.
+    /// Relative (`1%`), absolute (`30 s`, `2`) or `exact`. A relative one must be at least 0.1 %, because answers are
+    /// shown to four digits. For a proportion, it applies to the smaller of the proportion and its complement, so
+    /// 99.9 % is not accepted for 99.99 %.
     pub tolerance: String,
 }
 
@@ -381,7 +387,7 @@ pub struct Distractor {
     pub misconception: Option<String>,
     /// Inline Markdown: why the choice is wrong. Overrides the misconception's explanation.
     pub wrong_because: Option<String>,
-    /// A run that refutes the choice.
+    /// A run that refutes the choice, offered to students who pick it. It may have other numbers than the question.
     pub refuted: Option<Refuted>,
 }
 
@@ -430,7 +436,8 @@ pub struct Preset {
     /// The time at which the run waits for the answer, in milliseconds.
     #[serde(default)]
     pub ask_ms: u64,
-    /// The time of the decisive event, at which the run then stops. Defaults to the end of the run.
+    /// The time of the decisive event, at which the run then stops. Defaults to the end of the run, which in a live run
+    /// is its `live`.
     pub stop_ms: Option<u64>,
     /// What the student needs to know. It precedes the question, which is then set in bold.
     #[serde(default)]
@@ -462,7 +469,7 @@ pub struct Preset {
     #[serde(default)]
     pub picture_shows: Vec<String>,
     /// What proves the answer in the report of any seed, if `shows` is too exact for that. `{1.5..2}` matches a number
-    /// in that range.
+    /// in that range, which must rule out the other choices.
     #[serde(default)]
     pub every_seed_shows: Vec<String>,
     /// Whether the question describes what chance has brought about in this run, so that it fits no other seed.
@@ -496,7 +503,7 @@ pub struct Challenge {
     /// The keys of the settings that cannot be changed, because they would meet the conditions and miss the point.
     #[serde(default)]
     pub lock: Vec<String>,
-    /// The names of the conditions that hold at the start.
+    /// The names of the conditions that hold at the start. The checklist shows them only while they are broken.
     #[serde(default)]
     pub keep: Vec<String>,
     /// For a goal in a live run, what must happen. It takes the place of the conditions.

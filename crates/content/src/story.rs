@@ -84,7 +84,7 @@ pub struct StoryStep {
     #[serde(default, skip_serializing_if = "is_default")]
     pub choices: Vec<Guess>,
     /// Conditions that the student is asked to meet by changing `control`, or without one by any means. `then`
-    /// appears once they are met.
+    /// appears once they are met. Only a lecturer's own story may leave `control` out.
     #[serde(default, skip_serializing_if = "is_default")]
     pub goal: BTreeMap<String, toml::Value>,
     /// The goal of a step in a live run, in place of `goal`.
@@ -122,7 +122,7 @@ pub struct StoryStep {
     /// Replaces the picture's caption.
     #[serde(default, skip_serializing_if = "is_default")]
     pub caption: String,
-    /// The rows of a small table below the text.
+    /// The rows of a small table below the text. `*text*` is bold.
     #[serde(default, skip_serializing_if = "is_default")]
     pub table: Vec<Vec<String>>,
     /// The fault or repair that opens this step from the one before, such as `crash r1`. A live run that continues

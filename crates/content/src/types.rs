@@ -339,11 +339,14 @@ pub struct LessonSection {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Picture {
-    /// The time at which the run is drawn until the card is answered, in milliseconds.
+    /// The time at which the run is drawn until the card is answered, in milliseconds. In a cluster, a scripted step
+    /// must begin then. In the availability lab, 0 draws the diagram without its result.
     pub pause_ms: Option<u32>,
-    /// The time at which playback stops, in milliseconds. Defaults to the end of the run.
+    /// The time at which playback stops, in milliseconds. Defaults to the end of the run. Labs with a time axis but no
+    /// cluster, such as `storm`, play only if it is given.
     pub until_ms: Option<u32>,
-    /// For a lab without a timeline: the query to draw until the card is answered, or empty.
+    /// For a lab without a timeline: the query to draw until the card is answered, or empty. It must be the question's
+    /// run without its results, because any other run would contradict the question.
     pub before: String,
     /// Whether the run is only linked to, because its picture shows something other than the question.
     pub hidden: bool,

@@ -1,4 +1,12 @@
-"""Runs scenarios on the servers on the PATH, and writes or checks their recordings. `cargo xtask record` calls this."""
+"""Runs scenarios on the servers on the PATH, and writes or checks their recordings. `cargo xtask record` calls this.
+
+The servers listen on 127.0.0.1, live in a temporary folder and are stopped at the end, even after a failure. Under
+root, PostgreSQL runs as user 65534, who must be able to read its programs. xtask needs `micromamba`, `mamba` or
+`conda` to fetch servers that are not installed.
+
+To add a scenario, write a function in its system's module, record it, and give its query in
+tests/native/real_systems.rs. To show it in a lab, put the query in src/lab_kit/real_system/catalogue.rs instead.
+"""
 
 import argparse
 import difflib

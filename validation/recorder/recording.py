@@ -1,4 +1,17 @@
-"""The recording format: tab-separated lines, described in docs/validation.md."""
+"""The recording format: lines of tab-separated fields, with `-` for none. Times are in microseconds.
+
+The first field says what follows:
+
+    system            Product, version, settings. This is the first line.
+    op                Start, end, `compared` or `probe`, client, server, `read` or `write`, value, client option,
+                      `ok`, `fail` or `unknown`, the server's message. A read of siblings lists them in the message,
+                      and has the greatest as its value.
+    fault             Time, and a step in the scenario notation, or `pause` or `resume`.
+    value             Time, server, the value that it shows locally. Sampled after each operation and before each fault.
+    leader, follower  Time, server, a sentence.
+    note              Time, a sentence.
+    fact              Time, a statement about the run, `True` or `False`. Facts replace results that depend on timing.
+"""
 
 import threading
 import time

@@ -1,4 +1,4 @@
-//! Parses a recording of a real system. `docs/validation.md` describes the format.
+//! Parses a recording of a real system. `validation/recorder/recording.py` describes the format.
 
 use faultline_model::tick::Tick;
 

@@ -10,7 +10,10 @@
 //! [`Quota`]s (`ConsistencyLevel.blockFor`). A write goes to every reachable replica, and a read to as many as its level
 //! needs (`ReplicaPlans`). A joining node takes writes and raises their quota by one, but serves no reads
 //! (`blockForWrite`). At `ANY`, a hint on the coordinator is enough (`StorageProxy.mutate`). These rules were read from
-//! Cassandra's source, and not recorded from a cluster.
+//! Cassandra's source, and not recorded from a cluster. Further sources are `SimpleStrategy` for one region without
+//! zones, `ConsistencyLevel.validateForRead` for the rule that `ANY` is only for writes,
+//! `DatacenterSyncWriteResponseHandler` for a joining node's quota, and `RangeStreamer` for the replicas it streams
+//! from.
 //!
 //! A set of nodes is a bitmask over their ids, as in [`quorum_system`](crate::quorum_system).
 //!

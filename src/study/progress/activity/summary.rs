@@ -81,7 +81,8 @@ impl Activity {
     }
 
     /// Returns the lab or lesson that the student used last or, if that is finished, the next unfinished part of the
-    /// course. Falls back to the daily cards, and returns `None` if the student has done nothing yet.
+    /// course. Falls back to the daily cards, and returns `None` if the student has done nothing yet. An unread lesson
+    /// comes before its topic's cards, and the cards are passed once each has been tried.
     pub fn resume_point(&self, progress: &Progress) -> Option<ResumePoint> {
         let path: Vec<Route> = course_path::steps().collect();
         let place = |entry: &Entry| Some((entry.at, path.iter().position(|route| is_about(entry, route))?));

@@ -2,6 +2,25 @@
 //!
 //! The crate's README has an example. [`Setup::from_steps`] parses the steps, takes the number of replicas from the
 //! cluster and the number of clients from the steps, and rejects steps that the simulator would skip.
+//!
+//! This prints the trace of a Raft cluster in which a server crashes:
+//!
+//! ```
+//! use faultline_model::maths::latency::Latency;
+//! use faultline_model::protocols::raft::Raft;
+//! use faultline_model::tick::Tick;
+//! use faultline_model::trace::Recording;
+//! use faultline_model::world::{Setup, run};
+//!
+//! let cluster = Raft::new(3);
+//! let mut setup = Setup::from_steps(&cluster, "0 write c0 x=1; 10 crash r0; 500 write c1 x=2")?;
+//! setup.seed = 7; // determines every random choice
+//! setup.network.latency = Latency::Uniform { min: Tick(1_000), max: Tick(10_000) }; // in microseconds
+//! let run = run(&cluster, &setup);
+//! println!("{}", run.trace.story()); // every message, election and response, with its time
+//! # assert!(run.trace.story().contains("r1 leads") || run.trace.story().contains("r2 leads"), "{}", run.trace.story());
+//! # Ok::<(), faultline_model::cluster::SetupError>(())
+//! ```
 
 use std::fmt;
 

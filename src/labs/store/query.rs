@@ -1,4 +1,4 @@
-//! The lab's configuration as a query string. `docs/labs.md` lists the keys.
+//! The lab's configuration as a query string. `docs/url-keys.md` lists the keys.
 
 use std::fmt::Display;
 use std::str::FromStr;

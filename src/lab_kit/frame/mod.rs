@@ -26,6 +26,7 @@ use yew::prelude::*;
 pub use self::bar::{Bar, Heading, close_menu, menu_keys};
 use self::layout::LabLayout;
 pub use self::main_controls::Controls;
+use self::panel::PlacedControls;
 pub use self::room::{Room, use_room};
 use self::share::fingerprint_notice;
 pub use self::stage::{CANVAS_ID, STAGE_ID, caption, caption_of, squared};
@@ -93,6 +94,9 @@ impl LabLayout {
         let mode_name = if page.inquiry.is_some() { "why" } else { self.mode_name() };
         let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
         let options = self.mode.shown().map(|shown| ViewOption::write_all(&shown.view));
+        let placed = PlacedControls::new(self, &page, shown);
+        // The style sheets cannot ask with `:has()`, which would search the picture after each of its changes.
+        let has_input = placed.has_controls || self.mode.awaits_answer();
         let view = html! {
             <div class={classes!("lab-view", page.class)} data-mode={mode_name}
                 data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
@@ -104,10 +108,11 @@ impl LabLayout {
                 <div ref={&self.banner_host}></div>
                 <div class="frame">
                     <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}
-                        onkeydown={self.room.on_escape()}>
+                        data-selecting={page.selection.is_some().then_some("")} data-goal={(mode_name == "goal").then_some("")}
+                        data-no-input={(!has_input).then_some("")} onkeydown={self.room.on_escape()}>
                         <Bar share_hosts={self.share_hosts.clone()}>{ bar::mode_switch(self) }</Bar>
                         { panel::tab_list(self, &page) }
-                        { panel::panel(self, &page, shown) }
+                        { panel::panel(self, &page, shown, placed) }
                         { stage::stage(self, &page, shown) }
                         { player::player(self, &page, shown) }
                         { for self.editor.as_ref().map(|_| html! { <div class="story-film" ref={&self.step_host}></div> }) }

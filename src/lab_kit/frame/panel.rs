@@ -27,13 +27,28 @@ fn tab_name(tab: Option<Tab>) -> &'static str {
     tab.map_or("Guide", Tab::name)
 }
 
-pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
+/// A lab's controls, divided between the guide and the Settings tab.
+pub(super) struct PlacedControls {
+    main: Vec<Html>,
+    others: Vec<Html>,
+    /// Whether the main controls are shown. A goal may bring its own.
+    pub has_controls: bool,
+}
+
+impl PlacedControls {
+    pub fn new(layout: &LabLayout, page: &PageSlots, shown: Shown) -> PlacedControls {
+        // Theory is drawn from the settings, so it has the main controls even where the guide has none.
+        let has_main = shown.controls || layout.is_open(Tab::Theory) && !layout.is_asking();
+        let [main, others] = page.controls.split(layout, has_main);
+        let has_controls = !main.is_empty() || layout.mode.is_challenges() && has_main;
+        PlacedControls { main, others, has_controls }
+    }
+}
+
+pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: PlacedControls) -> Html {
     let room = &layout.room;
     let controls = &page.controls;
-    // Theory is drawn from the settings, so it has the main controls even where the guide has none.
-    let has_main = shown.controls || layout.is_open(Tab::Theory) && !layout.is_asking();
-    let [main, others] = controls.split(layout, has_main);
-    let has_controls = !main.is_empty() || layout.mode.is_challenges() && has_main;
+    let PlacedControls { main, others, has_controls } = placed;
     // A similar run would give the answer to a story's question away.
     let is_frozen = layout.is_asking() && layout.mode.is_story();
     let has_strip = !room.has_strip() && layout.is_open(Tab::Run) && shown.picture;
@@ -41,7 +56,7 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html 
     let is_playing = page.playhead.as_ref().is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
     let status = RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false };
     html! {
-        <section class="beside" aria-label={page.aria_labels[1]}>
+        <section class={classes!("beside", tab_id(room.tab()))} aria-label={page.aria_labels[1]}>
             <button type="button" class="panel-handle" aria-label="Expand the panel" hidden={room.tab().is_none()}
                 aria-expanded={room.is_expanded(Expanded::Panel).to_string()} onclick={room.toggle(Expanded::Panel)}>
                 { icon(icon::UP) }

@@ -81,6 +81,7 @@ xflags::xflags! {
             /// labs        Input latency, frame rates and long-running jobs
             /// problems    Edits of the largest quorum and reliability problems
             /// store       The store with 18 nodes
+            /// why         The explanation of an anomaly, and the search for changes that prevent it
             /// model       Simulator throughput
             /// programs    The search for a run that breaks a student's program
             /// search      Counterexample search, compared with stateright

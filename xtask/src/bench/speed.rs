@@ -14,7 +14,9 @@ const PRESSES: [(&str, &str); 3] = [
 ];
 /// The targets for a press, in milliseconds: at full speed, and slowed.
 const PRESS_TARGETS: [f64; 2] = [16.0, 50.0];
-const FPS_TARGET: f64 = 50.0;
+/// The targets for nine live servers on a slowed CPU, and for a crowded scenario at full speed.
+const NINE_FPS_TARGET: f64 = 55.0;
+const BUSY_FPS_TARGET: f64 = 50.0;
 const SLOWED: &str = ", CPU slowed 4×";
 
 type Measurements = BTreeMap<String, f64>;
@@ -40,8 +42,8 @@ fn to_rows(measurements: &Measurements) -> Result<Vec<Row>> {
         rows.push(row(format!("{label}, to paint{SLOWED}"), case, "4x", PRESS_TARGETS[1], "ms"));
     }
     let n_flying = measurement(measurements, "busy-0-flying")?;
-    rows.push(row(format!("nine live servers{SLOWED}"), "nine", "4x", FPS_TARGET, "fps"));
-    rows.push(row(format!("{n_flying:.0} messages in flight"), "busy", "1x", FPS_TARGET, "fps"));
+    rows.push(row(format!("nine live servers{SLOWED}"), "nine", "4x", NINE_FPS_TARGET, "fps"));
+    rows.push(row(format!("{n_flying:.0} messages in flight"), "busy", "1x", BUSY_FPS_TARGET, "fps"));
     let [short, long] = ["short", "long"].map(|case| measurement(measurements, &format!("{case}-0-1x")));
     rows.push(Ok(Row {
         label: "crashing a server in a live run that is ten times as long, to paint".to_owned(),
@@ -74,7 +76,10 @@ mod tests {
             text += &format!("{case}-0-1x {value}\n{case}-0-4x 25\n{case}-0-cpu 7\n");
         }
         let rows = to_rows(&parse_measurements(&text)).unwrap();
-        assert_eq!(rows.iter().map(|row| row.ratio).collect::<Vec<_>>(), [0.5, 0.5, 1.0, 0.5, 2.0, 0.5, 0.5, 0.8, 1.5]);
+        assert_eq!(
+            rows.iter().map(|row| row.ratio).collect::<Vec<_>>(),
+            [0.5, 0.5, 1.0, 0.5, 2.0, 0.5, 25.0 / 55.0, 0.8, 1.5]
+        );
         assert_eq!(rows[0].value, "8 ms (CPU 7.0 ms); the other build 24 ms (CPU 22.0 ms)");
         assert_eq!((rows[7].label.as_str(), rows[7].value.as_str()), ("93 messages in flight", "40 fps (CPU 7.0 ms)"));
         assert!(to_rows(&BTreeMap::new()).is_err());

@@ -13,7 +13,7 @@
 
 /** @type {Screen[]} */
 export const SCREENS = [
-  { name: "desktop", width: 1280, height: 800, nColumns: 2 },
+  { name: "desktop", width: 1366, height: 650, nColumns: 2 },
   { name: "embed", width: 688, height: 600, nColumns: 3, isEmbedded: true },
   { name: "phone", width: 390, height: 664, nColumns: 5, isPhone: true },
 ];

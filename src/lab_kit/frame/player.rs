@@ -32,7 +32,7 @@ pub(super) fn player(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html
     let (name, onclick) = last_button(layout, page, shown).unzip();
     let playback = match name {
         Some(PAUSE | RESUME) => page.playhead.as_ref().map(Playhead::state_name),
-        Some(REPLAY) => Some("ended"),
+        Some(REPLAY) => Some(Playhead::ENDED_NAME),
         _ => None,
     };
     html! {

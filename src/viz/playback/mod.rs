@@ -164,6 +164,9 @@ impl Playhead {
         self.seek(stop.unwrap_or(from).max(from));
     }
 
+    /// The value of `data-playback` for a button that replays a run.
+    pub const ENDED_NAME: &str = "ended";
+
     /// Returns the value of `data-playback` for a button that pauses and resumes it. The announcer looks for that.
     pub fn state_name(&self) -> &'static str {
         if self.is_playing { "playing" } else { "paused" }

@@ -132,10 +132,13 @@ pub fn buttons(
     let button = |(index, hit): (usize, &HitTarget)| {
         let on_press = on_press.clone();
         // Memoised, because an action changes few of the buttons.
-        memo((hit.clone(), layout.clone(), (index == first, Some(index) == suggested)), move |(hit, layout, state)| {
+        let state = (index == first, Some(index) == suggested);
+        let view = memo((hit.clone(), layout.clone(), state, index), move |(hit, layout, state, index)| {
             let press = hit.press.clone();
-            button(hit, layout, *state, index, on_press.reform(move |_| press.clone()))
-        })
+            button(hit, layout, *state, *index, on_press.reform(move |_| press.clone()))
+        });
+        // Keyed, so that a new server's links do not take over the buttons that follow them.
+        html! { <key={format!("{:?}", hit.id)}>{ view }</> }
     };
     html! { <g class="hands" {onkeydown}>{ for all.iter().enumerate().map(button) }</g> }
 }

@@ -119,33 +119,35 @@ impl LiveLab for RaftConfig {
         let (label, off, on) = match key {
             "majority" => (
                 "majority",
-                "One server is now enough to win an election or commit an entry.",
-                "Elections and commits need a majority again.",
+                "one server is enough to win an election or commit an entry.",
+                "elections and commits need a majority again.",
             ),
             "newest" => (
                 "up to date",
-                "Servers now vote for a candidate even if its log is out of date.",
-                "Servers vote only for an up-to-date log again.",
+                "servers vote for a candidate even if its log is out of date.",
+                "servers vote only for an up-to-date log again.",
             ),
             "own" => (
                 "current term",
-                "A leader now commits any entry that a majority holds, even from an earlier term.",
-                "A leader commits only via entries of its own term again.",
+                "a leader commits any entry that a majority holds, even from an earlier term.",
+                "a leader commits only via entries of its own term again.",
             ),
             "first" => (
                 "commit first",
-                "The leader now acknowledges a write before it is committed.",
-                "The leader acknowledges only committed writes again.",
+                "the leader acknowledges a write before it is committed.",
+                "the leader acknowledges only committed writes again.",
             ),
             "match" => (
                 "check",
-                "Followers now append entries without the consistency check.",
-                "Followers check the preceding entry again.",
+                "followers append entries without the consistency check.",
+                "followers check the preceding entry again.",
             ),
-            "log" => ("log", "A crash now erases the server’s log.", "The log survives a crash again."),
-            _ => ("vote", "A crash now erases the server’s term and vote.", "The term and vote survive a crash again."),
+            "log" => ("log", "a crash erases the server’s log.", "the log survives a crash again."),
+            _ => ("vote", "a crash erases the server’s term and vote.", "the term and vote survive a crash again."),
         };
-        if value == "on" { (on.to_owned(), format!("+ {label}")) } else { (off.to_owned(), format!("− {label}")) }
+        let (effect, sign) = if value == "on" { (on, "+") } else { (off, "−") };
+        // The simulator keeps the old rules while a request is pending.
+        (format!("From the next request on, {effect}"), format!("{sign} {label}"))
     }
 
     fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {

@@ -107,7 +107,7 @@ pub fn describe_action_among(server_names: &[&'static str], action: &Action) -> 
     let single_link = |links| single_link(server_names, links);
     match action {
         Action::Crash(replica) => format!("{} has crashed.", server(replica)),
-        Action::Restart(replica) => format!("{} has restarted from the data on its disk.", server(replica)),
+        Action::Restart(replica) => format!("{} has restarted with whatever its disk still holds.", server(replica)),
         Action::Slow(replica, by) if *by > Tick::ZERO => format!("{} is now slow.", server(replica)),
         Action::Slow(replica, _) => format!("{} is back to normal speed.", server(replica)),
         Action::Skew(replica, 0) => format!("The clock of {} is correct again.", server(replica)),

@@ -1,5 +1,6 @@
 //! The caption of a live run: one sentence about the latest notable event.
 
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
 use super::actions::{DescribeChange, UserAction, UserActionKind, is_fault};
@@ -13,6 +14,8 @@ use crate::viz::wording::Narrate;
 const N_RECENT: usize = 8;
 /// Follows a problem that the settings on the screen may not explain.
 const EARLY: &str = " It began under the earlier settings.";
+/// Follows a crash that the settings on the screen did not govern.
+const TOO_SOON: &str = " The new setting did not apply yet, because an earlier request was still pending.";
 
 /// How a lab's caption is worded.
 #[derive(Clone, Copy)]
@@ -74,6 +77,9 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
         }
         Subject::Request(request) => describe_request(request),
         Subject::Narration(text) => text.to_owned(),
+        Subject::Action(action) if is_early_crash(instant, action) => {
+            action.describe(model, options.describe_change) + TOO_SOON
+        }
         Subject::Action(action) => action.describe(model, options.describe_change) + aftermath(instant, action),
         Subject::Nothing => options.hint.to_owned(),
     }
@@ -124,6 +130,16 @@ fn recent<'a>(instant: &Instant<'a>, after: Option<Tick>) -> impl Iterator<Item 
 fn narration<'a>(instant: &Instant<'a>, since: Tick) -> Option<&'a (Tick, String)> {
     let entry = instant.run.model.panels.first()?.narration.entry_at(instant.at);
     entry.filter(|(from, text)| *from >= since && !text.is_empty())
+}
+
+/// Returns whether `action` is a crash before the latest setting change took effect, which waits for pending requests.
+fn is_early_crash(instant: &Instant, action: &UserAction) -> bool {
+    let ClusterRun { model, actions, .. } = instant.run;
+    let change = actions.iter().rfind(|it| it.at < action.at && matches!(it.kind, UserActionKind::Set(..)));
+    matches!(action.kind, UserActionKind::Step(Action::Crash(_)))
+        && change.is_some_and(|change| {
+            model.panels.iter().all(|panel| panel.requests.has_pending_throughout(change.at, action.at))
+        })
 }
 
 /// Says how the requests have fared since a fault or a repair, once several in a row have succeeded.

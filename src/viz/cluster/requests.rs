@@ -55,6 +55,11 @@ impl Requests {
         requests
     }
 
+    /// Returns whether one request is pending for the whole time from `from` to `to`.
+    pub fn has_pending_throughout(&self, from: Tick, to: Tick) -> bool {
+        self.spans.iter().any(|request| request.invoked <= from && request.is_pending(to))
+    }
+
     /// Appends a request. Invocation times must not decrease.
     pub fn push(&mut self, request: RequestSpan) {
         self.n_clients = self.n_clients.max(request.client + 1);

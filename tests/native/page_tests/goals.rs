@@ -228,3 +228,10 @@ fn a_crash_says_if_a_switched_rule_did_not_apply_yet() {
     let restarted = caption("log", "251", "250+crash+r1;251+restart+r1");
     assert!(restarted.contains("whatever its disk still holds"), "{restarted}");
 }
+
+#[test]
+fn the_overdraft_goal_names_no_amount_that_a_control_changes() {
+    let run = "live=200ms&side=ap&lat=3ms&timeout=14ms&workload=bank&do=50+partition+r0+c0+|+r1+r2+c1&set=49ms+each=60";
+    let page = Page::at::<faultline::labs::cap::Spec>(&format!("challenge=overdraw-ap-bank&{run}"));
+    assert!(page.has_class("takeaway") && page.shows(&["goal"], "pay both") && !page.shows(&["goal"], "pay 80"));
+}

@@ -181,8 +181,8 @@ impl LiveLab for LeaderConfig {
     fn describe_change(_: &str, value: &str) -> (String, String) {
         let sentence = match value {
             "0" => "Replication is now asynchronous: the leader acknowledges each write at once.".to_owned(),
-            "1" => "From now on, a leader waits for one follower before it acknowledges a write.".to_owned(),
-            n => format!("From now on, a leader waits for {n} followers before it acknowledges a write."),
+            "1" => "From the next write on, a leader waits for one follower before it acknowledges a write.".to_owned(),
+            n => format!("From the next write on, a leader waits for {n} followers before it acknowledges a write."),
         };
         (sentence, format!("Sync = {value}"))
     }

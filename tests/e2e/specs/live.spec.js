@@ -191,6 +191,6 @@ test("the caption says when a setting has rewritten the past", async ({ page }) 
   await lab.sliderOf("followers").press("End");
   await expect(lab.live.region).toContainText("Replayed from the start.");
   await lab.sliderOf("acks").press("ArrowRight");
-  await expect(lab.live.region).toContainText("From now on");
+  await expect(lab.live.region).toContainText("From the next write on");
   await expect(lab.live.region).not.toContainText("Replayed from the start.");
 });

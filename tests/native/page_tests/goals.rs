@@ -235,3 +235,12 @@ fn the_overdraft_goal_names_no_amount_that_a_control_changes() {
     let page = Page::at::<faultline::labs::cap::Spec>(&format!("challenge=overdraw-ap-bank&{run}"));
     assert!(page.has_class("takeaway") && page.shows(&["goal"], "pay both") && !page.shows(&["goal"], "pay 80"));
 }
+
+#[test]
+fn a_safe_failover_after_a_lossy_one_claims_only_the_latest() {
+    let run = "live=500ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&set=164ms+acks=1\
+               &do=165+crash+r0;240+restart+r0;380+crash+r1";
+    let page = Page::at::<faultline::labs::single_leader::Spec>(&format!("challenge=safe-failover&{run}"));
+    assert!(page.sentences().any(|text| text.contains("1 lost write")));
+    assert!(page.shows(&["takeaway"], "The latest failover lost nothing"));
+}

@@ -1,6 +1,7 @@
 //! Caption of the self-healing lab: what is happening at the playhead, or how the incident ended, and why.
 
 use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident};
+use faultline_model::placement::ring::node_label;
 use faultline_model::tick::Tick;
 
 use super::control_loop::ControlLoop;
@@ -152,10 +153,12 @@ pub fn working(run: &Run) -> Option<String> {
     }
     let load = (busy * n).checked_div(n_left).filter(|_| incident == Incident::Silent)?;
     let spread = format!("{busy}\u{a0}% × {n} ÷ {}", pods(n_left));
+    // Another node may hold more pods, so name the one that fails.
+    let node = node_label(u16::from(settings.n_nodes) - 1);
     // Utilisation is a share of the CPU request, but a pod's load is a share of its limit.
     Some(match usize::from(settings.limit) {
-        0 | 1 => format!("With one node down: {spread} = {load}\u{a0}%"),
-        limit => format!("Node down: {spread} ÷ limit {limit} = {}\u{a0}%", load / limit),
+        0 | 1 => format!("With node {node} down: {spread} = {load}\u{a0}%"),
+        limit => format!("Node {node} down: {spread} ÷ limit {limit} = {}\u{a0}%", load / limit),
     })
 }
 
@@ -214,5 +217,10 @@ mod tests {
         let rows = results(&Run::of("pods=9&nodes=10"));
         assert!(rows.iter().all(|[.., formula]| formula.is_empty()), "{rows:?}");
         assert!(rows.iter().any(|[_, result, _]| result == "nobody had to: no pod was lost"), "{rows:?}");
+    }
+
+    #[test]
+    fn the_working_names_the_node_that_fails() {
+        assert!(working(&Run::of("pods=7&nodes=4&busy=80")).is_some_and(|text| text.starts_with("With node D down")));
     }
 }

@@ -328,6 +328,11 @@ pub fn goal_answered(max: &str, now: Option<u32>) -> ConditionText {
     ConditionText::now_state(format!("Requests stop failing within {max} s"), after(now))
 }
 
+pub fn goal_survivor_load(max: &str, now: Option<u32>) -> ConditionText {
+    let wanted = format!("Losing the fullest node loads the other pods to at most {max} %");
+    ConditionText::now_state(wanted, now.map_or("no pod is left".to_owned(), |load| format!("{load} %")))
+}
+
 pub fn goal_incident(required: Incident) -> String {
     match required {
         Incident::Silent => "The node that fails holds at least one pod".to_owned(),

@@ -244,3 +244,12 @@ fn a_safe_failover_after_a_lossy_one_claims_only_the_latest() {
     assert!(page.sentences().any(|text| text.contains("1 lost write")));
     assert!(page.shows(&["takeaway"], "The latest failover lost nothing"));
 }
+
+#[test]
+fn the_headroom_must_cover_the_fullest_node() {
+    let is_reached = |(nodes, pods): (u8, u8)| {
+        let query = format!("challenge=healing-nobody-feels-the-five-minutes&busy=80&nodes={nodes}&pods={pods}&run=8");
+        Page::at::<faultline::labs::healing::Spec>(&query).has_class("takeaway")
+    };
+    assert_eq!([(4, 7), (5, 9), (1, 9), (5, 10), (6, 11)].map(is_reached), [false, false, false, true, true]);
+}

@@ -1,6 +1,6 @@
 //! Challenge conditions of the two-phase commit lab: atomicity, blocking and where the decision is stored.
 
-use faultline_model::two_phase_commit::{CommitRun, DecisionStore, Plan, table};
+use faultline_model::two_phase_commit::{CommitRun, DecisionStore, InDoubtPolicy, Plan, table};
 
 use super::settings::{CRASH_POINTS, CommitConfig};
 use super::strings;
@@ -27,6 +27,10 @@ pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condi
             let crash = parse_choice(value, CRASH_POINTS).ok()?;
             (strings::crash_point(crash), config.crash() == crash)
         }
+        "no_guessing" => (
+            strings::GOAL_NO_GUESSING.to_owned(),
+            matches!(config.plan.silence, InDoubtPolicy::Wait | InDoubtPolicy::Ask),
+        ),
         "alone" => (strings::GOAL_ALONE.to_owned(), config.plan.keeper == DecisionStore::Coordinator),
         _ => return None,
     };

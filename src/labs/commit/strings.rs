@@ -181,6 +181,7 @@ pub fn in_doubt_closed_forms(config: &CommitConfig) -> [String; 2] {
 }
 
 pub const GOAL_ALONE: &str = "The coordinator has no replicas";
+pub const GOAL_NO_GUESSING: &str = "No bank is set to guess the outcome on a timeout";
 pub const GOAL_ATOMIC: &str = "Both banks commit or neither does, at every crash point and however B votes";
 pub const GOAL_NOT_ATOMIC: &str = "At some crash point, one bank commits and the other aborts";
 pub const GOAL_NOT_ATOMIC_HERE: &str = "The coordinator crashes at that point";
@@ -188,7 +189,7 @@ pub const GOAL_NOT_ATOMIC_HERE: &str = "The coordinator crashes at that point";
 /// Describes the challenge condition that limits the number of blocking runs.
 pub fn goal_waiting(n: usize) -> String {
     match n {
-        0 => "No bank waits at any crash point, whichever way B votes".to_owned(),
-        n => format!("A bank waits at no more than {n} crash points, whichever way B votes"),
+        0 => "No bank is blocked until the coordinator returns, at any crash point and however B votes".to_owned(),
+        n => format!("A bank is blocked at no more than {n} crash points, however B votes"),
     }
 }

@@ -253,3 +253,12 @@ fn the_headroom_must_cover_the_fullest_node() {
     };
     assert_eq!([(4, 7), (5, 9), (1, 9), (5, 10), (6, 11)].map(is_reached), [false, false, false, true, true]);
 }
+
+#[test]
+fn a_bank_that_is_set_to_guess_misses_the_non_blocking_goal() {
+    let is_reached = |policy| {
+        let query = format!("challenge=nobody-waits&keeper=majority&silence={policy}");
+        Page::at::<faultline::labs::commit::Spec>(&query).has_class("takeaway")
+    };
+    assert_eq!(["wait", "ask", "abort", "commit"].map(is_reached), [true, true, false, false]);
+}

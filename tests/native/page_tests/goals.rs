@@ -262,3 +262,10 @@ fn a_bank_that_is_set_to_guess_misses_the_non_blocking_goal() {
     };
     assert_eq!(["wait", "ask", "abort", "commit"].map(is_reached), [true, true, false, false]);
 }
+
+#[test]
+fn a_range_of_short_outages_starts_a_storm() {
+    let start = open::<faultline::labs::storm::Spec>("challenge=storm-shortest-outage");
+    let is_reached = |length| Page::new(&set(&start, "for", length)).has_class("takeaway");
+    assert_eq!(["1s", "2s", "3s", "4s", "5s", "6s"].map(is_reached), [true, true, true, true, true, false]);
+}

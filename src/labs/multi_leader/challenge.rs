@@ -6,10 +6,11 @@ use faultline_model::protocols::multi_leader::Conflicts;
 use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::guide::challenges::{Condition, ConditionText};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
+use crate::ui::format::pluralise;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown.
 pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<Condition> {
@@ -28,7 +29,15 @@ pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeade
     let (label, actual) = count(subject, config, run)?;
     let is_met = value.parse().is_ok_and(|value: usize| if is_max { actual <= value } else { actual >= value });
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
-    Some(Condition::new(labels::goal(label, relation, value, &actual.to_string()), is_met))
+    let text = match (name, value) {
+        ("conflicts_min", "1") => strings::GOAL_ANY_CONFLICT.into(),
+        ("lost_min", "1") => strings::GOAL_ANY_LOST.into(),
+        ("newer_lost_min", "1") => strings::GOAL_ANY_NEWER_LOST.into(),
+        ("lost_max", "0") => ConditionText::this_run(strings::GOAL_NONE_LOST.to_owned(), format!("{actual} lost")),
+        ("values_max", "1") => ConditionText::this_run(strings::GOAL_ONE_VALUE.to_owned(), pluralise(actual, "value")),
+        _ => labels::goal(label, relation, value, &actual.to_string()),
+    };
+    Some(Condition::new(text, is_met))
 }
 
 /// Returns the label and the value of the quantity that `subject` names.
@@ -162,5 +171,18 @@ mod tests {
         assert_eq!(condition("luck_min", "1", &config, &run), None);
         assert_eq!(condition("luck", "1", &config, &run), None);
         check("", &[("steps_max", "many", false)]);
+    }
+
+    #[test]
+    fn the_conditions_of_the_cart_goals_are_sentences() {
+        let text = |query, name, value| {
+            let (config, run) = run_query(query);
+            condition(name, value, &config, &run).expect("a known condition").text.to_string()
+        };
+        assert_eq!(text("", "lost_max", "0"), "No write is discarded (this run: 1 lost)");
+        assert_eq!(
+            text("conflicts=siblings", "values_max", "1"),
+            "One value remains, with no siblings (this run: 2 values)"
+        );
     }
 }

@@ -72,6 +72,11 @@ pub const AFTER_B: &str = "after B";
 pub const CONCURRENT_B: &str = "concurrent";
 
 pub const GOAL_CONVERGED: &str = "The replicas have converged at the end";
+pub const GOAL_ANY_CONFLICT: &str = "Two writes conflict";
+pub const GOAL_ANY_LOST: &str = "Last write wins discards a write";
+pub const GOAL_ANY_NEWER_LOST: &str = "An older write wins against a newer one";
+pub const GOAL_NONE_LOST: &str = "No write is discarded";
+pub const GOAL_ONE_VALUE: &str = "One value remains, with no siblings";
 pub const GOAL_CONFLICTS: &str = "Conflicts";
 pub const GOAL_NEWER_LOST: &str = "Writes lost to an older write";
 pub const GOAL_REFUSED: &str = "Failed requests";

@@ -111,6 +111,9 @@ fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &Strateg
             return format!("only {n_shards} of the {n_nodes} servers have a shard, and chance loads those unevenly");
         }
         Strategy::RangeFixed | Strategy::RangeAdapted => "the busiest keys are adjacent and fall into its range",
+        Strategy::Compound if measure == Measure::Data && run.placed.kind == Some(DataKind::Posts) => {
+            "the key’s prefix is the user, so each user’s posts share a shard, and a few users post far more than the rest"
+        }
         Strategy::Compound => "all keys with the same prefix stay on one shard",
         Strategy::Hash | Strategy::Random if shard_share >= HOT => "it holds more than its share of the shards",
         Strategy::Hash | Strategy::Random => "too few keys carry the load for chance to even it out",
@@ -140,6 +143,7 @@ mod tests {
             ("data=sensors&access=uniform&show=hash&nodes=64", Measure::Writes, "cannot share 48 shards"),
             ("data=users&access=celebrity&hot=1", Measure::Writes, "the busiest server gets 1.24"),
             ("access=celebrity&show=compound&nodes=64", Measure::Writes, "the same prefix"),
+            ("access=uniform&shards=12&show=compound", Measure::Data, "a few users post far more"),
             ("data=sensors&access=celebrity", Measure::Reads, "the celebrity has many keys"),
             ("access=uniform&nodes=64", Measure::Writes, "48 of the 64 servers"),
             ("data=users&access=uniform&nodes=2&weights=8&shards=2", Measure::Data, "its share of the shards"),

@@ -153,11 +153,9 @@ impl Brief<'_> {
     }
 
     fn advice(&self) -> Html {
-        let text = match self.par {
-            Some(_) if self.claims_impossible() => "No, it can be done.".to_owned(),
-            _ if self.help == Help::None => "Use as few nodes as you can.".to_owned(),
-            _ => self.goal.hint.clone(),
-        };
+        let is_wrong = self.par.is_some() && self.claims_impossible();
+        let verdict = is_wrong.then(|| verdict_line(Some(false), "No, it can be done.".to_owned()));
+        let text = if self.help == Help::None { "Use as few nodes as you can." } else { &self.goal.hint };
         let help = match self.help {
             Help::None => Some(self.layout.move_button("plain", HINT, Move::Hint)),
             // An embed's locks would bend the solution.
@@ -165,7 +163,12 @@ impl Brief<'_> {
                 self.layout.access.can_replace_scene.then(|| self.layout.move_button("plain", SHOW, Move::ShowSolution))
             }
         };
-        html! { <p class="advice">{ with_terms(&text) }{ " " }{ for help }</p> }
+        html! {
+            <>
+                <div>{ for verdict }</div>
+                <p class="advice">{ with_terms(text) }{ " " }{ for help }</p>
+            </>
+        }
     }
 
     fn answers(&self) -> Vec<Html> {

@@ -37,3 +37,10 @@ fn only_the_conflicting_requirements_win_the_impossible_brief() {
     assert_eq!(answers.map(|answer| wins("concert-tickets", answer)), [false, false, true, false, false]);
     assert_eq!(answers.map(|answer| wins("shopping-cart", answer)), [false; 5]);
 }
+
+#[test]
+fn calling_a_possible_brief_impossible_is_marked_as_wrong() {
+    let start = open::<Spec>("challenge=price-list");
+    assert!(!Page::new(&start).has_class("wrong"));
+    assert!(Page::new(&set(&start, "test", "impossible")).shows(&["wrong"], "No, it can be done."));
+}

@@ -2,7 +2,7 @@
 
 use faultline_model::error_codes::{CODES, CheckOutcome, Code};
 
-use super::run::{CodeResult, undetected_error};
+use super::run::{CodeResult, bit_flipped_by_ecc, decode, undetected_error};
 use super::settings::FlipsConfig;
 use super::strings::{arriving, bits, message};
 
@@ -74,6 +74,11 @@ fn cause_of_miss(code: Code, config: &FlipsConfig) -> &'static str {
         }
         Code::Sum => "The changes cancel out, so the checksum stays the same.",
         Code::Crc => "The damaged message happens to have the same CRC.",
+        Code::Hamming
+            if decode(config, code).0 == CheckOutcome::Misrepaired && bit_flipped_by_ecc(config).is_none() =>
+        {
+            "ECC memory wrongly “repairs” one of its check bits, so no message bit is ringed."
+        }
         Code::Hamming => "ECC memory is only reliable for up to 2 flipped bits.",
         Code::ReedSolomon => {
             "Reed–Solomon has only 4 check characters: each wrong character needs 2, and each erasure 1."
@@ -96,6 +101,7 @@ mod tests {
             ("flips=47-55", "2 codes accept a corrupt message. The changes cancel out"),
             ("flips=0-8", "changes by a multiple of 256"),
             ("flips=44-52-55", "ECC memory is only reliable"),
+            ("flips=7-15-23", "one of its check bits"),
             ("lost=4", "knows where the gap is: an erasure. Reed–Solomon restores what is missing"),
             ("lost=5", "more damage than Reed–Solomon’s four check characters"),
             ("length=2975", "Hamming distance of 4"),

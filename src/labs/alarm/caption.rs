@@ -41,7 +41,12 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
         };
     }
     let burn = explain_burn(settings, outcome, detection.map_or(at, |after| from + after));
+    let n_failed_min = u64::from(settings.n_failed_min);
+    let is_below_minimum = n_failed_min > 1 && outcome.counts.within(at, RULES[1].long)[0] < n_failed_min;
     match detection.map(|after| (short_duration(after), n_failed_in_window(outcome, from + after))) {
+        Some((after, n_failed)) if n_failed >= N_FAILURES_FEW && n_failed == n_failed_min => {
+            format!("{burn}, but an alert waits for {n_failed_min} failed requests, so Ana is paged after {after}.")
+        }
         Some((after, n_failed)) if n_failed < N_FAILURES_FEW => {
             let failures = match n_failed {
                 1 => "a single failed request pages".to_owned(),
@@ -56,6 +61,9 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
         }
         Some((after, _)) if is_constant(settings) => format!("{burn}, so Ana is paged after {after}."),
         Some((after, _)) => format!("{burn}. Ana is paged when it gets that high, after {after}."),
+        None if at < settings.end && is_below_minimum => {
+            format!("{burn}. No paging rule has fired yet: an alert waits for {n_failed_min} failed requests.")
+        }
         None if at < settings.end => format!("{burn}. No paging rule has fired yet."),
         None if outcome.counts.n_failed(at) == 0 => {
             "With so little traffic, no request has met an error so far, so Ana sleeps on.".to_owned()
@@ -162,6 +170,8 @@ mod tests {
         for (query, expected) in [
             ("at=5m", "Ana has not been paged"),
             ("errors=10m 1%25&load=10&run=1d", "a single failed request pages Ana: here after"),
+            ("errors=0s 0.05%25; 20d 100%25&load=10&least=10&run=30d", "waits for 10 failed requests, so Ana is paged"),
+            ("load=10&least=10&at=20m", "yet: an alert waits for 10 failed requests"),
             ("errors=10m 0.1%25", "has spent the whole error budget"),
             ("at=620s", "has fired yet"),
             ("", "of 1,000, so Ana is paged after 52 s"),

@@ -270,6 +270,17 @@ mod tests {
     }
 
     #[test]
+    fn a_deposed_leader_does_not_blame_a_follower_that_replied() {
+        let model = simulate("set=164ms acks=1&do=165 crash r0;250 restart r0", Tick(400_000));
+        let sentences: Vec<String> =
+            (0..model.results.len()).map(|index| model.explain_at(index, Tick::HOUR)).collect();
+        assert!(
+            sentences.iter().any(|sentence| sentence.contains("B could not commit the 9 in time")),
+            "{sentences:#?}"
+        );
+    }
+
+    #[test]
     fn a_partitioned_leader_is_called_stale_and_keeps_its_last_value_in_view() {
         let until = Tick(400_000);
         let model = simulate("do=45 partition r0 | r1 r2", until);

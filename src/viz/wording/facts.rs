@@ -271,6 +271,10 @@ impl Wording<'_> {
             (Needs::InSync(min), _) => {
                 format!("{few} {replied}, but {server} waits for every in-sync replica, with a minimum of {min}")
             }
+            // A follower's reply may have told the leader that it was deposed.
+            (Needs::Followers(n), _) if followers(replies).count_ones() >= n.into() => {
+                format!("{server} could not commit the {} in time", self.written(op))
+            }
             (Needs::Followers(n), _) => {
                 let few = match followers(replies) {
                     0 => "none".to_owned(),

@@ -37,9 +37,15 @@ fn LazyPlayer(LazyPlayerProps { gallery }: &LazyPlayerProps) -> Html {
 
 /// Names the recording whose steps the picture simulates, if there is one.
 pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
-    let mut exhibits = EXHIBITS.iter().filter(|exhibit| exhibit.scenario.lab == C::LAB && page.live().is_none());
-    let exhibit = exhibits.find(|it| scene::is_same(page.config(), &scene::parse(&it.scenario.full_query())))?;
-    let text = format!("This run simulates the steps of the recording “{}”.", exhibit.title);
+    if page.live().is_some() {
+        return None;
+    }
+    let recorded = page.playhead.cached("recorded scenes".to_owned(), || {
+        let exhibits = EXHIBITS.iter().filter(|exhibit| exhibit.scenario.lab == C::LAB);
+        exhibits.map(|it| (it.title, scene::parse::<C>(&it.scenario.full_query()))).collect::<Vec<_>>()
+    });
+    let (title, _) = recorded.iter().find(|(_, scene)| scene::is_same(page.config(), scene))?;
+    let text = format!("This run simulates the steps of the recording “{title}”.");
     (!page.layout.is_asking()).then(|| html! { <p class="real-offer">{ dynamic_text(text) }</p> })
 }
 

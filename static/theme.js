@@ -32,4 +32,6 @@
   // If this small file was slow to arrive, the fonts would delay the app. boot.js loads them afterwards.
   // On a 404 page, this file can arrive after the app has started.
   if (!root.app && performance.getEntriesByName(document.currentScript.src)[0]?.duration > 120) root.fonts = "deferred";
+  // Otherwise they would be requested only after a first layout with the system's fonts.
+  else for (const font of document.fonts) if (font.style === "normal") font.load().catch(() => {});
 }

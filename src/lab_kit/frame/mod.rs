@@ -96,7 +96,8 @@ impl LabLayout {
         let options = self.mode.shown().map(|shown| ViewOption::write_all(&shown.view));
         let placed = PlacedControls::new(self, &page, shown);
         // The style sheets cannot ask with `:has()`, which would search the picture after each of its changes.
-        let has_input = placed.has_controls || self.mode.awaits_answer();
+        let has_choices = self.mode.exercise().is_some_and(|(exercise, _)| !exercise.choices().is_empty());
+        let has_input = placed.has_controls || has_choices && self.mode.awaits_answer();
         let view = html! {
             <div class={classes!("lab-view", page.class)} data-mode={mode_name}
                 data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}

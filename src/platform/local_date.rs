@@ -47,6 +47,13 @@ impl LocalTime {
         LocalTime { at: self.at.saturating_add(DAY_START_MS as u64), ..self }.day()
     }
 
+    /// Formats the date and the time of day, as in `2027-02-01 09:05`.
+    pub fn date_and_time(self) -> String {
+        let local_ms = self.at.min(TIMESTAMP_MAX) as i64 + i64::from(self.utc_offset_min) * MINUTE_MS;
+        let minutes = local_ms.rem_euclid(DAY_MS) / MINUTE_MS;
+        format!("{} {:02}:{:02}", self.calendar_day(), minutes / 60, minutes % 60)
+    }
+
     /// Returns the time 24 hours later.
     #[must_use]
     pub fn tomorrow(self) -> LocalTime {
@@ -132,6 +139,11 @@ mod tests {
             let date = LocalTime { at, utc_offset_min }.day().date();
             assert_eq!(date, Date { year: 2026, month: 11, day }, "{name}");
         }
+    }
+
+    #[test]
+    fn a_time_after_midnight_has_its_calendar_date() {
+        assert_eq!(LocalTime { at: at(23, 5), utc_offset_min: 120 }.date_and_time(), "2026-11-22 01:05");
     }
 
     #[test]

@@ -13,6 +13,7 @@
 //! - [`export`]: cards in the formats of Anki and LMSs
 
 pub mod backup;
+pub mod class_results;
 pub mod cross_reference;
 pub mod decks;
 pub mod exam;

@@ -152,6 +152,17 @@ impl Question {
         }
     }
 
+    /// Returns a response in words, or `None` if it does not fit.
+    pub fn said(&self, response: &Response) -> Option<String> {
+        if !self.accepts(response) {
+            return None;
+        }
+        match response.text() {
+            Some(typed) => Some(typed.to_owned()),
+            None => Some(self.grade(Some(response)).given?.plain()),
+        }
+    }
+
     /// Grades a response. A missing or invalid one is wrong.
     pub fn grade(&self, response: Option<&Response>) -> Grade {
         match (&self.kind, response.filter(|response| self.accepts(response))) {
@@ -206,13 +217,53 @@ impl Question {
     }
 }
 
+/// Returns the response to a card that has these words, however they are spaced.
+pub fn response_for(card: &Card, said: &str) -> Option<Response> {
+    match &card.kind {
+        CardKind::Choice | CardKind::Predict(_) => {
+            let wrong = card.distractors.iter().map(|distractor| &distractor.text);
+            let mut choices = std::iter::once(&card.answer).chain(wrong);
+            choices.position(|choice| has_same_words(&plain(choice), said)).map(Response::Choice)
+        }
+        CardKind::Order(steps) => order_for(steps, said).map(Response::Order),
+        CardKind::Numeric(_) => Response::from_input(said),
+        CardKind::Recall => None,
+    }
+}
+
+/// Returns whether two texts differ only in their white space.
+pub fn has_same_words(one: &str, other: &str) -> bool {
+    one.split_whitespace().eq(other.split_whitespace())
+}
+
+/// Returns the order in which a text lists all of `steps`.
+fn order_for(steps: &[Vec<Inline>], said: &str) -> Option<Vec<usize>> {
+    let terminated = |text: &str| text.split_whitespace().collect::<String>() + STEP_SEPARATOR.trim();
+    let steps: Vec<String> = steps.iter().map(|step| terminated(&plain(step))).collect();
+    let said = terminated(said);
+
+    let mut rest = said.as_str();
+    let mut order = Vec::new();
+    while order.len() < steps.len() {
+        // A step may itself have a semicolon, after words that are another whole step.
+        let next = (0..steps.len()).filter(|at| !order.contains(at) && rest.starts_with(&steps[*at]));
+        let next = next.max_by_key(|at| steps[*at].len())?;
+        rest = &rest[steps[next].len()..];
+        order.push(next);
+    }
+    rest.is_empty().then_some(order)
+}
+
+/// Stands between the steps of an order in plain text.
+const STEP_SEPARATOR: &str = "; ";
+
 impl AnswerText {
     /// Returns the answer as plain text.
     pub fn plain(&self) -> String {
         match self {
             AnswerText::Text(text) => plain(text),
             AnswerText::Plain(text) => text.clone(),
-            AnswerText::Steps(steps) => steps.iter().map(|step| plain(step)).collect::<Vec<_>>().join("; "),
+            AnswerText::Steps(steps) => steps.iter().map(|step| plain(step)).collect::<Vec<_>>().join(STEP_SEPARATOR),
         }
     }
 }
@@ -322,6 +373,11 @@ mod tests {
             assert!(
                 question.accepts(&response) && question.grade(Some(&response)).is_right == is_right,
                 "{id}: {response}"
+            );
+            assert_eq!(
+                response_for(question.card, &question.said(&response).unwrap()).as_ref(),
+                Some(&response),
+                "{id}"
             );
             assert_eq!(Response::parse(&response.to_string()), Some(response));
         };

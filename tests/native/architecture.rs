@@ -41,6 +41,7 @@ const LAYERS: &[&str] = &[
     "study::exam",
     "study::programs",
     "study::own",
+    "study::class_results",
     "study::backup",
     "study::export",
     "ui",

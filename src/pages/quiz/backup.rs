@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::platform::file_import::{self, ImportBlocked};
 use crate::study::backup::{self, Restored};
 use crate::study::decks::DecksHandle;
+use crate::study::exam::{ImportOutcome, Imported};
 use crate::study::progress::activity::is_in_backup;
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{BACKUP_FILE_NAME, ProgressHandle};
@@ -69,7 +70,7 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
             <p>
                 { "Your progress is kept in this browser and nowhere else. \
                    The backup is one file with your answers, study settings, progress in labs and lessons, own decks, stories, courses, \
-                   programs and latest exam. Importing it adds to your work and replaces none of it." }
+                   programs, exams and homework. Importing it adds to your work. If you have answered a question on both devices, the later answer counts." }
             </p>
             <div class="transfer">
                 <button type="button" onclick={export}>{ "Export" }</button>
@@ -80,7 +81,7 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
                 { confirming_button(["Delete all progress", "Yes, delete all progress"], *is_confirming, delete_all) }
                 <button type="button" onclick={cancel} hidden={!*is_confirming}>{ "Cancel" }</button>
             </div>
-            { hint("Deleting all progress also resets “How to study”. It keeps your decks, stories, courses, programs and latest exam.") }
+            { hint("Deleting all progress also resets “How to study”. It keeps your decks, stories, courses, programs, exams and homework.") }
             <p class="message" data-announce="">{ &*message }</p>
         </section>
     }
@@ -98,29 +99,51 @@ fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text
     match handle.import(&progress) {
         Ok(imported) => {
             let more = if is_in_backup(&progress) { " Your progress in labs and lessons is restored." } else { "" };
+            let restored = backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added));
             let added = pluralise(imported.n_added, "answer");
-            let work = work_sentences(&backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added)));
+            let exams: String = restored.attempts.iter().map(exam_sentence).collect();
+            let work = work_sentences(&restored);
             let known = match imported.n_known {
                 0 => String::new(),
                 1 => "; 1 was there already".to_owned(),
                 n => format!("; {n} were there already"),
             };
-            format!("{added} added from {name}{known}.{more}{work}")
+
+            // A backup with only homework would otherwise start with "0 answers added".
+            if imported.n_added + imported.n_known == 0 && !exams.is_empty() {
+                return format!("{name} is imported.{exams}{more}{work}");
+            }
+            format!("{added} added from {name}{known}.{more}{work}{exams}")
         }
         Err(error) => format!("{name} was not imported: {error}. Your progress is unchanged."),
     }
 }
 
+/// Describes what happened to an attempt at an exam, after a space.
+fn exam_sentence(Imported { title, outcome, n_answers }: &Imported) -> String {
+    let exam = if title.is_empty() { "An exam".to_owned() } else { format!("“{title}”") };
+    let answers = pluralise(*n_answers, "answer");
+    match outcome {
+        ImportOutcome::Added => format!(" {exam} has been added, with {answers}."),
+        ImportOutcome::AddedBeside => format!(
+            " {exam} was begun on both devices, so it now has another attempt, with {answers}. Its page lists both."
+        ),
+        ImportOutcome::Merged => format!(" {exam} has gained {answers}."),
+        ImportOutcome::MergedIntoResult => {
+            format!(" {exam} has gained {answers}. If you have sent its report already, send the new one.")
+        }
+    }
+}
+
 /// Describes what happened to a backup's work. Each sentence starts with a space.
 fn work_sentences(restored: &Restored) -> String {
-    let Restored { n_decks, n_programs, n_exams, n_stories, n_courses, .. } = *restored;
-    let counts = [(n_decks, "deck"), (n_programs, "program"), (n_exams, "exam"), (n_courses, "course")];
+    let Restored { n_decks, n_programs, n_stories, n_courses, .. } = *restored;
+    let counts = [(n_decks, "deck"), (n_programs, "program"), (n_courses, "course")];
     let mut added: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| pluralise(*n, noun)).collect();
     added.extend((n_stories > 0).then(|| format!("{n_stories} {}", if n_stories == 1 { "story" } else { "stories" })));
     let added = if added.is_empty() { String::new() } else { format!(" {} added.", join_words(&added, "and")) };
     let notes = [
         (n_decks + n_programs + n_stories + n_courses > 0, " Nothing that was here has been replaced."),
-        (restored.is_exam_skipped, " The file’s exam was skipped, because this browser has another."),
         (
             restored.has_unreadable,
             " Some decks, programs, stories or exam answers could not be read. If the file is complete and unchanged, it is \

@@ -8,6 +8,7 @@ pub mod due;
 pub mod exam;
 mod plan;
 pub mod practice;
+mod saved_exams;
 mod settings;
 pub mod study_settings;
 mod today;
@@ -41,7 +42,7 @@ lazy_view! { static TODAY: TodayProps = quiz_today::load_quiz_today(today::rende
 #[component]
 pub fn QuizPage() -> Html {
     let is_at_settings = use_site().location.query == SETTINGS_QUERY;
-    // A backup may bring decks and an exam, which the overview reads when it mounts.
+    // A backup may bring decks and exams, which the overview reads when it mounts.
     let n_imports = use_state(|| 0_u32);
     let overview = html! { <Overview key={*n_imports} /> };
     let on_import = Callback::from(move |()| n_imports.set(*n_imports + 1));

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::cards::DailySet;
 use super::due::StudyScope;
-use super::ways::latest_attempt;
+use super::saved_exams::stored_attempts;
 use crate::content::{self, TextBundle, Topic};
 use crate::lab_kit::problem::entry;
 use crate::platform::browser;
@@ -12,7 +12,7 @@ use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;
-use crate::study::exam::{Attempt, ExamConfig};
+use crate::study::exam::{Attempts, ExamConfig};
 use crate::study::problem::ProblemKind;
 use crate::study::problem::results::{Drill, missed, next_kind};
 use crate::study::progress::activity::{Activity, use_activity};
@@ -57,10 +57,10 @@ pub fn render(props: &TodayProps) -> Html {
 fn Today(TodayProps { scope, now, exam }: &TodayProps) -> Html {
     let (progress, activity) = (use_progress().progress, use_activity());
     let seed = *use_state(|| browser::new_seed().unwrap_or_default());
-    let latest = use_state(latest_attempt);
+    let attempts = use_state(stored_attempts);
     let mut tasks = vec![Task::Cards { n: scope.plan(&progress, *now).queue.len() }];
     tasks.extend(problem_tasks(&activity, &scope.active, *now));
-    let mock = mock_task(latest.as_ref(), *exam, *now);
+    let mock = mock_task(&attempts, *exam, *now);
     let mut later = Vec::new();
     match mock {
         Task::MockExam { days_left: 1.. } => later.push(mock),
@@ -93,9 +93,9 @@ fn problem_tasks(activity: &Activity, topics: &[&'static Topic], now: LocalTime)
     tasks
 }
 
-fn mock_task(latest: Option<&Attempt>, exam: Day, now: LocalTime) -> Task {
+fn mock_task(attempts: &Attempts, exam: Day, now: LocalTime) -> Task {
     let days_left = exam.since(now.day()).saturating_sub(1);
-    let has_sat_today = latest.and_then(|attempt| attempt.submitted_at).is_some_and(|at| is_today(at, now));
+    let has_sat_today = attempts.iter().filter_map(|attempt| attempt.submitted_at).any(|at| is_today(at, now));
     if days_left == 0 && has_sat_today { Task::MockExamDone } else { Task::MockExam { days_left } }
 }
 
@@ -176,9 +176,9 @@ mod tests {
     #[test]
     fn the_mock_exam_is_on_the_day_before_the_real_one() {
         let text = format!("faultline-exam,1\nexam,f,seed=7\nclock,1,0,0\nhanded,{}\n", NOW.at);
-        let (attempt, in_days) = (Attempt::parse(&text), |days| NOW.day().plus(days));
-        assert_eq!(mock_task(attempt.as_ref(), in_days(7), NOW), Task::MockExam { days_left: 6 });
-        assert_eq!(mock_task(None, in_days(1), NOW), Task::MockExam { days_left: 0 });
-        assert_eq!(mock_task(attempt.as_ref(), in_days(1), NOW), Task::MockExamDone);
+        let (attempts, in_days) = (Attempts::parse(&text).unwrap().0, |days| NOW.day().plus(days));
+        assert_eq!(mock_task(&attempts, in_days(7), NOW), Task::MockExam { days_left: 6 });
+        assert_eq!(mock_task(&Attempts::default(), in_days(1), NOW), Task::MockExam { days_left: 0 });
+        assert_eq!(mock_task(&attempts, in_days(1), NOW), Task::MockExamDone);
     }
 }

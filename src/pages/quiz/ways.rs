@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::cards::{DailySet, cards_location};
 use super::due::StudyScope;
 use super::exam::size_fields;
+use super::saved_exams::{SavedExam, saved_exams};
 use super::today::drill_location;
 use crate::content::{self, Lab, Topic};
 use crate::lab_kit::problem;
@@ -12,11 +13,10 @@ use crate::pages::common::sketches::{self, Sketch};
 use crate::platform::browser;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::study::exam::{Attempt, AttemptTab, ExamConfig};
+use crate::study::exam::ExamConfig;
 use crate::study::problem::results::{Drill, missed};
 use crate::study::problem::{ProblemKind, any_number};
 use crate::study::progress::activity::{Activity, use_activity};
-use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{Mastery, Progress, use_progress};
 use crate::study::round::ROUND_LENGTH;
 use crate::study::scheduler::{DailyPlan, LocalTime};
@@ -96,7 +96,7 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let (progress, activity) = (use_progress().progress, use_activity());
     let (chosen_cards, chosen_problems, chosen_exam) =
         (use_state(String::new), use_state(String::new), use_state(String::new));
-    let latest = use_state(latest_exam);
+    let saved = use_state(saved_exams);
     let custom = use_mut_ref(ExamConfig::default);
     let rerender = use_force_update();
     let seed = *use_state(|| browser::IS_BROWSER.then(browser::new_seed).flatten());
@@ -125,7 +125,7 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let (card_offer, card_menu) = menu("Which cards", &cards, &chosen_cards);
     let problems = problem_offers(scope, &activity, seed);
     let (problem_offer, problem_menu) = menu("Which problems", &problems, &chosen_problems);
-    let exams = exam_offers(scope, seed, (*latest).clone(), &custom.borrow());
+    let exams = exam_offers(scope, seed, &saved, &custom.borrow());
     let (exam_offer, exam_menu) = menu("Which exam", &exams, &chosen_exam);
     let edited = custom.clone();
     let on_edit = move |change: &dyn Fn(&mut ExamConfig)| {
@@ -184,45 +184,15 @@ fn problem_offers(scope: &StudyScope, activity: &Activity, seed: Option<u64>) ->
     offers
 }
 
-/// Returns the stored attempt at an exam.
-pub fn latest_attempt() -> Option<Attempt> {
-    let mut tab = browser::IS_BROWSER.then(AttemptTab::default)?;
-    tab.refresh(&LocalStorage);
-    tab.attempt
-}
-
-/// Returns the query of the latest exam, and whether it has been handed in.
-fn latest_exam() -> Option<(String, bool)> {
-    latest_attempt().map(|attempt| (attempt.query, attempt.submitted_at.is_some()))
-}
-
 /// Counts the cards and problems of a topic that an exam can ask.
 fn n_exam_questions(topic: &'static Topic) -> usize {
     content::n_gradable(topic) + ProblemKind::of_topic(topic).count()
 }
 
-/// Lists the unfinished exam, a new one of each length, the `custom` one, and the last result.
+/// Lists a new exam of each length, the `custom` one, and the `saved` ones.
 ///
 /// Prerendering has no `seed`.
-fn exam_offers(
-    scope: &StudyScope,
-    seed: Option<u64>,
-    latest: Option<(String, bool)>,
-    custom: &ExamConfig,
-) -> Vec<Offer> {
-    let result = latest.clone().filter(|(_, is_handed_in)| *is_handed_in).map(|(query, _)| {
-        let about = "Review your last exam, or copy its report for your teacher.";
-        Offer { verb: "Open", needs_topics: false, ..Offer::new("Last result".to_owned(), about, Route::Exam, query) }
-    });
-    let unfinished = latest.filter(|(_, is_handed_in)| !is_handed_in).map(|(query, _)| {
-        let offer = Offer::new(
-            "Unfinished exam".to_owned(),
-            "You have not handed it in. If it has a time limit, its clock is running.",
-            Route::Exam,
-            query,
-        );
-        Offer { verb: "Continue", needs_topics: false, ..offer }
-    });
+fn exam_offers(scope: &StudyScope, seed: Option<u64>, saved: &[SavedExam], custom: &ExamConfig) -> Vec<Offer> {
     let n_gradable = scope.active.iter().map(|topic| n_exam_questions(topic)).sum();
     let new = |name: String, config: ExamConfig| {
         let topics = scope.all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
@@ -239,7 +209,20 @@ fn exam_offers(
         new(name, ExamConfig { n, minutes: Some(minutes), ..ExamConfig::default() })
     });
     let custom = Offer { is_custom: true, ..new("Custom exam".to_owned(), custom.clone()) };
-    unfinished.into_iter().chain(sized).chain([custom]).chain(result).collect()
+
+    // The first offer is the default. An exam that was abandoned for a later one should not be.
+    let n_first = usize::from(saved.first().is_some_and(|latest| !latest.is_handed_in));
+    let (first, rest) = saved.split_at(n_first);
+    first.iter().map(saved_offer).chain(sized).chain([custom]).chain(rest.iter().map(saved_offer)).collect()
+}
+
+fn saved_offer(exam: &SavedExam) -> Offer {
+    let (verb, about) = if exam.is_handed_in {
+        ("Open", "Review your answers, or copy the report for your teacher.")
+    } else {
+        ("Continue", "You have not handed it in. If it has a time limit, its clock is running.")
+    };
+    Offer { verb, needs_topics: false, ..Offer::new(exam.name.clone(), about, Route::Exam, exam.query.clone()) }
 }
 
 /// Returns the [`EXAMS`], with the first that needs too many questions shortened at the same pace, and no longer ones.

@@ -2,6 +2,7 @@
 
 mod byline;
 pub mod class_results;
+mod class_tables;
 pub mod decks;
 pub mod embed_builder;
 pub mod embed_snippet;

@@ -1,6 +1,6 @@
-//! The backup file: the student's progress, followed by their decks, programs, exam, stories and courses in the format of `lines`.
+//! The backup file: the student's progress, followed by their decks, programs, exams, stories and courses in the format of `lines`.
 //!
-//! Restoring only adds. Where the file and the browser differ, both versions are kept.
+//! Restoring only adds. Attempts at exams are merged. Where anything else differs, both versions are kept.
 
 mod lines;
 
@@ -8,11 +8,11 @@ use wasm_bindgen::JsValue;
 
 pub use self::lines::{Work, split};
 use super::decks::{self, DeckCollection};
-use super::exam::{Attempt, AttemptTab};
+use super::exam::{AttemptTab, Attempts, ImportOutcome, Imported};
 use super::own::drafts::{self, DraftStorage, Kind};
 use super::programs;
 use super::progress::ProgressHandle;
-use super::progress::storage::{DECKS, EXAM, Storage, StoredTexts};
+use super::progress::storage::{DECKS, EXAM, Storage};
 use crate::platform::browser::storage::StorageError;
 
 /// The outcome of [`restore`]. The numbers count what was new.
@@ -20,11 +20,10 @@ use crate::platform::browser::storage::StorageError;
 pub struct Restored {
     pub n_decks: usize,
     pub n_programs: usize,
-    pub n_exams: usize,
     pub n_stories: usize,
     pub n_courses: usize,
-    /// Whether the backup's exam was left out because a different one is stored.
-    pub is_exam_skipped: bool,
+    /// The attempts at exams that were new, or had new answers.
+    pub attempts: Vec<Imported>,
     /// Whether anything was damaged, or written by a newer release.
     pub has_unreadable: bool,
     /// Whether storage refused anything.
@@ -36,11 +35,11 @@ pub struct Restored {
 /// # Errors
 /// Fails if the browser cannot create the file.
 pub fn download(progress: &ProgressHandle) -> Result<(), JsValue> {
-    progress.back_up(&lines::to_lines(&collect(&DraftStorage, DraftStorage::keys(), decks::unsaved_text())))
+    progress.back_up(&work_lines(&DraftStorage, DraftStorage::keys(), decks::unsaved_text()))
 }
 
-/// Reads the decks, the exam, and the programs, stories and courses among `keys`.
-fn collect(storage: &dyn Storage, keys: Vec<String>, unsaved_decks: Option<String>) -> StoredTexts {
+/// Returns the lines of a backup for the decks, the exams, and the programs, stories and courses among `keys`.
+pub fn work_lines(storage: &dyn Storage, keys: Vec<String>, unsaved_decks: Option<String>) -> String {
     let mut texts = match unsaved_decks {
         Some(text) => vec![(DECKS.key.to_owned(), text)],
         None => DECKS.read_all(storage).unwrap_or_default(),
@@ -49,7 +48,7 @@ fn collect(storage: &dyn Storage, keys: Vec<String>, unsaved_decks: Option<Strin
     let own =
         keys.into_iter().filter(|key| [programs::KEY_PREFIX, drafts::KEY_PREFIX].iter().any(|it| key.starts_with(it)));
     texts.extend(own.filter_map(|key| storage.read(&key).ok()?.map(|text| (key, text))));
-    texts
+    lines::to_lines(&texts)
 }
 
 /// Adds a backup's work to those stored. `add_decks` saves decks and returns how many were new.
@@ -67,7 +66,7 @@ pub fn restore(
             restored.n_decks += added.unwrap_or(0);
             restored.has_unsaved |= added.is_err();
         } else if key.starts_with(EXAM.key) {
-            restore_exam(storage, text, &mut restored);
+            restore_exams(storage, text, &mut restored);
         } else if key.starts_with(drafts::KEY_PREFIX) {
             match drafts::restore(storage, key, text) {
                 Some((Kind::Story, Ok(is_new))) => restored.n_stories += usize::from(is_new),
@@ -86,19 +85,22 @@ pub fn restore(
     restored
 }
 
-/// Stores the exam, unless there is one already.
-fn restore_exam(storage: &dyn Storage, text: &str, restored: &mut Restored) {
+fn restore_exams(storage: &dyn Storage, text: &str, restored: &mut Restored) {
+    let Ok((attempts, corrupt)) = Attempts::parse(text) else {
+        restored.has_unreadable = true;
+        return;
+    };
+    restored.has_unreadable |= !corrupt.is_empty();
+
     let mut tab = AttemptTab::default();
-    tab.refresh(storage);
-    match (Attempt::parse(text), &tab.attempt) {
-        (None, _) => restored.has_unreadable = true,
-        (Some(attempt), Some(stored)) => restored.is_exam_skipped |= !stored.is_same_attempt(&attempt),
-        (Some(attempt), None) => {
-            tab.begin(storage, attempt);
-            restored.n_exams += usize::from(!tab.is_unsaved);
-            restored.has_unsaved |= tab.is_unsaved;
-        }
+    let imported = tab.import(storage, &attempts);
+    if tab.is_unsaved {
+        restored.has_unsaved = true;
+        return;
     }
+
+    let is_added = |it: &Imported| matches!(it.outcome, ImportOutcome::Added | ImportOutcome::AddedBeside);
+    restored.attempts.extend(imported.into_iter().filter(|it| is_added(it) || it.n_answers > 0));
 }
 
 #[cfg(test)]
@@ -126,17 +128,19 @@ mod tests {
         let disk = FakeStorage::with(&[&STORED[..], &[("faultline.theme", "dark")]].concat());
         let keys = disk.texts.borrow().keys().cloned().collect();
         let progress = include_str!("../../../tests/saved/backup-2.csv");
-        assert_eq!(progress.to_owned() + &lines::to_lines(&collect(&disk.view(), keys, None)), RELEASED);
+        assert_eq!(progress.to_owned() + &work_lines(&disk.view(), keys, None), RELEASED);
         assert_eq!(split(RELEASED).0, progress);
     }
 
     #[test]
     fn a_released_backup_restores_everything_once() {
         let (disk, mut decks) = (FakeStorage::default(), DeckCollection::default());
-        let expected = Restored { n_decks: 3, n_programs: 2, n_exams: 1, ..Restored::default() };
+        let attempts = vec![Imported { title: String::new(), outcome: ImportOutcome::Added, n_answers: 8 }];
+        let expected = Restored { n_decks: 3, n_programs: 2, attempts, ..Restored::default() };
         assert_eq!(import(&disk, &mut decks, RELEASED), expected);
         assert_eq!(import(&disk, &mut decks, RELEASED), Restored::default());
-        assert_eq!(disk.dump(), FakeStorage::with(&STORED[1..]).dump());
+        let exam = Attempts::parse(STORED[1].1).unwrap().0.to_text();
+        assert_eq!(disk.dump(), FakeStorage::with(&[(STORED[1].0, &exam), STORED[2], STORED[3]]).dump());
         assert_eq!(DeckCollection::parse(STORED[0].1), Ok((decks, String::new())));
     }
 
@@ -147,10 +151,28 @@ mod tests {
             ("faultline.write.wait-for-two", "faultline-program,2,solved\nmine"),
         ];
         let disk = FakeStorage::with(&own);
-        assert!(import(&disk, &mut DeckCollection::default(), RELEASED).is_exam_skipped);
+        import(&disk, &mut DeckCollection::default(), RELEASED);
+        let attempts = AttemptTab::load(&disk.view()).attempts;
+        let both = [own[0].1, STORED[1].1].map(|text| Attempts::parse(text).unwrap().0);
+        assert!(attempts.iter().eq(both.iter().flat_map(Attempts::iter)));
+
         let texts = disk.texts.borrow();
-        assert_eq!(own.map(|(key, _)| texts[key].as_str()), own.map(|(_, text)| text));
+        assert_eq!(texts[own[1].0], own[1].1);
         assert_eq!(texts["faultline.write.wait-for-two.other.1"], STORED[3].1.replacen(",solved", "", 1));
+    }
+
+    #[test]
+    fn homework_that_was_continued_on_another_device_has_all_its_answers_in_either_order() {
+        let monday = include_str!("../../../tests/samples/backup-monday.csv");
+        let tuesday = include_str!("../../../tests/samples/backup-tuesday.csv");
+        for (files, n_new) in [([monday, tuesday], [1, 2]), ([tuesday, monday], [3, 0])] {
+            let disk = FakeStorage::default();
+            let restored = files.map(|file| import(&disk, &mut DeckCollection::default(), file));
+            assert_eq!(restored.map(|it| it.attempts.iter().map(|it| it.n_answers).sum::<usize>()), n_new);
+
+            let attempts = AttemptTab::load(&disk.view()).attempts;
+            assert_eq!(attempts.iter().map(|attempt| attempt.n_answered()).collect::<Vec<_>>(), [3]);
+        }
     }
 
     #[test]

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! exam/?seed=7&n=20&minutes=15&topics=cap,quorums
-//! exam/?seed=7&n=2&minutes=none&topics=cap&questions=number-majority,problem-healing&title=Week+3
+//! exam/?seed=7&n=2&minutes=none&topics=cap&questions=number-majority,problem-healing&title=Week+3&homework=r2q5cz9
 //! ```
 
 use super::askable::Askable;
@@ -30,6 +30,7 @@ pub const KINDS: Choices<QuestionFilter> = &[
 /// The value of `minutes` for an exam without a time limit.
 const NO_LIMIT: &str = "none";
 const DEFAULT_MINUTES: u8 = 20;
+const HOMEWORK_ID_MAX: usize = 20;
 const NUMBERS: Choices<bool> = &[("same", false), ("own", true)];
 
 /// A query with a seed and no `topics` means this many of the first built-in topics. It must never change, because
@@ -56,6 +57,8 @@ pub struct ExamConfig {
     pub chosen: Vec<String>,
     /// The title that a lecturer has given it, or nothing.
     pub title: String,
+    /// The id that a lecturer's course has given it, or nothing. See [`exam_id`](super::exam_id).
+    pub homework_id: String,
 }
 
 impl ExamConfig {
@@ -67,7 +70,8 @@ impl ExamConfig {
     pub const N_MAX: u8 = 100;
     pub const MINUTES_MAX: u8 = 240;
     pub const TITLE_MAX: usize = 80;
-    const KEYS: [&str; 9] = ["seed", "n", "minutes", "topics", "kinds", "edition", "numbers", "questions", "title"];
+    const KEYS: [&str; 10] =
+        ["seed", "n", "minutes", "topics", "kinds", "edition", "numbers", "questions", "title", "homework"];
 
     /// Returns whether a lecturer has set it, and so expects its report.
     pub fn is_homework(&self) -> bool {
@@ -99,6 +103,7 @@ impl ExamConfig {
                 .chars()
                 .take(ExamConfig::TITLE_MAX)
                 .collect(),
+            homework_id: take_homework_id(&mut params),
         };
         (config, params.finish(&ExamConfig::KEYS))
     }
@@ -116,6 +121,9 @@ impl ExamConfig {
         pairs.extend(edition_param(self.edition));
         pairs.extend((!self.chosen.is_empty()).then(|| ("questions", self.chosen.join(","))));
         pairs.extend(self.is_homework().then(|| ("title", self.title.clone())));
+        if !self.homework_id.is_empty() {
+            pairs.push(("homework", self.homework_id.clone()));
+        }
         query::write(&pairs)
     }
 
@@ -171,6 +179,7 @@ impl Default for ExamConfig {
             has_own_numbers: false,
             chosen: Vec::new(),
             title: String::new(),
+            homework_id: String::new(),
         }
     }
 }
@@ -194,6 +203,12 @@ fn take_chosen(params: &mut QueryParams) -> Vec<String> {
         }
     }
     ids
+}
+
+/// Consumes the `homework` parameter. Whatever a mail program has appended to the link is no part of the id.
+fn take_homework_id(params: &mut QueryParams) -> String {
+    let text = params.take_text("homework").unwrap_or_default();
+    text.chars().take_while(char::is_ascii_alphanumeric).take(HOMEWORK_ID_MAX).collect()
 }
 
 /// Consumes the `edition` parameter. Without it, a link with a seed is from the first edition, and keeps its questions.
@@ -250,7 +265,7 @@ mod tests {
             "n=1&minutes=240",
             "topics=",
             "kinds=predict&n=12",
-            "minutes=none&questions=a,b&title=Week+3%3A+R+%2B+W",
+            "minutes=none&questions=a,b&title=Week+3%3A+R+%2B+W&homework=r2q5cz9",
         ] {
             let (config, warnings) = ExamConfig::from_query(query, &known());
             assert!(warnings.is_empty(), "{query}: {warnings:?}");
@@ -289,7 +304,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_round_trips(query in "(seed|n|minutes|topics|title|questions|none|=|&|,|[0-9]|cap|\\PC){0,12}") {
+        fn any_query_round_trips(query in "(seed|n|minutes|topics|title|homework|questions|none|=|&|,|[0-9]|cap|\\PC){0,12}") {
             let (config, _) = ExamConfig::from_query(&query, &known());
             prop_assert_eq!(ExamConfig::from_query(&config.to_query(), &known()).0, config);
         }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::content::{Evidence, Topic, plain};
 use crate::study::problem::marking::{Verdict, judge};
 use crate::study::problem::{Part, Problem, ProblemKind};
-use crate::study::question::{AnswerText, Grade, Question, Response};
+use crate::study::question::{AnswerText, Grade, Question, Response, response_for};
 
 /// A card or a part of a problem, as an exam asks it.
 #[derive(Debug, Clone, PartialEq)]
@@ -13,6 +13,8 @@ pub struct Item {
     /// The question's number, with a letter if it has several parts: `3` or `4b`.
     pub label: String,
     pub task: Task,
+    /// The seed of its numbers, if it has any.
+    pub(super) numbers: u64,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -57,6 +59,11 @@ impl std::fmt::Debug for ProblemPart {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{} of number {}", self.kind.part_id(self.index), self.number)
     }
+}
+
+/// Returns the id of the card or the kind of problem that an item with this id belongs to.
+pub(super) fn question_id(item_id: &str) -> &str {
+    ProblemKind::of_part(item_id).map_or(item_id, |kind| kind.id)
 }
 
 impl Item {
@@ -113,6 +120,22 @@ impl Item {
         match &self.task {
             Task::Card(question) => question.accepts(response),
             Task::Part(part) => part.part().expected.said(response).is_some(),
+        }
+    }
+
+    /// Returns a response in words, or `None` if it does not fit.
+    pub fn said(&self, response: &Response) -> Option<String> {
+        match &self.task {
+            Task::Card(question) => question.said(response),
+            Task::Part(part) => part.part().expected.said(response),
+        }
+    }
+
+    /// Reverses [`Self::said`].
+    pub fn response_for(&self, said: &str) -> Option<Response> {
+        match &self.task {
+            Task::Card(question) => response_for(question.card, said),
+            Task::Part(part) => part.part().expected.response_for(said),
         }
     }
 

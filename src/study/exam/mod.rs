@@ -1,38 +1,51 @@
 //! Exams and homework: everyone with the same URL gets the same questions, and a report at the end.
 //!
 //! ```text
-//! URL ──▶ ExamConfig ──sample──▶ QuestionSet ──▶ Attempt (answers, clock) ──submit──▶ Report
+//! URL ──▶ ExamConfig ──sample──▶ QuestionSet ─┐
+//!  └─────▶ exam id ──▶ Attempt (answers, clock) ┴─▶ Sitting ──submit──▶ Report
 //! ```
 //!
 //! The questions depend only on the URL and the cards, never on a student's history. The seed determines which cards
 //! and problems are asked, unless the link lists them, and the order of their choices. `balanced` draws them, and
 //! `sampling` does so for links of the first three editions. Each card and each part of a problem is an [`Item`] worth one
-//! mark. The attempt is stored as one text in localStorage, so closing the page loses nothing.
+//! mark.
+//!
+//! Each exam has an id (`identity`), by which its [`Attempt`] is found among those in localStorage. A corrected homework
+//! keeps its id, so the attempt continues under the new link.
 //!
 //! With `numbers=own`, the time at which an attempt begins draws the numbers of its calculations and problems. The fingerprint stays
-//! that of the exam, so all reports form one table.
+//! that of the exam.
 //!
 //! There is no protection against cheating, because everything runs in the student's browser. The exam fingerprint in a
 //! report tells the teacher which questions were asked, and nothing more.
 
+mod answer;
 mod askable;
 mod attempt;
+mod attempt_format;
+mod attempts;
 mod balanced;
-pub mod class_results;
 mod clock;
 mod config;
+mod identity;
 mod item;
 mod question_set;
 pub mod received_link;
-mod report;
-mod report_reader;
+pub mod report;
 mod sampling;
+mod sitting;
 mod tab;
 
+pub use answer::Change;
 pub use askable::Askable;
-pub use attempt::{Answer, Attempt};
+pub use attempt::{Attempt, AttemptId, NAME_MAX, Paper};
+pub use attempts::{Attempts, ImportOutcome, Imported};
 pub use config::{ExamConfig, KINDS, QuestionFilter, edition_param, take_edition, take_topics, topics_param};
+pub use identity::exam_id;
 pub use item::{Item, ProblemPart, Task};
-pub use question_set::QuestionSet;
+#[cfg(test)]
+pub use question_set::tests as test_support;
+pub use question_set::{PoseProblem, QuestionSet};
 pub use report::{Report, format_duration};
+pub use sitting::{ShownAnswer, Sitting, Version};
 pub use tab::AttemptTab;

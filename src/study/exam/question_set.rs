@@ -8,7 +8,7 @@ use super::askable::Askable;
 use super::attempt::Attempt;
 use super::balanced;
 use super::config::ExamConfig;
-use super::item::{Item, ProblemPart, Task};
+use super::item::{Item, ProblemPart, Task, question_id};
 use super::received_link::cards_in_link;
 use super::sampling::{Pool, sample};
 use crate::content::{TextBundle, Topic};
@@ -85,7 +85,7 @@ impl QuestionSet {
     /// Draws the questions for `config`, and their numbers.
     pub fn new(config: &ExamConfig, pose: PoseProblem) -> QuestionSet {
         let questions = config.questions();
-        let items = items(&questions, [config.seed; 2], pose);
+        let items = items(&questions, config.seed, &|_| config.seed, pose);
         let fingerprint = fingerprint(&items, config.minutes);
         QuestionSet { items, fingerprint, varies: questions.iter().any(|it| it.varies()) }
     }
@@ -100,37 +100,54 @@ impl QuestionSet {
         self.n_questions() < self.items.len()
     }
 
+    /// Returns the fingerprint that these questions have with another time limit.
+    pub(super) fn fingerprint_with(&self, minutes: Option<u8>) -> String {
+        fingerprint(&self.items, minutes)
+    }
+
+    /// Returns these questions with an attempt's numbers.
+    pub(super) fn with_numbers_of(&self, config: &ExamConfig, attempt: &Attempt, pose: PoseProblem) -> QuestionSet {
+        let items = items_of_attempt(&config.questions(), config, attempt, pose);
+        QuestionSet { items, fingerprint: self.fingerprint_with(config.minutes), varies: self.varies }
+    }
+
     /// Returns the questions that an attempt at this exam was begun with, even if cards have been added or reworded
-    /// since. A damaged attempt, or one whose cards are gone, gets the exam's current questions.
-    pub fn of_attempt(&self, config: &ExamConfig, attempt: &Attempt, pose: PoseProblem) -> QuestionSet {
+    /// since. Returns `None` for a damaged attempt, or one whose cards are gone.
+    pub(super) fn as_begun(&self, config: &ExamConfig, attempt: &Attempt, pose: PoseProblem) -> Option<QuestionSet> {
         let all = config.in_topics();
-        let find = |id: &str| {
-            let id = ProblemKind::of_part(id).map_or(id, |kind| kind.id);
-            all.iter().copied().find(|it| it.id() == id)
-        };
-        let saved: Option<Vec<Askable>> = attempt.answers.iter().map(|answer| find(&answer.card)).collect();
-        let mut questions = saved.unwrap_or_default();
-        questions.dedup();
-        let numbers = if config.has_own_numbers { attempt.clock.started_at } else { config.seed };
-        let items = items(&questions, [config.seed, numbers], pose);
-        let is_whole = items.len() == self.items.len() || attempt.fingerprint != self.fingerprint;
-        match is_whole && !items.is_empty() {
-            true => QuestionSet { items, fingerprint: attempt.fingerprint.clone(), varies: self.varies },
-            false => self.clone(),
+        let mut questions = Vec::new();
+        for id in &attempt.paper.asked {
+            questions.push(all.iter().copied().find(|it| it.id() == question_id(id))?);
         }
+        questions.dedup();
+
+        let items = items_of_attempt(&questions, config, attempt, pose);
+        let fingerprint = attempt.paper.fingerprint.clone();
+        let is_damaged = items.is_empty() || fingerprint == self.fingerprint && items.len() != self.items.len();
+        if is_damaged {
+            return None;
+        }
+        Some(QuestionSet { items, fingerprint, varies: self.varies })
     }
 }
 
-/// Instantiates the questions. The options' order depends on `seed`, and the numbers on `numbers`.
-fn items(questions: &[Askable], [seed, numbers]: [u64; 2], pose: PoseProblem) -> Vec<Item> {
+fn items_of_attempt(questions: &[Askable], config: &ExamConfig, attempt: &Attempt, pose: PoseProblem) -> Vec<Item> {
+    let usual = attempt.usual_numbers(config);
+    let unusual = attempt.unusual_numbers(config);
+    items(questions, config.seed, &|id| unusual.get(id).copied().unwrap_or(usual), pose)
+}
+
+/// Instantiates the questions. The options' order depends on `seed`, and `numbers_of` seeds a question's numbers.
+fn items(questions: &[Askable], seed: u64, numbers_of: &dyn Fn(&str) -> u64, pose: PoseProblem) -> Vec<Item> {
     let mut items = Vec::new();
     for (nth, question) in (1..).zip(questions) {
+        let numbers = numbers_of(question.id());
         match *question {
             Askable::Card(topic, card) => {
                 let own = question.is_worked().then(|| QuestionKind::from_card(card, numbers)).flatten();
                 let kind = own.or_else(|| QuestionKind::from_card(card, seed));
                 let task = kind.map(|kind| Task::Card(Question { topic, card, kind }));
-                items.extend(task.map(|task| Item { label: nth.to_string(), task }));
+                items.extend(task.map(|task| Item { label: nth.to_string(), task, numbers }));
             }
             Askable::Problem(kind) => items.extend(parts(kind, nth, numbers, pose)),
         }
@@ -145,6 +162,7 @@ fn parts(kind: &'static ProblemKind, nth: usize, seed: u64, pose: PoseProblem) -
     let item = |index: usize| Item {
         label: if kind.n_parts > 1 { format!("{nth}{}", LETTERS[index]) } else { nth.to_string() },
         task: Task::Part(ProblemPart { kind, number, problem: problem.clone(), index }),
+        numbers: seed,
     };
     (0..kind.n_parts.min(problem.parts.len())).map(item).collect()
 }
@@ -166,9 +184,10 @@ fn fingerprint(items: &[Item], minutes: Option<u8>) -> String {
 }
 
 #[cfg(test)]
-pub(super) mod tests {
+pub mod tests {
     use super::*;
     use crate::content::{self, CardKind};
+    use crate::study::exam::{Attempts, Paper, Report, Sitting, Version};
     use crate::study::problem::{Expected, KINDS};
     use crate::study::question::Response;
 
@@ -176,9 +195,31 @@ pub(super) mod tests {
         crate::labs::problems(lab)?.get()?(&number)
     }
 
+    pub fn config(query: &str) -> ExamConfig {
+        ExamConfig::from_query(query, &content::published_topics().collect::<Vec<_>>()).0
+    }
+
     pub fn question_set(query: &str) -> QuestionSet {
-        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
-        QuestionSet::new(&ExamConfig::from_query(query, &all_topics).0, pose)
+        QuestionSet::new(&config(query), pose)
+    }
+
+    pub fn paper(query: &str) -> Paper {
+        Paper::new(&config(query), &question_set(query))
+    }
+
+    /// Shows an attempt under its own link.
+    pub fn sitting(attempt: &Attempt) -> Sitting {
+        let query = &attempt.paper.query;
+        Sitting::new(attempt.clone(), Version::new(&config(query), &question_set(query), attempt, pose).unwrap())
+    }
+
+    /// Returns the text of a report with the link of the exam. `respond` answers each question, by its position.
+    pub fn report_text(query: &str, begun_at: u64, respond: impl Fn(usize, &Item) -> Option<Response>) -> String {
+        let mut attempt = Attempt::begin(paper(query), begun_at);
+        for (at, item) in sitting(&attempt).items().iter().enumerate() {
+            attempt.answer(item, respond(at, item));
+        }
+        Report::new(&sitting(&attempt)).text(&format!("https://example.org/exam/?{query}"))
     }
 
     #[test]
@@ -201,12 +242,7 @@ pub(super) mod tests {
 
     #[test]
     fn with_own_numbers_each_attempt_has_the_same_cards_and_keeps_its_numbers() {
-        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
-        let begun_at = |query: &str, now: u64| {
-            let (config, _) = ExamConfig::from_query(query, &all_topics);
-            let questions = QuestionSet::new(&config, pose);
-            questions.of_attempt(&config, &Attempt::begin(&questions, query.to_owned(), now), pose)
-        };
+        let begun_at = |query: &str, now: u64| sitting(&Attempt::begin(paper(query), now)).version.questions;
         let [ana, ana_again, ben] = [1, 1, 2].map(|now| begun_at("kinds=calculate&n=10&numbers=own", now));
         let cards = |set: &QuestionSet| set.items.iter().map(|item| item.id()).collect::<Vec<_>>();
         assert_eq!((cards(&ana), &ana.fingerprint), (cards(&ben), &ben.fingerprint));
@@ -217,16 +253,16 @@ pub(super) mod tests {
 
     #[test]
     fn a_released_attempt_opens_with_its_cards_answers_and_marks() {
-        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
         for (text, score) in [
             (include_str!("../../../tests/saved/exam-1.txt"), (5, 20)),
             (include_str!("../../../tests/saved/exam-1-handed-in.txt"), (3, 10)),
         ] {
-            let saved = Attempt::parse(text).expect("a released format parses");
-            let (config, _) = ExamConfig::from_query(&saved.query, &all_topics);
-            let questions = QuestionSet::new(&config, pose).of_attempt(&config, &saved, pose);
-            assert_eq!(saved.clone().aligned_to(&questions), saved);
-            assert_eq!(super::super::Report::new(&config, &questions, &saved).score(), score);
+            let (attempts, _) = Attempts::parse(text).expect("a released format parses");
+            let saved = attempts.iter().next().unwrap();
+            let sitting = sitting(saved);
+            assert_eq!(sitting.items().iter().map(Item::id).collect::<Vec<_>>(), saved.paper.asked);
+            assert_eq!(sitting.answers.iter().filter(|it| it.response.is_some()).count(), saved.n_answered());
+            assert_eq!(Report::new(&sitting).score(), score);
         }
     }
 
@@ -282,6 +318,7 @@ pub(super) mod tests {
                 let response = right_response(item);
                 assert_eq!(Response::parse(&response.to_string()).as_ref(), Some(&response));
                 assert!(item.grade(Some(&response)).is_right && item.reading(Some(&response)).is_ok(), "{item:?}");
+                assert_eq!(item.response_for(&item.said(&response).unwrap()).as_ref(), Some(&response));
                 assert!(!item.grade(None).is_right && !item.accepts(&Response::Set(u32::MAX)), "{item:?}");
             }
         }

@@ -4,12 +4,19 @@ use super::attempt::Attempt;
 use super::config::ExamConfig;
 use super::item::{Item, Task};
 use super::question_set::QuestionSet;
-use super::report_reader::TITLE_PREFIX;
+use super::sitting::{ShownAnswer, Sitting};
 use crate::content::{Distractor, Topic, feedback_for};
 use crate::platform::course_path::in_course_order;
 use crate::study::progress::{Rating, Review};
 use crate::study::question::Grade;
 use crate::ui::format::pluralise;
+
+/// Prefix of the line with the student's name.
+pub const NAME_PREFIX: &str = "Name:";
+/// Prefix of the line with the title of homework.
+pub const TITLE_PREFIX: &str = "Title: ";
+/// Prefix of the line with the id of homework. Its link has the id too, but mail programs cut and rewrite links.
+pub const ID_PREFIX: &str = "Homework id: ";
 
 /// A graded attempt.
 #[derive(Debug, Clone, PartialEq)]
@@ -17,16 +24,17 @@ pub struct Report<'a> {
     pub config: &'a ExamConfig,
     pub questions: &'a QuestionSet,
     pub attempt: &'a Attempt,
+    /// One entry per question, in order.
+    pub answers: &'a [ShownAnswer],
     /// One grade per question, in order.
     pub grades: Vec<Grade>,
 }
 
 impl<'a> Report<'a> {
-    /// Grades an attempt, which must be aligned with `questions`.
-    pub fn new(config: &'a ExamConfig, questions: &'a QuestionSet, attempt: &'a Attempt) -> Report<'a> {
-        let grades =
-            questions.items.iter().zip(&attempt.answers).map(|(item, answer)| item.grade(answer.response.as_ref()));
-        Report { config, questions, attempt, grades: grades.collect() }
+    pub fn new(sitting: &'a Sitting) -> Report<'a> {
+        let Sitting { attempt, version, answers } = sitting;
+        let grades = sitting.items().iter().zip(answers).map(|(item, answer)| item.grade(answer.response.as_ref()));
+        Report { config: &version.config, questions: &version.questions, attempt, answers, grades: grades.collect() }
     }
 
     /// Returns (marks earned, marks).
@@ -100,15 +108,21 @@ impl<'a> Report<'a> {
     /// Formats the report as plain text for a teacher. `url` is the exam's URL.
     pub fn text(&self, url: &str) -> String {
         let (n_right, n) = self.score();
-        let mut text = format!("Faultline: {n_right} of {n} right in {}\n", self.time());
+        let name = self.attempt.name.trim();
+
+        let mut text = if name.is_empty() { String::new() } else { format!("{NAME_PREFIX} {name}\n") };
+        text += &format!("Faultline: {n_right} of {n} right in {}\n", self.time());
         text += &format!("{}\n", self.conditions());
         if self.config.is_homework() {
             text += &format!("{TITLE_PREFIX}{}\n", one_line(&self.config.title));
+            text += &format!("{ID_PREFIX}{}\n", self.attempt.exam_id);
         }
         text += &format!("{url}\n\n");
+
         for (topic, n_right, n) in self.by_topic() {
             text += &format!("{}: {n_right} of {n}\n", topic.title);
         }
+
         for (item, grade) in self.items() {
             let verdict = if grade.is_right { "right" } else { "not right" };
             text += &format!("\n{}. {} ({verdict})\n", item.label, one_line(&item.prompt()));
@@ -147,31 +161,27 @@ pub fn format_duration(ms: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content;
-    use crate::study::exam::class_results::{Source, parse_results};
-    use crate::study::exam::question_set::tests::{pose, right_response};
+    use crate::study::exam::question_set::tests::{paper, question_set, report_text, right_response, sitting};
     use crate::study::progress::Progress;
     use crate::study::question::{QuestionKind, Response};
 
     /// Runs `check` on a six-question exam with two correct answers, one wrong and three unanswered.
     fn with_report(check: impl Fn(&Report)) {
-        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
-        let (config, _) = ExamConfig::from_query("seed=7&n=6&minutes=10&topics=cap,quorums", &all_topics);
-        let questions = QuestionSet::new(&config, pose);
-        let mut attempt = Attempt::begin(&questions, config.to_query(), 1_000_000);
+        let query = "seed=7&n=6&minutes=10&topics=cap,quorums";
+        let items = question_set(query).items;
+        let wrong = match &items[2].card().unwrap().kind {
+            QuestionKind::Choice(_) => Response::Choice(1),
+            QuestionKind::Order(order) => Response::Order(order.clone()),
+            QuestionKind::Number(_) => Response::Text("?".into()),
+        };
+
+        let mut attempt = Attempt::begin(paper(query), 1_000_000);
         attempt.clock = attempt.clock.tick(1_125_500);
-        for (at, is_right) in [(0, true), (1, true), (2, false)] {
-            let given = match &questions.items[at].card().unwrap().kind {
-                QuestionKind::Choice(_) => Response::Choice(usize::from(!is_right)),
-                QuestionKind::Order(order) if is_right => Response::Order((0..order.len()).collect()),
-                QuestionKind::Order(order) => Response::Order(order.clone()),
-                QuestionKind::Number(numeric) if is_right => Response::Text(numeric.answer_text()),
-                QuestionKind::Number(_) => Response::Text("?".into()),
-            };
-            attempt.answers[at].response = Some(given);
+        for (item, response) in items.iter().zip([right_response(&items[0]), right_response(&items[1]), wrong]) {
+            attempt.answer(item, Some(response));
         }
         attempt.submitted_at = Some(1_125_500);
-        check(&Report::new(&config, &questions, &attempt));
+        check(&Report::new(&sitting(&attempt)));
     }
 
     #[test]
@@ -201,39 +211,10 @@ mod tests {
 
     #[test]
     fn a_mistake_links_to_the_run_of_its_own_question() {
-        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
         let query = "seed=205209&n=5&topics=reliability,quorums&edition=2";
-        let (config, _) = ExamConfig::from_query(query, &all_topics);
-        let questions = QuestionSet::new(&config, pose);
-        assert_eq!(questions.items[0].id(), "common-cause-pair");
-        let mut attempt = Attempt::begin(&questions, config.to_query(), 0);
-        attempt.answers[0].response = Some(Response::Choice(1));
-        let text = Report::new(&config, &questions, &attempt).text("");
+        assert_eq!(question_set(query).items[0].id(), "common-cause-pair");
+        let text = report_text(query, 0, |at, _| (at == 0).then_some(Response::Choice(1)));
         assert!(text.contains("   run: availability d=a 99.9% | b 99.9%&beta=5\n"), "{text}");
-    }
-
-    #[test]
-    fn homework_with_a_problem_and_own_numbers_comes_back_as_one_table() {
-        let query =
-            "seed=7&n=2&minutes=none&topics=quorums&numbers=own&questions=number-overlap,problem-votes&title=Week+3";
-        let (config, _) = ExamConfig::from_query(query, &content::published_topics().collect::<Vec<_>>());
-        let exam = QuestionSet::new(&config, pose);
-        let report = |(name, n_answered): (&str, usize)| {
-            let mut attempt = Attempt::begin(&exam, query.to_owned(), n_answered as u64);
-            let questions = exam.of_attempt(&config, &attempt, pose);
-            for (answer, item) in attempt.answers.iter_mut().zip(&questions.items).take(n_answered) {
-                answer.response = Some(right_response(item));
-            }
-            format!("Name: {name}\n{}", Report::new(&config, &questions, &attempt).text("https://example.org/"))
-        };
-        let text = [("Ana", 5), ("Ben", 2), ("Cleo", 0)].map(report).concat();
-        assert!(text.contains(", seed 7, 2 questions, 5 marks, no time limit\nTitle: Week 3\n"), "{text}");
-        let (classes, notes) = parse_results(&[Source::from_text("", text)]);
-        assert_eq!((classes.len(), notes, classes[0].title()), (1, Vec::new(), "Week 3".to_owned()));
-        let table = "\u{feff}Name,Right,Questions,Time,Question 1,Question 2a,Question 2b,Question 2c,Question 2d\r\n\
-                     Ana,5,5,0 s,1,1,1,1,1\r\nBen,2,5,0 s,1,1,,,\r\nCleo,0,5,0 s,,,,,\r\n";
-        assert_eq!(classes[0].csv(), table);
-        assert!(classes[0].questions()[4].0.ends_with("(The numbers differ between students.)"));
     }
 
     #[test]
@@ -252,7 +233,7 @@ mod tests {
     fn an_unsubmitted_attempt_gives_no_reviews() {
         with_report(|report| {
             let attempt = Attempt { submitted_at: None, ..report.attempt.clone() };
-            assert!(Report::new(report.config, report.questions, &attempt).reviews(0).is_empty());
+            assert!(Report::new(&sitting(&attempt)).reviews(0).is_empty());
         });
     }
 

@@ -1,173 +1,269 @@
-//! One tab's copy of the stored exam attempt.
+//! One tab's copy of the stored attempts.
 //!
-//! The attempt is stored as one line-based text under the rules in `study::progress::storage`: unreadable lines are
+//! They are stored as one line-based text under the rules in `study::progress::storage`: unreadable lines are
 //! quarantined, and a text from a newer version is left untouched. Every change reads storage first, so a tab that has
-//! missed another's answers, or another exam, does not overwrite them.
+//! missed another's answers does not overwrite them.
 
-use super::Attempt;
+use super::attempt::{Attempt, AttemptId};
+use super::attempts::{Attempts, Imported};
+use super::identity::exam_id;
 use crate::study::progress::storage::{EXAM, LoadReport, Storage};
 
-/// The exam attempt, as one tab knows it.
+/// The attempts, as one tab knows them.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct AttemptTab {
-    pub attempt: Option<Attempt>,
-    /// Whether saving failed, in which case the attempt is lost when the page closes.
+    pub attempts: Attempts,
+    /// Whether saving failed, in which case the latest changes are lost when the page closes.
     pub is_unsaved: bool,
-    /// The stored attempt when this tab last adopted or wrote it.
-    seen: Option<Attempt>,
+    /// The attempt that this tab has worked on. It stays on screen if another tab starts afresh.
+    open: Option<AttemptId>,
 }
 
 impl AttemptTab {
-    /// Adopts what another tab has stored, and adds any answers that this tab could not save.
+    /// Returns a tab that has read storage.
+    pub fn load(storage: &dyn Storage) -> AttemptTab {
+        let mut tab = AttemptTab::default();
+        tab.refresh(storage);
+        tab
+    }
+
+    /// Returns the attempt that the link with this query opens.
+    pub fn for_link(&self, query: &str) -> Option<&Attempt> {
+        let open = self.open.as_ref().and_then(|id| self.attempts.get(id));
+        open.filter(|attempt| attempt.exam_id == exam_id(query)).or_else(|| self.attempts.for_link(query))
+    }
+
+    /// Adopts what other tabs have stored.
     pub fn refresh(&mut self, storage: &dyn Storage) {
-        let Some((Some(stored), _)) = load(storage).filter(|(stored, _)| *stored != self.seen) else { return };
-        let mut adopted = stored.clone();
-        if let Some(own) = self.attempt.as_ref().filter(|_| self.is_unsaved) {
-            if !own.is_same_attempt(&stored) {
-                return;
-            }
-            let was_saved = |answer| self.seen.as_ref().is_some_and(|seen| seen.answers.contains(answer));
-            for answer in own.answers.iter().filter(|answer| !was_saved(*answer)) {
-                adopted.answers.iter_mut().filter(|it| it.card == answer.card).for_each(|it| it.clone_from(answer));
-            }
-            adopted.submitted_at = adopted.submitted_at.or(own.submitted_at);
-        }
-        (self.attempt, self.seen) = (Some(adopted), Some(stored));
+        self.read(storage);
     }
 
-    /// Starts an attempt, unless another tab has started one that this tab has not shown yet.
-    pub fn begin(&mut self, storage: &dyn Storage, attempt: Attempt) {
-        if !self.finds_another_attempt(storage) {
-            self.save(storage, attempt);
+    /// Starts an attempt. If another tab has just started one at the same exam, opens that instead.
+    pub fn begin(&mut self, storage: &dyn Storage, mut attempt: Attempt) {
+        let shown = self.attempts.clone();
+        let report = self.read(storage);
+
+        let is_new = |other: &&Attempt| other.submitted_at.is_none() && shown.get(&other.id()).is_none();
+        if let Some(other) = self.attempts.at_exam(&attempt.exam_id).find(is_new) {
+            self.open = Some(other.id());
+            return;
+        }
+
+        // The start is part of the id, and a clock may stand still or be set back.
+        while self.attempts.get(&attempt.id()).is_some() {
+            attempt.clock.started_at += 1;
+        }
+        attempt.changed_at = self.next_change(attempt.changed_at);
+        self.open = Some(attempt.id());
+        self.attempts.insert(attempt);
+        self.write(storage, report);
+    }
+
+    /// Makes an attempt the one that its link opens.
+    pub fn reopen(&mut self, storage: &dyn Storage, id: &AttemptId, now: u64) {
+        let changed_at = self.next_change(now);
+        self.update(storage, id, |attempt| attempt.touch(changed_at));
+    }
+
+    /// Changes the latest state of an attempt, unless another tab has deleted it.
+    pub fn update(&mut self, storage: &dyn Storage, id: &AttemptId, change: impl FnOnce(&mut Attempt)) {
+        let report = self.read(storage);
+        let Some(attempt) = self.attempts.get_mut(id) else { return };
+
+        change(attempt);
+        self.open = Some(id.clone());
+        self.write(storage, report);
+    }
+
+    /// Changes an attempt in this tab alone. The next [`Self::update`] saves it.
+    pub fn update_unsaved(&mut self, id: &AttemptId, change: impl FnOnce(&mut Attempt)) {
+        if let Some(attempt) = self.attempts.get_mut(id) {
+            change(attempt);
         }
     }
 
-    /// Changes the latest version of this tab's attempt. Does nothing if another tab has replaced that attempt.
-    pub fn update(&mut self, storage: &dyn Storage, change: impl FnOnce(Attempt) -> Attempt) {
-        if !self.finds_another_attempt(storage)
-            && let Some(latest) = self.attempt.clone()
-        {
-            self.save(storage, change(latest));
-        }
+    /// Deletes one attempt.
+    pub fn discard(&mut self, storage: &dyn Storage, id: &AttemptId) {
+        let report = self.read(storage);
+        self.attempts.remove(id);
+        self.write(storage, report);
     }
 
-    /// Deletes this tab's attempt, and no other.
-    pub fn discard(&mut self, storage: &dyn Storage) {
-        let Some(own) = std::mem::take(self).attempt else { return };
-        for (key, text) in EXAM.read_all(storage).unwrap_or_default() {
-            if Attempt::parse(&text).is_some_and(|stored| stored.is_same_attempt(&own)) {
-                let _ = storage.remove(&key);
-            }
-        }
-        self.refresh(storage);
+    /// Adds the attempts of a backup, and says what has become of each.
+    pub fn import(&mut self, storage: &dyn Storage, backup: &Attempts) -> Vec<Imported> {
+        let report = self.read(storage);
+        let imported = self.attempts.import(backup);
+        self.write(storage, report);
+        imported
     }
 
-    /// Refreshes, and returns whether that has replaced this tab's attempt with a different one.
-    fn finds_another_attempt(&mut self, storage: &dyn Storage) -> bool {
-        let before = self.attempt.clone();
-        self.refresh(storage);
-        self.attempt.as_ref().is_some_and(|now| before.is_none_or(|before| !before.is_same_attempt(now)))
+    /// Returns a time of change that is later than any attempt's.
+    fn next_change(&self, now: u64) -> u64 {
+        self.attempts.iter().map(|attempt| attempt.changed_at.saturating_add(1)).fold(now, u64::max)
     }
 
-    fn save(&mut self, storage: &dyn Storage, attempt: Attempt) {
-        // After a refresh, storage differs only if another tab has begun an exam while this one could not save.
-        let free = load(storage).filter(|(stored, _)| stored.is_none() || *stored == self.seen);
-        self.is_unsaved = free.is_none_or(|(_, report)| EXAM.save(storage, &report, &attempt.to_text()).is_err());
-        if !self.is_unsaved {
-            self.seen = Attempt::parse(&attempt.to_text());
+    /// Merges the stored attempts with this tab's. Returns the state of the storage keys, unless storage is blocked.
+    fn read(&mut self, storage: &dyn Storage) -> Option<LoadReport> {
+        let (mut attempts, report) = load(storage)?;
+
+        // Only a result can be deleted. Work in progress that is missing was cleared with the site's data.
+        for own in self.attempts.iter().filter(|own| self.is_unsaved || own.submitted_at.is_none()) {
+            attempts.insert(own.clone());
         }
-        self.attempt = Some(attempt);
+        self.attempts = attempts;
+        Some(report)
+    }
+
+    fn write(&mut self, storage: &dyn Storage, report: Option<LoadReport>) {
+        self.is_unsaved = report.is_none_or(|report| EXAM.save(storage, &report, &self.attempts.to_text()).is_err());
     }
 }
 
-/// Reads the stored attempt, if any, and the state of its storage keys. Returns `None` if storage is blocked.
-fn load(storage: &dyn Storage) -> Option<(Option<Attempt>, LoadReport)> {
-    let mut attempt = None;
+/// Reads the stored attempts, and the state of their storage keys. Returns `None` if storage is blocked.
+fn load(storage: &dyn Storage) -> Option<(Attempts, LoadReport)> {
+    let mut attempts = Attempts::default();
     let report = EXAM.load(&EXAM.read_all(storage).ok()?, &mut |text| {
-        let parsed = Attempt::parse(text);
-        let known = parsed.as_ref().map(Attempt::to_text).unwrap_or_default();
-        attempt = parsed.or(attempt.take());
-        // A line that does not round-trip is corrupt.
-        let corrupt = text.lines().filter(|line| !line.is_empty() && known.lines().all(|known| known != *line));
-        match Attempt::newer_version(text) {
-            Some(version) => Err(version),
-            None => Ok(corrupt.flat_map(|line| [line, "\n"]).collect()),
+        let (parsed, corrupt) = Attempts::parse(text)?;
+        for attempt in parsed.iter() {
+            attempts.insert(attempt.clone());
         }
+        Ok(corrupt)
     });
+
     if report.needs_cleanup() {
-        // Quarantine now, so that the user is told before the next exam overwrites the text. If storage is full, it
-        // stays as it is.
-        let _ = EXAM.save(storage, &report, &attempt.as_ref().map(Attempt::to_text).unwrap_or_default());
+        // Quarantine now, so that the user is told at once. If storage is full, it stays as it is.
+        let _ = EXAM.save(storage, &report, &attempts.to_text());
     }
-    Some((attempt, report))
+    Some((attempts, report))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::study::exam::attempts::ImportOutcome;
+    use crate::study::exam::question_set::tests::{paper, question_set, right_response};
     use crate::study::progress::fault_tests::FakeStorage;
-    use crate::study::question::Response;
 
-    fn attempt(started_at: u64) -> Attempt {
-        let text = format!("faultline-exam,1\nexam,f,seed=7\nclock,{started_at},0,0\nat,0\ncard,a,,\ncard,b,,\n");
-        Attempt::parse(&text).expect("the text is valid")
+    const WEEK_1: &str = "seed=7&n=3&minutes=none&topics=cap&title=Week+1&homework=a";
+    const WEEK_2: &str = "seed=8&n=3&minutes=none&topics=cap&title=Week+2&homework=b";
+
+    fn begin(tab: &mut AttemptTab, disk: &FakeStorage, query: &str, now: u64) {
+        tab.begin(&disk.view(), Attempt::begin(paper(query), now));
     }
 
-    fn answer(tab: &mut AttemptTab, disk: &FakeStorage, question: usize) {
-        tab.update(&disk.view(), |mut attempt| {
-            attempt.answers[question].response = Some(Response::Choice(1));
-            attempt
+    fn change(tab: &mut AttemptTab, disk: &FakeStorage, query: &str, change: impl FnOnce(&mut Attempt)) {
+        let id = tab.for_link(query).unwrap().id();
+        tab.update(&disk.view(), &id, |attempt| {
+            attempt.touch(0);
+            change(attempt);
         });
     }
 
-    /// Returns the start time and the number of answers of the stored attempt.
-    fn stored(disk: &FakeStorage) -> Option<(u64, usize)> {
-        let attempt = load(&disk.view())?.0?;
-        Some((attempt.clock.started_at, attempt.answers.iter().filter(|answer| answer.response.is_some()).count()))
+    fn answer(tab: &mut AttemptTab, disk: &FakeStorage, query: &str, question: usize) {
+        let item = &question_set(query).items[question];
+        change(tab, disk, query, |attempt| attempt.answer(item, Some(right_response(item))));
+    }
+
+    /// Returns the start time and the number of answers of each stored attempt.
+    fn stored(disk: &FakeStorage) -> Vec<(u64, usize)> {
+        let tab = AttemptTab::load(&disk.view());
+        tab.attempts.iter().map(|attempt| (attempt.clock.started_at, attempt.n_answered())).collect()
     }
 
     fn two_tabs(disk: &FakeStorage) -> [AttemptTab; 2] {
         let mut tab = AttemptTab::default();
-        tab.begin(&disk.view(), attempt(1));
+        begin(&mut tab, disk, WEEK_1, 1);
         [tab.clone(), tab]
     }
 
     #[test]
-    fn an_older_tab_keeps_the_answers_of_a_newer_one() {
+    fn an_older_tab_keeps_the_answers_and_the_exams_of_a_newer_one() {
         let disk = FakeStorage::default();
         let [mut older, mut newer] = two_tabs(&disk);
-        answer(&mut newer, &disk, 0);
-        answer(&mut older, &disk, 1);
-        assert_eq!(stored(&disk), Some((1, 2)));
-        older.discard(&disk.view());
-        assert_eq!((stored(&disk), older.attempt), (None, None));
+        answer(&mut newer, &disk, WEEK_1, 0);
+        begin(&mut newer, &disk, WEEK_2, 2);
+        answer(&mut newer, &disk, WEEK_2, 0);
+
+        answer(&mut older, &disk, WEEK_1, 1);
+        assert_eq!(stored(&disk), [(1, 2), (2, 1)]);
     }
 
     #[test]
-    fn an_older_tab_does_not_touch_a_newer_exam() {
+    fn a_deleted_result_stays_deleted_and_takes_no_other_with_it() {
         let disk = FakeStorage::default();
-        let [older, mut newer] = two_tabs(&disk);
-        newer.begin(&disk.view(), attempt(2));
-        let mut tabs = [older.clone(), older.clone(), older];
-        answer(&mut tabs[0], &disk, 0);
-        tabs[1].discard(&disk.view());
-        tabs[2].begin(&disk.view(), attempt(3));
-        assert_eq!(stored(&disk), Some((2, 0)));
-        assert_eq!(tabs.map(|tab| tab.attempt), [(); 3].map(|()| Some(attempt(2))));
+        let [mut one, mut other] = two_tabs(&disk);
+        change(&mut one, &disk, WEEK_1, |attempt| attempt.submitted_at = Some(5));
+        begin(&mut other, &disk, WEEK_2, 2);
+
+        let id = one.for_link(WEEK_1).unwrap().id();
+        one.discard(&disk.view(), &id);
+        answer(&mut other, &disk, WEEK_2, 0);
+        assert_eq!(stored(&disk), [(2, 1)]);
     }
 
     #[test]
-    fn unsaved_answers_join_those_of_another_tab_but_not_its_next_exam() {
+    fn two_tabs_that_both_begin_share_one_attempt() {
+        let disk = FakeStorage::default();
+        begin(&mut AttemptTab::default(), &disk, WEEK_1, 1);
+        begin(&mut AttemptTab::default(), &disk, WEEK_1, 2);
+        assert_eq!(stored(&disk), [(1, 0)]);
+    }
+
+    #[test]
+    fn starting_afresh_keeps_the_other_attempt_even_if_the_clock_stands_still() {
+        let disk = FakeStorage::default();
+        let [mut ana, mut ben] = two_tabs(&disk);
+        answer(&mut ana, &disk, WEEK_1, 0);
+        begin(&mut ben, &disk, WEEK_1, 1);
+        assert_eq!(AttemptTab::load(&disk.view()).for_link(WEEK_1).unwrap().n_answered(), 0);
+
+        ana.refresh(&disk.view());
+        answer(&mut ana, &disk, WEEK_1, 1);
+        assert_eq!(stored(&disk), [(1, 2), (2, 0)]);
+    }
+
+    #[test]
+    fn unsaved_answers_join_those_of_another_tab() {
         let disk = FakeStorage::default();
         let [mut full, mut other] = two_tabs(&disk);
         disk.bytes_max.replace(Some(0));
-        answer(&mut full, &disk, 0);
+        answer(&mut full, &disk, WEEK_1, 0);
+        assert!(full.is_unsaved);
+
         disk.bytes_max.take();
-        answer(&mut other, &disk, 1);
-        full.clone().update(&disk.view(), |attempt| attempt);
-        assert_eq!(stored(&disk), Some((1, 2)));
-        other.begin(&disk.view(), attempt(2));
-        answer(&mut full, &disk, 1);
-        assert_eq!((stored(&disk), full.is_unsaved), (Some((2, 0)), true));
+        answer(&mut other, &disk, WEEK_1, 1);
+        begin(&mut other, &disk, WEEK_2, 2);
+        answer(&mut full, &disk, WEEK_1, 2);
+        assert_eq!((stored(&disk), full.is_unsaved), (vec![(1, 3), (2, 0)], false));
+    }
+
+    #[test]
+    fn what_a_tab_of_the_earlier_release_saves_meanwhile_is_added() {
+        let released = include_str!("../../../tests/saved/exam-1.txt");
+        let disk = FakeStorage::with(&[("faultline.exam.v1", released)]);
+        two_tabs(&disk);
+        assert_eq!(stored(&disk).len(), 2);
+        assert_eq!(disk.texts.borrow().keys().collect::<Vec<_>>(), ["faultline.exam"]);
+    }
+
+    #[test]
+    fn attempts_that_were_begun_on_two_devices_join_unless_one_is_timed_or_handed_in() {
+        let timed = WEEK_1.replace("none", "20");
+        for (query, submitted_at, outcome, expected) in [
+            (WEEK_1, None, ImportOutcome::Merged, vec![(1, 2)]),
+            (WEEK_1, Some(5), ImportOutcome::AddedBeside, vec![(1, 1), (2, 1)]),
+            (&timed, None, ImportOutcome::AddedBeside, vec![(1, 1), (2, 1)]),
+        ] {
+            let [(mut laptop, laptop_disk), (mut phone, phone_disk)] = Default::default();
+            begin(&mut laptop, &laptop_disk, query, 1);
+            answer(&mut laptop, &laptop_disk, query, 0);
+            begin(&mut phone, &phone_disk, query, 2);
+            answer(&mut phone, &phone_disk, query, 1);
+            change(&mut phone, &phone_disk, query, |attempt| attempt.submitted_at = submitted_at);
+
+            assert_eq!(laptop.import(&laptop_disk.view(), &phone.attempts)[0].outcome, outcome);
+            assert_eq!(laptop.import(&laptop_disk.view(), &phone.attempts)[0].n_answers, 0);
+            assert_eq!(stored(&laptop_disk), expected);
+        }
     }
 }

@@ -11,7 +11,7 @@ use crate::content::Unit;
 use crate::platform::number::{Number, Numeral, to_ascii};
 use crate::study::practice::Value;
 use crate::study::practice::answer::readings;
-use crate::study::question::Response;
+use crate::study::question::{Response, has_same_words};
 
 /// How far a time may be from the right one, and a probability p in proportion to min(p, 1 − p).
 const TOLERANCE: f64 = 0.01;
@@ -52,6 +52,20 @@ impl Expected {
             }
             (_, Response::Text(text)) if self.is_typed() => Some(text.trim().to_owned()),
             _ => None,
+        }
+    }
+
+    /// Returns the response that has these words, however they are spaced.
+    pub fn response_for(&self, said: &str) -> Option<Response> {
+        match self {
+            Expected::Choice { options, .. } => {
+                options.iter().position(|(option, _)| has_same_words(option, said)).map(Response::Choice)
+            }
+            Expected::Set(question) => {
+                let mut sets = 0..=first(question.options.len() as u8);
+                sets.find(|set| has_same_words(&names(&question.options, *set), said)).map(Response::Set)
+            }
+            _ => Response::from_input(said),
         }
     }
 

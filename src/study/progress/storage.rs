@@ -1,6 +1,6 @@
 //! Versioned documents in localStorage, with quarantine for corrupt data.
 //!
-//! Reviews, activity, user decks and the exam in progress are each stored as one line-based text, under such keys:
+//! Reviews, activity, user decks and attempts at exams are each stored as one line-based text, under such keys:
 //!
 //! ```text
 //! faultline.progress          the document
@@ -83,8 +83,8 @@ pub const PROGRESS: StoredDocument =
     StoredDocument { key: "faultline.progress", fallback_key: "faultline.progress.v2" };
 /// The user's decks.
 pub const DECKS: StoredDocument = StoredDocument { key: "faultline.decks", fallback_key: "faultline.decks.v1" };
-/// The exam in progress.
-pub const EXAM: StoredDocument = StoredDocument { key: "faultline.exam", fallback_key: "faultline.exam.v1" };
+/// The attempts at exams and homework.
+pub const EXAM: StoredDocument = StoredDocument { key: "faultline.exam", fallback_key: "faultline.exam.v2" };
 
 /// The activity in labs and lessons.
 pub const ACTIVITY: StoredDocument =
@@ -134,7 +134,11 @@ impl StoredDocument {
     pub fn read_all(&self, storage: &dyn Storage) -> Result<StoredTexts, StorageError> {
         let mut texts = StoredTexts::new();
         let numbered = (2..=9).map(|n| format!("{}.damaged.{n}", self.key));
-        let keys = [self.key.to_owned(), self.fallback_key.to_owned(), format!("{}.damaged", self.key)];
+        let mut keys = vec![self.key.to_owned(), self.fallback_key.to_owned()];
+        // A tab that still runs the release with the first format writes there.
+        keys.push(format!("{}.v1", self.key));
+        keys.dedup();
+        keys.push(format!("{}.damaged", self.key));
         for key in keys.into_iter().chain(numbered) {
             if let Some(text) = storage.read(&key)? {
                 texts.push((key, text));

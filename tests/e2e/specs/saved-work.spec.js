@@ -102,10 +102,10 @@ test("an older tab does not overwrite a newer one's changes to an exam", async (
   const other = await context.newPage();
   await open(other, link);
   await other.getByRole("checkbox", { name: "Flag for later" }).check();
-  await expect.poll(() => stored(page, "faultline.exam")).toContain(",flag,");
+  await expect.poll(() => stored(page, "faultline.exam")).toContain("\nflagged,");
   await other.close();
   await page.getByRole("button", { name: "Next" }).click();
-  await expect.poll(() => stored(page, "faultline.exam")).toMatch(/at,1\ncard,[^,]+,flag,/);
+  await expect.poll(() => stored(page, "faultline.exam")).toMatch(/at,1\nasked,([^,]+),.*\nflagged,\1\n/);
 });
 
 test("a backup carries decks, programs and the exam, and importing it replaces nothing", async ({ page }) => {
@@ -118,7 +118,7 @@ test("a backup carries decks, programs and the exam, and importing it replaces n
   await openOrigin(page);
   await page.evaluate((work) => Object.assign(localStorage, work) && null, work);
   await open(page, "quiz/?show=settings");
-  await expect(page.getByText(/own decks, stories, courses, programs and latest exam/)).toBeVisible();
+  await expect(page.getByText(/own decks, stories, courses, programs, exams and homework/)).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export" }).click();
   const backup = await (await download).path();
@@ -128,9 +128,11 @@ test("a backup carries decks, programs and the exam, and importing it replaces n
   await page.evaluate(([key, source]) => localStorage.setItem(key, `faultline-program,2\n${source}`), [KEY, MINE]);
   await open(page, "quiz/?show=settings");
   await page.getByLabel("Import").setInputFiles(backup);
-  await expect(status(page, "3 decks, 2 programs and 1 exam added")).toBeVisible();
+  await expect(status(page, "3 decks and 2 programs added")).toContainText("An exam has been added, with 8 answers.");
   await expect(page.getByRole("link", { name: "Week 3, mixed" })).toBeVisible();
-  for (const key of ["faultline.exam", "faultline.write.raft"]) expect(await stored(page, key)).toBe(work[key]);
+  expect(await stored(page, "faultline.write.raft")).toBe(work["faultline.write.raft"]);
+  await open(page, "exam/?seed=8&n=10&minutes=5&topics=cap,quorums");
+  await expect(page.getByRole("heading", { name: "3 of 10 correct" })).toBeVisible();
 
   await open(page, CHALLENGE);
   await expect.poll(protocolEditor(page).text).toBe(MINE);

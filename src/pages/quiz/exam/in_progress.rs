@@ -3,11 +3,12 @@
 use yew::prelude::*;
 
 use super::numbers::{NumberState, numbers};
+use super::other_attempts::afresh_button;
 use super::part_view::{PartFrame, part_controls};
 use super::storage::AttemptHandle;
 use crate::pages::quiz::card_view::{AnswerControls, CardFrame, Phase, answer_controls, key_hint};
 use crate::platform::browser;
-use crate::study::exam::{Answer, Attempt, ExamConfig, Item, ProblemPart, Task, format_duration};
+use crate::study::exam::{Change, Item, ProblemPart, ShownAnswer, Sitting, Task, format_duration};
 use crate::study::problem::LETTERS;
 use crate::study::question::{Question, QuestionKind, Response};
 use crate::ui::dialog::Dialog;
@@ -16,67 +17,49 @@ use crate::ui::widgets::{checkbox, dynamic_text, hint, placeholder};
 
 #[derive(Properties, PartialEq)]
 pub struct ExamPaperProps {
-    pub config: ExamConfig,
     pub handle: AttemptHandle,
 }
 
 #[component]
-pub fn ExamPaper(ExamPaperProps { config, handle }: &ExamPaperProps) -> Html {
+pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
     let is_confirming = use_state(|| false);
-    let Some((attempt, questions)) = &*handle.current else { return placeholder() };
-    let (at, n, left_ms) = (attempt.at, questions.items.len(), attempt.clock.left_ms(config.limit_ms()));
-    let Some((item, answer)) = questions.items.get(at).zip(attempt.answers.get(at)) else {
+    // The first change saves the corrected version, but the student should have time to read about it.
+    let corrected_at = *use_state(|| handle.sitting.as_deref().filter(|it| it.version.is_corrected).map(Sitting::at));
+
+    let Some(sitting) = handle.sitting.as_deref() else { return placeholder() };
+    let config = &sitting.version.config;
+    let at = sitting.at();
+    let Some(item) = sitting.items().get(at) else {
         return html! { <p class="page">{ "These topics have no questions that a page can mark." }</p> };
     };
+
     let on_move = {
         let handle = handle.clone();
         Callback::from(move |to: usize| handle.update(move |attempt| attempt.at = to))
     };
-    let set_confirming = |is_open: bool| {
+    let set_confirming = Callback::from({
         let is_confirming = is_confirming.setter();
-        Callback::from(move |()| is_confirming.set(is_open))
-    };
-    let on_hand_in = set_confirming(true).reform(|_: MouseEvent| ());
-    let (name, on_next) =
-        if at + 1 < n { ("Next", on_move.reform(move |_| at + 1)) } else { ("Hand in", on_hand_in.clone()) };
-    let on_flag = {
-        let handle = handle.clone();
-        move |is_on| change_answer(&handle, at, move |answer| answer.is_flagged = is_on)
-    };
-    let actions = html! {
-        <>
-            <button type="button" class="plain" disabled={at == 0} onclick={on_move.reform(move |_| at.saturating_sub(1))}>{ "Previous" }</button>
-            <span>{ checkbox("flag", "Flag for later".to_owned(), answer.is_flagged, on_flag) }</span>
-            <button type="button" class="primary" onclick={on_next}>{ name }</button>
-        </>
-    };
-    let dialog =
-        is_confirming.then(|| confirmation(attempt, &questions.items, handle, set_confirming(false).reform(|_| ())));
-    let place = format!("{} of {}", item.label, questions.n_questions());
+        move |is_open| is_confirming.set(is_open)
+    });
+    let on_hand_in = set_confirming.reform(|_: MouseEvent| true);
+    let dialog = is_confirming.then(|| confirmation(sitting, handle, set_confirming.reform(|_| false)));
+
+    let place = format!("{} of {}", item.label, sitting.version.questions.n_questions());
+    let actions = actions(sitting, handle, &on_move, &on_hand_in);
+    let note = correction_note(sitting.answers[at].change.as_ref(), corrected_at == Some(at));
+    let question = question(sitting, handle, format!("Question {place}"), actions, note);
+
+    let left_ms = sitting.attempt.clock.left_ms(config.limit_ms());
     let timer = config.minutes.map(|_| {
         html! { <p class="time-left" role="timer" aria-live="off">{ format!("{} left", format_countdown(left_ms)) }</p> }
     });
-    let (name, response, on_change) = (format!("Question {place}"), answer.response.as_ref(), on_change(handle, at));
-    let reading = item.reading(response);
-    let question = match &item.task {
-        Task::Card(question) => html! {
-            <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()} phase={Phase::Exam} {name} {actions}>
-                { card_controls(question, response, reading, on_change) }
-            </CardFrame>
-        },
-        Task::Part(part) => html! {
-            <PartFrame key={item.id()} part={part.clone()} response={answer.response.clone()} on_change={Some(on_change.clone())} {name} {actions}>
-                { part_controls(part.part(), response, &reading, &on_change) }
-                { for earlier_numbers(part, &attempt.answers[..at]) }
-            </PartFrame>
-        },
-    };
+
     html! {
         <div class="page card-set exam sitting">
             <div class="set-header">
                 <h1 tabindex="-1" dir="auto">{ config.name() }</h1>
                 <p class="card-place" data-announce="">{ dynamic_text(place) }</p>
-                { numbers(questions.items.iter().zip(&attempt.answers).map(number_state), at, &on_move) }
+                { numbers(sitting.items().iter().zip(&sitting.answers).map(number_state), at, &on_move) }
                 <>{ for timer }</>
                 <button type="button" onclick={on_hand_in}>{ "Hand in" }</button>
             </div>
@@ -84,12 +67,80 @@ pub fn ExamPaper(ExamPaperProps { config, handle }: &ExamPaperProps) -> Html {
             { storage_warning(handle) }
             <div>{ question }</div>
             <p class="study-more">{ dynamic_text(item.card().map_or("Each part of a problem is worth one mark.", |question| key_hint(question.card))) }</p>
+            <p class="afresh" hidden={!config.is_homework()}>{ "Not your answers? " }{ afresh_button(handle) }</p>
             <>{ for dialog }</>
         </div>
     }
 }
 
-fn number_state((item, answer): (&Item, &Answer)) -> NumberState {
+/// Renders the buttons below the current question.
+fn actions(
+    sitting: &Sitting,
+    handle: &AttemptHandle,
+    on_move: &Callback<usize>,
+    on_hand_in: &Callback<MouseEvent>,
+) -> Html {
+    let at = sitting.at();
+    let is_last = at + 1 == sitting.answers.len();
+    let (name, on_next) =
+        if is_last { ("Hand in", on_hand_in.clone()) } else { ("Next", on_move.reform(move |_| at + 1)) };
+
+    let handle = handle.clone();
+    let item = sitting.items()[at].clone();
+    let on_flag = move |is_on| {
+        let item = item.clone();
+        handle.update(move |attempt| attempt.flag(&item, is_on));
+    };
+
+    html! {
+        <>
+            <button type="button" class="plain" disabled={at == 0} onclick={on_move.reform(move |_| at.saturating_sub(1))}>{ "Previous" }</button>
+            <span>{ checkbox("flag", "Flag for later".to_owned(), sitting.answers[at].is_flagged, on_flag) }</span>
+            <button type="button" class="primary" onclick={on_next}>{ name }</button>
+        </>
+    }
+}
+
+/// Renders the current question, with `note` above its controls.
+fn question(sitting: &Sitting, handle: &AttemptHandle, name: String, actions: Html, note: Html) -> Html {
+    let at = sitting.at();
+    let item = &sitting.items()[at];
+    let response = sitting.answers[at].response.as_ref();
+    let on_change = on_change(handle, item);
+    let reading = item.reading(response);
+
+    match &item.task {
+        Task::Card(question) => html! {
+            <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()} phase={Phase::Exam} {name} {actions}>
+                { note }
+                { card_controls(question, response, reading, on_change) }
+            </CardFrame>
+        },
+        Task::Part(part) => html! {
+            <PartFrame key={item.id()} part={part.clone()} response={response.cloned()} on_change={Some(on_change.clone())} {name} {actions}>
+                { note }
+                { part_controls(part.part(), response, &reading, &on_change) }
+                { for earlier_numbers(part, &sitting.answers[..at]) }
+            </PartFrame>
+        },
+    }
+}
+
+/// Says how a question has changed since it was answered, or else that the exam `is_corrected`.
+fn correction_note(change: Option<&Change>, is_corrected: bool) -> Html {
+    let text = match change {
+        Some(Change::Reworded) => "This question has been reworded since you answered it. Check your answer.",
+        Some(Change::Replaced(Some(said))) => {
+            &format!("You answered “{}” when this question had other choices or numbers. Answer it again.", said.trim())
+        }
+        Some(Change::Replaced(None)) => "You answered another version of this question. Answer it again.",
+        None if is_corrected => "This link has another version of the homework. Your answers have been kept.",
+        None => return placeholder(),
+    };
+    html! { <p class="notice correction" data-announce="">{ dynamic_text(text.to_owned()) }</p> }
+}
+
+fn number_state((item, answer): (&Item, &ShownAnswer)) -> NumberState {
     let is_answered = answer.response.is_some();
     let (answered, flagged) =
         (if is_answered { "answered" } else { "not answered" }, if answer.is_flagged { ", flagged" } else { "" });
@@ -97,26 +148,25 @@ fn number_state((item, answer): (&Item, &Answer)) -> NumberState {
     NumberState { label: item.label.clone(), class, sign: "", words: format!("{answered}{flagged}") }
 }
 
-fn change_answer(handle: &AttemptHandle, at: usize, change: impl FnOnce(&mut Answer) + 'static) {
-    handle.update(move |attempt| attempt.answers.get_mut(at).map_or((), change));
-}
-
 /// Returns the callback that saves a response. Every keystroke is saved, because time may run out at any moment.
-fn on_change(handle: &AttemptHandle, at: usize) -> Callback<Option<Response>> {
+fn on_change(handle: &AttemptHandle, item: &Item) -> Callback<Option<Response>> {
     let handle = handle.clone();
+    let item = item.clone();
     Callback::from(move |response: Option<Response>| {
         if let Some(Response::Choice(_)) = response {
             // Enter would press the choice again.
             browser::focus(".card-actions .primary");
         }
-        change_answer(&handle, at, move |answer| answer.response = response);
+        let item = item.clone();
+        handle.update(move |attempt| attempt.answer(&item, response));
     })
 }
 
 /// Repeats the numbers that the student has typed in a problem's earlier parts, on which a part may build.
-fn earlier_numbers(part: &ProblemPart, answers_before: &[Answer]) -> Option<Html> {
+fn earlier_numbers(part: &ProblemPart, answers_before: &[ShownAnswer]) -> Option<Html> {
     let of_problem = &answers_before[answers_before.len().saturating_sub(part.index)..];
-    let typed = |(letter, answer): (char, &Answer)| Some(format!("({letter}) {}", answer.response.as_ref()?.text()?));
+    let typed =
+        |(letter, answer): (char, &ShownAnswer)| Some(format!("({letter}) {}", answer.response.as_ref()?.text()?));
     let numbers: Vec<String> = LETTERS.into_iter().zip(of_problem).filter_map(typed).collect();
     (!numbers.is_empty()).then(|| hint(format!("Your answers so far: {}", numbers.join(" · "))))
 }
@@ -143,10 +193,10 @@ fn storage_warning(handle: &AttemptHandle) -> Html {
     notice("This browser keeps nothing here, or has no room", body)
 }
 
-/// Renders the dialog that lists the unanswered, unreadable and flagged questions before the exam is handed in.
-fn confirmation(attempt: &Attempt, questions: &[Item], handle: &AttemptHandle, on_close: Callback<Event>) -> Html {
-    let list = |label: &str, is_listed: fn(&Item, &Answer) -> bool| {
-        let listed = questions.iter().zip(&attempt.answers).filter(|(item, answer)| is_listed(item, answer));
+/// Renders the dialog that lists the unanswered, unreadable, reworded and flagged questions before the exam is handed in.
+fn confirmation(sitting: &Sitting, handle: &AttemptHandle, on_close: Callback<Event>) -> Html {
+    let list = |label: &str, is_listed: fn(&Item, &ShownAnswer) -> bool| {
+        let listed = sitting.items().iter().zip(&sitting.answers).filter(|(item, answer)| is_listed(item, answer));
         let numbers: Vec<&str> = listed.map(|(item, _)| item.label.as_str()).collect();
         let noun = if numbers.len() == 1 { "question" } else { "questions" };
         (!numbers.is_empty()).then(|| format!("{label} {noun} {}. ", numbers.join(", ")))
@@ -156,7 +206,10 @@ fn confirmation(attempt: &Attempt, questions: &[Item], handle: &AttemptHandle, o
     let flagged = list("You flagged", |_, answer| answer.is_flagged).unwrap_or_default();
     let unreadable =
         list("Check the number or its unit in", |item, answer| item.reading(answer.response.as_ref()).is_err());
-    let text = unanswered + &unreadable.unwrap_or_default() + &flagged + "You cannot change your answers afterwards.";
+    let reworded = list("You answered an earlier wording of", |_, answer| answer.change == Some(Change::Reworded));
+    let checks = unreadable.unwrap_or_default() + &reworded.unwrap_or_default();
+    let text = unanswered + &checks + &flagged + "You cannot change your answers afterwards.";
+
     let handle = handle.clone();
     html! {
         <Dialog title="Hand in now?" {text} {on_close}>

@@ -4,16 +4,17 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::other_attempts::{afresh_button, attempts_at_this_exam, other_exam};
 use super::storage::AttemptHandle;
 use crate::platform::browser;
 use crate::platform::course_path::in_course_order;
 use crate::platform::navigation::{Link, Site};
 use crate::platform::query::QueryWarning;
 use crate::platform::route::Route;
-use crate::study::exam::{Attempt, ExamConfig, QuestionFilter, QuestionSet, received_link};
+use crate::study::exam::{ExamConfig, Paper, QuestionFilter, QuestionSet};
 use crate::ui::format::pluralise;
 use crate::ui::notice::{notice, query_warnings};
-use crate::ui::widgets::{client_only, dynamic_text, placeholder};
+use crate::ui::widgets::{client_only, dynamic_text};
 
 /// The advice for a deck that has only cards which students mark themselves.
 pub const NO_EXAM_CARDS: &str = "An exam needs cards with wrong choices, steps or a unit, and these have none. \
@@ -35,31 +36,22 @@ pub struct ExamSetup {
 }
 
 impl ExamSetup {
-    /// Renders a notice if an attempt at a different exam is stored.
-    fn other_attempt_notice(&self) -> Html {
-        let Some(other) = &*self.attempt.other else { return placeholder() };
-        let (other_config, _) = ExamConfig::from_query(&other.query, &[]);
-        let may_be_unsent = other.submitted_at.is_some() && other_config.is_homework();
-        let sentence = match other.submitted_at {
-            Some(_) if may_be_unsent => &format!(
-                "Beginning this replaces your result of “{}”. If you have not sent that report yet, do so first. ",
-                other_config.title
-            ),
-            Some(_) => "Beginning a new exam replaces the result of your last one. ",
-            None if other_config.minutes.is_none() => {
-                "Another exam is in progress. Beginning this one deletes its answers. "
-            }
-            None => "Another exam is in progress, and its clock is running. Beginning this one deletes its answers. ",
-        };
-        let name = if other.submitted_at.is_some() { "See that result" } else { "Continue that exam" };
+    /// Renders the student's result if that is of another version, and otherwise what they did last.
+    fn earlier_work(&self) -> Html {
+        let Some(result) = &self.attempt.outdated_result else { return other_exam(&self.attempt) };
+        let name = result.name.trim();
+        let who = if name.is_empty() { "You" } else { name };
         let content = html! {
-            <p>{ sentence }<Link to={Route::Exam} query={other.query.clone()}>{ name }</Link>{ "." }</p>
+            <>
+                <p>
+                    { dynamic_text(format!("{who} handed in another version of this homework. ")) }
+                    <Link to={Route::Exam} query={result.paper.query.clone()}>{ "See that result" }</Link>{ "." }
+                </p>
+                <p>{ "If you begin this version, the answers that still apply are filled in, and that result stays as it is." }</p>
+                <p class="afresh">{ "Not your result? " }{ afresh_button(&self.attempt) }</p>
+            </>
         };
-        match other.submitted_at {
-            Some(_) if may_be_unsent => notice("Have you sent your last report?", content),
-            Some(_) => content,
-            None => notice("Unfinished exam", content),
-        }
+        notice("The questions have changed", content)
     }
 
     /// Returns the number of questions, or `None` while the cards are loading.
@@ -72,11 +64,8 @@ impl ExamSetup {
         let setup = self.clone();
         Callback::from(move |_: MouseEvent| {
             if let Some(questions) = &*setup.questions {
-                let query = setup.config.to_query();
-                setup.site.replace_query.emit(query.clone());
-                // With its decks, the attempt can be continued after the student has received other versions.
-                let query = received_link::with_decks(&query).unwrap_or(query);
-                setup.attempt.begin(Attempt::begin(questions, query, browser::local_time().at));
+                setup.site.replace_query.emit(setup.config.to_query());
+                setup.attempt.begin(Paper::new(&setup.config, questions));
             }
         })
     }
@@ -112,7 +101,7 @@ pub fn landing_page(setup: &ExamSetup, warnings: &[QueryWarning], loading: Html)
     html! {
         <div class="exam-door">
             { query_warnings(warnings) }
-            { setup.other_attempt_notice() }
+            <div>{ setup.earlier_work() }</div>
             {
                 match n {
                     None => loading,
@@ -130,6 +119,7 @@ pub fn landing_page(setup: &ExamSetup, warnings: &[QueryWarning], loading: Html)
                 <li>{ "You can answer in any order and change your answers. They are marked when you hand in." }</li>
                 <li hidden={!is_homework}>{ "Then you send your report to your teacher. This page sends nothing by itself." }</li>
             </ul>
+            { attempts_at_this_exam(&setup.site, &setup.attempt) }
             <p hidden={is_homework}>{ "To practise with other topics or another length, set up an exam on the " }<Link to={Route::Quiz}>{ "Quiz page" }</Link>{ "." }</p>
             <details>
                 <summary>{ "For teachers" }</summary>

@@ -2,13 +2,14 @@
 //!
 //! The query string determines the questions, and `storage` persists the answers. The page shows one of three views:
 //! the `landing` page, the exam `in_progress`, or the `report`, whose questions open in a
-//! `review` (`review=3`). Opening another exam's URL does not discard an exam in progress.
+//! `review` (`review=3`). Each exam has its own attempt, and `other_attempts` leads to the rest.
 
 mod in_progress;
 mod landing;
 mod numbers;
+mod other_attempts;
 mod part_view;
-mod problem_code;
+pub mod problem_code;
 mod report;
 mod review;
 mod sending;
@@ -64,13 +65,14 @@ pub fn ExamPage() -> Html {
         use_memo((config.clone(), has_all_cards && has_problems, decks.collection.clone()), |(config, is_ready, _)| {
             is_ready.then(|| QuestionSet::new(config, pose))
         });
-    let attempt = use_attempt(&config, &all_topics, questions.clone());
-    use_record_reviews(&config, &attempt);
+    let attempt = use_attempt(&config, questions.clone());
+    use_record_reviews(&attempt);
     use_focus(&attempt, reviewed);
     use_decks_in_address(&site);
     use_card_keys();
-    use_glossary(attempt.current.as_ref().as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_some()));
-    match &*attempt.current {
+    use_glossary(attempt.submitted_at().is_some());
+
+    match attempt.sitting.as_deref() {
         None => {
             let heading = dynamic_text(config.name().to_owned());
             let setup = ExamSetup { site, config, attempt: attempt.clone(), questions };
@@ -78,14 +80,14 @@ pub fn ExamPage() -> Html {
             let body = landing_page(&setup, warnings, loading.view());
             html! { <div key="setup" class="page exam"><h1 tabindex="-1" dir="auto">{ heading }</h1>{ body }</div> }
         }
-        Some((current, questions)) if current.submitted_at.is_some() => {
-            let report = Report::new(&config, questions, current);
-            match reviewed.filter(|at| *at < questions.items.len()) {
+        Some(sitting) if sitting.attempt.submitted_at.is_some() => {
+            let report = Report::new(sitting);
+            match reviewed.filter(|at| *at < sitting.answers.len()) {
                 Some(at) => review::review(&site, &report, at),
                 None => report::report(&site, &report, &attempt),
             }
         }
-        Some(_) => html! { <in_progress::ExamPaper {config} handle={attempt.clone()} /> },
+        Some(_) => html! { <in_progress::ExamPaper handle={attempt.clone()} /> },
     }
 }
 
@@ -120,14 +122,13 @@ fn use_random_seed(has_exam: bool) -> Option<u64> {
 
 /// Records the answers as reviews and results once the exam is submitted, and not before. Recording them again has no effect.
 #[hook]
-fn use_record_reviews(config: &ExamConfig, attempt: &AttemptHandle) {
+fn use_record_reviews(attempt: &AttemptHandle) {
     let handle = use_progress();
-    let submitted_at = attempt.current.as_ref().as_ref().and_then(|(attempt, _)| attempt.submitted_at);
     let is_loaded = *handle.status != progress::StorageStatus::NotLoaded;
-    let (config, current) = (config.clone(), attempt.current.clone());
-    use_effect_with((submitted_at, is_loaded), move |(submitted_at, is_loaded)| {
-        if let (true, Some(_), Some((attempt, questions))) = (*is_loaded, submitted_at, &*current) {
-            let report = Report::new(&config, questions, attempt);
+    let sitting = attempt.sitting.clone();
+    use_effect_with((attempt.submitted_at(), is_loaded), move |(submitted_at, is_loaded)| {
+        if let (true, Some(_), Some(sitting)) = (*is_loaded, submitted_at, sitting) {
+            let report = Report::new(&sitting);
             report.record_problems();
             if handle.record_all(&report.reviews(browser::local_time().utc_offset_min)) {
                 post_answers(&report);
@@ -139,8 +140,8 @@ fn use_record_reviews(config: &ExamConfig, attempt: &AttemptHandle) {
 /// Moves the focus to each question, and to the score, after it renders.
 #[hook]
 fn use_focus(attempt: &AttemptHandle, reviewed: Option<usize>) {
-    let current = attempt.current.as_ref().as_ref();
-    let position = current.map(|(attempt, _)| (attempt.submitted_at.is_some(), attempt.at, reviewed));
+    let sitting = attempt.sitting.as_deref();
+    let position = sitting.map(|it| (it.attempt.id(), it.attempt.submitted_at.is_some(), it.at(), reviewed));
     use_effect_with(position, move |position| {
         if position.is_some() {
             browser::scroll_up_to(".set-header");

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::landing::exam_link;
+use super::other_attempts::{afresh_button, attempts_at_this_exam};
 use super::part_view::part_rows;
 use super::review::{navigator, retry_link};
 use super::sending::SendReport;
@@ -16,7 +17,7 @@ use crate::platform::navigation::{Link, Location, Site};
 use crate::platform::route::Route;
 use crate::study::exam::{ExamConfig, Report, Task};
 use crate::ui::rich_text::definition;
-use crate::ui::widgets::message;
+use crate::ui::widgets::{dynamic_text, message};
 
 /// Returns the heading of the result and of its review.
 pub fn heading(config: &ExamConfig) -> String {
@@ -48,12 +49,15 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     };
     html! {
         <div key="result" class="page card-set exam">
-            <div class="set-header"><h1 tabindex="-1" dir="auto">{ heading(report.config) }</h1></div>
+            <div class="set-header">
+                <h1 tabindex="-1" dir="auto">{ heading(report.config) }</h1>
+                <p class="afresh">{ dynamic_text(whose(&report.attempt.name)) }{ afresh_button(handle) }</p>
+            </div>
             <div class="exam-result">
                 <div>
                     <h2 class="prompt score" tabindex="-1">{ format!("{n_right} of {n} ") }<small>{ unit }</small></h2>
                     <p class="lead">{ format!("{percent}\u{a0}%, in {}.{timed_out}{note}{unsent}", report.time()) }</p>
-                    { for is_homework.then(|| last_step(site, report)) }
+                    { for is_homework.then(|| last_step(site, report, handle)) }
                     <p class="actions">
                         { for revise }
                         { for (!is_homework).then(|| another_exam(site, report.config, n_right == n)) }
@@ -62,6 +66,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                     </p>
                     <ul class="by-topic" aria-label="Score by topic">{ for report.by_topic().into_iter().map(topic_row) }</ul>
                     { sharing(site, report, handle) }
+                    { attempts_at_this_exam(site, handle) }
                 </div>
                 <div class="key-terms">{ list("To revise", false) }{ list("Correct", true) }</div>
             </div>
@@ -69,14 +74,19 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     }
 }
 
-/// Renders the button that opens a similar exam with other questions. This result stays until that exam begins.
+/// Asks whether the result is the reader's, who may be at a shared computer.
+fn whose(name: &str) -> String {
+    if name.trim().is_empty() { "Not your result? ".to_owned() } else { format!("Not {}? ", name.trim()) }
+}
+
+/// Renders the button that opens a similar exam with other questions.
 fn another_exam(site: &Site, config: &ExamConfig, is_primary: bool) -> Html {
     let config = config.clone();
     let onclick = site.push.reform(move |_: MouseEvent| {
         let seed = browser::new_seed().unwrap_or(config.seed.wrapping_add(1));
-        let query =
-            ExamConfig { seed, edition: content::CARD_EDITION, chosen: Vec::new(), ..config.clone() }.to_query();
-        Location { route: Route::Exam, query }
+        let edition = content::CARD_EDITION;
+        let similar = ExamConfig { seed, edition, chosen: Vec::new(), homework_id: String::new(), ..config.clone() };
+        Location { route: Route::Exam, query: similar.to_query() }
     });
     html! { <button type="button" class={classes!(is_primary.then_some("primary"))} {onclick}>{ "Take another exam" }</button> }
 }
@@ -99,7 +109,7 @@ fn topic_row((topic, n_right, n): (&'static Topic, usize, usize)) -> Html {
 /// Renders a question with its answers. On screen, a correct one shows only its subject.
 fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> Html {
     let (item, is_right) = (&report.questions.items[at], report.grades[at].is_right);
-    let response = report.attempt.answers[at].response.as_ref();
+    let response = report.answers[at].response.as_ref();
     let (subject, prompt, answers) = match &item.task {
         Task::Card(question) => (
             content::term(&question.card.term).map_or(question.topic.title, |term| &term.title),
@@ -130,19 +140,24 @@ fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> 
     }
 }
 
-fn send_form(site: &Site, report: &Report) -> Html {
+fn send_form(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let config = report.config;
     let text = report.text(&super::exam_url(site, config));
-    html! { <SendReport {text} title={config.name().to_owned()} is_primary={config.is_homework()} /> }
+    let handle = handle.clone();
+    let on_name = Callback::from(move |name| handle.set_name(name));
+    html! {
+        <SendReport {text} name={report.attempt.name.clone()} {on_name} title={config.name().to_owned()}
+            is_primary={config.is_homework()} />
+    }
 }
 
 /// Renders the step that ends homework.
-fn last_step(site: &Site, report: &Report) -> Html {
+fn last_step(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     html! {
         <section class="last-step" aria-labelledby="last-step">
             <h3 id="last-step">{ "Now send your report" }</h3>
             <p>{ "Your teacher has not received anything yet. Copy the report or save it, and send it as they have asked." }</p>
-            { send_form(site, report) }
+            { send_form(site, report, handle) }
         </section>
     }
 }
@@ -150,15 +165,16 @@ fn last_step(site: &Site, report: &Report) -> Html {
 fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let config = report.config;
     let on_print = Callback::from(|_: MouseEvent| browser::print());
-    let (handle, write_query) = (handle.clone(), site.replace_query.clone());
+    let discarded = handle.clone();
+    let write_query = site.replace_query.clone();
     let query = if config.is_homework() { config.to_query() } else { config.to_unseeded_query() };
     let on_leave = Callback::from(move |_: MouseEvent| {
-        handle.discard();
+        discarded.discard();
         write_query.emit(query.clone());
     });
     let (summary, form) = match config.is_homework() {
         true => ("Share or print", None),
-        false => ("Send to your teacher, share or print", Some(send_form(site, report))),
+        false => ("Send to your teacher, share or print", Some(send_form(site, report, handle))),
     };
     let copy_link = (!config.has_own_deck()).then(|| {
         html! { <CopyButton name="Copy the link" text={super::exam_url(site, config)} done="Link copied" class="" /> }

@@ -46,7 +46,7 @@ pub fn review(site: &Site, report: &Report, at: usize) -> Html {
         NumberState { label: item.label.clone(), class: classes!(class), sign, words: words.to_owned() }
     };
     let name = format!("Question {} of {}", item.label, report.questions.n_questions());
-    let (response, actions) = (report.attempt.answers[at].response.as_ref(), html! { <>{ for buttons }</> });
+    let (response, actions) = (report.answers[at].response.as_ref(), html! { <>{ for buttons }</> });
     let question = match &item.task {
         Task::Card(question) => html! {
             <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}

@@ -6,13 +6,18 @@ use yew::prelude::*;
 use crate::pages::teach::share::copy::CopyButton;
 use crate::pages::teach::share::file_stem;
 use crate::platform::browser;
-use crate::study::exam::class_results::NAME_PREFIX;
+use crate::study::exam::NAME_MAX;
 use crate::ui::widgets::status;
+
+const COPIED: &str = "Copied. Now paste it into your message.";
+const COPIED_WITHOUT_NAME: &str = "Copied, but the report has no name. Type your name above, and copy it again.";
 
 #[derive(Properties, PartialEq)]
 pub struct SendReportProps {
-    /// The report, without the student's name.
     pub text: String,
+    /// The student's name as typed.
+    pub name: String,
+    pub on_name: Callback<String>,
     /// The exam's title, for the name of the file.
     pub title: String,
     /// Whether sending is what the student should do next.
@@ -20,38 +25,42 @@ pub struct SendReportProps {
 }
 
 #[component]
-pub fn SendReport(SendReportProps { text, title, is_primary }: &SendReportProps) -> Html {
-    let typed = use_state(String::new);
-    let saved = use_state(String::new);
-    let oninput = {
-        let typed = typed.setter();
-        Callback::from(move |event: InputEvent| typed.set(event.target_unchecked_into::<HtmlInputElement>().value()))
-    };
-    let name = typed.trim();
-    let report = if name.is_empty() { text.clone() } else { format!("{NAME_PREFIX} {name}\n{text}") };
+pub fn SendReport(SendReportProps { text, name, on_name, title, is_primary }: &SendReportProps) -> Html {
+    // The report that was saved last, and what to say about it.
+    let saved = use_state(<(String, String)>::default);
+    let (saved_text, said) = &*saved;
+    let said = if saved_text == text { said.clone() } else { String::new() };
+
+    let has_name = !name.trim().is_empty();
+    let oninput = on_name.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let on_save = {
-        let (report, saved) = (report.clone(), saved.setter());
-        // Class results takes the name of a file for that of its student, if the report has none.
+        let text = text.clone();
+        let saved = saved.setter();
         let file = format!("{}.txt", file_stem(&format!("{title} {name}")));
-        Callback::from(move |_: MouseEvent| {
-            saved.set(match browser::save_file(&file, "text/plain", &report) {
-                Ok(()) => format!("Saved as {file}. Now upload that file, or attach it to an email."),
-                Err(_) => "The browser did not let the page save a file. Copy the report instead.".to_owned(),
-            });
-        })
+        Callback::from(move |_: MouseEvent| saved.set((text.clone(), save(&file, &text, has_name))))
     };
+
     html! {
         <div class="send-report">
             <label class="field name">
                 <span>{ "Your name (it goes only into the report)" }</span>
-                <input type="text" autocomplete="name" maxlength="80" value={(*typed).clone()} {oninput} />
+                <input type="text" dir="auto" autocomplete="name" maxlength={NAME_MAX.to_string()} value={name.clone()} {oninput} />
             </label>
             <div class="transfer">
-                <CopyButton name="Copy the report" text={report} done="Copied. Now paste it into your message."
+                <CopyButton name="Copy the report" text={text.clone()} done={if has_name { COPIED } else { COPIED_WITHOUT_NAME }}
                     class={if *is_primary { "primary" } else { "" }} />
                 <button type="button" onclick={on_save}>{ "Save as a file" }</button>
             </div>
-            { status((*saved).clone()) }
+            { status(said) }
         </div>
+    }
+}
+
+/// Saves the report, and says what to do next.
+fn save(file: &str, report: &str, has_name: bool) -> String {
+    match browser::save_file(file, "text/plain", report) {
+        Ok(()) if has_name => format!("Saved as {file}. Now upload that file, or attach it to an email."),
+        Ok(()) => format!("Saved as {file}, but the report has no name. Type your name above, and save it again."),
+        Err(_) => "The browser did not let the page save a file. Copy the report instead.".to_owned(),
     }
 }

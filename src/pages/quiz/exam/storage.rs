@@ -1,4 +1,4 @@
-//! The hook that connects the exam page to the stored attempt and runs its timer.
+//! The hook that connects the exam page to the stored attempts and runs the timer.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -7,9 +7,8 @@ use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
 use super::problem_code::pose;
-use crate::content::Topic;
 use crate::platform::browser;
-use crate::study::exam::{Attempt, AttemptTab, ExamConfig, QuestionSet, received_link};
+use crate::study::exam::{Attempt, AttemptId, AttemptTab, ExamConfig, Paper, QuestionSet, Sitting, Version, exam_id};
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::storage_events::use_storage_refresh;
 
@@ -18,60 +17,88 @@ const TICK_MS: u32 = 1_000;
 /// Number of timer ticks between saves.
 const TICKS_PER_SAVE: u64 = 5;
 
-/// Handle for reading and updating the stored exam attempt.
-#[derive(Clone)]
+/// Handle for reading and updating the attempts at the exam in the URL.
+#[derive(Clone, PartialEq)]
 pub struct AttemptHandle {
-    /// The attempt at the exam in the URL, if one was started, with its questions.
-    pub current: Rc<Option<(Attempt, QuestionSet)>>,
-    /// An attempt at a different exam.
-    pub other: Rc<Option<Attempt>>,
+    /// The attempt on screen, if one was started.
+    pub sitting: Option<Rc<Sitting>>,
+    /// The student's result, if the URL has another version of the exam than they handed in.
+    pub outdated_result: Option<Attempt>,
     /// False if saving failed, in which case the attempt is lost when the page closes.
     pub is_persisted: bool,
-    state: UseReducerDispatcher<AttemptState>,
-    limit_ms: u64,
+    exam_id: String,
+    state: UseReducerHandle<AttemptState>,
 }
 
-struct AttemptState(AttemptTab);
+#[derive(Clone, Default, PartialEq)]
+struct AttemptState {
+    tab: AttemptTab,
+    /// The attempt that is not shown, because the reader wants to start afresh.
+    set_aside: Option<AttemptId>,
+}
 
 thread_local! {
-    /// The last attempt that could not be saved. It survives navigation within the site, so the student can look
+    /// The last attempts that could not be saved. They survive navigation within the site, so the student can look
     /// something up and return.
     static UNSAVED: RefCell<Option<AttemptTab>> = const { RefCell::new(None) };
 }
 
 /// A reducer action. It receives the latest state, which may be newer than the last render.
-type Change = Box<dyn FnOnce(&mut AttemptTab)>;
+type Change = Box<dyn FnOnce(&mut AttemptState)>;
 
 impl Reducible for AttemptState {
     type Action = Change;
 
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
-        let mut tab = self.0.clone();
-        change(&mut tab);
-        UNSAVED.set(tab.is_unsaved.then(|| tab.clone()));
-        if tab == self.0 { self } else { Rc::new(AttemptState(tab)) }
+        let mut state = (*self).clone();
+        change(&mut state);
+        UNSAVED.set(state.tab.is_unsaved.then(|| state.tab.clone()));
+        if state == *self { self } else { Rc::new(state) }
     }
 }
 
 impl AttemptHandle {
-    /// Starts an attempt. It replaces any other that the page has told the student about.
-    pub fn begin(&self, attempt: Attempt) {
-        self.state.dispatch(Box::new(move |tab| tab.begin(&LocalStorage, attempt)));
+    pub fn submitted_at(&self) -> Option<u64> {
+        self.sitting.as_ref()?.attempt.submitted_at
+    }
+
+    /// Returns the id of the attempt that the page is about.
+    fn shown_id(&self) -> Option<AttemptId> {
+        let shown = self.sitting.as_ref().map(|sitting| &sitting.attempt);
+        shown.or(self.outdated_result.as_ref()).map(Attempt::id)
+    }
+
+    /// Lists the further attempts at this exam, the latest first.
+    pub fn others_at_this_exam(&self) -> Vec<&Attempt> {
+        let shown = self.shown_id();
+        let mut attempts = self.state.tab.attempts.latest_first();
+        attempts.retain(|attempt| attempt.exam_id == self.exam_id && Some(attempt.id()) != shown);
+        attempts
+    }
+
+    /// Returns the attempt at another exam that was worked on last.
+    pub fn latest_other_exam(&self) -> Option<&Attempt> {
+        self.state.tab.attempts.latest_first().into_iter().find(|attempt| attempt.exam_id != self.exam_id)
+    }
+
+    /// Starts an attempt, with the answers of the outdated result if there is one.
+    pub fn begin(&self, paper: Paper) {
+        let now = browser::local_time().at;
+        let attempt = match &self.outdated_result {
+            Some(result) => result.begin_again(paper, now),
+            None => Attempt::begin(paper, now),
+        };
+        self.dispatch(move |state| {
+            state.tab.begin(&LocalStorage, attempt);
+            state.set_aside = None;
+        });
     }
 
     /// Applies `update` to the attempt, unless it has been submitted or time is up.
     pub fn update(&self, update: impl FnOnce(&mut Attempt) + 'static) {
-        let (now, limit_ms) = (browser::local_time().at, self.limit_ms);
-        let Some((_, questions)) = (*self.current).clone() else { return };
-        self.state.dispatch(Box::new(move |tab| {
-            tab.update(&LocalStorage, |latest| {
-                let mut attempt = latest.aligned_to(&questions).at_time(now, limit_ms);
-                if attempt.submitted_at.is_none() {
-                    update(&mut attempt);
-                }
-                attempt
-            });
-        }));
+        let Some(sitting) = self.sitting.clone() else { return };
+        let now = browser::local_time().at;
+        self.dispatch(move |state| sitting.update(&mut state.tab, &LocalStorage, now, update));
     }
 
     pub fn submit(&self) {
@@ -79,66 +106,86 @@ impl AttemptHandle {
         self.update(move |attempt| attempt.submitted_at = Some(now));
     }
 
+    pub fn set_name(&self, name: String) {
+        let Some(id) = self.shown_id() else { return };
+        let now = browser::local_time().at;
+        self.dispatch(move |state| {
+            state.tab.update(&LocalStorage, &id, |attempt| {
+                attempt.touch(now);
+                attempt.set_name(&name);
+            });
+        });
+    }
+
+    /// Shows the exam as if the attempt had not been begun.
+    pub fn set_aside(&self) {
+        let id = self.shown_id();
+        self.dispatch(move |state| state.set_aside = id);
+    }
+
+    pub fn reopen(&self, id: AttemptId) {
+        let now = browser::local_time().at;
+        self.dispatch(move |state| {
+            state.tab.reopen(&LocalStorage, &id, now);
+            state.set_aside = None;
+        });
+    }
+
     /// Deletes the attempt and its report.
     pub fn discard(&self) {
-        self.state.dispatch(Box::new(|tab| tab.discard(&LocalStorage)));
+        let Some(sitting) = self.sitting.clone() else { return };
+        self.dispatch(move |state| {
+            state.tab.discard(&LocalStorage, &sitting.attempt.id());
+            // Another student's attempt must not take its place.
+            state.set_aside = state.tab.for_link(&sitting.attempt.paper.query).map(Attempt::id);
+        });
     }
-}
 
-/// Handles are equal if they render the same.
-impl PartialEq for AttemptHandle {
-    fn eq(&self, other: &Self) -> bool {
-        self.current == other.current && self.other == other.other && self.is_persisted == other.is_persisted
+    fn dispatch(&self, change: impl FnOnce(&mut AttemptState) + 'static) {
+        self.state.dispatch(Box::new(change));
     }
 }
 
 /// Loads the attempt for `config` after the first render. `questions` is `None` until the cards have loaded.
 #[hook]
-pub fn use_attempt(
-    config: &ExamConfig,
-    all_topics: &[&'static Topic],
-    questions: Rc<Option<QuestionSet>>,
-) -> AttemptHandle {
-    let state = use_reducer(|| AttemptState(UNSAVED.with_borrow(Clone::clone).unwrap_or_default()));
-    let limit_ms = config.limit_ms();
+pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> AttemptHandle {
+    let state = use_reducer(|| {
+        let tab = UNSAVED.with_borrow(Clone::clone).unwrap_or_default();
+        AttemptState { tab, set_aside: None }
+    });
     let dispatcher = state.dispatcher();
-    use_storage_refresh(move || dispatcher.dispatch(Box::new(|tab| tab.refresh(&LocalStorage))));
+    use_storage_refresh(move || dispatcher.dispatch(Box::new(|state| state.tab.refresh(&LocalStorage))));
+
     let query = config.to_query();
-    let fingerprint = questions.as_ref().as_ref().map(|questions| questions.fingerprint.clone());
-    let is_current = |attempt: &&Attempt| {
-        let has_config = attempt.query == query || ExamConfig::from_query(&attempt.query, all_topics).0 == *config;
-        // Answers are saved by position, so they do not fit a link with corrected questions.
-        let has_questions = fingerprint.as_ref().is_none_or(|it| *it == attempt.fingerprint);
-        has_config && (has_questions || !received_link::has_other_decks(&attempt.query))
-    };
-    let saved = state.0.attempt.as_ref().filter(is_current);
-    let cards = saved.map(|it| {
-        (it.fingerprint.clone(), it.clock.started_at, it.answers.iter().map(|it| it.card.clone()).collect::<Vec<_>>())
+    let attempt = state.tab.for_link(&query).filter(|attempt| Some(attempt.id()) != state.set_aside);
+
+    // Posing problems is slow, so answers and ticks do not do it again.
+    let asked = attempt.map(|it| (it.id(), it.paper.clone(), it.submitted_at, it.unusual_numbers(config)));
+    let has_loaded = questions.is_some();
+    let version = use_memo((asked, questions), |(_, questions)| {
+        Version::new(config, questions.as_ref().as_ref()?, attempt?, pose)
     });
-    let asked = use_memo((cards, questions), |(_, questions)| {
-        Some(questions.as_ref().as_ref()?.of_attempt(config, saved?, pose))
-    });
-    let current =
-        saved.zip((*asked).clone()).map(|(attempt, questions)| (attempt.clone().aligned_to(&questions), questions));
-    let other = state.0.attempt.clone().filter(|attempt| !is_current(&attempt));
-    let is_running = current.as_ref().is_some_and(|(attempt, _)| attempt.submitted_at.is_none());
-    use_timer(is_running && config.minutes.is_some(), limit_ms, state.dispatcher());
-    AttemptHandle {
-        current: Rc::new(current),
-        other: Rc::new(other),
-        is_persisted: !state.0.is_unsaved,
-        state: state.dispatcher(),
-        limit_ms,
-    }
+
+    let sitting = attempt.zip((*version).clone()).map(|(it, version)| Rc::new(Sitting::new(it.clone(), version)));
+    let outdated_result = if has_loaded && sitting.is_none() { attempt.cloned() } else { None };
+    use_timer(sitting.as_deref(), state.dispatcher());
+
+    let is_persisted = !state.tab.is_unsaved;
+    AttemptHandle { sitting, outdated_result, is_persisted, exam_id: exam_id(&query), state }
 }
 
 /// Runs the timer while an exam with a time limit is in progress.
 #[hook]
-fn use_timer(is_running: bool, limit_ms: u64, state: UseReducerDispatcher<AttemptState>) {
-    use_effect_with((is_running, limit_ms), move |(is_running, limit_ms)| {
-        let limit_ms = *limit_ms;
-        let on_tick = move || state.dispatch(Box::new(move |tab| tick(tab, browser::local_time().at, limit_ms)));
-        let clock = is_running.then(|| {
+fn use_timer(sitting: Option<&Sitting>, state: UseReducerDispatcher<AttemptState>) {
+    let running = sitting.filter(|it| it.attempt.submitted_at.is_none() && it.version.config.minutes.is_some());
+    let running = running.map(|it| Rc::new((it.attempt.id(), it.version.clone())));
+
+    use_effect_with(running, move |running| {
+        let clock = running.clone().map(|running| {
+            let on_tick = move || {
+                let running = running.clone();
+                state.dispatch(Box::new(move |state| tick(&mut state.tab, &running.0, &running.1)));
+            };
             // Tick immediately, in case time ran out while the page was closed.
             on_tick();
             Interval::new(TICK_MS, on_tick)
@@ -148,13 +195,18 @@ fn use_timer(is_running: bool, limit_ms: u64, state: UseReducerDispatcher<Attemp
 }
 
 /// Advances the attempt's clock. Saves it every few ticks, and when time runs out.
-fn tick(tab: &mut AttemptTab, now: u64, limit_ms: u64) {
-    let Some(before) = &tab.attempt else { return };
-    let attempt = before.clone().at_time(now, limit_ms);
-    let period = |attempt: &Attempt| attempt.clock.spent_ms / (u64::from(TICK_MS) * TICKS_PER_SAVE);
-    if period(&attempt) != period(before) || attempt.submitted_at != before.submitted_at {
-        tab.update(&LocalStorage, |latest| latest.at_time(now, limit_ms));
+fn tick(tab: &mut AttemptTab, id: &AttemptId, version: &Version) {
+    let Some(attempt) = tab.attempts.get(id) else { return };
+    let now = browser::local_time().at;
+    let clock = attempt.clock.tick(now);
+
+    let save_interval_ms = u64::from(TICK_MS) * TICKS_PER_SAVE;
+    let is_save_due = clock.spent_ms / save_interval_ms != attempt.clock.spent_ms / save_interval_ms;
+    if is_save_due || clock.left_ms(version.config.limit_ms()) == 0 {
+        tab.update(&LocalStorage, id, |latest| {
+            version.resume(latest, now);
+        });
     } else {
-        tab.attempt = Some(attempt);
+        tab.update_unsaved(id, |attempt| attempt.clock = clock);
     }
 }

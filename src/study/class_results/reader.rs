@@ -3,64 +3,32 @@
 //! Reports arrive in emails, chats and forms, so the parser tolerates quote markers, wrapped lines and surrounding text.
 //! A run named in a report is interpreted only as a lab id and settings, never as a URL.
 
+use super::names::find_name_columns;
+use super::submission::{ReportedAnswer, Submission};
 use crate::content::Evidence;
-use crate::platform::file_import::delimited::{BOM, Row, Rows, SEPARATORS};
+use crate::platform::file_import::delimited::{BOM, Rows, SEPARATORS};
+use crate::platform::query::QueryParams;
+use crate::study::exam::ExamConfig;
+use crate::study::exam::report::{ID_PREFIX, NAME_PREFIX, TITLE_PREFIX};
 use crate::study::problem::LETTERS;
 
 const HEADER_PREFIX: &str = "Faultline: ";
-/// Prefix of the line with the student's name.
-pub const NAME_PREFIX: &str = "Name:";
-/// Prefix of the line with the title of homework.
-pub const TITLE_PREFIX: &str = "Title: ";
 /// Prefixes of the lines that describe an answer.
 const ANSWERED: &str = "answered: ";
 const RIGHT: &str = "right: ";
 const MISCONCEPTION: &str = "belief: ";
 const RUN: &str = "run: ";
 
-/// One student's parsed report.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub struct Submission {
-    /// From the report, its sender or its file name. Empty if none of them has one.
-    pub name: String,
-    pub n_right: usize,
-    /// Number of marks: one for each card, and for each part of a problem.
-    pub n: usize,
-    pub time: String,
-    /// The exam's fingerprint, which identifies its questions.
-    pub(super) exam: String,
-    /// The title of homework, or empty.
-    pub(super) title: String,
-    /// The titles of the topics that the exam asked about.
-    pub(super) topics: Vec<String>,
-    pub answers: Vec<ReportedAnswer>,
-}
-
-/// One question of a report, with the student's answer.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub struct ReportedAnswer {
-    /// The question's number, with the letter of its part if it has one.
-    pub label: String,
-    pub question: String,
-    pub is_right: bool,
-    /// The student's answer, or empty.
-    pub given: String,
-    pub right: String,
-    /// The misconception behind a wrong choice, if it has a name.
-    pub misconception: String,
-    /// The run that demonstrates the correct answer.
-    pub run: Option<Evidence>,
-}
-
-/// Extracts all reports from a text or a table. If there is only one, and it has no name, it takes `author`.
-pub fn read_reports(text: &str, author: &str) -> Vec<Submission> {
+/// Extracts all reports from a text or a table. One without a name takes that of its row.
+pub fn read_reports(text: &str) -> Vec<Submission> {
     let in_lines = parse_reports(text);
     let mut tables = SEPARATORS.into_iter().map(|separator| reports_in_cells(text, separator));
     let in_cells = tables.find(|reports| reports.len() >= in_lines.len());
-    with_author(in_cells.unwrap_or(in_lines), author)
+    in_cells.unwrap_or(in_lines)
 }
 
-fn with_author(mut reports: Vec<Submission>, author: &str) -> Vec<Submission> {
+/// Names a text's only report after its `author`, if it has no name.
+pub fn with_author(mut reports: Vec<Submission>, author: &str) -> Vec<Submission> {
     if let [only] = reports.as_mut_slice()
         && only.name.is_empty()
     {
@@ -72,29 +40,22 @@ fn with_author(mut reports: Vec<Submission>, author: &str) -> Vec<Submission> {
 /// Extracts the reports in the cells of a table, such as a form's responses.
 fn reports_in_cells(text: &str, separator: char) -> Vec<Submission> {
     let mut reports = Vec::new();
-    let mut name_columns = Vec::new();
+    let mut name_columns: Vec<usize> = Vec::new();
     for row in Rows::new(text, separator).with_long_cells().flatten() {
-        let names: Vec<&str> = name_columns.iter().filter_map(|at: &usize| Some(row.get(*at)?.0.as_str())).collect();
-        for (cell, _) in row.iter().filter(|(cell, _)| cell.contains('\n')) {
+        let cells: Vec<&str> = row.iter().map(|(cell, _)| cell.as_str()).collect();
+        let mut names: Vec<&str> = name_columns.iter().filter_map(|at| cells.get(*at).copied()).collect();
+        names.retain(|name| !name.contains('\n'));
+        // A form may record the account's name, and ask for it too.
+        names.dedup();
+
+        for cell in cells.iter().filter(|cell| cell.contains('\n')) {
             reports.extend(with_author(parse_reports(cell), &names.join(" ")));
         }
         if reports.is_empty() && name_columns.is_empty() {
-            name_columns = find_name_columns(&row);
+            name_columns = find_name_columns(&cells);
         }
     }
     reports
-}
-
-/// Returns the columns of a header row that hold a student's name, or else their email address.
-fn find_name_columns(header: &Row) -> Vec<usize> {
-    let titled = |end: &str| -> Vec<usize> {
-        (0..header.len()).filter(|at| header[*at].0.trim().to_lowercase().ends_with(end)).collect()
-    };
-    ["name", "student", "mail", "mail address"]
-        .into_iter()
-        .map(titled)
-        .find(|found| !found.is_empty())
-        .unwrap_or_default()
 }
 
 /// Trims a line, collapses all kinds of white space to single spaces, and drops the invisible characters that mail
@@ -153,12 +114,13 @@ fn split_lines(text: &str) -> Vec<String> {
     lines
 }
 
-/// Splits a text into lines, and rejoins those of one question or answer.
+/// Splits a text into lines, and rejoins those of one link, question or answer.
 fn unwrap_lines(text: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for line in split_lines(text) {
         match lines.last_mut().filter(|last| continues(last, &line)) {
             Some(_) if line.is_empty() => {}
+            Some(last) if is_link(last) => last.push_str(&line),
             Some(last) => last.extend([" ", &line]),
             None => lines.push(line),
         }
@@ -166,13 +128,19 @@ fn unwrap_lines(text: &str) -> Vec<String> {
     lines
 }
 
-/// Returns whether `line` belongs to the question or the answer in `last`.
+/// Returns whether `line` belongs to the link, the question or the answer in `last`.
 fn continues(last: &str, line: &str) -> bool {
     match question(last) {
         // A question runs up to its verdict, whatever paragraphs and lists it has.
         Some(text) if verdict(text).is_none() => !line.starts_with(NAME_PREFIX) && parse_header(line).is_none(),
+        _ if is_link(last) => !line.is_empty() && !line.contains(' '),
         _ => is_answer_line(last) && !is_start(line),
     }
+}
+
+fn is_link(line: &str) -> bool {
+    let line = line.trim_start_matches(['<', '[']);
+    ["http://", "https://", "file://"].iter().any(|scheme| line.starts_with(scheme))
 }
 
 /// Returns whether a line starts a new item rather than continuing the previous one.
@@ -213,16 +181,7 @@ fn parse_header(line: &str) -> Option<Submission> {
 }
 
 fn parse_line(report: &mut Submission, line: &str) {
-    if let Some((exam, _)) =
-        line.strip_prefix("Exam ").and_then(|rest| rest.split_once(',')).filter(|_| report.exam.is_empty())
-    {
-        report.exam = exam.to_owned();
-    } else if let Some(title) = line
-        .strip_prefix(TITLE_PREFIX)
-        .filter(|_| report.answers.is_empty() && report.topics.is_empty() && scored_topic(line).is_none())
-    {
-        report.title = title.to_owned();
-    } else if let Some(text) = question(line) {
+    if let Some(text) = question(line) {
         if let Some((question, is_right)) = verdict(text) {
             report.answers.push(ReportedAnswer {
                 label: line.split('.').next().unwrap_or_default().to_owned(),
@@ -231,19 +190,62 @@ fn parse_line(report: &mut Submission, line: &str) {
                 ..ReportedAnswer::default()
             });
         }
-    } else if let Some(answer) = report.answers.last_mut() {
-        if let Some(given) = line.strip_prefix(ANSWERED).filter(|given| *given != "nothing") {
-            answer.given = given.to_owned();
-        } else if let Some(right) = line.strip_prefix(RIGHT) {
-            answer.right = right.to_owned();
-        } else if let Some(misconception) = line.strip_prefix(MISCONCEPTION) {
-            answer.misconception = misconception.to_owned();
-        } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
-            let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
-            answer.run = Some(Evidence { lab, scenario, shows: Vec::new(), never_shows: Vec::new() });
-        }
+        return;
+    }
+
+    match report.answers.last_mut() {
+        Some(answer) => parse_answer_line(answer, line),
+        None => parse_heading_line(report, line),
+    }
+}
+
+/// Parses a line between a report's first line and its questions.
+fn parse_heading_line(report: &mut Submission, line: &str) {
+    // The link separates a title such as "Homework: 1 of 3" from the topics' scores, which look alike.
+    let is_above_link = report.link.is_empty() && report.topics.is_empty();
+
+    if let Some((fingerprint, conditions)) = line.strip_prefix("Exam ").and_then(|rest| rest.split_once(','))
+        && report.fingerprint.is_empty()
+    {
+        fingerprint.clone_into(&mut report.fingerprint);
+        conditions.rsplit(", ").next().unwrap_or_default().clone_into(&mut report.limit);
+    } else if is_above_link && let Some(title) = line.strip_prefix(TITLE_PREFIX) {
+        title.clone_into(&mut report.title);
+    } else if is_above_link && let Some(id) = line.strip_prefix(ID_PREFIX) {
+        id.clone_into(&mut report.homework_id);
+    } else if is_above_link && is_link(line) {
+        report.link = link_query(line);
     } else if let Some(topic) = scored_topic(line) {
         report.topics.push(topic.to_owned());
+    }
+}
+
+/// Returns the query of an exam's link with its decks, or nothing if it is no such link.
+fn link_query(line: &str) -> String {
+    // Mail programs put a link in brackets, or repeat it in them.
+    let url = line.trim_start_matches(['<', '[']).split(['<', '>', ']', ' ']).next().unwrap_or_default();
+    let query = url.split_once('?').map_or("", |(_, query)| query).replace('#', "&");
+    if ExamConfig::has_seed(&query) {
+        return query;
+    }
+
+    // A mail filter passes the link as a parameter to its own site.
+    match QueryParams::parse(&query).take_text("url") {
+        Some(wrapped) => link_query(&wrapped),
+        None => String::new(),
+    }
+}
+
+fn parse_answer_line(answer: &mut ReportedAnswer, line: &str) {
+    if let Some(given) = line.strip_prefix(ANSWERED).filter(|given| *given != "nothing") {
+        answer.given = given.to_owned();
+    } else if let Some(right) = line.strip_prefix(RIGHT) {
+        answer.right = right.to_owned();
+    } else if let Some(misconception) = line.strip_prefix(MISCONCEPTION) {
+        answer.misconception = misconception.to_owned();
+    } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
+        let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
+        answer.run = Some(Evidence { lab, scenario, shows: Vec::new(), never_shows: Vec::new() });
     }
 }
 

@@ -1,0 +1,91 @@
+//! The ways to attempts other than the one on screen: a new one, others at this exam, and the last other exam.
+
+use yew::prelude::*;
+
+use super::storage::AttemptHandle;
+use crate::platform::browser;
+use crate::platform::navigation::{Link, Location, Site};
+use crate::platform::route::Route;
+use crate::study::exam::Attempt;
+use crate::study::scheduler::LocalTime;
+use crate::ui::format::pluralise;
+use crate::ui::notice::notice;
+use crate::ui::widgets::{dynamic_text, placeholder};
+
+/// Renders the button that leads to a new attempt. It deletes nothing, because the old one may be another student's.
+pub fn afresh_button(handle: &AttemptHandle) -> Html {
+    let handle = handle.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        handle.set_aside();
+        browser::focus_after_render(".exam-door .primary".to_owned(), browser::focus);
+    });
+    html! { <button type="button" class="plain" {onclick}>{ "Start afresh" }</button> }
+}
+
+/// Lists the attempts at this exam that are not on screen.
+pub fn attempts_at_this_exam(site: &Site, handle: &AttemptHandle) -> Html {
+    let attempts = handle.others_at_this_exam();
+    if attempts.is_empty() {
+        return placeholder();
+    }
+
+    html! {
+        <section class="other-attempts" aria-labelledby="other-attempts">
+            <h2 id="other-attempts">{ "Other attempts in this browser" }</h2>
+            <ul>{ for attempts.into_iter().map(|attempt| attempt_row(site, handle, attempt)) }</ul>
+        </section>
+    }
+}
+
+fn attempt_row(site: &Site, handle: &AttemptHandle, attempt: &Attempt) -> Html {
+    let description = describe(attempt, browser::local_time());
+    let id = attempt.id();
+    let query = attempt.paper.query.clone();
+    let handle = handle.clone();
+    let onclick = site.push.reform(move |_: MouseEvent| {
+        handle.reopen(id.clone());
+        Location { route: Route::Exam, query: query.clone() }
+    });
+
+    html! {
+        <li key={attempt.clock.started_at}>
+            { dynamic_text(description.clone()) }
+            <button type="button" aria-label={format!("Open: {description}")} {onclick}>{ "Open" }</button>
+        </li>
+    }
+}
+
+fn describe(attempt: &Attempt, now: LocalTime) -> String {
+    let (event, at) = match attempt.submitted_at {
+        Some(at) => ("handed in", at),
+        None => ("begun", attempt.clock.started_at),
+    };
+    let when = LocalTime { at, ..now }.date_and_time();
+
+    let name = attempt.name.trim();
+    let name = if name.is_empty() { "No name" } else { name };
+    format!("{name}: {}, {event} {when}", pluralise(attempt.n_answered(), "answer"))
+}
+
+/// Points to the other exam that the student worked on last.
+pub fn other_exam(handle: &AttemptHandle) -> Html {
+    let Some(other) = handle.latest_other_exam() else { return placeholder() };
+    let config = other.config();
+    let is_over = other.is_over(browser::local_time().at);
+
+    let sentence = match (is_over, config.is_homework()) {
+        (true, true) => format!("Your result of “{}” stays in this browser. ", config.title),
+        (true, false) => "Your last result stays in this browser. ".to_owned(),
+        (false, true) => format!("You have not handed in “{}”. Its answers stay in this browser. ", config.title),
+        (false, false) => "You have not handed in your last exam. Its answers stay in this browser. ".to_owned(),
+    };
+    let name = if is_over { "See that result" } else { "Continue that exam" };
+    let content = html! {
+        <p>{ dynamic_text(sentence) }<Link to={Route::Exam} query={other.paper.query.clone()}>{ name }</Link>{ "." }</p>
+    };
+
+    if !is_over && config.minutes.is_some() {
+        return notice("Another exam’s clock is running", content);
+    }
+    content
+}

@@ -1,0 +1,78 @@
+//! The exams and homework that a student has begun or handed in, as the Quiz page lists them.
+
+use crate::platform::browser;
+use crate::study::exam::{Attempt, AttemptTab, Attempts};
+use crate::study::progress::storage::LocalStorage;
+use crate::study::scheduler::LocalTime;
+
+/// An entry of the menu of exams.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SavedExam {
+    /// No other entry has the same.
+    pub name: String,
+    pub query: String,
+    pub is_handed_in: bool,
+}
+
+pub fn stored_attempts() -> Attempts {
+    if browser::IS_BROWSER { AttemptTab::load(&LocalStorage).attempts } else { Attempts::default() }
+}
+
+/// Lists each exam once, starting with the one that was worked on last.
+pub fn saved_exams() -> Vec<SavedExam> {
+    if browser::IS_BROWSER { list(&stored_attempts(), browser::local_time()) } else { Vec::new() }
+}
+
+fn list(attempts: &Attempts, now: LocalTime) -> Vec<SavedExam> {
+    let mut listed_ids = Vec::new();
+    let mut exams: Vec<SavedExam> = Vec::new();
+    for attempt in attempts.latest_first() {
+        if listed_ids.contains(&&attempt.exam_id) {
+            continue;
+        }
+        listed_ids.push(&attempt.exam_id);
+
+        let is_handed_in = attempt.is_over(now.at);
+        let name = names(attempt, is_handed_in, now).find(|name| exams.iter().all(|exam| exam.name != *name));
+        exams.push(SavedExam { name: name.unwrap_or_default(), query: attempt.paper.query.clone(), is_handed_in });
+    }
+    exams
+}
+
+/// Iterates over ever more exact names for an attempt.
+fn names(attempt: &Attempt, is_handed_in: bool, now: LocalTime) -> impl Iterator<Item = String> {
+    let title = attempt.config().title;
+    let (usual, dated) = match (title.is_empty(), is_handed_in) {
+        (true, true) => ("Last result".to_owned(), "Result".to_owned()),
+        (true, false) => ("Unfinished exam".to_owned(), "Unfinished exam".to_owned()),
+        (false, true) => (format!("Result: {title}"), format!("Result: {title}")),
+        (false, false) => (format!("Unfinished: {title}"), format!("Unfinished: {title}")),
+    };
+
+    let dated = format!("{dated}, {}", LocalTime { at: attempt.clock.started_at, ..now }.date_and_time());
+    [usual, dated.clone()].into_iter().chain((2..).map(move |nth| format!("{dated} ({nth})")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_exam_is_listed_once_under_a_name_of_its_own() {
+        let attempt = |query: &str, at: u64| format!("\nexam,f,{query}\nclock,{at},0,{at}\n");
+        let attempts = [
+            attempt("seed=1&minutes=1", 1),
+            attempt("seed=2&minutes=1", 2),
+            attempt("seed=3&minutes=1", 3),
+            attempt("seed=4&minutes=none&title=Week+1", 4) + "handed,5\n",
+            attempt("seed=4&minutes=none&title=Week+1", 6),
+        ];
+        let (attempts, _) = Attempts::parse(&format!("faultline-exam,2\n{}", attempts.concat())).unwrap();
+
+        let exams = list(&attempts, LocalTime { at: 600_000, utc_offset_min: 0 });
+        assert_eq!(
+            exams.iter().map(|exam| exam.name.as_str()).collect::<Vec<_>>(),
+            ["Unfinished: Week 1", "Last result", "Result, 1970-01-01 00:00", "Result, 1970-01-01 00:00 (2)"]
+        );
+    }
+}

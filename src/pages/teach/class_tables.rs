@@ -1,0 +1,208 @@
+//! Marks the reports on the page Class results, and shows a table for each exam.
+
+use yew::prelude::*;
+
+use super::share::file_stem;
+use crate::content::{TextBundle, Topic};
+use crate::pages::quiz::exam::problem_code::{pose, use_problem_code};
+use crate::platform::browser;
+use crate::platform::loader::use_text_bundles;
+use crate::study::class_results::{ClassResults, Column, Inbox, Marker, Mistake, ReportedAnswer, Source};
+use crate::ui::evidence_link::run_link;
+use crate::ui::format::join_words;
+use crate::ui::table::{Row, head, table, text};
+use crate::ui::widgets::{button, hint, paragraph, status};
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct ClassTablesProps {
+    pub sources: Vec<Source>,
+}
+
+pub fn render(props: &ClassTablesProps) -> Html {
+    html! { <ClassTables ..props.clone() /> }
+}
+
+#[component]
+fn ClassTables(ClassTablesProps { sources }: &ClassTablesProps) -> Html {
+    let inbox = use_memo(sources.clone(), |sources| Inbox::read(sources));
+    let loading = use_questions(&inbox);
+    let marker = use_mut_ref(|| Marker::new(pose));
+    if let Some(loading) = loading {
+        return loading;
+    }
+
+    let (classes, notes) = inbox.results(&mut marker.borrow_mut());
+    html! {
+        <div>
+            { status(classes_sentence(&classes)) }
+            <ul class="notes" hidden={notes.is_empty()}>
+                { for notes.iter().map(|note| html! { <li>{ note.clone() }</li> }) }
+            </ul>
+            { for classes.iter().map(class_view) }
+        </div>
+    }
+}
+
+/// Loads the cards and the problems that the reports ask. Until they are there, returns a loading or error message.
+#[hook]
+fn use_questions(inbox: &Inbox) -> Option<Html> {
+    let mut topics: Vec<&'static Topic> = Vec::new();
+    let mut labs = Vec::new();
+    for config in inbox.submissions.iter().filter_map(|submission| submission.config()) {
+        labs.extend(config.problem_labs());
+        topics.extend(config.topics);
+    }
+    topics.sort_by_key(|topic| topic.id);
+    topics.dedup();
+    labs.sort_unstable();
+    labs.dedup();
+
+    let bundles: Vec<TextBundle> = topics.into_iter().map(TextBundle::Cards).collect();
+    let has_cards = bundles.iter().all(|bundle| bundle.is_loaded());
+    let loading_cards = use_text_bundles(bundles);
+    let (has_problems, loading_problems) = use_problem_code(labs);
+
+    if !has_cards {
+        return Some(loading_cards.view());
+    }
+    if has_problems { None } else { Some(loading_problems.view()) }
+}
+
+/// Summarises how many reports were found.
+fn classes_sentence(classes: &[ClassResults]) -> String {
+    let n: usize = classes.iter().map(|class| class.submissions.len()).sum();
+    match (n, classes.len()) {
+        (0, _) => {
+            "There is no report in this text. A report begins with a line such as “Faultline: 6 of 8 right in 9 min”, \
+                   and must keep its line breaks."
+                .to_owned()
+        }
+        (1, _) => "1 report.".to_owned(),
+        (n, 1) => format!("{n} reports."),
+        (n, n_tables) => format!("{n} reports, in {n_tables} tables."),
+    }
+}
+
+fn class_view(class: &ClassResults) -> Html {
+    let csv = class.csv();
+    let file = format!("{}-results.csv", file_stem(&class.title()));
+    let on_save = Callback::from(move |_: MouseEvent| {
+        // The browser shows its own message if it blocks the download.
+        let _ = browser::save_file(&file, "text/csv", &csv);
+    });
+
+    html! {
+        <section>
+            <h2 dir="auto">{ class.title() }</h2>
+            { hint(format!("Code: {}", class.code())) }
+            { for summary(class).into_iter().map(paragraph) }
+            <h3>{ "By student" }</h3>
+            { student_table(class) }
+            <p>{ button("Save as a table (CSV)", on_save) }</p>
+            { mistakes_view(class) }
+            <h3>{ "By question" }</h3>
+            { table("Right answers by question", &head(&["Question", "Right"]), class.columns.iter().map(question_row).collect()) }
+        </section>
+    }
+}
+
+/// Gives the class's average, and says what a reader of its table must know.
+fn summary(class: &ClassResults) -> Vec<String> {
+    let average = format!("{}.{}", class.average() / 10, class.average() % 10);
+    let mut sentences = vec![match class.n_versions {
+        1 => format!("On average {average} of {} answers were right.", class.columns.len()),
+        n => format!(
+            "On average {average} answers were right. Students answered {n} versions, and each is marked on the \
+             questions that they were asked. The numbers are those of the most common version."
+        ),
+    }];
+
+    let unchecked = class.submissions.iter().filter(|submission| submission.has_unchecked_marks);
+    let names: Vec<String> = unchecked.map(|submission| submission.name.clone()).collect();
+    if !names.is_empty() {
+        sentences.push(format!(
+            "Some answers of {} could not be marked again, because the report’s link is damaged or a question differs \
+             from this site’s. Those count as the report says.",
+            join_words(&names, "and")
+        ));
+    }
+    sentences
+}
+
+fn student_table(class: &ClassResults) -> Html {
+    let mut header = head(&["Name", "Right", "Time"]);
+    header.extend(class.columns.iter().map(|column| text(column.label.clone())));
+
+    let mut rows = Vec::new();
+    for (student, submission) in class.submissions.iter().enumerate() {
+        let limit = if class.has_different_limits() { limit_note(&submission.limit) } else { String::new() };
+        let score = format!("{} of {}", submission.n_right, submission.n);
+
+        let mut cells = vec![text(score), text(format!("{}{limit}", submission.time))];
+        cells.extend(class.columns.iter().map(|column| mark(column.answers[student].as_ref())));
+        rows.push(Row { class: "", name: text(submission.name.clone()), cells });
+    }
+    table("Answers by student", &header, rows)
+}
+
+fn limit_note(limit: &str) -> String {
+    if limit.ends_with("min") { format!(" (limit {limit})") } else { format!(" ({limit})") }
+}
+
+fn mark(answer: Option<&ReportedAnswer>) -> Html {
+    let (class, mark) = match answer {
+        None => ("soft", "not asked"),
+        Some(answer) if answer.is_right => ("right", "✓ right"),
+        Some(answer) if answer.given.is_empty() => ("", "– none"),
+        Some(_) => ("wrong", "✗ wrong"),
+    };
+    html! { <span {class}>{ mark }</span> }
+}
+
+fn question_row(column: &Column) -> Row {
+    let n = column.n_asked();
+    let n_right = column.n_right();
+    let share = html! {
+        <><meter aria-hidden="true" max={n.to_string()} value={n_right.to_string()} />{ format!(" {n_right} of {n}") }</>
+    };
+    Row { class: "question", name: text(format!("Q{}: {}", column.label, column.question())), cells: vec![share] }
+}
+
+fn mistakes_view(class: &ClassResults) -> Html {
+    if class.submissions.len() < 2 {
+        return paragraph("It takes at least two reports to find common mistakes.");
+    }
+    let mistakes = class.mistakes();
+    if mistakes.is_empty() {
+        return paragraph("No mistake was common.");
+    }
+
+    html! {
+        <div>
+            <h3>{ "Common mistakes" }</h3>
+            <ul class="mistakes">{ for mistakes.iter().map(|mistake| mistake_view(mistake, &class.columns[mistake.at])) }</ul>
+        </div>
+    }
+}
+
+/// Renders a common mistake: how many made it, the correct answer and a link to the run that shows it.
+fn mistake_view(mistake: &Mistake, column: &Column) -> Html {
+    let n = column.n_asked();
+    let answer = &mistake.answer;
+    let heading = match (answer.misconception.is_empty(), answer.given.is_empty()) {
+        _ if !mistake.is_same_answer => format!("{} of {n} missed this question. One example:", mistake.n),
+        (false, _) => format!("{} of {n} think: “{}”", mistake.n, answer.misconception),
+        (true, false) => format!("{} of {n} answered: “{}”", mistake.n, answer.given),
+        (true, true) => format!("{} of {n} left it blank", mistake.n),
+    };
+    let shows_given = !answer.given.is_empty() && (!answer.misconception.is_empty() || !mistake.is_same_answer);
+    html! {
+        <li>
+            <strong>{ heading }</strong>
+            <p>{ format!("Question {}: {}", column.label, answer.question) }</p>
+            <p hidden={!shows_given}>{ format!("✗ Answered: {}", answer.given) }</p>
+            <p>{ format!("✓ Right answer: {}", answer.right) }</p>
+            { run_link(answer.run.as_ref(), "Show it in the lab") }
+        </li>
+    }
+}

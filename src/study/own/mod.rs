@@ -11,6 +11,7 @@ pub mod course;
 pub mod draft_tab;
 pub mod drafts;
 pub mod edit_time;
+pub mod homework;
 pub mod joined;
 pub mod pack;
 pub mod received_decks;
@@ -27,13 +28,15 @@ use serde::de::DeserializeOwned;
 
 use crate::platform::query::truncate;
 
-/// The version of the story and course files, which they give as `format`.
+/// The version of story files, and of a course as students get it. Files give it as `format`.
 const FORMAT: u32 = 2;
+/// The version of a lecturer's course file that has a list of homeworks.
+const FORMAT_WITH_HOMEWORKS: u32 = 3;
 /// The version whose files have no ids. Material in it is known by hashes of its text in that version.
 const FORMAT_WITHOUT_IDS: u32 = 1;
 
-/// Parses a story or course file. `noun` names it in errors.
-fn parse_toml<T: DeserializeOwned>(text: &str, noun: &str) -> Result<T, String> {
+/// Parses a story or course file whose format is at most `newest`. `noun` names it in errors.
+fn parse_toml<T: DeserializeOwned>(text: &str, noun: &str, newest: u32) -> Result<T, String> {
     #[derive(Deserialize)]
     struct Header {
         format: Option<u32>,
@@ -45,7 +48,7 @@ fn parse_toml<T: DeserializeOwned>(text: &str, noun: &str) -> Result<T, String> 
         format!("This is not a valid {noun} file. Line {}: {problem}.", before.matches('\n').count() + 1)
     };
     match toml::from_str::<Header>(text).map_err(describe)?.format {
-        Some(format) if format > FORMAT => Err(newer_version(noun)),
+        Some(format) if format > newest => Err(newer_version(noun)),
         _ => toml::from_str(text).map_err(describe),
     }
 }

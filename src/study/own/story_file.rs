@@ -60,7 +60,7 @@ pub(super) fn to_text_in(story: &Story, format: u32) -> String {
 /// # Errors
 /// Returns sentences with the problem and its fix.
 pub fn parse_all(text: &str) -> Result<Vec<Story>, String> {
-    let StoryFile { stories, .. } = parse_toml(text, "story")?;
+    let StoryFile { stories, .. } = parse_toml(text, "story", FORMAT)?;
     match stories.len() {
         0 => Err(NO_STORY.to_owned()),
         1..=N_ITEMS_MAX => stories.iter().map(validated).collect(),
@@ -73,7 +73,7 @@ pub fn parse_all(text: &str) -> Result<Vec<Story>, String> {
 /// # Errors
 /// Returns sentences with the problem and its fix.
 pub fn parse(text: &str, lab: &str) -> Result<Story, String> {
-    let StoryFile { stories, .. } = parse_toml(text, "story")?;
+    let StoryFile { stories, .. } = parse_toml(text, "story", FORMAT)?;
     let story = stories.iter().find(|story| story.lab.get_ref() == lab).or(stories.first());
     validated(story.ok_or(NO_STORY)?)
 }

@@ -38,6 +38,34 @@ export async function openHandout(page, name) {
   return handout;
 }
 
+/**
+ * Adds a homework to the open course, and returns the form of all homeworks.
+ * @param {import("@playwright/test").Page} page
+ */
+export async function addHomework(page) {
+  const form = await openHandout(page, "Homework");
+  await form.getByRole("button", { name: "Add a homework" }).click();
+  await expect(form.getByLabel("Title")).toBeFocused();
+  return form;
+}
+
+/**
+ * Chooses exactly the questions that these searches find first.
+ * @param {import("@playwright/test").Page} page
+ * @param {import("@playwright/test").Locator} form
+ * @param {string[]} searches
+ */
+export async function chooseQuestions(page, form, searches) {
+  await form.getByRole("button", { name: "Choose the questions" }).click();
+  const dialog = page.getByRole("dialog", { name: "Choose the questions" });
+  await dialog.getByRole("button", { name: /^Untick all/ }).click();
+  for (const words of searches) {
+    await dialog.getByRole("searchbox").fill(words);
+    await dialog.getByRole("checkbox", { checked: false }).first().click();
+  }
+  await dialog.getByRole("button", { name: "Use these questions" }).click();
+}
+
 export async function addTopics(page, titles) {
   await page.getByRole("button", { name: "Add topics" }).click();
   for (const name of titles) await page.getByRole("dialog").getByRole("checkbox", { name, exact: true }).check();

@@ -67,7 +67,9 @@ test("older links keep a correction, and an older exam keeps its questions", asy
   await expect(examPage(page).prompt).toHaveText(/(writs|majority)\?$/);
   await page.goto("about:blank");
   await open(page, newExam);
-  await page.getByRole("link", { name: "Continue that exam" }).click();
+  await expect(examPage(page).prompt).toHaveText(/\(corrected\)\?$/);
+  await page.goto("about:blank");
+  await open(page, oldExam);
   await expect(examPage(page).prompt).toHaveText(/(writs|majority)\?$/);
   await open(page, oldCourse);
   await page.getByRole("link", { name: "Open the latest version" }).click();

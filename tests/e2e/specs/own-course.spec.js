@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { examPage } from "../pages/exam.js";
 import { playQuorumStory } from "../pages/story-editor.js";
-import { addTopics, downloadPackage, linkOf, openCourseFile, openHandout } from "../pages/teach.js";
+import { addHomework, addTopics, chooseQuestions, downloadPackage, linkOf, openCourseFile, openHandout } from "../pages/teach.js";
 import { courseOf, openInSystem, VERSIONS, value } from "../support/course.js";
 import { expect, open, STILL, test } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
@@ -72,18 +72,18 @@ test("a quiz link covers the course so far, and leaves a lecturer's own course a
 test("an exam counts the course's questions, and has no link if there are none", async ({ page }) => {
   await open(page, "teachers/course/");
   await addTopics(page, ["Consensus"]);
-  const form = await openHandout(page, "Homework");
+  const form = await addHomework(page);
   await expect(form).toContainText(/The homework has only \d+ questions/);
   await expect(form.getByRole("textbox", { name: "Homework link" })).toBeVisible();
   await form.getByRole("combobox", { name: "Kind" }).selectOption("Only calculations");
-  await expect(form).toContainText("This course has no questions of this kind");
+  await expect(form).toContainText("The course had no questions of this kind");
   await expect(form.getByRole("textbox", { name: "Homework link" })).toBeHidden();
 });
 
 test("the exam and quiz links are the same after a reload", async ({ page }) => {
   await open(page, "teachers/course/");
   await addTopics(page, ["Consensus"]);
-  await (await openHandout(page, "Homework")).getByRole("combobox", { name: "Time" }).selectOption("15 min");
+  await (await addHomework(page)).getByRole("combobox", { name: "Time" }).selectOption("15 min");
   await (await openHandout(page, "Quiz")).getByLabel("Exam date").fill("2099-01-10");
   const links = async () => [await linkOf(page, "Homework", "Homework link"), await linkOf(page, "Quiz", "Quiz link")];
   const before = await links();
@@ -118,18 +118,6 @@ test("homework has the own deck and other numbers for each student, and their re
   await expect(page.getByRole("table").filter({ hasText: "Ana" }).filter({ hasText: "Ben" }).last()).toBeVisible();
   await expect(page.getByRole("row", { name: /The numbers differ between students.*0 of 2/ }).first()).toBeVisible();
 });
-
-/** Chooses exactly the questions that these searches find first. */
-async function chooseQuestions(page, form, searches) {
-  await form.getByRole("button", { name: "Choose the questions" }).click();
-  const dialog = page.getByRole("dialog", { name: "Choose the questions" });
-  await dialog.getByRole("button", { name: /^Untick all/ }).click();
-  for (const words of searches) {
-    await dialog.getByRole("searchbox").fill(words);
-    await dialog.getByRole("checkbox", { checked: false }).first().click();
-  }
-  await dialog.getByRole("button", { name: "Use these questions" }).click();
-}
 
 test("eight chosen questions go to three students, and their files form one table", async ({ page }) => {
   test.slow();
@@ -190,7 +178,7 @@ test("the package scores only the chosen questions, and passes at its pass mark"
   // Scoring all cards leaves the choice of questions alone.
   await form.getByRole("button", { name: "Use all cards" }).click();
   await expect(form).toContainText(/All \d+ cards count/);
-  await form.getByRole("button", { name: "Use the homework’s questions" }).click();
+  await form.getByRole("button", { name: "Use the chosen questions" }).click();
   await expect(form).toContainText("2 questions, 4 marks");
   await form.getByRole("combobox", { name: "Pass mark" }).selectOption("40 %");
   const unpacked = await downloadPackage(page, "scorm12", "one");

@@ -3,8 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::question_list::{CardAnswers, label, question_answers, question_text};
 use super::selection::entries;
-use crate::content::{CardKind, TextBundle, Topic, plain};
+use crate::content::{TextBundle, Topic};
 use crate::platform::loader::use_text_bundles;
 use crate::study::exam::Askable;
 use crate::study::export;
@@ -47,6 +48,9 @@ pub struct CardPickerProps {
     pub listed_topics: Vec<&'static Topic>,
     /// The ids of what is ticked.
     pub chosen: Vec<&'static str>,
+    /// Picks the numbers of the calculations. By default they are those of the worksheet.
+    #[prop_or(export::SEED)]
+    pub seed: u64,
     /// Ticks or unticks the given offers.
     pub on_toggle: Callback<(Vec<Askable>, bool)>,
     /// Whether the list is shown at once, without the button that opens it.
@@ -64,7 +68,7 @@ impl PartialEq for CardPickerProps {
 /// The search field and its results. A separate component, so that typing does not re-render the worksheet.
 #[component]
 pub fn CardPicker(props: &CardPickerProps) -> Html {
-    let CardPickerProps { offers, all_topics, listed_topics, chosen, on_toggle, .. } = props;
+    let CardPickerProps { offers, all_topics, listed_topics, chosen, seed, on_toggle, .. } = props;
     let is_open = use_state(|| props.is_open);
     let search_text = use_state(String::new);
     let n_visible = use_state(|| PAGE_SIZE);
@@ -80,7 +84,7 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     let list = || {
-        let found = matching(*offers, &search_text, listed_topics, all_topics);
+        let found = matching(*offers, &search_text, *seed, listed_topics, all_topics);
         let mut results: Vec<Askable> =
             first.iter().filter_map(|id| found.iter().copied().find(|it| it.id() == *id)).collect();
         results.extend(found.into_iter().filter(|it| !first.contains(&it.id())));
@@ -106,7 +110,7 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
                     { toggle_all(format!("Tick all {n}"), true) }
                     { toggle_all(format!("Untick all {n}"), false) }
                 </p>
-                <ul>{ for results.iter().take(*n_visible).map(|it| row(*it, chosen.contains(&it.id()), on_toggle)) }</ul>
+                <ul>{ for results.iter().take(*n_visible).map(|it| row(*it, *seed, chosen.contains(&it.id()), on_toggle)) }</ul>
                 { if n > *n_visible { button("Show more", more) } else { placeholder() } }
                 { if is_loaded { placeholder() } else { loading.view() } }
             </div>
@@ -134,54 +138,51 @@ fn on_search_input(search_text: &UseStateSetter<String>, n_visible: &UseStateSet
 fn matching(
     offers: Offers,
     search_text: &str,
+    seed: u64,
     listed: &[&'static Topic],
     all_topics: &[&'static Topic],
 ) -> Vec<Askable> {
-    let search_text = search_text.to_ascii_lowercase();
     if search_text.trim().is_empty() {
         return offers.in_topics(if listed.is_empty() { all_topics } else { listed });
     }
-    let is_found = |offer: &Askable| {
-        let words = match offer {
-            Askable::Card(_, card) => format!("{} {}", plain(&card.prompt), plain(&card.answer)),
-            Askable::Problem(kind) => format!("{} {} {}", kind.title, kind.summary, kind.lab),
-        };
-        let text = format!("{} {words}", label(*offer)).to_ascii_lowercase();
-        search_text.split_ascii_whitespace().all(|word| text.contains(word))
-    };
-    offers.in_topics(all_topics).into_iter().filter(is_found).collect()
+
+    let search_text = folded(search_text);
+    let mut found = offers.in_topics(all_topics);
+    found.retain(|offer| {
+        let text = folded(&visible_text(*offer, seed));
+        search_text.split_whitespace().all(|word| text.contains(word))
+    });
+    found
 }
 
-/// Names a question's kind and its topic.
-fn label(question: Askable) -> String {
-    let kind = match question {
-        Askable::Problem(kind) => format!("Problem, {}", pluralise(kind.n_parts, "mark")),
-        Askable::Card(_, card) => match card.kind {
-            CardKind::Recall => "Explanation",
-            CardKind::Choice | CardKind::Predict(_) => "Multiple choice",
-            CardKind::Numeric(_) => "Calculation",
-            CardKind::Order(_) => "Steps in order",
+/// Returns everything that a question's row shows when it is unfolded, and the lab of a problem.
+fn visible_text(question: Askable, seed: u64) -> String {
+    let more = match question {
+        Askable::Problem(kind) => kind.lab.to_owned(),
+        Askable::Card(_, card) => {
+            let CardAnswers { right, wrong } = CardAnswers::new(card, seed);
+            [right, wrong].concat().join(" ")
         }
-        .to_owned(),
     };
-    format!("{kind} · {}", question.topic().title)
+    format!("{} {} {more}", question.summary(seed), label(question))
 }
 
-/// Renders a question with the numbers of `seed`, followed by its kind and its topic.
-pub fn question_text(question: Askable, seed: u64) -> Html {
-    html! { <span>{ question.summary(seed) }{ " " }<span class="soft">{ label(question) }</span></span> }
+/// Returns a text as it is compared: in lower case, with the quotation marks, dashes and per cent sign of a keyboard.
+fn folded(text: &str) -> String {
+    let text = text.to_lowercase().replace(['‘', '’'], "'").replace(['“', '”'], "\"");
+    text.replace(['–', '−'], "-").replace("\u{a0}%", "%")
 }
 
-fn row(question: Askable, is_on: bool, on_toggle: &Callback<(Vec<Askable>, bool)>) -> Html {
+fn row(question: Askable, seed: u64, is_on: bool, on_toggle: &Callback<(Vec<Askable>, bool)>) -> Html {
     let onchange = on_toggle
         .reform(move |event: Event| (vec![question], event.target_unchecked_into::<HtmlInputElement>().checked()));
     html! {
         <li key={question.id()}>
             <label class="check">
                 <input type="checkbox" checked={is_on} {onchange} />
-                // The same numbers as on the worksheet.
-                { question_text(question, export::SEED) }
+                { question_text(question, seed) }
             </label>
+            { question_answers(question, seed) }
         </li>
     }
 }
@@ -197,7 +198,7 @@ mod tests {
         let all_topics: Vec<&'static Topic> = content::published_topics().collect();
         let n = |search_text: &str, query: &str| {
             let listed = Selection::from_query(query, &all_topics).0.sources(&all_topics);
-            matching(Offers::AllCards, search_text, &listed, &all_topics).len()
+            matching(Offers::AllCards, search_text, 1, &listed, &all_topics).len()
         };
         let [all, of_cap] = ["", "topics=cap"].map(|query| n(" ", query));
         assert_eq!((of_cap, n("", "topics=")), (content::card_ids("cap").len(), all));
@@ -206,9 +207,19 @@ mod tests {
     }
 
     #[test]
+    fn every_question_is_found_by_the_words_that_its_row_shows() {
+        for topic in content::published_topics() {
+            for question in Askable::in_topics(&[topic]) {
+                let typed = question.summary(7).replace('\u{a0}', " ").replace('’', "'");
+                assert!(matching(Offers::ExamQuestions, &typed, 7, &[], &[topic]).contains(&question), "{typed}");
+            }
+        }
+    }
+
+    #[test]
     fn an_exam_is_offered_problems_and_no_card_that_students_mark_themselves() {
         let quorums = [content::topic("quorums").expect("a topic")];
-        let found = |search_text| matching(Offers::ExamQuestions, search_text, &[], &quorums);
+        let found = |search_text| matching(Offers::ExamQuestions, search_text, 1, &[], &quorums);
         assert_eq!(found("problem weighted").iter().map(|it| it.id()).collect::<Vec<_>>(), ["problem-votes"]);
         assert!(found("").iter().all(|it| !label(*it).starts_with("Explanation")));
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::card_export::CardExport;
 use super::embedded_cards::EmbeddedCards;
-use super::homework::HomeworkForm;
+use super::homework_list::HomeworkList;
 use super::items::Contents;
 use super::links::{can_be_unpacked, course_query, quiz_query};
 use super::package::PackageForm;
@@ -60,7 +60,7 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
             <div>
                 { handout("Course link", "Lessons, labs and cards, in your order", !is_export, unless(blocker.as_ref(), course_link(&site, query))) }
                 { handout("Quiz", "Daily practice with these cards", false, unless(quiz_blocker, html! { <QuizForm course={course.clone()} contents={contents()} query={query.clone()} /> })) }
-                { handout("Homework or practice exam", "Questions that you choose, one link for the class", false, unless(exam_blocker, html! { <HomeworkForm course={course.clone()} contents={contents()} edited_at={*edited_at} decks={decks.clone()} /> })) }
+                { handout("Homework or practice exam", "One for each week, with questions that you choose", false, unless(exam_blocker, html! { <HomeworkList course={course.clone()} contents={contents()} edited_at={*edited_at} decks={decks.clone()} /> })) }
                 { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, html! { <CardExport contents={contents()} decks={decks.clone()} /> }) }
                 { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm course={course.clone()} contents={contents()} decks={decks.clone()} {blocker} /> }) }
             </div>

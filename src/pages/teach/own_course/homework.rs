@@ -1,121 +1,186 @@
-//! The form that sets homework: its title, its questions, its time limit and its link.
+//! The form that sets one homework: its title, its questions, its time limit and its link.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::handouts::link;
 use super::items::Contents;
-use super::links::exam_query;
-use super::questions::{ChooseQuestions, question_list, use_course_topics};
+use super::question_list::question_list;
+use super::questions::ChooseQuestions;
 use super::state::CourseHandle;
-use crate::content::CARD_EDITION;
+use crate::content::{CARD_EDITION, Topic};
 use crate::pages::quiz::exam::{NO_EXAM_CARDS, size_fields};
 use crate::platform::browser;
-use crate::platform::navigation::{Link, use_site};
+use crate::platform::navigation::use_site;
 use crate::platform::route::Route;
-use crate::study::decks::DecksHandle;
 use crate::study::exam::{Askable, ExamConfig};
+use crate::study::own::homework::Homework;
 use crate::ui::format::pluralise;
-use crate::ui::widgets::{checkbox, hint, status};
+use crate::ui::widgets::{checkbox, dynamic_text, hint, status};
 
-#[derive(Properties, PartialEq)]
+const ON_CORRECTING: &str = "After a correction, send this link again. Students keep their answers, and their reports \
+                             still form one table. For another week’s questions, add a homework.";
+
+#[derive(Properties, Clone, PartialEq)]
 pub struct HomeworkFormProps {
     pub course: CourseHandle,
     pub contents: Contents,
+    pub homework: Homework,
+    /// The course's topics and decks, whose cards have loaded.
+    pub topics: Vec<&'static Topic>,
     pub edited_at: u64,
-    pub decks: DecksHandle,
+}
+
+impl HomeworkFormProps {
+    /// Changes the homework. `field` names the field that is being typed in, or is empty.
+    fn edit(&self, field: &str, change: impl FnOnce(&mut Homework)) {
+        self.course.edit(field, |course| {
+            if let Some(homework) = course.handouts.homeworks.iter_mut().find(|it| it.id == self.homework.id) {
+                change(homework);
+            }
+        });
+    }
+
+    fn callback<T>(&self, handle: impl Fn(&HomeworkFormProps, T) + 'static) -> Callback<T> {
+        let form = self.clone();
+        Callback::from(move |value| handle(&form, value))
+    }
+
+    /// Changes a setting, and draws the questions again if their number or kind has changed.
+    fn change_setting(&self, change: &dyn Fn(&mut ExamConfig)) {
+        self.edit("", |homework| {
+            let before = homework.config();
+            homework.edit(change);
+
+            let after = homework.config();
+            if after.n != before.n || after.kinds != before.kinds {
+                self.contents.draw(homework, &self.topics);
+            }
+        });
+    }
+
+    fn draw_again(&self) {
+        self.edit("", |homework| {
+            homework.edit(|config| {
+                config.seed = browser::new_seed().unwrap_or(config.seed.wrapping_add(1));
+                config.edition = CARD_EDITION;
+            });
+            self.contents.draw(homework, &self.topics);
+        });
+    }
+
+    fn set_questions(&self, questions: &[Askable], is_drawn: bool) {
+        self.edit("", |homework| {
+            homework.edit(|config| config.chosen = self.contents.ids_in_links(questions));
+            homework.is_drawn = is_drawn;
+        });
+    }
+
+    fn delete(&self) {
+        self.course.edit("", |course| course.handouts.homeworks.retain(|it| it.id != self.homework.id));
+
+        let name = self.homework.name(&self.contents.title);
+        self.course.say(format!("“{name}” is deleted. Undo brings it back. Its link still works for your students."));
+        browser::focus_after_render(".add-homework".to_owned(), browser::focus_if_lost);
+    }
 }
 
 #[component]
-pub fn HomeworkForm(HomeworkFormProps { course, contents, edited_at, decks }: &HomeworkFormProps) -> Html {
+pub fn HomeworkForm(form: &HomeworkFormProps) -> Html {
     let site = use_site();
-    let topics = use_course_topics(contents, decks);
-    let mut config = course.exam();
-    let is_drawn = config.chosen.is_empty();
-    let questions = match &topics {
-        Ok(topics) => contents.questions(&config, topics),
-        Err(_) => Vec::new(),
-    };
-    let change = {
-        let course = course.clone();
-        move |change: &dyn Fn(&mut ExamConfig)| course.edit_exam(change)
-    };
-    let on_numbers = {
-        let course = course.clone();
-        move |is_on| course.edit_exam(&|config| config.has_own_numbers = is_on)
-    };
-    let on_reseed = course.callback(|course, _| {
-        course.edit_exam(&|config| {
-            config.seed = browser::new_seed().unwrap_or(config.seed + 1);
-            config.edition = CARD_EDITION;
-            config.chosen.clear();
-        });
-    });
-    let on_title = course.callback(|course, event: InputEvent| {
-        let title = event.target_unchecked_into::<HtmlInputElement>().value();
-        course.edit("homework title", |course| course.handouts.homework_title = title);
-    });
-    let typed_title = &course.value.handouts.homework_title;
-    let usual_title = format!("{}: homework", contents.title);
-    config.title = if typed_title.trim().is_empty() { usual_title.clone() } else { typed_title.trim().to_owned() };
-    let listing = match topics {
-        Err(loading) => loading,
-        Ok(topics) => html! {
-            <>
-                { status(shortage(contents, &config, questions.len())) }
-                { question_list(&questions, config.seed) }
-                <div class="actions">
-                    <ChooseQuestions course={course.clone()} contents={contents.clone()} {topics} ticked={questions.clone()} />
-                    <button type="button" class="plain" onclick={on_reseed}>
-                        { if is_drawn { "Draw other questions" } else { "Draw them at random instead" } }
-                    </button>
-                </div>
-            </>
-        },
-    };
+    let HomeworkFormProps { contents, homework, topics, edited_at, .. } = form;
+    let config = homework.config();
+    let questions = contents.homework_questions(homework, topics);
+
+    let on_numbers = form.callback(|form, is_on| form.change_setting(&|config| config.has_own_numbers = is_on));
     let link = (!questions.is_empty()).then(|| {
-        let query = exam_query(contents, &config, &questions, *edited_at);
+        let query = contents.homework_query(homework, topics, *edited_at);
         link(&site, &Route::Exam, &query, ["Homework link", "Copy homework link", "Try it"])
     });
+
     html! {
-        <>
-            <label class="field">
-                <span>{ "Title" }</span>
-                <input type="text" dir="auto" maxlength={ExamConfig::TITLE_MAX.to_string()} placeholder={usual_title}
-                    value={typed_title.clone()} oninput={on_title} />
-            </label>
-            { size_fields(&config, change) }
-            <div class="choosing">{ listing }</div>
-            { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, on_numbers) }
+        <div class="homework-form">
+            { title_field(form) }
+            { settings(form) }
+            { choosing(form, &questions) }
+            { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, move |is_on| on_numbers.emit(is_on)) }
             { hint(variation(&questions, config.has_own_numbers)) }
             <div class="exam-link">{ for link }</div>
-            <p class="hint">
-                { "Students send you their reports, which form one table in " }
-                <Link to={Route::ClassResults}>{ "Class results" }</Link>
-                { ". They can find the answers, so do not grade it." }
-            </p>
-        </>
+            { hint(ON_CORRECTING) }
+            <p><button type="button" class="plain" onclick={form.callback(|form, _| form.delete())}>{ "Delete this homework" }</button></p>
+        </div>
     }
 }
 
-/// Says so if the homework has fewer questions than the lecturer wants.
-fn shortage(contents: &Contents, config: &ExamConfig, n: usize) -> String {
+fn title_field(form: &HomeworkFormProps) -> Html {
+    let oninput = form.callback(|form, event: InputEvent| {
+        let title = event.target_unchecked_into::<HtmlInputElement>().value();
+        form.edit(&format!("title of {}", form.homework.id), |homework| homework.title = title);
+    });
+
+    html! {
+        <label class="field">
+            <span>{ "Title" }</span>
+            <input type="text" dir="auto" maxlength={ExamConfig::TITLE_MAX.to_string()}
+                placeholder={Homework::default().name(&form.contents.title)} value={form.homework.title.clone()} {oninput} />
+        </label>
+    }
+}
+
+/// Renders the time limit, and the number and kind of questions if they are drawn.
+fn settings(form: &HomeworkFormProps) -> Html {
+    let mut config = form.homework.config();
+    if form.homework.is_drawn {
+        config.chosen.clear();
+    }
+
+    let form = form.clone();
+    size_fields(&config, move |change| form.change_setting(change))
+}
+
+/// Renders the questions, with the buttons that replace them.
+fn choosing(form: &HomeworkFormProps, questions: &[Askable]) -> Html {
+    let HomeworkFormProps { contents, homework, topics, .. } = form;
+    let seed = homework.config().seed;
+    let on_order = form.callback(|form, ordered: Vec<Askable>| form.set_questions(&ordered, form.homework.is_drawn));
+    let on_choose = form.callback(|form, chosen: Vec<Askable>| form.set_questions(&chosen, false));
+    let draw = if homework.is_drawn { "Draw other questions" } else { "Draw them at random instead" };
+
+    html! {
+        <div class="choosing">
+            { status(shortage(contents, homework, questions.len())) }
+            { question_list(questions, seed, Some(&on_order)) }
+            <div class="actions">
+                <ChooseQuestions topics={topics.clone()} ticked={questions.to_vec()} {seed} {on_choose} />
+                <button type="button" class="plain" onclick={form.callback(|form, _| form.draw_again())}>{ dynamic_text(draw) }</button>
+            </div>
+        </div>
+    }
+}
+
+/// Says so if the homework has only `n` questions, although the lecturer wants more.
+fn shortage(contents: &Contents, homework: &Homework, n: usize) -> String {
+    let config = homework.config();
+    let n_gone = config.chosen.len() - n;
+    if n_gone > 0 {
+        return format!("The course no longer has {} of this homework.", pluralise(n_gone, "question"));
+    }
+
     let n_wanted = usize::from(config.n);
-    if !config.chosen.is_empty() {
-        return match config.chosen.len() - n {
-            0 => String::new(),
-            n_gone => format!("The course no longer has {} that you chose.", pluralise(n_gone, "question")),
-        };
+    if !homework.is_drawn || n >= n_wanted {
+        return String::new();
     }
-    match n {
-        0 if contents.topics().is_empty() => NO_EXAM_CARDS.to_owned(),
-        0 => "This course has no questions of this kind. Choose another kind, or add a topic.".to_owned(),
-        _ if n < n_wanted => format!(
-            "The homework has only {}, because the course has no more of this kind that a page can mark. Add a topic to reach {n_wanted}.",
+    if n > 0 {
+        return format!(
+            "The homework has only {}, because the course had no more of this kind that a page can mark. To reach \
+             {n_wanted}, add a topic and draw other questions.",
             pluralise(n, "question")
-        ),
-        _ => String::new(),
+        );
     }
+    if contents.topics().is_empty() {
+        return NO_EXAM_CARDS.to_owned();
+    }
+    "The course had no questions of this kind. Choose another kind, or add a topic and draw again.".to_owned()
 }
 
 /// Says how many questions differ between students.

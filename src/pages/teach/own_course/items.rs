@@ -131,7 +131,7 @@ impl Contents {
 
     /// Returns the course's file as students get it.
     pub fn to_file(&self) -> String {
-        self.to_course().to_text()
+        self.to_course().for_students().to_text()
     }
 
     /// Returns the file from which the lecturer can go on in any browser.

@@ -37,7 +37,7 @@ pub fn exam_query(contents: &Contents, config: &ExamConfig, questions: &[Askable
     asked.entries = pairs.filter(|(own, _)| is_asked(own)).map(|(_, sent)| sent).collect();
     let entries: Vec<&Entry> = asked.distinct().collect();
     let topics: Vec<String> = entries.iter().filter_map(|entry| entry.topic_id()).collect();
-    let chosen = contents.translate(questions.iter().map(|it| it.id()), [None, Some(Channel::Link)]);
+    let chosen = contents.ids_in_links(questions);
     let config = ExamConfig { n: chosen.len() as u8, kinds: QuestionFilter::All, chosen, ..config.clone() };
     let deck = |entry: &Entry| match entry {
         Entry::Deck(deck) => Some(format!("&{}={}", attachment::DECK, pack(&stamp(&toml::write(deck), edited_at)))),

@@ -6,16 +6,24 @@ mod card_picker;
 mod embedded_cards;
 mod handouts;
 mod homework;
+mod homework_list;
+mod homework_questions;
+#[cfg(test)]
+mod homework_tests;
 pub mod items;
 pub mod links;
 mod list;
 pub mod opened_file;
 mod package;
+mod package_change;
 mod package_request;
+mod question_list;
 mod questions;
 pub mod row;
 pub mod selection;
 mod state;
+#[cfg(test)]
+mod term_tests;
 #[cfg(test)]
 mod tests;
 mod worksheet;
@@ -71,7 +79,9 @@ fn render_builder((): &()) -> Html {
 fn Builder() -> Html {
     let (site, decks, course) = (use_site(), use_decks(), use_course());
     use_added_story(&site, &course);
-    use_effect_with((course.clone(), decks.collection.clone()), |(course, decks)| course.identify_decks(decks));
+    use_effect_with((course.clone(), decks.collection.clone()), |(course, decks)| {
+        course.amend(|course| course.identify_decks(decks))
+    });
     let found =
         use_memo((course.value.items.clone(), decks.collection.clone(), course.revision), |(items, decks, _)| {
             items.iter().map(|item| Entry::find(item, &DraftStorage, decks)).collect::<Vec<_>>()

@@ -2,7 +2,7 @@
 
 use super::items::{Contents, Entry};
 use crate::study::decks::{DeckCollection, UserDeck, reuse_ids};
-use crate::study::own::course::{Course, HandoutSettings, Item};
+use crate::study::own::course::{Course, Item};
 use crate::study::own::draft_tab::Document;
 use crate::study::own::sent_deck::{DeckIds, is_sent};
 use crate::study::own::story_file::{self, Story};
@@ -17,7 +17,8 @@ pub enum OpenedFile {
 #[derive(Debug)]
 pub struct CourseFile {
     pub contents: Contents,
-    handouts: HandoutSettings,
+    /// The course as parsed, for its format and its handouts.
+    course: Course,
 }
 
 impl OpenedFile {
@@ -33,7 +34,7 @@ impl OpenedFile {
             Some("cards") => Err("This file is a deck. Open it on the page Your own decks.".to_owned()),
             _ => {
                 let course = Course::parse(text)?;
-                let file = CourseFile { contents: Contents::from_file(&course)?, handouts: course.handouts };
+                let file = CourseFile { contents: Contents::from_file(&course)?, course };
                 Ok(OpenedFile::Course(Box::new(file)))
             }
         }
@@ -45,8 +46,14 @@ impl CourseFile {
     /// still has the file's ids in handouts.
     pub fn store(self, drafts: &dyn Storage, decks: &mut DeckCollection, now: u64) -> String {
         let Contents { id, title, entries, mut deck_ids } = self.contents;
-        let mut course = Course::new(title, entries.iter().map(reference).collect()).with_handouts(self.handouts);
-        course.id = if id.is_empty() { course.derived_id() } else { id };
+        let mut course = self.course;
+        course.title = title;
+        course.items = entries.iter().map(reference).collect();
+        course.deck_ids.clear();
+
+        let id = if id.is_empty() { course.derived_id() } else { id };
+        course.identify(&id);
+
         for (item, entry) in course.items.iter_mut().zip(entries) {
             match entry {
                 Entry::Topic(_) => {}

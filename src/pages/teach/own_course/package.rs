@@ -4,15 +4,21 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::items::Contents;
-use super::package_request::{PackageSettings, request};
-use super::questions::{ChooseQuestions, question_list, use_course_topics};
+use super::package_change::ScoredQuestions;
+use super::package_request::{PackageSettings, request, scored_ids};
+use super::question_list::question_list;
+use super::questions::{ChooseQuestions, use_course_topics};
 use super::state::CourseHandle;
+use crate::content::Topic;
 use crate::pages::teach::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker};
 use crate::platform::browser;
 use crate::platform::navigation::use_site;
 use crate::platform::route::Route;
 use crate::study::decks::DecksHandle;
-use crate::ui::widgets::{dynamic_text, hint, select, status};
+use crate::study::exam::Askable;
+use crate::ui::format::pluralise;
+use crate::ui::notice::notice;
+use crate::ui::widgets::{dynamic_text, hint, paragraph, select, status};
 
 const SCORES: [(&str, &str); 2] = [("one", "One for the course"), ("each", "One for each item")];
 const PASS_MARKS: [(&str, &str); 7] =
@@ -20,6 +26,10 @@ const PASS_MARKS: [(&str, &str); 7] =
 const USUAL_PASS_MARK: &str = "80";
 const EACH_NOTE: &str =
     "In Moodle, set the grading method to “Learning objects”. With the default, one perfect item gives full marks.";
+const ALL_GONE: &str = "The course no longer has any of the questions that you chose. Choose others, or use all cards.";
+const ON_PASSING: &str = "Your stories’ questions and goals count too. To pass, a student must answer everything that \
+                          counts. They can try again, so the score shows practice. To update the package, upload a new \
+                          one over it, and they keep their answers.";
 
 #[derive(Properties, PartialEq)]
 pub struct PackageFormProps {
@@ -32,100 +42,179 @@ pub struct PackageFormProps {
 
 #[component]
 pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &PackageFormProps) -> Html {
-    let root = browser::absolute_url(&use_site().href(&Route::Home, ""));
-    let said = use_state_eq(String::new);
-    let is_busy = use_state_eq(|| false);
-    let standard = chosen(&ALL_STANDARDS, &course.value.handouts.package_format);
-    let score = chosen(&SCORES, &course.value.handouts.package_score);
-    let on_standard = course.callback(|course, value| course.edit("", |course| course.handouts.package_format = value));
-    let on_score = course.callback(|course, value| course.edit("", |course| course.handouts.package_score = value));
-    let saved_pass = PASS_MARKS.iter().find(|(value, _)| *value == course.value.handouts.package_pass);
-    let pass = saved_pass.map_or(USUAL_PASS_MARK, |(value, _)| value);
-    let on_pass = course.callback(|course, value| course.edit("", |course| course.handouts.package_pass = value));
-    let exam = course.exam();
+    let handouts = &course.value.handouts;
+    let exam = course.value.package_exam();
     let topics = use_course_topics(contents, decks);
-    let has_all_cards = course.value.handouts.package_has_all_cards;
-    let uses_chosen = !exam.chosen.is_empty() && !has_all_cards;
-    let is_waiting = uses_chosen && topics.is_err();
+
+    let uses_chosen = !exam.chosen.is_empty() && !handouts.package_has_all_cards;
     let questions = match &topics {
         Ok(topics) if uses_chosen => contents.questions(&exam, topics),
         _ => Vec::new(),
     };
-    let counted = match uses_chosen {
-        true => "These questions count towards the score. The homework has the same ones.".to_owned(),
-        false => format!("All {} cards count towards the score.", contents.n_cards()),
+    let is_ready = blocker.is_none() && (!uses_chosen || !questions.is_empty());
+
+    let saved_pass = PASS_MARKS.iter().find(|(value, _)| *value == handouts.package_pass);
+    let score = chosen(&SCORES, &handouts.package_score);
+    let settings = PackageSettings {
+        standard: chosen(&ALL_STANDARDS, &handouts.package_format),
+        is_combined: score == SCORES[0].0,
+        pass: saved_pass.map_or(USUAL_PASS_MARK, |(value, _)| value),
+        questions: questions.clone(),
+        seed: exam.seed,
     };
-    let switch = if has_all_cards { "Use the homework’s questions" } else { "Use all cards" };
-    let on_switch = course.callback(move |course, _| {
-        course.edit("", |course| course.handouts.package_has_all_cards = !has_all_cards);
-    });
+
+    let on_standard = course.callback(|course, value| course.edit("", |course| course.handouts.package_format = value));
+    let on_score = course.callback(|course, value| course.edit("", |course| course.handouts.package_score = value));
+    let on_pass = course.callback(|course, value| course.edit("", |course| course.handouts.package_pass = value));
     let choosing = match topics {
+        Ok(topics) => choosing(course, contents, topics, &questions),
         Err(loading) => loading,
-        Ok(topics) => html! {
-            <>
-                { hint(counted) }
-                { question_list(&questions, exam.seed) }
-                <div class="actions">
-                    <div hidden={has_all_cards}>
-                        <ChooseQuestions course={course.clone()} contents={contents.clone()} {topics} ticked={questions.clone()} />
-                    </div>
-                    <button type="button" class="plain" hidden={exam.chosen.is_empty() && !has_all_cards} onclick={on_switch}>
-                        { dynamic_text(switch) }
-                    </button>
-                </div>
-            </>
-        },
     };
-    let is_combined = score == SCORES[0].0;
     let has_repeats = contents.distinct().count() < contents.entries.len();
-    use_effect_with(course.value.clone(), {
-        let said = said.setter();
-        move |_| said.set(String::new())
-    });
-    let onclick = {
-        let contents = contents.clone();
-        let (said, is_busy) = (said.setter(), is_busy.setter());
-        Callback::from(move |_| {
-            let settings = PackageSettings { standard, is_combined, pass, questions: &questions, seed: exam.seed };
-            let request = request(&root, &contents, &settings).to_string();
-            let (said, is_busy) = (said.clone(), is_busy.clone());
-            said.set("Making the package …".to_owned());
-            is_busy.set(true);
-            spawn_local(async move {
-                let made = browser::ask_script("faultline-package", &request).await;
-                said.set(made.map_or_else(
-                    |error| format!("The package could not be made: {error}."),
-                    |name| format!("Saved as {name}."),
-                ));
-                is_busy.set(false);
-            });
-        })
-    };
-    let note = if standard == CMI5.0 {
-        CMI5_NOTE
-    } else if is_combined {
-        ""
-    } else {
-        EACH_NOTE
-    };
+
     html! {
         <>
             <div class="courses on-a-host">
-                <div class="fields">{ choice("Format", &ALL_STANDARDS, standard, on_standard) }{ choice("Score", &SCORES, score, on_score) }</div>
+                <div class="fields">{ choice("Format", &ALL_STANDARDS, settings.standard, on_standard) }{ choice("Score", &SCORES, score, on_score) }</div>
                 { hint("Once students have begun, keep both settings. Changing either can reset their progress.") }
-                <div class="choosing" hidden={contents.n_cards() == 0}>{ choosing }</div>
-                { choice("Pass mark", &PASS_MARKS, pass, on_pass) }
+                <div class="choosing" hidden={contents.n_cards() == 0 && !uses_chosen}>{ choosing }</div>
+                { choice("Pass mark", &PASS_MARKS, settings.pass, on_pass) }
                 <div hidden={!has_repeats}>{ hint("An item that your list repeats is in the package once.") }</div>
-                { hint(blocker.clone().unwrap_or_else(|| note.to_owned())) }
-                <button type="button" class="primary" disabled={blocker.is_some() || is_waiting} aria-disabled={is_busy.to_string()}
-                    onclick={(!*is_busy).then_some(onclick)}>{ "Download package" }</button>
-                { status((*said).clone()) }
-                { hint("Your stories’ questions and goals count too. To pass, a student must answer everything that counts. They can try again, so the score shows practice. To update the package, upload a new one over it, and they keep their progress.") }
+                { hint(blocker.clone().unwrap_or_else(|| platform_note(&settings).to_owned())) }
+                <Download course={course.clone()} contents={contents.clone()} {settings} {is_ready} />
+                { hint(ON_PASSING) }
                 <details><summary>{ "Ready-made packages" }</summary><div class="tool-actions"><PackagePicker /></div></details>
             </div>
             <p class="without-packages hint">{ "This copy of Faultline has no packages. They come with the whole site on a web server." }</p>
         </>
     }
+}
+
+/// Renders the scored questions, with the buttons that change them.
+fn choosing(course: &CourseHandle, contents: &Contents, topics: Vec<&'static Topic>, questions: &[Askable]) -> Html {
+    let exam = course.value.package_exam();
+    let has_all_cards = course.value.handouts.package_has_all_cards;
+    let n_gone = exam.chosen.len() - questions.len();
+
+    let counted = if exam.chosen.is_empty() || has_all_cards {
+        format!("All {} cards count towards the score.", contents.n_cards())
+    } else if questions.is_empty() {
+        ALL_GONE.to_owned()
+    } else if n_gone > 0 {
+        format!(
+            "These count towards the score. The course no longer has {} that you chose.",
+            pluralise(n_gone, "question")
+        )
+    } else {
+        "These questions count towards the score. No homework changes them.".to_owned()
+    };
+
+    let contents = contents.clone();
+    let on_choose = course.callback(move |course, chosen: Vec<Askable>| {
+        course.edit("", |course| course.choose_package_questions(contents.ids_in_links(&chosen)));
+    });
+    let on_switch = course.callback(move |course, _| {
+        course.edit("", |course| course.handouts.package_has_all_cards = !has_all_cards);
+    });
+    let switch = if has_all_cards { "Use the chosen questions" } else { "Use all cards" };
+
+    html! {
+        <>
+            { hint(counted) }
+            { question_list(questions, exam.seed, None) }
+            <div class="actions">
+                <div hidden={has_all_cards && !exam.chosen.is_empty()}>
+                    <ChooseQuestions {topics} ticked={questions.to_vec()} seed={exam.seed} {on_choose} />
+                </div>
+                <button type="button" class="plain" hidden={exam.chosen.is_empty()} onclick={on_switch}>{ dynamic_text(switch) }</button>
+            </div>
+        </>
+    }
+}
+
+fn platform_note(settings: &PackageSettings) -> &'static str {
+    if settings.standard == CMI5.0 {
+        return CMI5_NOTE;
+    }
+    if settings.is_combined { "" } else { EACH_NOTE }
+}
+
+#[derive(Properties, Clone, PartialEq)]
+struct DownloadProps {
+    course: CourseHandle,
+    contents: Contents,
+    settings: PackageSettings,
+    /// Whether the course is whole, and its scored questions are known.
+    is_ready: bool,
+}
+
+/// The button that saves the package, below what that would do to students' marks.
+#[component]
+fn Download(props: &DownloadProps) -> Html {
+    let DownloadProps { course, contents, settings, is_ready } = props;
+    let root = browser::absolute_url(&use_site().href(&Route::Home, ""));
+    let scored = use_memo((contents.clone(), settings.questions.clone()), |(contents, questions)| {
+        ScoredQuestions::new(&scored_ids(contents, questions))
+    });
+
+    // Earlier releases kept no record of a package. It had the questions that the course has on its first visit.
+    let last = course.value.handouts.last_package.as_deref();
+    let first_record = (*is_ready && last == Some("")).then(|| scored.to_text());
+    use_effect_with((first_record, course.clone()), |(first_record, course)| {
+        if let Some(text) = first_record {
+            course.amend(|course| course.handouts.last_package = Some(text.clone()));
+        }
+    });
+
+    let said = use_state_eq(String::new);
+    let is_busy = use_state_eq(|| false);
+    use_effect_with((contents.clone(), settings.clone()), {
+        let said = said.setter();
+        move |_| said.set(String::new())
+    });
+    let onclick = {
+        let props = props.clone();
+        let scored = scored.to_text();
+        let said = said.setter();
+        let is_busy = is_busy.setter();
+        Callback::from(move |_| {
+            spawn_local(download(props.clone(), root.clone(), scored.clone(), said.clone(), is_busy.clone()));
+        })
+    };
+
+    let change = if *is_ready { scored.change_since(last.unwrap_or_default()) } else { None };
+    let warning = change.map(|change| {
+        notice("The scored questions have changed", change.sentences().into_iter().map(paragraph).collect())
+    });
+    html! {
+        <>
+            <div hidden={warning.is_none()}>{ for warning }</div>
+            <button type="button" class="primary" disabled={!is_ready} aria-disabled={is_busy.to_string()}
+                onclick={(!*is_busy).then_some(onclick)}>{ "Download package" }</button>
+            { status((*said).clone()) }
+        </>
+    }
+}
+
+/// Makes and saves the package, and then records its `scored` questions in the course.
+async fn download(
+    DownloadProps { course, contents, settings, .. }: DownloadProps,
+    root: String,
+    scored: String,
+    said: UseStateSetter<String>,
+    is_busy: UseStateSetter<bool>,
+) {
+    said.set("Making the package …".to_owned());
+    is_busy.set(true);
+
+    match browser::ask_script("faultline-package", &request(&root, &contents, &settings).to_string()).await {
+        Ok(name) => {
+            course.amend(|course| course.handouts.last_package = Some(scored.clone()));
+            said.set(format!("Saved as {name}."));
+        }
+        Err(error) => said.set(format!("The package could not be made: {error}.")),
+    }
+    is_busy.set(false);
 }
 
 /// Returns the value of the option that is saved, or else of the first.

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::opened_file::OpenedFile;
 use crate::pages::teach::own_work::{new_id, now, save_as_draft};
-use crate::study::decks::{DeckCollection, DecksHandle};
+use crate::study::decks::DecksHandle;
 use crate::study::own::course::{Course, Item, N_ITEMS_MAX};
 use crate::study::own::draft_tab::{DraftTab, SaveStatus};
 use crate::study::own::drafts::{DraftStorage, Kind};
@@ -130,9 +130,13 @@ impl CourseHandle {
         self.say("The course is deleted. Undo brings it back. Its stories and decks stay in this browser.".to_owned());
     }
 
-    /// Gives ids to the course's decks that have none.
-    pub fn identify_decks(&self, decks: &DeckCollection) {
-        self.update(|state| state.tab.amend(&DraftStorage, now(), |course| course.identify_decks(decks)));
+    /// Makes a change that Undo keeps, unless another course has been opened since this render.
+    pub fn amend(&self, change: impl Fn(&mut Course)) {
+        self.update(|state| {
+            if state.tab.id == self.id {
+                state.tab.amend(&DraftStorage, now(), change);
+            }
+        });
     }
 
     /// Opens a course's file beside the courses that are here, or adds a file's stories to the open one.

@@ -28,15 +28,15 @@ const RELEASED: &str = include_str!("../../../../tests/saved/course-file-1.toml"
 const HOSTED: &str = "own/c.toml";
 
 #[derive(Default)]
-struct Browser {
-    disk: FakeStorage,
-    decks: DeckCollection,
+pub struct Browser {
+    pub disk: FakeStorage,
+    pub decks: DeckCollection,
     /// The id of the open course's draft.
     draft: String,
 }
 
 impl Browser {
-    fn with_file(text: &str) -> Browser {
+    pub fn with_file(text: &str) -> Browser {
         let mut browser = Browser::default();
         browser.open_file(text);
         browser
@@ -47,24 +47,25 @@ impl Browser {
         self.draft = file.store(&self.disk.view(), &mut self.decks, 1);
     }
 
-    fn course(&self) -> DraftTab<Course> {
+    pub fn course(&self) -> DraftTab<Course> {
         let mut tab = DraftTab::open(&self.disk.view(), &self.draft, Course::default()).unwrap();
         tab.amend(&self.disk.view(), 1, |course| course.identify_decks(&self.decks));
         tab
     }
 
-    fn contents(&self) -> Contents {
+    pub fn contents(&self) -> Contents {
         let course = self.course().value;
         let entries = course.items.iter().map(|item| Entry::find(item, &self.disk.view(), &self.decks).unwrap());
         Contents::new(&course, entries.collect())
     }
 
-    fn saved_file(&self) -> String {
+    pub fn saved_file(&self) -> String {
         self.contents().to_saved_file(&self.course().value.handouts).unwrap()
     }
 
     fn package(&self) -> Value {
-        let settings = PackageSettings { standard: "scorm12", is_combined: true, pass: "80", questions: &[], seed: 0 };
+        let settings =
+            PackageSettings { standard: "scorm12", is_combined: true, pass: "80", questions: Vec::new(), seed: 0 };
         request("", &self.contents(), &settings)
     }
 
@@ -77,7 +78,7 @@ impl Browser {
         }
     }
 
-    fn edit_deck(&mut self, change: impl FnOnce(&mut UserDeck)) {
+    pub fn edit_deck(&mut self, change: impl FnOnce(&mut UserDeck)) {
         let mut deck = deck_of(&self.contents());
         change(&mut deck);
         self.decks.put(UserDeck { at: deck.at + 1, ..deck });
@@ -146,8 +147,14 @@ fn a_released_draft_keeps_its_ids_in_another_browser() {
 
 #[test]
 fn a_file_with_ids_is_saved_as_it_was_opened() {
-    let file = include_str!("../../../../tests/saved/course-file-2.toml");
+    let file = include_str!("../../../../tests/saved/course-file-3.toml");
     assert_eq!(Browser::with_file(file).saved_file(), file);
+
+    // The earlier format gains its homework, after all that it had.
+    let released = include_str!("../../../../tests/saved/course-file-2.toml");
+    let (items, deck_ids) = released.split_once("[deck_ids").unwrap();
+    let saved = Browser::with_file(released).saved_file();
+    assert!(saved.starts_with(&items.replacen("format = 2", "format = 3", 1)) && saved.ends_with(deck_ids), "{saved}");
 }
 
 #[test]

@@ -1,0 +1,48 @@
+//! Draws and lists a homework's questions, and makes its link. `topics` are the course's, whose cards have loaded.
+
+use super::items::Contents;
+use super::links::exam_query;
+use crate::content::Topic;
+use crate::study::exam::{Askable, ExamConfig, exam_id};
+use crate::study::own::homework::Homework;
+
+impl Contents {
+    /// Lists those of a homework's questions that the course still has.
+    pub fn homework_questions(&self, homework: &Homework, topics: &[&'static Topic]) -> Vec<Askable> {
+        let config = homework.config();
+        if config.chosen.is_empty() {
+            return Vec::new();
+        }
+        self.questions(&config, topics)
+    }
+
+    /// Replaces a homework's questions with those that its settings draw from the course as it is now.
+    pub fn draw(&self, homework: &mut Homework, topics: &[&'static Topic]) {
+        let drawn = self.questions(&ExamConfig { chosen: Vec::new(), ..homework.config() }, topics);
+        homework.edit(|config| config.chosen = self.ids_in_links(&drawn));
+        homework.is_drawn = true;
+    }
+
+    /// Returns the query of a homework's link.
+    pub fn homework_query(&self, homework: &Homework, topics: &[&'static Topic], edited_at: u64) -> String {
+        let questions = self.homework_questions(homework, topics);
+        let config = ExamConfig { title: homework.name(&self.title), ..homework.config() };
+
+        // A link from before homework had ids stays as it is, until the homework is corrected.
+        let unnamed = exam_query(self, &config, &questions, edited_at);
+        if homework.id.is_empty() || exam_id(&unnamed) == homework.id {
+            return unnamed;
+        }
+        exam_query(self, &ExamConfig { homework_id: homework.id.clone(), ..config }, &questions, edited_at)
+    }
+
+    /// Returns a homework that has no id with the id and the questions of the link that it has had so far.
+    pub fn identified(&self, homework: &Homework, topics: &[&'static Topic]) -> Homework {
+        let mut homework = homework.clone();
+        if homework.config().chosen.is_empty() {
+            self.draw(&mut homework, topics);
+        }
+        homework.id = exam_id(&self.homework_query(&homework, topics, 0));
+        homework
+    }
+}

@@ -1,0 +1,328 @@
+//! Follows single homeworks from the lecturer's course to a student's result, and those of earlier releases.
+
+use super::package_request::scored_ids;
+use super::tests::Browser;
+use crate::content::{self, Topic};
+use crate::platform::attachment;
+use crate::platform::query::Query;
+use crate::study::class_results::{ClassResults, Inbox, Marker, Source};
+use crate::study::decks::{DraftKind, UserDeck};
+use crate::study::exam::test_support::{pose, right_response};
+use crate::study::exam::{
+    Attempt, AttemptTab, Change, ExamConfig, Paper, QuestionSet, Report, Sitting, Version, exam_id, received_link,
+};
+use crate::study::own::course::{Course, Item};
+use crate::study::own::homework::Homework;
+use crate::study::own::pack::{self, unpack};
+use crate::study::own::sent_deck;
+use crate::study::progress::fault_tests::FakeStorage;
+use crate::study::question::Response;
+
+const RELEASED: &str = include_str!("../../../../tests/saved/course-file-2-homework.toml");
+
+/// A course with a topic, and a deck of three cards with choices.
+pub const COURSE: &str = r#"
+format = 3
+id = "systems"
+title = "Systems"
+
+[[items]]
+topic = "reliability"
+
+[[items]]
+deck = """
+id = "week"
+[[cards]]
+id = "leader"
+prompt = "Which replica takes writes?"
+answer = "The leader"
+distractors = [{ text = "A follower" }, { text = "Any, at random" }]
+[[cards]]
+id = "majority"
+prompt = "How many of five are a majority?"
+answer = "Three"
+distractors = [{ text = "Two" }, { text = "Five" }]
+[[cards]]
+id = "lease"
+prompt = "What ends a lease?"
+answer = "Time"
+distractors = [{ text = "A vote" }, { text = "A write" }]
+"""
+"#;
+
+/// Returns the site's topics and those of `decks`, whose cards only an exam with the seed in `query` finds. Registering
+/// them would disturb the tests on other threads.
+fn topics_with(query: &str, decks: &[UserDeck]) -> Vec<&'static Topic> {
+    received_link::remember(query, decks);
+    let mut topics: Vec<&'static Topic> = content::published_topics().collect();
+    for deck in decks {
+        let id = deck.topic_id().leak();
+        topics.push(Box::leak(Box::new(Topic {
+            id,
+            title: id,
+            is_published: true,
+            labs: &[],
+            n_cards: 0,
+            n_essential: 0,
+        })));
+    }
+    topics
+}
+
+impl Browser {
+    pub fn edit(&self, change: impl FnOnce(&mut Course)) {
+        self.course().change(&self.disk.view(), 1, "", change);
+    }
+
+    pub fn homeworks(&self) -> Vec<Homework> {
+        self.course().value.handouts.homeworks
+    }
+
+    /// Returns the course's topics, with their cards loaded for an exam with this seed.
+    pub fn topics(&self, seed: u64) -> Vec<&'static Topic> {
+        let mut topics = topics_with(&format!("seed={seed}"), self.decks.decks());
+        let of_course = self.contents().topics_among(&topics);
+        topics.retain(|topic| of_course.contains(topic));
+        topics
+    }
+
+    /// Does what the page does when it first shows a course of an earlier format.
+    fn identify_homework(&self) {
+        let old = &self.homeworks()[0];
+        let new = self.contents().identified(old, &self.topics(old.config().seed));
+        self.edit(|course| course.handouts.replace_homework(old, &new));
+    }
+
+    /// Adds a homework with the deck's cards, and these other questions.
+    pub fn add_homework(&self, others: &[&str]) {
+        let homeworks = self.homeworks();
+        let mut homework = Homework::new(format!("h{}", homeworks.len()), homeworks.len() as u64, &homeworks);
+
+        let contents = self.contents();
+        let of_deck = ["leader", "majority", "lease"].map(|card| format!("own-week--{card}"));
+        let ids = of_deck.iter().map(String::as_str).chain(others.iter().copied());
+        homework.edit(|config| config.chosen = contents.translate(ids, [None, Some(sent_deck::Channel::Link)]));
+        self.edit(|course| course.handouts.homeworks.push(homework));
+    }
+
+    pub fn link(&self, nth: usize, edited_at: u64) -> String {
+        let homework = &self.homeworks()[nth];
+        self.contents().homework_query(homework, &self.topics(homework.config().seed), edited_at)
+    }
+
+    pub fn package_scores(&self) -> Vec<String> {
+        let exam = self.course().value.package_exam();
+        let contents = self.contents();
+        let questions =
+            if exam.chosen.is_empty() { Vec::new() } else { contents.questions(&exam, &self.topics(exam.seed)) };
+        scored_ids(&contents, &questions)
+    }
+}
+
+/// The exam page, opened from a link.
+pub struct ExamPage {
+    config: ExamConfig,
+    questions: QuestionSet,
+}
+
+impl ExamPage {
+    pub fn open(link: &str) -> ExamPage {
+        let mut decks = Vec::new();
+        for packed in Query::new(link).pairs().filter_map(|pair| attachment::value(pair, attachment::DECK)) {
+            let Ok(pack::Source::Text(file)) = unpack(packed, "deck") else { panic!("{packed}") };
+            decks.push(sent_deck::parse(&file).unwrap());
+        }
+
+        let [query, _] = attachment::split(link);
+        let (config, warnings) = ExamConfig::from_query(&query, &topics_with(link, &decks));
+        assert_eq!(warnings, []);
+        ExamPage { questions: QuestionSet::new(&config, pose), config }
+    }
+
+    pub fn item_ids(&self) -> Vec<String> {
+        self.questions.items.iter().map(|item| item.id()).collect()
+    }
+
+    fn paper(&self) -> Paper {
+        Paper::new(&self.config, &self.questions)
+    }
+
+    /// Shows an attempt, unless it is a result of another version.
+    pub fn show(&self, attempt: &Attempt) -> Option<Sitting> {
+        Some(Sitting::new(attempt.clone(), Version::new(&self.config, &self.questions, attempt, pose)?))
+    }
+
+    /// Shows an attempt, or what a student gets who begins this version after it.
+    pub fn show_or_begin_again(&self, attempt: &Attempt) -> Sitting {
+        self.show(attempt).unwrap_or_else(|| self.show(&attempt.begin_again(self.paper(), 0)).unwrap())
+    }
+
+    /// Returns the student's attempt, and presses Begin first if the page offers that.
+    pub fn sit(&self, disk: &FakeStorage, now: u64) -> Sitting {
+        let mut tab = AttemptTab::load(&disk.view());
+        let query = self.config.to_query();
+        let begun = match tab.for_link(&query) {
+            None => Attempt::begin(self.paper(), now),
+            Some(attempt) => match self.show(attempt) {
+                Some(sitting) => return sitting,
+                None => attempt.begin_again(self.paper(), now),
+            },
+        };
+        tab.begin(&disk.view(), begun);
+        self.show(tab.for_link(&query).unwrap()).unwrap()
+    }
+
+    pub fn update(&self, disk: &FakeStorage, now: u64, change: impl FnOnce(&mut Attempt)) {
+        self.sit(disk, now).update(&mut AttemptTab::load(&disk.view()), &disk.view(), now, change);
+    }
+
+    fn answer(&self, disk: &FakeStorage, now: u64, at: usize, response: Response) {
+        let item = self.sit(disk, now).items()[at].clone();
+        self.update(disk, now, |attempt| attempt.answer(&item, Some(response)));
+    }
+}
+
+pub fn report_text(sitting: &Sitting) -> String {
+    let [query, decks] = attachment::split(&sitting.attempt.paper.query);
+    Report::new(sitting).text(&format!("https://example.org/exam/?{query}#{decks}"))
+}
+
+pub fn tables(reports: &str) -> (Vec<ClassResults>, Vec<String>) {
+    Inbox::read(&[Source::from_text("", reports.to_owned())]).results(&mut Marker::new(pose))
+}
+
+/// Returns the words of each answer that a sitting shows.
+fn said(sitting: &Sitting) -> Vec<Option<String>> {
+    let pairs = sitting.items().iter().zip(&sitting.answers);
+    pairs.map(|(item, answer)| item.said(answer.response.as_ref()?)).collect()
+}
+
+pub fn wrong_choices(deck: &mut UserDeck, card: usize) -> Vec<&mut String> {
+    let DraftKind::Choice(wrong) = &mut deck.cards[card].kind else { panic!("not a choice") };
+    wrong.iter_mut().map(|choice| &mut choice.text).collect()
+}
+
+/// Makes a card's first wrong choice the right one.
+pub fn correct_key(deck: &mut UserDeck, card: usize) {
+    let mut answer = deck.cards[card].answer.clone();
+    std::mem::swap(wrong_choices(deck, card).remove(0), &mut answer);
+    deck.cards[card].answer = answer;
+}
+
+#[test]
+fn a_released_homework_is_the_first_in_the_list_and_keeps_its_link() {
+    let files = [
+        include_str!("../../../../tests/saved/course-file-1-handouts.toml"),
+        include_str!("../../../../tests/saved/course-file-2.toml"),
+        RELEASED,
+    ];
+    let links = include_str!("../../../../tests/saved/homework-links.txt").lines();
+    for (file, line) in files.into_iter().zip(links) {
+        let (_, released) = line.split_once(' ').unwrap();
+        let lecturer = Browser::with_file(file);
+        lecturer.identify_homework();
+        lecturer.add_homework(&[]);
+        lecturer.edit(|course| course.items.push(Item::Topic("cap".to_owned())));
+
+        let lecturer = Browser::with_file(&lecturer.saved_file());
+        assert_eq!(attachment::split(&lecturer.link(0, 0))[0], released);
+
+        lecturer.edit(|course| course.handouts.homeworks[0].title = "Renamed".to_owned());
+        assert_eq!(exam_id(&lecturer.link(0, 0)), exam_id(released));
+    }
+}
+
+#[test]
+fn a_released_package_keeps_its_questions_when_the_homework_changes() {
+    let lecturer = Browser::with_file(RELEASED);
+    let scores = lecturer.package_scores();
+    assert!(scores.contains(&"problem-n-r-w-d".to_owned()) && scores.len() == 10, "{scores:?}");
+
+    lecturer.identify_homework();
+    lecturer.edit(|course| course.handouts.homeworks[0].edit(|config| config.chosen.truncate(1)));
+    assert_eq!(lecturer.package_scores(), scores);
+}
+
+#[test]
+fn a_released_result_opens_from_todays_link_and_its_report_joins_the_table_of_a_correction() {
+    let lecturer = Browser::with_file(RELEASED);
+    lecturer.identify_homework();
+    let disk = FakeStorage::with(&[("faultline.exam", include_str!("../../../../tests/saved/exam-1-homework.txt"))]);
+
+    let result = ExamPage::open(&lecturer.link(0, 5)).sit(&disk, 1);
+    assert_eq!((Report::new(&result).score(), said(&result).iter().flatten().count()), ((1, 7), 4));
+
+    lecturer.edit(|course| course.handouts.homeworks[0].edit(|config| config.chosen.reverse()));
+    let again = ExamPage::open(&lecturer.link(0, 5)).sit(&disk, 2);
+    assert_eq!((Report::new(&again).score(), said(&again).iter().flatten().count()), ((1, 7), 4));
+
+    let released = include_str!("../../../../tests/saved/report-homework.txt");
+    let (tables, notes) = tables(&format!("{released}\nName: Ben\n{}", report_text(&again)));
+    assert_eq!((tables.len(), tables[0].columns.len(), notes), (1, 7, Vec::new()));
+    assert!(tables[0].submissions.iter().all(|it| it.n_right == 1 && !it.has_unchecked_marks));
+}
+
+#[test]
+fn an_answer_follows_its_words_when_a_card_is_corrected() {
+    let mut lecturer = Browser::with_file(COURSE);
+    lecturer.add_homework(&[]);
+    let first = lecturer.link(0, 1);
+    let disk = FakeStorage::default();
+    for card in 0..3 {
+        ExamPage::open(&first).answer(&disk, 10, card, Response::Choice(1));
+    }
+
+    lecturer.edit_deck(|deck| {
+        correct_key(deck, 0);
+        wrong_choices(deck, 1)[0].push_str(" or so");
+        deck.cards[2].prompt = "What makes a lease end?".to_owned();
+    });
+    let corrected = ExamPage::open(&lecturer.link(0, 2));
+    corrected.update(&disk, 20, |attempt| attempt.at = 1);
+    let sitting = corrected.sit(&disk, 30);
+    assert_eq!(said(&sitting), [Some("A follower".to_owned()), None, Some("A vote".to_owned())]);
+    assert_eq!(Report::new(&sitting).score(), (1, 3));
+
+    let changes: Vec<_> = sitting.answers.iter().map(|answer| answer.change.clone()).collect();
+    assert_eq!(changes, [None, Some(Change::Replaced(Some("Two".to_owned()))), Some(Change::Reworded)]);
+    assert_eq!(said(&ExamPage::open(&first).sit(&disk, 40))[1].as_deref(), Some("Two"));
+}
+
+#[test]
+fn another_link_adds_time_and_never_takes_it_away() {
+    let lecturer = Browser::with_file(COURSE);
+    lecturer.add_homework(&[]);
+    let disk = FakeStorage::default();
+    let with_limit = |minutes| {
+        lecturer.edit(|course| course.handouts.homeworks[0].edit(|config| config.minutes = Some(minutes)));
+        ExamPage::open(&lecturer.link(0, 1))
+    };
+
+    for (minutes, now, expected) in [(20, 0, 20), (30, 1, 30), (5, 25 * 60_000, 30)] {
+        let page = with_limit(minutes);
+        let item = page.sit(&disk, now).items()[0].clone();
+        page.update(&disk, now, |attempt| attempt.answer(&item, Some(right_response(&item))));
+
+        let sitting = page.sit(&disk, now);
+        assert_eq!((sitting.version.config.minutes, sitting.attempt.submitted_at), (Some(expected), None));
+    }
+}
+
+#[test]
+fn a_drawn_homework_keeps_its_questions_when_the_course_grows() {
+    let lecturer = Browser::with_file(COURSE);
+    let mut homework = Homework::new("a".to_owned(), 7, &[]);
+    lecturer.contents().draw(&mut homework, &lecturer.topics(7));
+    lecturer.edit(|course| course.handouts.homeworks.push(homework));
+    let link = lecturer.link(0, 1);
+
+    lecturer.edit(|course| course.items.push(Item::Topic("cap".to_owned())));
+    assert_eq!(lecturer.link(0, 1), link);
+}
+
+#[test]
+fn a_homework_that_is_copied_within_a_file_gets_an_id_of_its_own() {
+    let homework = "[[handouts.homeworks]]\nid = \"a\"\nexam = \"seed=1&questions=number-parallel\"\n";
+    let lecturer = Browser::with_file(&[COURSE, homework, homework].concat());
+    assert_eq!(lecturer.homeworks().iter().map(|it| it.id.as_str()).collect::<Vec<_>>(), ["a", ""]);
+}

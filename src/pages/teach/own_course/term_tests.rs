@@ -1,0 +1,286 @@
+//! Plays a term in any order: a lecturer sets, corrects and repackages homeworks, while a student answers on two
+//! devices, exchanges backups and hands in.
+//!
+//! Beside each device, the test notes what the student has answered, in words. After every event, each
+//! homework must show those answers, and no others. At the end, so must each of its earlier versions.
+//! `tests/e2e/unit/` does the same for the state of a package.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+use super::homework_tests::{COURSE, ExamPage, correct_key, report_text, tables, wrong_choices};
+use super::tests::Browser;
+use crate::study::backup;
+use crate::study::exam::test_support::right_response;
+use crate::study::exam::{Attempt, AttemptTab, Change, ExamConfig, Item, Report, Sitting, exam_id};
+use crate::study::own::course;
+use crate::study::progress::fault_tests::FakeStorage;
+use crate::study::question::Response;
+
+/// The site's questions that homeworks and the package choose from. All have numbers that differ between students.
+const QUESTIONS: [&str; 3] = ["number-parallel", "problem-mission", "number-availability-of-repair"];
+const N_HOMEWORKS_MAX: usize = 3;
+const NAME: &str = "Ana";
+
+#[derive(Debug, Clone, Copy)]
+enum Event {
+    SetHomework,
+    ToggleQuestion,
+    Reorder,
+    ToggleOwnNumbers,
+    RewordCard,
+    CorrectKey,
+    ReplaceChoice,
+    AddTopic,
+    Repackage,
+    Answer,
+    ExchangeBackup,
+    HandIn,
+}
+
+/// An answer as the student remembers it.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Given {
+    at: u64,
+    said: String,
+    /// The digits in the question. No correction changes them.
+    digits: String,
+}
+
+/// A homework's id, and the id of one of its cards or parts.
+type Place = (String, String);
+
+#[derive(Default)]
+struct Device {
+    disk: FakeStorage,
+    /// Every answer that was given here, or has arrived in a backup.
+    given: BTreeMap<Place, BTreeSet<Given>>,
+    /// The ids of the homeworks on whose result the student has typed their name.
+    named: BTreeSet<String>,
+}
+
+struct Term {
+    lecturer: Browser,
+    /// Every link that has been handed out, oldest first.
+    links: Vec<String>,
+    package: Vec<String>,
+    devices: [Device; 2],
+    /// The last report on each homework with its score, by the homework's title.
+    reports: BTreeMap<String, (String, usize)>,
+    now: u64,
+}
+
+fn digits(item: &Item) -> String {
+    item.prompt().matches(|c: char| c.is_ascii_digit()).collect()
+}
+
+impl Term {
+    fn new() -> Term {
+        let lecturer = Browser::with_file(COURSE);
+        lecturer.add_homework(&QUESTIONS[..2]);
+        let links = vec![lecturer.link(0, 0)];
+        let package = lecturer.package_scores();
+        Term { lecturer, links, package, devices: Default::default(), reports: BTreeMap::new(), now: 0 }
+    }
+
+    /// Plays an event. `picks` choose what it is about.
+    fn play(&mut self, event: Event, picks: [usize; 4]) {
+        self.now += 1_000;
+        let [device, link, question, choice] = picks;
+        let device = device % 2;
+        // Recent links are the likeliest, but an old email may still be opened.
+        let link = self.links[self.links.len() - 1 - (link % 4) % self.links.len()].clone();
+
+        match event {
+            Event::Answer => self.answer(device, &link, question, choice),
+            Event::ExchangeBackup => self.exchange_backup(device),
+            Event::HandIn => self.hand_in(device, &link),
+            Event::Repackage => self.repackage(question),
+            _ => self.edit_course(event, picks[1], question),
+        }
+    }
+
+    fn edit_course(&mut self, event: Event, homework: usize, question: usize) {
+        let lecturer = &mut self.lecturer;
+        let n_homeworks = lecturer.homeworks().len();
+        let id = QUESTIONS[question % QUESTIONS.len()];
+        let card = question % 3;
+        let edit_config = |change: &dyn Fn(&mut ExamConfig)| {
+            lecturer.edit(|course| course.handouts.homeworks[homework % n_homeworks].edit(change));
+        };
+
+        match event {
+            Event::SetHomework if n_homeworks < N_HOMEWORKS_MAX => lecturer.add_homework(&[id]),
+            Event::ToggleQuestion => edit_config(&|config| match config.chosen.iter().position(|it| it == id) {
+                Some(at) => drop(config.chosen.remove(at)),
+                None => config.chosen.insert(0, id.to_owned()),
+            }),
+            Event::Reorder => edit_config(&|config| config.chosen.rotate_left(1)),
+            Event::ToggleOwnNumbers => edit_config(&|config| config.has_own_numbers ^= true),
+            Event::RewordCard => lecturer.edit_deck(|deck| deck.cards[card].prompt.insert_str(0, "Now: ")),
+            Event::CorrectKey => lecturer.edit_deck(|deck| correct_key(deck, card)),
+            Event::ReplaceChoice => lecturer.edit_deck(|deck| wrong_choices(deck, card)[0].push('!')),
+            Event::AddTopic => {
+                lecturer.edit(|course| course.items.insert(0, course::Item::Topic("cap".to_owned())));
+                self.package = lecturer.package_scores();
+            }
+            _ => {}
+        }
+
+        assert_eq!(self.lecturer.package_scores(), self.package, "no homework changes the package");
+        for link in self.current_links() {
+            if !self.links.contains(&link) {
+                self.links.push(link);
+            }
+        }
+    }
+
+    fn current_links(&self) -> Vec<String> {
+        (0..self.lecturer.homeworks().len()).map(|nth| self.lecturer.link(nth, 0)).collect()
+    }
+
+    fn repackage(&mut self, question: usize) {
+        let links = self.current_links();
+        let chosen = QUESTIONS[question % QUESTIONS.len()..].iter().map(|id| (*id).to_owned()).collect();
+        self.lecturer.edit(|course| course.choose_package_questions(chosen));
+        self.package = self.lecturer.package_scores();
+        assert_eq!(self.current_links(), links, "the package changes no homework");
+    }
+
+    fn answer(&mut self, device: usize, link: &str, question: usize, choice: usize) {
+        let device = &mut self.devices[device];
+        let page = ExamPage::open(link);
+        let sitting = page.sit(&device.disk, self.now);
+        if sitting.attempt.submitted_at.is_some() {
+            return;
+        }
+
+        let item = &sitting.items()[question % sitting.answers.len()];
+        let response = match right_response(item) {
+            Response::Choice(_) => Response::Choice(choice % 3),
+            right if choice.is_multiple_of(2) => right,
+            _ => Response::Text(self.now.to_string()),
+        };
+        let given = Given { at: self.now, said: item.said(&response).unwrap(), digits: digits(item) };
+        device.given.entry((exam_id(link), item.id())).or_default().insert(given);
+        page.update(&device.disk, self.now, |attempt| attempt.answer(item, Some(response)));
+    }
+
+    fn exchange_backup(&mut self, from: usize) {
+        let [one, other] = &mut self.devices;
+        let (from, to) = if from == 0 { (one, other) } else { (other, one) };
+
+        let (_, work) = backup::split(&backup::work_lines(&from.disk.view(), Vec::new(), None));
+        let restored = backup::restore(&to.disk.view(), &work, &mut |_| Ok(0));
+        assert!(!restored.has_unreadable && !restored.has_unsaved);
+
+        for (place, given) in &from.given {
+            to.given.entry(place.clone()).or_default().extend(given.iter().cloned());
+        }
+        to.named.extend(from.named.iter().cloned());
+    }
+
+    fn hand_in(&mut self, device: usize, link: &str) {
+        let device = &mut self.devices[device];
+        let page = ExamPage::open(link);
+        page.update(&device.disk, self.now, |attempt| attempt.submitted_at = Some(self.now));
+
+        let id = page.sit(&device.disk, self.now).attempt.id();
+        AttemptTab::load(&device.disk.view()).update(&device.disk.view(), &id, |attempt| attempt.set_name(NAME));
+        device.named.insert(exam_id(link));
+
+        let result = page.sit(&device.disk, self.now);
+        let (score, _) = Report::new(&result).score();
+        self.reports.insert(result.version.config.title.clone(), (report_text(&result), score));
+    }
+
+    fn check_devices(&self, links: &[String]) {
+        for link in links {
+            let page = ExamPage::open(link);
+            let homework = exam_id(link);
+            for device in &self.devices {
+                let attempts = AttemptTab::load(&device.disk.view()).attempts;
+                let attempts: Vec<&Attempt> = attempts.at_exam(&homework).collect();
+                assert_eq!(attempts.iter().any(|it| it.name == NAME), device.named.contains(&homework));
+
+                let sittings: Vec<Sitting> = attempts.iter().map(|it| page.show_or_begin_again(it)).collect();
+                check_none_is_lost(device, &homework, &page, &sittings);
+                sittings.iter().for_each(|sitting| check_none_is_moved(device, &homework, sitting));
+            }
+        }
+    }
+
+    fn check_tables(&self) {
+        let (tables, notes) = tables(&self.reports.values().map(|(text, _)| text.as_str()).collect::<String>());
+        assert_eq!(notes, Vec::<String>::new());
+
+        let rows = tables.iter().map(|table| (table.title(), table.submissions[0].n_right));
+        assert!(rows.eq(self.reports.iter().map(|(title, (_, score))| (title.clone(), *score))));
+        assert!(
+            tables.iter().flat_map(|table| &table.submissions).all(|it| it.name == NAME && !it.has_unchecked_marks)
+        );
+    }
+}
+
+/// Asserts that the latest answer to each of a page's questions counts in some attempt, or is quoted there if that
+/// question has since lost the choice or has other numbers.
+fn check_none_is_lost(device: &Device, homework: &str, page: &ExamPage, sittings: &[Sitting]) {
+    for (at, id) in page.item_ids().into_iter().enumerate() {
+        let Some(latest) = device.given.get(&(homework.to_owned(), id.clone())).and_then(BTreeSet::last) else {
+            continue;
+        };
+
+        let is_kept = sittings.iter().any(|sitting| {
+            let item = &sitting.items()[at];
+            let shown = &sitting.answers[at];
+            let still_applies = digits(item) == latest.digits && item.response_for(&latest.said).is_some();
+            match &shown.response {
+                Some(response) if still_applies => item.said(response).as_ref() == Some(&latest.said),
+                // Another part of the problem was answered later, with the numbers of an earlier answer to this one.
+                Some(_) => item.card().is_none(),
+                None => !still_applies && shown.change == Some(Change::Replaced(Some(latest.said.clone()))),
+            }
+        });
+        assert!(is_kept, "{id} of {homework} has lost {latest:?}");
+    }
+}
+
+/// Asserts that the student has given each answer that a sitting counts, to that question and with those numbers.
+fn check_none_is_moved(device: &Device, homework: &str, sitting: &Sitting) {
+    for (item, shown) in sitting.items().iter().zip(&sitting.answers) {
+        let Some(response) = &shown.response else { continue };
+        let mut given = device.given.get(&(homework.to_owned(), item.id())).into_iter().flatten();
+        let was_given = given.any(|it| Some(&it.said) == item.said(response).as_ref() && it.digits == digits(item));
+        assert!(was_given, "{} of {homework} shows {response}", item.id());
+    }
+}
+
+fn any_event() -> impl Strategy<Value = (Event, [usize; 4])> {
+    use Event::*;
+    let corrections = vec![ToggleQuestion, Reorder, ToggleOwnNumbers, RewordCard, CorrectKey, ReplaceChoice, AddTopic];
+    let event = prop_oneof![
+        2 => Just(SetHomework),
+        4 => prop::sample::select(corrections),
+        1 => Just(Repackage),
+        10 => Just(Answer),
+        3 => Just(ExchangeBackup),
+        2 => Just(HandIn),
+    ];
+    (event, prop::array::uniform4(0..60_usize))
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 24, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #[test]
+    fn no_answer_is_lost_or_moved_during_a_term(events in prop::collection::vec(any_event(), 10..50)) {
+        let mut term = Term::new();
+        for (event, picks) in events {
+            term.play(event, picks);
+            term.check_devices(&term.current_links());
+        }
+        term.check_devices(&term.links);
+        term.check_tables();
+    }
+}

@@ -101,7 +101,7 @@ fn class_view(class: &ClassResults) -> Html {
             <p>{ button("Save as a table (CSV)", on_save) }</p>
             { mistakes_view(class) }
             <h3>{ "By question" }</h3>
-            { table("Right answers by question", &head(&["Question", "Right"]), class.columns.iter().map(question_row).collect()) }
+            { table(format!("Right answers by question, {}", class.title()), &head(&["Question", "Right"]), class.columns.iter().map(question_row).collect()) }
         </section>
     }
 }
@@ -142,7 +142,7 @@ fn student_table(class: &ClassResults) -> Html {
         cells.extend(class.columns.iter().map(|column| mark(column.answers[student].as_ref())));
         rows.push(Row { class: "", name: text(submission.name.clone()), cells });
     }
-    table("Answers by student", &header, rows)
+    table(format!("Answers by student, {}", class.title()), &header, rows)
 }
 
 fn limit_note(limit: &str) -> String {

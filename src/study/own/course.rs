@@ -47,7 +47,7 @@ pub struct HandoutSettings {
     pub quiz_date: String,
     /// A query with the questions that the package scores, and the seed of its problems. Before format 3, it was also
     /// the course's only homework.
-    exam: String,
+    pub exam: String,
     /// The title of that homework. Only a course that has not been [upgraded](Course::upgrade) has one.
     #[serde(skip_serializing_if = "String::is_empty")]
     homework_title: String,

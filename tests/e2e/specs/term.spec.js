@@ -42,6 +42,9 @@ test("three weeks of homework for three students end as three correct tables", a
     links.push(await linkOf(page, "Homework", "Homework link"));
   }
   await page.getByRole("button", { name: /^Homework 1/ }).click();
+  await button(page, "Delete this homework").click();
+  await button(page, "Bring it back").click();
+  await page.getByRole("button", { name: /^Homework 1/ }).click();
   expect(await linkOf(page, "Homework", "Homework link")).toBe(links[0]);
   await expectNoViolations(page);
   await asPhone(page, () => expectToFit(page));
@@ -163,7 +166,7 @@ test("a released course keeps its link, and only a change to the package warns a
   await expect(form.getByText("✓ Right: The old 1")).toBeVisible();
 
   await chooseQuestions(page, form, ["make a majority of five", "problem quorums as sets"]);
-  await expect(form).toContainText("The score will be out of 7 marks: 4 kept, 3 added and 6 removed.");
+  await expect(form).toContainText("the score will be out of 7 marks: 4 kept, 3 added and 6 removed.");
   (await downloadPackage(page)).remove();
   await expect(form).toContainText("Saved as");
   await expect(warning).toHaveCount(0);

@@ -66,8 +66,10 @@ pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
             <p class="hidden-name" data-announce="">{ time_warning(left_ms, config.minutes.unwrap_or_default()) }</p>
             { storage_warning(handle) }
             <div>{ question }</div>
-            <p class="study-more">{ dynamic_text(item.card().map_or("Each part of a problem is worth one mark.", |question| key_hint(question.card))) }</p>
-            <p class="afresh" hidden={!config.is_homework()}>{ "Not your answers? " }{ afresh_button(handle) }</p>
+            <div class="exam-foot">
+                <p class="study-more">{ dynamic_text(item.card().map_or("Each part of a problem is worth one mark.", |question| key_hint(question.card))) }</p>
+                <p class="afresh" hidden={!config.is_homework()}>{ "Not your answers? " }{ afresh_button(handle) }</p>
+            </div>
             <>{ for dialog }</>
         </div>
     }

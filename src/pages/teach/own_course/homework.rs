@@ -29,6 +29,7 @@ pub struct HomeworkFormProps {
     /// The course's topics and decks, whose cards have loaded.
     pub topics: Vec<&'static Topic>,
     pub edited_at: u64,
+    pub on_delete: Callback<MouseEvent>,
 }
 
 impl HomeworkFormProps {
@@ -75,14 +76,6 @@ impl HomeworkFormProps {
             homework.is_drawn = is_drawn;
         });
     }
-
-    fn delete(&self) {
-        self.course.edit("", |course| course.handouts.homeworks.retain(|it| it.id != self.homework.id));
-
-        let name = self.homework.name(&self.contents.title);
-        self.course.say(format!("“{name}” is deleted. Undo brings it back. Its link still works for your students."));
-        browser::focus_after_render(".add-homework".to_owned(), browser::focus_if_lost);
-    }
 }
 
 #[component]
@@ -107,7 +100,7 @@ pub fn HomeworkForm(form: &HomeworkFormProps) -> Html {
             { hint(variation(&questions, config.has_own_numbers)) }
             <div class="exam-link">{ for link }</div>
             { hint(ON_CORRECTING) }
-            <p><button type="button" class="plain" onclick={form.callback(|form, _| form.delete())}>{ "Delete this homework" }</button></p>
+            <p><button type="button" class="plain" onclick={form.on_delete.clone()}>{ "Delete this homework" }</button></p>
         </div>
     }
 }

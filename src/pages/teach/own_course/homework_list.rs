@@ -34,12 +34,31 @@ enum Unfolded {
     Nothing,
 }
 
+/// The homework that was deleted last.
+#[derive(Clone)]
+struct Deleted {
+    /// The id of its course's draft.
+    course_id: String,
+    index: usize,
+    homework: Homework,
+}
+
+/// What the rows of the list share.
+struct Rows<'a> {
+    props: &'a HomeworkListProps,
+    topics: &'a [&'static Topic],
+    unfolded_id: Option<&'a String>,
+    unfolded: UseStateSetter<Unfolded>,
+    deleted: UseStateSetter<Option<Deleted>>,
+}
+
 #[component]
 pub fn HomeworkList(props: &HomeworkListProps) -> Html {
     let HomeworkListProps { course, contents, decks, .. } = props;
     let topics = use_course_topics(contents, decks);
     use_identified_homeworks(course, contents, topics.as_ref().ok());
     let unfolded = use_state(|| Unfolded::Last);
+    let deleted = use_state(|| None::<Deleted>);
     let topics = match topics {
         Ok(topics) => topics,
         Err(loading) => return loading,
@@ -52,8 +71,10 @@ pub fn HomeworkList(props: &HomeworkListProps) -> Html {
         Unfolded::Id(id) if is_known(id) => Some(id),
         Unfolded::Id(_) | Unfolded::Last => homeworks.last().map(|homework| &homework.id),
     };
-    let rows = homeworks.iter().filter(|homework| !homework.id.is_empty());
-    let rows = rows.map(|it| row(props, it, &topics, unfolded_id == Some(&it.id), unfolded.setter()));
+    let shared = Rows { props, topics: &topics, unfolded_id, unfolded: unfolded.setter(), deleted: deleted.setter() };
+    let identified = homeworks.iter().enumerate().filter(|(_, homework)| !homework.id.is_empty());
+    let rows = identified.map(|(index, homework)| shared.row(index, homework));
+    let deleted = deleted.as_ref().filter(|it| it.course_id == course.id && !is_known(&it.homework.id));
 
     let on_add = {
         let contents = contents.clone();
@@ -68,6 +89,7 @@ pub fn HomeworkList(props: &HomeworkListProps) -> Html {
     html! {
         <>
             <ol class="homework-list" hidden={homeworks.is_empty()}>{ for rows }</ol>
+            <div data-announce="" hidden={deleted.is_none()}>{ for deleted.map(|it| deletion_notice(course, contents, it)) }</div>
             <button type="button" class={classes!("add-homework", homeworks.is_empty().then_some("primary"))} onclick={on_add}>
                 { icon(icon::PLUS) }{ "Add a homework" }
             </button>
@@ -108,31 +130,61 @@ fn add_homework(course: &CourseHandle, contents: &Contents, topics: &[&'static T
     browser::focus_after_render(".homework-form input".to_owned(), browser::focus);
 }
 
-fn row(
-    HomeworkListProps { course, contents, edited_at, .. }: &HomeworkListProps,
-    homework: &Homework,
-    topics: &[&'static Topic],
-    is_unfolded: bool,
-    unfolded: UseStateSetter<Unfolded>,
-) -> Html {
-    let next = if is_unfolded { Unfolded::Nothing } else { Unfolded::Id(homework.id.clone()) };
-    let onclick = Callback::from(move |_: MouseEvent| unfolded.set(next.clone()));
-    let n_questions = contents.homework_questions(homework, topics).len();
+/// Renders the way back from a deletion, beside the list. The page's own Undo is far above it.
+fn deletion_notice(course: &CourseHandle, contents: &Contents, deleted: &Deleted) -> Html {
+    let text =
+        format!("“{}” is deleted. Its link still works for your students. ", deleted.homework.name(&contents.title));
 
-    html! {
-        <li key={homework.id.clone()}>
-            <button type="button" class="homework-name" aria-expanded={is_unfolded.to_string()} {onclick}>
-                <bdi>{ dynamic_text(homework.name(&contents.title)) }</bdi>
-                { " " }
-                <small>{ dynamic_text(pluralise(n_questions, "question")) }</small>
-                { icon(icon::DOWN) }
-            </button>
-            <div hidden={!is_unfolded}>
-                if is_unfolded {
-                    <HomeworkForm course={course.clone()} contents={contents.clone()} homework={homework.clone()}
-                        topics={topics.to_vec()} edited_at={*edited_at} />
-                }
-            </div>
-        </li>
+    let Deleted { index, homework, .. } = deleted.clone();
+    let onclick = course.callback(move |course, _| {
+        course.edit("", |course| {
+            let homeworks = &mut course.handouts.homeworks;
+            homeworks.insert(index.min(homeworks.len()), homework.clone());
+        });
+        browser::focus_after_render(".add-homework".to_owned(), browser::focus_if_lost);
+    });
+    html! { <p>{ dynamic_text(text) }<button type="button" class="plain restore-homework" {onclick}>{ "Bring it back" }</button></p> }
+}
+
+impl Rows<'_> {
+    fn row(&self, index: usize, homework: &Homework) -> Html {
+        let HomeworkListProps { course, contents, edited_at, .. } = self.props;
+        let is_unfolded = self.unfolded_id == Some(&homework.id);
+        let n_questions = contents.homework_questions(homework, self.topics).len();
+
+        let next = if is_unfolded { Unfolded::Nothing } else { Unfolded::Id(homework.id.clone()) };
+        let unfolded = self.unfolded.clone();
+        let onclick = Callback::from(move |_: MouseEvent| unfolded.set(next.clone()));
+
+        html! {
+            <li key={homework.id.clone()}>
+                <button type="button" class="homework-name" aria-expanded={is_unfolded.to_string()} {onclick}>
+                    <bdi>{ dynamic_text(homework.name(&contents.title)) }</bdi>
+                    { " " }
+                    <small>{ dynamic_text(pluralise(n_questions, "question")) }</small>
+                    { icon(icon::DOWN) }
+                </button>
+                <div hidden={!is_unfolded}>
+                    if is_unfolded {
+                        <HomeworkForm course={course.clone()} contents={contents.clone()} homework={homework.clone()}
+                            topics={self.topics.to_vec()} edited_at={*edited_at} on_delete={self.on_delete(index, homework)} />
+                    }
+                </div>
+            </li>
+        }
+    }
+
+    fn on_delete(&self, index: usize, homework: &Homework) -> Callback<MouseEvent> {
+        let homework = homework.clone();
+        let unfolded = self.unfolded.clone();
+        let deleted = self.deleted.clone();
+        self.props.course.callback(move |course, _| {
+            course.edit("", |course| course.handouts.homeworks.retain(|it| it.id != homework.id));
+            deleted.set(Some(Deleted { course_id: course.id.clone(), index, homework: homework.clone() }));
+
+            // Otherwise a double click would delete the next homework too.
+            unfolded.set(Unfolded::Nothing);
+            browser::focus_after_render(".restore-homework".to_owned(), browser::focus);
+        })
     }
 }

@@ -45,7 +45,7 @@ impl PackageChange {
         let PackageChange { n_kept, n_added, n_removed } = self;
         let n = n_kept + n_added;
         let mut sentences = vec![format!(
-            "The score will be out of {}: {n_kept} kept, {n_added} added and {n_removed} removed.",
+            "With any stories, the score will be out of {}: {n_kept} kept, {n_added} added and {n_removed} removed.",
             pluralise(n, "mark")
         )];
 

@@ -45,8 +45,23 @@ impl StepView<'_> {
                 buttons.extend(step.solution.as_ref().map(|_| self.solution_button()));
                 (self.plain_text(), buttons)
             }
-            _ => (self.plain_text(), vec![self.next_button(step)]),
+            _ => (self.plain_text(), vec![self.skip_or_next_button()]),
         }
+    }
+
+    /// Renders a plain step's main button. If the step's only sentence follows its run, the button leads to that
+    /// sentence first, so that nobody leaves the step without seeing it.
+    fn skip_or_next_button(&self) -> Html {
+        let step = self.step;
+        let has_only_result = step.prompt.is_empty() && !step.takeaway.is_empty() && !step.is_goal();
+
+        if let Some(playhead) = self.playhead
+            && has_only_result
+            && !has_played(step, Some(playhead))
+        {
+            return skip_button(step, playhead);
+        }
+        self.next_button(step)
     }
 
     /// Renders a step's sentence. Its result follows once the run has played, or once the student has done what it asks.

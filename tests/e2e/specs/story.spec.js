@@ -1,5 +1,6 @@
 // The story, the modes, the definitions and the tabs that all labs share. every-lab.spec.js walks through each story.
-import { openLab } from "../pages/lab.js";
+import { readFileSync } from "node:fs";
+import { labPage, openLab } from "../pages/lab.js";
 import { expect, open, STILL, test, WARM } from "../support/faultline.js";
 
 test.use(WARM);
@@ -38,6 +39,22 @@ test("a step's result appears once it has played, and again after Replay", async
     await expect(quorum).toBeVisible(STEP);
     await expect(story.caption).toContainText("Ana changes the value to 2.");
   });
+});
+
+test("a step whose only sentence follows its run shows that sentence before it leads on", async ({ page }) => {
+  const body = readFileSync(new URL("../../saved/story-1.toml", import.meta.url), "utf8");
+  await page.route("**/own/week6.toml", (route) => route.fulfill({ body }));
+  await open(page, "labs/quorum/#story=own/week6.toml");
+  const { story } = labPage(page, "quorum");
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await expect(story.caption).toHaveText("Watch what happens …");
+
+  await story.next.press("Enter");
+  await expect(story.caption).toHaveText("Each replica has the 1.");
+  await expect(story.next).toBeFocused();
+
+  await page.keyboard.press("Enter");
+  await expect(story.currentStep).toHaveAccessibleName("Step 2");
 });
 
 test("a definition opens, playback waits for it, and Escape returns the focus", async ({ page }) => {

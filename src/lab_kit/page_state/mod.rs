@@ -231,9 +231,12 @@ impl<C: Config> PageState<C> {
             Action::UpdateView(change) => next.update_view(change),
             Action::Open(query) => next.open(&query),
         }
-        if let Mode::Story { index, phase, .. } = *next.mode() {
+        if let Mode::Story { index, step, phase } = *next.mode() {
             next.bookmark = (index, if let Phase::Answered(choice) = phase { Some(choice) } else { None });
-            next.n_passed = next.n_passed.max(index + usize::from(!next.mode().is_asking()));
+
+            // Changing a question's scene does not answer it.
+            let is_unanswered = step.is_question() && matches!(phase, Phase::Open | Phase::TakenOver);
+            next.n_passed = next.n_passed.max(index + usize::from(!is_unanswered));
         }
         let is_same_attempt = next.cause == Cause::Edit && next.bookmark.0 == self.bookmark.0;
         next.was_goal_reached = is_same_attempt && (self.was_goal_reached || self.mode().is_goal_reached());
@@ -315,7 +318,10 @@ impl<C: Config> PageState<C> {
         let in_phase = |phase| Mode::Story { index, step, phase };
         let stay = in_phase(if phase == Phase::TakenOver { Phase::start(step) } else { phase });
         let shown = stay.outcome().map_or(step, |outcome| &outcome.shown);
-        let next = self.exercises().story.get(index + 1).filter(|_| !stay.awaits_answer());
+
+        // A lecturer's goal may be scored, so it must be judged even if its solution is the next step's scene.
+        let awaits_verdict = self.own_story().is_some() && step.is_goal() && !stay.is_goal_reached();
+        let next = self.exercises().story.get(index + 1).filter(|_| !stay.awaits_answer() && !awaits_verdict);
         let advance = |step| Mode::Story { index: index + 1, step, phase: Phase::start(step) };
         let is_own = |step: &Exercise| scene::is_same(scene, &scene::parse(&step.scene.query));
         let attempt = step.outcomes.iter().position(|outcome| step.is_task() && is_own(&outcome.shown));

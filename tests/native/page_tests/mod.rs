@@ -14,6 +14,7 @@ pub mod live;
 mod multi_leader_lab;
 mod number_fields;
 mod outcomes;
+mod own_story;
 pub mod page;
 mod predictions;
 mod presses;

@@ -493,6 +493,7 @@
   }
 
   if (fit) root.dataset.fit = "";
+  if (inCourse) root.dataset.course = "";
   if (lab || isCards) root.dataset.framed = lab ? "lab" : "cards";
   const style = document.createElement("link");
   style.rel = "stylesheet";

@@ -14,14 +14,14 @@ use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
 use crate::platform::query::with_value;
 use crate::platform::route::Route;
 use crate::platform::share_request::{ShareRequest, SharedRun};
-use crate::platform::{attachment, browser, permalink};
+use crate::platform::{attachment, browser, embed, permalink};
 use crate::ui::notice::notice;
 use crate::ui::portal::PortalTo;
 
 /// The button's name.
 pub const SHARE: &str = "Share";
 
-/// Renders the button into the frame's bar and menu.
+/// Renders the button into the frame's bar and menu. An LMS package has none, because a worksheet shows the answers.
 pub fn share_button(run: &RunHandle) -> Html {
     let for_script = |name: &'static str, text: fn(&RunHandle) -> String| {
         let run = run.clone();
@@ -39,9 +39,10 @@ pub fn share_button(run: &RunHandle) -> Html {
     // Events in a portal do not reach the menu around it.
     let onkeydown = menu_keys();
     let button = html! { <button type="button" class="flat take" aria-haspopup="dialog" {onclick} {onkeydown}>{ SHARE }</button> };
+    let hosts: &[NodeRef] = if embed::is_in_package() { &[] } else { &run.layout.share_hosts };
     html! {
         <div class="take" hidden=true>
-            { for run.layout.share_hosts.iter().map(|host| html! { <PortalTo {host}>{ button.clone() }</PortalTo> }) }
+            { for hosts.iter().map(|host| html! { <PortalTo {host}>{ button.clone() }</PortalTo> }) }
             { for_script("link", link) }
             { for_script("report", |run| (run.shared.report)()) }
         </div>

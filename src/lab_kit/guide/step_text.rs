@@ -7,6 +7,7 @@ use crate::content::{Answer, Exercise, Outcome};
 use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::page_state::autoplay::has_played;
 use crate::lab_kit::page_state::{Move, Phase};
+use crate::platform::embed;
 use crate::ui::term::with_emphasis;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
@@ -32,6 +33,8 @@ impl StepView<'_> {
         let StepView { layout, step, .. } = *self;
         // No later step shows what the last one asks for, so its button must not look like the way on.
         let is_last = self.index + 1 == layout.exercises.story.len();
+        // Nor must that of a goal which a package would count as wrong.
+        let is_scored = layout.own_story.is_some() && embed::is_in_package();
         match (self.phase, layout.mode.outcome()) {
             (Phase::Answered(choice), Some(outcome)) => self.outcome(choice, outcome),
             _ if layout.mode.awaits_answer() => (words(None, step.premise(), &step.ask, &step.table), self.answers()),
@@ -40,7 +43,7 @@ impl StepView<'_> {
             {
                 (words(None, WAS_REACHED, "", &[]), vec![self.next_button(step)])
             }
-            (Phase::Attempt { is_reached: false, .. }, _) if step.is_free_goal() || is_last => {
+            (Phase::Attempt { is_reached: false, .. }, _) if step.is_free_goal() || is_last || is_scored => {
                 let mut buttons = vec![layout.move_button("", SKIP_GOAL, Move::OpenStep(self.index + 1))];
                 buttons.extend(step.solution.as_ref().map(|_| self.solution_button()));
                 (self.plain_text(), buttons)

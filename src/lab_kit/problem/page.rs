@@ -59,7 +59,9 @@ impl Links {
     }
 
     fn another(&self, class: &'static str) -> Html {
-        if embed::locked_keys().is_some_and(|keys| keys.split(',').any(|key| key == KEY)) {
+        // A package would score another problem's parts as those of the one that the lecturer has set.
+        let is_locked = embed::locked_keys().is_some_and(|keys| keys.split(',').any(|key| key == KEY));
+        if is_locked || embed::is_in_package() {
             return Html::default();
         }
         let next = self.number.map_or(1, |number| next_number(self.lab, number));
@@ -164,10 +166,13 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
                     </div>
                 </section>
                 <div class="player">{ progress(&attempts, at, &on_go) }</div>
-                <nav class="elsewhere" aria-label="Problems">
-                    { for part.map(|_| links.another("")) }
-                    { links.link("", "Back to the lab", links.back.as_deref().unwrap_or("mode=play")) }
-                </nav>
+                // The lab's Working tab would solve a problem that a package scores.
+                if !embed::is_in_package() {
+                    <nav class="elsewhere" aria-label="Problems">
+                        { for part.map(|_| links.another("")) }
+                        { links.link("", "Back to the lab", links.back.as_deref().unwrap_or("mode=play")) }
+                    </nav>
+                }
             </div>
         </div>
     }

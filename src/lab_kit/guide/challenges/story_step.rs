@@ -86,12 +86,13 @@ fn count_condition(layout: &LabLayout, step: &Exercise) -> Option<Html> {
     Some(html! { <p class="goal-condition">{ dynamic_text(format!("Goal: {condition}")) }</p> })
 }
 
-/// Renders the author's hint and solution, each folded away.
+/// Renders the author's hint and solution, each folded away. An LMS package scores the goal, so it has no solution.
 fn help(step: &Exercise) -> Html {
     let folded = |name: &'static str, text: &str| {
         html! { <details name="goal-help" hidden={text.is_empty()}><summary>{ name }</summary><p dir="auto">{ with_terms(text) }</p></details> }
     };
-    html! { <>{ folded("Hint", &step.hint) }{ folded("Solution", &step.takeaway) }</> }
+    let solution = if embed::is_in_package() { "" } else { &step.takeaway };
+    html! { <>{ folded("Hint", &step.hint) }{ folded("Solution", solution) }</> }
 }
 
 /// Renders how to go about a goal that counts what happens in a live run.

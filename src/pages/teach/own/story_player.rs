@@ -80,7 +80,15 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
 fn leaked(lab: &Lab, story: &Story, link: &str) -> &'static OwnStory {
     let topic = content::topic_of_lab(lab.id).map_or("", |topic| topic.id);
     let terms: Vec<_> = content::terms().iter().filter(|term| term.topics.iter().any(|id| id == topic)).collect();
-    Box::leak(Box::new(compile(story, link.to_owned(), &terms)))
+    let mut compiled = compile(story, link.to_owned(), &terms);
+
+    // A package scores the goals, and "Show me" would reach them for the student.
+    if embed::is_in_package() {
+        for step in &mut compiled.exercises.story {
+            step.solution = None;
+        }
+    }
+    Box::leak(Box::new(compiled))
 }
 
 /// Returns the id of the draft in this browser that `story` was made from.

@@ -130,8 +130,9 @@ export class Reporter {
     const whole = this.#format.read(this.#format.write(state, Infinity));
     const programs = new Map([...state.programs].filter(([id]) => !saved.programs.has(id)));
     const answers = new Map([...whole.answers].filter(([id]) => !saved.answers.has(id)));
-    const rest = { ...states.fresh(), programs, answers };
-    this.#keep(programs.size || answers.size ? this.#format.write(rest, Infinity) : null, PROGRAMS);
+    const retired = new Map([...whole.retired].filter(([name]) => !saved.retired.has(name)));
+    const rest = { ...states.fresh(), programs, answers, retired };
+    this.#keep(programs.size || answers.size || retired.size ? this.#format.write(rest, Infinity) : null, PROGRAMS);
     this.#isFull = answers.size > 0;
     if (this.#isFull) this.#on_trouble(FULL);
     link.save({ kept, at: state.at, judged });

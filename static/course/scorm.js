@@ -199,7 +199,7 @@ class Session {
     // that an earlier version of the package reported is not taken back.
     const isComplete = judged.isPassed || (judged.isDone && (judged.pass === null || this.#wasComplete));
     const parts = [["cmi.suspend_data", kept], ...status({ ...judged, isComplete })];
-    if (judged.nAnswered > 0) {
+    if (judged.hasScore) {
       const isOptional = true; // SCORM 1.2 asks systems for no more than the score itself
       const all = [["min", 0, isOptional], ["max", 100, isOptional], ...score(judged)];
       parts.push(...all.map(([name, ...rest]) => [`${names.score}.${name}`, ...rest]));

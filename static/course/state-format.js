@@ -1,11 +1,12 @@
 // @ts-check
 // Chooses the format of an LMS item's saved state, and works out how long that state can get.
 
-import { combinedFormat } from "./combined-state.js";
+import { longKey, retiredName } from "./answer-keys.js";
+import { combinedFormat, writeEssentials } from "./combined-state.js";
 import * as singleFormat from "./state.js";
 
 /** @typedef {import("./combined-state.js").Unit} Unit */
-/** @typedef {(Unit & { isOwn?: boolean }) | { units: Unit[] }} Item */
+/** @typedef {Unit | { units: Unit[] }} Item */
 
 /**
  * The most characters that an LMS keeps of a state, by standard. cmi5 sets no limit, but some record stores do.
@@ -19,9 +20,27 @@ export const STATE_MAX = { scorm12: 4096, scorm2004: 64000, cmi5: 64000 };
  */
 export function stateFormat(item) {
   if ("units" in item) return combinedFormat(item.units);
-  if (!item.isOwn) return singleFormat;
+  if (!item.isOwn) return { write: singleFormat.write, read: (/** @type {string | null} */ text) => readTopic(item, text) };
   const { read, write } = combinedFormat([item]);
   return { write, read: (/** @type {string | null} */ text) => (text?.startsWith("1;") ? readReleased(item, text) : read(text)) };
+}
+
+/**
+ * Reads a state in the format of a single topic, and retires the answers to cards that the unit does not have.
+ * @param {Unit} unit
+ * @param {string | null} text
+ */
+function readTopic({ cards }, text) {
+  const saved = singleFormat.read(text);
+  const currentIds = new Map();
+  for (const [id, , formerId] of cards) currentIds.set(formerId, id).set(id, id);
+
+  const state = { ...saved, answers: new Map() };
+  for (const [id, isRight] of saved.answers) {
+    if (currentIds.has(id)) state.answers.set(currentIds.get(id), isRight);
+    else state.retired.set(id, isRight);
+  }
+  return state;
 }
 
 /**
@@ -29,10 +48,11 @@ export function stateFormat(item) {
  * @param {Unit} unit
  * @param {string} text
  */
-function readReleased({ cards }, text) {
-  const state = singleFormat.read(text);
-  const newIds = new Map(cards.map(([id, , formerId]) => [formerId, id]));
-  return { ...state, answers: new Map([...state.answers].map(([id, isRight]) => [newIds.get(id) ?? id, isRight])) };
+function readReleased(unit, text) {
+  const state = readTopic(unit, text);
+  const retired = new Map();
+  for (const [id, isRight] of state.retired) retired.set(retiredName(unit.id, longKey(id)), isRight);
+  return { ...state, retired };
 }
 
 /**
@@ -52,7 +72,9 @@ export function longestState(item) {
     isPassed: true,
     answers: new Map(cards.map((id) => [id, true])),
   };
-  return stateFormat(item).write(state, Infinity).length;
+  const isCombined = "units" in item || item.isOwn;
+  const text = isCombined ? writeEssentials(units, state) : singleFormat.write(state, Infinity);
+  return text.length;
 }
 
 /** @param {string[]} texts */

@@ -4,7 +4,10 @@
 //   1;at=write/;work=c=wait-for-two&p=function+write…;wait-for-two+
 //
 // `work` is the query of the page on which the student writes a program. Answers stand newest first, a sign for how the last one went, so that what a system has no room for is the oldest.
-// No browser is needed here.
+// Retired answers, to cards that have left the package, follow the others. Last comes a `place` for each story that
+// was left at a step. No browser is needed here.
+
+import { retiredAliases } from "./answer-keys.js";
 
 const VERSION = "1";
 /** What an id or a path may consist of; everything else is no part of a state. */
@@ -12,7 +15,18 @@ const ANSWER = /^([a-z0-9][a-z0-9-]*)([+-])$/;
 const PATH = /^[a-z0-9_/-]+(\?(card|step)=[a-z0-9-]+)?$/;
 
 export function fresh() {
-  return { unit: "", at: "", work: "", programs: new Map(), seen: [], isDone: false, isPassed: false, answers: new Map() };
+  return {
+    unit: "",
+    at: "",
+    places: new Map(),
+    work: "",
+    programs: new Map(),
+    seen: [],
+    isDone: false,
+    isPassed: false,
+    answers: new Map(),
+    retired: new Map(),
+  };
 }
 
 /** A kept text as a state. What cannot be read of it is left out, so that the rest is not lost. */
@@ -25,6 +39,7 @@ export function read(text) {
     if (part === "done") state.isDone = true;
     else if (part === "passed") state.isPassed = true;
     else if (name === "at" && PATH.test(value)) state.at = value;
+    else if (name === "place") readPlace(value, state);
     else if (name === "work") state.work = value;
     else if (name === "seen") state.seen = value.split(",").filter((path) => PATH.test(path));
     else if (value === undefined) readAnswers(part, state.answers);
@@ -36,6 +51,27 @@ function readAnswers(text, answers) {
   for (const [, id, sign] of text.split(",").map((each) => ANSWER.exec(each) ?? [])) {
     if (id && !answers.has(id)) answers.set(id, sign === "+");
   }
+}
+
+/** Adds a saved place, such as `labs/cap/?step=3`, to a state. */
+export function readPlace(text, state) {
+  if (!PATH.test(text)) return;
+  const [path, query] = text.split("?");
+  if (query) state.places.set(path, query);
+}
+
+/** Returns a part for each story that was left at a step. The open story's step is in `at`. */
+export function placeParts({ places, at }) {
+  const all = [...places].map(([path, query]) => `${path}?${query}`);
+  return all.filter((place) => place !== at).map((place) => `place=${place}`);
+}
+
+/** Appends each part that leaves the text within `max` characters. */
+export function appendWhatFits(text, parts, max) {
+  for (const part of parts) {
+    if (text.length + 1 + part.length <= max) text += `;${part}`;
+  }
+  return text;
 }
 
 /** The text of a state in at most `max` characters: the newest answers are kept. */
@@ -52,13 +88,13 @@ export function write(state, max) {
   const [newest = ""] = state.answers.keys();
   if (text.length + work.length + newest.length < max) text += work;
   let mark = "";
-  for (const [id, isRight] of state.answers) {
+  for (const [id, isRight] of [...state.answers, ...state.retired]) {
     const next = `${mark}${id}${isRight ? "+" : "-"}`;
     if (text.length + next.length > max) break;
     text += next;
     mark = ",";
   }
-  return text;
+  return appendWhatFits(text, placeParts(state), max);
 }
 
 /** Takes in an answer as the newest. */
@@ -69,15 +105,18 @@ export function answer(state, id, isRight) {
 
 /** Two states of one student as one; where both know a card, that of `newer` counts. */
 export function joined(newer, older) {
+  const isSuperseded = (name) => retiredAliases(name).some((alias) => newer.retired.has(alias));
   return {
     unit: newer.unit || older.unit,
     at: newer.at || older.at,
+    places: new Map([...older.places, ...newer.places]),
     work: newer.work || older.work,
     programs: new Map([...newer.programs, ...[...older.programs].filter(([id]) => !newer.programs.has(id))]),
     seen: [...new Set([...newer.seen, ...older.seen])],
     isDone: newer.isDone || older.isDone,
     isPassed: newer.isPassed || older.isPassed,
     answers: new Map([...newer.answers, ...[...older.answers].filter(([id]) => !newer.answers.has(id))]),
+    retired: new Map([...newer.retired, ...[...older.retired].filter(([name]) => !isSuperseded(name))]),
   };
 }
 
@@ -109,7 +148,36 @@ export function judged(state, cards, { complete, pass, isMarkedOnly }) {
   const nAnswered = cards.filter(([id]) => state.answers.has(id)).length;
   const nKnown = counted.filter(([id]) => state.answers.get(id) === true).length;
   const share = counted.length ? nKnown / counted.length : 0;
-  const isDone = state.isDone || (nAnswered > 0 && nAnswered >= (cards.length * complete) / 100);
-  const isPassed = state.isPassed || (isDone && pass !== null && share * 100 >= pass);
-  return { nCards: cards.length, nCounted: counted.length, nAnswered, nKnown, share, pass, isDone, isPassed };
+
+  const nAnswersNeeded = Math.max(1, nNeeded(cards.length, complete));
+  const nKnownNeeded = nNeeded(counted.length, pass ?? 0);
+  const hasAnsweredEnough = nAnswered >= nAnswersNeeded;
+  const isDone = state.isDone || hasAnsweredEnough;
+  // Not `isDone`, which may date from a package with other cards.
+  const isPassed = state.isPassed || (hasAnsweredEnough && pass !== null && nKnown >= nKnownNeeded);
+  // The LMS still has the score that the retired answers gave, which must be replaced.
+  const hasScore = nAnswered > 0 || state.retired.size > 0;
+
+  return {
+    nCards: cards.length,
+    counted,
+    nCounted: counted.length,
+    nAnswered,
+    nAnswersNeeded,
+    nKnown,
+    nKnownNeeded,
+    share,
+    pass,
+    hasScore,
+    hasAnsweredEnough,
+    isDone,
+    isPassed,
+  };
+}
+
+/** Returns the fewest of `n` cards that make up this percentage. */
+function nNeeded(n, percentage) {
+  // An LMS's mastery score of 0.55 arrives as 55.00000000000001.
+  const roundingError = 1e-9;
+  return Math.ceil((n * percentage) / 100 - roundingError);
 }

@@ -30,7 +30,8 @@ const ICONS_DIR: &str = "icons/";
 const ASSET_EXTENSIONS: [&str; 7] = [".js", ".css", ".wasm", ".svg", ".bin", ".txt", ".woff2"];
 
 /// Name prefixes of lazy-loaded scripts: the XLSX reader, the QR code generator and the maker of LMS packages.
-const DEFERRED_SCRIPTS: [&str; 7] = ["workbook-", "fflate-", "numfmt-", "qr-", "package-", "state-", "combined-state-"];
+const DEFERRED_SCRIPTS: [&str; 8] =
+    ["workbook-", "fflate-", "numfmt-", "qr-", "package-", "state-", "combined-state-", "answer-keys-"];
 /// Name prefixes of the files that belong to one lab: its style sheet, exercises and embed options.
 const LAB_FILE_PREFIXES: [&str; 3] = ["looks-", "exercises-", "lab-"];
 /// The name prefix of the labs' thumbnails, which pages can do without.

@@ -10,6 +10,7 @@
 
 import { Reporter } from "./reporter.js";
 import * as states from "./state.js";
+import { showToPass } from "./to-pass.js";
 
 /** What the messages call their shape. */
 const VERSION = 1;
@@ -30,6 +31,8 @@ const course = JSON.parse(byId("course").textContent);
 const units = course.units ?? [course];
 const allCards = units.flatMap((each) => each.cards);
 const marked = new Set(allCards.filter(([, isMarked]) => isMarked).map(([id]) => id));
+/** The step at which each unit was left during this visit. */
+const lastSteps = new Map();
 const reporter = new Reporter(course, showTrouble);
 
 let state = states.fresh();
@@ -50,9 +53,10 @@ function enter(next) {
   cardIds = unit.cards.map(([id]) => id);
 }
 
-/** Shows a step, at a query and a place on its page if they are given. */
+/** Shows a step, at a query and a place on its page if they are given. A story otherwise opens where it was left. */
 function go(next, query = "", hash = "") {
   step = next;
+  lastSteps.set(unit, step);
   if (step.kind === "cards") {
     const asked = new URLSearchParams(query).get("card");
     const card = cardIds.includes(asked) ? asked : firstOpen();
@@ -60,7 +64,8 @@ function go(next, query = "", hash = "") {
     state.at = `${step.path}?${query}`;
     shownAt = performance.now();
   } else {
-    state.at = storyPlace(query) ?? step.path;
+    query ||= resumeQuery(step, state.places.get(step.path) ?? "");
+    moveTo(storyPlace(query) ?? step.path);
     // A program is where the student has left it.
     if (step.kind === "task") query = state.programs.get(unit.id) || state.work || `c=${cardIds[0]}`;
   }
@@ -92,6 +97,12 @@ function storyPlace(query) {
   const number = new URLSearchParams(query).get("step");
   if (!["story", "lab"].includes(step.kind) || !/^(\d{1,2}|summary)$/.test(number)) return null;
   return `${step.path}?step=${step.stepIds?.[number - 1] ?? number}`;
+}
+
+/** Saves a place as the open one, and as the one at which its story will reopen. */
+function moveTo(place) {
+  state.at = place;
+  states.readPlace(place, state);
 }
 
 /** Returns the query that reopens a saved place. If a story's step has been deleted, the story starts again. */
@@ -129,9 +140,20 @@ function following() {
   return nextUnit ? () => goToUnit(nextUnit) : null;
 }
 
-function goToUnit(next) {
+function goToUnit(next, nextStep = next.steps[0], query = "") {
   enter(next);
-  go(unit.steps[0]);
+  go(nextStep, query);
+}
+
+/** Opens a unit from the menu, at the step where it was left. */
+function returnToUnit(next) {
+  goToUnit(next, lastSteps.get(next));
+}
+
+/** Opens a question from the list of what is missing. */
+function goToMissing(target) {
+  goToUnit(target.unit, target.step, target.query);
+  frame.focus();
 }
 
 // --- What the frame tells
@@ -157,10 +179,14 @@ const text = (data, name) => (own(data, name, "string") ?? "").slice(0, TEXT_MAX
 /** The step is on the screen. */
 function see() {
   // A story without questions or goals is complete once it has been opened.
-  if (cardIds.includes(`${unit.id}-opened`)) states.answer(state, cardIds[0], true);
-  if (state.seen.includes(step.path)) return;
-  state.seen.push(step.path);
-  changed();
+  const opened = `${unit.id}-opened`;
+  const isFirstOpening = cardIds.includes(opened) && !state.answers.has(opened);
+  if (isFirstOpening) states.answer(state, opened, true);
+
+  // A step may have been seen before a new version of the package made it count.
+  const isNew = !state.seen.includes(step.path);
+  if (isNew) state.seen.push(step.path);
+  if (isNew || isFirstOpening) changed();
 }
 
 /** A card was answered. */
@@ -213,15 +239,50 @@ function follow(query) {
   }
   // A link may have opened another lab in this step's frame.
   const place = frame.src.startsWith(new URL(step.page ?? step.path, SITE).href) && storyPlace(query);
-  if (place && place !== state.at) {
-    state.at = place;
-    return changed();
-  }
+  if (place) return followStory(place, query);
   const card = new URLSearchParams(query).get("card");
   if (step.kind !== "cards" || !cardIds.includes(card) || card === presentCard()) return;
   state.at = `${step.path}?card=${card}`;
   shownAt = performance.now();
   changed();
+}
+
+/** The story in the frame is at this place. A scored step that was left behind without an answer counts as wrong. */
+function followStory(place, query) {
+  const skipped = step.kind === "story" ? skippedSteps(query) : [];
+
+  if (place !== state.at) {
+    moveTo(place);
+    changed();
+  }
+
+  for (const number of skipped) markSkipped(storyCard(number));
+  if (skipped.length === 1) showNote(`Step ${skipped[0]} counts as wrong until you solve it.`);
+  if (skipped.length > 1) showNote(`Steps ${skipped.join(", ")} count as wrong until you solve them.`);
+}
+
+/** Returns the numbers of the unanswered steps that a move to `query` skips, or whose answer it reveals. */
+function skippedSteps(query) {
+  const [, savedQuery = ""] = state.at.split("?");
+  const from = stepNumber(resumeQuery(step, savedQuery));
+  const to = stepNumber(query);
+  const isRevealed = new URLSearchParams(query).get("guess") === "none";
+
+  const numbers = step.stepIds.map((_, index) => index + 1);
+  const leftBehind = numbers.filter((number) => (from <= number && number < to) || (isRevealed && number === to));
+  return leftBehind.filter((number) => cardIds.includes(storyCard(number)) && !state.answers.has(storyCard(number)));
+}
+
+/** Returns the number of the story's step that a query opens. The summary comes after every step. */
+function stepNumber(query) {
+  const name = new URLSearchParams(query).get("step") ?? "1";
+  return name === "summary" ? Infinity : Number(name);
+}
+
+function markSkipped(id) {
+  states.answer(state, id, false);
+  const seconds = (performance.now() - shownAt) / 1000;
+  changed({ id, kind: "skipped", isOwnMark: false, given: "skipped", expected: "", isRight: false, seconds, when: new Date() });
 }
 
 // --- Links within the frame
@@ -273,11 +334,13 @@ function show(judged) {
   showNote("");
   showSteps();
   showUnits();
-  const { nAnswered, nCards, pass, isDone, isPassed } = judged;
+  showToPass({ units, answers: state.answers, judged, onGo: goToMissing });
+  const { nAnswered, nCards, pass, hasAnsweredEnough, isDone, isPassed } = judged;
   const words = [progress(judged)];
   if (step.kind !== "task") words.push(`${nAnswered} of ${nCards} answered`);
   if (isPassed) words.push("passed");
-  else if (isDone) words.push(pass === null ? "completed" : `${Math.round(pass)} % needed to pass`);
+  else if (isDone && pass === null) words.push("completed");
+  else if (hasAnsweredEnough) words.push(`${Math.round(pass)} % needed to pass`);
   byId("score").textContent = words.join(" · ");
   byId("next").disabled = !following();
   byId("cards").hidden = step.kind !== "cards";
@@ -371,7 +434,7 @@ async function start() {
   byId("previous").addEventListener("click", () => goToCard(cardIds[cardIds.indexOf(presentCard()) - 1]));
   byId("next").addEventListener("click", () => following()?.());
   byId("open-card").addEventListener("click", () => goToCard(nextOpen()));
-  byId("unit").addEventListener("change", ({ target }) => goToUnit(units[target.selectedIndex]));
+  byId("unit").addEventListener("change", ({ target }) => returnToUnit(units[target.selectedIndex]));
   const { said, isKept, wayBack, ...known } = await reporter.open();
   ({ state, rules } = known);
   byId("saved").textContent = isKept ? "Your answers are kept in your course." : said;
@@ -382,7 +445,9 @@ async function start() {
   document.addEventListener("visibilitychange", () => document.visibilityState === "hidden" && reporter.commit());
   addEventListener("pagehide", leave);
   addEventListener("pageshow", (event) => event.persisted && location.reload());
+  // The saved place may be in a story that this version of the package lacks, and a later one has again.
   const [path, query] = state.at.split("?");
+  if (query?.startsWith("step=")) states.readPlace(state.at, state);
   enter(units.find(({ id }) => id === state.unit) ?? units[0]);
   const last = unit.steps.find((each) => each.path === path);
   go(last ?? unit.steps[0], last ? resumeQuery(last, query ?? "") : "");

@@ -77,7 +77,8 @@ pub const FIELD_NAMES: [&str; 15] = [
     "kind",
 ];
 
-const N_DISTRACTORS_MAX: usize = 8;
+/// Maximum number of wrong choices on a card.
+pub const N_DISTRACTORS_MAX: usize = 8;
 /// The number of steps that an ordering card can have.
 pub const N_STEPS: std::ops::RangeInclusive<usize> = 3..=7;
 
@@ -118,6 +119,14 @@ impl CardDraft {
         let why = card.text("why").unwrap_or_default().to_owned();
         let answer_index = answer_position::parse(card.field(ANSWER_POSITION), &kind)?;
         Ok(CardDraft { id, prompt: prompt.to_owned(), answer, why, kind, answer_index, lab: card.lab()? })
+    }
+
+    /// Returns the wrong choices. Only a multiple-choice card has any.
+    pub fn distractors(&self) -> &[DraftDistractor] {
+        match &self.kind {
+            DraftKind::Choice(distractors) => distractors,
+            _ => &[],
+        }
     }
 
     /// Concatenates the text of all fields but the answer's position.

@@ -1,4 +1,4 @@
-//! Edit operations on a deck: change a card's question or answer, add, remove or restore a card.
+//! Edit operations on a deck: change a card's question, answer or wrong choices, and add, remove or restore a card.
 //!
 //! Each edit is applied to the deck as currently stored, as a three-way merge, so two tabs can edit the same deck. No
 //! text is lost: if another tab changed the same field, both versions are kept, and a card that it removed is restored.
@@ -6,22 +6,22 @@
 //! A card keeps its id whatever its text becomes, and with it its review history.
 
 use super::card_draft::{CardDraft, Field};
+use super::card_texts::{CardTexts, MergeError, with_choice_restored};
 use super::{ID_MAX, N_CARDS_MAX, Position, UserDeck, slug};
-
-/// The editable fields.
-const QUESTION_AND_ANSWER: [&str; 2] = ["question", "answer"];
 
 /// One edit to a deck.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Edit {
-    /// Sets a card's question and answer. The draft is the card as it was when editing began.
-    Rewrite(CardDraft, [String; 2]),
+    /// Sets a card's texts. The draft is the card as it was when editing began.
+    Rewrite(CardDraft, CardTexts),
     /// Adds a card with a question and an answer.
     Add([String; 2]),
     /// Removes the card with this id.
     Remove(String),
     /// Reinserts a removed card at this index.
     Restore(usize, CardDraft),
+    /// Reinserts the wrong choice with this index. The draft is the card as it was before that was removed.
+    RestoreChoice(usize, CardDraft),
 }
 
 /// A confirmation sentence, or an error clause that names the problem and the fix. An error leaves the deck unchanged.
@@ -32,6 +32,7 @@ const ADDED: &str = "Card added at the end of the deck.";
 const REMOVED: &str = "Card removed.";
 const CONFLICT: &str = "Another tab has changed this card, too. Its version stays, and yours is a new card at the end.";
 const RESTORED: &str = "The card is back.";
+const CHOICE_RESTORED: &str = "The choice is back.";
 const REVIVED: &str = "Another tab has removed this card. It is back, at the end of the deck.";
 
 impl Edit {
@@ -42,10 +43,8 @@ impl Edit {
     pub fn apply(&self, deck: &mut UserDeck) -> EditResult {
         match self {
             Edit::Rewrite(before, texts) => rewrite(deck, before, texts),
-            Edit::Add(texts) => {
-                let card =
-                    CardDraft::from_fields(&fields(texts), Position::default()).map_err(|error| error.message)?;
-                add(deck, deck.cards.len(), card)?;
+            Edit::Add([question, answer]) => {
+                add(deck, deck.cards.len(), recall_card(question, answer)?)?;
                 Ok(ADDED)
             }
             Edit::Remove(id) => {
@@ -56,42 +55,53 @@ impl Edit {
                 add(deck, *at, card.clone())?;
                 Ok(RESTORED)
             }
+            Edit::RestoreChoice(index, before) => restore_choice(deck, before, *index),
         }
     }
 }
 
-fn rewrite(deck: &mut UserDeck, before: &CardDraft, texts: &[String; 2]) -> EditResult {
-    let Some(at) = deck.cards.iter().position(|card| card.id == before.id) else {
-        add(deck, deck.cards.len(), with_texts(before, texts)?)?;
+fn recall_card(question: &str, answer: &str) -> Result<CardDraft, String> {
+    let field = |name, text: &str| Field { name, n: 0, text: text.to_owned(), position: Position::default() };
+    let fields = [field("question", question), field("answer", answer)];
+    CardDraft::from_fields(&fields, Position::default()).map_err(|error| error.message)
+}
+
+fn rewrite(deck: &mut UserDeck, before: &CardDraft, texts: &CardTexts) -> EditResult {
+    let Some(stored) = deck.cards.iter_mut().find(|card| card.id == before.id) else {
+        add_own_version(deck, before, texts)?;
         return Ok(REVIVED);
     };
-    let (base, current) = (editable_texts(before), editable_texts(&deck.cards[at]));
-    let is_changed = |n: usize| texts[n] != base[n];
-    if (0..2).any(|n| is_changed(n) && base[n] != current[n] && texts[n] != current[n]) {
-        add(deck, deck.cards.len(), with_texts(&deck.cards[at], texts)?)?;
-        return Ok(CONFLICT);
+
+    match texts.merge(before, stored) {
+        Ok(merged) => {
+            *stored = merged;
+            Ok(SAVED)
+        }
+        Err(MergeError::Conflict) => {
+            add_own_version(deck, before, texts)?;
+            Ok(CONFLICT)
+        }
+        Err(MergeError::Invalid(problem)) => Err(problem),
     }
-    let texts = std::array::from_fn(|n| if is_changed(n) { texts[n].clone() } else { current[n].to_owned() });
-    deck.cards[at] = with_texts(&deck.cards[at], &texts)?;
-    Ok(SAVED)
 }
 
-/// Returns a card's question and answer.
-pub fn editable_texts(card: &CardDraft) -> [&str; 2] {
-    [&card.prompt, &card.answer]
+/// Appends the card as this tab has edited it.
+fn add_own_version(deck: &mut UserDeck, before: &CardDraft, texts: &CardTexts) -> Result<(), String> {
+    match texts.merge(before, before) {
+        Ok(card) => add(deck, deck.cards.len(), card),
+        Err(MergeError::Invalid(problem)) => Err(problem),
+        Err(MergeError::Conflict) => unreachable!("a conflict needs a card that differs from its base"),
+    }
 }
 
-fn fields(texts: &[String; 2]) -> Vec<Field> {
-    let field =
-        |(name, text): (&'static str, &String)| Field { name, n: 0, text: text.clone(), position: Position::default() };
-    QUESTION_AND_ANSWER.into_iter().zip(texts).map(field).collect()
-}
+fn restore_choice(deck: &mut UserDeck, before: &CardDraft, index: usize) -> EditResult {
+    let Some(stored) = deck.cards.iter_mut().find(|card| card.id == before.id) else {
+        add(deck, deck.cards.len(), before.clone())?;
+        return Ok(REVIVED);
+    };
 
-/// Returns the card with a new question and answer, revalidated.
-fn with_texts(card: &CardDraft, texts: &[String; 2]) -> Result<CardDraft, String> {
-    let others = card.fields().into_iter().filter(|field| !QUESTION_AND_ANSWER.contains(&field.name));
-    let fields: Vec<Field> = others.chain(fields(texts)).collect();
-    CardDraft::from_fields(&fields, Position::default()).map_err(|error| error.message)
+    *stored = with_choice_restored(stored, before, index)?;
+    Ok(CHOICE_RESTORED)
 }
 
 /// Inserts a card, adding a number to its id if that is taken.
@@ -117,8 +127,8 @@ mod tests {
         csv::parse_stored(table).into_deck("x.csv", 0)
     }
 
-    fn texts(question: &str, answer: &str) -> [String; 2] {
-        [question, answer].map(str::to_owned)
+    fn texts(question: &str, answer: &str) -> CardTexts {
+        CardTexts { question: question.to_owned(), answer: answer.to_owned(), wrong_choices: Vec::new() }
     }
 
     /// Applies `edits`, and asserts the last message and the resulting cards.
@@ -149,7 +159,7 @@ mod tests {
     #[test]
     fn cards_are_added_removed_and_restored() {
         let [a, _, c] = deck().cards.try_into().expect("three cards");
-        let new = Edit::Add(texts("New?", "Yes"));
+        let new = Edit::Add(["New?", "Yes"].map(str::to_owned));
         check(&[Edit::Remove("b".into())], REMOVED, "a Is it? Yes · c Why? So");
         check(&[Edit::Remove("a".into()), Edit::Restore(0, a)], RESTORED, "a Is it? Yes · b How many? 3 · c Why? So");
         check(
@@ -172,7 +182,7 @@ mod tests {
         let error = rewrite(1, "How many?", "many").apply(&mut deck).expect_err("the answer is not numeric");
         assert!(error.starts_with("the answer is no number of that unit"), "{error}");
         deck.cards = (0..N_CARDS_MAX).map(|n| CardDraft { id: format!("x{n}"), ..cards[2].clone() }).collect();
-        let error = Edit::Add(texts("New?", "Yes")).apply(&mut deck).expect_err("the deck is full");
+        let error = Edit::Add(["New?", "Yes"].map(str::to_owned)).apply(&mut deck).expect_err("the deck is full");
         assert!(error.contains("at most 2000 cards"), "{error}");
     }
 
@@ -204,5 +214,69 @@ mod tests {
             REVIVED,
             "a Is it? Yes · c Why? So · b How many? 5",
         );
+    }
+
+    const CHOICES: &str = "id,question,answer,wrong 1,why wrong 1,wrong 2,wrong 3,answer position\n\
+                           a,Who?,Ana,Ben,He follows.,Cy,Di,3\n";
+
+    fn choice_card() -> CardDraft {
+        csv::parse_stored(CHOICES).cards.remove(0)
+    }
+
+    /// Returns the edit that types these wrong choices, which `|` separates. `-` removes one.
+    fn set_choices(typed: &str) -> Edit {
+        let wrong_choices = typed.split('|').map(|text| (text != "-").then(|| text.to_owned())).collect();
+        Edit::Rewrite(choice_card(), CardTexts { wrong_choices, ..choice_card().editable_texts() })
+    }
+
+    /// Applies `edits`, and asserts the last message and the stored rows.
+    #[track_caller]
+    fn check_choices(edits: &[Edit], expected_message: &str, rows: &[&str]) {
+        let mut deck = csv::parse_stored(CHOICES).into_deck("x.csv", 0);
+        let mut message = String::new();
+        for edit in edits {
+            message = edit.apply(&mut deck).map_or_else(|error| error, str::to_owned);
+        }
+
+        assert_eq!(message, expected_message);
+        assert_eq!(csv::write(&deck.cards).lines().skip(1).collect::<Vec<_>>(), rows);
+    }
+
+    #[test]
+    fn wrong_choices_are_changed_added_and_removed_in_place() {
+        check_choices(&[set_choices("Bo|Cy|Di")], SAVED, &["a,Who?,Ana,Bo,He follows.,Cy,Di,3"]);
+        check_choices(&[set_choices("Ben|Cy|Di| |Eve")], SAVED, &["a,Who?,Ana,Ben,He follows.,Cy,Di,Eve,3"]);
+        check_choices(&[set_choices("-|Cy|Di")], SAVED, &["a,Who?,Ana,Cy,Di,2"]);
+        check_choices(&[set_choices("Ben|Cy|-")], SAVED, &["a,Who?,Ana,Ben,He follows.,Cy,3"]);
+        check_choices(&[set_choices("-|-|-")], SAVED, &["a,Who?,Ana"]);
+    }
+
+    #[test]
+    fn a_removed_choice_comes_back_with_its_explanation_and_place() {
+        let edits = [set_choices("-|Cy|Di"), Edit::RestoreChoice(0, choice_card())];
+        check_choices(&edits, CHOICE_RESTORED, &["a,Who?,Ana,Ben,He follows.,Cy,Di,3"]);
+    }
+
+    #[test]
+    fn invalid_wrong_choices_change_nothing() {
+        for (typed, problem) in [
+            (" |Cy|Di", "a wrong choice is empty; write it, or remove it"),
+            ("Ana|Cy|Di", "this wrong answer is the same as another answer; change it"),
+            ("Ben|Cy|Di|Cy", "this wrong answer is the same as another answer; change it"),
+            ("Ben|Cy|Di|4|5|6|7|8|9", "a card has at most 8 wrong choices; remove one"),
+        ] {
+            check_choices(&[set_choices(typed)], problem, &["a,Who?,Ana,Ben,He follows.,Cy,Di,3"]);
+        }
+    }
+
+    #[test]
+    fn wrong_choices_from_two_tabs_are_merged() {
+        let in_two_tabs = |theirs, mine| [set_choices(theirs), set_choices(mine)];
+        check_choices(&in_two_tabs("-|Cy|Di", "Ben|Cy|Dee"), SAVED, &["a,Who?,Ana,Cy,Dee,2"]);
+        check_choices(&in_two_tabs("-|Cy|Di|Eve", "-|Cy|Di|Eve|Flo"), SAVED, &["a,Who?,Ana,Cy,Di,Eve,Flo,2"]);
+        check_choices(&in_two_tabs("Bo|Cy|Di", "-|Cy|Di"), SAVED, &["a,Who?,Ana,Bo,He follows.,Cy,Di,3"]);
+
+        let both = ["a,Who?,Ana,Bo,He follows.,Cy,Di,3", "a-2,Who?,Ana,Bea,He follows.,Cy,Di,3"];
+        check_choices(&in_two_tabs("Bo|Cy|Di", "Bea|Cy|Di"), CONFLICT, &both);
     }
 }

@@ -16,6 +16,7 @@
 
 mod answer_position;
 mod card_draft;
+mod card_texts;
 mod collection;
 pub mod csv;
 mod decimal_separator;
@@ -29,9 +30,10 @@ mod topic;
 
 pub use crate::platform::file_import::{ImportError, Position, TEXT_MAX};
 pub use crate::study::progress::StorageStatus;
-pub use card_draft::{CardDraft, DraftKind};
+pub use card_draft::{CardDraft, DraftKind, N_DISTRACTORS_MAX};
+pub use card_texts::CardTexts;
 pub use collection::DeckCollection;
-pub use edit::{Edit, editable_texts};
+pub use edit::Edit;
 pub use reimport::{has_most_cards_of, n_new, reuse_ids};
 pub use storage::{DecksHandle, last_topics, may_have_decks, read_topics, unsaved_text, use_decks};
 pub use topic::{deck_to_topic, standalone_cards, topic_to_deck};

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { cardPage } from "../pages/cards.js";
 import { saveCards } from "../pages/teach.js";
 import { expect, open, ready, test } from "../support/faultline.js";
+import { expectToFit, violations } from "../support/look.js";
 
 const DECK = `title = "Week 3"
 id = "week-3"
@@ -170,7 +171,7 @@ test("workbooks and the templates are imported", async ({ page }) => {
 /** The fields of a card in the editor. */
 function cardFields(page, name) {
   const card = page.getByRole("group", { name, exact: true });
-  return [card.getByRole("textbox").nth(0), card.getByRole("textbox").nth(1), card.getByRole("button")];
+  return [card.getByRole("textbox").nth(0), card.getByRole("textbox").nth(1), card.getByRole("button").last()];
 }
 
 test("cards are changed, added and removed in the page, and keep what is known of them", async ({ page }) => {
@@ -206,6 +207,35 @@ test("cards are changed, added and removed in the page, and keep what is known o
     await expect(page.getByRole("link", { name: text })).toBeVisible();
   }
   expect(await page.evaluate(() => localStorage.getItem("faultline.decks"))).toMatch(/\ngenerals,Can two generals agree\?,Never/);
+});
+
+test("wrong choices are changed, added and removed in place, and the card keeps its id @phone", async ({ page }) => {
+  await openDeck(page);
+  await page.getByRole("button", { name: "Edit" }).click();
+  const card = page.getByRole("group", { name: "Card 2", exact: true });
+  const choice = (n) => card.getByRole("textbox", { name: `Wrong choice ${n}` });
+  const stored = () => page.evaluate(() => localStorage.getItem("faultline.decks").match(/\ntimeout,.*effect\.,(.*)/)[1]);
+
+  await choice(1).fill("That it was lost.");
+  await card.getByLabel("Add a wrong choice").pressSequentially("That it worked.");
+  await expect(choice(2)).toBeFocused();
+  await choice(2).blur();
+  await expect.poll(stored).toBe("That it was lost.,The answer may be lost.,That it worked.");
+  expect(await violations(page)).toEqual([]);
+  await expectToFit(page);
+
+  await choice(2).fill("Nothing about the effect.");
+  await choice(2).blur();
+  await expect(page.getByText("this wrong answer is the same as another answer; change it.")).toBeVisible();
+  await expect(choice(2)).toHaveAttribute("aria-invalid", "true");
+  await choice(2).fill("That it is slow.");
+
+  await card.getByRole("button", { name: "Remove wrong choice 1" }).click();
+  await expect.poll(stored).toBe("That it is slow.");
+  await expect(choice(1)).toBeFocused();
+  await expect(choice(1)).toHaveValue("That it is slow.");
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect.poll(stored).toBe("That it was lost.,The answer may be lost.,That it is slow.");
 });
 
 test("two tabs change one deck, and no text is lost", async ({ page, context }) => {

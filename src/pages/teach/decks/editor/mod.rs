@@ -1,0 +1,134 @@
+//! In-page editor for a deck's cards.
+//!
+//! Changes are saved automatically when a field loses focus and when the user leaves the page. Invalid input stays in
+//! its field, with an error message.
+
+mod fields;
+mod pending;
+
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::platform::browser;
+use crate::study::decks::{CardDraft, DecksHandle, UserDeck};
+use crate::ui::widgets::{button, hint, message, placeholder};
+use pending::{EditStatus, EditorContext};
+
+/// Number of cards shown initially and added by "Show more cards". Rendering two thousand at once is too slow on a
+/// phone.
+const PAGE_SIZE: usize = 50;
+/// Decks with more cards than this get a search field.
+const SEARCH_THRESHOLD: usize = 10;
+
+#[derive(Properties, PartialEq)]
+pub struct DeckEditorProps {
+    pub decks: DecksHandle,
+    pub deck: UserDeck,
+    pub on_close: Callback<()>,
+}
+
+#[component]
+pub fn DeckEditor(props: &DeckEditorProps) -> Html {
+    let status = use_state(EditStatus::default);
+    let pending = use_mut_ref(Vec::new);
+    let render = use_force_update();
+    let n_visible = use_state(|| PAGE_SIZE);
+    // Ids that matched when the search was typed, so that a card does not vanish while it is being edited.
+    let matching_ids = use_state(|| None::<Vec<String>>);
+    let deck = Rc::new(props.deck.clone());
+    let context =
+        EditorContext { decks: props.decks.clone(), deck: deck.clone(), pending, set_message: status.setter(), render };
+    use_save_on_leave(&context);
+    // The focused Edit button has just been removed.
+    use_effect_with((), |()| browser::focus(".editor"));
+    let on_blur = {
+        let context = context.clone();
+        Callback::from(move |_: FocusEvent| {
+            context.flush(false);
+        })
+    };
+    let on_close = {
+        let (context, on_close) = (context.clone(), props.on_close.clone());
+        Callback::from(move |_: MouseEvent| {
+            if context.flush(true) {
+                on_close.emit(());
+            }
+        })
+    };
+    let cards: Vec<(usize, &CardDraft)> = deck.cards.iter().enumerate().collect();
+    let cards = match &*matching_ids {
+        None => cards,
+        Some(matching_ids) => {
+            cards.into_iter().filter(|(_, card)| matching_ids.binary_search(&card.id).is_ok()).collect()
+        }
+    };
+    let undo = status.undo.clone().map_or_else(placeholder, |edit| {
+        let context = context.clone();
+        button("Undo", Callback::from(move |_| context.undo(edit.clone())))
+    });
+    let more = {
+        let (n_visible, n) = (n_visible.setter(), *n_visible + PAGE_SIZE);
+        Callback::from(move |_| n_visible.set(n))
+    };
+    html! {
+        <div class="editor" tabindex="-1" onfocusout={on_blur}>
+            { hint("A change is saved when you leave its field, and the card keeps its progress. For explanations, steps and \
+                    units, save the deck as CSV or TOML, change the file, and open it again.") }
+            { fields::new_card(&context) }
+            { if deck.cards.len() > SEARCH_THRESHOLD { search(&deck, &matching_ids.setter()) } else { placeholder() } }
+            <ol>{ for cards.iter().take(*n_visible).map(|(at, card)| fields::stored_card(&context, *at, card)) }</ol>
+            { if cards.len() > *n_visible { button("Show more cards", more) } else { placeholder() } }
+            <div class="saying">
+                <p data-announce="">{ message(&status.text) }</p>
+                { undo }
+                { button("Done", on_close) }
+            </div>
+        </div>
+    }
+}
+
+/// Saves pending edits on unmount and on `pagehide`.
+#[hook]
+fn use_save_on_leave(context: &EditorContext) {
+    let latest = use_mut_ref(|| context.clone());
+    latest.replace(context.clone());
+    use_effect_with((), move |()| {
+        let flush = move || {
+            let context = latest.borrow().clone();
+            context.flush(true);
+            context.decks.refresh();
+        };
+        let window = web_sys::window().expect("effects run in a browser");
+        let on_hide = flush.clone();
+        let listener = EventListener::new(&window, "pagehide", move |_| on_hide());
+        move || {
+            drop(listener);
+            flush();
+        }
+    });
+}
+
+/// Renders the search field, which matches cards containing all the words typed.
+fn search(deck: &Rc<UserDeck>, matching_ids: &UseStateSetter<Option<Vec<String>>>) -> Html {
+    let (deck, matching_ids) = (deck.clone(), matching_ids.clone());
+    let oninput = Callback::from(move |event: InputEvent| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let text = field.value().to_ascii_lowercase();
+        let has_all = |card: &&CardDraft| {
+            let card = card.all_text().to_ascii_lowercase();
+            text.split_ascii_whitespace().all(|word| card.contains(word))
+        };
+        let mut ids: Vec<String> = deck.cards.iter().filter(has_all).map(|card| card.id.clone()).collect();
+        ids.sort_unstable();
+        matching_ids.set((!text.is_empty()).then_some(ids));
+    });
+    html! {
+        <label class="field">
+            <span>{ "Find a card" }</span>
+            <input type="search" {oninput} />
+        </label>
+    }
+}

@@ -129,6 +129,26 @@ impl CardDraft {
         }
     }
 
+    /// Returns the answer, or the steps of an ordering card.
+    pub fn full_answer(&self) -> String {
+        match &self.kind {
+            DraftKind::Order(steps) => steps.join("; "),
+            _ => self.answer.clone(),
+        }
+    }
+
+    /// Returns whether the id is one that an import derives from the card's text, rather than the author's own.
+    pub(super) fn has_generated_id(&self) -> bool {
+        let from_question = generated_id(&self.prompt);
+        if self.id == from_question {
+            return true;
+        }
+
+        // A second card with that question gets the hash of all its text, including the id that was taken.
+        let as_imported = CardDraft { id: from_question, ..self.clone() };
+        self.id == generated_id(&as_imported.all_text())
+    }
+
     /// Concatenates the text of all fields but the answer's position.
     pub fn all_text(&self) -> String {
         self.fields().into_iter().filter(|field| field.name != ANSWER_POSITION).map(|field| field.text).collect()

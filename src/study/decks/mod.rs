@@ -23,6 +23,7 @@ mod decimal_separator;
 mod edit;
 pub mod import;
 mod inline_markdown;
+pub mod matching;
 mod numeric_card;
 mod reimport;
 mod storage;
@@ -34,7 +35,7 @@ pub use card_draft::{CardDraft, DraftKind, N_DISTRACTORS_MAX};
 pub use card_texts::CardTexts;
 pub use collection::DeckCollection;
 pub use edit::Edit;
-pub use reimport::{has_most_cards_of, n_new, reuse_ids};
+pub use reimport::{has_most_cards_of, reuse_ids};
 pub use storage::{DecksHandle, last_topics, may_have_decks, read_topics, unsaved_text, use_decks};
 pub use topic::{deck_to_topic, standalone_cards, topic_to_deck};
 

@@ -1,15 +1,11 @@
-//! Matches the cards of a re-imported deck to the existing ones, so that fixing a typo keeps the review history.
+//! Matches the cards of a deck to an earlier version where nobody can be asked, as for a received link.
 //!
 //! A card without an explicit id gets one from the hash of its question. If the question changes slightly and the
-//! answers stay the same, the card is treated as the same one and keeps its old id.
+//! answers stay the same, the card is treated as the same one and keeps its old id. Released links and course files get
+//! their ids by these rules, so they stay as they are. The page that imports decks uses [`super::matching`].
 
 use super::UserDeck;
 use super::card_draft::{CardDraft, generated_id, one_line};
-
-/// Counts the cards of `deck` that are not in the deck it replaces.
-pub fn n_new(deck: &UserDeck, existing: &UserDeck) -> usize {
-    deck.cards.iter().filter(|card| !has(existing, &card.id)).count()
-}
 
 /// Gives cards with generated ids the id of the most similar card in the deck being replaced.
 pub fn reuse_ids(deck: &mut UserDeck, existing: &UserDeck) {
@@ -71,7 +67,6 @@ mod tests {
         let matches: Vec<String> =
             deck.cards.iter().map(|card| name(card).unwrap_or_else(|| "new".to_owned())).collect();
         assert_eq!(matches.join(" "), expect, "{before} {after}");
-        assert_eq!(n_new(&deck, &existing), matches.iter().filter(|name| *name == "new").count());
     }
 
     #[test]

@@ -111,7 +111,7 @@ test("CSV files and pasted cells are imported, exported, replaced and removed", 
     const before = await ids();
     await give(page, "de.csv", table.replace("heißt", "bedeutet").concat("Wer?,Ana,Ben\n"));
     await page.getByRole("button", { name: "Replace it" }).click();
-    await expect(page.getByText("“de” replaced, with what you know of its cards: 3 cards. 1 is new to you.")).toBeVisible();
+    await expect(page.getByText("“de” replaced, with what you know of its cards: 3 cards. 2 cards keep their progress, 1 is new and 0 are removed.")).toBeVisible();
     expect((await ids()).slice(0, 2)).toEqual(before);
   });
 
@@ -163,6 +163,8 @@ test("workbooks and the templates are imported", async ({ page }) => {
       await page.getByRole("button", { name }).click();
       const saved = await download;
       await give(page, saved.suggestedFilename(), readFileSync(await saved.path(), "utf8"));
+      // The CSV template has cards of the TOML template.
+      if (name.endsWith("CSV")) await page.getByRole("button", { name: "Keep both" }).click();
       await expect(page.getByText(/(opened|replaced, with what you know of its cards): \d+ cards\.$/)).toBeVisible();
     }
   });

@@ -1,16 +1,28 @@
 //! Deck import UI. A file and pasted text go through the same parser.
 
+use std::rc::Rc;
+
 use web_sys::{Blob, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::replacement::{Replacement, tally_sentence};
 use crate::platform::browser;
 use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
+use crate::study::decks::matching::{self, DeckMatching, Tally};
 use crate::study::decks::{
     self, DeckCollection, DecksHandle, ImportError, ParsedDeck, SAVED_BYTES_MAX, TITLE_MAX, UserDeck,
 };
+use crate::study::own::sent_deck::is_sent;
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{button, hint, message, placeholder};
+use crate::ui::widgets::{hint, message, placeholder};
+
+/// Verb phrase for the message shown when a deck is replaced.
+const REPLACED: &str = "replaced, with what you know of its cards";
+const SKIPPED_CARDS: &str = "A card with a problem is skipped, so replacing the deck removes its old version. To keep \
+                             that card, fix the problem first.";
+/// Selector of the message about the last import.
+const MESSAGE: &str = ".decks .message";
 
 /// A file or pasted text to import.
 #[derive(Debug, Clone, PartialEq)]
@@ -41,9 +53,18 @@ pub struct ImportOutcome {
     notes: Vec<String>,
     /// Set if the source is ambiguous and the user has to choose an interpretation.
     ambiguity: Option<(ImportSource, Ambiguity)>,
-    /// The imported deck, if its name is taken and the user has to choose between replacing and keeping both.
-    conflict: Option<UserDeck>,
+    conflict: Option<Conflict>,
     fields: [NodeRef; 2],
+}
+
+/// An imported deck that may be another version of a stored one. The user chooses between replacing and keeping both.
+#[derive(Debug, Clone, PartialEq)]
+struct Conflict {
+    /// The stored deck at the time of the import.
+    earlier: Rc<UserDeck>,
+    imported: Rc<UserDeck>,
+    /// The title after replacing. A table has no place for one, so it leaves the earlier title.
+    title: String,
 }
 
 impl ImportOutcome {
@@ -57,19 +78,6 @@ impl ImportOutcome {
             text.set_value("");
             name.set_value("");
         }
-    }
-}
-
-/// Verb phrase for the message shown when a deck is replaced.
-const REPLACED: &str = "replaced, with what you know of its cards";
-
-/// Builds the message for a replaced deck, including how many cards are new.
-fn replaced_message(deck: &UserDeck, collection: &DeckCollection) -> String {
-    let summary = deck_sentence(deck, REPLACED);
-    match collection.deck(&deck.id).map_or(0, |existing| decks::n_new(deck, existing)) {
-        0 => summary,
-        1 => format!("{summary} 1 is new to you."),
-        n => format!("{summary} {n} are new to you."),
     }
 }
 
@@ -111,35 +119,70 @@ async fn parse_source(source: &ImportSource, options: ImportOptions) -> Result<P
     decks::parse(&source.file_name, &text, options)
 }
 
-/// Stores the parsed deck, unless it is empty or conflicts with an existing deck.
+/// Stores the parsed deck, unless it is empty or may be another version of a stored deck.
 fn store_deck(source: &ImportSource, parsed: ParsedDeck, decks: &DecksHandle) -> ImportOutcome {
-    let (errors, n_errors, n, notes) =
-        (parsed.errors.clone(), parsed.n_errors, parsed.cards.len(), parsed.notes.clone());
-    let has_title = parsed.title.is_some();
-    let mut deck = parsed.into_deck(&source.file_name, browser::local_time().at);
-    let existing = decks.collection.deck(&deck.id);
-    let fields = source.fields.clone();
-    let outcome =
-        |message, conflict| ImportOutcome { message, errors, n_errors, notes, conflict, ambiguity: None, fields };
-    if let Some(existing) = existing {
-        decks::reuse_ids(&mut deck, existing);
-        // CSV has no place for a title, so keep the existing one.
-        if !has_title {
-            deck.title.clone_from(&existing.title);
-        }
-    }
-    if n == 0 {
+    let report = ImportOutcome {
+        errors: parsed.errors.clone(),
+        n_errors: parsed.n_errors,
+        notes: parsed.notes.clone(),
+        fields: source.fields.clone(),
+        ..ImportOutcome::default()
+    };
+    if parsed.cards.is_empty() {
         let message = format!("{} has no card that could be read; nothing has changed.", source.display_name);
-        return outcome(message, None);
+        return ImportOutcome { message, ..report };
     }
-    if let Some(existing) = existing.filter(|existing| existing.cards != deck.cards) {
-        let message = format!("You already have a deck of this name. {}", deck_sentence(existing, "is unchanged"));
-        return outcome(message, Some(deck));
+
+    let has_title = parsed.title.is_some();
+    let deck = parsed.into_deck(&source.file_name, browser::local_time().at);
+    let Some(earlier) = earlier_version(&deck, &decks.collection) else {
+        return put(deck_sentence(&deck, "opened"), deck, decks, &report);
+    };
+
+    let title = if has_title { deck.title.clone() } else { earlier.title.clone() };
+    let has_same_name = earlier.id == deck.id;
+    if has_same_name && has_same_cards(earlier, &deck) {
+        let deck = UserDeck { title, at: deck.at, ..earlier.clone() };
+        return put(deck_sentence(&deck, REPLACED), deck, decks, &report);
     }
-    let outcome = outcome(deck_sentence(&deck, if existing.is_some() { REPLACED } else { "opened" }), None);
+
+    let reason = if has_same_name { "of this name" } else { "with many of these cards" };
+    let message = format!("You already have a deck {reason}. {}", deck_sentence(earlier, "is unchanged"));
+    let conflict = Conflict { earlier: Rc::new(earlier.clone()), imported: Rc::new(deck), title };
+    ImportOutcome { message, conflict: Some(conflict), ..report }
+}
+
+/// Returns the stored deck of which `deck` may be another version. A download or a paste easily gets another name, so a
+/// deck with most of its cards counts too.
+fn earlier_version<'a>(deck: &UserDeck, collection: &'a DeckCollection) -> Option<&'a UserDeck> {
+    let namesake = collection.deck(&deck.id);
+    if namesake.is_some_and(|namesake| matching::overlap(namesake, deck).is_some()) {
+        return namesake;
+    }
+
+    // A deck that came in a link is its sender's to replace.
+    let own = collection.decks().iter().filter(|stored| !is_sent(stored));
+    let similar = own.filter_map(|stored| Some((matching::overlap(stored, deck)?, stored)));
+    let most_similar = similar.max_by_key(|(n_shared, stored)| (*n_shared, stored.at));
+    most_similar.map(|(_, stored)| stored).or(namesake)
+}
+
+/// Returns whether replacing `earlier` would change none of its cards.
+fn has_same_cards(earlier: &UserDeck, deck: &UserDeck) -> bool {
+    // Matching is slow for a large deck whose questions have changed.
+    if !earlier.cards.iter().map(|card| &card.prompt).eq(deck.cards.iter().map(|card| &card.prompt)) {
+        return false;
+    }
+
+    let replaced = DeckMatching::new(earlier, deck).apply(earlier, deck);
+    replaced.is_some_and(|replaced| replaced.cards == earlier.cards)
+}
+
+/// Stores a deck, and returns the `report` of its import with a closing `message`.
+fn put(message: String, deck: UserDeck, decks: &DecksHandle, report: &ImportOutcome) -> ImportOutcome {
     decks.put(deck);
-    outcome.clear_fields();
-    outcome
+    report.clear_fields();
+    ImportOutcome { message, conflict: None, ..report.clone() }
 }
 
 /// Formats a deck's title, what happened to it and its card count.
@@ -227,7 +270,7 @@ pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseS
     let n_more = outcome.n_errors - outcome.errors.len();
     html! {
         <div>
-            <p class="message" data-announce="">{ &outcome.message }{ match outcome.n_errors {
+            <p class="message" tabindex="-1" data-announce="">{ &outcome.message }{ match outcome.n_errors {
                 0 => String::new(),
                 1 => " There is one problem, listed below.".to_owned(),
                 n => format!(" There are {n} problems, listed below."),
@@ -246,25 +289,45 @@ pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseS
     }
 }
 
-/// Asks whether to replace the existing deck or keep both.
+/// Asks whether to replace the earlier deck or keep both.
 fn conflict_prompt(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseStateSetter<ImportOutcome>) -> Html {
     let Some(conflict) = &outcome.conflict else { return placeholder() };
-    let put = |name: &'static str, deck: UserDeck, message: String| {
-        let (decks, setter) = (decks.clone(), setter.clone());
-        let next = ImportOutcome { message, conflict: None, ..outcome.clone() };
-        let onclick = Callback::from(move |_| {
-            decks.put(deck.clone());
-            next.clear_fields();
-            setter.set(next.clone());
-        });
-        button(name, onclick)
+    let on_store = {
+        let outcome = outcome.clone();
+        let decks = decks.clone();
+        let setter = setter.clone();
+        Callback::from(move |(message, deck)| {
+            setter.set(put(message, deck, &decks, &outcome));
+            // The pressed button goes, together with all the cards above it.
+            browser::focus_after_render(MESSAGE.to_owned(), browser::focus_into_view);
+        })
     };
-    let renamed = decks.collection.with_unique_id(conflict);
-    let message = deck_sentence(&renamed, "opened");
+
+    let title = conflict.title.clone();
+    let on_replace = on_store.reform(move |(deck, tally): (UserDeck, Tally)| {
+        let deck = UserDeck { title: title.clone(), ..deck };
+        (format!("{} {}", deck_sentence(&deck, REPLACED), tally_sentence(tally)), deck)
+    });
+
+    let imported = conflict.imported.clone();
+    let collection = decks.collection.clone();
+    let on_keep_both = on_store.reform(move |_| {
+        let is_id_taken = collection.deck(&imported.id).is_some();
+        let deck = if is_id_taken { collection.with_unique_id(&imported) } else { (*imported).clone() };
+        (deck_sentence(&deck, "opened"), deck)
+    });
+
+    // The editor or another tab may have changed the deck since the import. Its cards are then matched afresh,
+    // as they are for each import, which its address identifies.
+    let old = decks.collection.deck(&conflict.earlier.id).unwrap_or(&conflict.earlier);
+    let key = format!("{} {} {:p}", old.id, old.at, conflict.imported);
+
     html! {
-        <p class="actions">
-            { put("Replace it", conflict.clone(), replaced_message(conflict, &decks.collection)) }
-            { put("Keep both", renamed, message) }
-        </p>
+        <div>
+            { if outcome.n_errors > 0 { hint(SKIPPED_CARDS) } else { placeholder() } }
+            <div>
+                <Replacement {key} old={Rc::new(old.clone())} new={conflict.imported.clone()} {on_replace} {on_keep_both} />
+            </div>
+        </div>
     }
 }

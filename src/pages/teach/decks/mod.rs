@@ -4,6 +4,7 @@
 
 mod editor;
 mod import;
+mod replacement;
 
 use yew::prelude::*;
 
@@ -176,8 +177,8 @@ fn how_to() -> Html {
     html! {
         <div class="prose">
             <p>
-                { "When you open a file with the name or the " }<code>{ "id" }</code>
-                { " of a deck that is here, the page asks whether to replace it. Cards that keep their ids keep your progress. \
+                { "When you open or paste a deck again, its cards are matched to the old ones and keep their progress. \
+                   The page asks about any card that is in doubt, and whether to replace the deck. \
                    A card with an error is skipped and listed, and the others are imported." }
             </p>
             <p>{ "An exam asks only the cards that the page can mark: those with wrong choices, steps or a unit." }</p>

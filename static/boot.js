@@ -67,6 +67,14 @@ function fail(error) {
     boot.append(prerendered.firstChild ? "The text of this page is complete; reload to try again. " : "", reload);
   }
   boot.hidden = false;
+  if (app.querySelector("button[aria-busy]")) scrollTo(0, 0); // the reader is waiting for a press to work
+}
+
+/** Shows why something that the reader asked for has failed. The notice is above the page, so this scrolls to it. */
+function report(text) {
+  boot.textContent = text;
+  boot.hidden = false;
+  scrollTo(0, 0);
 }
 
 /** Rejects unless `touch()` is called at least every `ms`. */
@@ -228,16 +236,12 @@ addEventListener("click", async ({ target }) => {
   try {
     await (await takers[button?.name]?.())?.default(button);
   } catch (error) {
-    boot.textContent = `That did not work: ${error.message}`;
-    boot.hidden = false;
+    report(`That did not work: ${error.message}`);
   }
 });
 
 /** What the program could not do, where no part of the page is there to say so. */
-document.addEventListener("faultline-trouble", ({ detail: { text } }) => {
-  boot.textContent = text;
-  boot.hidden = false;
-});
+document.addEventListener("faultline-trouble", ({ detail: { text } }) => report(text));
 
 /** The sheets of a workbook, for the program: what reads them is fetched with the first. */
 document.addEventListener("faultline-workbook", ({ detail: { file, resolve, reject } }) => {

@@ -99,13 +99,13 @@ function putOff() {
   }
 }
 
-/** One quiet line at the edge of the page; a later one takes the place of an earlier one. */
+/** One quiet line above the page; a later one takes the place of an earlier one. */
 function show(text, action, onAction) {
   document.getElementById("update")?.remove();
   const note = document.createElement("p");
   note.id = "update";
   note.setAttribute("role", "status");
-  document.body.append(note);
+  document.body.prepend(note);
   const button = (label, onClick) => {
     const made = document.createElement("button");
     made.type = "button";

@@ -233,9 +233,9 @@ const HIDE_HOSTED_ONLY: &str = ".on-a-host{display:none}";
 const BODY_START: &str = "</head>
 <body>
 <noscript><p>This copy of Faultline needs JavaScript and WebAssembly.</p></noscript>
-<div id=\"app\"></div>
 <p id=\"boot\" role=\"status\" hidden><span>Starting …</span> <progress max=\"100\" value=\"0\" \
 aria-label=\"Start of the interactive parts\"></progress></p>
+<div id=\"app\"></div>
 ";
 
 /// Rejects text that would end its element early, or that the HTML parser would alter and so invalidate its hash.

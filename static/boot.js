@@ -13,6 +13,7 @@ const boot = document.getElementById("boot");
 const bar = boot.querySelector("progress");
 const site = root.dataset.root; // before the app makes it absolute
 const prerendered = app.cloneNode(true);
+const earlyFolds = foldsByName(app);
 const { js, wasm, wasmBytes } = document.querySelector("script[data-wasm]").dataset;
 
 /** A failure whose message is the end of the sentence "The interactive parts could not start: …". */
@@ -55,6 +56,7 @@ function fail(error) {
   if (!(error instanceof Delay)) {
     root.dataset.app = "failed";
     app.replaceWith(prerendered);
+    reopenFolds(prerendered);
     if (document.getElementById("panic")) return; // the program could still say itself what happened
   }
   const why = error instanceof Trouble ? error.message : String(error);
@@ -75,6 +77,26 @@ function report(text) {
   boot.textContent = text;
   boot.hidden = false;
   scrollTo(0, 0);
+}
+
+/** Maps a name to each fold of a page: its summary, and how many folds before it have that summary too. */
+function foldsByName(page) {
+  const folds = new Map();
+  for (const fold of page.querySelectorAll("details")) {
+    const summary = fold.querySelector("summary")?.textContent;
+    let nth = 0;
+    while (folds.has(`${nth} ${summary}`)) nth += 1;
+    folds.set(`${nth} ${summary}`, fold);
+  }
+  return folds;
+}
+
+/** Opens the folds that the reader or the browser (for a text fragment or a search) opened in the prerendered page. */
+function reopenFolds(page) {
+  for (const [name, fold] of foldsByName(page)) {
+    if (earlyFolds.get(name)?.open) fold.open = true;
+  }
+  earlyFolds.clear();
 }
 
 /** Rejects unless `touch()` is called at least every `ms`. */
@@ -277,6 +299,7 @@ function onError(event) {
 addEventListener("error", onError);
 addEventListener("unhandledrejection", onError);
 retryStyleSheets();
+ready().then(() => reopenFolds(app)); // before the early press, whose button may be in a fold
 keepEarlyPress();
 ready().then(finish);
 ready().then(keepSite);

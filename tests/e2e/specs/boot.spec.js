@@ -95,3 +95,35 @@ test("on a slow connection, the fonts load after the app, and the app's files do
   release();
   await expect(page.locator("h1")).toHaveCSS("font-family", /^(Literata|Barlow)/, { timeout: 30_000 });
 });
+
+/** Opens a page whose app waits. Returns a function that lets the app's download go on, or end in `outcome`. */
+async function openWithoutApp(page, path) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route("**/faultline_bg.*", (route) => released.then((outcome) => (outcome === "failed" ? route.abort() : route.continue())));
+  await page.goto(path, { waitUntil: "domcontentloaded" });
+  return async (outcome) => {
+    release(outcome);
+    await expect(page.locator("html")).toHaveAttribute("data-app", outcome, { timeout: 30_000 });
+  };
+}
+
+test("a fold that a text fragment has opened stays open, with its sentence in view", async ({ page }) => {
+  const startApp = await openWithoutApp(page, "topics/cap/#:~:text=break%20inside%20data%20centres%20too");
+  const sentence = page.getByText("break inside data centres too");
+  await expect(sentence).toBeInViewport();
+  await startApp("ready");
+  await expect(sentence).toBeInViewport();
+  await expect(page.locator("details[open]")).toHaveCount(1);
+});
+
+for (const outcome of ["ready", "failed"]) {
+  test(`the folds that the reader has opened stay open when the app is ${outcome}, and no others open`, async ({ page }) => {
+    const startApp = await openWithoutApp(page, "topics/cap/");
+    const folds = page.locator(".lesson-fold");
+    await folds.nth(1).locator("summary").first().click();
+    await startApp(outcome);
+    await expect(folds.nth(1)).toHaveAttribute("open");
+    await expect(page.locator("details[open]")).toHaveCount(1);
+  });
+}

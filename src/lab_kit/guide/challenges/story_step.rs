@@ -46,7 +46,8 @@ pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending
             });
             html! {
                 <form key={index} class="number-answer" {onsubmit}>
-                    <label>{ "Your answer" }<input ref={field} type="text" inputmode="decimal" autocomplete="off" /></label>
+                    <label>{ "Your answer" }<input ref={&field} type="text" inputmode="decimal" autocomplete="off" /></label>
+                    { sign_key(&field) }
                     <span>{ dynamic_text(unit(answer)) }</span>
                     <button class="primary">{ "Check" }</button>
                     <div>{ for error.map(error_message) }</div>
@@ -77,6 +78,30 @@ pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending
             }
         }
         _ => placeholder(),
+    }
+}
+
+/// Renders the key for a minus sign, which an iPhone's decimal keypad lacks. Every question has it, or it would give
+/// away that the answer is negative.
+fn sign_key(field: &NodeRef) -> Html {
+    let field = field.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if let Some(input) = field.cast::<HtmlInputElement>() {
+            input.set_value(&with_other_sign(&input.value()));
+            let _ = input.focus();
+        }
+    });
+
+    // The keypad would close if the field lost the focus.
+    let onmousedown = Callback::from(|event: MouseEvent| event.prevent_default());
+    html! { <button type="button" class="sign-key" aria-label="Change the sign" {onmousedown} {onclick}>{ "+/−" }</button> }
+}
+
+fn with_other_sign(typed: &str) -> String {
+    let typed = typed.trim_start();
+    match typed.strip_prefix(['-', '−']) {
+        Some(positive) => positive.to_owned(),
+        None => format!("-{}", typed.trim_start_matches('+')),
     }
 }
 
@@ -148,4 +173,15 @@ fn post_answer(index: usize, step: &Exercise, choice: usize, typed: String) {
         ("expected", expected.into()),
     ];
     embed::post_to_host("answer", &values);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_sign_key_works_before_and_after_the_digits() {
+        assert_eq!(["", "12", " +12", "-12", "−12"].map(with_other_sign), ["-", "-12", "-12", "12", "12"]);
+        assert_eq!(is_correct(&with_other_sign("12"), "-12 min", ""), Ok(true));
+    }
 }

@@ -12,7 +12,7 @@ use super::opened_file::OpenedFile;
 use super::package_request::{PackageSettings, request};
 use crate::pages::teach::own::link_contents::LinkContents;
 use crate::study::decks::import::toml;
-use crate::study::decks::{self, DeckCollection, Edit, UserDeck, csv, deck_to_topic};
+use crate::study::decks::{self, CardTexts, DeckCollection, Edit, UserDeck, csv, deck_to_topic};
 use crate::study::own::course::{Course, Item};
 use crate::study::own::draft_tab::{Document, DraftTab};
 use crate::study::own::edit_time::stamp;
@@ -337,7 +337,8 @@ fn apply(change: Change, nth: usize, text: &str, lecturer: &mut Browser, former:
     match change {
         Change::RewordCard => lecturer.edit_deck(|deck| {
             let card = deck.cards[nth % deck.cards.len()].clone();
-            Edit::Rewrite(card, [format!("{text}?"), text.to_owned()]).apply(deck).unwrap();
+            let texts = CardTexts { question: format!("{text}?"), answer: text.to_owned(), ..card.editable_texts() };
+            Edit::Rewrite(card, texts).apply(deck).unwrap();
         }),
         Change::RewordStep => lecturer.edit_story(|story| {
             let index = nth % story.steps.len();

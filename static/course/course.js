@@ -120,11 +120,12 @@ function firstOpen() {
   return open ?? cardIds[0];
 }
 
-/** The next card after the present one that is not known, round the end. */
+/** The next card after the present one that is not known, round the end; else the present one, if it was missed. */
 function nextOpen() {
   const at = cardIds.indexOf(presentCard());
   const round = [...cardIds.slice(at + 1), ...cardIds.slice(0, at)];
-  return round.find((id) => state.answers.get(id) !== true);
+  const isMissed = state.answers.get(cardIds[at]) === false;
+  return round.find((id) => state.answers.get(id) !== true) ?? (isMissed ? cardIds[at] : undefined);
 }
 
 function goToCard(id) {
@@ -394,7 +395,7 @@ function showSteps() {
   // A button that has the focus keeps it.
   const at = [...byId("steps").querySelectorAll("button")].indexOf(document.activeElement);
   byId("steps").replaceChildren(...items);
-  if (at >= 0) items[at].firstChild.focus();
+  items[at]?.firstChild.focus();
   fitSteps();
 }
 

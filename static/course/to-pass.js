@@ -35,6 +35,7 @@
 
 /** The most questions in one list. A whole course has hundreds. */
 const LISTED_MAX = 12;
+const STILL_COUNTS = "You have done enough, but not everything is right yet.";
 
 /** @param {string} id */
 function byId(id) {
@@ -44,14 +45,20 @@ function byId(id) {
 const dialog = /** @type {HTMLDialogElement} */ (byId("missing"));
 
 /**
- * Shows the requirement until it has been met.
+ * Shows the requirement until it has been met, and the way to what is missing for as long as the score can rise.
  * @param {Progress} progress
  */
 export function showToPass(progress) {
-  const { pass, isDone, isPassed } = progress.judged;
-  byId("to-pass").hidden = pass === null ? isDone : isPassed;
-  byId("requirement").textContent = requirement(progress);
+  const { nKnown, nCounted } = progress.judged;
+  const isMet = isRequirementMet(progress);
+  byId("to-pass").hidden = isMet && nKnown === nCounted;
+  byId("requirement").textContent = isMet ? STILL_COUNTS : requirement(progress);
   byId("show-missing").onclick = () => showMissing(progress);
+}
+
+/** @param {Progress} progress */
+function isRequirementMet({ judged }) {
+  return judged.pass === null ? judged.isDone : judged.isPassed;
 }
 
 /** @param {Progress} progress */
@@ -105,6 +112,8 @@ function showMissing(progress) {
  * @param {Progress} progress
  */
 function shortfall(progress) {
+  if (isRequirementMet(progress)) return "You need none of these. If you try one again, your latest answer counts.";
+
   const { nAnswered, nAnswersNeeded, nKnown, nKnownNeeded } = progress.judged;
   const nToAnswer = nAnswersNeeded - nAnswered;
   const nToGetRight = nKnownNeeded - nKnown;

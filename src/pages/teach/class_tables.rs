@@ -79,7 +79,7 @@ fn classes_sentence(classes: &[ClassResults]) -> String {
         }
         (1, _) => "1 report.".to_owned(),
         (n, 1) => format!("{n} reports."),
-        (n, n_tables) => format!("{n} reports, in {n_tables} tables."),
+        (n, exams) => format!("{n} reports of {exams} different exams."),
     }
 }
 

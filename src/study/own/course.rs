@@ -63,6 +63,9 @@ pub struct HandoutSettings {
     /// Whether the LMS package scores all cards, although it has chosen questions.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub package_has_all_cards: bool,
+    /// The ids of the package's questions that count as new ones, because their right answers have changed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub package_asked_again: Vec<String>,
     /// The scored questions of the last package that was saved. Empty if an earlier release may have saved one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_package: Option<String>,

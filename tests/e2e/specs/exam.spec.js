@@ -153,7 +153,7 @@ test("handing in gives a report that can be copied, and the answers become revie
   expect(await kept()).toBe(reviews);
   await examPage(page).share();
   await page.getByRole("button", { name: "Copy the report" }).click();
-  await expect(page.locator("[data-announce]").filter({ hasText: "Copied." })).toBeVisible();
+  await expect(page.locator("[data-announce]").filter({ hasText: "Copied, but the report has no name." })).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
   expect(text).toMatch(/^Faultline: \d of 4 right in .*\nExam [0-9a-z]{7}, seed 7, 4 questions, 10 min\nhttp.*exam\/\?seed=7/);
   expect(text.match(/ {3}answered: /g)).toHaveLength(4);

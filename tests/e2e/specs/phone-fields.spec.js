@@ -53,6 +53,13 @@ test("no field of the other pages has text under 16 px @phone-only", async ({ pa
   }
 });
 
+test("an availability of six nines fits its field @phone-only", async ({ page }) => {
+  await labPage(page, "availability").open("d=web+99.9999%25+%3E+db+99.9999%25");
+  const field = page.locator(".amount input[type=text]").filter({ visible: true }).first();
+  await expect(field).toHaveValue("99.9999");
+  expect(await field.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
+});
+
 const NEGATIVE = readFileSync(sample("story-negative.toml"), "utf8");
 
 /**

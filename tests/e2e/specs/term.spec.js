@@ -2,7 +2,8 @@
 // A course over a whole term: several homeworks, corrections, two devices, a shared computer and a changed package.
 import { readFileSync } from "node:fs";
 import { examPage } from "../pages/exam.js";
-import { addHomework, addTopics, chooseQuestions, downloadPackage, linkOf, openCourseFile, openHandout } from "../pages/teach.js";
+import { addHomework, addTopics, chooseQuestions, downloadPackage, linkOf, openCourseFile, openHandout, saveCourseFile } from "../pages/teach.js";
+import { courseOf } from "../support/course.js";
 import { expect, open, openOrigin, STILL, test } from "../support/faultline.js";
 import { expectNoViolations, expectToFit } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -72,7 +73,7 @@ test("three weeks of homework for three students end as three correct tables", a
   await switchBrowser(page);
   await open(page, "class/");
   await page.getByLabel("Paste the reports").fill(reports.toReversed().join("\n\n"));
-  await expect(page.getByText("9 reports, in 3 tables.").first()).toBeVisible();
+  await expect(page.getByText("9 reports of 3 different exams.").first()).toBeVisible();
   await expect(page.getByText("The report of Ana on “Homework 1” disagrees with its own answers in question 1.")).toBeVisible();
   await expect(page.getByText("could not be marked again")).toHaveCount(0);
   for (const week of [0, 1, 2]) {
@@ -166,10 +167,35 @@ test("a released course keeps its link, and only a change to the package warns a
   await expect(form.getByText("✓ Right: The old 1")).toBeVisible();
 
   await chooseQuestions(page, form, ["make a majority of five", "problem quorums as sets"]);
-  await expect(form).toContainText("the score will be out of 7 marks: 4 kept, 3 added and 6 removed.");
+  await expect(form).toContainText("The score will be out of 7 marks: 4 kept, 3 added and 6 removed.");
   (await downloadPackage(page)).remove();
   await expect(form).toContainText("Saved as");
   await expect(warning).toHaveCount(0);
   await button(page, "Undo").click();
   await expect(warning).toBeVisible();
+});
+
+test("a package asks a question again after its right answer has been corrected", async ({ page }) => {
+  test.slow();
+  await openCourseFile(page, saved("course-file-2-homework.toml"));
+  const cardsOf = async () => {
+    const unpacked = await downloadPackage(page, "scorm12", "one");
+    const [, item] = /identifier="item-([\w-]+)"/.exec(unpacked.read("imsmanifest.xml"));
+    const ids = courseOf(unpacked, item).units.flatMap(({ cards }) => cards.map(([id]) => id));
+    unpacked.remove();
+    return ids;
+  };
+  const before = await cardsOf();
+  const form = await openHandout(page, "LMS package");
+  await expect(form).toContainText("Saved as");
+  await expect(form).toContainText(`The package has ${before.length} marks`);
+
+  await openCourseFile(page, (await saveCourseFile(page)).replace(/(majority of five\?"\nanswer = )"3"/, '$1"4"'));
+  await openHandout(page, "LMS package");
+  await expect(form).toContainText("1 question has another right answer.");
+  await expectNoViolations(page);
+  await button(form, "Ask again: How many replicas make a majority of five?").click();
+  await expect(form).toContainText("9 kept, 1 added and 1 removed");
+  const after = await cardsOf();
+  expect([after.length, after.filter((id) => !before.includes(id)).length]).toEqual([10, 1]);
 });

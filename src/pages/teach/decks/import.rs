@@ -153,7 +153,7 @@ fn store_deck(source: &ImportSource, parsed: ParsedDeck, decks: &DecksHandle) ->
 }
 
 /// Returns the stored deck of which `deck` may be another version. A download or a paste easily gets another name, so a
-/// deck with most of its cards counts too.
+/// deck with many of its cards counts too.
 fn earlier_version<'a>(deck: &UserDeck, collection: &'a DeckCollection) -> Option<&'a UserDeck> {
     let namesake = collection.deck(&deck.id);
     if namesake.is_some_and(|namesake| matching::overlap(namesake, deck).is_some()) {

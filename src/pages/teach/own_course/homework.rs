@@ -156,7 +156,10 @@ fn shortage(contents: &Contents, homework: &Homework, n: usize) -> String {
     let config = homework.config();
     let n_gone = config.chosen.len() - n;
     if n_gone > 0 {
-        return format!("The course no longer has {} of this homework.", pluralise(n_gone, "question"));
+        return format!(
+            "The course no longer has {} of this homework. To ask a replacement, choose the questions again.",
+            pluralise(n_gone, "question")
+        );
     }
 
     let n_wanted = usize::from(config.n);

@@ -1,6 +1,7 @@
 //! Follows single homeworks from the lecturer's course to a student's result, and those of earlier releases.
 
-use super::package_request::scored_ids;
+use super::package_change::{PackageChange, record};
+use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::tests::Browser;
 use crate::content::{self, Topic};
 use crate::platform::attachment;
@@ -111,11 +112,15 @@ impl Browser {
     }
 
     pub fn package_scores(&self) -> Vec<String> {
+        self.scored().into_iter().map(|question| question.id).collect()
+    }
+
+    fn scored(&self) -> Vec<ScoredQuestion> {
         let exam = self.course().value.package_exam();
         let contents = self.contents();
         let questions =
             if exam.chosen.is_empty() { Vec::new() } else { contents.questions(&exam, &self.topics(exam.seed)) };
-        scored_ids(&contents, &questions)
+        PackagedCourse::new(&contents, &questions, &self.course().value.handouts.package_asked_again).scored(&questions)
     }
 }
 
@@ -241,6 +246,28 @@ fn a_released_package_keeps_its_questions_when_the_homework_changes() {
     lecturer.identify_homework();
     lecturer.edit(|course| course.handouts.homeworks[0].edit(|config| config.chosen.truncate(1)));
     assert_eq!(lecturer.package_scores(), scores);
+}
+
+#[test]
+fn a_package_names_each_question_with_another_right_answer_until_it_is_asked_again() {
+    let mut lecturer = Browser::with_file(RELEASED);
+    lecturer.identify_homework();
+    let first = record(&lecturer.scored());
+    lecturer.edit_deck(|deck| deck.cards[0].prompt.push('!'));
+    assert_eq!(PackageChange::new(&first, &lecturer.scored()), None);
+
+    lecturer.edit_deck(|deck| deck.cards[0].answer = "4".to_owned());
+    lecturer.edit_story(|story| {
+        story.steps.iter_mut().flat_map(|step| &mut step.number).for_each(|it| it.answer.push('0'))
+    });
+    let rekeyed = PackageChange::new(&first, &lecturer.scored()).unwrap().rekeyed;
+    assert_eq!(rekeyed.len(), 2);
+
+    let link = lecturer.link(0, 1);
+    lecturer.edit(|course| course.handouts.package_asked_again.extend(rekeyed.iter().map(|it| it.id.clone())));
+    let sentences = PackageChange::new(&first, &lecturer.scored()).unwrap().sentences();
+    assert_eq!(sentences[0], "The score will be out of 10 marks: 8 kept, 2 added and 2 removed.");
+    assert_eq!((sentences.len(), lecturer.link(0, 1)), (3, link));
 }
 
 #[test]

@@ -16,10 +16,12 @@ mod list;
 pub mod opened_file;
 mod package;
 mod package_change;
+mod package_download;
 mod package_request;
 mod question_list;
 mod questions;
 pub mod row;
+mod scored_questions;
 pub mod selection;
 mod state;
 #[cfg(test)]

@@ -1,24 +1,19 @@
 //! The form that makes the course's LMS package.
 
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::items::Contents;
-use super::package_change::ScoredQuestions;
-use super::package_request::{PackageSettings, request, scored_ids};
+use super::package_download::PackageDownload;
+use super::package_request::PackageSettings;
 use super::question_list::question_list;
 use super::questions::{ChooseQuestions, use_course_topics};
 use super::state::CourseHandle;
 use crate::content::Topic;
 use crate::pages::teach::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker};
-use crate::platform::browser;
-use crate::platform::navigation::use_site;
-use crate::platform::route::Route;
 use crate::study::decks::DecksHandle;
 use crate::study::exam::Askable;
 use crate::ui::format::pluralise;
-use crate::ui::notice::notice;
-use crate::ui::widgets::{dynamic_text, hint, paragraph, select, status};
+use crate::ui::widgets::{dynamic_text, hint, select};
 
 const SCORES: [(&str, &str); 2] = [("one", "One for the course"), ("each", "One for each item")];
 const PASS_MARKS: [(&str, &str); 7] =
@@ -27,7 +22,7 @@ const USUAL_PASS_MARK: &str = "80";
 const EACH_NOTE: &str =
     "In Moodle, set the grading method to “Learning objects”. With the default, one perfect item gives full marks.";
 const ALL_GONE: &str = "The course no longer has any of the questions that you chose. Choose others, or use all cards.";
-const ON_PASSING: &str = "Your stories’ questions and goals count too. To pass, a student must answer everything that \
+const ON_PASSING: &str = "A story’s questions and goals are a mark each. To pass, a student must answer everything that \
                           counts. They can try again, so the score shows practice. To update the package, upload a new \
                           one over it, and they keep their answers.";
 
@@ -60,6 +55,7 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
         is_combined: score == SCORES[0].0,
         pass: saved_pass.map_or(USUAL_PASS_MARK, |(value, _)| value),
         questions: questions.clone(),
+        asked_again: handouts.package_asked_again.clone(),
         seed: exam.seed,
     };
 
@@ -81,7 +77,7 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
                 { choice("Pass mark", &PASS_MARKS, settings.pass, on_pass) }
                 <div hidden={!has_repeats}>{ hint("An item that your list repeats is in the package once.") }</div>
                 { hint(blocker.clone().unwrap_or_else(|| platform_note(&settings).to_owned())) }
-                <Download course={course.clone()} contents={contents.clone()} {settings} {is_ready} />
+                <PackageDownload course={course.clone()} contents={contents.clone()} {settings} {is_ready} />
                 { hint(ON_PASSING) }
                 <details><summary>{ "Ready-made packages" }</summary><div class="tool-actions"><PackagePicker /></div></details>
             </div>
@@ -97,12 +93,15 @@ fn choosing(course: &CourseHandle, contents: &Contents, topics: Vec<&'static Top
     let n_gone = exam.chosen.len() - questions.len();
 
     let counted = if exam.chosen.is_empty() || has_all_cards {
-        format!("All {} cards count towards the score.", contents.n_cards())
+        format!(
+            "All {} cards count towards the score, including any that students mark themselves.",
+            contents.n_cards()
+        )
     } else if questions.is_empty() {
         ALL_GONE.to_owned()
     } else if n_gone > 0 {
         format!(
-            "These count towards the score. The course no longer has {} that you chose.",
+            "These count towards the score. The course no longer has {} that you chose. To score a replacement, choose the questions again.",
             pluralise(n_gone, "question")
         )
     } else {
@@ -137,84 +136,6 @@ fn platform_note(settings: &PackageSettings) -> &'static str {
         return CMI5_NOTE;
     }
     if settings.is_combined { "" } else { EACH_NOTE }
-}
-
-#[derive(Properties, Clone, PartialEq)]
-struct DownloadProps {
-    course: CourseHandle,
-    contents: Contents,
-    settings: PackageSettings,
-    /// Whether the course is whole, and its scored questions are known.
-    is_ready: bool,
-}
-
-/// The button that saves the package, below what that would do to students' marks.
-#[component]
-fn Download(props: &DownloadProps) -> Html {
-    let DownloadProps { course, contents, settings, is_ready } = props;
-    let root = browser::absolute_url(&use_site().href(&Route::Home, ""));
-    let scored = use_memo((contents.clone(), settings.questions.clone()), |(contents, questions)| {
-        ScoredQuestions::new(&scored_ids(contents, questions))
-    });
-
-    // Earlier releases kept no record of a package. It had the questions that the course has on its first visit.
-    let last = course.value.handouts.last_package.as_deref();
-    let first_record = (*is_ready && last == Some("")).then(|| scored.to_text());
-    use_effect_with((first_record, course.clone()), |(first_record, course)| {
-        if let Some(text) = first_record {
-            course.amend(|course| course.handouts.last_package = Some(text.clone()));
-        }
-    });
-
-    let said = use_state_eq(String::new);
-    let is_busy = use_state_eq(|| false);
-    use_effect_with((contents.clone(), settings.clone()), {
-        let said = said.setter();
-        move |_| said.set(String::new())
-    });
-    let onclick = {
-        let props = props.clone();
-        let scored = scored.to_text();
-        let said = said.setter();
-        let is_busy = is_busy.setter();
-        Callback::from(move |_| {
-            spawn_local(download(props.clone(), root.clone(), scored.clone(), said.clone(), is_busy.clone()));
-        })
-    };
-
-    let change = if *is_ready { scored.change_since(last.unwrap_or_default()) } else { None };
-    let warning = change.map(|change| {
-        notice("The scored questions have changed", change.sentences().into_iter().map(paragraph).collect())
-    });
-    html! {
-        <>
-            <div hidden={warning.is_none()}>{ for warning }</div>
-            <button type="button" class="primary" disabled={!is_ready} aria-disabled={is_busy.to_string()}
-                onclick={(!*is_busy).then_some(onclick)}>{ "Download package" }</button>
-            { status((*said).clone()) }
-        </>
-    }
-}
-
-/// Makes and saves the package, and then records its `scored` questions in the course.
-async fn download(
-    DownloadProps { course, contents, settings, .. }: DownloadProps,
-    root: String,
-    scored: String,
-    said: UseStateSetter<String>,
-    is_busy: UseStateSetter<bool>,
-) {
-    said.set("Making the package …".to_owned());
-    is_busy.set(true);
-
-    match browser::ask_script("faultline-package", &request(&root, &contents, &settings).to_string()).await {
-        Ok(name) => {
-            course.amend(|course| course.handouts.last_package = Some(scored.clone()));
-            said.set(format!("Saved as {name}."));
-        }
-        Err(error) => said.set(format!("The package could not be made: {error}.")),
-    }
-    is_busy.set(false);
 }
 
 /// Returns the value of the option that is saved, or else of the first.

@@ -1,54 +1,73 @@
 //! Tells a lecturer what a package with other scored questions does to students' marks.
+//!
+//! A course records its last package as a list of hashes: `<id>` for each of the site's questions, and `<id>:<answer>`
+//! for each of the lecturer's own.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
+use super::scored_questions::ScoredQuestion;
 use crate::study::own::hashed_id;
-use crate::ui::format::{percent_of, pluralise};
-
-/// The questions that count towards a package's score, as short hashes of their ids. A part of a problem is one.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ScoredQuestions(BTreeSet<String>);
+use crate::ui::format::{counted, percent_of, pluralise};
 
 /// The difference between the scored questions of two packages.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PackageChange {
     n_kept: usize,
     n_added: usize,
     n_removed: usize,
+    /// The kept questions that have another right answer now.
+    pub rekeyed: Vec<ScoredQuestion>,
 }
 
-impl ScoredQuestions {
-    pub fn new(ids: &[String]) -> ScoredQuestions {
-        ScoredQuestions(ids.iter().map(|id| hashed_id(id)).collect())
-    }
+/// Returns the text that a course keeps of a package.
+pub fn record(scored: &[ScoredQuestion]) -> String {
+    let entry = |question: &ScoredQuestion| match &question.own {
+        Some(own) => format!("{}:{}", hashed_id(&question.id), hashed_id(&own.right_answer)),
+        None => hashed_id(&question.id),
+    };
 
-    /// Returns the text that a course keeps of its last package.
-    pub fn to_text(&self) -> String {
-        self.0.iter().map(String::as_str).collect::<Vec<_>>().join(" ")
-    }
-
-    /// Compares them with the `text` of an earlier package. Returns `None` if they are the same, or that is unknown.
-    pub fn change_since(&self, text: &str) -> Option<PackageChange> {
-        let before: BTreeSet<String> = text.split_whitespace().map(str::to_owned).collect();
-        if before.is_empty() || before == self.0 {
-            return None;
-        }
-
-        let n_kept = self.0.intersection(&before).count();
-        Some(PackageChange { n_kept, n_added: self.0.len() - n_kept, n_removed: before.len() - n_kept })
-    }
+    let mut entries: Vec<String> = scored.iter().map(entry).collect();
+    entries.sort_unstable();
+    entries.join(" ")
 }
 
 impl PackageChange {
-    /// Says what has changed, and what follows for students who have begun the earlier package.
-    pub fn sentences(self) -> Vec<String> {
-        let PackageChange { n_kept, n_added, n_removed } = self;
-        let n = n_kept + n_added;
-        let mut sentences = vec![format!(
-            "With any stories, the score will be out of {}: {n_kept} kept, {n_added} added and {n_removed} removed.",
-            pluralise(n, "mark")
-        )];
+    /// Compares questions with the [`record`] of an earlier package. Returns `None` if they are the same, or if that
+    /// record is empty.
+    pub fn new(record: &str, scored: &[ScoredQuestion]) -> Option<PackageChange> {
+        let entries = record.split_whitespace().map(|entry| entry.split_once(':').unwrap_or((entry, "")));
+        let before: BTreeMap<&str, &str> = entries.collect();
 
+        let mut n_kept = 0;
+        let mut rekeyed = Vec::new();
+        for question in scored {
+            let Some(answer_before) = before.get(hashed_id(&question.id).as_str()) else { continue };
+            n_kept += 1;
+            if question.own.as_ref().is_some_and(|own| hashed_id(&own.right_answer) != *answer_before) {
+                rekeyed.push(question.clone());
+            }
+        }
+
+        let n_added = scored.len() - n_kept;
+        let n_removed = before.len().saturating_sub(n_kept);
+        if before.is_empty() || n_added + n_removed + rekeyed.len() == 0 {
+            return None;
+        }
+        Some(PackageChange { n_kept, n_added, n_removed, rekeyed })
+    }
+
+    /// Says what has changed, and what follows for students who have begun the earlier package.
+    pub fn sentences(&self) -> Vec<String> {
+        let PackageChange { n_kept, n_added, n_removed, .. } = *self;
+        let n = n_kept + n_added;
+        let mut sentences = Vec::new();
+
+        if n_added + n_removed > 0 {
+            sentences.push(format!(
+                "The score will be out of {}: {n_kept} kept, {n_added} added and {n_removed} removed.",
+                pluralise(n, "mark")
+            ));
+        }
         if n_added > 0 {
             let share = percent_of(n_kept as u64, n as u64);
             sentences.push(format!(
@@ -63,6 +82,13 @@ impl PackageChange {
                     .to_owned(),
             );
         }
+        if !self.rekeyed.is_empty() {
+            sentences.push(format!(
+                "{} another right answer. A package cannot mark an answer again, so students who have answered keep \
+                 their old mark, right or wrong. If you have done more than reword it, ask it again:",
+                counted(self.rekeyed.len() as u64, "question has", "questions have")
+            ));
+        }
         sentences
     }
 }
@@ -71,18 +97,18 @@ impl PackageChange {
 mod tests {
     use super::*;
 
-    fn scored(ids: &str) -> ScoredQuestions {
-        ScoredQuestions::new(&ids.split(' ').map(str::to_owned).collect::<Vec<_>>())
+    fn scored(ids: &str) -> Vec<ScoredQuestion> {
+        ids.split(' ').map(|id| ScoredQuestion { id: id.to_owned(), own: None }).collect()
     }
 
     #[test]
     fn only_other_questions_are_a_change() {
-        let before = scored("a b c").to_text();
-        assert_eq!(scored("c a b").change_since(&before), None);
-        assert_eq!(scored("a").change_since(""), None);
+        let before = record(&scored("a b c"));
+        assert_eq!(PackageChange::new(&before, &scored("c a b")), None);
+        assert_eq!(PackageChange::new("", &scored("a")), None);
 
-        let change = scored("a d e f").change_since(&before).unwrap();
-        assert_eq!(change, PackageChange { n_kept: 1, n_added: 3, n_removed: 2 });
+        let change = PackageChange::new(&before, &scored("a d e f")).unwrap();
+        assert_eq!(change, PackageChange { n_kept: 1, n_added: 3, n_removed: 2, rekeyed: Vec::new() });
         assert!(change.sentences()[1].contains("falls to 25"), "{:?}", change.sentences());
     }
 }

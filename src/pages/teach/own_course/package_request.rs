@@ -1,10 +1,10 @@
 //! Describes a course to `static/package.js`, which makes its LMS package from the site's package of all topics.
 
-use faultline_content::compile_story::story_steps;
 use serde_json::{Value, json};
 
 use super::items::{Contents, Entry};
-use crate::content::{self, Answer, CardKind, Exercise};
+use super::scored_questions::{PackagedCourse, marked_steps, opened_card_id, step_card_id, story_unit_id};
+use crate::content::CardKind;
 use crate::lab_kit::problem::entry;
 use crate::pages::teach::share::file_stem;
 use crate::platform::attachment;
@@ -13,7 +13,6 @@ use crate::study::decks::import::toml;
 use crate::study::decks::{UserDeck, deck_to_topic, printable};
 use crate::study::exam::Askable;
 use crate::study::own::draft_tab::Document;
-use crate::study::own::sent_deck::Channel;
 use crate::study::own::story_file::{self, Story, StoryStep};
 use crate::study::problem::ProblemKind;
 
@@ -27,51 +26,26 @@ pub struct PackageSettings {
     pub pass: &'static str,
     /// The questions that count. If there are none, all cards do.
     pub questions: Vec<Askable>,
+    /// The ids of the questions whose earlier marks no longer apply.
+    pub asked_again: Vec<String>,
     /// Picks the numbers of the problems.
     pub seed: u64,
 }
 
 /// Builds the script's request. An LMS keeps progress by the ids in it.
 pub fn request(root: &str, contents: &Contents, settings: &PackageSettings) -> Value {
-    let PackageSettings { standard, is_combined, pass, questions, seed } = settings;
+    let PackageSettings { standard, is_combined, pass, questions, asked_again, seed } = settings;
     let name = format!("{}-{standard}.zip", file_stem(&contents.title));
-    let chosen = contents.translate(questions.iter().map(|it| it.id()), [None, Some(Channel::Package)]);
-    let mut units: Vec<Value> = contents.sent(Channel::Package).distinct().map(unit).collect();
+    let PackagedCourse { contents, chosen } = PackagedCourse::new(contents, questions, asked_again);
+
+    let mut units: Vec<Value> = contents.distinct().map(unit).collect();
     let problem = |question: &Askable| if let Askable::Problem(kind) = question { Some(*kind) } else { None };
     units.extend(problems_unit(&questions.iter().filter_map(problem).collect::<Vec<_>>(), *seed));
+
     json!({
         "root": root, "name": name, "id": format!("course-{}", contents.id), "title": contents.title,
         "standard": standard, "isCombined": is_combined, "pass": pass, "chosen": chosen, "units": units,
     })
-}
-
-/// Lists the ids of everything that counts towards the score, as `static/package.js` selects it from the request.
-pub fn scored_ids(contents: &Contents, questions: &[Askable]) -> Vec<String> {
-    let sent = contents.sent(Channel::Package);
-    let mut ids = Vec::new();
-    for entry in sent.distinct() {
-        match entry {
-            Entry::Story { story, .. } => {
-                ids.extend(story_cards(story).iter().filter_map(|card| card[0].as_str()).map(str::to_owned));
-            }
-            Entry::Topic(topic) if questions.is_empty() => {
-                ids.extend(content::card_ids(topic.id).iter().map(|id| (*id).to_owned()));
-            }
-            Entry::Deck(deck) if questions.is_empty() => {
-                ids.extend(deck_to_topic(deck).texts.cards.into_iter().map(|card| card.id));
-            }
-            Entry::Topic(_) | Entry::Deck(_) => {}
-        }
-    }
-
-    let chosen = contents.translate(questions.iter().map(|it| it.id()), [None, Some(Channel::Package)]);
-    for (question, id) in questions.iter().zip(chosen) {
-        match question {
-            Askable::Problem(kind) => ids.extend((0..kind.n_parts).map(|part| kind.part_id(part))),
-            Askable::Card(..) => ids.push(id),
-        }
-    }
-    ids
 }
 
 /// Describes the unit that has a step for each problem, and counts each part as a card.
@@ -99,40 +73,20 @@ fn unit(entry: &Entry) -> Value {
     }
 }
 
-fn story_unit_id(story: &Story) -> String {
-    format!("story-{}", story.id)
-}
-
-fn story_cards(story: &Story) -> Vec<Value> {
+fn story_unit(story: &Story) -> Value {
     let id = story_unit_id(story);
     let card = |step: &StoryStep| {
-        let former_id = step.former_number.map(|number| format!("{id}-step-{number}"));
-        json!([format!("{id}-step-{}", step.id), true, former_id])
+        let former_id = step.former_number.map(|number| step_card_id(&id, &number.to_string()));
+        json!([step_card_id(&id, &step.id), true, former_id])
     };
-    let marked = story.steps.iter().zip(story_steps(story)).filter(|(_, exercise)| is_marked(exercise));
-    let mut cards: Vec<Value> = marked.map(|(step, _)| card(step)).collect();
-    // An item must have something to complete.
+    let mut cards: Vec<Value> = marked_steps(story).into_iter().map(card).collect();
     if cards.is_empty() {
-        cards.push(json!([format!("{id}-opened"), false]));
+        cards.push(json!([opened_card_id(&id), false]));
     }
-    cards
-}
 
-fn story_unit(story: &Story) -> Value {
     let step_ids: Vec<&String> = story.steps.iter().map(|step| &step.id).collect();
     let page = json!({ "kind": "story", "page": Route::lab(story.lab.get_ref()).path(), "stepIds": step_ids });
-    own_unit(
-        &story_unit_id(story),
-        story_file::name(story),
-        attachment::STORY,
-        page,
-        &story_cards(story),
-        &story.to_text(),
-    )
-}
-
-fn is_marked(step: &Exercise) -> bool {
-    step.is_goal() || !step.outcomes.is_empty() && matches!(step.answer, Answer::Choice { .. } | Answer::Number { .. })
+    own_unit(&id, story_file::name(story), attachment::STORY, page, &cards, &story.to_text())
 }
 
 fn deck_unit(deck: &UserDeck) -> Value {

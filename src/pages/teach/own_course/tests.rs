@@ -64,12 +64,18 @@ impl Browser {
     }
 
     fn package(&self) -> Value {
-        let settings =
-            PackageSettings { standard: "scorm12", is_combined: true, pass: "80", questions: Vec::new(), seed: 0 };
+        let settings = PackageSettings {
+            standard: "scorm12",
+            is_combined: true,
+            pass: "80",
+            questions: Vec::new(),
+            asked_again: Vec::new(),
+            seed: 0,
+        };
         request("", &self.contents(), &settings)
     }
 
-    fn edit_story(&self, change: impl Fn(&mut Story)) {
+    pub fn edit_story(&self, change: impl Fn(&mut Story)) {
         for item in self.course().value.items {
             if let Item::SavedStory(id) = item {
                 let mut tab = DraftTab::open(&self.disk.view(), &id, Story::new("", String::new())).unwrap();

@@ -145,12 +145,12 @@ impl DeckMatching {
     }
 }
 
-/// Returns how many cards of `new` have the question or the distinctive answer of a card of `old`, if that is most of
-/// the smaller deck. Ids are no evidence here, because unrelated decks may both number their cards.
+/// Returns how many cards of `new` have the question or the distinctive answer of a card of `old`, if that is a third
+/// of the smaller deck. Ids are no evidence here, because unrelated decks may both number their cards.
 pub fn overlap(old: &UserDeck, new: &UserDeck) -> Option<usize> {
     let n_shared = pairing::n_familiar(&old.cards, &new.cards);
     let n_smaller = old.cards.len().min(new.cards.len());
-    (2 * n_shared > n_smaller).then_some(n_shared)
+    (n_shared > 0 && 3 * n_shared >= n_smaller).then_some(n_shared)
 }
 
 /// Derives an id from the card's text, so that it is not one that a different card had in an earlier version.

@@ -38,12 +38,14 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     let n_visible = use_state(|| PAGE_SIZE);
     // Ids that matched when the search was typed, so that a card does not vanish while it is being edited.
     let matching_ids = use_state(|| None::<Vec<String>>);
+
     let deck = Rc::new(props.deck.clone());
     let context =
         EditorContext { decks: props.decks.clone(), deck: deck.clone(), pending, set_message: status.setter(), render };
     use_save_on_leave(&context);
     // The focused Edit button has just been removed.
     use_effect_with((), |()| browser::focus(".editor"));
+
     let on_blur = {
         let context = context.clone();
         Callback::from(move |_: FocusEvent| {
@@ -58,6 +60,7 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
             }
         })
     };
+
     let cards: Vec<(usize, &CardDraft)> = deck.cards.iter().enumerate().collect();
     let cards = match &*matching_ids {
         None => cards,
@@ -65,6 +68,7 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
             cards.into_iter().filter(|(_, card)| matching_ids.binary_search(&card.id).is_ok()).collect()
         }
     };
+
     let undo = status.undo.clone().map_or_else(placeholder, |edit| {
         let context = context.clone();
         button("Undo", Callback::from(move |_| context.undo(edit.clone())))
@@ -73,9 +77,11 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
         let (n_visible, n) = (n_visible.setter(), *n_visible + PAGE_SIZE);
         Callback::from(move |_| n_visible.set(n))
     };
+
     html! {
         <div class="editor" tabindex="-1" onfocusout={on_blur}>
-            { hint("A change is saved when you leave its field, and the card keeps its progress. For explanations, steps and \
+            { hint("A change is saved when you leave its field, and the card keeps its progress. For a different question, add a new card. For \
+                    explanations, steps and \
                     units, save the deck as CSV or TOML, change the file, and open it again.") }
             { fields::new_card(&context) }
             { if deck.cards.len() > SEARCH_THRESHOLD { search(&deck, &matching_ids.setter()) } else { placeholder() } }

@@ -8,8 +8,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::study::decks::UserDeck;
 use crate::study::decks::matching::{DeckMatching, Tally, Verdict};
+use crate::study::decks::{CardDraft, UserDeck};
 use crate::ui::format::{counted, format_thousands};
 use crate::ui::widgets::{button, dynamic_text, error_message, hint, placeholder, status};
 
@@ -30,7 +30,7 @@ pub struct ReplacementProps {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum List {
     InDoubt,
-    Reworded,
+    Changed,
     New,
     Removed,
 }
@@ -77,11 +77,12 @@ impl ReviewContext {
 
     fn list_of(&self, index: usize) -> Option<List> {
         let found = self.suggested.matches()[index];
-        let is_reworded = |old: usize| self.old.cards[old].prompt != self.new.cards[index].prompt;
+        let new = &self.new.cards[index];
+        let is_changed = |old: &CardDraft| old.prompt != new.prompt || old.full_answer() != new.full_answer();
         match found.verdict {
             Verdict::InDoubt => Some(List::InDoubt),
             Verdict::New => Some(List::New),
-            Verdict::Same => found.old.is_some_and(is_reworded).then_some(List::Reworded),
+            Verdict::Same => found.old.is_some_and(|old| is_changed(&self.old.cards[old])).then_some(List::Changed),
         }
     }
 }
@@ -101,7 +102,7 @@ pub fn Replacement(props: &ReplacementProps) -> Html {
     html! {
         <section class="replacement" aria-label="Replacing the deck">
             { doubts(&context) }
-            { folded_list(&context, List::Reworded, "Reworded cards") }
+            { folded_list(&context, List::Changed, "Cards with a changed question or answer") }
             { folded_list(&context, List::New, "Cards without a match") }
             { folded_list(&context, List::Removed, "Cards that will be removed") }
             { status(format!("If you replace it: {}", tally_sentence(tally))) }

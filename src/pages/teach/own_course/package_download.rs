@@ -1,0 +1,129 @@
+//! The button that saves a course's package, below what that would do to students' marks.
+
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::items::Contents;
+use super::package_change::{PackageChange, record};
+use super::package_request::{PackageSettings, request};
+use super::scored_questions::{PackagedCourse, ScoredQuestion};
+use super::state::CourseHandle;
+use crate::platform::browser;
+use crate::platform::navigation::use_site;
+use crate::platform::route::Route;
+use crate::ui::format::pluralise;
+use crate::ui::notice::notice;
+use crate::ui::widgets::{hint, paragraph, status};
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct PackageDownloadProps {
+    pub course: CourseHandle,
+    pub contents: Contents,
+    pub settings: PackageSettings,
+    /// Whether the course is whole, and its scored questions are known.
+    pub is_ready: bool,
+}
+
+#[component]
+pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
+    let PackageDownloadProps { course, contents, settings, is_ready } = props;
+    let root = browser::absolute_url(&use_site().href(&Route::Home, ""));
+    let scored = use_memo((contents.clone(), settings.clone(), *is_ready), |(contents, settings, is_ready)| {
+        if !is_ready {
+            return Vec::new();
+        }
+        PackagedCourse::new(contents, &settings.questions, &settings.asked_again).scored(&settings.questions)
+    });
+    use_first_record(course, &scored);
+
+    let said = use_state_eq(String::new);
+    let is_busy = use_state_eq(|| false);
+    use_effect_with((contents.clone(), settings.clone()), {
+        let said = said.setter();
+        move |_| said.set(String::new())
+    });
+    let onclick = {
+        let props = props.clone();
+        let scored = scored.clone();
+        let said = said.setter();
+        let is_busy = is_busy.setter();
+        Callback::from(move |_| {
+            spawn_local(download(props.clone(), root.clone(), record(&scored), said.clone(), is_busy.clone()));
+        })
+    };
+
+    let last = course.value.handouts.last_package.as_deref().unwrap_or_default();
+    let change = if *is_ready { PackageChange::new(last, &scored) } else { None };
+    let total = format!("The package has {}, including those of any stories.", pluralise(scored.len(), "mark"));
+    html! {
+        <>
+            <div hidden={!is_ready}>{ hint(total) }</div>
+            <div hidden={change.is_none()}>{ for change.map(|change| warning(course, &change)) }</div>
+            <button type="button" class="primary download-package" disabled={!is_ready} aria-disabled={is_busy.to_string()}
+                onclick={(!*is_busy).then_some(onclick)}>{ "Download package" }</button>
+            { status((*said).clone()) }
+        </>
+    }
+}
+
+/// Earlier releases kept no record of a package. It had the questions that the course has on its first visit.
+#[hook]
+fn use_first_record(course: &CourseHandle, scored: &[ScoredQuestion]) {
+    let is_unknown = course.value.handouts.last_package.as_deref() == Some("");
+    let first_record = (is_unknown && !scored.is_empty()).then(|| record(scored));
+
+    use_effect_with((first_record, course.clone()), |(first_record, course)| {
+        if let Some(text) = first_record {
+            course.amend(|course| course.handouts.last_package = Some(text.clone()));
+        }
+    });
+}
+
+fn warning(course: &CourseHandle, change: &PackageChange) -> Html {
+    let content = html! {
+        <>
+            { for change.sentences().into_iter().map(paragraph) }
+            <ul class="rekeyed" hidden={change.rekeyed.is_empty()} tabindex="0" aria-label="Questions with another right answer">
+                { for change.rekeyed.iter().map(|question| rekeyed_row(course, question)) }
+            </ul>
+        </>
+    };
+    notice("The scored questions have changed", content)
+}
+
+fn rekeyed_row(course: &CourseHandle, question: &ScoredQuestion) -> Html {
+    let prompt = question.own.as_ref().map_or("", |own| &own.prompt);
+    let id = question.id.clone();
+    let onclick = course.callback(move |course, _| {
+        course.edit("", |course| course.handouts.package_asked_again.push(id.clone()));
+        browser::focus_after_render(".download-package".to_owned(), browser::focus_if_lost);
+    });
+
+    html! {
+        <li key={question.id.clone()}>
+            <bdi>{ prompt }</bdi>
+            <button type="button" aria-label={format!("Ask again: {prompt}")} {onclick}>{ "Ask again" }</button>
+        </li>
+    }
+}
+
+/// Makes and saves the package, and then keeps its `record` in the course.
+async fn download(
+    PackageDownloadProps { course, contents, settings, .. }: PackageDownloadProps,
+    root: String,
+    record: String,
+    said: UseStateSetter<String>,
+    is_busy: UseStateSetter<bool>,
+) {
+    said.set("Making the package …".to_owned());
+    is_busy.set(true);
+
+    match browser::ask_script("faultline-package", &request(&root, &contents, &settings).to_string()).await {
+        Ok(name) => {
+            course.amend(|course| course.handouts.last_package = Some(record.clone()));
+            said.set(format!("Saved as {name}."));
+        }
+        Err(error) => said.set(format!("The package could not be made: {error}.")),
+    }
+    is_busy.set(false);
+}

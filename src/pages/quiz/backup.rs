@@ -70,7 +70,7 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
             <p>
                 { "Your progress is kept in this browser and nowhere else. \
                    The backup is one file with your answers, study settings, progress in labs and lessons, own decks, stories, courses, \
-                   programs, exams and homework. Importing it adds to your work. If you have answered a question on both devices, the later answer counts." }
+                   programs, exams and homework. Importing it adds to your work. If you have continued a homework on both devices, the later answer to each question counts." }
             </p>
             <div class="transfer">
                 <button type="button" onclick={export}>{ "Export" }</button>
@@ -110,7 +110,7 @@ fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text
             };
 
             // A backup with only homework would otherwise start with "0 answers added".
-            if imported.n_added + imported.n_known == 0 && !exams.is_empty() {
+            if imported.n_added == 0 && !exams.is_empty() {
                 return format!("{name} is imported.{exams}{more}{work}");
             }
             format!("{added} added from {name}{known}.{more}{work}{exams}")
@@ -123,14 +123,15 @@ fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text
 fn exam_sentence(Imported { title, outcome, n_answers }: &Imported) -> String {
     let exam = if title.is_empty() { "An exam".to_owned() } else { format!("“{title}”") };
     let answers = pluralise(*n_answers, "answer");
+    let changed = pluralise(*n_answers, "new or changed answer");
     match outcome {
         ImportOutcome::Added => format!(" {exam} has been added, with {answers}."),
-        ImportOutcome::AddedBeside => format!(
-            " {exam} was begun on both devices, so it now has another attempt, with {answers}. Its page lists both."
-        ),
-        ImportOutcome::Merged => format!(" {exam} has gained {answers}."),
+        ImportOutcome::AddedBeside => {
+            format!(" {exam} has a separate attempt now, with {answers}. Its page lists them all.")
+        }
+        ImportOutcome::Merged => format!(" {exam} has {changed}."),
         ImportOutcome::MergedIntoResult => {
-            format!(" {exam} has gained {answers}. If you have sent its report already, send the new one.")
+            format!(" {exam} has {changed}. If you have sent its report already, send the new one.")
         }
     }
 }

@@ -7,7 +7,12 @@ use crate::content::{TextBundle, Topic};
 use crate::pages::quiz::exam::problem_code::{pose, use_problem_code};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
-use crate::study::class_results::{ClassResults, Column, Inbox, Marker, Mistake, ReportedAnswer, Source};
+use crate::study::class_results::{ClassResults, Column, Correction, Inbox, Marker, Mistake, ReportedAnswer, Source};
+use crate::study::decks::{DeckCollection, UserDeck, use_decks};
+use crate::study::own::course::Course;
+use crate::study::own::draft_tab::Document;
+use crate::study::own::drafts::{DraftStorage, Kind};
+use crate::study::own::sent_deck::Channel;
 use crate::ui::evidence_link::run_link;
 use crate::ui::format::join_words;
 use crate::ui::table::{Row, head, table, text};
@@ -27,6 +32,8 @@ fn ClassTables(ClassTablesProps { sources }: &ClassTablesProps) -> Html {
     let inbox = use_memo(sources.clone(), |sources| Inbox::read(sources));
     let loading = use_questions(&inbox);
     let marker = use_mut_ref(|| Marker::new(pose));
+    let decks = use_decks();
+    use_memo(decks.collection, |decks| marker.borrow_mut().set_own_decks(&decks_of_courses(decks)));
     if let Some(loading) = loading {
         return loading;
     }
@@ -66,6 +73,18 @@ fn use_questions(inbox: &Inbox) -> Option<Html> {
         return Some(loading_cards.view());
     }
     if has_problems { None } else { Some(loading_problems.view()) }
+}
+
+/// Returns the decks of the courses in this browser, under the ids that they have in links.
+fn decks_of_courses(decks: &DeckCollection) -> Vec<UserDeck> {
+    let drafts = DraftStorage::list(Kind::Course);
+    let courses = drafts.iter().filter_map(|draft| Course::parse(&draft.text).ok());
+
+    let mut sent = Vec::new();
+    for (id, ids) in courses.flat_map(|course| course.deck_ids) {
+        sent.extend(decks.deck(&id).map(|deck| UserDeck { id: ids.sent_id(Channel::Link), ..deck.clone() }));
+    }
+    sent
 }
 
 /// Summarises how many reports were found.
@@ -113,9 +132,11 @@ fn summary(class: &ClassResults) -> Vec<String> {
         1 => format!("On average {average} of {} answers were right.", class.columns.len()),
         n => format!(
             "On average {average} answers were right. Students answered {n} versions, and each is marked on the \
-             questions that they were asked. The numbers are those of the most common version."
+             questions that they were asked. The questions are numbered as in the latest version."
         ),
     }];
+
+    sentences.extend(correction_sentences(class));
 
     let unchecked = class.submissions.iter().filter(|submission| submission.has_unchecked_marks);
     let names: Vec<String> = unchecked.map(|submission| submission.name.clone()).collect();
@@ -125,6 +146,28 @@ fn summary(class: &ClassResults) -> Vec<String> {
              from this site’s. Those count as the report says.",
             join_words(&names, "and")
         ));
+    }
+    sentences
+}
+
+/// Says how the questions were marked whose right answers the lecturer has changed.
+fn correction_sentences(class: &ClassResults) -> Vec<String> {
+    let effects = [
+        (
+            Correction::Applied,
+            "Earlier answers are marked by the corrected one, so a score may differ from its report.",
+        ),
+        (
+            Correction::NotApplied,
+            "Its wording or choices have changed too, so earlier answers are marked as they were asked.",
+        ),
+    ];
+
+    let mut sentences = Vec::new();
+    for (correction, effect) in effects {
+        for label in class.labels_with(correction) {
+            sentences.push(format!("The right answer to question {label} has changed. {effect}"));
+        }
     }
     sentences
 }

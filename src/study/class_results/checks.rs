@@ -1,6 +1,7 @@
 //! Checks that a report is whole, and that its marks are those that its answers earn.
 
-use super::marking::{Mark, Marker};
+use super::key::Mark;
+use super::marking::Marker;
 use super::submission::{ReportedAnswer, Submission};
 use crate::ui::format::join_words;
 
@@ -29,7 +30,7 @@ pub fn whole(mut submission: Submission, notes: &mut Vec<String>) -> Option<Subm
 
 /// Returns a report with the marks that its answers earn. Adds a note if it claims others.
 pub fn marked(mut submission: Submission, marker: &mut Marker, notes: &mut Vec<String>) -> Submission {
-    marker.identify_questions(&mut submission);
+    marker.identify(&mut submission);
     let marks = marker.mark(&submission);
 
     let mut corrected = Vec::new();
@@ -48,9 +49,17 @@ pub fn marked(mut submission: Submission, marker: &mut Marker, notes: &mut Vec<S
     }
 
     let n_claimed = submission.n_right;
-    submission.n_right = submission.answers.iter().filter(|answer| answer.is_right).count();
+    submission.n_right = count_right(&submission);
     notes.extend(disagreement(&submission, n_claimed, &corrected));
+
+    // Only now, because the report was true to its own version.
+    marker.apply_corrections(&mut submission);
+    submission.n_right = count_right(&submission);
     submission
+}
+
+fn count_right(submission: &Submission) -> usize {
+    submission.answers.iter().filter(|answer| answer.is_right).count()
 }
 
 /// Returns whether an answer that cannot be marked again is marked as right, and its own lines agree with that.
@@ -69,8 +78,8 @@ fn disagreement(submission: &Submission, n_claimed: usize, corrected: &[String])
         let noun = if corrected.len() == 1 { "question" } else { "questions" };
         let labels = join_words(corrected, "and");
         return Some(format!(
-            "{subject} disagrees with its own answers in {noun} {labels}. Those answers have been marked again, so \
-             the table has {n_right} of {n}. Check whether the report was edited."
+            "{subject} disagrees with its own answers in {noun} {labels}. Marked again, it has {n_right} of {n}. \
+             Check whether the report was edited."
         ));
     }
     if n_claimed != n_right {

@@ -5,36 +5,24 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::submission::{ReportedAnswer, Submission};
-use crate::content::{self, Card, CardKind, Numeric, plain};
+use super::key::{Key, Mark, key_of, without_spaces};
+use super::link_decks::{DeckVersion, LinkDecks};
+use super::submission::{Correction, ReportedAnswer, Submission};
+use crate::content::{self, Card, CardKind, Numeric};
 use crate::platform::attachment;
-use crate::platform::query::Query;
-use crate::study::decks::{PREFIX as DECK_PREFIX, standalone_cards};
+use crate::study::decks::{PREFIX as DECK_PREFIX, UserDeck};
 use crate::study::exam::{Askable, ExamConfig, PoseProblem};
-use crate::study::own::pack::{Source, unpack};
-use crate::study::own::sent_deck;
-use crate::study::practice::{NumericQuestion, Verdict};
-use crate::study::problem::marking::{self, judge};
 use crate::study::problem::{LETTERS, NUMBER_MAX, Problem, ProblemKind};
-use crate::study::question::{AnswerText, Response, response_for};
 
 /// How many seeds are tried for each combination of a calculation's numbers. One in e^12 combinations is then missed.
 const SEEDS_PER_COMBINATION: u64 = 12;
 /// The most seeds that are tried for one calculation, so that an edited question cannot stall the page.
 const SEEDS_MAX: u64 = 30_000;
 
-/// The result of marking one answer.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Mark {
-    pub is_right: bool,
-    pub right_answer: String,
-}
-
 /// Finds the questions of reports, and keeps them for the rest of the class.
 pub struct Marker {
     pose: PoseProblem,
-    /// The cards of each deck, by its packed text.
-    decks: BTreeMap<String, &'static [Card]>,
+    decks: LinkDecks,
     /// By the card's id.
     calculations: BTreeMap<String, TriedSeeds>,
     /// By lab and number.
@@ -46,15 +34,6 @@ pub struct Marker {
 struct TriedSeeds {
     n: u64,
     seed_by_prompt: BTreeMap<String, u64>,
-}
-
-/// A question as a report has it.
-enum Key {
-    /// A card with choices or steps.
-    Card(&'static Card),
-    Calculation(NumericQuestion),
-    /// A problem, and the index of its part.
-    Part(Rc<Problem>, usize),
 }
 
 impl Submission {
@@ -71,12 +50,25 @@ impl Submission {
 
 impl Marker {
     pub fn new(pose: PoseProblem) -> Marker {
-        Marker { pose, decks: BTreeMap::new(), calculations: BTreeMap::new(), problems: BTreeMap::new() }
+        Marker { pose, decks: LinkDecks::default(), calculations: BTreeMap::new(), problems: BTreeMap::new() }
     }
 
-    /// Gives each answer the id of its question, if the link has as many questions as the report.
-    pub(super) fn identify_questions(&self, submission: &mut Submission) {
+    /// Sets the lecturer's own decks, under the ids that they have in links. They may have corrections that no report has.
+    pub fn set_own_decks(&mut self, decks: &[UserDeck]) {
+        self.decks.set_own(decks);
+    }
+
+    /// Reads the decks in the links of all the reports, before any of them is marked.
+    pub(super) fn learn_decks(&mut self, submissions: &[Submission]) {
+        self.decks.set_links(submissions.iter().map(|submission| submission.link.as_str()).collect());
+    }
+
+    /// Dates a report's version. Gives each answer the id of its question, if the link has as many as the report.
+    pub(super) fn identify(&mut self, submission: &mut Submission) {
         let Some(config) = submission.config() else { return };
+        let decks = self.decks.in_link(&submission.link);
+        submission.revised_at = decks.iter().map(|deck| deck.edited_at).fold(config.revised_at, u64::max);
+
         let mut ids = config.chosen.clone();
         if ids.is_empty() && !submission.link.contains(DECK_PREFIX) {
             ids = config.questions().iter().map(|question| question.id().to_owned()).collect();
@@ -96,14 +88,14 @@ impl Marker {
     pub(super) fn mark(&mut self, submission: &Submission) -> Vec<Option<Mark>> {
         let topics = submission.config().map(|config| config.topics).unwrap_or_default();
         let on_site = Askable::in_topics(&topics);
-        let in_link = self.cards_in_link(&submission.link);
+        let in_link = self.decks.in_link(&submission.link);
 
         let mut marks = Vec::new();
         for (at, answer) in submission.answers.iter().enumerate() {
             let key = match on_site.iter().find(|question| question.id() == answer.question_id) {
                 Some(Askable::Problem(kind)) => self.find_part(kind, answer),
                 Some(Askable::Card(_, card)) => self.find_card(card, answer),
-                None => in_link.iter().find(|card| card.id == answer.question_id).and_then(|it| key_of(it, 0, answer)),
+                None => in_link.iter().find_map(|deck| key_of(deck.card(&answer.question_id)?, 0, answer)),
             };
             let is_last = at + 1 == submission.answers.len();
             marks.push(key.map(|key| key.mark(answer, is_last)));
@@ -111,12 +103,34 @@ impl Marker {
         marks
     }
 
-    fn cards_in_link(&mut self, link: &str) -> Vec<&'static Card> {
-        let mut cards = Vec::new();
-        for packed in Query::new(link).pairs().filter_map(|pair| attachment::value(pair, attachment::DECK)) {
-            cards.extend(*self.decks.entry(packed.to_owned()).or_insert_with(|| unpack_cards(packed)));
+    /// Marks the answers to a deck's cards again if the lecturer has since corrected their right answers.
+    pub(super) fn apply_corrections(&mut self, submission: &mut Submission) {
+        for deck in self.decks.in_link(&submission.link) {
+            for answer in &mut submission.answers {
+                answer.correction = answer.correction.or(self.correct(answer, deck));
+            }
         }
-        cards
+    }
+
+    /// Corrects an answer, if it is to a card of `deck` that has another right answer now.
+    fn correct(&self, answer: &mut ReportedAnswer, deck: DeckVersion) -> Option<Correction> {
+        let asked = deck.card(&answer.question_id)?;
+        let latest = self.decks.later_card(&answer.question_id, deck.edited_at)?;
+        if Key::of_card(asked, 0).right_answer() == Key::of_card(latest, 0).right_answer() {
+            return None;
+        }
+
+        // "Is it safe?" may have become "Is it unsafe?", and then the old right answer was right.
+        let key = key_of(latest, 0, answer);
+        let Some(key) = key.filter(|key| answer.given.is_empty() || key.is_readable(&answer.given)) else {
+            return Some(Correction::NotApplied);
+        };
+
+        let Mark { is_right, right_answer } = key.mark(answer, false);
+        answer.is_right = is_right;
+        answer.right = right_answer;
+        answer.misconception.clear();
+        Some(Correction::Applied)
     }
 
     fn find_card(&mut self, card: &'static Card, answer: &ReportedAnswer) -> Option<Key> {
@@ -150,84 +164,7 @@ impl Marker {
     }
 }
 
-/// Returns a deck's cards, or none if its text is damaged.
-fn unpack_cards(packed: &str) -> &'static [Card] {
-    let Ok(Source::Text(file)) = unpack(packed, attachment::DECK) else { return &[] };
-    let Ok(deck) = sent_deck::parse(&file) else { return &[] };
-
-    // Leaked, like all cards, because questions refer to them.
-    standalone_cards(&deck).leak()
-}
-
 fn n_seeds_to_try(numeric: &Numeric) -> u64 {
     let sizes = numeric.draw.iter().map(|draw| draw.values.len() as u64);
     sizes.fold(SEEDS_PER_COMBINATION, u64::saturating_mul).min(SEEDS_MAX)
-}
-
-/// Returns a card with the numbers of `seed`, if that is the question in the report.
-fn key_of(card: &'static Card, seed: u64, answer: &ReportedAnswer) -> Option<Key> {
-    let (prompt, key) = match NumericQuestion::from_card(card, seed) {
-        Some(numeric) => (plain(&numeric.text(&card.prompt)), Key::Calculation(numeric)),
-        None => (plain(&card.prompt), Key::Card(card)),
-    };
-    (without_spaces(&prompt) == without_spaces(&answer.question)).then_some(key)
-}
-
-fn without_spaces(text: &str) -> String {
-    text.split_whitespace().collect()
-}
-
-impl Key {
-    fn mark(&self, answer: &ReportedAnswer, is_last: bool) -> Mark {
-        let given = answer.given.as_str();
-        let mut is_right = self.is_right(given);
-
-        // A greeting directly below a report is read as the end of its last answer.
-        if is_last && answer.is_right && answer.right.is_empty() && !self.is_readable(given) {
-            is_right = given.match_indices(' ').any(|(end, _)| self.is_right(&given[..end]));
-        }
-        Mark { is_right, right_answer: self.right_answer() }
-    }
-
-    fn is_right(&self, given: &str) -> bool {
-        match self {
-            Key::Card(card) => match response_for(card, given) {
-                Some(Response::Choice(at)) => at == 0,
-                Some(Response::Order(order)) => order.is_sorted(),
-                _ => false,
-            },
-            Key::Calculation(numeric) => numeric.check(given).is_ok_and(|(_, verdict)| verdict == Verdict::Right),
-            Key::Part(problem, index) => {
-                let expected = &problem.parts[*index].expected;
-                expected.response_for(given).is_some_and(|it| judge(expected, &it) == marking::Verdict::Right)
-            }
-        }
-    }
-
-    /// Returns whether the text is one of the question's choices, or a number of the kind that it asks for.
-    fn is_readable(&self, given: &str) -> bool {
-        match self {
-            Key::Card(card) => response_for(card, given).is_some(),
-            Key::Calculation(numeric) => numeric.check(given).is_ok(),
-            Key::Part(problem, index) => {
-                let expected = &problem.parts[*index].expected;
-                if expected.is_typed() {
-                    expected.readings(given).is_ok()
-                } else {
-                    expected.response_for(given).is_some()
-                }
-            }
-        }
-    }
-
-    fn right_answer(&self) -> String {
-        match self {
-            Key::Card(card) => match &card.kind {
-                CardKind::Order(steps) => AnswerText::Steps(steps.iter().map(Vec::as_slice).collect()).plain(),
-                _ => plain(&card.answer),
-            },
-            Key::Calculation(numeric) => numeric.answer_text(),
-            Key::Part(problem, index) => problem.parts[*index].answer.clone(),
-        }
-    }
 }

@@ -7,6 +7,8 @@
 //! Nothing is dropped or changed silently: whatever needs the teacher's attention becomes a note.
 
 mod checks;
+mod key;
+mod link_decks;
 mod marking;
 mod names;
 mod reader;
@@ -16,9 +18,9 @@ mod table;
 mod tests;
 
 pub use self::marking::Marker;
-use self::names::{name_in_file_name, number_namesakes, number_unnamed};
+use self::names::{drop_superseded, name_in_file_name, number_namesakes, number_unnamed};
 use self::reader::{read_reports, with_author};
-pub use self::submission::{ReportedAnswer, Submission};
+pub use self::submission::{Correction, ReportedAnswer, Submission};
 pub use self::table::{ClassResults, Column, Mistake};
 use crate::platform::file_import::mail::MailText;
 
@@ -89,6 +91,8 @@ impl Inbox {
 
     /// Marks the reports. Returns the results of each exam, in the order of their titles, and the notes.
     pub fn results(&self, marker: &mut Marker) -> (Vec<ClassResults>, Vec<String>) {
+        marker.learn_decks(&self.submissions);
+
         let mut notes = self.notes.clone();
         let mut exams: Vec<Vec<Submission>> = Vec::new();
         for submission in &self.submissions {
@@ -105,6 +109,7 @@ impl Inbox {
         for exam in &mut exams {
             // By name, so that the rows of different weeks correspond.
             exam.sort_by_cached_key(|it| (it.name.is_empty(), natural_order(&it.name)));
+            drop_superseded(exam, &mut notes);
             number_namesakes(exam, &mut notes);
         }
         number_unnamed(exams.iter_mut().flatten().collect(), &mut notes);

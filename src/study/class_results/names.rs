@@ -75,6 +75,22 @@ pub fn number_unnamed(mut submissions: Vec<&mut Submission>, notes: &mut Vec<Str
     }
 }
 
+/// Removes each report whose student has also handed in a later version, and adds a note.
+pub fn drop_superseded(submissions: &mut Vec<Submission>, notes: &mut Vec<String>) {
+    let versions: Vec<(String, u64)> = submissions.iter().map(|it| (it.name.clone(), it.revised_at)).collect();
+    let is_superseded = |report: &mut Submission| {
+        !report.name.is_empty() && versions.iter().any(|(name, at)| *name == report.name && *at > report.revised_at)
+    };
+
+    for report in submissions.extract_if(.., is_superseded) {
+        notes.push(format!(
+            "{} is of an earlier version than another report with that name, and does not count. If they are two \
+             students, change one of the names.",
+            report.subject()
+        ));
+    }
+}
+
 /// Numbers the reports of one exam that share a name, and adds a note for each such name.
 pub fn number_namesakes(submissions: &mut [Submission], notes: &mut Vec<String>) {
     for at in 0..submissions.len() {

@@ -20,6 +20,8 @@ pub struct Submission {
     pub(super) homework_id: String,
     /// The query of the exam's link, with its decks. Empty if the link is missing.
     pub(super) link: String,
+    /// When the lecturer made that link's version, in Unix milliseconds, or 0 if that is unknown.
+    pub(super) revised_at: u64,
     /// The title of homework, or empty.
     pub(super) title: String,
     /// The titles of the topics that the exam asked about.
@@ -45,6 +47,17 @@ pub struct ReportedAnswer {
     pub misconception: String,
     /// The run that demonstrates the correct answer.
     pub run: Option<Evidence>,
+    /// What has become of the answer, if the lecturer has since given its card another right answer.
+    pub(super) correction: Option<Correction>,
+}
+
+/// The effect of a card's new right answer on an answer that was given before it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Correction {
+    /// The answer is marked by the new right answer.
+    Applied,
+    /// It is marked as it was asked, because the question or the student's choice has changed too.
+    NotApplied,
 }
 
 impl Submission {

@@ -1,6 +1,8 @@
 //! The table of one exam: its students, its questions and its common mistakes.
 
-use super::submission::{ReportedAnswer, Submission};
+use std::cmp::Reverse;
+
+use super::submission::{Correction, ReportedAnswer, Submission};
 use crate::platform::file_import::delimited::{BOM, format_row};
 
 /// A mistake counts as common if at least one in this many students made it.
@@ -12,18 +14,18 @@ const TITLE_TOPICS_MAX: usize = 3;
 #[derive(Debug, Clone, PartialEq)]
 pub struct ClassResults {
     pub submissions: Vec<Submission>,
-    /// The questions of the version that most students answered, and then those that only other versions have.
+    /// The questions of the latest version, and then those that only other versions have.
     pub columns: Vec<Column>,
     /// How many lists of questions the students answered. A correction makes another.
     pub n_versions: usize,
-    /// The index of a submission of the version that most students answered.
+    /// The index of a submission of the latest version.
     typical: usize,
 }
 
 /// One question, with each student's answer to it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Column {
-    /// The question's number, with a letter for a part of a problem, and with its version if that is not the first.
+    /// The question's number, with a letter for a part of a problem, and with a remark if the latest version lacks it.
     pub label: String,
     /// One entry per submission. `None` if that student's version lacks the question.
     pub answers: Vec<Option<ReportedAnswer>>,
@@ -51,7 +53,7 @@ impl ClassResults {
                 let known = (0..columns.len()).find(|at| !used.contains(at) && columns[*at].asks(asked));
                 let at = known.unwrap_or(columns.len());
                 if known.is_none() {
-                    let version = if nth == 0 { String::new() } else { format!(" (version {})", nth + 1) };
+                    let version = if nth == 0 { "" } else { " (removed)" };
                     let label = format!("{}{version}", asked.label);
                     columns.push(Column { label, answers: vec![None; submissions.len()] });
                 }
@@ -91,6 +93,12 @@ impl ClassResults {
         self.submissions.iter().any(|submission| submission.limit != self.submissions[0].limit)
     }
 
+    /// Returns the labels of the questions in which a new right answer has had this effect.
+    pub fn labels_with(&self, correction: Correction) -> Vec<String> {
+        let columns = self.columns.iter().filter(|column| column.asked().any(|it| it.correction == Some(correction)));
+        columns.map(|column| column.label.clone()).collect()
+    }
+
     /// Returns the mean number of correct answers per student, in tenths.
     pub fn average(&self) -> usize {
         let sum: usize = self.submissions.iter().map(|submission| submission.n_right).sum();
@@ -100,7 +108,7 @@ impl ClassResults {
     /// Returns the common mistakes of all questions, most common first.
     pub fn mistakes(&self) -> Vec<Mistake> {
         let mut found: Vec<Mistake> = self.columns.iter().enumerate().flat_map(|(at, it)| it.mistakes(at)).collect();
-        found.sort_by_key(|mistake| std::cmp::Reverse(mistake.n));
+        found.sort_by_key(|mistake| Reverse(mistake.n));
         found
     }
 
@@ -120,7 +128,7 @@ impl ClassResults {
     }
 }
 
-/// Groups the indices of the submissions by the version that they answer, the most common first.
+/// Groups the indices of the submissions by the version that they answer, the latest first, or else the most common.
 fn versions(submissions: &[Submission]) -> Vec<Vec<usize>> {
     let mut versions: Vec<Vec<usize>> = Vec::new();
     for (student, submission) in submissions.iter().enumerate() {
@@ -129,7 +137,12 @@ fn versions(submissions: &[Submission]) -> Vec<Vec<usize>> {
             None => versions.push(vec![student]),
         }
     }
-    versions.sort_by_key(|students| std::cmp::Reverse(students.len()));
+
+    // A table shows the title and the wording of each version's latest link.
+    for students in &mut versions {
+        students.sort_by_key(|student| Reverse(submissions[*student].revised_at));
+    }
+    versions.sort_by_key(|students| Reverse((submissions[students[0]].revised_at, students.len())));
     versions
 }
 

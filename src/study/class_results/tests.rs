@@ -344,7 +344,7 @@ fn a_corrected_homework_is_one_table_with_a_column_for_each_question() {
     let (classes, notes) = read_one(&reports.concat());
     assert_eq!((classes.len(), classes[0].n_versions, notes), (1, 2, Vec::new()));
     expect_test::expect![[r#"
-        Name,Right,Questions,Time,Question 1,Question 2,Question 2a (version 2),Question 2b (version 2),Question 2c (version 2),Question 2d (version 2)
+        Name,Right,Questions,Time,Question 1,Question 2,Question 2a (removed),Question 2b (removed),Question 2c (removed),Question 2d (removed)
         Ana,1,2,0 s,1,,not asked,not asked,not asked,not asked
         Ben,2,5,0 s,not asked,1,1,,,
         Cleo,2,2,0 s,1,1,not asked,not asked,not asked,not asked

@@ -4,7 +4,7 @@
 //! keeps their words, and is only ever shown as the choice that has those words.
 
 use super::identity::short_hash;
-use super::item::Item;
+use super::item::{Item, question_id};
 use crate::study::decks::PREFIX as DECK_PREFIX;
 use crate::study::question::Response;
 
@@ -54,6 +54,19 @@ impl Answer {
     /// Returns whether both answer one question with the same numbers, so that the later replaces the earlier.
     pub fn has_same_question(&self, other: &Answer) -> bool {
         self.card == other.card && self.numbers == other.numbers
+    }
+
+    /// Returns whether only one of the two could count.
+    pub fn conflicts_with(&self, other: &Answer) -> bool {
+        if self.response.is_none() || other.response.is_none() {
+            return false;
+        }
+        if self.card == other.card {
+            return self.response != other.response || self.context != other.context;
+        }
+
+        // The parts of a problem share its numbers.
+        question_id(&self.card) == question_id(&other.card) && self.numbers != other.numbers
     }
 
     /// Returns the response in terms of `item`, which is in the exam with this `fingerprint`, if it still applies.

@@ -44,6 +44,8 @@ pub struct Paper {
     pub fingerprint: String,
     /// The query of its link, with the decks that came in it.
     pub query: String,
+    /// When the lecturer last changed its questions or its decks, in Unix milliseconds, or 0 if that is unknown.
+    pub(super) revised_at: u64,
     /// The ids of its cards and parts, in order.
     pub(super) asked: Vec<String>,
 }
@@ -72,9 +74,17 @@ impl Attempt {
         }
     }
 
-    /// Starts an attempt at a corrected `paper`, with this attempt's name and answers.
+    /// Starts an attempt at another `paper`, with this attempt's name and answers. A time limit counts from the time
+    /// that this attempt has used, so only extra time is left after it has run out.
     pub fn begin_again(&self, paper: Paper, now: u64) -> Attempt {
-        Attempt { name: self.name.clone(), answers: self.answers.clone(), ..Attempt::begin(paper, now) }
+        let mut attempt =
+            Attempt { name: self.name.clone(), answers: self.answers.clone(), ..Attempt::begin(paper, now) };
+
+        let used_ms = self.clock.spent_ms.min(self.config().limit_ms());
+        if used_ms < attempt.config().limit_ms() {
+            attempt.clock.spent_ms = used_ms;
+        }
+        attempt
     }
 
     pub fn id(&self) -> AttemptId {
@@ -171,9 +181,15 @@ impl Attempt {
         seeds
     }
 
-    /// Adds another copy's answers. Of two answers to one question, the later counts. Returns how many were new.
+    /// Returns whether merging them would replace or hide an answer, because both have answered one question.
+    pub(super) fn conflicts_with(&self, other: &Attempt) -> bool {
+        self.answers.iter().any(|own| other.answers.iter().any(|theirs| own.conflicts_with(theirs)))
+    }
+
+    /// Adds another copy's answers. Of two answers to one question, the later counts. Returns how many questions of
+    /// the paper have got a new answer.
     pub(super) fn merge(&mut self, other: &Attempt) -> usize {
-        let n_new = self.merge_answers(other);
+        let answered = self.merge_answers(other);
         self.merge_clocks(other);
 
         // Handing in fixes the paper, whatever a device that did not know of it has opened since.
@@ -189,11 +205,12 @@ impl Attempt {
             self.name.clone_from(&other.name);
         }
         self.changed_at = self.changed_at.max(other.changed_at);
-        n_new
+        self.paper.asked.iter().filter(|card| answered.contains(card)).count()
     }
 
-    fn merge_answers(&mut self, other: &Attempt) -> usize {
-        let mut n_new = 0;
+    /// Returns the ids of the questions that have got a new answer.
+    fn merge_answers(&mut self, other: &Attempt) -> Vec<String> {
+        let mut answered = Vec::new();
         for theirs in &other.answers {
             let own = self.answers.iter().find(|own| own.has_same_question(theirs));
             if own.is_some_and(|own| own.changed_at >= theirs.changed_at) {
@@ -202,11 +219,11 @@ impl Attempt {
 
             let is_known = own.is_some_and(|own| own.response == theirs.response);
             if theirs.response.is_some() && !is_known {
-                n_new += 1;
+                answered.push(theirs.card.clone());
             }
             self.put(theirs.clone());
         }
-        n_new
+        answered
     }
 
     fn merge_clocks(&mut self, other: &Attempt) {

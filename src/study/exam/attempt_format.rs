@@ -5,6 +5,7 @@
 //!
 //! exam,7k2m0aq,seed=7&n=3&minutes=none&questions=…&title=Week+3&homework=r2q5cz9
 //! clock,1764000000000,65000,1764000065000      start, milliseconds spent, last tick
+//! revised,1763900000000                        when the lecturer made this version
 //! changed,1764000065000
 //! joined,1764000040000                         the starts of attempts from other devices
 //! name,Ana
@@ -72,7 +73,7 @@ fn version(header: &str) -> Option<u32> {
 }
 
 fn attempt_lines(attempt: &Attempt) -> Vec<String> {
-    let Paper { fingerprint, query, asked } = &attempt.paper;
+    let Paper { fingerprint, query, revised_at, asked } = &attempt.paper;
     let ExamClock { started_at, spent_ms, last_tick } = attempt.clock;
     let joined: Vec<String> = attempt.joined.iter().map(u64::to_string).collect();
     let flagged: Vec<&str> = attempt.flagged.iter().map(String::as_str).collect();
@@ -80,6 +81,7 @@ fn attempt_lines(attempt: &Attempt) -> Vec<String> {
     let mut fields = vec![
         ("exam", format!("{fingerprint},{query}")),
         ("clock", format!("{started_at},{spent_ms},{last_tick}")),
+        ("revised", if *revised_at > 0 { revised_at.to_string() } else { String::new() }),
         ("changed", attempt.changed_at.to_string()),
         ("joined", joined.join(",")),
         ("name", attempt.name.clone()),
@@ -125,7 +127,8 @@ fn parse_attempt<'a>(lines: &[&'a str], corrupt: &mut Vec<&'a str>) -> Option<At
 
 fn parse_start(lines: &[&str]) -> Option<Attempt> {
     let (fingerprint, query) = lines.first()?.strip_prefix("exam,")?.split_once(',')?;
-    let paper = Paper { fingerprint: fingerprint.to_owned(), query: query.to_owned(), asked: Vec::new() };
+    let paper =
+        Paper { fingerprint: fingerprint.to_owned(), query: query.to_owned(), revised_at: 0, asked: Vec::new() };
 
     let [started_at, spent_ms, last_tick] = parse_numbers(lines.get(1)?.strip_prefix("clock,")?)?.try_into().ok()?;
     let clock = ExamClock { started_at, spent_ms, last_tick };
@@ -140,6 +143,7 @@ fn parse_numbers(text: &str) -> Option<Vec<u64>> {
 fn parse_line(attempt: &mut Attempt, line: &str) -> Option<()> {
     let (key, value) = line.split_once(',')?;
     match key {
+        "revised" => attempt.paper.revised_at = value.parse().ok()?,
         "changed" => attempt.changed_at = value.parse().ok()?,
         "joined" => attempt.joined.extend(parse_numbers(value)?),
         "name" => attempt.set_name(value),

@@ -16,7 +16,7 @@ pub struct Imported {
     /// The exam's title, or nothing.
     pub title: String,
     pub outcome: ImportOutcome,
-    /// The number of answers that the browser did not have.
+    /// The number of its questions that have got a new answer.
     pub n_answers: usize,
 }
 
@@ -97,7 +97,7 @@ impl Attempts {
                 attempt.joined.insert(partner.clock.started_at);
             }
 
-            let outcome = before.outcome_of_importing(&attempt);
+            let outcome = self.outcome_of_importing(&attempt);
             let title = attempt.config().title;
             imported.push(Imported { title, outcome, n_answers: self.insert(attempt) });
         }
@@ -106,6 +106,7 @@ impl Attempts {
 
     /// Returns the attempt here that is the same piece of work as one in a `backup`, because the student has pressed
     /// Begin on both devices. Results stay apart, and so do timed attempts, since one's clock would end the other.
+    /// Attempts whose answers conflict may be those of two students.
     fn begun_separately(&self, theirs: &Attempt, backup: &Attempts) -> Option<&Attempt> {
         let own = self.latest_at_exam(&theirs.exam_id)?;
         if backup.latest_at_exam(&theirs.exam_id) != Some(theirs) {
@@ -117,7 +118,12 @@ impl Attempts {
             self.iter().any(|it| it.is_same_attempt(theirs)) || backup.iter().any(|it| it.is_same_attempt(own));
         let is_open_ended = |attempt: &Attempt| attempt.submitted_at.is_none() && attempt.config().minutes.is_none();
         let has_other_name = !own.name.is_empty() && !theirs.name.is_empty() && own.name != theirs.name;
-        if is_known_apart || has_other_name || !is_open_ended(own) || !is_open_ended(theirs) {
+        if is_known_apart
+            || has_other_name
+            || own.conflicts_with(theirs)
+            || !is_open_ended(own)
+            || !is_open_ended(theirs)
+        {
             return None;
         }
         Some(own)

@@ -59,6 +59,8 @@ pub struct ExamConfig {
     pub title: String,
     /// The id that a lecturer's course has given it, or nothing. See [`exam_id`](super::exam_id).
     pub homework_id: String,
+    /// When the lecturer last changed its questions, in Unix milliseconds, or 0. It tells which of two links is newer.
+    pub revised_at: u64,
 }
 
 impl ExamConfig {
@@ -70,8 +72,8 @@ impl ExamConfig {
     pub const N_MAX: u8 = 100;
     pub const MINUTES_MAX: u8 = 240;
     pub const TITLE_MAX: usize = 80;
-    const KEYS: [&str; 10] =
-        ["seed", "n", "minutes", "topics", "kinds", "edition", "numbers", "questions", "title", "homework"];
+    const KEYS: [&str; 11] =
+        ["seed", "n", "minutes", "topics", "kinds", "edition", "numbers", "questions", "title", "homework", "revised"];
 
     /// Returns whether a lecturer has set it, and so expects its report.
     pub fn is_homework(&self) -> bool {
@@ -104,6 +106,7 @@ impl ExamConfig {
                 .take(ExamConfig::TITLE_MAX)
                 .collect(),
             homework_id: take_homework_id(&mut params),
+            revised_at: params.take("revised", 0, parse_seed),
         };
         (config, params.finish(&ExamConfig::KEYS))
     }
@@ -121,6 +124,9 @@ impl ExamConfig {
         pairs.extend(edition_param(self.edition));
         pairs.extend((!self.chosen.is_empty()).then(|| ("questions", self.chosen.join(","))));
         pairs.extend(self.is_homework().then(|| ("title", self.title.clone())));
+        if self.revised_at > 0 {
+            pairs.push(("revised", self.revised_at.to_string()));
+        }
         if !self.homework_id.is_empty() {
             pairs.push(("homework", self.homework_id.clone()));
         }
@@ -180,6 +186,7 @@ impl Default for ExamConfig {
             chosen: Vec::new(),
             title: String::new(),
             homework_id: String::new(),
+            revised_at: 0,
         }
     }
 }
@@ -265,7 +272,7 @@ mod tests {
             "n=1&minutes=240",
             "topics=",
             "kinds=predict&n=12",
-            "minutes=none&questions=a,b&title=Week+3%3A+R+%2B+W&homework=r2q5cz9",
+            "minutes=none&questions=a,b&title=Week+3%3A+R+%2B+W&revised=1764000000000&homework=r2q5cz9",
         ] {
             let (config, warnings) = ExamConfig::from_query(query, &known());
             assert!(warnings.is_empty(), "{query}: {warnings:?}");

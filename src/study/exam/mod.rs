@@ -47,5 +47,5 @@ pub use item::{Item, ProblemPart, Task};
 pub use question_set::tests as test_support;
 pub use question_set::{PoseProblem, QuestionSet};
 pub use report::{Report, format_duration};
-pub use sitting::{ShownAnswer, Sitting, Version};
+pub use sitting::{Mismatch, ShownAnswer, Sitting, Version};
 pub use tab::AttemptTab;

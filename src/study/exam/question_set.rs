@@ -35,11 +35,21 @@ pub struct QuestionSet {
 impl ExamConfig {
     /// Lists the exam's questions, from the cards that have loaded.
     pub fn questions(&self) -> Vec<Askable> {
+        self.questions_without(&[])
+    }
+
+    /// Like [`Self::questions`], but draws none of the `excluded`.
+    pub fn questions_without(&self, excluded: &[Askable]) -> Vec<Askable> {
         if !self.chosen.is_empty() {
             let all = self.in_topics();
             return self.chosen.iter().filter_map(|id| all.iter().copied().find(|it| it.id() == id)).collect();
         }
-        let by_topic: Vec<Vec<Askable>> = self.topics.iter().map(|topic| self.eligible(topic)).collect();
+
+        let mut by_topic: Vec<Vec<Askable>> = self.topics.iter().map(|topic| self.eligible(topic)).collect();
+        for questions in &mut by_topic {
+            questions.retain(|question| !excluded.contains(question));
+        }
+
         if self.edition >= BALANCED_EDITION {
             return balanced::draw(self.seed, self.n.into(), by_topic);
         }

@@ -10,6 +10,8 @@ use crate::study::decks::{PREFIX, UserDeck, standalone_cards};
 
 struct ReceivedLink {
     query: String,
+    /// When the sender last edited the decks, in Unix milliseconds, or 0 if that is unknown.
+    edited_at: u64,
     /// The cards of each deck of which the student has another version, by the id of its topic.
     cards: Vec<(String, &'static [Card])>,
 }
@@ -20,10 +22,10 @@ thread_local! {
 }
 
 /// Records the query of an exam's link, with its attachments, and its `decks` that differ from the stored ones.
-pub fn remember(query: &str, decks: &[UserDeck]) {
+pub fn remember(query: &str, edited_at: u64, decks: &[UserDeck]) {
     // Leaked, like all cards, because questions refer to them.
     let cards = decks.iter().map(|deck| (deck.topic_id(), &*standalone_cards(deck).leak())).collect();
-    RECEIVED.with_borrow_mut(|received| received.push(ReceivedLink { query: query.to_owned(), cards }));
+    RECEIVED.with_borrow_mut(|received| received.push(ReceivedLink { query: query.to_owned(), edited_at, cards }));
 }
 
 /// Returns a deck's cards as the link of the exam with this seed has them, if the student has another version. One link
@@ -47,6 +49,15 @@ pub fn with_decks(query: &str) -> Option<String> {
     })
 }
 
+/// Returns when the decks that are attached to a query were last edited, or 0 if that is unknown.
+pub fn decks_edited_at(query: &str) -> u64 {
+    let [_, decks] = attachment::split(query);
+    RECEIVED.with_borrow(|received| {
+        let link = received.iter().rfind(|link| attachment::split(&link.query)[1] == decks);
+        link.map_or(0, |link| link.edited_at)
+    })
+}
+
 /// Returns whether an attempt's query has decks, and they are not those of the latest link.
 pub fn has_other_decks(attempt_query: &str) -> bool {
     let [query, decks] = attachment::split(attempt_query);
@@ -64,7 +75,7 @@ mod tests {
 
     #[test]
     fn only_an_exam_on_a_received_deck_carries_it() {
-        remember("seed=1&topics=cap,own-sent-a&deck=1.abc", &[]);
+        remember("seed=1&topics=cap,own-sent-a&deck=1.abc", 0, &[]);
         assert_eq!(with_decks("seed=2&topics=own-sent-a").as_deref(), Some("seed=2&topics=own-sent-a&deck=1.abc"));
         assert_eq!(with_decks("seed=1&topics=cap,own-mine"), None);
     }

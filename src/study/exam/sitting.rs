@@ -33,6 +33,17 @@ pub struct Version {
     pub is_corrected: bool,
 }
 
+/// Why a link cannot simply show the student's attempt.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mismatch {
+    /// The attempt is at a later version, whose correction the link must not undo.
+    OlderLink,
+    /// The attempt was handed in with other questions, and a result shows only what the student was asked.
+    CorrectedSince,
+    /// The attempt's time has run out, and the link gives more.
+    MoreTime,
+}
+
 /// The student's state for one question.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ShownAnswer {
@@ -44,17 +55,33 @@ pub struct ShownAnswer {
 
 impl Paper {
     pub fn new(config: &ExamConfig, questions: &QuestionSet) -> Paper {
+        // With its decks, the attempt can be continued after the student has received other versions.
         let query = config.to_query();
+        let query = received_link::with_decks(&query).unwrap_or(query);
+
         Paper {
             fingerprint: questions.fingerprint.clone(),
-            // With its decks, the attempt can be continued after the student has received other versions.
-            query: received_link::with_decks(&query).unwrap_or(query),
+            revised_at: config.revised_at.max(received_link::decks_edited_at(&query)),
+            query,
             asked: questions.items.iter().map(Item::id).collect(),
         }
     }
 }
 
 impl Attempt {
+    fn mismatch(&self, config: &ExamConfig, questions: &QuestionSet, is_corrected: bool) -> Option<Mismatch> {
+        if is_corrected && Paper::new(config, questions).revised_at < self.paper.revised_at {
+            return Some(Mismatch::OlderLink);
+        }
+        self.submitted_at?;
+
+        let limit_ms = self.config().limit_ms();
+        if self.clock.left_ms(limit_ms) == 0 && config.limit_ms() > limit_ms {
+            return Some(Mismatch::MoreTime);
+        }
+        is_corrected.then_some(Mismatch::CorrectedSince)
+    }
+
     /// Returns whether a link with this `config` and these `questions` asks what the attempt's paper does. A reworded
     /// card of the site is no correction, unlike one that came in the link.
     fn is_asked_by(&self, config: &ExamConfig, questions: &QuestionSet) -> bool {
@@ -79,12 +106,19 @@ impl ExamConfig {
 }
 
 impl Version {
-    /// Fits a link's `questions` to an attempt. Returns `None` if that was handed in with other questions, because a
-    /// result shows only what the student was asked.
-    pub fn new(config: &ExamConfig, questions: &QuestionSet, attempt: &Attempt, pose: PoseProblem) -> Option<Version> {
+    /// Fits a link's `questions` to an attempt.
+    ///
+    /// # Errors
+    /// Says why the student has to choose between the attempt and the link.
+    pub fn new(
+        config: &ExamConfig,
+        questions: &QuestionSet,
+        attempt: &Attempt,
+        pose: PoseProblem,
+    ) -> Result<Version, Mismatch> {
         let is_corrected = !attempt.is_asked_by(config, questions);
-        if is_corrected && attempt.submitted_at.is_some() {
-            return None;
+        if let Some(mismatch) = attempt.mismatch(config, questions, is_corrected) {
+            return Err(mismatch);
         }
 
         let config = &config.clone().for_attempt(attempt);
@@ -95,12 +129,13 @@ impl Version {
         let questions = asked.unwrap_or_else(|| questions.with_numbers_of(config, attempt, pose));
 
         let mut paper = Paper::new(config, &questions);
+        paper.revised_at = paper.revised_at.max(attempt.paper.revised_at);
         let [page_query, decks] = attachment::split(&paper.query);
         if !is_corrected && decks.is_empty() {
             // The address has lost the decks, which the attempt must keep.
             paper.query = attachment::carried_over(&attempt.paper.query, page_query);
         }
-        Some(Version { questions, config: config.clone(), paper, is_corrected })
+        Ok(Version { questions, config: config.clone(), paper, is_corrected })
     }
 
     /// Advances an attempt's clock, and makes this the version that it answers. Returns whether it can still be changed.

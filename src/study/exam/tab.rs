@@ -141,8 +141,9 @@ fn load(storage: &dyn Storage) -> Option<(Attempts, LoadReport)> {
 mod tests {
     use super::*;
     use crate::study::exam::attempts::ImportOutcome;
-    use crate::study::exam::question_set::tests::{paper, question_set, right_response};
+    use crate::study::exam::question_set::tests::{paper, right_response, sitting};
     use crate::study::progress::fault_tests::FakeStorage;
+    use crate::study::question::Response;
 
     const WEEK_1: &str = "seed=7&n=3&minutes=none&topics=cap&title=Week+1&homework=a";
     const WEEK_2: &str = "seed=8&n=3&minutes=none&topics=cap&title=Week+2&homework=b";
@@ -160,7 +161,8 @@ mod tests {
     }
 
     fn answer(tab: &mut AttemptTab, disk: &FakeStorage, query: &str, question: usize) {
-        let item = &question_set(query).items[question];
+        let sitting = sitting(tab.for_link(query).unwrap());
+        let item = &sitting.items()[question];
         change(tab, disk, query, |attempt| attempt.answer(item, Some(right_response(item))));
     }
 
@@ -247,12 +249,28 @@ mod tests {
     }
 
     #[test]
-    fn attempts_that_were_begun_on_two_devices_join_unless_one_is_timed_or_handed_in() {
+    fn a_backup_never_replaces_the_answers_of_an_attempt_that_was_begun_separately() {
+        let [(mut shared, shared_disk), (mut own, own_disk)] = Default::default();
+        begin(&mut shared, &shared_disk, WEEK_1, 1);
+        answer(&mut shared, &shared_disk, WEEK_1, 0);
+        let before = shared.for_link(WEEK_1).unwrap().clone();
+
+        begin(&mut own, &own_disk, WEEK_1, 2);
+        let item = sitting(&before).items()[0].clone();
+        change(&mut own, &own_disk, WEEK_1, |attempt| attempt.answer(&item, Some(Response::Choice(1))));
+        assert_eq!(shared.import(&shared_disk.view(), &own.attempts)[0].outcome, ImportOutcome::AddedBeside);
+        assert_eq!(shared.attempts.get(&before.id()), Some(&before));
+    }
+
+    #[test]
+    fn attempts_that_were_begun_on_two_devices_join_unless_they_conflict_or_one_is_timed_or_handed_in() {
         let timed = WEEK_1.replace("none", "20");
+        let calculations = "seed=7&minutes=none&topics=reliability&numbers=own&questions=problem-mission";
         for (query, submitted_at, outcome, expected) in [
             (WEEK_1, None, ImportOutcome::Merged, vec![(1, 2)]),
             (WEEK_1, Some(5), ImportOutcome::AddedBeside, vec![(1, 1), (2, 1)]),
             (&timed, None, ImportOutcome::AddedBeside, vec![(1, 1), (2, 1)]),
+            (calculations, None, ImportOutcome::AddedBeside, vec![(1, 1), (2, 1)]),
         ] {
             let [(mut laptop, laptop_disk), (mut phone, phone_disk)] = Default::default();
             begin(&mut laptop, &laptop_disk, query, 1);

@@ -44,6 +44,15 @@ impl Homework {
         self.exam = config.to_query_about(&[]);
     }
 
+    /// Dates a change to the questions that it had `before`, so that an older link cannot undo it.
+    pub fn note_revision(&mut self, before: &Homework, now: u64) {
+        let old = before.config();
+        let new = self.config();
+        if old.chosen != new.chosen || old.seed != new.seed {
+            self.edit(|config| config.revised_at = now.max(old.revised_at + 1));
+        }
+    }
+
     /// Returns the title that students see.
     pub fn name(&self, course_title: &str) -> String {
         let typed = self.title.trim();

@@ -23,7 +23,7 @@ const UNEDITED: u64 = 0;
 pub struct Delivery {
     pub deck: UserDeck,
     /// The [time](super::edit_time) of this version, or `None` for a hosted file, which is always the latest.
-    edited_at: Option<u64>,
+    pub edited_at: Option<u64>,
     /// The id that stays the same in all of the sender's versions.
     senders_id: String,
     /// Whether the link's page asks for the deck by its id, as an exam does. It then cannot take another.

@@ -70,7 +70,8 @@ test("older links keep a correction, and an older exam keeps its questions", asy
   await expect(examPage(page).prompt).toHaveText(/\(corrected\)\?$/);
   await page.goto("about:blank");
   await open(page, oldExam);
-  await expect(examPage(page).prompt).toHaveText(/(writs|majority)\?$/);
+  await page.getByRole("link", { name: "Continue the newer version" }).click();
+  await expect(examPage(page).prompt).toHaveText(/\(corrected\)\?$/);
   await open(page, oldCourse);
   await page.getByRole("link", { name: "Open the latest version" }).click();
   await expect(page).toHaveURL(newCourse);

@@ -147,7 +147,7 @@ test("eight chosen questions go to three students, and their files form one tabl
     await exam.question.getByRole("textbox").fill(String(n - w + Number(knowsRule)));
     await expect(page.getByRole("timer")).toHaveCount(0);
     await exam.handIn();
-    await expect(page.getByText("Your teacher has not received anything yet.")).toBeVisible();
+    await expect(page.getByText("This page sends nothing by itself.")).toBeVisible();
     await page.getByLabel("Your name").fill(name);
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Save as a file" }).click();

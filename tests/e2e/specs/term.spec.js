@@ -105,16 +105,44 @@ test("a corrected homework keeps its answers, before and after handing in", asyn
   await exam.goTo("2");
   await expect(exam.prompt).toHaveText(asked);
   await expect(exam.question.getByRole("textbox")).toHaveValue("99.5");
-  await exam.handIn();
 
   await open(page, first);
-  await expect(page.getByText("You handed in another version of this homework.")).toBeVisible();
+  await expect(page.getByText("This link is out of date").first()).toBeVisible();
+  await page.getByRole("link", { name: "Continue the newer version" }).click();
+  await exam.handIn();
+
+  await open(page, "teachers/course/");
+  await button(await openHandout(page, "Homework"), "Move question 2 up").click();
+  await open(page, await linkOf(page, "Homework", "Homework link"));
+  await expect(page.getByText("You handed in another version.").first()).toBeVisible();
   await expectNoViolations(page);
   await button(page, "Begin").click();
   await expect(exam.prompt).toHaveText(asked);
   await expect(exam.question.getByRole("textbox")).toHaveValue("99.5");
   await open(page, corrected);
   await expect(exam.score).toBeVisible();
+});
+
+test("class results follow a right answer that the lecturer corrects after everyone has handed in", async ({ page }) => {
+  await openCourseFile(page, readFileSync(sample("course-week-1.toml"), "utf8"));
+  await chooseQuestions(page, await openHandout(page, "Homework"), ["majority"]);
+  await open(page, await linkOf(page, "Homework", "Homework link"));
+  await button(page, "Begin").click();
+  await examPage(page).choices.filter({ hasText: "Two" }).click();
+  await examPage(page).handIn();
+  const report = await copyReport(page, "Ana");
+
+  await open(page, "deck/");
+  await page.getByRole("button", { name: /^Edit/ }).first().click();
+  const card = page.getByRole("group", { name: "Card 1", exact: true });
+  await card.getByLabel("Wrong choice 1", { exact: true }).fill("Four");
+  await card.getByLabel("Answer", { exact: true }).fill("Two");
+  await button(page, "Done").click();
+
+  await open(page, "class/");
+  await page.getByLabel("Paste the reports").fill(report);
+  await expect(page.getByRole("row", { name: /^Ana/ })).toContainText("1 of 1");
+  await expect(page.getByText("The right answer to question 1 has changed.")).toBeVisible();
 });
 
 test("a result keeps its name, and a second student starts afresh without deleting it", async ({ page }) => {
@@ -147,7 +175,7 @@ test("a backup from another device adds its answers to the same homework", async
   await page.getByLabel("Import").setInputFiles(sample("backup-monday.csv"));
   await expect(page.getByText("“Week 3” has been added, with 1 answer.").first()).toBeVisible();
   await page.getByLabel("Import").setInputFiles(sample("backup-tuesday.csv"));
-  await expect(page.getByText("“Week 3” has gained 2 answers.").first()).toBeVisible();
+  await expect(page.getByText("“Week 3” has 2 new or changed answers.").first()).toBeVisible();
   await page.getByRole("link", { name: "Continue exam" }).click();
   await expect(examPage(page).answered).toHaveCount(3);
 });

@@ -136,7 +136,7 @@ fn correction_note(change: Option<&Change>, is_corrected: bool) -> Html {
             &format!("You answered “{}” when this question had other choices or numbers. Answer it again.", said.trim())
         }
         Some(Change::Replaced(None)) => "You answered another version of this question. Answer it again.",
-        None if is_corrected => "This link has another version of the homework. Your answers have been kept.",
+        None if is_corrected => "Your teacher has changed this homework since you began. Your answers have been kept.",
         None => return placeholder(),
     };
     html! { <p class="notice correction" data-announce="">{ dynamic_text(text.to_owned()) }</p> }

@@ -4,16 +4,16 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::other_attempts::{afresh_button, attempts_at_this_exam, other_exam};
+use super::other_attempts::{attempts_at_this_exam, mismatch_notice, other_exam};
 use super::storage::AttemptHandle;
 use crate::platform::browser;
 use crate::platform::course_path::in_course_order;
 use crate::platform::navigation::{Link, Site};
 use crate::platform::query::QueryWarning;
 use crate::platform::route::Route;
-use crate::study::exam::{ExamConfig, Paper, QuestionFilter, QuestionSet};
+use crate::study::exam::{ExamConfig, Mismatch, Paper, QuestionFilter, QuestionSet};
 use crate::ui::format::pluralise;
-use crate::ui::notice::{notice, query_warnings};
+use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{client_only, dynamic_text};
 
 /// The advice for a deck that has only cards which students mark themselves.
@@ -36,22 +36,12 @@ pub struct ExamSetup {
 }
 
 impl ExamSetup {
-    /// Renders the student's result if that is of another version, and otherwise what they did last.
+    /// Renders the student's attempt if this link cannot show it, and otherwise what they did last.
     fn earlier_work(&self) -> Html {
-        let Some(result) = &self.attempt.outdated_result else { return other_exam(&self.attempt) };
-        let name = result.name.trim();
-        let who = if name.is_empty() { "You" } else { name };
-        let content = html! {
-            <>
-                <p>
-                    { dynamic_text(format!("{who} handed in another version of this homework. ")) }
-                    <Link to={Route::Exam} query={result.paper.query.clone()}>{ "See that result" }</Link>{ "." }
-                </p>
-                <p>{ "If you begin this version, the answers that still apply are filled in, and that result stays as it is." }</p>
-                <p class="afresh">{ "Not your result? " }{ afresh_button(&self.attempt) }</p>
-            </>
-        };
-        notice("The questions have changed", content)
+        match &self.attempt.mismatched {
+            Some((attempt, mismatch)) => mismatch_notice(&self.attempt, attempt, *mismatch),
+            None => other_exam(&self.attempt),
+        }
     }
 
     /// Returns the number of questions, or `None` while the cards are loading.
@@ -91,10 +81,11 @@ pub fn landing_page(setup: &ExamSetup, warnings: &[QueryWarning], loading: Html)
         QuestionFilter::Calculations => "calculation",
     };
     let lacks_exam_cards = setup.config.has_own_deck() && setup.config.kinds == QuestionFilter::All;
+    let is_older = matches!(setup.attempt.mismatched, Some((_, Mismatch::OlderLink)));
     let begin = html! {
         <p>
-            <button type="button" class="primary" onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>
-                { "Begin" }
+            <button type="button" class={classes!((!is_older).then_some("primary"))} onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>
+                { dynamic_text(if is_older { "Begin this older version" } else { "Begin" }) }
             </button>
         </p>
     };

@@ -6,11 +6,11 @@ use super::storage::AttemptHandle;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Location, Site};
 use crate::platform::route::Route;
-use crate::study::exam::Attempt;
+use crate::study::exam::{Attempt, Mismatch};
 use crate::study::scheduler::LocalTime;
 use crate::ui::format::pluralise;
 use crate::ui::notice::notice;
-use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
 
 /// Renders the button that leads to a new attempt. It deletes nothing, because the old one may be another student's.
 pub fn afresh_button(handle: &AttemptHandle) -> Html {
@@ -20,6 +20,43 @@ pub fn afresh_button(handle: &AttemptHandle) -> Html {
         browser::focus_after_render(".exam-door .primary".to_owned(), browser::focus);
     });
     html! { <button type="button" class="plain" {onclick}>{ "Start afresh" }</button> }
+}
+
+/// Says why the link does not show the student's attempt, and leads to it.
+pub fn mismatch_notice(handle: &AttemptHandle, attempt: &Attempt, mismatch: Mismatch) -> Html {
+    let name = attempt.name.trim();
+    let who = if name.is_empty() { "You" } else { name };
+    let (title, text) = match mismatch {
+        Mismatch::OlderLink => {
+            ("This link is out of date", format!("{who} opened a newer link, which has your teacher’s corrections."))
+        }
+        Mismatch::CorrectedSince => (
+            "This homework has been corrected",
+            format!(
+                "{who} handed in another version. If your teacher has asked for this one, press Begin. The answers that \
+                 still apply are filled in, and the first result stays as it is."
+            ),
+        ),
+        Mismatch::MoreTime => (
+            "This link gives more time",
+            format!(
+                "{who} ran out of time. Press Begin to continue with the same answers, for the time that has been added."
+            ),
+        ),
+    };
+
+    let action = if attempt.submitted_at.is_some() { "See that result" } else { "Continue the newer version" };
+    let class = if mismatch == Mismatch::OlderLink { "button primary" } else { "button" };
+    let content = html! {
+        <>
+            { paragraph(text) }
+            <div class="actions">
+                <Link to={Route::Exam} query={attempt.paper.query.clone()} {class}>{ dynamic_text(action) }</Link>
+                <p class="afresh">{ "Not your answers? " }{ afresh_button(handle) }</p>
+            </div>
+        </>
+    };
+    notice(title, content)
 }
 
 /// Lists the attempts at this exam that are not on screen.
@@ -87,5 +124,7 @@ pub fn other_exam(handle: &AttemptHandle) -> Html {
     if !is_over && config.minutes.is_some() {
         return notice("Another exam’s clock is running", content);
     }
-    content
+
+    // Somebody who starts afresh is not the student who did that exam.
+    if handle.others_at_this_exam().is_empty() { content } else { placeholder() }
 }

@@ -155,8 +155,8 @@ fn send_form(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
 fn last_step(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     html! {
         <section class="last-step" aria-labelledby="last-step">
-            <h3 id="last-step">{ "Now send your report" }</h3>
-            <p>{ "Your teacher has not received anything yet. Copy the report or save it, and send it as they have asked." }</p>
+            <h3 id="last-step">{ "Send your report" }</h3>
+            <p>{ "This page sends nothing by itself. Copy the report or save it, and send it as your teacher has asked." }</p>
             { send_form(site, report, handle) }
         </section>
     }

@@ -8,7 +8,9 @@ use yew::prelude::*;
 
 use super::problem_code::pose;
 use crate::platform::browser;
-use crate::study::exam::{Attempt, AttemptId, AttemptTab, ExamConfig, Paper, QuestionSet, Sitting, Version, exam_id};
+use crate::study::exam::{
+    Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Sitting, Version, exam_id,
+};
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::storage_events::use_storage_refresh;
 
@@ -22,8 +24,8 @@ const TICKS_PER_SAVE: u64 = 5;
 pub struct AttemptHandle {
     /// The attempt on screen, if one was started.
     pub sitting: Option<Rc<Sitting>>,
-    /// The student's result, if the URL has another version of the exam than they handed in.
-    pub outdated_result: Option<Attempt>,
+    /// The student's attempt, if the URL cannot show it.
+    pub mismatched: Option<(Attempt, Mismatch)>,
     /// False if saving failed, in which case the attempt is lost when the page closes.
     pub is_persisted: bool,
     exam_id: String,
@@ -65,7 +67,7 @@ impl AttemptHandle {
     /// Returns the id of the attempt that the page is about.
     fn shown_id(&self) -> Option<AttemptId> {
         let shown = self.sitting.as_ref().map(|sitting| &sitting.attempt);
-        shown.or(self.outdated_result.as_ref()).map(Attempt::id)
+        shown.or(self.mismatched.as_ref().map(|(attempt, _)| attempt)).map(Attempt::id)
     }
 
     /// Lists the further attempts at this exam, the latest first.
@@ -81,11 +83,11 @@ impl AttemptHandle {
         self.state.tab.attempts.latest_first().into_iter().find(|attempt| attempt.exam_id != self.exam_id)
     }
 
-    /// Starts an attempt, with the answers of the outdated result if there is one.
+    /// Starts an attempt, with the answers of the mismatched one if there is one.
     pub fn begin(&self, paper: Paper) {
         let now = browser::local_time().at;
-        let attempt = match &self.outdated_result {
-            Some(result) => result.begin_again(paper, now),
+        let attempt = match &self.mismatched {
+            Some((earlier, _)) => earlier.begin_again(paper, now),
             None => Attempt::begin(paper, now),
         };
         self.dispatch(move |state| {
@@ -161,17 +163,33 @@ pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> A
 
     // Posing problems is slow, so answers and ticks do not do it again.
     let asked = attempt.map(|it| (it.id(), it.paper.clone(), it.submitted_at, it.unusual_numbers(config)));
-    let has_loaded = questions.is_some();
     let version = use_memo((asked, questions), |(_, questions)| {
-        Version::new(config, questions.as_ref().as_ref()?, attempt?, pose)
+        Some(Version::new(config, questions.as_ref().as_ref()?, attempt?, pose))
     });
 
-    let sitting = attempt.zip((*version).clone()).map(|(it, version)| Rc::new(Sitting::new(it.clone(), version)));
-    let outdated_result = if has_loaded && sitting.is_none() { attempt.cloned() } else { None };
+    let (sitting, mismatched) = match attempt.cloned().zip((*version).clone()) {
+        Some((attempt, Ok(version))) => (Some(Rc::new(Sitting::new(attempt, version))), None),
+        Some((attempt, Err(mismatch))) => (None, Some((attempt, mismatch))),
+        None => (None, None),
+    };
+    use_saved_version(&query, sitting.clone(), state.dispatcher());
     use_timer(sitting.as_deref(), state.dispatcher());
 
     let is_persisted = !state.tab.is_unsaved;
-    AttemptHandle { sitting, outdated_result, is_persisted, exam_id: exam_id(&query), state }
+    AttemptHandle { sitting, mismatched, is_persisted, exam_id: exam_id(&query), state }
+}
+
+/// Saves a link's version with the attempt once, when the link is opened. Its corrections and its extra time then hold
+/// even if the student answers nothing.
+#[hook]
+fn use_saved_version(query: &str, sitting: Option<Rc<Sitting>>, state: UseReducerDispatcher<AttemptState>) {
+    let in_progress = sitting.filter(|sitting| sitting.attempt.submitted_at.is_none());
+    let id = in_progress.as_ref().map(|sitting| sitting.attempt.id());
+
+    use_effect_with((query.to_owned(), id), move |_| {
+        let Some(sitting) = in_progress else { return };
+        state.dispatch(Box::new(move |state| save_clock(&mut state.tab, &sitting.attempt.id(), &sitting.version)));
+    });
 }
 
 /// Runs the timer while an exam with a time limit is in progress.
@@ -203,10 +221,15 @@ fn tick(tab: &mut AttemptTab, id: &AttemptId, version: &Version) {
     let save_interval_ms = u64::from(TICK_MS) * TICKS_PER_SAVE;
     let is_save_due = clock.spent_ms / save_interval_ms != attempt.clock.spent_ms / save_interval_ms;
     if is_save_due || clock.left_ms(version.config.limit_ms()) == 0 {
-        tab.update(&LocalStorage, id, |latest| {
-            version.resume(latest, now);
-        });
+        save_clock(tab, id, version);
     } else {
         tab.update_unsaved(id, |attempt| attempt.clock = clock);
     }
+}
+
+fn save_clock(tab: &mut AttemptTab, id: &AttemptId, version: &Version) {
+    let now = browser::local_time().at;
+    tab.update(&LocalStorage, id, |latest| {
+        version.resume(latest, now);
+    });
 }

@@ -48,6 +48,11 @@ impl LinkContents {
         Ok(LinkContents { deliveries, course })
     }
 
+    /// Returns when the sender last edited any of the decks, or 0 if that is unknown.
+    pub fn edited_at(&self) -> u64 {
+        self.deliveries.iter().filter_map(|delivery| delivery.edited_at).max().unwrap_or_default()
+    }
+
     /// Returns the link's decks whose cards differ from the `stored` version's.
     pub fn decks_unlike(&self, stored: &DeckCollection) -> Vec<UserDeck> {
         let differs = |deck: &&UserDeck| stored.deck(&deck.id).is_some_and(|it| it.cards != deck.cards);

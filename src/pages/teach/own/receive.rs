@@ -64,7 +64,7 @@ pub fn Receive() -> Html {
                 }
                 Route::Quiz => site.replace_query.emit(String::new()),
                 Route::Exam => {
-                    received_link::remember(&site.location.query, &other_versions);
+                    received_link::remember(&site.location.query, received.edited_at(), &other_versions);
                     site.replace_query.emit(query);
                 }
                 _ => site.replace_query.emit(query),

@@ -10,6 +10,7 @@ use super::questions::ChooseQuestions;
 use super::state::CourseHandle;
 use crate::content::{CARD_EDITION, Topic};
 use crate::pages::quiz::exam::{NO_EXAM_CARDS, size_fields};
+use crate::pages::teach::own_work::now;
 use crate::platform::browser;
 use crate::platform::navigation::use_site;
 use crate::platform::route::Route;
@@ -38,6 +39,7 @@ impl HomeworkFormProps {
         self.course.edit(field, |course| {
             if let Some(homework) = course.handouts.homeworks.iter_mut().find(|it| it.id == self.homework.id) {
                 change(homework);
+                homework.note_revision(&self.homework, now());
             }
         });
     }
@@ -55,9 +57,13 @@ impl HomeworkFormProps {
 
             let after = homework.config();
             if after.n != before.n || after.kinds != before.kinds {
-                self.contents.draw(homework, &self.topics);
+                self.draw(homework);
             }
         });
+    }
+
+    fn draw(&self, homework: &mut Homework) {
+        self.contents.draw(homework, &self.course.value.handouts.homeworks, &self.topics);
     }
 
     fn draw_again(&self) {
@@ -66,7 +72,7 @@ impl HomeworkFormProps {
                 config.seed = browser::new_seed().unwrap_or(config.seed.wrapping_add(1));
                 config.edition = CARD_EDITION;
             });
-            self.contents.draw(homework, &self.topics);
+            self.draw(homework);
         });
     }
 

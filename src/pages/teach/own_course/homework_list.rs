@@ -124,7 +124,7 @@ fn add_homework(course: &CourseHandle, contents: &Contents, topics: &[&'static T
 
     let id = unused_id(&new_id(), |id| others.iter().any(|other| other.id == id));
     let mut homework = Homework::new(id, browser::new_seed().unwrap_or_else(now), others);
-    contents.draw(&mut homework, topics);
+    contents.draw(&mut homework, others, topics);
 
     course.edit("", |course| course.handouts.homeworks.push(homework));
     browser::focus_after_render(".homework-form input".to_owned(), browser::focus);

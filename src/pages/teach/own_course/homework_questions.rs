@@ -16,9 +16,18 @@ impl Contents {
         self.questions(&config, topics)
     }
 
-    /// Replaces a homework's questions with those that its settings draw from the course as it is now.
-    pub fn draw(&self, homework: &mut Homework, topics: &[&'static Topic]) {
-        let drawn = self.questions(&ExamConfig { chosen: Vec::new(), ..homework.config() }, topics);
+    /// Replaces a homework's questions with those that its settings draw from the course as it is now. It repeats
+    /// those of the course's other `homeworks` only if there are too few without them.
+    pub fn draw(&self, homework: &mut Homework, homeworks: &[Homework], topics: &[&'static Topic]) {
+        let others = homeworks.iter().filter(|other| other.id != homework.id);
+        let used: Vec<Askable> = others.flat_map(|other| self.homework_questions(other, topics)).collect();
+
+        let config = ExamConfig { topics: topics.to_vec(), chosen: Vec::new(), ..homework.config() };
+        let mut drawn = config.questions_without(&used);
+        if drawn.len() < usize::from(config.n) {
+            drawn = config.questions();
+        }
+
         homework.edit(|config| config.chosen = self.ids_in_links(&drawn));
         homework.is_drawn = true;
     }
@@ -26,7 +35,12 @@ impl Contents {
     /// Returns the query of a homework's link.
     pub fn homework_query(&self, homework: &Homework, topics: &[&'static Topic], edited_at: u64) -> String {
         let questions = self.homework_questions(homework, topics);
-        let config = ExamConfig { title: homework.name(&self.title), ..homework.config() };
+        let mut config = ExamConfig { title: homework.name(&self.title), ..homework.config() };
+
+        // Losing a question is a revision too, and the link may have lost the deck that would date it.
+        if questions.len() < config.chosen.len() {
+            config.revised_at = config.revised_at.max(edited_at);
+        }
 
         // A link from before homework had ids stays as it is, until the homework is corrected.
         let unnamed = exam_query(self, &config, &questions, edited_at);
@@ -40,7 +54,7 @@ impl Contents {
     pub fn identified(&self, homework: &Homework, topics: &[&'static Topic]) -> Homework {
         let mut homework = homework.clone();
         if homework.config().chosen.is_empty() {
-            self.draw(&mut homework, topics);
+            self.draw(&mut homework, &[], topics);
         }
         homework.id = exam_id(&self.homework_query(&homework, topics, 0));
         homework

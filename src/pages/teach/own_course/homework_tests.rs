@@ -6,16 +6,17 @@ use super::tests::Browser;
 use crate::content::{self, Topic};
 use crate::platform::attachment;
 use crate::platform::query::Query;
-use crate::study::class_results::{ClassResults, Inbox, Marker, Source};
+use crate::study::class_results::{ClassResults, Correction, Inbox, Marker, Source};
 use crate::study::decks::{DraftKind, UserDeck};
 use crate::study::exam::test_support::{pose, right_response};
 use crate::study::exam::{
-    Attempt, AttemptTab, Change, ExamConfig, Paper, QuestionSet, Report, Sitting, Version, exam_id, received_link,
+    Attempt, AttemptTab, Change, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
+    received_link,
 };
 use crate::study::own::course::{Course, Item};
 use crate::study::own::homework::Homework;
 use crate::study::own::pack::{self, unpack};
-use crate::study::own::sent_deck;
+use crate::study::own::{edit_time, sent_deck};
 use crate::study::progress::fault_tests::FakeStorage;
 use crate::study::question::Response;
 
@@ -53,8 +54,8 @@ distractors = [{ text = "A vote" }, { text = "A write" }]
 
 /// Returns the site's topics and those of `decks`, whose cards only an exam with the seed in `query` finds. Registering
 /// them would disturb the tests on other threads.
-fn topics_with(query: &str, decks: &[UserDeck]) -> Vec<&'static Topic> {
-    received_link::remember(query, decks);
+fn topics_with(query: &str, edited_at: u64, decks: &[UserDeck]) -> Vec<&'static Topic> {
+    received_link::remember(query, edited_at, decks);
     let mut topics: Vec<&'static Topic> = content::published_topics().collect();
     for deck in decks {
         let id = deck.topic_id().leak();
@@ -81,7 +82,7 @@ impl Browser {
 
     /// Returns the course's topics, with their cards loaded for an exam with this seed.
     pub fn topics(&self, seed: u64) -> Vec<&'static Topic> {
-        let mut topics = topics_with(&format!("seed={seed}"), self.decks.decks());
+        let mut topics = topics_with(&format!("seed={seed}"), 0, self.decks.decks());
         let of_course = self.contents().topics_among(&topics);
         topics.retain(|topic| of_course.contains(topic));
         topics
@@ -133,13 +134,15 @@ pub struct ExamPage {
 impl ExamPage {
     pub fn open(link: &str) -> ExamPage {
         let mut decks = Vec::new();
+        let mut edited_at = 0;
         for packed in Query::new(link).pairs().filter_map(|pair| attachment::value(pair, attachment::DECK)) {
             let Ok(pack::Source::Text(file)) = unpack(packed, "deck") else { panic!("{packed}") };
+            edited_at = edit_time::read(&file);
             decks.push(sent_deck::parse(&file).unwrap());
         }
 
         let [query, _] = attachment::split(link);
-        let (config, warnings) = ExamConfig::from_query(&query, &topics_with(link, &decks));
+        let (config, warnings) = ExamConfig::from_query(&query, &topics_with(link, edited_at, &decks));
         assert_eq!(warnings, []);
         ExamPage { questions: QuestionSet::new(&config, pose), config }
     }
@@ -152,9 +155,14 @@ impl ExamPage {
         Paper::new(&self.config, &self.questions)
     }
 
-    /// Shows an attempt, unless it is a result of another version.
+    /// Shows an attempt, unless the student has to choose between it and this link.
     pub fn show(&self, attempt: &Attempt) -> Option<Sitting> {
-        Some(Sitting::new(attempt.clone(), Version::new(&self.config, &self.questions, attempt, pose)?))
+        Some(Sitting::new(attempt.clone(), Version::new(&self.config, &self.questions, attempt, pose).ok()?))
+    }
+
+    fn mismatch(&self, disk: &FakeStorage) -> Option<Mismatch> {
+        let tab = AttemptTab::load(&disk.view());
+        Version::new(&self.config, &self.questions, tab.for_link(&self.config.to_query())?, pose).err()
     }
 
     /// Shows an attempt, or what a student gets who begins this version after it.
@@ -312,6 +320,7 @@ fn an_answer_follows_its_words_when_a_card_is_corrected() {
 
     let changes: Vec<_> = sitting.answers.iter().map(|answer| answer.change.clone()).collect();
     assert_eq!(changes, [None, Some(Change::Replaced(Some("Two".to_owned()))), Some(Change::Reworded)]);
+    assert_eq!(ExamPage::open(&first).mismatch(&disk), Some(Mismatch::OlderLink));
     assert_eq!(said(&ExamPage::open(&first).sit(&disk, 40))[1].as_deref(), Some("Two"));
 }
 
@@ -336,10 +345,92 @@ fn another_link_adds_time_and_never_takes_it_away() {
 }
 
 #[test]
+fn a_link_that_has_lost_its_deck_is_still_the_newer_one() {
+    let lecturer = Browser::with_file(COURSE);
+    lecturer.add_homework(&["number-parallel"]);
+    let disk = FakeStorage::default();
+    ExamPage::open(&lecturer.link(0, 1)).sit(&disk, 10);
+
+    lecturer.edit(|course| course.items.truncate(1));
+    assert_eq!(ExamPage::open(&lecturer.link(0, 2)).mismatch(&disk), None);
+}
+
+#[test]
+fn extra_time_continues_an_attempt_whose_time_has_run_out() {
+    let link = |minutes| format!("seed=7&n=3&minutes={minutes}&topics=cap&title=Week+1&homework=a");
+    let disk = FakeStorage::default();
+    let short = ExamPage::open(&link(5));
+    short.answer(&disk, 0, 0, right_response(&short.questions.items[0]));
+    short.update(&disk, 3_600_000, |_| {});
+
+    let long = ExamPage::open(&link(8));
+    assert_eq!(long.mismatch(&disk), Some(Mismatch::MoreTime));
+    let continued = long.sit(&disk, 7_200_000).attempt;
+    assert_eq!(
+        (continued.n_answered(), continued.clock.left_ms(8 * 60_000), continued.submitted_at),
+        (1, 180_000, None)
+    );
+}
+
+#[test]
+fn a_class_is_marked_by_a_corrected_key_unless_the_question_has_changed_too() {
+    let mut lecturer = Browser::with_file(COURSE);
+    lecturer.add_homework(&[]);
+    let hand_in = |link: &str, name: &str, given: [&str; 2]| {
+        let disk = FakeStorage::default();
+        let page = ExamPage::open(link);
+        for (at, said) in given.into_iter().enumerate() {
+            page.answer(&disk, 1, at, page.questions.items[at].response_for(said).unwrap());
+        }
+        format!("Name: {name}\n{}\n", report_text(&page.sit(&disk, 2)))
+    };
+    let first = lecturer.link(0, 1);
+    let early = hand_in(&first, "Ana", ["A follower", "Three"]) + &hand_in(&first, "Cleo", ["The leader", "Three"]);
+
+    lecturer.edit_deck(|deck| {
+        correct_key(deck, 0);
+        correct_key(deck, 1);
+        deck.cards[1].prompt = "How many of five are the largest minority?".to_owned();
+        deck.at = 5;
+    });
+    let late = hand_in(&lecturer.link(0, 6), "Ben", ["A follower", "Two"]);
+    let scores = |class: &ClassResults| class.submissions.iter().map(|it| it.n_right).collect::<Vec<_>>();
+
+    let (classes, notes) = tables(&(early.clone() + &late));
+    assert_eq!((scores(&classes[0]), notes), (vec![2, 2, 1], Vec::new()));
+    assert_eq!([Correction::Applied, Correction::NotApplied].map(|it| classes[0].labels_with(it)), [["1"], ["2"]]);
+
+    // The lecturer's own deck has the correction, even if no student has.
+    let mut marker = Marker::new(pose);
+    let own_decks: Vec<UserDeck> =
+        lecturer.contents().sent(sent_deck::Channel::Link).decks_mut().map(|it| it.clone()).collect();
+    marker.set_own_decks(&own_decks);
+    assert_eq!(scores(&Inbox::read(&[Source::from_text("", early.clone())]).results(&mut marker).0[0]), [2, 1]);
+
+    // A student who hands in the correction too counts once.
+    let (classes, notes) = tables(&(early + &late.replace("Name: Ben", "Name: Cleo")));
+    assert_eq!((scores(&classes[0]), notes.len()), (vec![2, 2], 1));
+}
+
+#[test]
+fn a_new_homework_draws_questions_that_the_others_have_not_asked() {
+    let lecturer = Browser::with_file(COURSE);
+    let mut homeworks: Vec<Homework> = Vec::new();
+    for id in ["a", "b"] {
+        let mut homework = Homework::new(id.to_owned(), 7, &homeworks);
+        lecturer.contents().draw(&mut homework, &homeworks, &lecturer.topics(7));
+        homeworks.push(homework);
+    }
+
+    let [first, second] = [0, 1].map(|nth| homeworks[nth].config().chosen);
+    assert!(second.len() == 20 && second.iter().all(|id| !first.contains(id)), "{second:?}");
+}
+
+#[test]
 fn a_drawn_homework_keeps_its_questions_when_the_course_grows() {
     let lecturer = Browser::with_file(COURSE);
     let mut homework = Homework::new("a".to_owned(), 7, &[]);
-    lecturer.contents().draw(&mut homework, &lecturer.topics(7));
+    lecturer.contents().draw(&mut homework, &[], &lecturer.topics(7));
     lecturer.edit(|course| course.handouts.homeworks.push(homework));
     let link = lecturer.link(0, 1);
 

@@ -69,6 +69,8 @@ struct Term {
     devices: [Device; 2],
     /// The last report on each homework with its score, by the homework's title.
     reports: BTreeMap<String, (String, usize)>,
+    /// When the lecturer last changed the course.
+    edited_at: u64,
     now: u64,
 }
 
@@ -82,7 +84,7 @@ impl Term {
         lecturer.add_homework(&QUESTIONS[..2]);
         let links = vec![lecturer.link(0, 0)];
         let package = lecturer.package_scores();
-        Term { lecturer, links, package, devices: Default::default(), reports: BTreeMap::new(), now: 0 }
+        Term { lecturer, links, package, devices: Default::default(), reports: BTreeMap::new(), edited_at: 0, now: 0 }
     }
 
     /// Plays an event. `picks` choose what it is about.
@@ -103,12 +105,18 @@ impl Term {
     }
 
     fn edit_course(&mut self, event: Event, homework: usize, question: usize) {
+        self.edited_at = self.now;
         let lecturer = &mut self.lecturer;
         let n_homeworks = lecturer.homeworks().len();
         let id = QUESTIONS[question % QUESTIONS.len()];
         let card = question % 3;
         let edit_config = |change: &dyn Fn(&mut ExamConfig)| {
-            lecturer.edit(|course| course.handouts.homeworks[homework % n_homeworks].edit(change));
+            lecturer.edit(|course| {
+                let homework = &mut course.handouts.homeworks[homework % n_homeworks];
+                let before = homework.clone();
+                homework.edit(change);
+                homework.note_revision(&before, self.edited_at);
+            });
         };
 
         match event {
@@ -138,7 +146,7 @@ impl Term {
     }
 
     fn current_links(&self) -> Vec<String> {
-        (0..self.lecturer.homeworks().len()).map(|nth| self.lecturer.link(nth, 0)).collect()
+        (0..self.lecturer.homeworks().len()).map(|nth| self.lecturer.link(nth, self.edited_at)).collect()
     }
 
     fn repackage(&mut self, question: usize) {

@@ -36,10 +36,15 @@ pub struct ModuleGroup<'a> {
 }
 
 impl<'a> ModuleGroup<'a> {
-    fn new(modules: Vec<Module<'a>>) -> Self {
+    pub fn new(modules: Vec<Module<'a>>) -> Self {
         let mut chunks = ChunkSet::new();
         modules.iter().for_each(|module| chunks |= &module.chunks);
         ModuleGroup { chunks, bytes: modules.iter().map(|module| module.bytes).sum(), modules }
+    }
+
+    /// Lists the modules in the order of their chunk sets, which keeps related code together.
+    pub fn sort(&mut self) {
+        self.modules.sort_by(|a, b| a.chunks.ones().rev().cmp(b.chunks.ones().rev()));
     }
 }
 
@@ -73,7 +78,7 @@ impl Weights {
     }
 }
 
-/// Groups the modules. Each group lists its modules in the order of their chunk sets, which keeps related code together.
+/// Groups the modules.
 pub fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'a>> {
     let mut groups = modules.iter().map(|module| ModuleGroup::new(vec![module.clone()])).collect();
     for _ in 0..PASSES {
@@ -81,9 +86,7 @@ pub fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'
         while move_modules(&mut groups, weights) {}
         groups.retain(|group| !group.modules.is_empty());
     }
-    for group in &mut groups {
-        group.modules.sort_by(|a, b| a.chunks.ones().rev().cmp(b.chunks.ones().rev()));
-    }
+    groups.iter_mut().for_each(ModuleGroup::sort);
     groups
 }
 

@@ -8,6 +8,7 @@
 //! The splitter's own loader fetches every module separately, so `xtask/tools/parts.js` replaces it.
 
 mod grouping;
+mod loads;
 mod pack;
 mod plan;
 

@@ -1,10 +1,11 @@
 //! Decides which wasm modules to merge into one file, trading requests against unneeded bytes.
 //!
 //! [`grouping`] does that for given weights of the chunks. If a page would come near its size ceiling,
-//! [`fit_to_allowances`] tries again with a higher weight for its chunk. There is nothing here to tune: a page that is
-//! still too large needs more lazy loading.
+//! [`fit_to_allowances`] levels the result with [`Loads`], and tries again with a higher weight for its chunk.
+//! There is nothing here to tune: a page that is still too large needs more lazy loading.
 
 use super::grouping::{self, ChunkSet, Module, ModuleGroup, Weights};
+use super::loads::{File, Loads};
 use anyhow::Result;
 use std::collections::BTreeMap;
 use xtask::chunk_table;
@@ -17,10 +18,10 @@ const LAB_RESERVE: u64 = 60_000;
 const PAGE_RESERVE: u64 = 90_000;
 /// The chunks whose pages have the same ceiling as the labs.
 const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "quiz"];
-const MAX_ROUNDS: usize = 10;
+const MAX_ROUNDS: usize = 25;
 /// A round raises the weight of a chunk whose excess is at least this percentage of the largest. Weights are relative, so
 /// raising them all would only push unneeded bytes onto the remaining pages.
-const WORST_PERCENT: u64 = 70;
+const WORST_PERCENT: u64 = 85;
 /// The initial weight of a chunk that blocks a page's first load.
 const BLOCKING_WEIGHT: u64 = 10_000;
 /// The weight of a chunk that loads after its page is interactive.
@@ -29,6 +30,8 @@ const NON_BLOCKING_WEIGHT: u64 = 150;
 const CACHE_WEIGHT: u64 = 2_000;
 /// The size of merged and packed modules, as a percentage of the estimate for their concatenation.
 const MERGED_SIZE_PERCENT: u64 = 78;
+/// What that estimate misses for each file, in packed bytes.
+const FILE_OVERHEAD: u64 = 350;
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
 const LOAD_ORDER: [(&str, &str); 2] = [("_tabs", ""), ("_search", "_tabs")];
 
@@ -56,7 +59,7 @@ pub fn plan(
     let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, main_size)).collect();
     let compressed_size = |group: &ModuleGroup| {
         let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[module.name][..]).collect();
-        gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100
+        gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100 + FILE_OVERHEAD
     };
     let precached = (0..names.len()).filter(|bit| !chunk_table::is_deferred(names[*bit])).collect();
     let groups = fit_to_allowances(&modules, &allowances, &precached, compressed_size);
@@ -102,29 +105,36 @@ fn fit_to_allowances<'a>(
         modules.iter().cloned().partition(|module| !module.chunks.is_disjoint(precached));
     let mut weights: Vec<u64> =
         allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| BLOCKING_WEIGHT)).collect();
+
     let mut best = Vec::new();
     let mut least_excess = u64::MAX;
     for _ in 0..MAX_ROUNDS {
         let table = Weights::new(&weights, CACHE_WEIGHT);
         let groups = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
-        let sizes: Vec<u64> = groups.iter().map(&compressed_size).collect();
-        let bytes_loaded_by = |chunk: usize| -> u64 {
-            let loaded = groups.iter().zip(&sizes).filter(|(group, _)| group.chunks.contains(chunk));
-            loaded.map(|(_, size)| size).sum()
-        };
-        let excess_of =
-            |chunk: usize| allowances[chunk].map_or(0, |bytes| bytes_loaded_by(chunk).saturating_sub(bytes));
-        let excess = (0..allowances.len()).map(excess_of).max().unwrap_or_default();
-        let is_among_worst = |chunk: &usize| excess_of(*chunk) * 100 >= excess * WORST_PERCENT;
-        let worst: Vec<usize> = (0..allowances.len()).filter(is_among_worst).collect();
+        let files = groups.into_iter().map(|group| File { size: compressed_size(&group), group }).collect();
+        let mut loads = Loads { files, allowances, precached };
+        loads.level();
+
+        // Levelling has only estimated the sizes of its files.
+        for file in &mut loads.files {
+            file.group.sort();
+            file.size = compressed_size(&file.group);
+        }
+        let excesses = loads.excesses();
+        let excess = excesses.iter().copied().max().unwrap_or_default();
+        for (weight, own_excess) in weights.iter_mut().zip(&excesses) {
+            if own_excess * 100 >= excess * WORST_PERCENT {
+                *weight += *weight / 2;
+            }
+        }
+
         if excess < least_excess {
             least_excess = excess;
-            best = groups;
+            best = loads.files.into_iter().map(|file| file.group).collect();
         }
         if excess == 0 {
             break;
         }
-        worst.into_iter().for_each(|chunk| weights[chunk] *= 2);
     }
     best
 }

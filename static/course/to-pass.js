@@ -35,7 +35,8 @@
 
 /** The most questions in one list. A whole course has hundreds. */
 const LISTED_MAX = 12;
-const STILL_COUNTS = "You have done enough, but not everything is right yet.";
+const STILL_COUNTS = "You have done enough, and can still raise your score.";
+const RAISES_SCORE = "These questions are new, changed or not yet right. Getting them right raises your score.";
 
 /** @param {string} id */
 function byId(id) {
@@ -112,7 +113,7 @@ function showMissing(progress) {
  * @param {Progress} progress
  */
 function shortfall(progress) {
-  if (isRequirementMet(progress)) return "You need none of these. If you try one again, your latest answer counts.";
+  if (isRequirementMet(progress)) return RAISES_SCORE;
 
   const { nAnswered, nAnswersNeeded, nKnown, nKnownNeeded } = progress.judged;
   const nToAnswer = nAnswersNeeded - nAnswered;
@@ -144,7 +145,7 @@ function unitSection(unit, counted, progress) {
   const { answers, judged } = progress;
   const ids = unit.cards.map(([id]) => id);
   const unanswered = ids.filter((id) => !answers.has(id));
-  const needsRightAnswers = judged.nKnown < judged.nKnownNeeded;
+  const needsRightAnswers = judged.nKnown < judged.nKnownNeeded || isRequirementMet(progress);
   const wrong = needsRightAnswers ? ids.filter((id) => counted.has(id) && answers.get(id) === false) : [];
   if (unanswered.length + wrong.length === 0) return [];
 

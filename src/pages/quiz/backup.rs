@@ -127,7 +127,7 @@ fn exam_sentence(Imported { title, outcome, n_answers }: &Imported) -> String {
     match outcome {
         ImportOutcome::Added => format!(" {exam} has been added, with {answers}."),
         ImportOutcome::AddedBeside => {
-            format!(" {exam} has a separate attempt now, with {answers}. Its page lists them all.")
+            format!(" {exam} has a separate attempt now, with {answers}. Its page leads to all of them.")
         }
         ImportOutcome::Merged => format!(" {exam} has {changed}."),
         ImportOutcome::MergedIntoResult => {

@@ -133,7 +133,7 @@ pub fn ClassResultsPage() -> Html {
             <div>{ results }</div>
             <h2>{ "How it counts" }</h2>
             <ul>
-                <li>{ "A report counts once, even if it arrived twice. Of a student’s reports on a corrected homework, that of the latest version counts. Other reports with the same name all count, and are numbered." }</li>
+                <li>{ "A report counts once, even if it arrived twice. A student’s report after a correction or with extra time replaces their earlier one. Other reports with the same name all count, and are numbered." }</li>
                 <li>{ "Saved emails (.eml or .mbox) are read with their text attachments and forwarded messages." }</li>
                 <li>{ "A form’s responses (CSV), a copied column, a chat log and Moodle’s text submissions (HTML) are read too." }</li>
                 <li>{ "Every answer is marked again here, so an edited score or mark is pointed out and does not count. An incomplete report is listed, but not counted." }</li>

@@ -12,7 +12,9 @@ use crate::study::decks::{DeckCollection, UserDeck, use_decks};
 use crate::study::own::course::Course;
 use crate::study::own::draft_tab::Document;
 use crate::study::own::drafts::{DraftStorage, Kind};
+use crate::study::own::edit_time;
 use crate::study::own::sent_deck::Channel;
+use crate::study::progress::storage::LocalStorage;
 use crate::ui::evidence_link::run_link;
 use crate::ui::format::join_words;
 use crate::ui::table::{Row, head, table, text};
@@ -75,14 +77,18 @@ fn use_questions(inbox: &Inbox) -> Option<Html> {
     if has_problems { None } else { Some(loading_problems.view()) }
 }
 
-/// Returns the decks of the courses in this browser, under the ids that they have in links.
+/// Returns the decks of the courses in this browser, with the ids and the times that new links would give them.
 fn decks_of_courses(decks: &DeckCollection) -> Vec<UserDeck> {
     let drafts = DraftStorage::list(Kind::Course);
-    let courses = drafts.iter().filter_map(|draft| Course::parse(&draft.text).ok());
+    let oldest_first = drafts.iter().rev().filter_map(|draft| Course::parse_as(&draft.text, &draft.id).ok());
 
     let mut sent = Vec::new();
-    for (id, ids) in courses.flat_map(|course| course.deck_ids) {
-        sent.extend(decks.deck(&id).map(|deck| UserDeck { id: ids.sent_id(Channel::Link), ..deck.clone() }));
+    for course in oldest_first {
+        // Later than any link that was made here, but not than one from a browser in which the lecturer has gone on.
+        let at = edit_time::latest(&LocalStorage, &course.id) + 1;
+        for (id, ids) in &course.deck_ids {
+            sent.extend(decks.deck(id).map(|deck| UserDeck { id: ids.sent_id(Channel::Link), at, ..deck.clone() }));
+        }
     }
     sent
 }
@@ -157,10 +163,7 @@ fn correction_sentences(class: &ClassResults) -> Vec<String> {
             Correction::Applied,
             "Earlier answers are marked by the corrected one, so a score may differ from its report.",
         ),
-        (
-            Correction::NotApplied,
-            "Its wording or choices have changed too, so earlier answers are marked as they were asked.",
-        ),
+        (Correction::NotApplied, "An earlier answer that is no longer among its choices keeps its mark."),
     ];
 
     let mut sentences = Vec::new();

@@ -120,11 +120,14 @@ impl Marker {
             return None;
         }
 
-        // "Is it safe?" may have become "Is it unsafe?", and then the old right answer was right.
-        let key = key_of(latest, 0, answer);
-        let Some(key) = key.filter(|key| answer.given.is_empty() || key.is_readable(&answer.given)) else {
-            return Some(Correction::NotApplied);
+        // "Is it safe?" may have become "Is it unsafe?", which is another question, and gets a column of its own.
+        let Some(key) = key_of(latest, 0, answer) else {
+            answer.question_id.clear();
+            return None;
         };
+        if !answer.given.is_empty() && !matches!(key, Key::Calculation(_)) && !key.is_readable(&answer.given) {
+            return Some(Correction::NotApplied);
+        }
 
         let Mark { is_right, right_answer } = key.mark(answer, false);
         answer.is_right = is_right;

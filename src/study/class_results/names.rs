@@ -75,16 +75,12 @@ pub fn number_unnamed(mut submissions: Vec<&mut Submission>, notes: &mut Vec<Str
     }
 }
 
-/// Removes each report whose student has also handed in a later version, and adds a note.
+/// Removes each report whose student has handed in again after a correction or with extra time, and adds a note.
 pub fn drop_superseded(submissions: &mut Vec<Submission>, notes: &mut Vec<String>) {
-    let versions: Vec<(String, u64)> = submissions.iter().map(|it| (it.name.clone(), it.revised_at)).collect();
-    let is_superseded = |report: &mut Submission| {
-        !report.name.is_empty() && versions.iter().any(|(name, at)| *name == report.name && *at > report.revised_at)
-    };
-
-    for report in submissions.extract_if(.., is_superseded) {
+    let all = submissions.clone();
+    for report in submissions.extract_if(.., |report| all.iter().any(|other| other.supersedes(report))) {
         notes.push(format!(
-            "{} is of an earlier version than another report with that name, and does not count. If they are two \
+            "{} does not count, because another with that name has a later version or extra time. If they are two \
              students, change one of the names.",
             report.subject()
         ));

@@ -56,7 +56,7 @@ pub struct ReportedAnswer {
 pub enum Correction {
     /// The answer is marked by the new right answer.
     Applied,
-    /// It is marked as it was asked, because the question or the student's choice has changed too.
+    /// It is marked as it was asked, because the student's choice is gone.
     NotApplied,
 }
 
@@ -85,6 +85,19 @@ impl Submission {
 
         // A homework that has been overwritten with next week's has its id, and nothing else in common with it.
         self.exam_id() == other.exam_id() && (self.title == other.title || self.shares_a_question_with(other))
+    }
+
+    /// Returns whether this is the same student's second report, after a correction or after running out of time.
+    pub(super) fn supersedes(&self, other: &Submission) -> bool {
+        if self.name.is_empty() || self.name != other.name {
+            return false;
+        }
+        if self.revised_at != other.revised_at {
+            return self.revised_at > other.revised_at;
+        }
+
+        let limit_ms = |report: &Submission| report.config().map(|config| config.limit_ms());
+        other.time == other.limit && limit_ms(self) > limit_ms(other)
     }
 
     fn shares_a_question_with(&self, other: &Submission) -> bool {

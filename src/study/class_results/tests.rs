@@ -389,3 +389,14 @@ fn an_archive_gets_the_advice_to_unpack_it() {
     let (_, notes) = parse_results(&[Source::from_text("Submissions.ZIP", plain_text(b"PK\x03\x04\0\0"))]);
     assert_eq!(notes, ["Submissions.ZIP is an archive. Unpack it, and open the files that are in it."]);
 }
+
+#[test]
+fn a_report_with_extra_time_replaces_the_one_that_ran_out() {
+    let timed = |minutes: &str, n_answered| handed_in(&WEEK_3.replace("none", minutes), "Ben", n_answered);
+    let ran_out = timed("5", 1).replace("right in 0 s", "right in 5 min");
+    let (classes, notes) = read_one(&(timed("15", 3) + &ran_out));
+    assert_eq!((classes[0].submissions.len(), classes[0].submissions[0].n_right, notes.len()), (1, 3, 1));
+
+    let (classes, _) = read_one(&(timed("15", 3) + &timed("5", 1)));
+    assert_eq!(classes[0].submissions.len(), 2, "these may be two students");
+}

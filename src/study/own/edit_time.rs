@@ -30,6 +30,13 @@ pub fn record(storage: &dyn Storage, course_id: &str, file: &str, now: u64) -> u
     now
 }
 
+/// Returns the time in the latest links that this browser has made for a course, or 0 if it has made none.
+pub fn latest(storage: &dyn Storage, course_id: &str) -> u64 {
+    let text = storage.read(KEY).ok().flatten().unwrap_or_default();
+    let line = text.lines().find(|line| line.split(',').next() == Some(course_id));
+    line.and_then(|line| line.rsplit(',').next()?.parse().ok()).unwrap_or_default()
+}
+
 /// Returns a file with its time, ready to be packed.
 pub fn stamp(file: &str, time: u64) -> String {
     format!("{COMMENT}{time}\n{file}")
@@ -50,5 +57,6 @@ mod tests {
         let disk = FakeStorage::default();
         let visits = [("a", "first", 1), ("b", "other", 2), ("a", "first", 3), ("a", "second", 4), ("a", "first", 5)];
         assert_eq!(visits.map(|(id, file, now)| record(&disk.view(), id, file, now)), [1, 2, 1, 4, 5]);
+        assert_eq!(["a", "b", "c"].map(|id| latest(&disk.view(), id)), [5, 2, 0]);
     }
 }

@@ -81,7 +81,8 @@ test("a skipped goal counts as wrong, and the student passes by the stated rule"
   }
   await expect(score).toHaveText("4 of 5 known · 5 of 5 answered · passed");
   await expect(shell.getByText("To pass:")).toBeHidden();
-  await expect(shell.getByRole("button", { name: "What is missing?" })).toBeVisible();
+  await shell.getByRole("button", { name: "What is missing?" }).click();
+  await expect(shell.getByRole("dialog").getByRole("button", { name: "Step 4" })).toBeVisible();
   expect(await value(page, standard, VERSIONS[standard].status)).toBe("passed");
 });
 

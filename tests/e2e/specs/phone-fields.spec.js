@@ -54,8 +54,10 @@ test("no field of the other pages has text under 16 px @phone-only", async ({ pa
 });
 
 test("an availability of six nines fits its field @phone-only", async ({ page }) => {
-  await labPage(page, "availability").open("d=web+99.9999%25+%3E+db+99.9999%25");
+  await labPage(page, "availability").open("mode=play");
   const field = page.locator(".amount input[type=text]").filter({ visible: true }).first();
+  await field.fill("99.9999");
+  await field.press("Enter");
   await expect(field).toHaveValue("99.9999");
   expect(await field.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
 });

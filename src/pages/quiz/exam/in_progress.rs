@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::numbers::{NumberState, numbers};
-use super::other_attempts::afresh_button;
+use super::other_attempts::leave_attempt;
 use super::part_view::{PartFrame, part_controls};
 use super::storage::AttemptHandle;
 use crate::pages::quiz::card_view::{AnswerControls, CardFrame, Phase, answer_controls, key_hint};
@@ -68,7 +68,7 @@ pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
             <div>{ question }</div>
             <div class="exam-foot">
                 <p class="study-more">{ dynamic_text(item.card().map_or("Each part of a problem is worth one mark.", |question| key_hint(question.card))) }</p>
-                <p class="afresh" hidden={!config.is_homework()}>{ "Not your answers? " }{ afresh_button(handle) }</p>
+                { leave_attempt(handle, config.is_homework()) }
             </div>
             <>{ for dialog }</>
         </div>

@@ -14,12 +14,24 @@ use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
 
 /// Renders the button that leads to a new attempt. It deletes nothing, because the old one may be another student's.
 pub fn afresh_button(handle: &AttemptHandle) -> Html {
+    set_aside_button(handle, "Start afresh")
+}
+
+/// Renders the way from an attempt in progress to the others at its exam, or else to a new one if it `is_homework`.
+pub fn leave_attempt(handle: &AttemptHandle, is_homework: bool) -> Html {
+    let has_others = !handle.others_at_this_exam().is_empty();
+    let name = if has_others { "See the other attempts" } else { "Start afresh" };
+    html! { <p class="afresh" hidden={!is_homework && !has_others}>{ "Not your answers? " }{ set_aside_button(handle, name) }</p> }
+}
+
+/// Renders a button that opens the page before the exam, which lists all its attempts.
+fn set_aside_button(handle: &AttemptHandle, name: &'static str) -> Html {
     let handle = handle.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         handle.set_aside();
         browser::focus_after_render(".exam-door .primary".to_owned(), browser::focus);
     });
-    html! { <button type="button" class="plain" {onclick}>{ "Start afresh" }</button> }
+    html! { <button type="button" class="plain" {onclick}>{ dynamic_text(name) }</button> }
 }
 
 /// Says why the link does not show the student's attempt, and leads to it.

@@ -1,6 +1,6 @@
 //! Follows single homeworks from the lecturer's course to a student's result, and those of earlier releases.
 
-use super::package_change::{PackageChange, record};
+use super::package_change::{PackageChange, next_record, with_marks_kept};
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::tests::Browser;
 use crate::content::{self, Topic};
@@ -260,7 +260,7 @@ fn a_released_package_keeps_its_questions_when_the_homework_changes() {
 fn a_package_names_each_question_with_another_right_answer_until_it_is_asked_again() {
     let mut lecturer = Browser::with_file(RELEASED);
     lecturer.identify_homework();
-    let first = record(&lecturer.scored());
+    let first = next_record("", &lecturer.scored());
     lecturer.edit_deck(|deck| deck.cards[0].prompt.push('!'));
     assert_eq!(PackageChange::new(&first, &lecturer.scored()), None);
 
@@ -270,6 +270,12 @@ fn a_package_names_each_question_with_another_right_answer_until_it_is_asked_aga
     });
     let rekeyed = PackageChange::new(&first, &lecturer.scored()).unwrap().rekeyed;
     assert_eq!(rekeyed.len(), 2);
+
+    // Downloading decides nothing, unlike keeping a question's marks.
+    let second = next_record(&first, &lecturer.scored());
+    assert_eq!(PackageChange::new(&second, &lecturer.scored()).unwrap().rekeyed, rekeyed);
+    let third = with_marks_kept(&second, &rekeyed[0]);
+    assert_eq!(PackageChange::new(&third, &lecturer.scored()).unwrap().rekeyed, rekeyed[1..]);
 
     let link = lecturer.link(0, 1);
     lecturer.edit(|course| course.handouts.package_asked_again.extend(rekeyed.iter().map(|it| it.id.clone())));
@@ -398,7 +404,9 @@ fn a_class_is_marked_by_a_corrected_key_unless_the_question_has_changed_too() {
 
     let (classes, notes) = tables(&(early.clone() + &late));
     assert_eq!((scores(&classes[0]), notes), (vec![2, 2, 1], Vec::new()));
-    assert_eq!([Correction::Applied, Correction::NotApplied].map(|it| classes[0].labels_with(it)), [["1"], ["2"]]);
+    assert_eq!(classes[0].labels_with(Correction::Applied), ["1"]);
+    let columns: Vec<_> = classes[0].columns.iter().map(|column| (column.label.as_str(), column.n_asked())).collect();
+    assert_eq!(columns, [("1", 3), ("2", 1), ("3", 3), ("2 (removed)", 2)]);
 
     // The lecturer's own deck has the correction, even if no student has.
     let mut marker = Marker::new(pose);

@@ -19,31 +19,56 @@ pub struct PackageChange {
     pub rekeyed: Vec<ScoredQuestion>,
 }
 
-/// Returns the text that a course keeps of a package.
-pub fn record(scored: &[ScoredQuestion]) -> String {
-    let entry = |question: &ScoredQuestion| match &question.own {
-        Some(own) => format!("{}:{}", hashed_id(&question.id), hashed_id(&own.right_answer)),
-        None => hashed_id(&question.id),
-    };
+/// The hash of each question's right answer, or nothing, by the hash of its id.
+type Record = BTreeMap<String, String>;
 
-    let mut entries: Vec<String> = scored.iter().map(entry).collect();
-    entries.sort_unstable();
-    entries.join(" ")
+fn parse(record: &str) -> Record {
+    let entries = record.split_whitespace().map(|entry| entry.split_once(':').unwrap_or((entry, "")));
+    entries.map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect()
+}
+
+fn write(record: &Record) -> String {
+    let entries =
+        record.iter().map(|(id, answer)| if answer.is_empty() { id.clone() } else { format!("{id}:{answer}") });
+    entries.collect::<Vec<_>>().join(" ")
+}
+
+fn answer_hash(question: &ScoredQuestion) -> String {
+    question.own.as_ref().map(|own| hashed_id(&own.right_answer)).unwrap_or_default()
+}
+
+/// Returns the record of a package that follows the `last` one. A question keeps the right answer that students' marks
+/// were given for, until the lecturer has decided about those.
+pub fn next_record(last: &str, scored: &[ScoredQuestion]) -> String {
+    let mut last = parse(last);
+    let mut record = Record::new();
+    for question in scored {
+        let id = hashed_id(&question.id);
+        let answer = last.remove(&id).unwrap_or_else(|| answer_hash(question));
+        record.insert(id, answer);
+    }
+    write(&record)
+}
+
+/// Returns a record in which students' marks for a question hold for its present right answer.
+pub fn with_marks_kept(record: &str, question: &ScoredQuestion) -> String {
+    let mut record = parse(record);
+    record.insert(hashed_id(&question.id), answer_hash(question));
+    write(&record)
 }
 
 impl PackageChange {
-    /// Compares questions with the [`record`] of an earlier package. Returns `None` if they are the same, or if that
+    /// Compares questions with the record of an earlier package. Returns `None` if they are the same, or if that
     /// record is empty.
     pub fn new(record: &str, scored: &[ScoredQuestion]) -> Option<PackageChange> {
-        let entries = record.split_whitespace().map(|entry| entry.split_once(':').unwrap_or((entry, "")));
-        let before: BTreeMap<&str, &str> = entries.collect();
+        let before = parse(record);
 
         let mut n_kept = 0;
         let mut rekeyed = Vec::new();
         for question in scored {
-            let Some(answer_before) = before.get(hashed_id(&question.id).as_str()) else { continue };
+            let Some(answer_before) = before.get(&hashed_id(&question.id)) else { continue };
             n_kept += 1;
-            if question.own.as_ref().is_some_and(|own| hashed_id(&own.right_answer) != *answer_before) {
+            if answer_hash(question) != *answer_before {
                 rekeyed.push(question.clone());
             }
         }
@@ -85,7 +110,7 @@ impl PackageChange {
         if !self.rekeyed.is_empty() {
             sentences.push(format!(
                 "{} another right answer. A package cannot mark an answer again, so students who have answered keep \
-                 their old mark, right or wrong. If you have done more than reword it, ask it again:",
+                 their old mark, right or wrong. If you have done more than reword it, ask it again.",
                 counted(self.rekeyed.len() as u64, "question has", "questions have")
             ));
         }
@@ -103,7 +128,7 @@ mod tests {
 
     #[test]
     fn only_other_questions_are_a_change() {
-        let before = record(&scored("a b c"));
+        let before = next_record("", &scored("a b c"));
         assert_eq!(PackageChange::new(&before, &scored("c a b")), None);
         assert_eq!(PackageChange::new("", &scored("a")), None);
 

@@ -4,13 +4,14 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::items::Contents;
-use super::package_change::{PackageChange, record};
+use super::package_change::{PackageChange, next_record, with_marks_kept};
 use super::package_request::{PackageSettings, request};
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::state::CourseHandle;
 use crate::platform::browser;
 use crate::platform::navigation::use_site;
 use crate::platform::route::Route;
+use crate::study::own::course::HandoutSettings;
 use crate::ui::format::pluralise;
 use crate::ui::notice::notice;
 use crate::ui::widgets::{hint, paragraph, status};
@@ -42,17 +43,17 @@ pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
         let said = said.setter();
         move |_| said.set(String::new())
     });
+    let last = course.value.handouts.last_package.as_deref().unwrap_or_default();
     let onclick = {
         let props = props.clone();
-        let scored = scored.clone();
+        let record = next_record(last, &scored);
         let said = said.setter();
         let is_busy = is_busy.setter();
         Callback::from(move |_| {
-            spawn_local(download(props.clone(), root.clone(), record(&scored), said.clone(), is_busy.clone()));
+            spawn_local(download(props.clone(), root.clone(), record.clone(), said.clone(), is_busy.clone()));
         })
     };
 
-    let last = course.value.handouts.last_package.as_deref().unwrap_or_default();
     let change = if *is_ready { PackageChange::new(last, &scored) } else { None };
     let total = format!("The package has {}, including those of any stories.", pluralise(scored.len(), "mark"));
     html! {
@@ -70,7 +71,7 @@ pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
 #[hook]
 fn use_first_record(course: &CourseHandle, scored: &[ScoredQuestion]) {
     let is_unknown = course.value.handouts.last_package.as_deref() == Some("");
-    let first_record = (is_unknown && !scored.is_empty()).then(|| record(scored));
+    let first_record = (is_unknown && !scored.is_empty()).then(|| next_record("", scored));
 
     use_effect_with((first_record, course.clone()), |(first_record, course)| {
         if let Some(text) = first_record {
@@ -93,16 +94,23 @@ fn warning(course: &CourseHandle, change: &PackageChange) -> Html {
 
 fn rekeyed_row(course: &CourseHandle, question: &ScoredQuestion) -> Html {
     let prompt = question.own.as_ref().map_or("", |own| &own.prompt);
-    let id = question.id.clone();
-    let onclick = course.callback(move |course, _| {
-        course.edit("", |course| course.handouts.package_asked_again.push(id.clone()));
-        browser::focus_after_render(".download-package".to_owned(), browser::focus_if_lost);
+    let decide = |change: fn(&mut HandoutSettings, &ScoredQuestion)| {
+        let question = question.clone();
+        course.callback(move |course, _| {
+            course.edit("", |course| change(&mut course.handouts, &question));
+            browser::focus_after_render(".download-package".to_owned(), browser::focus_if_lost);
+        })
+    };
+    let on_ask_again = decide(|handouts, question| handouts.package_asked_again.push(question.id.clone()));
+    let on_keep = decide(|handouts, question| {
+        handouts.last_package = handouts.last_package.as_ref().map(|record| with_marks_kept(record, question));
     });
 
     html! {
         <li key={question.id.clone()}>
             <bdi>{ prompt }</bdi>
-            <button type="button" aria-label={format!("Ask again: {prompt}")} {onclick}>{ "Ask again" }</button>
+            <button type="button" aria-label={format!("Ask again: {prompt}")} onclick={on_ask_again}>{ "Ask again" }</button>
+            <button type="button" aria-label={format!("Keep the marks: {prompt}")} onclick={on_keep}>{ "Keep the marks" }</button>
         </li>
     }
 }

@@ -1,7 +1,7 @@
 //! Matches the cards of a deck that is imported again to those of the deck that it replaces.
 //!
 //! Progress is stored under card ids. So a reworded card must keep its id, and an id must not pass to a different
-//! question. [`pairing`] settles the cards for which the evidence is sure, and the author decides about the others.
+//! question. `pairing` settles the cards for which the evidence is sure, and the author decides about the others.
 
 mod pairing;
 mod similarity;

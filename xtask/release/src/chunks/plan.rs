@@ -13,9 +13,15 @@ use xtask::gzip;
 use xtask::size_ceilings::{CORE_CEILING, DEFAULT_CEILING};
 
 /// The part of a lab's ceiling that is left for its HTML, styles, scripts and text, with a margin, in gzipped bytes.
+///
+/// All reserves need about the same margin, because an excess that cannot be avoided is shared out evenly.
 const LAB_RESERVE: u64 = 60_000;
-/// The same for other pages, some of which have much more text.
-const PAGE_RESERVE: u64 = 90_000;
+/// The same for the pages of cards, which have more text.
+const CARDS_RESERVE: u64 = 95_000;
+/// The same for the notes and the glossary, which have the most.
+const READING_RESERVE: u64 = 108_000;
+/// The same for the remaining pages.
+const PAGE_RESERVE: u64 = 72_000;
 /// The chunks whose pages have the same ceiling as the labs.
 const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "quiz"];
 const MAX_ROUNDS: usize = 25;
@@ -83,12 +89,16 @@ pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
 
 /// Returns how many gzipped bytes a chunk may load, or `None` if it blocks no first load.
 fn allowance(name: &str, main_size: u64) -> Option<u64> {
-    let code_bytes = match name {
-        _ if chunk_table::is_lab(name) => CORE_CEILING - LAB_RESERVE,
-        _ if CORE_CHUNKS.contains(&name) => CORE_CEILING - PAGE_RESERVE,
-        _ => DEFAULT_CEILING - PAGE_RESERVE,
+    let is_core = chunk_table::is_lab(name) || CORE_CHUNKS.contains(&name);
+    let ceiling = if is_core { CORE_CEILING } else { DEFAULT_CEILING };
+    let reserve = match name {
+        "studying" | "daily" => CARDS_RESERVE,
+        "reading" => READING_RESERVE,
+        _ if chunk_table::is_lab(name) => LAB_RESERVE,
+        _ => PAGE_RESERVE,
     };
-    chunk_table::is_blocking(name).then(|| code_bytes.saturating_sub(main_size))
+
+    chunk_table::is_blocking(name).then(|| ceiling.saturating_sub(reserve + main_size))
 }
 
 /// Returns the first grouping in which every chunk is within its allowance, or else the one that exceeds them least.

@@ -132,8 +132,9 @@ test("class results follow a right answer that the lecturer corrects after every
   await examPage(page).handIn();
   const report = await copyReport(page, "Ana");
 
+  // This browser also has the student's copy, "Week 1 (from the sender)".
   await open(page, "deck/");
-  await page.getByRole("button", { name: /^Edit/ }).first().click();
+  await button(page.getByRole("region", { name: "Week 1", exact: true }), "Edit").click();
   const card = page.getByRole("group", { name: "Card 1", exact: true });
   await card.getByLabel("Wrong choice 1", { exact: true }).fill("Four");
   await card.getByLabel("Answer", { exact: true }).fill("Two");
@@ -203,7 +204,7 @@ test("a released course keeps its link, and only a change to the package warns a
   await expect(warning).toBeVisible();
 });
 
-test("a package asks a question again after its right answer has been corrected", async ({ page }) => {
+test("a package asks a question again or keeps its marks after its right answer has been corrected", async ({ page }) => {
   test.slow();
   await openCourseFile(page, saved("course-file-2-homework.toml"));
   const cardsOf = async () => {
@@ -226,4 +227,11 @@ test("a package asks a question again after its right answer has been corrected"
   await expect(form).toContainText("9 kept, 1 added and 1 removed");
   const after = await cardsOf();
   expect([after.length, after.filter((id) => !before.includes(id)).length]).toEqual([10, 1]);
+
+  // A download leaves the next correction undecided.
+  await openCourseFile(page, (await saveCourseFile(page)).replace(/(majority of five\?"\nanswer = )"4"/, '$1"5"'));
+  await cardsOf();
+  await button(form, "Keep the marks: How many replicas make a majority of five?").click();
+  await expect(form).not.toContainText("another right answer");
+  expect(await cardsOf()).toEqual(after);
 });

@@ -186,7 +186,7 @@ test("a released course keeps its link, and only a change to the package warns a
   const released = /course-file-2-homework.toml (.*)/.exec(saved("homework-links.txt"))[1];
   await openCourseFile(page, saved("course-file-2-homework.toml"));
   expect(new URL(await linkOf(page, "Homework", "Homework link")).search).toBe(`?${released}`);
-  await chooseQuestions(page, await addHomework(page), ["needs 5 services"]);
+  await chooseQuestions(page, await addHomework(page), ["calculation MTTR"]);
 
   const form = await openHandout(page, "LMS package");
   const warning = form.getByText("The scored questions have changed");

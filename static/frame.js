@@ -27,6 +27,8 @@
   };
   /** What `hide=beside` hides. The challenges are beside the picture too, but have names of their own. */
   const SIDEBAR = ".guide-host, .player-steps, .more-controls, .lab-result, .controls > :not(.goal-host), .modes > :not(:last-child)";
+  /** The parts of a lab that are in none of its tabs. */
+  const OUTSIDE_TABS = ["beside", "timeline", "predictions", "challenges", "take", "act", "deeds-of-lab"];
   /** Those of a challenge to write a program. */
   const PARTS_OF_TASK = { hint: ".hint-of-task", solution: ".solution" };
   /** The longest query that is taken from a host, as in src/link.rs. */
@@ -80,6 +82,7 @@
     } else if (data.type === "set" && typeof data.query === "string" && data.query.length <= QUERY_MAX) {
       set(ownQuery(data.query));
     } else if (data.type === "ask" && data.what === "result" && !isLeaving) {
+      raiseFlag("restWanted");
       settled().then(tellResult, (error) => tell("error", { message: error.message }));
     }
   });
@@ -108,6 +111,17 @@
 
   // The program's clock waits while nobody can see it.
   new IntersectionObserver((seen) => root.toggleAttribute("data-offscreen", !seen.at(-1).isIntersecting)).observe(root);
+
+  /** Asks something of the program, now or when it starts. As in src/platform/script_flags.rs. */
+  function raiseFlag(name) {
+    root.dataset[name] = "";
+    document.dispatchEvent(new Event("faultline-flags"));
+  }
+
+  // A lab fetches more than its first screen only for a reader who turns to it.
+  for (const type of ["pointerover", "focusin", "keydown", "click"]) {
+    addEventListener(type, () => raiseFlag("restWanted"), { capture: true, once: true });
+  }
 
   // ---- The address ----
 
@@ -284,7 +298,10 @@
     const all = new Map([...Object.entries(PARTS), ...Object.entries(isTask ? PARTS_OF_TASK : {}), ...parts]);
     locked = knownNames("lock", [...keys.keys()]);
     if (all.has("beside")) all.set("beside", SIDEBAR);
-    const hidden = knownNames("hide", [...all.keys()]).map((name) => all.get(name));
+    const hiddenNames = knownNames("hide", [...all.keys()]);
+    // Only a tab's sections show whether anything of it is left.
+    if (hiddenNames.some((name) => parts.has(name) && !OUTSIDE_TABS.includes(name))) raiseFlag("allTabs");
+    const hidden = hiddenNames.map((name) => all.get(name));
     if (hidden.includes(PARTS.open)) root.dataset.noLink = "";
     if (hidden.includes(PARTS.panels)) root.dataset.noTabs = "";
     if (hidden.includes(SIDEBAR)) root.dataset.noSidebar = "";

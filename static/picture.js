@@ -5,7 +5,7 @@
 
 import { drawn, inLight, pictures, withCaption } from "./capture.js";
 import { settings } from "./print.js";
-import { element, made, pageHeading, source, taken } from "./sheet.js";
+import { element, made, pageHeading, source, taken, wantAllTabs, withAllTabs } from "./sheet.js";
 
 /** @typedef {{ title: string, shows: string, src: string, name: string }} Picture */
 /** @typedef {{ action: "draw", url?: string | null, isWhite: boolean, hasCaption: boolean, isSilent?: boolean }} DrawRequest */
@@ -112,6 +112,7 @@ async function settled(frame) {
     const page = frame.contentDocument;
     // A frame that is still loading has an empty document. One that was refused has none that can be read.
     if (!page) throw new Error(NO_FRAME);
+    wantAllTabs(page, true);
     const isBusy = page.querySelector("main progress, [data-stale], .checks[aria-busy=true]") || page.fonts.status !== "loaded";
     const now = page.querySelector(".take button[name=report]") && !isBusy ? page.querySelector(".bench")?.innerHTML : "";
     if (now && now === before) return page;
@@ -181,5 +182,5 @@ async function save({ action, picture }) {
  */
 export default async function answer(request) {
   if (request.action !== "draw") return save(request);
-  return request.url ? drawElsewhere(request) : JSON.stringify(drawPage(request));
+  return request.url ? drawElsewhere(request) : JSON.stringify(await withAllTabs(() => drawPage(request)));
 }

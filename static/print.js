@@ -4,7 +4,7 @@
 // Settings are read off their controls, so the sheet calls them what the page calls them.
 
 import { drawn, inLight, pictures } from "./capture.js";
-import { element, made, pageHeading, styled, taken } from "./sheet.js";
+import { element, made, pageHeading, styled, taken, withAllTabs } from "./sheet.js";
 
 /** What makes codes: fetched for the first sheet, and not there if that had no network. */
 let encodeQR;
@@ -137,7 +137,7 @@ export default async function print() {
     document.getElementById("print-sheet")?.remove();
   };
   end();
-  document.body.append(sheet());
+  document.body.append(await withAllTabs(sheet));
   root.dataset.print = "sheet";
   addEventListener("afterprint", end, { once: true });
   let begins = false;

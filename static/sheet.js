@@ -24,6 +24,38 @@ export function taken(name) {
   return text;
 }
 
+/** How often a script looks whether the tabs that it has asked for are there. */
+const TABS_POLL_MS = 20;
+
+/**
+ * Asks a page's lab to render its closed tabs too, or to stop that. As in src/platform/script_flags.rs.
+ * @param {Document} page
+ * @param {boolean} areWanted
+ */
+export function wantAllTabs(page, areWanted) {
+  page.documentElement?.toggleAttribute("data-all-tabs", areWanted);
+  page.dispatchEvent(new Event("faultline-flags"));
+}
+
+/**
+ * Returns what `read` gives while the lab's closed tabs are rendered too.
+ * @template T
+ * @param {() => T} read
+ * @returns {Promise<T>}
+ */
+export async function withAllTabs(read) {
+  const wereWanted = document.documentElement.hasAttribute("data-all-tabs");
+  wantAllTabs(document, true);
+  try {
+    while (document.querySelector(".drawers:not([data-complete])")) {
+      await new Promise((resolve) => setTimeout(resolve, TABS_POLL_MS));
+    }
+    return read();
+  } finally {
+    wantAllTabs(document, wereWanted);
+  }
+}
+
 /** What a lab's link says of itself: the lab, the version of the model, the fingerprint of the run. */
 export function source(link) {
   // Where the site is one file, pages stand behind the number sign.

@@ -21,6 +21,7 @@ pub mod live;
 pub mod page_state;
 pub mod problem;
 pub mod real_system;
+pub mod rest;
 pub mod run_pages;
 pub mod sections;
 pub mod settings;

@@ -26,6 +26,7 @@ pub mod permalink;
 pub mod query;
 pub(crate) mod query_values;
 pub mod route;
+pub mod script_flags;
 pub mod share_request;
 
 pub use file_import::history as history_file;

@@ -1,16 +1,13 @@
-//! Lazily loaded views: render functions that live in a separate wasm chunk.
-//!
-//! A lab's first chunk has only its visualisation, story and main controls. The rest (checks, server menus, and the
-//! tabs with their diagrams and goals) is as much code again. It is fetched once the story is playing and the browser
-//! is idle.
+//! Lazily loaded code: functions that live in a separate wasm chunk.
 //!
 //! ```text
-//! lazy_view! { static LAZY_TABS: SimPage<QuorumConfig> = quorum_tabs::quorum_tabs(tabs::render_tabs); }
+//! lazy_view! { static SETTINGS: Callback<()> = quiz_settings::load_quiz_settings(settings::render); }
 //! …
-//! let tabs = use_lazy_idle(&LAZY_TABS);   and then   { tabs.render(&page) }
+//! let settings = use_lazy_if(&SETTINGS, is_open);   and then   { settings.render(&on_import) }
 //! ```
 //!
-//! Several views can share a chunk, such as `quorum_tabs` here. In unsplit builds every view is available at once.
+//! Whatever only that function reaches is in the chunk `quiz_settings`. In unsplit builds, everything is available at
+//! once. A lab's page does not use these hooks, but [`crate::lab_kit::rest`].
 
 #[cfg(feature = "split")]
 use std::sync::OnceLock;
@@ -22,7 +19,6 @@ use yew::prelude::*;
 use crate::platform::loader::FetchFuture;
 #[cfg(feature = "split")]
 use crate::platform::loader::{LoadState, PAGE_STYLES, load_stylesheet, use_fetch};
-
 #[cfg(not(feature = "split"))]
 use crate::ui::widgets::placeholder;
 
@@ -30,86 +26,81 @@ use crate::ui::widgets::placeholder;
 pub type RenderFn<T, R = Html> = fn(&T) -> R;
 
 /// A view, or another function with result `R`, whose code is lazy-loaded. Declared with `lazy_view!`.
-pub struct LazyView<T: 'static, R: 'static = Html> {
+pub type LazyView<T, R = Html> = Lazy<RenderFn<T, R>>;
+
+/// A function, or a reference to a struct of functions, whose code is lazy-loaded. Declared with `lazy!`.
+pub struct Lazy<T> {
     #[cfg(not(feature = "split"))]
-    pub view: RenderFn<T, R>,
-    /// The render function, once its chunk has loaded.
+    pub value: T,
+    /// The value, once its chunk has loaded.
     #[cfg(feature = "split")]
-    pub loaded: OnceLock<RenderFn<T, R>>,
+    pub loaded: OnceLock<T>,
     #[cfg(feature = "split")]
     pub fetch: fn() -> FetchFuture,
 }
 
-impl<T, R> LazyView<T, R> {
-    /// Unsplit build: the function is always available.
-    #[cfg(not(feature = "split"))]
-    pub fn get(&self) -> Option<RenderFn<T, R>> {
-        Some(self.view)
+/// In an unsplit build, the value is always available.
+#[cfg(not(feature = "split"))]
+impl<T: Copy> Lazy<T> {
+    pub fn get(&self) -> Option<T> {
+        Some(self.value)
     }
 
-    /// Returns the function if its chunk has loaded.
-    #[cfg(feature = "split")]
-    pub fn get(&self) -> Option<RenderFn<T, R>> {
-        self.loaded.get().copied()
-    }
-
-    /// Unsplit build: there is nothing to fetch.
-    #[cfg(not(feature = "split"))]
     pub fn load(&self) -> FetchFuture {
         Box::pin(async { Ok(()) })
     }
 
-    /// Fetches the function's chunk.
-    #[cfg(feature = "split")]
+    pub fn when_loaded(&'static self, then: impl FnOnce(Option<T>) + 'static) {
+        then(Some(self.value));
+    }
+}
+
+#[cfg(feature = "split")]
+impl<T: Copy> Lazy<T> {
+    /// Returns the value if its chunk has loaded.
+    pub fn get(&self) -> Option<T> {
+        self.loaded.get().copied()
+    }
+
+    /// Fetches the value's chunk.
     pub fn load(&self) -> FetchFuture {
         (self.fetch)()
     }
 
-    /// Unsplit build: passes the function to `then` at once.
-    #[cfg(not(feature = "split"))]
-    pub fn when_loaded(&'static self, then: impl FnOnce(Option<RenderFn<T, R>>) + 'static) {
-        then(Some(self.view));
-    }
-
-    /// Fetches the function's chunk if needed, and passes the function to `then`, or `None` if that failed.
-    #[cfg(feature = "split")]
-    pub fn when_loaded(&'static self, then: impl FnOnce(Option<RenderFn<T, R>>) + 'static) {
-        match self.loaded.get() {
-            Some(view) => then(Some(*view)),
+    /// Fetches the value's chunk if needed, and passes the value to `then`, or `None` if that failed.
+    pub fn when_loaded(&'static self, then: impl FnOnce(Option<T>) + 'static) {
+        match self.get() {
+            Some(value) => then(Some(value)),
             None => yew::platform::spawn_local(async move {
-                let _ = (self.fetch)().await;
-                then(self.loaded.get().copied());
+                let _ = self.load().await;
+                then(self.get());
             }),
         }
     }
 }
 
-/// Declares a [`LazyView`] in a wasm chunk. In `chunk::name`, the name must be unique within the chunk.
-macro_rules! lazy_view {
-    ($vis:vis static $lazy:ident: $props:ty = $chunk:ident::$name:ident($view:path);) => {
-        $crate::ui::lazy::lazy_view! { $vis static $lazy: $props => yew::Html = $chunk::$name($view); }
-    };
-    ($vis:vis static $lazy:ident: $props:ty => $result:ty = $chunk:ident::$name:ident($view:path);) => {
-        // Unlike a static, a constant compiles its view only if it is used. Unit tests and one-lab builds use few.
+/// Declares a [`Lazy`] value in a wasm chunk. In `chunk::name`, the name must be unique within the chunk.
+macro_rules! lazy {
+    ($vis:vis static $lazy:ident: $type:ty = $chunk:ident::$name:ident($value:expr);) => {
+        // Unlike a static, a constant compiles its code only if it is used. Unit tests and one-lab builds use few.
         #[cfg(not(feature = "split"))]
-        $vis const $lazy: $crate::ui::lazy::LazyView<$props, $result> =
-            $crate::ui::lazy::LazyView { view: $view };
+        $vis const $lazy: $crate::ui::lazy::Lazy<$type> = $crate::ui::lazy::Lazy { value: $value };
 
         #[cfg(feature = "split")]
         #[wasm_split_helpers::wasm_split($chunk, fallible)]
-        fn $name() -> Result<$crate::ui::lazy::RenderFn<$props, $result>, wasm_split_helpers::SplitLoaderError> {
-            Ok($view)
+        fn $name() -> Result<$type, wasm_split_helpers::SplitLoaderError> {
+            Ok($value)
         }
 
         #[cfg(feature = "split")]
-        $vis static $lazy: $crate::ui::lazy::LazyView<$props, $result> = $crate::ui::lazy::LazyView {
+        $vis static $lazy: $crate::ui::lazy::Lazy<$type> = $crate::ui::lazy::Lazy {
             loaded: std::sync::OnceLock::new(),
             fetch: || {
                 Box::pin(async {
                     let styles = $crate::ui::lazy::load_styles();
-                    let view = $name().await.map_err(|_| "a part of the program did not arrive")?;
+                    let value = $name().await.map_err(|_| "a part of the program did not arrive")?;
                     styles.await?;
-                    let _ = $lazy.loaded.set(view); // the chunk may have been fetched twice
+                    let _ = $lazy.loaded.set(value); // the chunk may have been fetched twice
                     Ok(())
                 })
             },
@@ -117,7 +108,19 @@ macro_rules! lazy_view {
     };
 }
 
-pub(crate) use lazy_view;
+/// Declares a [`LazyView`] from the type of its props, and optionally that of its result.
+macro_rules! lazy_view {
+    ($vis:vis static $lazy:ident: $props:ty = $chunk:ident::$name:ident($view:path);) => {
+        $crate::ui::lazy::lazy_view! { $vis static $lazy: $props => yew::Html = $chunk::$name($view); }
+    };
+    ($vis:vis static $lazy:ident: $props:ty => $result:ty = $chunk:ident::$name:ident($view:path);) => {
+        $crate::ui::lazy::lazy! {
+            $vis static $lazy: $crate::ui::lazy::RenderFn<$props, $result> = $chunk::$name($view);
+        }
+    };
+}
+
+pub(crate) use {lazy, lazy_view};
 
 /// Starts loading the style sheet that lazy views need, unless the page has it.
 #[cfg(feature = "split")]
@@ -131,39 +134,20 @@ pub fn load_styles() -> FetchFuture {
     })
 }
 
-/// Returns the render function of a view that is also prerendered.
-#[cfg(not(feature = "split"))]
-#[hook]
-pub fn use_lazy_prerendered<T: 'static>(lazy: &'static LazyView<T>) -> Option<RenderFn<T>> {
-    Some(lazy.view)
+/// When a chunk is to be fetched.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Fetch {
+    NotYet,
+    WhenIdle,
+    Now,
 }
 
-/// Fetches a view that is also prerendered, and returns its render function once it has loaded.
-#[cfg(feature = "split")]
-#[hook]
-pub fn use_lazy_prerendered<T: 'static>(lazy: &'static LazyView<T>) -> Option<RenderFn<T>> {
-    use_chunk(lazy.fetch, lazy.loaded.get().is_some(), true);
-    lazy.loaded.get().copied()
-}
-
-/// Handle to a lazily loaded view.
-pub struct LazyHandle<T: 'static> {
-    view: Option<RenderFn<T>>,
+/// A [`Lazy`] value in one render.
+#[derive(Clone)]
+pub struct LazyHandle<T> {
+    value: Option<T>,
     #[cfg(feature = "split")]
-    loading: LoadState,
-}
-
-impl<T> LazyHandle<T> {
-    /// Renders the view. Renders nothing while the chunk loads, and an error if loading failed.
-    pub fn render(&self, props: &T) -> Html {
-        match self.view {
-            Some(view) => view(props),
-            #[cfg(feature = "split")]
-            None => self.loading.error_view(),
-            #[cfg(not(feature = "split"))]
-            None => placeholder(),
-        }
-    }
+    state: LoadState,
 }
 
 /// Whether lazy views are omitted.
@@ -177,127 +161,93 @@ pub fn omit_lazy_views() {
     IS_OMITTED.store(true, Ordering::Relaxed);
 }
 
-/// Unsplit build: the view is always available.
-#[cfg(not(feature = "split"))]
-#[hook]
-pub fn use_lazy_idle<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
-    LazyHandle { view: (!IS_OMITTED.load(Ordering::Relaxed)).then_some(lazy.view) }
-}
+impl<T: Copy> LazyHandle<T> {
+    /// Returns the value if it has loaded. A prerendered page does without it.
+    pub fn get(&self) -> Option<T> {
+        #[cfg(not(feature = "split"))]
+        if IS_OMITTED.load(Ordering::Relaxed) {
+            return None;
+        }
+        self.value
+    }
 
-/// Fetches a view's chunk after the first render, once the browser is idle.
-#[cfg(feature = "split")]
-#[hook]
-pub fn use_lazy_idle<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
-    let loading = use_chunk(lazy.fetch, lazy.loaded.get().is_some(), false);
-    LazyHandle { view: lazy.loaded.get().copied(), loading }
-}
+    /// Like [`Self::get`], for something that a prerendered page has too.
+    pub fn get_prerendered(&self) -> Option<T> {
+        self.value
+    }
 
-/// Fetches a chunk, at once if `is_urgent` and otherwise when the browser is idle.
-#[cfg(feature = "split")]
-#[hook]
-fn use_chunk(fetch: fn() -> FetchFuture, is_loaded: bool, is_urgent: bool) -> LoadState {
-    use_fetch(is_urgent, is_loaded, move || if is_urgent { fetch() } else { when_idle(fetch) })
-}
+    /// Renders a loading message, or the error if loading has failed.
+    pub fn message(&self) -> Html {
+        #[cfg(feature = "split")]
+        return self.state.view();
+        #[cfg(not(feature = "split"))]
+        placeholder()
+    }
 
-#[cfg(feature = "split")]
-fn when_idle(fetch: fn() -> FetchFuture) -> FetchFuture {
-    Box::pin(async move {
-        crate::platform::browser::idle().await;
-        fetch().await
-    })
-}
-
-/// Unsplit build: the view is always available.
-#[cfg(not(feature = "split"))]
-#[hook]
-pub fn use_lazy<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
-    use_lazy_idle(lazy)
-}
-
-/// Fetches a view's chunk immediately, for views that the user has asked for.
-#[cfg(feature = "split")]
-#[hook]
-pub fn use_lazy<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
-    let loading = use_chunk(lazy.fetch, lazy.loaded.get().is_some(), true);
-    LazyHandle { view: lazy.loaded.get().copied(), loading }
-}
-
-/// Unsplit build: the view is always available.
-#[cfg(not(feature = "split"))]
-#[hook]
-pub fn use_lazy_if<T: 'static>(lazy: &'static LazyView<T>, _is_needed: bool) -> LazyHandle<T> {
-    use_lazy_idle(lazy)
-}
-
-/// Fetches a view's chunk once it is needed.
-#[cfg(feature = "split")]
-#[hook]
-pub fn use_lazy_if<T: 'static>(lazy: &'static LazyView<T>, is_needed: bool) -> LazyHandle<T> {
-    let loading = use_chunk(lazy.fetch, !is_needed || lazy.loaded.get().is_some(), is_needed);
-    LazyHandle { view: lazy.loaded.get().copied(), loading }
-}
-
-/// Unsplit build: the function is always available.
-#[cfg(not(feature = "split"))]
-#[hook]
-pub fn use_lazy_fn<T: 'static, R: 'static>(
-    lazy: &'static LazyView<T, R>,
-    _is_urgent: bool,
-) -> Result<RenderFn<T, R>, Html> {
-    Ok(lazy.view)
-}
-
-/// Fetches a function's chunk, at once if `is_urgent` and otherwise when the browser is idle. Returns the function, or
-/// a loading or error message.
-#[cfg(feature = "split")]
-#[hook]
-pub fn use_lazy_fn<T: 'static, R: 'static>(
-    lazy: &'static LazyView<T, R>,
-    is_urgent: bool,
-) -> Result<RenderFn<T, R>, Html> {
-    let loading = use_chunk(lazy.fetch, lazy.loaded.get().is_some(), is_urgent);
-    lazy.loaded.get().copied().ok_or_else(|| loading.view())
-}
-
-/// Unsplit build: the function is always available, if there is one.
-#[cfg(not(feature = "split"))]
-#[hook]
-pub fn use_optional_lazy_fn<T: 'static, R: 'static>(
-    lazy: Option<&'static LazyView<T, R>>,
-    _is_urgent: bool,
-) -> Option<RenderFn<T, R>> {
-    lazy.map(|lazy| lazy.view)
-}
-
-/// Like [`use_lazy_fn`], for a function that a page can do without.
-#[cfg(feature = "split")]
-#[hook]
-pub fn use_optional_lazy_fn<T: 'static, R: 'static>(
-    lazy: Option<&'static LazyView<T, R>>,
-    is_urgent: bool,
-) -> Option<RenderFn<T, R>> {
-    let nothing: fn() -> FetchFuture = || Box::pin(async { Ok(()) });
-    let is_loaded = lazy.is_none_or(|lazy| lazy.loaded.get().is_some());
-    use_chunk(lazy.map_or(nothing, |lazy| lazy.fetch), is_loaded, is_urgent);
-    lazy?.loaded.get().copied()
-}
-
-/// Properties of [`Deferred`].
-#[derive(Properties)]
-pub struct DeferredProps<T: 'static> {
-    pub view: &'static LazyView<T>,
-    pub input: T,
-}
-
-/// Never equal, because a view may read anything from its input.
-impl<T> PartialEq for DeferredProps<T> {
-    fn eq(&self, _: &Self) -> bool {
-        false
+    /// Renders `view` from the value. Renders nothing while the chunk loads, and an error if loading has failed.
+    pub fn view(&self, view: impl FnOnce(T) -> Html) -> Html {
+        match self.get() {
+            Some(value) => view(value),
+            #[cfg(feature = "split")]
+            None => self.state.error_view(),
+            #[cfg(not(feature = "split"))]
+            None => placeholder(),
+        }
     }
 }
 
-/// Renders a lazy view where no hook can be called.
-#[component]
-pub fn Deferred<T: 'static>(props: &DeferredProps<T>) -> Html {
-    use_lazy(props.view).render(&props.input)
+impl<T> LazyHandle<RenderFn<T>> {
+    /// Renders the view, as [`Self::view`] does.
+    pub fn render(&self, props: &T) -> Html {
+        self.view(|render| render(props))
+    }
+}
+
+/// Unsplit build: there is nothing to fetch.
+#[cfg(not(feature = "split"))]
+#[hook]
+pub fn use_lazy_when<T: Copy + 'static>(lazy: &'static Lazy<T>, _fetch: Fetch) -> LazyHandle<T> {
+    LazyHandle { value: lazy.get() }
+}
+
+/// Fetches a value's chunk after this render, as `fetch` says, and renders again once it has loaded.
+#[cfg(feature = "split")]
+#[hook]
+pub fn use_lazy_when<T: Copy + 'static>(lazy: &'static Lazy<T>, fetch: Fetch) -> LazyHandle<T> {
+    let value = lazy.get();
+    let state = use_chunk(lazy.fetch, value.is_some(), fetch);
+    LazyHandle { value, state }
+}
+
+/// Non-generic body of [`use_lazy_when`], so that it is compiled only once.
+#[cfg(feature = "split")]
+#[hook]
+fn use_chunk(load: fn() -> FetchFuture, is_loaded: bool, fetch: Fetch) -> LoadState {
+    use_fetch(fetch, is_loaded || fetch == Fetch::NotYet, move || {
+        Box::pin(async move {
+            if fetch == Fetch::WhenIdle {
+                crate::platform::browser::idle().await;
+            }
+            load().await
+        })
+    })
+}
+
+/// Fetches a view's chunk immediately, for views that the user has asked for.
+#[hook]
+pub fn use_lazy<T: Copy + 'static>(lazy: &'static Lazy<T>) -> LazyHandle<T> {
+    use_lazy_when(lazy, Fetch::Now)
+}
+
+/// Fetches a view's chunk once it is needed.
+#[hook]
+pub fn use_lazy_if<T: Copy + 'static>(lazy: &'static Lazy<T>, is_needed: bool) -> LazyHandle<T> {
+    use_lazy_when(lazy, if is_needed { Fetch::Now } else { Fetch::NotYet })
+}
+
+/// Fetches a function's chunk. Returns the function, also in a prerendered page, or else a loading or error message.
+#[hook]
+pub fn use_lazy_fn<T: Copy + 'static>(lazy: &'static Lazy<T>, fetch: Fetch) -> Result<T, Html> {
+    let handle = use_lazy_when(lazy, fetch);
+    handle.get_prerendered().ok_or_else(|| handle.message())
 }

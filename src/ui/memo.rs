@@ -17,10 +17,61 @@ const DEFER_MS: u32 = 20;
 /// Additional delay for a hidden view, in milliseconds. Longer than the interval between drag or playback updates.
 const HIDDEN_MS: u32 = 200;
 
+/// All the inputs of a view, as a value of any type. Keys of different types are unequal.
+///
+/// The type is erased, so that all memoised views share one component's code.
+#[derive(Clone)]
+pub struct MemoKey(Rc<dyn Comparable>);
+
+impl MemoKey {
+    pub fn new(inputs: impl PartialEq + 'static) -> MemoKey {
+        MemoKey(Rc::new(inputs))
+    }
+}
+
+impl PartialEq for MemoKey {
+    fn eq(&self, other: &MemoKey) -> bool {
+        Rc::ptr_eq(&self.0, &other.0) || (*self.0).equals(&*other.0)
+    }
+}
+
+trait Comparable: Any {
+    fn equals(&self, other: &dyn Any) -> bool;
+}
+
+impl<T: PartialEq + 'static> Comparable for T {
+    fn equals(&self, other: &dyn Any) -> bool {
+        other.downcast_ref::<T>() == Some(self)
+    }
+}
+
+/// A shared value that is equal only to itself, for a run that is too large to compare.
+///
+/// Unlike an address, it keeps the value alive, so no later value can be mistaken for it.
+pub struct Identity<T>(Rc<T>);
+
+impl<T> Identity<T> {
+    pub fn of(value: &Rc<T>) -> Identity<T> {
+        Identity(value.clone())
+    }
+}
+
+impl<T> Clone for Identity<T> {
+    fn clone(&self) -> Identity<T> {
+        Identity::of(&self.0)
+    }
+}
+
+impl<T> PartialEq for Identity<T> {
+    fn eq(&self, other: &Identity<T>) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
 #[derive(Properties)]
 pub struct MemoProps {
     /// Identifies all inputs of the view. `None` disables memoisation.
-    pub memo_key: Option<AttrValue>,
+    pub memo_key: Option<MemoKey>,
     /// Renders the view.
     pub view: Callback<(), Html>,
     #[prop_or_default]
@@ -84,33 +135,9 @@ impl Component for Memo {
 
 /// Memoises `view` on `value`. Anything else that `view` captures must be constant for the life of the page.
 pub fn memo<T: PartialEq + 'static>(value: T, view: impl Fn(&T) -> Html + 'static) -> Html {
-    fn is_same<T: PartialEq + 'static>(one: &dyn Any, other: &dyn Any) -> bool {
-        one.downcast_ref::<T>().is_some_and(|one| other.downcast_ref::<T>() == Some(one))
-    }
     let value = Rc::new(value);
-    let erased: Rc<dyn Any> = value.clone();
-    html! { <MemoByValue value={erased} is_same={is_same::<T> as IsSame} view={Callback::from(move |()| view(&value))} /> }
-}
-
-type IsSame = fn(&dyn Any, &dyn Any) -> bool;
-
-/// The value is type-erased, so that all uses of [`memo`] share one component's code.
-#[derive(Properties)]
-struct MemoByValueProps {
-    value: Rc<dyn Any>,
-    is_same: IsSame,
-    view: Callback<(), Html>,
-}
-
-impl PartialEq for MemoByValueProps {
-    fn eq(&self, other: &Self) -> bool {
-        (self.is_same)(&*self.value, &*other.value)
-    }
-}
-
-#[component]
-fn MemoByValue(props: &MemoByValueProps) -> Html {
-    props.view.emit(())
+    let memo_key = MemoKey(value.clone());
+    html! { <Memo {memo_key} view={Callback::from(move |()| view(&value))} /> }
 }
 
 /// Returns a callback that never changes and forwards to the latest `callback`, so that a memoised view may capture it.
@@ -122,4 +149,27 @@ pub fn use_stable_callback<T: 'static>(callback: Callback<T>) -> Callback<T> {
         let callback = latest.borrow().clone();
         callback.emit(value);
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn keys_are_equal_if_their_types_and_values_are() {
+        assert!(MemoKey::new((1_u8, "a")) == MemoKey::new((1_u8, "a")));
+        assert!(MemoKey::new((1_u8, "a")) != MemoKey::new((2_u8, "a")));
+        assert!(MemoKey::new(1_u8) != MemoKey::new(1_u16));
+        assert!(MemoKey::new((MemoKey::new(1), true)) == MemoKey::new((MemoKey::new(1), true)));
+    }
+
+    #[test]
+    fn a_new_run_never_has_the_identity_of_a_dropped_one() {
+        let run = Rc::new(7);
+        let identity = Identity::of(&run);
+        assert!(identity == Identity::of(&run));
+
+        drop(run);
+        assert!(identity != Identity::of(&Rc::new(7)));
+    }
 }

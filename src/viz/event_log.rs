@@ -15,7 +15,7 @@ use super::playback::Playhead;
 use super::playback::trace_index::TraceIndex;
 use super::strings;
 use crate::platform::browser;
-use crate::ui::memo::{Deferred, Memo};
+use crate::ui::memo::{Deferred, Identity, Memo, MemoKey};
 
 /// Number of lines rendered on each side of the playhead.
 const CONTEXT_LINES: usize = 14;
@@ -46,7 +46,7 @@ pub fn event_log(id: &'static str, system: &str, index: &Rc<TraceIndex>, playhea
         let (region, is_playing) = (region.clone(), playhead.is_playing);
         playhead.after_paint(move || scroll_to_current(&region, lines.current, is_playing));
     }
-    let memo_key = format!("{} {first} {n_past} {last}", index.id());
+    let memo_key = MemoKey::new((Identity::of(index), first, n_past, last));
     let deferred = Deferred { selector: LOG_SELECTOR, is_playing: playhead.is_playing };
     let view = {
         let (index, playhead) = (index.clone(), playhead.clone());

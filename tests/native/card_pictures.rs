@@ -67,10 +67,10 @@ fn every_run_is_drawn() {
         let request = request(&run.scenario);
         let elements = match labs::clip(&run.lab) {
             Some(lazy) => {
-                let clip = (lazy.view)(&request);
+                let clip = (lazy.value)(&request);
                 frame(&clip, *clip.stops.last().expect("a clip has a start"))
             }
-            None => draw(move || (labs::static_view(&run.lab).expect("a lab").view)(&request)),
+            None => draw(move || (labs::static_view(&run.lab).expect("a lab").value)(&request)),
         };
         assert!(elements.iter().any(|element| element.name == "text"), "`{}` draws nothing; hide its picture", card.id);
         n_drawn += 1;
@@ -83,7 +83,7 @@ fn a_paused_picture_shows_the_situation_and_not_the_outcome() {
     let (mut n_checked, mut problems) = (0, Vec::new());
     for case in cases() {
         let (Some(pause_ms), Some(lazy)) = (case.card.picture.pause_ms, labs::clip(&case.run.lab)) else { continue };
-        let (clip, pause) = ((lazy.view)(&request(&case.run.scenario)), pause_time(pause_ms));
+        let (clip, pause) = ((lazy.value)(&request(&case.run.scenario)), pause_time(pause_ms));
         let mut found = match case.run.lab.as_str() {
             "availability" => diagram_problems(&case, &clip, pause),
             _ => cluster_problems(&case, &clip, pause),

@@ -84,11 +84,11 @@ fn still_problems(lab: &'static str, picture: &str) -> Vec<String> {
     let mut problems = Vec::new();
     for scenario in scenarios {
         let request = StaticViewProps { query: encode_query(&scenario), viewport: Viewport::default() };
-        let clip = (labs::clip(lab).expect("a clip").view)(&request);
+        let clip = (labs::clip(lab).expect("a clip").value)(&request);
         let end = *clip.stops.last().expect("a stop");
         let frame = clip.frame.clone();
         let card = draw(move || frame(end));
-        let figure = draw(move || (labs::static_view(lab).expect("a lab").view)(&request));
+        let figure = draw(move || (labs::static_view(lab).expect("a lab").value)(&request));
         if ![&card, &figure].iter().all(|elements| elements.iter().any(|element| element.has_class(picture))) {
             problems.push(format!("{scenario} has another picture"));
         }

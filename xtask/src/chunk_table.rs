@@ -1,7 +1,7 @@
 //! The build's view of the app's chunk table, and of the labs in `content/labs.toml`.
 //!
 //! Every chunk has an *owner*: the row or lab with its name, or the one that it is named after. `quorum` owns
-//! `quorum_tabs`.
+//! `quorum_rest`.
 
 use anyhow::{Result, bail};
 use std::{collections::BTreeMap, fs, sync::LazyLock};
@@ -85,7 +85,7 @@ mod tests {
 
     #[test]
     fn a_chunk_belongs_to_the_row_or_lab_that_it_is_named_after() {
-        let chunks = ["cap", "single_leader_tabs", "studying_player", "real_system"];
+        let chunks = ["cap", "single_leader_rest", "studying_player", "real_system"];
         assert_eq!(chunks.map(owner), ["cap", "single_leader", "studying", "real_system"].map(Some));
         assert_eq!(chunks.map(is_blocking), [true, false, false, false]);
         assert!(check_owners(&chunks).is_ok());
@@ -94,13 +94,10 @@ mod tests {
 
     /// Returns the chunks that a source file names for its lazy views. Those that are macro parameters are left out.
     fn lazy_chunks(source: &str) -> Vec<&str> {
-        // How each declaration starts, and what comes just before its chunk.
-        const DECLARATIONS: [(&str, &str); 3] =
-            [("lazy_view! {", " ="), ("cluster_spec! {", "lazy_chunk:"), ("why_spec!(", ",")];
-        let names = DECLARATIONS.into_iter().flat_map(|(start, marker)| {
+        let names = ["lazy_view! {", "lazy_rest! {"].into_iter().flat_map(|start| {
             source.split(start).skip(1).filter_map(move |declaration| {
-                let rest = declaration.split(marker).skip(1).find(|rest| !rest.starts_with('>'))?;
-                rest.trim_start().split([':', ',', ')']).next()
+                let rest = declaration.split(" =").skip(1).find(|rest| !rest.starts_with('>'))?;
+                rest.trim_start().split([':', '(']).next()
             })
         });
         names.filter(|name| !name.starts_with('$')).collect()
@@ -113,7 +110,7 @@ mod tests {
         let paths = files::list(&folder).unwrap().into_iter().filter(|path| path.ends_with(".rs"));
         let source: String = paths.map(|path| files::read_to_string(&folder.join(path)).unwrap()).collect();
         let chunks = lazy_chunks(&source);
-        assert!(["sharing", "raft_tabs", "store_tabs"].iter().all(|chunk| chunks.contains(chunk)), "{chunks:?}");
+        assert!(["sharing", "raft_rest", "store_rest"].iter().all(|chunk| chunks.contains(chunk)), "{chunks:?}");
         check_owners(&chunks).unwrap();
     }
 }

@@ -141,7 +141,7 @@ mod tests {
 
     #[test]
     fn labs_toml_decides_which_labs_are_precached() {
-        let chunks = ["quorum", "quorum_tabs", "quorum_search", "flips"];
+        let chunks = ["quorum", "quorum_rest", "quorum_search", "flips"];
         assert_eq!(chunks.map(is_deferred_chunk), [false, false, true, true]);
         let files = ["looks-quorum.css", "looks-pages.css", "cards-cap.bin", "looks-flips.css", "exercises-flips.bin"];
         assert_eq!(files.map(|name| is_precached(&format!("assets/words-1/{name}"))), [true, true, true, false, false]);
@@ -168,11 +168,11 @@ mod tests {
     #[test]
     fn unlisted_and_on_demand_chunks_are_deferred() {
         for chunk in
-            ["a_new_lab", "a_new_lab_tabs", "a_new_lab_static", "teaching", "later_7", "quorum_search", "real_system"]
+            ["a_new_lab", "a_new_lab_rest", "a_new_lab_static", "teaching", "later_7", "quorum_search", "real_system"]
         {
             assert!(is_deferred_chunk(chunk), "{chunk}");
         }
-        for chunk in ["quorum", "quorum_tabs", "cap_static", "shared_3", "faultline_bg", "studying"] {
+        for chunk in ["quorum", "quorum_rest", "cap_static", "shared_3", "faultline_bg", "studying"] {
             assert!(!is_deferred_chunk(chunk), "{chunk}");
         }
     }

@@ -1,7 +1,7 @@
 // The chunk table. `chunks.rs` and `xtask/src/chunk_table.rs` each define `chunk_table!` and include this file.
 //
 // Labs need no row, because `content/labs.toml` lists them. Nor does a lazy view whose chunk is named after its owner,
-// such as `quorum_tabs` or `studying_player`: it is precached and packaged with that owner.
+// such as `quorum_rest` or `studying_player`: it is precached and packaged with that owner.
 //
 // The service worker fetches a `precached` chunk on the first visit, and the others on the second.
 

@@ -8,8 +8,10 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::history_strip::StripProps;
+use super::page::Page;
 use crate::lab_kit::frame::{PageSlots, caption_of};
 use crate::lab_kit::live::{DrawPicture, LiveLab};
+use crate::lab_kit::sim::finite::Caption;
 use crate::lab_kit::why::Why;
 use crate::platform::browser;
 use crate::ui::icon::icon;
@@ -20,7 +22,6 @@ use crate::viz::cluster::actions::DescribeChange;
 use crate::viz::cluster::canvas::{Canvas, Press};
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::history_chart::action_icon;
-use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::Participant;
 use crate::viz::description::description;
 use crate::viz::names::Names;
@@ -44,7 +45,7 @@ pub struct Stage {
     pub draw: DrawPicture,
     pub playhead: Playhead,
     pub rewind: Rc<Cell<Rewind>>,
-    pub caption: Rc<dyn Fn(&Instant) -> String>,
+    pub caption: Caption,
     /// Row labels of the history chart.
     pub rows: Rc<[&'static str]>,
     pub has_wide_marks: bool,
@@ -54,15 +55,44 @@ pub struct Stage {
     pub summarise: Summarise,
     /// Renders the history chart, once its code has loaded.
     pub history: Option<RenderFn<StripProps>>,
+    /// The time slider, which a run without an end does not have.
+    pub scrubber: Option<Html>,
     pub why: Why,
 }
 
 impl Stage {
-    /// Returns the picture, strip, caption and clock. Only a finite scenario has a `scrubber`.
-    pub fn slots(self, scrubber: Option<Html>) -> PageSlots<'static> {
+    /// Creates a stage without a history chart or a time slider.
+    pub fn new<C: LiveLab>(page: &Page<C>, canvas: Canvas, caption: Caption) -> Stage {
+        Stage {
+            canvas,
+            draw: C::picture(&page.picture_host()),
+            playhead: page.playback.playhead.clone(),
+            rewind: page.playback.rewind.clone(),
+            caption,
+            rows: Rc::default(),
+            has_wide_marks: false,
+            time_scale: 1.0,
+            is_narrow: page.layout.viewport.is_narrow,
+            describe_change: C::describe_change,
+            summarise: page.config().summariser(),
+            history: None,
+            scrubber: None,
+            why: page.why.clone(),
+        }
+    }
+
+    /// Returns the picture, strip, caption and clock. `current` has the settings at the playhead.
+    pub fn slots<C: LiveLab>(self, current: &C) -> PageSlots<'static> {
+        // It follows the page's renders, and so costs nothing in an animation frame.
+        let text = current.describe(&self.canvas, self.playhead.at);
+        self.slots_with(description(text))
+    }
+
+    /// Non-generic body of [`Self::slots`], so that it is compiled only once for all labs.
+    fn slots_with(mut self, description: Html) -> PageSlots<'static> {
         let rewind = self.rewind.clone();
         let on_press = Callback::from(move |()| rewind.set(Rewind { selected: None, ..rewind.get() }));
-        let progress = scrubber.map_or_else(|| Progress::Tally(self.tally()), Progress::Scrubber);
+        let progress = self.scrubber.take().map_or_else(|| Progress::Tally(self.tally()), Progress::Scrubber);
         let stage = Rc::new(self);
         let part = |view: fn(&Stage, Tick) -> Html| {
             let drawn = stage.clone();
@@ -70,7 +100,7 @@ impl Stage {
         };
         let charted = stage.clone();
         PageSlots {
-            picture: part(Stage::picture),
+            picture: html! { <>{ description }{ part(Stage::picture) }</> },
             strip: stage.history.map(|render| animated(&stage.playhead, move |at| render(&(charted.clone(), at)))),
             caption: stage.why.caption().unwrap_or_else(|| part(Stage::caption)),
             clock: Some(transport(&stage.playhead, progress, on_press)),
@@ -121,14 +151,6 @@ impl Stage {
             })
         })
     }
-}
-
-/// The settings at the playhead, the picture, and the playhead's time.
-pub type DescriptionProps<C> = (C, Canvas, Tick);
-
-/// Renders the description of a lab's picture.
-pub fn picture_description<C: LiveLab>((config, canvas, at): &DescriptionProps<C>) -> Html {
-    description(config.describe(canvas, *at))
 }
 
 /// Inputs of a server's menu.

@@ -21,6 +21,7 @@ use crate::lab_kit::sim::scenario::{SimConfig, missing_replica_warnings};
 use crate::lab_kit::sim::step_editor::steps_editor;
 use crate::lab_kit::sim::strings;
 use crate::lab_kit::sim::system::{System, fingerprint};
+use crate::ui::memo::{Identity, MemoKey};
 use crate::ui::widgets::{client_only, hint, panel, placeholder};
 use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 use crate::viz::event_log::event_log;
@@ -43,7 +44,7 @@ impl<C: LiveLab> SimPage<C> {
     }
 
     /// Like [`Self::tabs`], for tabs that depend on more than the settings. `memo_key` must cover all their inputs.
-    pub fn tabs_with_key<V>(&self, props: V, tab_set: &TabSet<V>, memo_key: &str) -> Html {
+    pub fn tabs_with_key<V>(&self, props: V, tab_set: &TabSet<V>, memo_key: &MemoKey) -> Html {
         let (page, props, report) = (Rc::new(self.clone()), Rc::new(props), tab_set.report);
         let is_live = self.live().is_some();
         let own = tab_set.sections.iter().filter(|section| !is_live || section.is_also_live);
@@ -105,7 +106,7 @@ impl<C: LiveLab> SimPage<C> {
     }
 
     /// Renders the sections that every live run has.
-    fn live_sections(&self, memo_key: &str) -> Vec<RenderedSection> {
+    fn live_sections(&self, memo_key: &MemoKey) -> Vec<RenderedSection> {
         let timeline = dynamic_section(Tab::Run, "Timeline", |page: &Self| page.live_section(live_sections::timeline));
         let log = dynamic_section(Tab::Run, "Guarantees · Log", |page: &Self| {
             page.live_section(live_sections::guarantees_and_log)
@@ -134,13 +135,13 @@ impl<C: LiveLab> SimPage<C> {
 
 impl<C: SimConfig> SimPage<C> {
     /// Renders the sections that every finite scenario has.
-    pub fn finite_sections(&self, memo_key: &str) -> Vec<RenderedSection> {
+    pub fn finite_sections(&self, memo_key: &MemoKey) -> Vec<RenderedSection> {
         let timeline = dynamic_section(Tab::Run, "Timeline", Self::diagram);
         self.shared_sections([timeline, dynamic_section(Tab::Run, "Log", Self::log_and_steps)], memo_key)
     }
 
     /// Renders the links to the histories and a goal's step editor, followed by `details`.
-    fn shared_sections(&self, details: [Section<Self>; 2], memo_key: &str) -> Vec<RenderedSection> {
+    fn shared_sections(&self, details: [Section<Self>; 2], memo_key: &MemoKey) -> Vec<RenderedSection> {
         let first = [dynamic_section(Tab::Run, "", Self::history_links), goal_section(Self::brought_steps)];
         self.layout.render_sections(&Rc::new(self.clone()), first.iter().chain(&details), memo_key)
     }
@@ -262,8 +263,8 @@ impl<C: SimConfig> SimPage<C> {
     /// Renders `part` for each system, under the system's name if there are several.
     fn per_system(&self, part: impl Fn(&System, &'static str) -> Html) -> Html {
         let with_routine = |system: &System| {
-            let name = format!("routine {}", system.index.id());
-            System { index: (*self.playhead.cached(name, || system.index.with_routine())).clone(), ..system.clone() }
+            let source = MemoKey::new(Identity::of(&system.index));
+            System { index: (*self.playhead.cached(source, || system.index.with_routine())).clone(), ..system.clone() }
         };
         let systems = match *self.shows_routine {
             true => self.systems().iter().map(with_routine).collect(),

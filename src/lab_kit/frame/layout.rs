@@ -19,6 +19,8 @@ use crate::lab_kit::settings::setting::Config;
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::route::Route;
+use crate::platform::script_flags::{ScriptFlag, use_script_flag};
+use crate::ui::memo::{Identity, MemoKey};
 use crate::ui::viewport::Viewport;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
@@ -30,6 +32,10 @@ pub struct LabLayout {
     /// The size class of the picture's box.
     pub viewport: Viewport,
     pub room: Room,
+    /// Whether the closed tabs are rendered too: for a script that reads them, and outside a browser.
+    pub renders_closed_tabs: bool,
+    /// The closed tabs whose content is still true. See [`use_kept_tabs`].
+    pub(crate) kept_tabs: Vec<Tab>,
     pub mode: Mode,
     pub access: Rc<Access>,
     pub on_move: Callback<Move>,
@@ -53,7 +59,7 @@ pub struct LabLayout {
     /// The ways into an exam problem, if the page offers any.
     pub(crate) problems: Option<ProblemButtons>,
     /// Differs from that of the render before whenever the state does.
-    pub state_id: usize,
+    pub state_key: MemoKey,
     /// The part of a link that names the mode.
     pub(crate) mode_query: String,
     /// Why the run cannot be shared as a link, if so.
@@ -84,12 +90,16 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     use_guide_focus(state.mode(), has_moved, state.n_cues);
     let room = use_room();
     use_panel_effects(&room, state.mode(), state.cause, state.n_cues);
+    let renders_closed_tabs = use_script_flag(ScriptFlag::AllTabs) || !browser::IS_BROWSER;
+    let kept_tabs = use_kept_tabs(&room, session.memo_key());
     let site = use_site();
     let editor = if let Some(Guest::Editor(editor)) = use_context::<Guest>() { Some(editor) } else { None };
     LabLayout {
         lab: C::LAB,
         viewport: room.viewport(),
         room,
+        renders_closed_tabs,
+        kept_tabs,
         mode: state.mode().clone(),
         access: session.access.clone(),
         on_move: session.on_move(),
@@ -106,7 +116,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         has_moved,
         can_undo: session.can_undo,
         can_redo: session.can_redo,
-        state_id: Rc::as_ptr(state) as usize,
+        state_key: MemoKey::new(Identity::of(state)),
         mode_query: state.mode_query(),
         no_link: None,
         own_goal: None,
@@ -119,6 +129,20 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
         goal_host: use_node_ref(),
         banner_host: use_node_ref(),
     }
+}
+
+/// Returns the tabs that have been open since the settings and the mode last changed. They stay in the DOM, so that a
+/// look at the guide does not close their folds or end a search.
+#[hook]
+fn use_kept_tabs(room: &Room, inputs: MemoKey) -> Vec<Tab> {
+    let opened = use_memo((inputs, room.viewport()), |_| RefCell::new(Vec::new()));
+    let mut opened = opened.borrow_mut();
+    if let Some(tab) = room.tab()
+        && !opened.contains(&tab)
+    {
+        opened.push(tab);
+    }
+    opened.clone()
 }
 
 /// Starts each tab and each text at its top, and shows the picture of a run that a button has opened.

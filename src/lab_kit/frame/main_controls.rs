@@ -10,7 +10,7 @@ use crate::lab_kit::settings::controls::{basic_field, field};
 use crate::lab_kit::settings::lockable::lockable;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::{QueryParams, differing_keys};
-use crate::ui::memo::Memo;
+use crate::ui::memo::{Memo, MemoKey};
 
 /// The number of main controls, unless a step or a goal needs more.
 const N_MAIN: usize = 3;
@@ -82,11 +82,11 @@ impl Controls {
     }
 
     /// Lets every part skip rendering while `memo_key` stays the same.
-    pub fn memoised(mut self, memo_key: &str) -> Controls {
+    pub fn memoised(mut self, memo_key: &MemoKey) -> Controls {
         let optional = [&mut self.result, &mut self.figure, &mut self.working].into_iter().flatten();
         for part in self.items.iter_mut().map(|item| &mut item.view).chain(optional).chain([&mut self.settings]) {
             let view = std::mem::take(part);
-            *part = html! { <Memo memo_key={memo_key.to_owned()} view={Callback::from(move |()| view.clone())} /> };
+            *part = html! { <Memo memo_key={memo_key.clone()} view={Callback::from(move |()| view.clone())} /> };
         }
         self
     }

@@ -55,6 +55,7 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
     let strip = if has_strip { page.strip.clone() } else { None };
     let is_playing = page.playhead.as_ref().is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
     let status = RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false };
+    let settings = client_only(|| html! { <><div class="fields">{ for others }</div>{ controls.settings.clone() }</> });
     html! {
         <section class={classes!("beside", tab_id(room.tab()))} aria-label={page.aria_labels[1]}>
             <button type="button" class="panel-handle" aria-label="Expand the panel" hidden={room.tab().is_none()}
@@ -66,10 +67,10 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
                 <div class="guide-host">{ guide(layout, page) }</div>
                 <div class="challenge-host" ref={&layout.challenge_host}></div>
                 <fieldset class={classes!("more-controls", layout.drawer_class(Tab::Settings))} disabled={is_frozen}>
-                    { client_only(|| html! { <><div class="fields">{ for others }</div>{ controls.settings.clone() }</> }) }
+                    { in_tab(layout, Tab::Settings, settings) }
                 </fieldset>
                 <div class="drawer open strip" hidden={strip.is_none()}>{ for strip }</div>
-                <div id={Tab::Working.id()} class={layout.drawer_class(Tab::Working)}>{ working(layout, page, shown) }</div>
+                <div id={Tab::Working.id()} class={layout.drawer_class(Tab::Working)}>{ in_tab(layout, Tab::Working, working(layout, page, shown)) }</div>
                 <ContextProvider<RunStatus> context={status}>{ page.tabs.clone() }</ContextProvider<RunStatus>>
                 <fieldset class="controls" aria-label="Main controls" hidden={!has_controls}>
                     <div class="goal-host" ref={&layout.goal_host}></div>
@@ -81,6 +82,11 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
             <OpenTab room={room.clone()} tab={controls.opens_working.then_some(Tab::Working)} />
         </section>
     }
+}
+
+/// Mounts the frame's own part of a tab, once that is open.
+fn in_tab(layout: &LabLayout, tab: Tab, content: Html) -> Html {
+    layout.tab_content(Some(tab), None, Callback::from(move |()| content.clone()))
 }
 
 /// Renders the text of the mode. The challenges and the story editor come with the tabs instead.

@@ -1,8 +1,6 @@
 //! The tabs of a lab's panel. Each lab declares its sections in a table, and at most one tab is open.
 //!
-//! The open tab re-renders on every change. Closed tabs re-render only when the page is idle, so that they never slow
-//! down a slider. They stay in the DOM, hidden, because the print script and embed hosts that ask for the result read
-//! them there.
+//! The open tab re-renders on every change. A closed tab is not rendered, unless a script asks for all of them.
 //!
 //! A lab's goals are judged by code in the same chunk, but appear beside the picture.
 
@@ -15,9 +13,10 @@ use super::layout::LabLayout;
 use super::share::share_button;
 use crate::lab_kit::guest::{RunHandle, Shared};
 use crate::lab_kit::guide::challenges::{Condition, Judge, challenge_panel};
+use crate::lab_kit::page_state::Mode;
 use crate::platform::embed;
 use crate::ui::lazy::RenderFn;
-use crate::ui::memo::{Deferred, Memo};
+use crate::ui::memo::{Deferred, Memo, MemoKey};
 use crate::ui::widgets::{fold, hint};
 
 /// A tab of the panel, other than the guide.
@@ -76,6 +75,7 @@ pub struct Section<V> {
     view: RenderFn<V>,
     is_dynamic: bool,
     is_offered: fn(&V) -> bool,
+    opens_tab: bool,
 }
 
 /// Creates a section that depends only on the settings and the run, and is memoised on them. `summary` is a word or two
@@ -88,6 +88,7 @@ pub const fn section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> S
         view,
         is_dynamic: false,
         is_offered: |_| true,
+        opens_tab: false,
     }
 }
 
@@ -100,6 +101,7 @@ pub const fn dynamic_section<V>(tab: Tab, summary: &'static str, view: RenderFn<
         view,
         is_dynamic: true,
         is_offered: |_| true,
+        opens_tab: false,
     }
 }
 
@@ -113,9 +115,23 @@ pub const fn optional_section<V>(
     Section { is_offered, ..section(tab, summary, view) }
 }
 
+/// Creates a section of Theory about a [side topic](crate::lab_kit::sections::side_topic). A link that names the topic
+/// opens the tab.
+pub const fn side_section<V>(summary: &'static str, is_named: fn(&V) -> bool, view: RenderFn<V>) -> Section<V> {
+    Section { opens_tab: true, ..optional_section(Tab::Theory, summary, is_named, view) }
+}
+
 /// Creates a section that appears below the open goal.
 pub const fn goal_section<V>(view: RenderFn<V>) -> Section<V> {
-    Section { tab: None, is_also_live: false, summary: "", view, is_dynamic: true, is_offered: |_| true }
+    Section {
+        tab: None,
+        is_also_live: false,
+        summary: "",
+        view,
+        is_dynamic: true,
+        is_offered: |_| true,
+        opens_tab: false,
+    }
 }
 
 impl<V> Section<V> {
@@ -137,10 +153,10 @@ impl<V> Section<V> {
 
 impl<V> TabSet<V> {
     /// Returns the judge of the finished run in `props`, which `memo_key` identifies.
-    pub fn judge(&self, props: &Rc<V>, memo_key: &str) -> Judge {
+    pub fn judge(&self, props: &Rc<V>, memo_key: &MemoKey) -> Judge {
         let (props, condition) = (props.clone(), self.condition);
         Judge::Finished {
-            memo_key: memo_key.into(),
+            memo_key: memo_key.clone(),
             condition: Rc::new(move |name, value| condition(&props, name, value)),
         }
     }
@@ -151,6 +167,7 @@ pub struct RenderedSection {
     tab: Option<Tab>,
     summary: &'static str,
     content: Html,
+    opens_tab: bool,
 }
 
 impl RenderedSection {
@@ -169,7 +186,7 @@ impl LabLayout {
         &self,
         props: &V,
         tab_set: &TabSet<V>,
-        memo_key: &str,
+        memo_key: &MemoKey,
         permalink: fn(&V) -> String,
     ) -> Html {
         let (props, report) = (Rc::new(props.clone()), tab_set.report);
@@ -183,22 +200,36 @@ impl LabLayout {
         &self,
         props: &Rc<V>,
         sections: impl IntoIterator<Item = &'a Section<V>>,
-        memo_key: &str,
+        memo_key: &MemoKey,
     ) -> Vec<RenderedSection> {
-        let render = |&Section { tab, summary, view, is_dynamic, .. }: &Section<V>| {
+        let render = |&Section { tab, summary, view, is_dynamic, opens_tab, .. }: &Section<V>| {
             let props = props.clone();
-            let content = self.content(tab, (!is_dynamic).then_some(memo_key), Callback::from(move |()| view(&props)));
-            RenderedSection { tab, summary, content }
+            let content =
+                self.tab_content(tab, (!is_dynamic).then_some(memo_key), Callback::from(move |()| view(&props)));
+            RenderedSection { tab, summary, content, opens_tab }
         };
         sections.into_iter().filter(|section| (section.is_offered)(props)).map(render).collect()
     }
 
-    fn content(&self, tab: Option<Tab>, memo_key: Option<&str>, view: Callback<(), Html>) -> Html {
-        let is_open = tab.is_none_or(|tab| self.is_open(tab));
-        // What an open section's buttons do depends on the mode.
-        let open_in = is_open.then_some(&self.mode_query);
-        let memo_key = memo_key.map(|memo_key| format!("{memo_key} {open_in:?} {}", self.viewport.is_narrow));
-        let deferred = (!is_open).then_some(Deferred { selector: ".drawer:not(.open)", is_playing: false });
+    /// Renders a part of a tab, or of the open goal. With a `memo_key`, it is rendered again only when that changes.
+    pub(super) fn tab_content(&self, tab: Option<Tab>, memo_key: Option<&MemoKey>, view: Callback<(), Html>) -> Html {
+        let is_narrow = self.viewport.is_narrow;
+        let Some(closed) = tab.filter(|tab| !self.is_open(*tab)) else {
+            // What an open section's buttons do depends on the mode.
+            let memo_key = memo_key.map(|inputs| MemoKey::new((inputs.clone(), self.mode.clone(), is_narrow)));
+            return html! { <Memo {memo_key} {view} /> };
+        };
+
+        let memo_key = if self.renders_closed_tabs {
+            memo_key.map(|inputs| MemoKey::new((inputs.clone(), is_narrow)))
+        } else if self.kept_tabs.contains(&closed) {
+            // It renders once more, so that its jobs and players learn that it has closed.
+            Some(MemoKey::new(closed))
+        } else {
+            return Html::default();
+        };
+
+        let deferred = Deferred { selector: ".drawer:not(.open)", is_playing: false };
         html! { <Memo {memo_key} {view} {deferred} /> }
     }
 
@@ -231,12 +262,15 @@ impl LabLayout {
         };
         let drawer =
             |tab: Tab| html! { <div id={tab.id()} class={self.drawer_class(tab)}>{ contents(Some(tab)) }</div> };
+        let may_open = self.mode == Mode::Play && !embed::is_embedded() && !self.is_editing();
+        let opened = sections.iter().find(|section| may_open && section.opens_tab).and_then(|section| section.tab);
         html! {
-            <div class="drawers">
+            <div class="drawers" data-complete={self.renders_closed_tabs.then_some("")}>
                 { for [Tab::Settings, Tab::Run, Tab::Theory].map(drawer) }
                 <div class={self.drawer_class(Tab::Working)} hidden={sections_of(Some(Tab::Working)).next().is_none()}>
                     { contents(Some(Tab::Working)) }
                 </div>
+                <OpenTab room={self.room.clone()} tab={opened} />
                 { for share }
                 { self.editor.as_ref().map_or_else(|| challenge_panel(self, judge, contents(None)), |editor| editor.emit(run)) }
             </div>

@@ -13,6 +13,7 @@ use super::{Cause, PageState};
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::attachment::carried_over;
 use crate::platform::navigation::{Location, use_site};
+use crate::ui::memo::Identity;
 
 /// Debounce interval for writing the URL, in milliseconds.
 const URL_DEBOUNCE_MS: u32 = 300;
@@ -48,8 +49,7 @@ pub(crate) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Call
         });
     }
     let (previous, state) = (use_mut_ref(|| state.clone()), state.clone());
-    // The effect's closure keeps the state alive, so no other state can reuse its address.
-    use_effect_with((Rc::as_ptr(&state), site.navigation_id), move |_| {
+    use_effect_with((Identity::of(&state), site.navigation_id), move |_| {
         let before = previous.replace(state.clone());
         remember_latest(&state);
         let (url_query, replace) = (site.location.query.clone(), site.replace_query.clone());

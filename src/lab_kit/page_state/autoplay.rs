@@ -3,6 +3,7 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::cues::use_is_cued;
 use super::session::Session;
 use super::{Cause, Mode, Phase, scene};
 use crate::content::Exercise;
@@ -21,8 +22,8 @@ const ANSWER_MS: u64 = 4_000;
 /// Moving it in an effect would first render the end of the run, and a slow device would flash the answer.
 #[hook]
 pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Playhead {
-    let (mode, n_cues) = (session.mode(), session.state.n_cues);
-    let is_new = use_mut_ref(|| None).replace(Some(n_cues)) != Some(n_cues);
+    let mode = session.mode();
+    let is_new = use_is_cued(session);
     if let Some(effect) = session.state.press_effect().filter(|_| is_new) {
         return playhead.playing(PlaySegment { from: Some(effect.start), until: Some(effect.end), lasts_ms: None });
     }

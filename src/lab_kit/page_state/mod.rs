@@ -6,6 +6,7 @@
 mod access;
 pub mod address_bar;
 pub mod autoplay;
+pub mod cues;
 mod mode;
 mod moves;
 mod presses;
@@ -104,7 +105,7 @@ pub struct PageState<C> {
     pub warnings: Vec<QueryWarning>,
     pub cause: Cause,
     /// Counts the changes after which playback starts afresh.
-    pub n_cues: u32,
+    pub(in crate::lab_kit) n_cues: u32,
     /// The cue of the latest press in the picture, and the part of the run that shows its effect.
     press_effect: Option<(u32, Range<Tick>)>,
     revealed: Vec<&'static str>,

@@ -9,13 +9,13 @@ use yew::prelude::*;
 
 use super::address_bar::{remember_latest, use_address_bar};
 use super::{Access, Action, Cause, HostOptions, Mode, Move, PageState, scene};
-use crate::content::ViewOption;
 use crate::lab_kit::frame::layout::reveal_picture;
 use crate::lab_kit::guest::Guest;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::embed;
 use crate::platform::navigation::use_site;
 use crate::study::progress::activity::{self, Kind};
+use crate::ui::memo::MemoKey;
 use crate::ui::slider::Drag;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::actions::UserAction;
@@ -35,7 +35,7 @@ impl<C: Config> Reducible for Store<C> {
 }
 
 /// Receives a setting's key and its new value.
-type OnSet = Callback<(&'static str, InputValue)>;
+pub type OnSet = Callback<(&'static str, InputValue)>;
 
 /// Handle to the state of a lab's page.
 #[derive(Clone)]
@@ -51,14 +51,42 @@ pub struct Session<C: Config> {
     /// Whether one of the lab's sliders is being dragged.
     pub drag: Drag,
     /// The keys of the settings that the current and the next story step change.
-    pub highlighted: Vec<&'static str>,
+    highlighted: Vec<&'static str>,
     /// In a live run, the keys of the settings whose change applies from the playhead on, and its handler.
     timed: Option<(&'static [&'static str], OnSet)>,
     /// In a simulator lab, the faults and setting changes up to the playhead, and the handler for a new fault.
     faults: (Rc<[UserAction]>, Callback<Fault>),
     store: UseReducerDispatcher<Store<C>>,
-    /// The settings as a query string, cached because several views ask for the memo key.
-    settings_query: Rc<OnceCell<String>>,
+    /// Cached, because several views ask for it.
+    memo_key: OnceCell<MemoKey>,
+}
+
+/// Everything in a [`Session`] that a control or a tab can show.
+#[derive(PartialEq)]
+struct ControlInputs<C> {
+    /// The scene, without its playhead and its fingerprint.
+    settings: C,
+    mode: Mode,
+    highlighted: Vec<&'static str>,
+    revealed: Vec<&'static str>,
+    can_undo: bool,
+    can_redo: bool,
+}
+
+impl<C: Config> ControlInputs<C> {
+    fn new(session: &Session<C>) -> ControlInputs<C> {
+        let mut settings = scene::with_playhead(session.config.clone(), Tick::ZERO);
+        settings.clear_fingerprint();
+
+        ControlInputs {
+            settings,
+            mode: session.mode().clone(),
+            highlighted: session.highlighted.clone(),
+            revealed: session.state.revealed().to_vec(),
+            can_undo: session.can_undo,
+            can_redo: session.can_redo,
+        }
+    }
 }
 
 impl<C: Config> PartialEq for Session<C> {
@@ -70,6 +98,12 @@ impl<C: Config> PartialEq for Session<C> {
 impl<C: Config> Session<C> {
     pub fn mode(&self) -> &Mode {
         self.state.mode()
+    }
+
+    /// Highlights another setting.
+    pub fn highlight(&mut self, key: &'static str) {
+        self.highlighted.push(key);
+        self.memo_key.take();
     }
 
     /// Returns whether the story highlights this setting.
@@ -97,31 +131,14 @@ impl<C: Config> Session<C> {
     }
 
     /// Returns a memoisation key that covers everything the controls show. It excludes the playhead.
-    pub fn memo_key(&self) -> String {
-        let settings = self.settings_query.get_or_init(|| {
-            let mut config = scene::with_playhead(self.config.clone(), Tick::ZERO);
-            config.clear_fingerprint();
-            config.to_query()
-        });
-        let (highlighted, brought) = (self.highlighted.join(" "), self.mode().brought_controls().join(" "));
-        let step = if let Mode::Story { step, .. } = *self.mode() { Some(step) } else { None };
-        let view = self.mode().shown().or(step).map(|shown| ViewOption::write_all(&shown.view)).unwrap_or_default();
-        let place = (self.can_undo, self.can_redo, self.mode().task().is_some(), *self.mode() == Mode::Play);
-        let locked = self.mode().locked().join(" ");
-        let revealed = self.state.revealed().join(" ");
-        let is_step = step.is_some();
-        format!("{settings} {place:?} {is_step} {highlighted}, {brought}, {view}, {locked}, {revealed}")
+    pub fn memo_key(&self) -> MemoKey {
+        self.memo_key.get_or_init(|| MemoKey::new(ControlInputs::new(self))).clone()
     }
 
     /// Returns the session as the controls of a live run see it: `current` has the values at the playhead, and
     /// [`Self::set`] passes changes of the settings `keys` to `on_set`.
-    pub fn at_playhead(
-        &self,
-        current: C,
-        keys: &'static [&'static str],
-        on_set: Callback<(&'static str, InputValue)>,
-    ) -> Self {
-        Session { config: current, timed: Some((keys, on_set)), settings_query: Rc::default(), ..self.clone() }
+    pub fn at_playhead(&self, current: C, keys: &'static [&'static str], on_set: OnSet) -> Self {
+        Session { config: current, timed: Some((keys, on_set)), memo_key: OnceCell::new(), ..self.clone() }
     }
 
     /// Returns the session with what [`Self::actions_so_far`] and [`Self::act`] need.
@@ -140,6 +157,8 @@ impl<C: Config> Session<C> {
     }
 
     /// Sets the setting `key` to a value in its URL form. An invalid value changes nothing.
+    ///
+    /// In a live run, the handler is [`Page::set`](crate::lab_kit::cluster_page::Page::set).
     pub fn set(&self, key: &'static str, input: InputValue) {
         match &self.timed {
             Some((keys, on_set)) if keys.contains(&key) => on_set.emit((key, input)),
@@ -229,7 +248,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         timed: None,
         faults: Default::default(),
         store: store.dispatcher(),
-        settings_query: Rc::default(),
+        memo_key: OnceCell::new(),
         state,
     }
 }

@@ -11,7 +11,8 @@ use crate::lab_kit::page_state::scene;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::{browser, embed};
-use crate::ui::lazy::{lazy_view, use_lazy_fn};
+use crate::ui::lazy::{Fetch, lazy_view, use_lazy_fn};
+use crate::ui::memo::MemoKey;
 use crate::ui::widgets::{button, dynamic_text, placeholder};
 use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::layout::ClusterLayout;
@@ -32,7 +33,7 @@ struct LazyPlayerProps {
 
 #[component]
 fn LazyPlayer(LazyPlayerProps { gallery }: &LazyPlayerProps) -> Html {
-    use_lazy_fn(&PLAYER, true).map_or_else(|message| message, |render| render(gallery))
+    use_lazy_fn(&PLAYER, Fetch::Now).map_or_else(|message| message, |render| render(gallery))
 }
 
 /// Names the recording whose steps the picture simulates, if there is one.
@@ -40,7 +41,7 @@ pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
     if page.live().is_some() {
         return None;
     }
-    let recorded = page.playhead.cached("recorded scenes".to_owned(), || {
+    let recorded = page.playhead.cached(MemoKey::new(C::LAB), || {
         let exhibits = EXHIBITS.iter().filter(|exhibit| exhibit.scenario.lab == C::LAB);
         exhibits.map(|it| (it.title, scene::parse::<C>(&it.scenario.full_query()))).collect::<Vec<_>>()
     });

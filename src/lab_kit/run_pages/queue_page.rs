@@ -10,10 +10,12 @@ use yew::prelude::*;
 use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
 use crate::lab_kit::frame::{Controls, PageSlots, caption};
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{LazyRest, Rest, use_rest};
 use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::format;
-use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
+use crate::ui::memo::{Identity, MemoKey};
 use crate::ui::widgets::{client_only, panel};
 use crate::viz::playback::{Playhead, use_playhead};
 use crate::viz::verdicts::{VerdictLine, verdicts};
@@ -38,7 +40,7 @@ pub struct QueuePage<C: Config, R: 'static> {
     page: PageSlots<'static>,
     prerendered: Option<Node>,
     playhead: Playhead,
-    tabs: LazyHandle<QueueTabProps<C, R>>,
+    rest: Rest<RenderFn<QueueTabProps<C, R>>>,
 }
 
 /// Props of the lazily loaded tabs.
@@ -71,19 +73,20 @@ pub struct QueuePageSpec<'a, R> {
     pub play_prompt: Option<&'static str>,
 }
 
-/// Creates the page host. The tabs load after the first render.
+/// Creates the page host.
 #[hook]
 pub fn use_queue_page<C: Config, R: 'static>(
     aria_labels: [&'static str; 2],
-    tabs: &'static LazyView<QueueTabProps<C, R>>,
+    rest: &'static LazyRest<RenderFn<QueueTabProps<C, R>>>,
 ) -> QueuePage<C, R> {
     let session = use_session::<C>();
     let layout = use_layout(&session);
-    let (tabs, prerendered) = (use_lazy_idle(tabs), use_prerendered_view());
+    let rest = use_rest(rest, &layout);
+    let prerendered = use_prerendered_view();
     // The guarantees link to no point in time, so this playhead never moves.
     let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());
     let page = PageSlots { class: "queues", aria_labels, ..PageSlots::default() };
-    QueuePage { session, layout, page, prerendered, playhead, tabs }
+    QueuePage { session, layout, page, prerendered, playhead, rest }
 }
 
 impl<C: Config, R> QueuePage<C, R> {
@@ -114,17 +117,17 @@ impl<C: Config, R> QueuePage<C, R> {
             progress: spec.progress_bar,
             controls: spec.controls,
             play_prompt: spec.play_prompt,
-            tabs: self.tabs.render(&props),
+            tabs: self.rest.render(&props),
             ..self.page
         };
         props.layout.view(&props.session, page)
     }
 }
 
-impl<C: Config, R> QueueTabProps<C, R> {
+impl<C: Config, R: 'static> QueueTabProps<C, R> {
     /// Returns a memoisation key for the settings and the run.
-    pub fn memo_key(&self) -> String {
-        format!("{} {} {}", self.session.memo_key(), Rc::as_ptr(&self.run) as usize, self.is_settled)
+    pub fn memo_key(&self) -> MemoKey {
+        MemoKey::new((self.session.memo_key(), Identity::of(&self.run), self.is_settled))
     }
 
     /// Renders the verdicts on the run's guarantees.

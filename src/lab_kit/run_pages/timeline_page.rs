@@ -13,6 +13,7 @@ use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::service_inputs::service_controls;
 use crate::lab_kit::settings::setting::{Config, Lens};
+use crate::ui::memo::{Identity, MemoKey};
 use crate::ui::widgets::{dynamic_text, panel};
 use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::transport::finite_transport;
@@ -48,7 +49,7 @@ pub struct TimelinePage {
     has_question_ahead: bool,
     /// Identifies the settings and the run, so that views which depend on nothing else skip re-rendering during
     /// playback.
-    memo_key: Rc<str>,
+    memo_key: MemoKey,
     /// Computes the permalink query for the run at the playhead.
     permalink: Rc<dyn Fn() -> String>,
 }
@@ -98,7 +99,7 @@ pub fn use_paced_timeline_page<C: Config>(
         (spec.at.set)(&mut config, playhead.at);
         Rc::new(move || config.to_permalink_query(&trace_index.recording().fingerprint()))
     };
-    let memo_key = format!("{} {}", trace_index.id(), session.memo_key()).into();
+    let memo_key = MemoKey::new((Identity::of(trace_index), session.memo_key()));
     let has_question_ahead =
         *use_memo((session.state.n_cues, session.mode().is_scripted()), |_| session.state.has_question_ahead());
     TimelinePage { layout, playhead, trace_index: trace_index.clone(), has_question_ahead, memo_key, permalink }

@@ -4,13 +4,10 @@
 
 use yew::prelude::*;
 
-use crate::lab_kit::frame::layout::LabLayout;
-use crate::lab_kit::frame::tabs::{OpenTab, Tab};
-use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::settings::setting::Config;
-use crate::platform::{embed, query};
+use crate::platform::query;
 use crate::ui::widgets::panel;
 
 pub struct SideTopic {
@@ -31,14 +28,8 @@ impl SideTopic {
     }
 
     /// Renders `figure` below the controls of the settings that the link has set.
-    pub fn view<C: Config>(&self, session: &Session<C>, layout: &LabLayout, figure: Html) -> Html {
+    pub fn view<C: Config>(&self, session: &Session<C>, figure: Html) -> Html {
         let keys: Vec<&str> = self.keys.iter().copied().filter(|key| session.reveals(key)).collect();
-        let opens_tab = layout.mode == Mode::Play && !embed::is_embedded() && !layout.is_editing();
-        html! {
-            <div class="side-topic">
-                { panel(self.part, self.title, vec![fields(session, "", &keys), figure]) }
-                <OpenTab room={layout.room.clone()} tab={opens_tab.then_some(Tab::Theory)} />
-            </div>
-        }
+        html! { <div class="side-topic">{ panel(self.part, self.title, vec![fields(session, "", &keys), figure]) }</div> }
     }
 }

@@ -11,7 +11,7 @@ use super::scenario::SimConfig;
 use super::system::System;
 use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::page_state::session::Session;
-use crate::ui::memo::Memo;
+use crate::ui::memo::{Memo, MemoKey};
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::view_model::ClusterRun;
 use crate::viz::fault_menu::{ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls};
@@ -120,8 +120,8 @@ impl<C: SimConfig> SimPage<C> {
     }
 
     /// Memoises a view that depends on the runs but not on the playhead.
-    pub fn memo(&self, name: &str, view: impl Fn(&SimPage<C>) -> Html + 'static) -> Html {
-        let memo_key = format!("{name}?{} {}", self.session.memo_key(), self.layout.viewport.is_narrow);
+    pub fn memo(&self, view: impl Fn(&SimPage<C>) -> Html + 'static) -> Html {
+        let memo_key = MemoKey::new((self.session.memo_key(), self.layout.viewport.is_narrow));
         let page = self.clone();
         html! { <Memo {memo_key} view={Callback::from(move |()| view(&page))} /> }
     }

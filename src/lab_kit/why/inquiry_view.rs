@@ -13,17 +13,18 @@ use super::state::WhyState;
 use crate::lab_kit::page_state::Move;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::browser;
+use crate::ui::memo::Identity;
 use crate::viz::cluster::history_chart::Aside;
 
 /// Shows an open inquiry, and plays its view once.
 pub fn show_inquiry<C: Config>(scene: &Scene<C>, state: &Rc<WhyState>, open: &OpenInquiry, view: View) -> Why {
     let props = PanelProps { inquiry: open.inquiry.clone(), view, on_press: press_handler(scene, state, open, view) };
-    let shown = Some((Rc::as_ptr(&open.inquiry), view));
+    let shown = Some((Identity::of(&open.inquiry), view));
     let segment = open.segment(view, scene.run.is_live);
     let state = state.clone();
     let playhead = scene.playhead.clone();
     let play = Callback::from(move |()| {
-        if let Some(segment) = segment.filter(|_| state.played.replace(shown) != shown) {
+        if let Some(segment) = segment.filter(|_| state.played.replace(shown.clone()) != shown) {
             playhead.request_segment(segment);
         }
     });

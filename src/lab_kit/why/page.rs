@@ -1,4 +1,4 @@
-//! What a lab's first chunk knows of "Why?": the hook that loads it, and the parts that it adds to the page.
+//! What a lab's first chunk knows of "Why?": the hook that calls it, and the parts that it adds to the page.
 
 use std::any::Any;
 use std::cell::OnceCell;
@@ -11,10 +11,8 @@ use yew::prelude::*;
 
 use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::frame::{PageSlots, caption};
-use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
-use crate::ui::lazy::{LazyView, use_optional_lazy_fn};
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::history_chart::Aside;
 use crate::viz::cluster::spotlight::Lighting;
@@ -22,18 +20,8 @@ use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
 use crate::viz::wording::Narrate;
 
-/// The lazily loaded function that does the work of [`use_why`].
-pub type WhySpec<C> = LazyView<Scene<C>, Why>;
-
-/// Declares the [`WhySpec`] of a configuration, whose code is in a chunk, and returns a reference to it.
-macro_rules! why_spec {
-    ($config:ty, $chunk:ident) => {{
-        use $crate::lab_kit::why::{Scene, Why, render_why};
-        $crate::ui::lazy::lazy_view! { static WHY: Scene<$config> => Why = $chunk::load_why(render_why); }
-        &WHY
-    }};
-}
-pub(crate) use why_spec;
+/// The function that does the work of [`use_why`]. It is part of a lab's [rest](crate::lab_kit::rest).
+pub type RenderWhy<C> = fn(&Scene<C>) -> Why;
 
 /// The run in the picture.
 pub struct RunOnScreen {
@@ -106,14 +94,13 @@ impl Why {
 /// Notices the anomalies of the run on screen, pauses at them, and holds the inquiry that the student opens.
 #[hook]
 pub fn use_why<C: Config>(
-    spec: Option<&'static WhySpec<C>>,
+    render: Option<RenderWhy<C>>,
     session: &Session<C>,
     layout: &LabLayout,
     playhead: &Playhead,
     run: RunOnScreen,
 ) -> Why {
     let state = use_memo((), |()| OnceCell::new());
-    let render = use_optional_lazy_fn(spec, layout.mode == Mode::Play);
     let scene = || Scene { session: session.clone(), layout: layout.clone(), playhead: playhead.clone(), run, state };
     let mut why = render.map(|render| render(&scene())).unwrap_or_default();
     let after_render = why.after_render.take();

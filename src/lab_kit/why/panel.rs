@@ -11,6 +11,7 @@ use super::words;
 use crate::platform::browser;
 use crate::platform::jobs::use_job;
 use crate::ui::icon::{self, icon};
+use crate::ui::memo::Identity;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::clients::marks_of_client;
@@ -50,10 +51,10 @@ pub fn panel(props: &PanelProps) -> (Html, Option<Html>) {
 #[component]
 fn Panel(props: &PanelProps) -> Html {
     let reruns = props.inquiry.reruns.as_ref();
-    let id = Rc::as_ptr(&props.inquiry) as usize;
-    let job = use_job(id, || reruns.map(Reruns::trials));
+    let inquiry = Identity::of(&props.inquiry);
+    let job = use_job(inquiry.clone(), || reruns.map(Reruns::trials));
     let findings = job.output.as_deref().filter(|_| job.is_settled);
-    use_focus(id, props.view);
+    use_focus(inquiry, props.view);
     let (words, moves) = match (props.view, reruns, findings) {
         (View::Moment(nth), ..) => moment(props, nth),
         (View::Watch(index), Some(reruns), Some(findings)) => watch(props, reruns, index, &findings.outcomes[index]),
@@ -77,9 +78,9 @@ fn Panel(props: &PanelProps) -> Html {
 
 /// Moves the keyboard to the main button of each view. Back in the list, it goes to the change that was played.
 #[hook]
-fn use_focus(id: usize, view: View) {
+fn use_focus(inquiry: Identity<Inquiry>, view: View) {
     let previous = use_mut_ref(|| view);
-    use_effect_with((id, view), move |_| match (previous.replace(view), view) {
+    use_effect_with((inquiry, view), move |_| match (previous.replace(view), view) {
         (View::Watch(index), View::Changes) => browser::focus(&format!(".why-changes [data-change='{index}']")),
         (_, View::Changes) => browser::focus(".why h2"),
         _ => browser::focus(".why .primary"),

@@ -10,12 +10,13 @@ use super::inquiry::Inquiry;
 use super::open_inquiry::{OpenInquiry, View};
 use super::page::Scene;
 use crate::lab_kit::settings::setting::Config;
+use crate::ui::memo::Identity;
 use crate::viz::playback::Playhead;
 
 pub struct WhyState {
     pub open: RefCell<Option<OpenInquiry>>,
     /// The inquiry and the view that were last played.
-    pub played: Cell<Option<(*const Inquiry, View)>>,
+    pub played: Cell<Option<(Identity<Inquiry>, View)>>,
     /// The [`run_identity`](super::open_inquiry::run_identity) of the live run, if it was paused at an anomaly in the last render.
     pub paused_run: RefCell<Option<String>>,
     /// The latest handler of a mark.

@@ -14,15 +14,16 @@ use super::tabs::{self, AlarmRun, AlarmTabProps};
 use crate::content::ViewOption;
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::page_state::session::use_session;
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
 use crate::ui::viewport::Viewport;
 use crate::viz::playback::trace_index::TraceIndex;
 
 const PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
     TimelinePageSpec { class: "simulated alarm", at: AT, sidebar_keys: &["errors", "short", "load"] };
 
-lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_tabs::alarm_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<AlarmTabProps> = alarm_rest(tabs::render_tabs); }
 
 /// A run with everything derived from it for rendering.
 struct PreparedRun {
@@ -43,7 +44,7 @@ pub fn AlarmLab() -> Html {
         let renderer = AlertRenderer::new(run, &outcome, &metrics, *is_narrow);
         PreparedRun { trace_index: trace_index(run, &outcome), metrics: Rc::new(metrics), renderer, outcome }
     });
-    let tabs = use_lazy_idle(&LAZY_TABS);
+    let rest = use_rest(&REST, &layout);
     let page = use_timeline_page(&session, layout, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
     let is_predicting = session.mode().is_asking_alone();
@@ -63,7 +64,7 @@ pub fn AlarmLab() -> Html {
         progress_bar: Html::default(),
         is_settled: true,
         working,
-        tabs: tabs.render(&props),
+        tabs: rest.render(&props),
     };
     page.view(&props.run.session, &PAGE_SPEC, slots)
 }

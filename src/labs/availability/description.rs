@@ -22,7 +22,7 @@ pub fn describe_diagram(config: &AvailabilityConfig) -> String {
 }
 
 /// Describes the lab's picture. `system` is the result, or `None` while it is hidden.
-pub fn describe_scene(&(ref config, system): &(AvailabilityConfig, Option<Probability>)) -> String {
+pub fn describe_scene(config: &AvailabilityConfig, system: Option<Probability>) -> String {
     let Some(system) = system else { return describe_diagram(config) };
     let diagram = &config.diagram;
     // With a shared component or a common cause, a group has no figure of its own.
@@ -125,7 +125,7 @@ fn downtime(config: &AvailabilityConfig, system: Probability) -> Option<String> 
 }
 
 /// Says what has changed since the diagram was `before`, and what results. It may link glossary terms.
-pub fn describe_edit((before, config): &(Diagram, AvailabilityConfig)) -> String {
+pub fn describe_edit(before: &Diagram, config: &AvailabilityConfig) -> String {
     let mut sentences = changes(before, &config.diagram);
     if let Some((old, new)) = result(before, config).zip(result(&config.diagram, config)) {
         let measure = capitalised(strings::measure(config).to_owned());
@@ -230,7 +230,7 @@ mod tests {
             ("a 90%", "1 of 2 a 90%", "Added 1 replica of a. Availability rose from 90 % to 99 %."),
             ("a 90% > b 90%", "b 90% > a 90%", "Changed how the blocks are arranged. Availability is still 81 %."),
         ] {
-            let text = strip_terms(&describe_edit(&(parse_builtin(before), config(after)))).replace('\u{a0}', " ");
+            let text = strip_terms(&describe_edit(&parse_builtin(before), &config(after))).replace('\u{a0}', " ");
             assert!(text.starts_with(expected), "{text}");
         }
     }

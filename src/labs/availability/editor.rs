@@ -63,11 +63,7 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
         (strings::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
     ];
     let edit_tool = |(name, edit): (&'static str, Edit)| {
-        tool_button(
-            name,
-            apply(&(diagram.clone(), edit.clone())).is_ok(),
-            context.on_edit.reform(move |_| edit.clone()),
-        )
+        tool_button(name, apply(diagram, &edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
     };
     let structure_tool = |name, edited: Option<Edited>| {
         let (context, is_possible) = (context.clone(), edited.is_some());

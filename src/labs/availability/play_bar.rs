@@ -18,8 +18,8 @@ use crate::lab_kit::settings::switch_field::switch_field;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{placeholder, select};
 
-/// Adds them to the controls, and returns those with the text that follows the lab's sentence.
-pub fn with_play_parts((props, controls): &(PlayProps, Controls)) -> (Controls, Html) {
+/// Adds them to the controls, and returns the text that follows the lab's sentence.
+pub fn add_play_parts(props: &PlayProps, controls: &mut Controls) -> Html {
     let context = &props.context;
     let config = &context.session.config;
     let current = usize::from(config.mission.is_some());
@@ -50,8 +50,7 @@ pub fn with_play_parts((props, controls): &(PlayProps, Controls)) -> (Controls, 
     let options = std::iter::once((String::new(), "Examples…".to_owned())).chain(titles).collect();
     let example = current_example(config);
     let repair = switch_field("A failed component", &["Is repaired", "Stays down"], Some(current), on_repair);
-    let mut controls = controls
-        .clone()
+    *controls = std::mem::take(controls)
         .with("repair", html! { <Lockable setting="t"><div class="play-bar">{ repair }</div></Lockable> });
     controls.settings = html! {
         <Lockable setting="d">
@@ -64,7 +63,7 @@ pub fn with_play_parts((props, controls): &(PlayProps, Controls)) -> (Controls, 
     controls.working = Some(play_panels(props));
     controls.opens_working = config.panel.is_some();
     let note = conversion_note(context).or_else(|| example.is_none().then(|| lockable("d", play_text(context))));
-    (controls, note.unwrap_or_else(placeholder))
+    note.unwrap_or_else(placeholder)
 }
 
 /// Says that a mission has turned percentages into lifetimes, if it has, and offers to keep them as they are.

@@ -97,7 +97,7 @@ impl Stage<'_> {
     /// Returns the system with a spare in this stage, and with this stage's components down a tenth as long.
     fn improvements(&self, config: &AvailabilityConfig) -> Vec<Improvement> {
         let (diagram, names, name) = (&config.diagram, self.block.drawn_components(), self.name());
-        let spare = apply(&(diagram.clone(), add_in_parallel(diagram, &self.path, self.block)))
+        let spare = apply(diagram, &add_in_parallel(diagram, &self.path, self.block))
             .ok()
             .filter(|_| self.takes_spare())
             .map(|edited| edited.diagram);

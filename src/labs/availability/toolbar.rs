@@ -24,7 +24,7 @@ pub const NEW_NAMES: [&str; 7] = ["load_balancer", "cache", "payments", "queue",
 ///
 /// # Errors
 /// Says why the edit is not possible.
-pub fn apply((diagram, edit): &(Diagram, Edit)) -> Result<Edited, String> {
+pub fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, String> {
     if let Edit::Replicate { path, n, .. } = edit
         && *n > STANDBY_UNITS_MAX
         && diagram.block(path).is_some_and(|block| diagram.as_standby(block).is_some())
@@ -71,12 +71,7 @@ pub fn toolbar(context: &EditorContext) -> Html {
         }
     };
     let edit_tool = |names, shape, edit: Edit| {
-        tool(
-            names,
-            shape,
-            apply(&(diagram.clone(), edit.clone())).is_ok(),
-            context.on_edit.reform(move |_| edit.clone()),
-        )
+        tool(names, shape, apply(diagram, &edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
     };
     let crash = match block {
         Block::Component(name) => {
@@ -166,7 +161,7 @@ mod tests {
         let text = "bridge (a 90% | b 90% | c 90% | d 90% | e 90%)";
         let (diagram, middle): (Diagram, _) = (parse_builtin(text), BlockPath(vec![2, 2]));
         let edit = add_in_parallel(&diagram, &middle, diagram.block(&middle).expect("e"));
-        assert!(apply(&(diagram, edit)).is_err_and(|reason| reason.contains("five components")));
+        assert!(apply(&diagram, &edit).is_err_and(|reason| reason.contains("five components")));
         assert!(after(add_in_parallel, text, &[]).starts_with("1 of 2 "));
     }
 

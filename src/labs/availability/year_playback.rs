@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
 use crate::content::ViewOption;
+use crate::lab_kit::page_state::cues::use_is_cued;
 use crate::lab_kit::page_state::session::Session;
 use crate::viz::playback::{PlaySegment, Playhead, Timeline, use_timeline};
 
@@ -89,8 +90,7 @@ pub fn use_year_playback(session: &Session<AvailabilityConfig>, run: &Availabili
     let year = run.first_year.as_ref().ok().filter(|_| session.mode().has_view(ViewOption::PlayYear));
     let playback = Rc::new(year.map(YearPlayback::new).unwrap_or_default());
     let playhead = use_timeline(playback.clone(), playback.end(), &Callback::noop());
-    let n_cues = Some(session.state.n_cues);
-    let is_new = use_mut_ref(|| None).replace(n_cues) != n_cues;
+    let is_new = use_is_cued(session);
     let playhead = match () {
         () if session.mode().is_asking() => playhead.jumped(Tick::ZERO, false),
         () if is_new => playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None }),

@@ -1,7 +1,5 @@
 //! Page component of the load-balancing lab: the balancer and its queues, the story and the controls.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use super::caption::caption;
@@ -14,10 +12,12 @@ use super::tabs::{self, BalancingTabProps};
 use super::view_model::next_decision;
 use crate::content::ViewOption;
 use crate::lab_kit::editing::presses::Presses;
+use crate::lab_kit::rest::lazy_rest;
 use crate::lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
 use crate::lab_kit::settings::service_inputs::service_controls;
 use crate::platform::jobs::{self, use_job};
-use crate::ui::lazy::lazy_view;
+use crate::ui::lazy::RenderFn;
+use crate::ui::memo::{Identity, MemoKey};
 use crate::viz::playback::animated;
 use crate::viz::playback::player::{Step, clip_clock, use_player};
 
@@ -28,21 +28,21 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     resume: strings::RESUME,
 };
 
-lazy_view! { static LAZY_TABS: BalancingTabProps = balancing_tabs::balancing_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<BalancingTabProps> = balancing_rest(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn BalancingLab() -> Html {
-    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
+    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &REST);
     let config = &page.session.config;
     let BalancingConfig { at, rule, timeout, limit, .. } = *config;
     let job = use_job(config.run_key(), || Some(ComparisonJob::new(config)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     // Each policy has a separate run, so it needs a separate identity.
-    let played = job
-        .output
-        .as_ref()
-        .map(|run| (Rc::as_ptr(run) as usize + rule as usize, run.result(rule).setup.window_length()));
+    let played = job.output.as_ref().map(|run| {
+        let identity = MemoKey::new((Identity::of(run), rule));
+        (identity, run.result(rule).setup.window_length())
+    });
     let clip = use_player(played, config.playback_start()..at, &page.session.drag);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
     let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);

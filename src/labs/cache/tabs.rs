@@ -19,6 +19,7 @@ use crate::lab_kit::settings::advanced::{ADVANCED, advanced_with};
 use crate::lab_kit::settings::service_inputs;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::jobs::Progress;
+use crate::ui::memo::{Identity, MemoKey};
 use crate::ui::widgets::{client_only, placeholder};
 use crate::viz::playback::Playhead;
 
@@ -57,8 +58,8 @@ static TABS: TabSet<CacheTabProps> = TabSet {
 };
 
 pub fn render_tabs(props: &CacheTabProps) -> Html {
-    let stamp = format!("{} {}", props.session.memo_key(), Rc::as_ptr(&props.finished) as usize);
-    props.layout.render_tabs(props, &TABS, &stamp, |props| {
+    let memo_key = MemoKey::new((props.session.memo_key(), Identity::of(&props.finished)));
+    props.layout.render_tabs(props, &TABS, &memo_key, |props| {
         props.session.config.to_permalink_query(&complete_run(props).fingerprint())
     })
 }

@@ -20,10 +20,10 @@ use crate::lab_kit::frame::tabs::Tab;
 use crate::lab_kit::frame::{self, Controls, PageSlots};
 use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::settings::lockable::Lockable;
 use crate::lab_kit::settings::service_inputs;
 use crate::platform::jobs::{self, use_job, use_job_if};
-use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::button;
@@ -44,17 +44,24 @@ const ZIPF_STEP: u16 = 10;
 
 type CacheSession = Session<CacheConfig>;
 
-lazy_view! { static LAZY_TABS: CacheTabProps = cache_tabs::cache_tabs(tabs::render_tabs); }
-lazy_view! { static LAZY_CHART: ChartProps => Option<(Html, String)> = cache_tabs::cache_chart(charts::chart); }
+/// What the lab's first screen does without.
+struct CacheRest {
+    tabs: fn(&CacheTabProps) -> Html,
+    /// Returns the chart of a large run, and its caption.
+    chart: fn(&ChartProps) -> Option<(Html, String)>,
+}
+
+lazy_rest! { static REST: CacheRest = cache_rest(CacheRest { tabs: tabs::render_tabs, chart: charts::chart }); }
 
 /// The lab's root component.
 #[component]
 pub fn CacheLab() -> Html {
     let session = use_session::<CacheConfig>();
     let config = &session.config;
-    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
     let has_slots = matches!(config.view, View::Photos | View::Typed);
-    let chart = use_lazy_fn(&LAZY_CHART, !has_slots);
+    let chart = if has_slots { rest.get() } else { rest.require() }.map(|rest| rest.chart);
     let is_comparison = config.view == View::Policies;
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
@@ -100,10 +107,10 @@ pub fn CacheLab() -> Html {
         is_playing: playhead.is_playing,
         is_asking: layout.is_asking(),
     };
-    let (picture, caption) = match chart.map(|chart| chart(&chart_props)) {
-        Ok(Some((svg, caption))) => (frame::squared(svg), frame::caption(&caption)),
-        Err(loading) if !matches!(finished.run, CacheRun::Slots(_)) => (frame::squared(loading), frame::caption("")),
-        _ => animated_slots(&session, &layout, &finished, &playhead),
+    let (picture, caption) = match chart.and_then(|chart| chart(&chart_props)) {
+        Some((svg, caption)) => (frame::squared(svg), frame::caption(&caption)),
+        None if matches!(finished.run, CacheRun::Slots(_)) => animated_slots(&session, &layout, &finished, &playhead),
+        None => (frame::squared(rest.message()), frame::caption("")),
     };
     let props = CacheTabProps {
         session: session.clone(),
@@ -127,7 +134,7 @@ pub fn CacheLab() -> Html {
             View::Policies => None,
         },
         controls: main_controls(&session, &finished.run),
-        tabs: tabs.render(&props),
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
         ..page
     };
     layout.view(&session, page)

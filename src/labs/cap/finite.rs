@@ -22,8 +22,8 @@ use crate::lab_kit::why::Explained;
 use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
-pub fn finite_run((config, is_narrow): &(CapConfig, bool)) -> FiniteRun {
-    let mut finite = draw(config, *is_narrow, true);
+pub fn finite_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
+    let mut finite = draw(config, is_narrow, true);
     for (index, side) in config.show.sides().iter().enumerate() {
         finite.panel_mut(index).title = match side {
             Side::Cp | Side::Ap => strings::heading(*side),

@@ -358,7 +358,7 @@ mod tests {
             ("5 partition r0 | r1;9 partition r0 r1 r2 | r3 r4 r5 r6", 3),
             ("5 partition r0 r2 | r1 r3 r4 r5 r6", 2),
         ] {
-            let run = super::super::finite::finite_run(&(config(&format!("nodes=7&do={steps}")), false));
+            let run = super::super::finite::finite_run(&config(&format!("nodes=7&do={steps}")), false);
             assert_eq!(run.layouts[0].rifts[0].sides[0].len(), expected, "{steps}");
         }
     }

@@ -475,14 +475,14 @@ mod tests {
     #[test]
     fn siblings_leave_consistency_untested_until_they_are_read() {
         let steps = "0 write c0 r0 x=1;20 read c1 r1 x;30 partition r0 c0 | r1 r2 c1;40 write c0 r0 x=2;41 write c1 r1 x=3;90 heal;220 read c0 r0 x";
-        let run = super::super::finite::finite_run(&(scene::parse(&format!("merge=siblings&do={steps}")), false)).run;
+        let run = super::super::finite::finite_run(&scene::parse(&format!("merge=siblings&do={steps}")), false).run;
         assert_eq!([200, 222].map(|ms| corners(&run, ms)[1].1), [Untested, Lost(0, Reply::Conflicting)]);
     }
 
     #[test]
     fn a_finite_run_keeps_what_its_partition_cost() {
         let steps = "0 write c0 r0 x=1;30 partition r0 c0 | r1 r2 c1;40 write c0 r0 x=2;41 write c1 r1 x=3;110 heal;220 read c0 r0 x";
-        let run = |steps: &str| super::super::finite::finite_run(&(scene::parse(&format!("do={steps}")), false)).run;
+        let run = |steps: &str| super::super::finite::finite_run(&scene::parse(&format!("do={steps}")), false).run;
         let cp = (Network::Healed, Kept, Lost(0, Reply::Refused));
         // One copy would have overwritten the 2 as well. Only a read of it during the partition breaks C.
         assert_eq!(corners(&run(steps), 300), [cp, (Network::Healed, Kept, Kept)]);
@@ -498,7 +498,7 @@ mod tests {
             format!("side=ap&story=bank&do=0 write c0 r0 b=100;{cut};40 withdraw c0 r0 b=80;50 withdraw c1 r1 b=80");
         let reads = "150 read c0 r0 x;160 read c1 r1 x;170 read c0 r0 x";
         for query in [bank, format!("side=ca&do={cut};60 write c0 r0 x=2;60 write c1 r1 x=3;{reads}")] {
-            let run = super::super::finite::finite_run(&(scene::parse(&query), false)).run;
+            let run = super::super::finite::finite_run(&scene::parse(&query), false).run;
             let at = |ms: u64| Verdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[0], 3);
             assert!(matches!(at(172).unwrap().consistency, Lost(..)), "{query}");
             assert!(!matches!(at(45).unwrap().consistency, Lost(..)), "{query}");
@@ -508,7 +508,7 @@ mod tests {
     #[test]
     fn a_request_that_waits_after_a_fault_leaves_availability_open() {
         let config = scene::parse("do=0 write c0 r0 x=1;30 slow r1 60;30 slow r2 60;40 write c0 r0 x=2");
-        let run = super::super::finite::finite_run(&(config, false)).run;
+        let run = super::super::finite::finite_run(&config, false).run;
         assert_eq!([29, 40, 92].map(|ms| corners(&run, ms)[0].2), [Kept, Untested, Lost(0, Reply::Refused)]);
     }
 
@@ -516,7 +516,7 @@ mod tests {
     fn a_merged_cart_loses_c_when_a_read_lacks_an_item() {
         let steps = "30 partition r0 c0 | r1 r2 c1;40 add c0 r0 cart=bread;41 add c1 r1 cart=eggs;70 read c1 r1 cart";
         let config = scene::parse(&format!("story=cart&merge=merge&do={steps}"));
-        let run = super::super::finite::finite_run(&(config, false)).run;
+        let run = super::super::finite::finite_run(&config, false).run;
         assert_eq!([60, 72].map(|ms| corners(&run, ms)[1].1), [Untested, Lost(1, Reply::Stale)]);
     }
 
@@ -613,7 +613,7 @@ mod tests {
             let partition = format!("partition {}c0 | {}c1", side(0..k), side(k..n));
             let query =
                 format!("nodes={n}&do=0 write c0 r0 x=10;40 {partition};50 write c0 r0 x=20;300 read c1 r{} x", n - 1);
-            let run = super::super::finite::finite_run(&(scene::parse(&query), false)).run;
+            let run = super::super::finite::finite_run(&scene::parse(&query), false).run;
             let at = |ms: u64, system: usize| {
                 let verdict = Verdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[system], n);
                 verdict.map(|it| (it.network, it.consistency, it.availability)).expect("it has responses")
@@ -629,7 +629,7 @@ mod tests {
     #[test]
     fn a_refusal_after_crashes_is_not_blamed_on_an_earlier_partition() {
         let steps = "30 partition r0 r1 | r2;40 write c0 r0 x=1;100 heal;110 crash r1;110 crash r2;120 write c0 r0 x=2";
-        let run = super::super::finite::finite_run(&(scene::parse(&format!("do={steps}")), false)).run;
+        let run = super::super::finite::finite_run(&scene::parse(&format!("do={steps}")), false).run;
         assert_eq!(corners(&run, 105)[0].0, Network::Healed);
         assert!(matches!(corners(&run, 300)[0], (Network::Crashed(2), _, Lost(0, _))));
     }

@@ -5,22 +5,25 @@ use super::finite::{card_run, finite_run};
 use super::settings::CapConfig;
 use super::tabs;
 use crate::lab_kit::clip::RunClip;
-use crate::lab_kit::cluster_page::cluster_spec;
+use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
 use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::rest::lazy_rest;
 use crate::lab_kit::settings::setting::Config;
-use crate::lab_kit::why::why_spec;
+use crate::lab_kit::why::render_why;
 use crate::ui::lazy::lazy_view;
 
-cluster_spec! {
-    pub static PAGE: CapConfig = {
-        class: "simulated core cap side-by-side",
+pub static PAGE: ClusterSpec<CapConfig> =
+    ClusterSpec { class: "simulated core cap side-by-side", controls: controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<CapConfig> = cap_rest(ClusterRest {
         controls: controls,
-        lazy_chunk: cap_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
-        why: Some(why_spec!(CapConfig, cap_tabs)),
-    }
+        why: Some(render_why),
+        shared: SharedRest::NEW,
+    });
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = cap_static::cap_clip(clip); }

@@ -9,19 +9,32 @@ use super::{fingerprint, strings};
 use crate::lab_kit::editing::editor_controls::definition;
 use crate::lab_kit::frame::PageSlots;
 use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::use_session;
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
+use crate::ui::widgets::placeholder;
 
-lazy_view! { static LAZY_TABS: ClocksTabProps = clocks_tabs::clocks_tabs(tabs::render_tabs); }
-lazy_view! { static LAZY_PLAY: ClocksTabProps = clocks_tabs::clocks_play(tabs::render_play); }
-lazy_view! { static LAZY_NOTATION: ClocksTabProps = clocks_tabs::clocks_notation(tabs::render_notation); }
+/// What the lab's first screen does without.
+struct ClocksRest {
+    tabs: fn(&ClocksTabProps) -> Html,
+    play: fn(&ClocksTabProps) -> Html,
+    notation: fn(&ClocksTabProps) -> Html,
+}
+
+lazy_rest! {
+    static REST: ClocksRest = clocks_rest(ClocksRest {
+        tabs: tabs::render_tabs,
+        play: tabs::render_play,
+        notation: tabs::render_notation,
+    });
+}
 
 /// The lab's root component.
 #[component]
 pub fn ClocksLab() -> Html {
     let session = use_session::<ClocksConfig>();
     let layout = use_layout(&session);
-    let (tabs, play, notation) = (use_lazy_idle(&LAZY_TABS), use_lazy_idle(&LAZY_PLAY), use_lazy_idle(&LAZY_NOTATION));
+    let rest = use_rest(&REST, &layout);
     let config = &session.config;
     let is_asking = layout.is_asking();
     let props = ClocksTabProps { session: session.clone(), layout: layout.clone() };
@@ -29,9 +42,10 @@ pub fn ClocksLab() -> Html {
     let is_narrow = layout.viewport.is_narrow;
     let mut sheet = use_sheet(&SheetProps { session: session.clone(), is_asking, is_narrow });
     if !is_asking {
-        sheet.controls.settings = notation.render(&props);
+        sheet.controls.settings = rest.get().map_or_else(placeholder, |rest| (rest.notation)(&props));
         sheet.controls.working = Some(definition(term, meaning, source));
     }
+    let play = if layout.mode == Mode::Play { rest.require().map(|rest| (rest.play)(&props)) } else { None };
     let page = PageSlots {
         class: "clocks editor-lab simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
@@ -41,8 +55,8 @@ pub fn ClocksLab() -> Html {
             View::Cut => Some(strings::CUT_PROMPT),
             View::Broadcast => Some(strings::BROADCAST_PROMPT),
         },
-        play: play.render(&props),
-        tabs: tabs.render(&props),
+        play: play.unwrap_or_default(),
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
         ..sheet
     };
     layout.view(&session, page)

@@ -13,11 +13,12 @@ use crate::lab_kit::editing::crash_drag::use_crash_drag;
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::settings::switch_field::switch_field;
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
 use crate::ui::term::with_emphasis;
 
-lazy_view! { static LAZY_TABS: CommitTabProps = commit_tabs::commit_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<CommitTabProps> = commit_rest(tabs::render_tabs); }
 
 type CommitSession = Session<CommitConfig>;
 
@@ -25,7 +26,8 @@ type CommitSession = Session<CommitConfig>;
 #[component]
 pub fn CommitLab() -> Html {
     let session = use_session::<CommitConfig>();
-    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
     let reveal = match layout.is_asking() {
         true if layout.mode.has_view(ViewOption::AnyPoint) => Reveal::ProtocolOnly,
         true => Reveal::UpToCrash,
@@ -41,7 +43,7 @@ pub fn CommitLab() -> Html {
         picture,
         caption: caption_of(with_emphasis(&caption(&vm))),
         controls: controls(&session),
-        tabs: tabs.render(&props),
+        tabs: rest.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::comparison::{Comparison, horizon};
 use super::settings::FamiliesConfig;
 use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::cues::use_has_moved;
 use crate::lab_kit::page_state::session::Session;
 use crate::viz::playback::{Playhead, Timeline, use_timeline};
 
@@ -17,8 +18,8 @@ pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playh
     let scenario = &session.config.scenario;
     let (until, given) = (scenario.live.until, scenario.at.or(scenario.live.until));
     // Undo, navigation and every user action move a live run to the time in its configuration.
-    let position = Some((until, scenario.at, session.state.n_cues, scenario.steps.len(), scenario.live.changes.len()));
-    let has_moved = use_mut_ref(|| None).replace(position) != position;
+    let position = (until, scenario.at, scenario.steps.len(), scenario.live.changes.len());
+    let has_moved = use_has_moved(session, position);
     let previous = use_mut_ref(|| None::<Playhead>);
     let played = previous.borrow().as_ref().filter(|_| !has_moved).map(Playhead::now);
     let reached = until.and(played.max(given).max(until)).unwrap_or_default();

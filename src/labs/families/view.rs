@@ -22,10 +22,10 @@ use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::page_state::{Mode, scene};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::sim::live_params::config_at;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::embed;
-use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
 use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{button, select};
@@ -33,18 +33,30 @@ use crate::viz::fault_menu::{ControlsState, Selection};
 use crate::viz::playback::transport::finite_transport;
 use crate::viz::playback::{Playhead, animated};
 
-lazy_view! { static TABS: FamiliesTabProps = families_tabs::load_tabs(tabs::render_tabs); }
-lazy_view! { static ACTION_MENU: FamiliesTabProps = families_tabs::load_action_menu(tabs::action_menu); }
-lazy_view! { static FINGERPRINT: FamiliesConfig => String = families_tabs::load_fingerprint(super::fingerprint); }
+/// What the lab's first screen does without.
+struct FamiliesRest {
+    tabs: fn(&FamiliesTabProps) -> Html,
+    action_menu: fn(&FamiliesTabProps) -> Html,
+    fingerprint: fn(&FamiliesConfig) -> String,
+}
+
+lazy_rest! {
+    static REST: FamiliesRest = families_rest(FamiliesRest {
+        tabs: tabs::render_tabs,
+        action_menu: tabs::action_menu,
+        fingerprint: super::fingerprint,
+    });
+}
 
 /// The lab's root component.
 #[component]
 pub fn FamiliesLab() -> Html {
     let session = use_session::<FamiliesConfig>();
-    let (layout, (comparison, playhead)) = (use_layout(&session), use_playback(&session));
-    let (tabs, action_menu) = (use_lazy_idle(&TABS), use_lazy_idle(&ACTION_MENU));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
+    let (comparison, playhead) = use_playback(&session);
     let linked = session.config.scenario.trace.as_ref().map(|_| session.config.run_key());
-    let hash = use_lazy_fn(&FINGERPRINT, linked.is_some()).ok();
+    let hash = linked.as_ref().and_then(|_| rest.require()).map(|rest| rest.fingerprint);
     let fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
     let actions = Actions { session: session.clone(), playhead: playhead.clone() };
     let current = match playhead.is_open_ended() {
@@ -82,10 +94,10 @@ pub fn FamiliesLab() -> Html {
         picture: picture_view(comparison.clone(), picture, &playhead, layout.is_asking()),
         caption: caption_view(comparison, &playhead, layout.is_asking()),
         clock: Some(finite_transport(&playhead, &[])),
-        selection: (can_act && props.selection.is_open()).then(|| action_menu.render(&props)),
+        selection: (can_act && props.selection.is_open()).then(|| rest.view(|rest| (rest.action_menu)(&props))),
         playhead: Some(playhead),
         controls: controls(&current, case_list, fault_button),
-        tabs: tabs.render(&props),
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -15,17 +15,19 @@ use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{self, Controls, PageSlots};
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::platform::browser;
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
 use crate::ui::widgets::{dynamic_text, tool_button};
 
-lazy_view! { static LAZY_TABS: FlipsTabProps = flips_tabs::flips_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<FlipsTabProps> = flips_rest(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn FlipsLab() -> Html {
     let session = use_session::<FlipsConfig>();
-    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
     let config = &session.config;
     let results = use_memo(config.clone(), decode_all);
     let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
@@ -55,7 +57,7 @@ pub fn FlipsLab() -> Html {
         caption: frame::caption_of(dynamic_text(caption)),
         play_prompt: config.is_long().then_some(strings::LONG_PROMPT),
         controls,
-        tabs: tabs.render(&props),
+        tabs: rest.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)

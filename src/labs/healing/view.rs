@@ -15,9 +15,10 @@ use super::tabs::{self, HealingRun, HealingTabProps};
 use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};
 use crate::platform::{browser, embed};
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
 use crate::ui::viewport::Viewport;
 use crate::viz::playback::Playhead;
 use crate::viz::playback::trace_index::TraceIndex;
@@ -25,7 +26,7 @@ use crate::viz::playback::trace_index::TraceIndex;
 static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
     TimelinePageSpec { class: "simulated healing", at: AT, sidebar_keys: &["busy", "trouble"] };
 
-lazy_view! { static LAZY_TABS: HealingTabProps = healing_tabs::healing_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<HealingTabProps> = healing_rest(tabs::render_tabs); }
 
 /// A run with everything derived from it for rendering.
 struct PreparedRun {
@@ -52,7 +53,7 @@ pub fn HealingLab() -> Html {
     let config = &session.config;
     let inputs = (config.run, config.script.clone(), layout.viewport.is_narrow);
     let prepared = use_memo(inputs, |(.., is_narrow)| PreparedRun::new(config, *is_narrow));
-    let tabs = use_lazy_idle(&LAZY_TABS);
+    let rest = use_rest(&REST, &layout);
     let page = use_paced_timeline_page(&session, layout, &prepared.trace_index, prepared.pace.clone(), &PAGE_SPEC);
     let playhead = &page.playhead;
     use_running_timers(playhead);
@@ -69,7 +70,7 @@ pub fn HealingLab() -> Html {
         progress_bar: Html::default(),
         is_settled: true,
         working: working(&prepared.run),
-        tabs: tabs.render(&HealingTabProps { run, page: page.clone() }),
+        tabs: rest.render(&HealingTabProps { run, page: page.clone() }),
     };
     let spec = TimelinePageSpec { sidebar_keys: sidebar_keys(config.incident()), at: AT, ..PAGE_SPEC };
     page.view(&session, &spec, slots)

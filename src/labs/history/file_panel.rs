@@ -10,6 +10,7 @@ use super::settings::{HistoryConfig, OpenedFile};
 use crate::lab_kit::page_state::session::Session;
 use crate::platform::browser;
 use crate::platform::file_import::history::{self, Change, Choices};
+use crate::ui::memo::Identity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{dynamic_text, error_message, message};
 
@@ -48,7 +49,7 @@ fn FilePanel(FilePanelProps { session, file }: &FilePanelProps) -> Html {
     let error = use_state(String::new);
     // The file that is shown. A slow search must not bring back one that has been replaced since.
     let current = use_mut_ref(|| None::<Rc<OpenedFile>>);
-    use_effect_with(Rc::as_ptr(file), {
+    use_effect_with(Identity::of(file), {
         let (current, file) = (current.clone(), file.clone());
         move |_| {
             current.replace(Some(file));

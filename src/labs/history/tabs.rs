@@ -62,10 +62,8 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
 };
 
 pub fn render_tabs(props: &HistoryTabProps) -> Html {
-    // Histories that do not fit a link all have the same query.
-    let memo_key = format!("{} {:p}", props.session.memo_key(), props.session.config.history);
     let no_link = notation(&props.session.config.history, ";").is_none().then_some(strings::NO_LINK);
-    props.layout.without_link(no_link).render_tabs(props, &TABS, &memo_key, |props| {
+    props.layout.without_link(no_link).render_tabs(props, &TABS, &props.session.memo_key(), |props| {
         let config = &props.session.config;
         // A link without its history must not claim to replay it.
         notation(&config.history, ";")

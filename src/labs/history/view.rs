@@ -13,18 +13,34 @@ use super::{fingerprint, long, strings, view_model};
 use crate::lab_kit::editing::editor_controls::{action_button, definition};
 use crate::lab_kit::frame::PageSlots;
 use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::page_state::Mode;
+use crate::lab_kit::page_state::cues::use_on_cue;
 use crate::lab_kit::page_state::session::use_session;
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::platform::browser;
 use crate::platform::navigation::{NavigationKind, use_site};
-use crate::ui::lazy::{lazy_view, use_lazy_idle, use_lazy_if};
 use crate::ui::widgets::{hint, placeholder};
 
-lazy_view! { static LAZY_TABS: HistoryTabProps = history_tabs::history_tabs(tabs::render_tabs); }
-lazy_view! { static LAZY_PLAY: HistoryTabProps = history_tabs::history_play(tabs::render_play); }
-lazy_view! { static LAZY_NOTATION: HistoryTabProps = history_tabs::history_notation(tabs::render_notation); }
-lazy_view! { static LAZY_LONG: long::SearchProps = history_long::history_long(long::render); }
-lazy_view! { static LAZY_OPENER: OpenerProps = history_files::history_files(opener::render); }
-lazy_view! { static LAZY_FILE: FilePanelProps = history_files::history_file_panel(file_panel::render); }
+/// What the lab's first screen does without.
+struct HistoryRest {
+    tabs: fn(&HistoryTabProps) -> Html,
+    play: fn(&HistoryTabProps) -> Html,
+    notation: fn(&HistoryTabProps) -> Html,
+    long_search: fn(&long::SearchProps) -> Html,
+    opener: fn(&OpenerProps) -> Html,
+    file_panel: fn(&FilePanelProps) -> Html,
+}
+
+lazy_rest! {
+    static REST: HistoryRest = history_rest(HistoryRest {
+        tabs: tabs::render_tabs,
+        play: tabs::render_play,
+        notation: tabs::render_notation,
+        long_search: long::render,
+        opener: opener::render,
+        file_panel: file_panel::render,
+    });
+}
 
 /// The lab's root component.
 #[component]
@@ -42,11 +58,9 @@ pub fn HistoryLab() -> Html {
     // `Some` while the panel for opening a history is shown, with the file that was dropped.
     let opening = use_state(|| None::<Option<File>>);
     let close = opening.setter();
-    use_effect_with(session.state.n_cues, move |_| close.set(None));
+    use_on_cue(&session, move || close.set(None));
     let arrival = use_state(|| (site.navigation_kind == NavigationKind::Link).then_some(site.navigation_id));
-    let (tabs, play, notation) = (use_lazy_idle(&LAZY_TABS), use_lazy_idle(&LAZY_PLAY), use_lazy_idle(&LAZY_NOTATION));
-    let (long, opener) = (use_lazy_if(&LAZY_LONG, history.is_long()), use_lazy_if(&LAZY_OPENER, opening.is_some()));
-    let file_panel = use_lazy_if(&LAZY_FILE, config.file.is_some());
+    let rest = use_rest(&REST, &layout);
 
     let on_open = session.access.can_replace_scene.then(|| {
         let opening = opening.setter();
@@ -65,9 +79,8 @@ pub fn HistoryLab() -> Html {
     let checked = use_state(|| None::<long::Checked>);
     let is_searched = history.is_long() && config.shows_verdicts && !is_asking;
     let found = (*checked).clone().filter(|(history, _)| is_searched && *history == judged);
-    let search = history
-        .is_long()
-        .then(|| long.render(&long::SearchProps { history: judged.clone(), checked: checked.setter() }));
+    let search_props = long::SearchProps { history: judged.clone(), checked: checked.setter() };
+    let search = if history.is_long() { rest.require().map(|rest| (rest.long_search)(&search_props)) } else { None };
     let mut sheet = use_sheet(&SheetProps {
         session: session.clone(),
         assessment: (*assessment).clone().or(found.map(|(_, assessment)| assessment)),
@@ -93,9 +106,11 @@ pub fn HistoryLab() -> Html {
         let file = event.data_transfer().and_then(|transfer| transfer.files()?.get(0));
         file.zip(on_open.as_ref()).into_iter().for_each(|(file, on_open)| on_open.emit(Some(file)));
     });
+    let opener =
+        (*opening).clone().and_then(|dropped| Some((rest.require()?.opener)(&OpenerProps { dropped, on_close })));
     let picture = html! {
         <div class="history-drop" {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
-            <div>{ (*opening).clone().map_or_else(placeholder, |dropped| opener.render(&OpenerProps { dropped, on_close })) }</div>
+            <div>{ opener.unwrap_or_else(placeholder) }</div>
             { sheet.picture }
         </div>
     };
@@ -103,24 +118,31 @@ pub fn HistoryLab() -> Html {
     let props = HistoryTabProps { session: session.clone(), layout: layout.clone(), can_go_back };
     let text = strings::model_text(config.model);
     if !is_asking {
-        sheet.controls.settings = notation.render(&props);
+        sheet.controls.settings = rest.get().map_or_else(placeholder, |rest| (rest.notation)(&props));
         let definition = definition(config.model.name(), text.definition, text.source);
         let help = sheet.controls.working.take();
         sheet.controls.working =
             Some(html! { <>{ definition }{ hint(strings::in_partition(config.model)) }{ for help }</> });
     }
-    let file = config.file.clone().filter(|_| !is_asking);
-    let file =
-        file.map_or_else(placeholder, |file| file_panel.render(&FilePanelProps { session: session.clone(), file }));
+    let play = if layout.mode == Mode::Play { rest.require().map(|rest| play_parts(rest, &props)) } else { None };
     let page = PageSlots {
         class: "history editor-lab simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&session.config)),
         picture,
         progress: search.unwrap_or_default(),
-        play: html! { <><div>{ file }</div>{ play.render(&props) }</> },
-        tabs: tabs.render(&props),
+        play: play.unwrap_or_default(),
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
         ..sheet
     };
     layout.view(&session, page)
+}
+
+/// Renders what follows the lab's sentence in Play: the file that has been opened, if any, and the examples.
+fn play_parts(rest: &HistoryRest, props: &HistoryTabProps) -> Html {
+    let session = &props.session;
+    let file_props = session.config.file.clone().map(|file| FilePanelProps { session: session.clone(), file });
+    let file_panel = file_props.as_ref().map_or_else(placeholder, rest.file_panel);
+
+    html! { <><div>{ file_panel }</div>{ (rest.play)(props) }</> }
 }

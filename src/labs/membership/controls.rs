@@ -16,7 +16,6 @@ use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::ui::format::{compact_percent, milliseconds};
 use crate::ui::format::{fixed, format_thousands};
-use crate::ui::lazy::{Deferred, lazy_view};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{dynamic_text, select};
@@ -42,20 +41,20 @@ fn detector_controls(session: &Session<MembershipConfig>) -> Controls {
         _ if config.has_monitor() => return timeout_controls(session),
         DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session, basic_field),
         DetectorKind::Swim => &["helpers", "patience", "servers"],
-        DetectorKind::Timeout => {
-            let timeout = html! { <Deferred<Session<MembershipConfig>> key="silence" view={&TIMEOUT_FIELD} input={session.clone()} /> };
-            return Controls::default().basic_fields(session, &["servers"]).with("silence", timeout);
-        }
+        DetectorKind::Timeout => &["servers"],
         DetectorKind::Accrual => &["servers", "phi", "assume"],
     };
     Controls::default().basic_fields(session, keys)
 }
 
-lazy_view! { static TIMEOUT_FIELD: Session<MembershipConfig> = membership_tabs::load_timeout_field(timeout_field); }
-
-/// Renders the only text field among the controls, which no live run has.
-fn timeout_field(session: &Session<MembershipConfig>) -> Html {
-    field(session, "silence")
+/// Returns the [`controls`] with the lab's only text field, which no live run has.
+pub fn controls_with_text_field(session: &Session<MembershipConfig>) -> Controls {
+    let config = &session.config;
+    let is_finite = config.scenario.live.until.is_none();
+    if is_finite && config.detector == DetectorKind::Timeout && !config.has_monitor() {
+        return controls(session).with("silence", field(session, "silence"));
+    }
+    controls(session)
 }
 
 /// Returns the timeout that `n` lost heartbeats in a row exceed: n + ½ intervals.

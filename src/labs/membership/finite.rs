@@ -21,7 +21,7 @@ use crate::viz::playback::Timeline;
 use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
-pub fn finite_run((config, _): &(MembershipConfig, bool)) -> FiniteRun {
+pub fn finite_run(config: &MembershipConfig, _: bool) -> FiniteRun {
     let MembershipRun { experiment, record, .. } = MembershipRun::compute(config);
     let protocol = config.protocol();
     let setup = config.setup();

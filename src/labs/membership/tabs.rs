@@ -38,7 +38,7 @@ struct MembershipTabProps {
 /// Renders the verdicts on completeness and accuracy.
 fn guarantees(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     let views = run.record.views.clone();
-    page.memo("promises", move |page| guarantees_panel(&strings::verdicts(&views), &page.playhead))
+    page.memo(move |page| guarantees_panel(&strings::verdicts(&views), &page.playhead))
 }
 
 thread_local! {

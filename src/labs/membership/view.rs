@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::controls::controls;
+use super::controls::{controls, controls_with_text_field};
 use super::faults::Faults;
 use super::finite::finite_run;
 use super::focus::Focus;
@@ -16,10 +16,11 @@ use super::settings::MembershipConfig;
 use super::{captions, tabs};
 use crate::content::{ViewOption, strip_terms};
 use crate::lab_kit::clip::RunClip;
-use crate::lab_kit::cluster_page::cluster_spec;
+use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::live::{DrawPicture, LiveLab, Panel, PictureHost, user_actions};
+use crate::lab_kit::rest::lazy_rest;
 use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::sim::scenario::SimConfig;
@@ -28,16 +29,18 @@ use crate::viz::cluster::actions::UserAction;
 use crate::viz::cluster::canvas::Canvas;
 use crate::viz::cluster::instant::Instant;
 
-cluster_spec! {
-    pub static PAGE: MembershipConfig = {
-        class: "simulated membership",
-        controls: controls,
-        lazy_chunk: membership_tabs,
+pub static PAGE: ClusterSpec<MembershipConfig> =
+    ClusterSpec { class: "simulated membership", controls: controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<MembershipConfig> = membership_rest(ClusterRest {
+        controls: controls_with_text_field,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
         why: None,
-    }
+        shared: SharedRest::NEW,
+    });
 }
 
 /// Returns what draws the picture on the lab's page.
@@ -74,7 +77,7 @@ pub fn still_picture(host: &PictureHost<MembershipConfig>) -> Option<Html> {
 pub fn static_picture(config: &MembershipConfig, is_narrow: bool) -> Html {
     let style = Style::new(is_narrow);
     let Some(until) = config.scenario.live.until else {
-        let finite = finite_run(&(config.clone(), is_narrow));
+        let finite = finite_run(config, is_narrow);
         let at = config.initial_playhead(finite.timeline.end());
         return image(&finite.run.model.panels[0], &finite.run.actions, at, style);
     };
@@ -111,7 +114,7 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = membership_static::me
 
 /// Runs a scenario for a card to play. A card's picture is about square, so it has the narrow layout.
 fn clip(props: &StaticViewProps) -> RunClip {
-    let finite = finite_run(&(MembershipConfig::from_query(&props.query).0, true));
+    let finite = finite_run(&MembershipConfig::from_query(&props.query).0, true);
     let stops = finite.stops();
     let drawn = finite.run.clone();
     let frame = move |at| image(&drawn.model.panels[0], &drawn.actions, at, Style::new(true));

@@ -27,7 +27,7 @@ const FAST_FORWARD: u64 = 8;
 const SPEED_MIN: u64 = 10_000;
 
 /// Runs a finite scenario.
-pub fn finite_run((config, _): &(MultiConfig, bool)) -> FiniteRun {
+pub fn finite_run(config: &MultiConfig, _: bool) -> FiniteRun {
     let record = Rc::new(RunRecord::from_scenario(config));
     let system = system(config, &record);
     let timeline = PacedTimeline::new(config, &record, vec![system.index.clone()]);
@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn playback_hurries_only_while_nothing_is_under_way() {
-        let run = finite_run(&(scene::parse("followers=0&do=0 write c0 x=1;300 write c0 x=2"), false));
+        let run = finite_run(&scene::parse("followers=0&do=0 write c0 x=1;300 write c0 x=2"), false);
         let after_ms = |ms: u64| run.timeline.after(Tick(ms * 1_000), Tick::MILLISECOND).0 / 1_000;
         assert_eq!([10, 100, 297, 310].map(after_ms), [11, 108, 300, 311]);
     }

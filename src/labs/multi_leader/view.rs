@@ -13,29 +13,32 @@ use super::settings::MultiConfig;
 use super::{captions, tabs};
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
-use crate::lab_kit::cluster_page::cluster_spec;
+use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
 use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::live::{DrawPicture, LiveLab, PictureHost, user_actions};
+use crate::lab_kit::rest::lazy_rest;
 use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::lab_kit::why::why_spec;
+use crate::lab_kit::why::render_why;
 use crate::ui::lazy::lazy_view;
 use crate::viz::cluster::canvas::Canvas;
 use crate::viz::cluster::instant::{Instant, RunKind};
 use crate::viz::cluster::view_model::{ClusterRun, NEVER};
 
-cluster_spec! {
-    pub static PAGE: MultiConfig = {
-        class: "simulated leaders",
+pub static PAGE: ClusterSpec<MultiConfig> =
+    ClusterSpec { class: "simulated leaders", controls: main_controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<MultiConfig> = multi_leader_rest(ClusterRest {
         controls: main_controls,
-        lazy_chunk: multi_leader_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
-        why: Some(why_spec!(MultiConfig, multi_leader_tabs)),
-    }
+        why: Some(render_why),
+        shared: SharedRest::NEW,
+    });
 }
 
 /// Returns what draws the picture on the lab's page.
@@ -75,7 +78,7 @@ pub fn static_picture(config: &MultiConfig, is_narrow: bool) -> Html {
             (run, config.scenario.at.unwrap_or(until).min(until))
         }
         None => {
-            let finite = finite_run(&(config.clone(), is_narrow));
+            let finite = finite_run(config, is_narrow);
             (finite.run, config.initial_playhead(finite.timeline.end()))
         }
     };
@@ -108,7 +111,7 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = multi_leader_static::
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = MultiConfig::from_query(&props.query).0;
     let has_cart = config.has_cart();
-    let finite = finite_run(&(config, true));
+    let finite = finite_run(&config, true);
     let stops = finite.stops();
     let [drawn, captioned, answered] = [(); 3].map(|()| finite.run.clone());
     let caption = finite.caption;

@@ -15,15 +15,17 @@ use crate::lab_kit::editing::crash_drag::use_crash_drag;
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{self, PageSlots};
 use crate::lab_kit::page_state::session::use_session;
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
+use crate::ui::lazy::RenderFn;
 
-lazy_view! { static LAZY_TABS: OnceTabProps = once_tabs::once_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<OnceTabProps> = once_rest(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn OnceLab() -> Html {
     let session = use_session::<OnceConfig>();
-    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
     let config = &session.config;
     let runs = use_memo(config.plan, table);
     let (reveal, caption) = match layout.is_asking() {
@@ -52,7 +54,7 @@ pub fn OnceLab() -> Html {
         picture,
         caption: frame::caption(&caption),
         controls,
-        tabs: tabs.render(&props),
+        tabs: rest.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)

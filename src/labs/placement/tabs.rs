@@ -15,13 +15,15 @@ use super::strategies::strategies;
 use super::strings;
 use super::view::PlacementState;
 use crate::lab_kit::frame::layout::LabLayout;
-use crate::lab_kit::frame::tabs::{Tab, TabSet, dynamic_section, optional_section, section};
+use crate::lab_kit::frame::tabs::side_section;
+use crate::lab_kit::frame::tabs::{Tab, TabSet, dynamic_section, section};
 use crate::lab_kit::sections::side_topic::SideTopic;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::advanced::advanced_with;
 use crate::lab_kit::settings::lockable::Lockable;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::jobs::Offload;
+use crate::ui::memo::{Identity, MemoKey};
 use crate::ui::widgets::{client_only, dynamic_text};
 
 /// Input of the lab's tabs.
@@ -42,8 +44,8 @@ const SIZING: SideTopic = SideTopic { part: "sizing", title: strings::SIZING, ke
 
 static TABS: TabSet<PlacementTabProps> = TabSet {
     sections: &[
-        optional_section(Tab::Theory, "Routing", |props| ROUTING.is_revealed(&props.state.session), routing_tab),
-        optional_section(Tab::Theory, "Shard sizes", |props| SIZING.is_revealed(&props.state.session), sizing_tab),
+        side_section("Routing", |props| ROUTING.is_revealed(&props.state.session), routing_tab),
+        side_section("Shard sizes", |props| SIZING.is_revealed(&props.state.session), sizing_tab),
         section(Tab::Theory, MAIN_IDEA, |props| example::panels::main_idea(props.layout.viewport.is_narrow)),
         dynamic_section(Tab::Theory, strings::STRATEGIES, strategies),
         section(Tab::Run, "Load per server", |props| details_tab(&props.state)),
@@ -69,7 +71,7 @@ pub fn render_tabs(props: &PlacementTabProps) -> Html {
     if config.source != Source::Imported {
         props.offload.single(task(config));
     }
-    let memo_key = format!("{} {} {}", props.state.session.memo_key(), props.state.run.fingerprint(), props.is_settled);
+    let memo_key = MemoKey::new((props.state.session.memo_key(), Identity::of(&props.state.run), props.is_settled));
     props.layout.render_tabs(props, &TABS, &memo_key, |props| {
         props.state.config().to_permalink_query(&props.state.fingerprint())
     })
@@ -87,12 +89,12 @@ fn settings_tab(state: &PlacementState) -> Html {
 }
 
 fn routing_tab(PlacementTabProps { state, layout, .. }: &PlacementTabProps) -> Html {
-    ROUTING.view(&state.session, layout, routing::figure(state.config(), layout.viewport.is_narrow))
+    ROUTING.view(&state.session, routing::figure(state.config(), layout.viewport.is_narrow))
 }
 
 /// Renders the report's lines about shard sizes.
-fn sizing_tab(PlacementTabProps { state, layout, .. }: &PlacementTabProps) -> Html {
+fn sizing_tab(PlacementTabProps { state, .. }: &PlacementTabProps) -> Html {
     let rows = sizing_rows(state.config());
     let lines = rows.iter().map(|row| html! { <li>{ dynamic_text(strings::sizing_line(row)) }</li> });
-    SIZING.view(&state.session, layout, html! { <ul>{ for lines }</ul> })
+    SIZING.view(&state.session, html! { <ul>{ for lines }</ul> })
 }

@@ -16,8 +16,10 @@ use super::tabs::{self, PlacementTabProps};
 use crate::lab_kit::frame::layout::{LabLayout, use_layout};
 use crate::lab_kit::frame::{self, PageSlots};
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::platform::jobs::{self, use_job};
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
+use crate::ui::memo::Identity;
 use crate::ui::widgets::placeholder;
 
 const PROGRESS_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -52,13 +54,14 @@ impl PlacementState {
     }
 }
 
-lazy_view! { static LAZY_TABS: PlacementTabProps = placement_tabs::placement_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<PlacementTabProps> = placement_rest(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn PlacementLab() -> Html {
     let session = use_session::<PlacementConfig>();
-    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
     let job = use_job(session.config.placement_key(), || Some(run::placement_job(&session.config)));
     // Node changes apply immediately, even while a placement job is still running.
     let run = use_nodes(&session.config, job.output.clone());
@@ -66,7 +69,7 @@ pub fn PlacementLab() -> Html {
     let active_measure =
         session.config.measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
     let render_tabs = |state: PlacementState| {
-        tabs.render(&PlacementTabProps {
+        rest.render(&PlacementTabProps {
             state,
             measure: active_measure,
             layout: layout.clone(),
@@ -117,9 +120,7 @@ fn default_measure(state: &PlacementState) -> Measure {
 /// Maps the placed shards to the current nodes, memoised.
 #[hook]
 fn use_nodes(config: &PlacementConfig, placed: Option<Rc<PlacementResult>>) -> Option<Rc<PlacementRun>> {
-    // The memoised run keeps its `PlacementResult` alive, so its address cannot be reused and is safe as a key.
-    let address = placed.as_ref().map(|placed| Rc::as_ptr(placed) as usize);
     let config = config.clone();
-    let key = (address, config.n_nodes, config.weights.clone());
+    let key = (placed.as_ref().map(Identity::of), config.n_nodes, config.weights.clone());
     (*use_memo(key, move |_| placed.map(|placed| Rc::new(PlacementRun::from_placed(&config, placed))))).clone()
 }

@@ -19,10 +19,12 @@ use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::frame::{Controls, squared};
 use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::rest::lazy_rest;
 use crate::lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
 use crate::lab_kit::settings::service_inputs::service_controls;
 use crate::platform::jobs::{self, use_job, use_job_if};
-use crate::ui::lazy::lazy_view;
+use crate::ui::lazy::RenderFn;
+use crate::ui::memo::Identity;
 use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
 use crate::viz::playback::player::clip_clock;
@@ -35,12 +37,12 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     resume: strings::RESUME,
 };
 
-lazy_view! { static LAZY_TABS: QueuesTabProps = queues_tabs::queues_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<QueuesTabProps> = queues_rest(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn QueuesLab() -> Html {
-    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
+    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &REST);
     let session = page.session.clone();
     let config = &session.config;
     let example = ExampleRun::new(config);
@@ -56,7 +58,7 @@ pub fn QueuesLab() -> Html {
     let drag = use_arrival_drag();
     let long_run = job.output.filter(|_| example.is_none());
     // The tabs are memoised on the identity of their run.
-    let tab_run = use_memo(long_run.as_ref().map(Rc::as_ptr), |_| long_run.clone());
+    let tab_run = use_memo(long_run.as_ref().map(Identity::of), |_| long_run.clone());
     let is_settled = job.is_settled || example.is_some();
     let progress_bar =
         if example.is_some() { Html::default() } else { jobs::progress_bar(&job.progress, &JOB_STRINGS) };

@@ -4,9 +4,8 @@ use yew::prelude::*;
 
 use super::counting::Counting;
 use super::overlap::overlap;
-use super::play::{Part, PlayPartProps};
-use super::settings::{OpenPanel, QuorumConfig};
-use super::{play, strings};
+use super::settings::QuorumConfig;
+use super::strings;
 use crate::content::ViewOption;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::live::LiveLab;
@@ -15,7 +14,6 @@ use crate::lab_kit::page_state::{Mode, Phase};
 use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::settings::lockable::lockable;
 use crate::lab_kit::settings::setting::Config;
-use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
@@ -23,19 +21,13 @@ use crate::viz::description::{headline, overlap_sentence};
 
 type QuorumSession = Session<QuorumConfig>;
 
-lazy_view! { static PLAY: PlayPartProps = quorum_tabs::quorum_play(play::render); }
-
-/// Returns the N, W and R sliders with their rule. Play adds votes, sets and their analysis.
+/// Returns the N, W and R sliders with their rule. [`super::play::controls`] adds votes, sets and their analysis.
 pub fn sizes(session: &QuorumSession) -> Controls {
     let config = &session.config;
-    let is_play = *session.mode() == Mode::Play;
-    let lazy = |part: Part| html! { <PlayPart session={session.clone()} {part} /> };
     let mut controls = match config.counting {
         Counting::Replicas => Controls::default().basic_fields(session, &["n", "w", "r"]),
-        Counting::Votes(_) => {
-            Controls::default().with("votes", lazy(Part::Notation)).basic_fields(&rerunning(session), &["w", "r"])
-        }
-        Counting::Sets(_) => Controls::default().with("writes reads", lazy(Part::Notation)),
+        Counting::Votes(_) => Controls::default().basic_fields(&rerunning(session), &["w", "r"]),
+        Counting::Sets(_) => Controls::default(),
     }
     .with_n_main(3);
     // The story lets the student find the rule first, even one who has taken over.
@@ -45,18 +37,7 @@ pub fn sizes(session: &QuorumSession) -> Controls {
         controls.figure = Some(overlap(config));
         controls.result = Some(rule(config));
     }
-    if is_play {
-        controls.result = Some(lazy(Part::Rules));
-        controls.settings = lazy(Part::Systems);
-        controls.working = Some(lazy(Part::Analysis));
-        controls.opens_working = config.open_panel != OpenPanel::None;
-    }
     controls
-}
-
-#[component]
-fn PlayPart(props: &PlayPartProps) -> Html {
-    use_lazy(&PLAY).render(props)
 }
 
 /// Renders R + W > N with the values filled in.

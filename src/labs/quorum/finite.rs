@@ -27,7 +27,7 @@ use crate::viz::time_order::sort_by_time;
 use crate::viz::wording::Wording;
 
 /// Runs a finite scenario.
-pub fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
+pub fn finite_run(config: &QuorumConfig, is_narrow: bool) -> FiniteRun {
     let protocol = &config.protocol();
     let setup = &config.setup();
     let experiment = super::run::experiment(config);
@@ -56,8 +56,8 @@ pub fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
     let stored_at = Rc::new(move |at| stored_at(&protocol, &setup, at));
     let system = System::new(super::LAB.title, experiment.with_timed_out_reads(timed_out), LEADERLESS, stored_at);
     let mut finite =
-        FiniteRun::with_picture(vec![System { explanations, ..system.with_facts(facts) }], *is_narrow, &|cast| {
-            cluster_layout(cast, config.n, &catch_up, *is_narrow)
+        FiniteRun::with_picture(vec![System { explanations, ..system.with_facts(facts) }], is_narrow, &|cast| {
+            cluster_layout(cast, config.n, &catch_up, is_narrow)
         });
     let has_column = finite.layouts[0].is_in_pixels();
     let panel = finite.panel_mut(0);
@@ -112,7 +112,7 @@ mod tests {
     /// Runs a read at C, which has missed the second write.
     fn run(r: u8) -> FiniteRun {
         let steps = "0 write c0 r0 x=1;50 partition r0 | r2;60 write c0 r0 x=2;100 read c1 r2 x";
-        finite_run(&(scene::parse(&format!("r={r}&do={steps}")), false))
+        finite_run(&scene::parse(&format!("r={r}&do={steps}")), false)
     }
 
     #[test]
@@ -143,7 +143,7 @@ mod tests {
     fn a_read_is_refused_only_if_its_coordinator_does_not_try() {
         for (detect, said, unsaid) in [("off", "timed out", "refused"), ("on", "refused", "timed out")] {
             let query = format!("detect={detect}&do=0 partition r0 | r1 r2;1 read c0 r0 x");
-            let finite = finite_run(&(scene::parse(&query), false));
+            let finite = finite_run(&scene::parse(&query), false);
             let (model, end) = (&finite.run.model, finite.timeline.end());
             let recording = finite.systems[0].index.recording();
             let replay = model.panels[0].replay.as_ref().expect("a finite run");

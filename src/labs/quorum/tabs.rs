@@ -26,6 +26,7 @@ use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verd
 use crate::lab_kit::sim::page::SimPage;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
+use crate::ui::memo::MemoKey;
 use crate::ui::widgets::placeholder;
 use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 
@@ -102,12 +103,15 @@ fn Tabs(TabsProps { page }: &TabsProps) -> Html {
         _ => Demand::Now,
     };
     let sampled = use_samples(page.config(), demand);
-    let memo_key = use_mut_ref(String::new);
     let outer = use_context::<RunStatus>().unwrap_or_default();
-    if sampled.is_current || memo_key.borrow().is_empty() {
-        *memo_key.borrow_mut() = format!("{} {}", page.session.memo_key(), sampled.evaluated.is_some());
+
+    let latest_key = MemoKey::new((page.session.memo_key(), sampled.evaluated.is_some()));
+    let settled_key = use_mut_ref(|| latest_key.clone());
+    if sampled.is_current {
+        settled_key.replace(latest_key);
     }
-    let memo_key = memo_key.borrow().clone();
+    let memo_key = settled_key.borrow().clone();
+
     let exact = use_memo(page.session.memo_key(), |_| ClosedForm::new(page.config()));
     let is_estimating = page.config().is_sampled() && (!sampled.is_current || sampled.evaluated.is_none());
     let status = RunStatus { is_estimating, ..outer };

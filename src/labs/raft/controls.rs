@@ -4,35 +4,23 @@ use faultline_model::protocols::raft::InitialLogs;
 use yew::prelude::*;
 
 use super::settings::{EXAMPLES, RULES, RaftConfig};
-use super::{log_editor, strings};
+use super::strings;
 use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::controls::basic_fields;
 use crate::lab_kit::settings::setting::Config;
-use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::text_field::InputValue;
-use crate::ui::widgets::{button, select};
+use crate::ui::widgets::{button, placeholder, select};
 
 /// [`RULES`], as the keys of one control.
 const RULE_KEYS: &str = "majority newest own first match log vote";
 
-lazy_view! { static LOG_EDITOR: Session<RaftConfig> = raft_tabs::raft_log_editor(log_editor::render); }
-
-#[derive(Properties, PartialEq)]
-struct LazyLogEditorProps {
-    session: Session<RaftConfig>,
-}
-
-#[component]
-fn LazyLogEditor(LazyLogEditorProps { session }: &LazyLogEditorProps) -> Html {
-    use_lazy(&LOG_EDITOR).render(session)
-}
-
+/// Returns the controls. While the logs are set up, [`super::log_editor::controls`] fills in the editor.
 pub fn controls(session: &Session<RaftConfig>) -> Controls {
     let mut controls = Controls::default();
     if session.config.is_setting_up() {
-        controls.editor = Some(html! { <LazyLogEditor session={session.clone()} /> });
+        controls.editor = Some(placeholder());
         return controls;
     }
     let switches = html! { <div class="whole-row" role="group" aria-label={strings::RULES}>{ basic_fields(session, "rules", RULES) }</div> };

@@ -21,7 +21,7 @@ use crate::ui::lazy::lazy_view;
 use crate::viz::cluster::view_model::LabData;
 
 /// Runs a finite scenario.
-pub fn finite_run((config, is_narrow): &(RaftConfig, bool)) -> FiniteRun {
+pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
     let experiment = run::experiment(config);
     let (protocol, setup) = (config.protocol_with_logs(), config.setup());
     // A trace does not record the servers' states, so replay the run and observe them after each event.
@@ -37,11 +37,11 @@ pub fn finite_run((config, is_narrow): &(RaftConfig, bool)) -> FiniteRun {
         experiment.recording.operations().iter().map(|op| (op.client, op.replica)).collect();
     routes.sort_unstable();
     routes.dedup();
-    let layout = cluster_layout(config.servers, setup.n_clients, &routes, *is_narrow);
+    let layout = cluster_layout(config.servers, setup.n_clients, &routes, is_narrow);
     let mut system =
         System::new(super::LAB.title, experiment, RAFT, Rc::new(move |at| stored_at(&protocol, &setup, at)));
     system.facts = config.facts().pop();
-    let mut finite = FiniteRun::new(vec![system], *is_narrow);
+    let mut finite = FiniteRun::new(vec![system], is_narrow);
     let panel = finite.panel_mut(0);
     (panel.servers, panel.labels) = (history.server_views(), narration::labels(&history));
     panel.lab_data = LabData::new(Rc::new(history));
@@ -53,5 +53,5 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = raft_static::raft_cli
 /// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = RaftConfig::from_query(&props.query).0;
-    finite_run(&(config, true)).clip(overlay, super::description::system)
+    finite_run(&config, true).clip(overlay, super::description::system)
 }

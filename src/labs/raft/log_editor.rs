@@ -13,6 +13,7 @@ use super::log_analysis::{
 use super::narration::name;
 use super::settings::{EXAMPLES, RaftConfig};
 use crate::lab_kit::frame::CANVAS_ID;
+use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::controls::field;
 use crate::lab_kit::sim::live_params::initial_config;
@@ -41,7 +42,16 @@ struct Editor {
     draft: UseStateHandle<Option<(u8, String)>>,
 }
 
-pub fn render(session: &Session<RaftConfig>) -> Html {
+/// Returns the lab's controls, with the editor in their place while it is open.
+pub fn controls(session: &Session<RaftConfig>) -> Controls {
+    let mut controls = super::controls::controls(session);
+    if session.config.is_setting_up() {
+        controls.editor = Some(render(session));
+    }
+    controls
+}
+
+fn render(session: &Session<RaftConfig>) -> Html {
     html! { <>{ for session.config.logs.clone().map(|logs| html! { <LogEditor session={session.clone()} {logs} /> }) }</> }
 }
 

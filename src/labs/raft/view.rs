@@ -1,18 +1,21 @@
 //! The parts of the Raft lab's page.
 
 use super::settings::RaftConfig;
-use super::{controls, finite, tabs};
-use crate::lab_kit::cluster_page::cluster_spec;
-use crate::lab_kit::why::why_spec;
+use super::{controls, finite, log_editor, tabs};
+use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use crate::lab_kit::rest::lazy_rest;
+use crate::lab_kit::why::render_why;
 
-cluster_spec! {
-    pub static PAGE: RaftConfig = {
-        class: "simulated raft",
-        controls: controls::controls,
-        lazy_chunk: raft_tabs,
+pub static PAGE: ClusterSpec<RaftConfig> =
+    ClusterSpec { class: "simulated raft", controls: controls::controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<RaftConfig> = raft_rest(ClusterRest {
+        controls: log_editor::controls,
         finite: finite::finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
-        why: Some(why_spec!(RaftConfig, raft_tabs)),
-    }
+        why: Some(render_why),
+        shared: SharedRest::NEW,
+    });
 }

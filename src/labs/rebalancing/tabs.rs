@@ -15,7 +15,8 @@ use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
 use super::theory::main_idea;
 use crate::lab_kit::frame::layout::LabLayout;
-use crate::lab_kit::frame::tabs::{Tab, TabSet, optional_section, section};
+use crate::lab_kit::frame::tabs::side_section;
+use crate::lab_kit::frame::tabs::{Tab, TabSet, section};
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::advanced::{ADVANCED, advanced};
@@ -25,6 +26,7 @@ use crate::platform::navigation::Link;
 use crate::platform::query::encode_query;
 use crate::platform::route::Route;
 use crate::ui::memo::memo;
+use crate::ui::memo::{Identity, MemoKey};
 use crate::ui::widgets::{client_only, panel, paragraph};
 
 const OWN_RING: &str = "Your own ring";
@@ -52,7 +54,7 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
             let clients = (!displayed.has_photos()).then(|| clients(displayed, run));
             html! { <div class="panels">{ loads(run.result(displayed.kind), displayed.at) }{ for clients }</div> }
         }),
-        optional_section(Tab::Theory, "Automation", |props| AUTOMATION.is_revealed(&props.session), automation_tab),
+        side_section("Automation", |props| AUTOMATION.is_revealed(&props.session), automation_tab),
         section(Tab::Theory, MAIN_IDEA, |props| main_idea(props.layout.viewport.is_narrow)),
         section(Tab::Theory, "Formulae", |props| metrics(&props.displayed, &props.run)),
         section(Tab::Theory, "Virtual nodes", balance_tab),
@@ -72,9 +74,8 @@ pub fn render_tabs(props: &RebalancingTabProps) -> Html {
         let join = move |outcomes| RebalancingRun::from_outcomes(&config_for_join, outcomes);
         props.offload.parallel(move |_| setups(&config), join);
     }
-    // Addresses can identify the results, since two results that are alive at once never share one.
-    let curves = props.curves.as_ref().map_or(0, |curves| Rc::as_ptr(curves) as usize);
-    let memo_key = format!("{} {curves} {}", props.displayed.to_query(), Rc::as_ptr(&props.run) as usize);
+    let curves = props.curves.as_ref().map(Identity::of);
+    let memo_key = MemoKey::new((props.displayed.clone(), Identity::of(&props.run), curves));
     props
         .layout
         .render_tabs(props, &TABS, &memo_key, |props| props.displayed.to_permalink_query(&props.run.fingerprint()))
@@ -109,5 +110,5 @@ fn balance_tab(RebalancingTabProps { displayed, curves, layout, .. }: &Rebalanci
 /// Renders the lesson's figure. It has a separate simulation, so it is memoised on its own settings.
 fn automation_tab(RebalancingTabProps { session, layout, .. }: &RebalancingTabProps) -> Html {
     let inputs = (session.config.overload(), layout.viewport.is_narrow);
-    AUTOMATION.view(session, layout, memo(inputs, |(settings, is_narrow)| overload::figure(settings, *is_narrow)))
+    AUTOMATION.view(session, memo(inputs, |(settings, is_narrow)| overload::figure(settings, *is_narrow)))
 }

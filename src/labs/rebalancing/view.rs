@@ -18,9 +18,11 @@ use crate::lab_kit::frame::layout::{pending_picture, use_layout};
 use crate::lab_kit::frame::tabs::Tab;
 use crate::lab_kit::frame::{self, PageSlots};
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::settings::controls::field;
 use crate::platform::jobs::{self, use_job};
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
+use crate::ui::memo::Identity;
 use crate::ui::widgets::client_only;
 
 /// UI strings of the progress bar.
@@ -33,7 +35,7 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
 
 type RebalancingSession = Session<RebalancingConfig>;
 
-lazy_view! { static LAZY_TABS: RebalancingTabProps = rebalancing_tabs::rebalancing_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<RebalancingTabProps> = rebalancing_rest(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
@@ -41,7 +43,8 @@ pub fn RebalancingLab() -> Html {
     let session = use_session::<RebalancingConfig>();
     let config = &session.config;
     let job = use_job(config.scenario(), || Some(ComparisonJob::new(config)));
-    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
     let curves = use_curves(config.with_keys(KeySet::Generated), layout.is_open(Tab::Theory));
     // Until the new run finishes, keep displaying the old one with its own configuration.
     let displayed =
@@ -49,8 +52,7 @@ pub fn RebalancingLab() -> Html {
     let run_and_config = job.output.clone().zip(displayed);
     let (interaction, is_asking) = (use_interaction(), layout.is_asking());
     // The view model is expensive with many virtual nodes.
-    let memo_key =
-        run_and_config.as_ref().map(|(run, displayed)| (Rc::as_ptr(run) as usize, displayed.clone(), is_asking));
+    let memo_key = run_and_config.as_ref().map(|(run, displayed)| (Identity::of(run), displayed.clone(), is_asking));
     let vm = use_memo(memo_key, |_| {
         run_and_config.as_ref().map(|(run, displayed)| Rc::new(ViewModel::new(displayed, run, is_asking)))
     });
@@ -94,7 +96,7 @@ pub fn RebalancingLab() -> Html {
         caption: frame::caption(&caption(&displayed, run.result(displayed.kind), vm)),
         progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
         controls,
-        tabs: tabs.render(&props),
+        tabs: rest.render(&props),
         ..page
     };
     layout.view(&session, page)

@@ -13,20 +13,22 @@ use super::{run, strings};
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{PageSlots, caption_of};
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::platform::browser;
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
 use crate::ui::term::with_emphasis;
 
 /// Where the focus goes when the pressed entry has gone: to an open question, another empty entry, or Undo.
 const NEXT_FOCUS: &str = ".replication-log :is(.guide.asks .say, .stage .pressable, .player .undo)";
 
-lazy_view! { static LAZY_TABS: LogTabProps = replication_log_tabs::replication_log_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<LogTabProps> = replication_log_rest(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn ReplicationLogLab() -> Html {
     let session = use_session::<LogConfig>();
-    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
     let (config, is_asking, is_user_edit) = (&session.config, layout.is_asking(), session.is_user_edit);
     use_effect_with(config.statements.clone(), move |_| {
         if is_user_edit {
@@ -54,7 +56,7 @@ pub fn ReplicationLogLab() -> Html {
         picture: html! { <div class={classes!("squared", changed)}>{ svg }</div> },
         caption: caption_of(with_emphasis(&caption)),
         controls: controls(&session),
-        tabs: tabs.render(&LogTabProps { session: session.clone(), layout: layout.clone() }),
+        tabs: rest.render(&LogTabProps { session: session.clone(), layout: layout.clone() }),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -14,20 +14,22 @@ use super::{cuts, fingerprint, strings};
 use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::settings::controls::basic_fields;
 use crate::lab_kit::settings::lockable::Lockable;
 use crate::lab_kit::settings::switch_field::switch_field;
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::lazy::RenderFn;
 use crate::ui::term::with_emphasis;
 use crate::ui::widgets::{dynamic_text, select};
 
-lazy_view! { static LAZY_TABS: SavedTabProps = saved_tabs::saved_tabs(tabs::render_tabs); }
+lazy_rest! { static REST: RenderFn<SavedTabProps> = saved_rest(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn SavedLab() -> Html {
     let session = use_session::<SavedConfig>();
-    let (layout, tabs) = (use_layout(&session), use_lazy_idle(&LAZY_TABS));
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
     let config = &session.config;
     let snapshot = use_memo(config.clone(), Snapshot::new);
     let cuts = Rc::new(cuts(&snapshot.plan, config.has_cut));
@@ -52,7 +54,7 @@ pub fn SavedLab() -> Html {
         caption: caption_of(with_emphasis(&caption)),
         clock: (!layout.mode.is_scripted()).then(|| outcome_button(&session, &snapshot)),
         controls,
-        tabs: tabs.render(&props),
+        tabs: rest.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)

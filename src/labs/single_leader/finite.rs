@@ -25,7 +25,7 @@ use crate::viz::cluster::view_model::TextCard;
 const POSITIONS_MAX: usize = 6;
 
 /// Runs a finite scenario.
-pub fn finite_run((config, is_narrow): &(LeaderConfig, bool)) -> FiniteRun {
+pub fn finite_run(config: &LeaderConfig, is_narrow: bool) -> FiniteRun {
     let experiment = run::experiment(config);
     let recording = experiment.recording.clone();
     let leaders: Vec<u8> = leadership_intervals(&*recording).iter().map(|interval| interval.replica).collect();
@@ -36,7 +36,7 @@ pub fn finite_run((config, is_narrow): &(LeaderConfig, bool)) -> FiniteRun {
     system.names_session_anomalies = true;
     system.facts = config.facts().pop();
     let mut finite =
-        FiniteRun::with_picture(vec![system], *is_narrow, &|cast| cluster_layout(cast, &leaders, *is_narrow));
+        FiniteRun::with_picture(vec![system], is_narrow, &|cast| cluster_layout(cast, &leaders, is_narrow));
     if finite.layouts[0].is_in_pixels() {
         add_logs(finite.panel_mut(0), config, &*recording);
     }

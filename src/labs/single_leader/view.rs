@@ -7,23 +7,26 @@ use super::finite::finite_run;
 use super::settings::LeaderConfig;
 use super::tabs;
 use crate::lab_kit::clip::RunClip;
-use crate::lab_kit::cluster_page::cluster_spec;
+use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
 use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::rest::lazy_rest;
 use crate::lab_kit::settings::setting::Config;
-use crate::lab_kit::why::why_spec;
+use crate::lab_kit::why::render_why;
 use crate::ui::lazy::lazy_view;
 use crate::viz::cluster::description::describe_system;
 
-cluster_spec! {
-    pub static PAGE: LeaderConfig = {
-        class: "simulated single-leader",
+pub static PAGE: ClusterSpec<LeaderConfig> =
+    ClusterSpec { class: "simulated single-leader", controls: main_controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<LeaderConfig> = single_leader_rest(ClusterRest {
         controls: main_controls,
-        lazy_chunk: single_leader_tabs,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
-        why: Some(why_spec!(LeaderConfig, single_leader_tabs)),
-    }
+        why: Some(render_why),
+        shared: SharedRest::NEW,
+    });
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = single_leader_static::single_leader_clip(clip); }
@@ -31,5 +34,5 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = single_leader_static:
 /// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = LeaderConfig::from_query(&props.query).0;
-    finite_run(&(config, true)).clip(|_| Html::default(), describe_system)
+    finite_run(&config, true).clip(|_| Html::default(), describe_system)
 }

@@ -94,7 +94,7 @@ pub fn pairs(brief: &Exercise) -> Vec<Pair> {
 }
 
 /// Tests a design against each of a brief's conditions.
-pub fn run_drills((config, conditions): &(StoreConfig, Vec<content::Requirement>)) -> Drills {
+pub fn run_drills(config: &StoreConfig, conditions: &[content::Requirement]) -> Drills {
     let design = config.scenario.design();
     let (cluster, mut drills) = (design.cluster(), Drills { tour: Vec::new(), failures: Vec::new() });
     for (index, condition) in conditions.iter().enumerate() {

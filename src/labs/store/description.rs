@@ -1,10 +1,7 @@
 //! The picture in plain sentences: the design, the faults, the selected key's replicas and what the clients can do.
 
-use std::rc::Rc;
-
 use faultline_model::store::{Client, Cluster, Epoch, Part, Placement};
 use faultline_model::tick::Tick;
-use yew::Html;
 
 use super::caption::situation;
 use super::frame::{Bubble, Frame};
@@ -13,12 +10,7 @@ use super::playable::Playable;
 use super::words;
 use crate::ui::format::pluralise;
 use crate::viz::cluster::view_model::Participant;
-use crate::viz::description::{description, grouped_sentences, holding};
-
-/// Renders the description of the page's picture.
-pub fn picture_description((picture, playable, at): &(Picture, Rc<Playable>, Tick)) -> Html {
-    description(describe(picture, playable, *at))
-}
+use crate::viz::description::{grouped_sentences, holding};
 
 /// Describes a run at `at` as `picture` shows it. While a question is open, nothing is said about the clients.
 pub fn describe(picture: &Picture, playable: &Playable, at: Tick) -> String {

@@ -9,12 +9,12 @@ use yew::prelude::*;
 use super::settings::{StoreConfig, Test};
 use crate::content::Requirement;
 use crate::lab_kit::page_state::session::Session;
-use crate::ui::lazy::{lazy_view, use_lazy_fn};
 
 /// How long each stop of the tour is shown, in milliseconds.
 const STOP_MS: u32 = 270;
 
-lazy_view! { static DRILLS: (StoreConfig, Vec<Requirement>) => Drills = store_tabs::load_drills(super::brief::run_drills); }
+/// Tests a design against the requirements of a brief.
+pub type RunDrills = fn(&StoreConfig, &[Requirement]) -> Drills;
 
 /// A run that takes the place of the student's own.
 #[derive(Debug, Clone, PartialEq)]
@@ -60,15 +60,17 @@ impl Testing {
     }
 }
 
-/// Tests the design against the open brief, if the student has asked for that.
+/// Tests the design against the open brief, if the student has asked for that and `run_drills` has loaded.
 #[hook]
-pub fn use_testing(session: &Session<StoreConfig>) -> Testing {
+pub fn use_testing(session: &Session<StoreConfig>, run_drills: Option<RunDrills>) -> Testing {
     let (config, goal) = (&session.config, session.mode().goal());
     let task = goal
         .filter(|_| matches!(config.test, Test::On(_)))
         .map(|goal| (config.resumed(), goal.requirements().to_vec()));
-    let run = use_lazy_fn(&DRILLS, task.is_some()).ok();
-    let drills = use_memo((task, run.is_some()), |(task, _)| Some(run?(task.as_ref()?)));
+    let drills = use_memo((task, run_drills.is_some()), |(task, _)| {
+        let (design, requirements) = task.as_ref()?;
+        Some(run_drills?(design, requirements))
+    });
     let testing = Testing { drills, stop: use_state_eq(|| None), test: config.test };
     let (setter, next) = (testing.stop.setter(), testing.touring().and(*testing.stop).map(|stop| stop + 1));
     use_effect_with((*testing.stop, next), move |&(stop, next)| {

@@ -11,6 +11,7 @@ use super::playable::Playable;
 use super::query::TIME_MAX;
 use super::settings::StoreConfig;
 use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::cues::use_has_moved;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Mode, scene};
 use crate::viz::playback::{PlaySegment, Playhead, use_timeline};
@@ -39,8 +40,7 @@ pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>
         (.., end) => *end,
     });
     // Undo, navigation and every press move the run to the time in its configuration.
-    let position = Some((scenario.clone(), config.at, stop, session.state.n_cues));
-    let has_moved = use_mut_ref(|| None).replace(position.clone()) != position;
+    let has_moved = use_has_moved(session, (scenario.clone(), config.at, stop));
     let previous = use_mut_ref(|| None::<Playhead>);
     let reached = previous.borrow().as_ref().filter(|_| !has_moved).map_or(config.now(), Playhead::now);
     let end = stop.unwrap_or(Tick((reached.0 / Tick::SECOND.0 + 2) * Tick::SECOND.0).min(TIME_MAX));

@@ -25,6 +25,7 @@ use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::why::Why;
 use crate::ui::format::capitalised;
 use crate::ui::format::time_in_ms;
+use crate::ui::memo::MemoKey;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
 use crate::viz::playback::Playhead;
@@ -100,12 +101,9 @@ static TABS: TabSet<StoreTabProps> = TabSet {
 pub fn render_tabs(props: &StoreTabProps) -> Html {
     let layout = props.layout.with_own_goal(open_brief(&props.session, &props.layout, &props.testing));
     let n_epochs = props.playable.epochs_until(props.playhead.at).len();
-    layout.render_tabs(
-        props,
-        &TABS,
-        &format!("{} {n_epochs} {}", props.session.memo_key(), props.epoch().key),
-        |props| props.moment().to_permalink_query(&props.session.config.run_fingerprint()),
-    )
+    layout.render_tabs(props, &TABS, &MemoKey::new((props.session.memo_key(), n_epochs, props.epoch().key)), |props| {
+        props.moment().to_permalink_query(&props.session.config.run_fingerprint())
+    })
 }
 
 fn log(props: &StoreTabProps) -> Html {

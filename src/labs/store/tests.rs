@@ -87,7 +87,7 @@ fn enumeration_finds_each_briefs_par() {
 fn each_failed_requirement_has_a_drill_that_shows_why() {
     let mut text = String::new();
     for brief in content::exercises(LAB.id).goals() {
-        let drills = run_drills(&(scene::parse(&brief.scene.query), brief.requirements().to_vec()));
+        let drills = run_drills(&scene::parse(&brief.scene.query), brief.requirements());
         for exhibit in drills.failures.iter().flatten() {
             let playable = Playable::new(&exhibit.scenario, Tick::SECOND);
             let result = exhibit.witness.map(|client| super::words::result(&playable, client as usize));

@@ -6,10 +6,11 @@ use faultline_model::store::{Change, Client};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::brief::run_drills;
 use super::caption::{caption, restart, situation, tally};
 use super::controls::controls;
-use super::description::picture_description;
-use super::exhibit::{Exhibit, use_testing};
+use super::description::describe;
+use super::exhibit::{Exhibit, RunDrills, use_testing};
 use super::frame::Frame;
 use super::picture::{Input, Picture};
 use super::playable::Playable;
@@ -22,11 +23,12 @@ use crate::lab_kit::frame::layout::use_layout;
 use crate::lab_kit::frame::{PageSlots, caption_of};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::page_state::{Cause, Mode, Move};
-use crate::lab_kit::why::{RunOnScreen, WhySpec, use_why, why_spec};
-use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
+use crate::lab_kit::why::{RenderWhy, RunOnScreen, render_why, use_why};
 use crate::ui::memo::{memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
-use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::ui::widgets::dynamic_text;
+use crate::viz::description::description;
 use crate::viz::playback::transport::{Progress, transport};
 use crate::viz::playback::{Playhead, animated};
 
@@ -35,10 +37,14 @@ pub const CONTROLS: &str = "Guide and controls";
 const DESIGN_KEYS: &[&str] =
     &[SIZES[0], SIZES[1], SIZES[2], SIZES[3], "place", "w", "r", "node", "zone", "region", "rtt"];
 
-lazy_view! { static TABS: StoreTabProps = store_tabs::load_tabs(tabs::render_tabs); }
-lazy_view! { static DESCRIPTION: (Picture, Rc<Playable>, Tick) = store_tabs::load_description(picture_description); }
+/// What the lab's first screen does without.
+struct StoreRest {
+    tabs: fn(&StoreTabProps) -> Html,
+    run_drills: RunDrills,
+    why: RenderWhy<StoreConfig>,
+}
 
-static WHY: &WhySpec<StoreConfig> = why_spec!(StoreConfig, store_tabs);
+lazy_rest! { static REST: StoreRest = store_rest(StoreRest { tabs: tabs::render_tabs, run_drills, why: render_why }); }
 
 /// The page's state, as of the current render.
 #[derive(Clone)]
@@ -52,8 +58,9 @@ struct Page {
 #[component]
 pub fn StoreLab() -> Html {
     let session = use_session::<StoreConfig>();
-    let (layout, tabs, testing) = (use_layout(&session), use_lazy_idle(&TABS), use_testing(&session));
-    let describe = use_lazy_fn(&DESCRIPTION, false).ok();
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
+    let testing = use_testing(&session, rest.get().map(|rest| rest.run_drills));
     let exhibit = testing.exhibit();
     let (playable, playhead) = use_playback(&session, &exhibit);
     let run = RunOnScreen {
@@ -65,7 +72,9 @@ pub fn StoreLab() -> Html {
         reached: playhead.at,
         on_hold: Callback::noop(),
     };
-    let why = use_why(Some(WHY), &session, &layout, &playhead, run);
+    // Only Play pauses at an anomaly.
+    let loaded = if layout.mode == Mode::Play { rest.require() } else { rest.get() };
+    let why = use_why(loaded.map(|rest| rest.why), &session, &layout, &playhead, run);
     let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
     let (on_press, on_set) =
         (use_stable_callback(page.handler(Page::press)), use_stable_callback(page.handler(Page::set)));
@@ -87,8 +96,7 @@ pub fn StoreLab() -> Html {
             can_follow: !session.access.locks("key"),
         }),
     };
-    let description =
-        describe.map_or_else(placeholder, |describe| describe(&(picture.clone(), playable.clone(), playhead.at)));
+    let description = description(describe(&picture, &playable, playhead.at));
     let reveal = Reveal::new(mode, session.config.awaits_test(mode));
     let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, reveal), scorecard);
     let counted = playable.clone();
@@ -116,7 +124,7 @@ pub fn StoreLab() -> Html {
         clock: Some(player),
         playhead: Some(playhead),
         controls: (*controls).clone(),
-        tabs: tabs.render(&props),
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
         ..PageSlots::default()
     };
     layout.view(&session, why.fill(slots))

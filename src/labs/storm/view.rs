@@ -16,11 +16,13 @@ use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::frame::PageSlots;
 use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout};
 use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};
 use crate::lab_kit::settings::press_list::PRESSES_MAX;
 use crate::platform::jobs::{self, use_job};
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::memo::Identity;
 use crate::ui::viewport::Viewport;
+use crate::ui::widgets::placeholder;
 use crate::viz::playback::Playhead;
 use crate::viz::playback::trace_index::TraceIndex;
 
@@ -37,8 +39,14 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     resume: strings::RESUME,
 };
 
-lazy_view! { static LAZY_TABS: StormTabProps = storm_tabs::storm_tabs(tabs::render_tabs); }
-lazy_view! { static LAZY_CHART: ChartProps = storm_tabs::storm_chart(chart); }
+/// What the lab's first screen does without.
+struct StormRest {
+    tabs: fn(&StormTabProps) -> Html,
+    /// Draws the chart of a large run.
+    chart: fn(&ChartProps) -> Html,
+}
+
+lazy_rest! { static REST: StormRest = storm_rest(StormRest { tabs: tabs::render_tabs, chart }); }
 
 /// The lab's root component. Owns the settings and the job that computes their run.
 #[component]
@@ -47,8 +55,7 @@ pub fn StormLab() -> Html {
     let inputs = Inputs::new(&session.config);
     let job = use_job(inputs.clone(), || Some(RunJob::new(&inputs)));
     let layout = use_layout(&session);
-    // The memoised value keeps the run alive, so no other run can reuse its address.
-    let finished = job.output.as_ref().map(|run| Rc::as_ptr(run) as usize);
+    let finished = job.output.as_ref().map(Identity::of);
     let prepared = use_memo(finished, |_| job.output.as_ref().map(|run| (run.clone(), run.trace_index())));
     let progress = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     match (*prepared).clone() {
@@ -84,8 +91,7 @@ impl PartialEq for PageProps {
 /// The page for a finished run. It mounts only once there is a run, because the story starts playback immediately.
 #[component]
 fn Page(PageProps { session, layout, run, trace_index, progress, is_settled }: &PageProps) -> Html {
-    let tabs = use_lazy_idle(&LAZY_TABS);
-    let lazy_chart = use_lazy_idle(&LAZY_CHART);
+    let rest = use_rest(&REST, layout);
     let timeline = run.timeline(trace_index.clone());
     let page = use_paced_timeline_page(session, layout.clone(), trace_index, timeline, &PAGE_SPEC);
     let playhead = &page.playhead;
@@ -99,12 +105,14 @@ fn Page(PageProps { session, layout, run, trace_index, progress, is_settled }: &
     let props =
         StormTabProps { run: tabs::StormRun { session: session.clone(), run: run.clone() }, page: page.clone() };
     let slots = TimelineSlots {
-        visualisation: picture.render(playhead.at, Some(playhead), |props| lazy_chart.render(props)),
+        visualisation: picture.render(playhead.at, Some(playhead), |props| {
+            rest.require().map_or_else(placeholder, |rest| (rest.chart)(props))
+        }),
         caption: caption(run, playhead.at) + limit,
         progress_bar: progress.clone(),
         is_settled: *is_settled,
         working: None,
-        tabs: tabs.render(&props),
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
     };
     page.view(session, &PAGE_SPEC, slots)
 }

@@ -15,7 +15,7 @@ use crate::platform::loader;
 use crate::platform::navigation::Link;
 use crate::platform::query::{self, Query};
 use crate::platform::route::Route;
-use crate::ui::lazy::use_lazy_prerendered;
+use crate::ui::lazy::use_lazy;
 use crate::ui::rich_text::rich_text;
 use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{dynamic_text, placeholder};
@@ -33,7 +33,7 @@ pub struct FigureProps {
 pub fn LessonFigure(props: &FigureProps) -> Html {
     let FigureProps { figure, nth } = *props;
     let lazy_view = labs::static_view(&figure.lab).expect("the content build validates lab ids");
-    let render = use_lazy_prerendered(lazy_view);
+    let render = use_lazy(lazy_view).get_prerendered();
     use_effect_with(&figure.lab, |lab| drop(loader::load_stylesheet(lab)));
     let viewport = use_viewport();
     let prerendered = use_state(|| browser::take_prerendered_figure(nth));

@@ -14,7 +14,7 @@ use crate::platform::file_import::plain_text;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::class_results::Source;
-use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_if};
+use crate::ui::lazy::{Fetch, lazy_view, use_lazy_fn, use_lazy_if};
 use crate::ui::widgets::{button, client_only, error_message, hint, placeholder};
 
 /// Maximum size of a file, in bytes. A report takes a few thousand, but an email may carry photos.
@@ -81,7 +81,7 @@ pub fn ClassResultsPage() -> Html {
     };
     let pasted_bytes = Bytes::from(pasted.as_bytes());
     let has_mail = mail::needs_reader(&pasted_bytes) || files.iter().any(|(_, bytes)| mail::needs_reader(bytes));
-    let mail_reader = use_lazy_fn(&MAIL_READER, has_mail);
+    let mail_reader = use_lazy_fn(&MAIL_READER, if has_mail { Fetch::Now } else { Fetch::WhenIdle });
     let read_mail = mail_reader.as_ref().ok().copied();
     let decoded = use_memo(((*files).clone(), read_mail.is_some()), |(files, _)| {
         files.iter().filter_map(|(file, bytes)| decode(file, bytes, read_mail)).collect::<Vec<_>>()

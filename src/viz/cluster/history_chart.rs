@@ -15,7 +15,7 @@ use super::draw::coord;
 use super::view_model::{Band, ClientResult, LiveViewModel, NEVER, OpStatus};
 use crate::platform::browser;
 use crate::ui::icon;
-use crate::ui::memo::{Deferred, Memo, memo};
+use crate::ui::memo::{Deferred, Identity, Memo, MemoKey, memo};
 
 /// Marks and action icons render after the cluster view has been painted.
 const DEFERRED: Deferred = Deferred { selector: ".paper", is_playing: false };
@@ -174,14 +174,18 @@ impl HistoryChart<'_> {
             .filter(|result| result.lost_at.is_some_and(|lost_at| lost_at <= self.now))
             .count();
         let bucket = (scroll / 60.0) as u32;
-        let memo_key = format!(
-            "{n_results} {n_lost} {n_actions} {asks_why} {bucket} {} {:?} {} {:p} {:p}",
-            geometry.per_ms.to_bits(),
-            self.selected,
-            self.is_narrow,
-            Rc::as_ptr(self.actions),
-            Rc::as_ptr(self.model)
-        );
+        let memo_key = MemoKey::new(MarkInputs {
+            model: Identity::of(self.model),
+            actions: Identity::of(self.actions),
+            n_results,
+            n_lost,
+            n_actions,
+            bucket,
+            per_ms: geometry.per_ms,
+            selected: self.selected,
+            is_narrow: self.is_narrow,
+            asks_why,
+        });
         let marks = {
             let (model, actions, on_select) = (self.model.clone(), self.actions.clone(), on_select.clone());
             let (n_rows, describe_change, selected, now, is_wide) =
@@ -349,12 +353,28 @@ fn marks(
         let span = mark_span((result, next.map(|next| &model.results[next])), geometry, is_wide, *free_from);
         *free_from = span.0 + span.1 / 2.0 + 1.0;
         let (model, geometry, selector) = (model.clone(), *geometry, selector.clone());
-        let view = memo((Rc::as_ptr(&model), span, flags, geometry, selector.asks_why), move |_| {
+        let view = memo((Identity::of(&model), span, flags, geometry, selector.asks_why), move |_| {
             mark(at, &model.results[at], span, now, &geometry, (active, selected), &selector)
         });
         html! { <key={at}>{ view }</> }
     };
     html! { <g class="marks" {onkeydown}>{ for visible.iter().enumerate().map(mark) }</g> }
+}
+
+/// Everything that the marks and the action markers depend on.
+#[derive(PartialEq)]
+struct MarkInputs {
+    model: Identity<LiveViewModel>,
+    actions: Identity<Vec<UserAction>>,
+    n_results: usize,
+    n_lost: usize,
+    n_actions: usize,
+    /// How far the chart has scrolled, in coarse steps.
+    bucket: u32,
+    per_ms: f64,
+    selected: Option<usize>,
+    is_narrow: bool,
+    asks_why: bool,
 }
 
 fn focused_mark() -> Option<usize> {

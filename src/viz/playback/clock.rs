@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::timeline::Timeline;
 use crate::platform::browser::{self, IS_BROWSER};
+use crate::ui::memo::MemoKey;
 use crate::ui::term;
 
 /// Minimum and maximum interval between renders during playback, in milliseconds.
@@ -33,8 +34,8 @@ const REPLAY_DELAY_MS: u32 = 60;
 /// The `requestAnimationFrame` callback.
 type OnFrame = Closure<dyn FnMut(f64)>;
 
-/// A cache entry: its name, its value, and whether the current render uses it.
-type CacheEntry = (String, Rc<dyn Any>, bool);
+/// A cache entry: its key, its value, and whether the current render uses it.
+type CacheEntry = (MemoKey, Rc<dyn Any>, bool);
 
 /// A segment of a run to play automatically.
 #[derive(Debug, Clone, Copy)]
@@ -162,16 +163,16 @@ impl PlaybackClock {
     }
 
     /// See [`super::Playhead::cached`].
-    pub fn cached<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
+    pub fn cached<T: 'static>(&self, key: MemoKey, make: impl FnOnce() -> T) -> Rc<T> {
         let mut cache = self.cache.borrow_mut();
-        if let Some((_, value, is_used)) = cache.iter_mut().find(|(other, _, _)| *other == name)
+        if let Some((_, value, is_used)) = cache.iter_mut().find(|(other, value, _)| *other == key && value.is::<T>())
             && let Ok(value) = value.clone().downcast()
         {
             *is_used = true;
             return value;
         }
         let value = Rc::new(make());
-        cache.push((name, value.clone(), true));
+        cache.push((key, value.clone(), true));
         value
     }
 

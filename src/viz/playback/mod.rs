@@ -29,6 +29,7 @@ use self::timeline::Clip;
 pub use self::timeline::Timeline;
 use super::playback::trace_index::TraceIndex;
 use crate::platform::browser::IS_BROWSER;
+use crate::ui::memo::MemoKey;
 
 /// The playhead, as of its component's last render.
 #[derive(Clone)]
@@ -124,9 +125,9 @@ impl Playhead {
         }
     }
 
-    /// Caches a value across renders, for as long as each render requests it by the same name.
-    pub fn cached<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
-        self.clock.cached(name, make)
+    /// Caches a value across renders, for as long as each render requests it by the same key.
+    pub fn cached<T: 'static>(&self, key: MemoKey, make: impl FnOnce() -> T) -> Rc<T> {
+        self.clock.cached(key, make)
     }
 
     /// Pauses playback when it reaches `at`, if `may_pause` agrees then. It must be set again on each render.
@@ -321,7 +322,10 @@ mod tests {
     #[test]
     fn a_cached_value_is_computed_once() {
         let playhead = Playhead::paused(&[], Tick::ZERO);
-        let first = playhead.cached("a".to_owned(), || 1);
-        assert_eq!((*first, *playhead.cached("a".to_owned(), || 2), *playhead.cached("b".to_owned(), || 3)), (1, 1, 3));
+        let first = playhead.cached(MemoKey::new("a"), || 1);
+        assert_eq!(
+            (*first, *playhead.cached(MemoKey::new("a"), || 2), *playhead.cached(MemoKey::new("b"), || 3)),
+            (1, 1, 3)
+        );
     }
 }

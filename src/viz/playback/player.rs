@@ -10,6 +10,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::icon::{self, icon};
+use crate::ui::memo::MemoKey;
 use crate::ui::slider::Drag;
 use crate::viz::playback::{Playhead, use_clip};
 
@@ -25,13 +26,14 @@ pub struct Step {
 
 /// Returns the playhead of a clip. `run` has the run's identity and its end, and a new run plays the `part`.
 #[hook]
-pub fn use_player(run: Option<(usize, Tick)>, part: Range<Tick>, drag: &Drag) -> Playhead {
-    let (run_id, end) = run.unwrap_or_default();
+pub fn use_player(run: Option<(MemoKey, Tick)>, part: Range<Tick>, drag: &Drag) -> Playhead {
+    let (run_key, end) = run.unzip();
+    let end = end.unwrap_or_default();
     let at = part.end.min(end);
     let playhead = use_clip(at, end);
     let played = playhead.clone();
     let is_dragged = drag.get();
-    use_effect_with((run_id, at), move |_| {
+    use_effect_with((run_key, at), move |_| {
         if !is_dragged {
             played.play_briefly(part.start.min(at), at);
         }

@@ -6,7 +6,6 @@
 
 use std::ops::Range;
 use std::rc::Rc;
-use std::sync::atomic::{AtomicU32, Ordering};
 
 use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::leadership::{LeadershipInterval, leadership_intervals};
@@ -14,15 +13,12 @@ use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
 
-static NEXT_ID: AtomicU32 = AtomicU32::new(0);
-
 /// Maximum number of messages visible at once. More would be unreadable.
 pub const SLOTS_MAX: usize = 150;
 
 /// A trace with the indexes that playback needs. Built once per run, not per frame.
 pub struct TraceIndex {
     recording: Rc<dyn Recording>,
-    id: u32,
     /// Indices of the events that are steps.
     steps: Vec<u32>,
     leaderships: Vec<LeadershipInterval>,
@@ -92,7 +88,6 @@ impl TraceIndex {
             adjacency[record.to.index()] |= 1 << record.from.index();
         }
         Rc::new(TraceIndex {
-            id: NEXT_ID.fetch_add(1, Ordering::Relaxed),
             leaderships: leadership_intervals(&*recording),
             recording,
             steps,
@@ -104,11 +99,6 @@ impl TraceIndex {
             adjacency,
             end,
         })
-    }
-
-    /// Returns a unique id, for use in memoisation keys.
-    pub fn id(&self) -> u32 {
-        self.id
     }
 
     /// Returns the steps executed up to and including `at`, with their times.

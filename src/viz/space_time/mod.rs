@@ -22,7 +22,7 @@ use super::playback::Playhead;
 use super::playback::trace_index::TraceIndex;
 use super::space_time::layout::{Arrow, ArrowEnd, Bar, FOOT, FaultBand, GUTTER, HEAD, SpaceTimeLayout, Window};
 use super::strings;
-use crate::ui::memo::{Deferred, Memo};
+use crate::ui::memo::{Deferred, Identity, Memo, MemoKey};
 
 /// Maximum number of messages with hover targets.
 const HITS_MAX: usize = 120;
@@ -45,8 +45,8 @@ pub fn space_time(
         true => Window::whole(index),
         false => Window::near(index, playhead.at),
     };
-    let name = format!("space-time {} {} {} {width}", index.id(), window.from.0, window.to.0);
-    let layout = playhead.cached(name.clone(), || SpaceTimeLayout::new(index, window, width));
+    let memo_key = MemoKey::new((Identity::of(index), window.from, window.to, width));
+    let layout = playhead.cached(memo_key.clone(), || SpaceTimeLayout::new(index, window, width));
     let onclick = {
         let (playhead, layout) = (playhead.clone(), layout.clone());
         Callback::from(move |event: MouseEvent| {
@@ -69,7 +69,7 @@ pub fn space_time(
             onkeydown={playhead.on_key()}>
             { zoom(index, controls) }
             <div class="stack" {onclick}>
-                <Memo memo_key={name} {view} {deferred} />
+                <Memo {memo_key} {view} {deferred} />
                 { now }
             </div>
         </div>

@@ -42,7 +42,7 @@ fn page<C: Config>(query: &str) -> Page {
 /// Returns the name of a lab's picture as a lesson shows it.
 fn figure(lab: &str, query: &str) -> String {
     let request = StaticViewProps { query: encode_query(query), viewport: Viewport::default() };
-    let view = labs::static_view(lab).expect("a lab").view;
+    let view = labs::static_view(lab).expect("a lab").value;
     let elements = draw(move || view(&request));
     elements.iter().find_map(|element| element.get("aria-label")).expect("a name").replace('\u{a0}', " ")
 }

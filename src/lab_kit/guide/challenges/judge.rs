@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::condition_text::ConditionText;
 use crate::content::{Answer, Exercise, Requirement};
+use crate::ui::memo::MemoKey;
 
 /// One condition of a goal, evaluated against the current run.
 #[derive(Debug, Clone, PartialEq)]
@@ -22,7 +23,7 @@ impl Condition {
 #[derive(Clone)]
 pub enum Judge {
     /// Evaluates a condition on a finished run, from its name and value. The key identifies the settings and the run.
-    Finished { memo_key: Rc<str>, condition: Rc<ConditionFn> },
+    Finished { memo_key: MemoKey, condition: Rc<ConditionFn> },
     /// Counts how often something has happened in a live run since the start of a goal, and evaluates the conditions
     /// that depend on its settings alone.
     Live { count: Rc<CountFn>, condition: Rc<ConditionFn> },

@@ -68,7 +68,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let is_reached = layout.mode.is_goal_reached();
     let on_move = layout.on_move.clone();
     // An edit can reopen a goal and meet it again in one render.
-    use_effect_with((is_met && !is_reached, layout.state_id), move |(is_new, _)| {
+    use_effect_with((is_met && !is_reached, layout.state_key.clone()), move |(is_new, _)| {
         if *is_new {
             on_move.emit(Move::GoalReached);
         }
@@ -86,7 +86,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let is_asking = layout.is_asking();
     let is_in_use = layout.mode.is_challenges() && layout.has_moved;
     let open_id = layout.mode.exercise().map(|(challenge, _)| challenge.id.clone());
-    let place = (open_id.clone(), layout.state_id);
+    let place = (open_id.clone(), layout.state_key.clone());
     let previous_id = use_mut_ref(|| None);
     use_effect_with((place, is_reached), move |_| {
         let is_new = previous_id.replace(open_id.clone()) != open_id && open_id.is_some();

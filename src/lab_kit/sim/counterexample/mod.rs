@@ -46,7 +46,7 @@ pub fn searchable_verdicts<C: SimConfig>(page: &SimPage<C>, search: &'static Laz
         let verdicts = sorted_verdicts(experiment);
         guarantees_panel_with(&verdict_lines(experiment), &page.playhead, &|at| search_button(0, verdicts[at].property))
     };
-    page.memo("promises", move |page| searchable(page, search, view))
+    page.memo(move |page| searchable(page, search, view))
 }
 
 /// Renders any view that contains search buttons. It runs one search at a time.

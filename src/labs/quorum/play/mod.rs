@@ -12,10 +12,13 @@ mod working;
 use yew::prelude::*;
 
 use super::controls::rerunning;
+use super::controls::sizes;
 use super::counting::Counting;
 use super::latency;
 use super::settings::{OpenPanel, QuorumConfig};
 use super::strings::{GRID_NOTATION, NUMBERED_SETS, SETS_HINT, panel_name};
+use crate::lab_kit::frame::Controls;
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::controls::{field, fields};
 use crate::lab_kit::settings::lockable::lockable;
@@ -31,9 +34,28 @@ fn sets_editor(session: &QuorumSession) -> Html {
     html! { <div class="fields quorum-notation">{ for [("w", "writes"), ("r", "reads")].map(side) }</div> }
 }
 
+/// Returns the sliders, with the notation for votes or sets, and with what Play adds.
+pub fn controls(session: &QuorumSession) -> Controls {
+    let part = |part: Part| html! { <PlayPart session={session.clone()} {part} /> };
+
+    let mut controls = match session.config.counting {
+        Counting::Replicas => sizes(session),
+        Counting::Votes(_) => sizes(session).with_first("votes", part(Part::Notation)),
+        Counting::Sets(_) => sizes(session).with("writes reads", part(Part::Notation)),
+    };
+
+    if *session.mode() == Mode::Play {
+        controls.result = Some(part(Part::Rules));
+        controls.settings = part(Part::Systems);
+        controls.working = Some(part(Part::Analysis));
+        controls.opens_working = session.config.open_panel != OpenPanel::None;
+    }
+    controls
+}
+
 /// A part of the panel that only Play has.
 #[derive(Clone, Copy)]
-pub enum Part {
+enum Part {
     /// The votes or the sets, as text.
     Notation,
     Rules,
@@ -43,9 +65,9 @@ pub enum Part {
 }
 
 #[derive(Properties)]
-pub struct PlayPartProps {
-    pub session: QuorumSession,
-    pub part: Part,
+struct PlayPartProps {
+    session: QuorumSession,
+    part: Part,
 }
 
 /// Never equal, because the page memoises its controls.
@@ -55,7 +77,9 @@ impl PartialEq for PlayPartProps {
     }
 }
 
-pub fn render(PlayPartProps { session, part }: &PlayPartProps) -> Html {
+/// A component, so that a part in a closed tab is not worked out.
+#[component]
+fn PlayPart(PlayPartProps { session, part }: &PlayPartProps) -> Html {
     let config = &session.config;
     let example = bar::current_example(config);
     match part {

@@ -12,7 +12,7 @@ use crate::content::{Evidence, Picture};
 use crate::lab_kit::clip::{RunClip, pause_time};
 use crate::labs::{self, StaticViewProps};
 use crate::platform::{loader, query};
-use crate::ui::lazy::use_lazy_fn;
+use crate::ui::lazy::{Fetch, use_lazy_fn};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::{PlaySegment, animated, use_clip};
@@ -43,7 +43,7 @@ pub fn render(props: &RunProps) -> Html {
 #[component]
 fn LabClip(props: &RunProps) -> Html {
     let lazy = labs::clip(&props.run.lab).expect("`render` has checked the lab");
-    let load = use_lazy_fn(lazy, true);
+    let load = use_lazy_fn(lazy, Fetch::Now);
     let clip = use_memo((props.run.scenario.clone(), load.is_ok()), |(scenario, _)| {
         let request = StaticViewProps { query: query::encode_query(scenario), viewport: Viewport::default() };
         load.as_ref().ok().map(|load| load(&request))
@@ -55,7 +55,7 @@ fn LabClip(props: &RunProps) -> Html {
 #[component]
 fn StaticRun(props: &RunProps) -> Html {
     let lazy = labs::static_view(&props.run.lab).expect("the stage has checked the lab");
-    let draw = use_lazy_fn(lazy, true);
+    let draw = use_lazy_fn(lazy, Fetch::Now);
     let viewport = use_viewport();
     with_player(props, draw.map(|draw| static_clip(props, draw, viewport)))
 }

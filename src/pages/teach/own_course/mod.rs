@@ -44,7 +44,7 @@ use crate::study::own::course::{Course, Item, TITLE_MAX};
 use crate::study::own::draft_tab::{Document, SaveStatus};
 use crate::study::own::drafts::{DraftStorage, Kind};
 use crate::ui::format::pluralise;
-use crate::ui::lazy::{lazy_view, use_lazy_fn};
+use crate::ui::lazy::{Fetch, lazy_view, use_lazy_fn};
 use crate::ui::widgets::{dynamic_text, select, tool_button, use_is_mounted};
 
 lazy_view! { static BUILDER: () = teaching_own::load_course_builder(render_builder); }
@@ -59,7 +59,7 @@ pub fn add_story_link(id: &str) -> Html {
 
 #[component]
 pub fn OwnCoursePage() -> Html {
-    let (site, builder, is_mounted) = (use_site(), use_lazy_fn(&BUILDER, true), use_is_mounted());
+    let (site, builder, is_mounted) = (use_site(), use_lazy_fn(&BUILDER, Fetch::Now), use_is_mounted());
     html! {
         <div class="page own-course">
             <header class="page-intro">

@@ -29,7 +29,7 @@ impl PartialEq for ApplySettingsProps {
 pub fn ApplySettings(ApplySettingsProps { desk, index }: &ApplySettingsProps) -> Html {
     let index = *index;
     // Reading the scene runs the simulation again.
-    let is_offered = use_memo((desk.run.layout.state_id, index), |_| !edits(desk, index).is_empty());
+    let is_offered = use_memo((desk.run.layout.state_key.clone(), index), |_| !edits(desk, index).is_empty());
     html! {
         <button type="button" hidden={!*is_offered} onclick={desk.callback(move |desk, _| apply(desk, index))}>
             { dynamic_text(format!("Use this setting from step {} on", index + 1)) }

@@ -96,7 +96,7 @@ pub fn Bench(BenchProps { run }: &BenchProps) -> Html {
         }
     });
     let n_cues_shown = use_mut_ref(|| desk.editor.view.n_cues);
-    use_effect_with((run.layout.state_id, desk.editor.view.n_cues), {
+    use_effect_with((run.layout.state_key.clone(), desk.editor.view.n_cues), {
         let desk = desk.clone();
         move |(_, n_cues)| match desk.run.layout.cause {
             Cause::Link => *n_cues_shown.borrow_mut() = *n_cues,

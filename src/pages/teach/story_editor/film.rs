@@ -9,7 +9,7 @@ use crate::platform::query::encode_query;
 use crate::study::own::story_file::StoryStep;
 use crate::study::own::story_step::{kind, problem, scene};
 use crate::ui::icon::{self, icon};
-use crate::ui::lazy::{LazyView, use_lazy_idle};
+use crate::ui::lazy::{Fetch, LazyView, use_lazy_when};
 use crate::ui::widgets::dynamic_text;
 
 #[derive(Properties, PartialEq)]
@@ -67,7 +67,7 @@ struct StillProps {
 /// A step's picture. As a component, it is simulated again only when its scene changes.
 #[component]
 fn Still(StillProps { view, scene }: &StillProps) -> Html {
-    let view = use_lazy_idle(view.0);
+    let view = use_lazy_when(view.0, Fetch::WhenIdle);
     let props = StaticViewProps { query: encode_query(scene), ..StaticViewProps::default() };
     html! { <div class="thumbnail" aria-hidden="true" inert=true>{ view.render(&props) }</div> }
 }

@@ -95,8 +95,8 @@ impl PartialEq for GoalFormProps {
 pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFormProps) -> Html {
     let of_run = if let Judge::Finished { memo_key, .. } = &run.judge { Some(memo_key.clone()) } else { None };
     // Some conditions run the simulation again.
-    let offered = use_memo((run.layout.state_id, of_run.clone()), |_| offered(run));
-    let judged = use_memo((run.layout.state_id, of_run, step.goal.clone()), |(.., goal)| {
+    let offered = use_memo((run.layout.state_key.clone(), of_run.clone()), |_| offered(run));
+    let judged = use_memo((run.layout.state_key.clone(), of_run, step.goal.clone()), |(.., goal)| {
         let judge = |(name, value): (&String, &toml::Value)| {
             (name.clone(), text_of(value), run.judge.condition(name, &text_of(value)))
         };

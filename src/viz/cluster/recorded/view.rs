@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::RecordedCluster;
 use super::layout::Format;
-use crate::ui::memo::use_stable_callback;
+use crate::ui::memo::{Identity, use_stable_callback};
 use crate::ui::viewport::use_viewport;
 use crate::viz::cluster::canvas::{Canvas, CanvasInput, Press};
 use crate::viz::cluster::description::{describe, describe_system};
@@ -38,7 +38,7 @@ impl PartialEq for RecordedViewProps {
 #[component]
 pub fn RecordedView(RecordedViewProps { cluster, playhead, label, on_press }: &RecordedViewProps) -> Html {
     let viewport = use_viewport();
-    let drawn = use_memo((cluster.index.id(), viewport.is_narrow), |(_, is_narrow)| {
+    let drawn = use_memo((Identity::of(&cluster.index), viewport.is_narrow), |(_, is_narrow)| {
         let model = LiveViewModel::new(vec![cluster.panel("")], Vec::new(), Vec::new());
         let run =
             ClusterRun { model: Rc::new(model), actions: Rc::default(), stale_from: NEVER, kind: RunKind::Finite };

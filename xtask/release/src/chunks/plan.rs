@@ -39,7 +39,7 @@ const MERGED_SIZE_PERCENT: u64 = 78;
 /// What that estimate misses for each file, in packed bytes.
 const FILE_OVERHEAD: u64 = 350;
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
-const LOAD_ORDER: [(&str, &str); 2] = [("_tabs", ""), ("_search", "_tabs")];
+const LOAD_ORDER: [(&str, &str); 2] = [("_rest", ""), ("_search", "_rest")];
 
 /// Returns the chunk names in the splitter's `module_list`, and the groups to merge.
 ///
@@ -159,7 +159,7 @@ mod tests {
 
     #[test]
     fn a_labs_lazy_chunks_depend_on_it_but_its_lesson_figure_does_not() {
-        let names = ["cap", "cap_tabs", "cap_static", "cap_search", "raft_tabs"];
+        let names = ["cap", "cap_rest", "cap_static", "cap_search", "raft_rest"];
         assert_eq!(
             [0b1, 0b10, 0b100].map(|bits| with_dependants(set(bits), &names).as_slice()[0]),
             [0b1011, 0b1010, 0b100]

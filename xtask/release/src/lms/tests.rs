@@ -16,8 +16,8 @@ const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n
     topic\ttraffic\tTraffic\tWho answers?\nstep\tread\ttopics/traffic/\tTraffic\nwords\tcards-traffic.bin\n\
     chunk\tdefinition\ncard\tproxy\ttold\n";
 
-const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_tabs assets/shared.bin assets/cap_tabs.bin\n\
-                     cap_static assets/shared.bin assets/cap_static.bin\ncap_more assets/cap_more.bin\nquorum_tabs assets/q.bin\n\
+const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_rest assets/shared.bin assets/cap_rest.bin\n\
+                     cap_static assets/shared.bin assets/cap_static.bin\ncap_more assets/cap_more.bin\nquorum_rest assets/q.bin\n\
                      definition assets/definition.bin\nstudying_player assets/player.bin\n";
 
 /// The real template, so that the tests catch an unfilled placeholder.
@@ -43,7 +43,7 @@ fn site() -> TempDir {
         ("assets/boot.js", "if (isAsked) import(\"./print.js\");".to_owned()),
         ("assets/print.js", "new URL(\"./lab.css\", here)".to_owned()),
         ("assets/cap.bin", "lab".to_owned()),
-        ("assets/cap_tabs.bin", "tabs".to_owned()),
+        ("assets/cap_rest.bin", "tabs".to_owned()),
         ("assets/cap_more.bin", "more".to_owned()),
         ("assets/cap_static.bin", "static view".to_owned()),
         ("assets/definition.bin", "glossary popup".to_owned()),
@@ -122,7 +122,7 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
         "site/assets/cap.bin",
         "site/assets/cap_more.bin",
         "site/assets/cap_static.bin",
-        "site/assets/cap_tabs.bin",
+        "site/assets/cap_rest.bin",
         "site/assets/definition.bin",
         "site/assets/lab.css",
         "site/assets/player.bin",

@@ -1,0 +1,108 @@
+//! Runs the scene of a simulator lab's page, and moves the playhead through it.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::dispatch::{record_pause, record_progress};
+use super::spec::ClusterRest;
+use super::stage::Rewind;
+use super::staged::{Staged, use_staged};
+use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::live::{LiveLab, n_user_actions};
+use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::cues::use_has_moved;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::page_state::{Mode, Move};
+use crate::lab_kit::rest::Rest;
+use crate::viz::playback::{Playhead, use_timeline};
+
+/// A run and the place in it.
+#[derive(Clone)]
+pub struct Playback {
+    pub staged: Staged,
+    pub playhead: Playhead,
+    pub rewind: Rc<Cell<Rewind>>,
+}
+
+impl Playback {
+    /// Returns where the run had got to before the user rewound it, or zero.
+    pub fn rewound_from(&self) -> Tick {
+        self.rewind.get().from
+    }
+}
+
+/// Returns the run of the scene, and its playhead.
+#[hook]
+pub fn use_playback<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rest: &Rest<ClusterRest<C>>) -> Playback {
+    let config = &session.config;
+    let until = config.scenario().live.until;
+    let paused_at = until.and(config.scenario().at);
+
+    // Undo, navigation and every user action move a live run to the time in its configuration.
+    let can_simulate = config.first_simulate().is_some() || rest.get().is_some();
+    let has_moved = use_has_moved(session, (until, paused_at, n_user_actions(config), can_simulate));
+    let rewind = use_memo((), |()| Cell::new(Rewind::default()));
+    if has_moved {
+        rewind.set(Rewind { from: paused_at.and(until).unwrap_or_default(), selected: None });
+    }
+
+    let previous = use_mut_ref(|| None::<Playhead>);
+    let played = if has_moved { None } else { previous.borrow().as_ref().map(Playhead::now) };
+    let staged = use_staged(session, layout, rest, played.max(until).unwrap_or_default());
+
+    let timeline = staged.timeline(config);
+    let at = paused_at.or(until).unwrap_or_else(|| config.initial_playhead(timeline.end()));
+    let mut playhead = use_timeline(timeline, at, &pause_handler(session, layout, &rewind));
+    if has_moved && playhead.is_open_ended() {
+        playhead = playhead.jumped(at, paused_at.is_none() && layout.mode.runs_on());
+    }
+
+    let playhead = use_autoplay(session, playhead);
+    previous.replace(Some(playhead.clone()));
+    use_pause_at_goal(session, &playhead);
+
+    Playback { staged, playhead, rewind }
+}
+
+/// Returns the handler that records where the playhead has come to rest.
+fn pause_handler<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rewind: &Rc<Cell<Rewind>>) -> Callback<Tick> {
+    let session = session.clone();
+    let rewind = rewind.clone();
+    let is_own_run = layout.mode == Mode::Play && !layout.is_editing();
+
+    Callback::from(move |at| {
+        let may_grow = is_own_run && at >= rewind.get().from;
+        session.update_view_state(move |config| record_pause(config, at, may_grow));
+    })
+}
+
+/// Returns the handler of moves. One that leaves Play first records how far its live run has got.
+pub fn moves_that_keep_progress<C: LiveLab>(session: &Session<C>, playhead: &Playhead) -> Callback<Move> {
+    let session = session.clone();
+    let playhead = playhead.clone();
+    session.on_move().reform(move |pressed| {
+        if *session.mode() == Mode::Play && matches!(pressed, Move::ListChallenges | Move::ResumeStory) {
+            let Playhead { at, is_playing, .. } = playhead.latest();
+            session.update_view_state(move |config| record_progress(config, at, is_playing));
+        }
+        pressed
+    })
+}
+
+/// Pauses a live run at the moment that reaches the goal, so that the picture stays with the takeaway.
+#[hook]
+fn use_pause_at_goal<C: LiveLab>(session: &Session<C>, playhead: &Playhead) {
+    let session = session.clone();
+    let at = playhead.at;
+    use_effect_with(session.mode().is_goal_reached() && playhead.is_open_ended(), move |is_reached| {
+        if *is_reached {
+            session.update_view_state(move |config| {
+                record_progress(config, at, false);
+                config.scenario_mut().at = Some(at);
+            });
+        }
+    });
+}

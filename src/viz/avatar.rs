@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::primitives::text;
+use super::shapes::{rounded_rect, text};
 
 /// A client's facial expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -82,8 +82,7 @@ pub fn speech_bubble(
     let apart = if second.is_empty() { 0 } else { size * 5 / 8 };
     html! {
         <g {class}>
-            <rect x={left.to_string()} y={top.to_string()} width={width.to_string()} height={height.to_string()}
-                rx="7" />
+            { rounded_rect("", [left, top], [width, height], 7) }
             <path d={tail} />
             { text(line, [x, middle - apart], size, first) }
             { text(line, [x, middle + apart], size, second) }
@@ -112,7 +111,7 @@ pub fn ana(is_narrow: bool, expression: Expression, [first, second]: [AttrValue;
         <>
             <g class={classes!("person", expression.class())} transform={placement}>{ face(0, expression) }</g>
             <g {class}>
-                <rect x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="7" />
+                { rounded_rect("", [x, y], [width, height], 7) }
                 <path d={tail} />
                 { text("", [middle, line], size, first) }
                 { text("second", [middle, y + height - 10], size - 3, second) }

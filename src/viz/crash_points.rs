@@ -4,9 +4,9 @@
 
 use yew::prelude::*;
 
-use super::primitives::text;
-use super::sketch::{
-    Handle, SMALL, Tone, arrow, chip, disc, draggable, glyph, grips, lines, pressable, rounded_rect, straight, stroke,
+use super::shapes::{
+    Handle, SMALL, Tone, arrow, chip, disc, draggable, grips, lines, pressable, rounded_rect, straight, stroke, text,
+    toned_glyph,
 };
 use crate::ui::icon;
 
@@ -97,7 +97,7 @@ impl CrashPoints {
     fn point(&self, index: usize, on_choose: Option<&Callback<usize>>) -> Html {
         let (point, is_chosen) = (&self.points[index], self.chosen == Some(index));
         let ([x, y], dot) = (self.verdict_position(index), disc(point.at, 4, Tone::Plain));
-        let outline = is_chosen.then(|| rounded_rect([x - 30, y - 19], [60, 38], 5, Tone::Solid));
+        let outline = is_chosen.then(|| rounded_rect(Tone::Solid, [x - 30, y - 19], [60, 38], 5));
         // The space keeps the words of two lines apart for assistive technology.
         let label = point.label.replace('\n', " \n");
         let note = (!point.is_crash).then(|| match self.is_upright {
@@ -136,5 +136,5 @@ impl CrashPoints {
 /// Renders a crash. One that prevents no step is not red.
 pub fn crash_mark(at: [i32; 2], is_crash: bool) -> Html {
     let tone = if is_crash { Tone::Red } else { Tone::Ink };
-    html! { <g class="crash-mark">{ disc(at, 13, tone) }{ glyph(icon::CRASH, at, tone) }</g> }
+    html! { <g class="crash-mark">{ disc(at, 13, tone) }{ toned_glyph(icon::CRASH, at, tone) }</g> }
 }

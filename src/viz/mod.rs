@@ -17,9 +17,8 @@ pub mod message_style;
 pub mod names;
 pub mod narrated;
 pub mod playback;
-pub mod primitives;
 pub mod replica_table;
-pub mod sketch;
+pub mod shapes;
 pub mod space_time;
 pub mod strings;
 #[cfg(test)]

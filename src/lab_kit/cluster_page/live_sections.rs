@@ -9,11 +9,11 @@ use crate::ui::term::with_terms;
 use crate::ui::viewport::Viewport;
 use crate::ui::widgets::{dynamic_text, hint, panel};
 use crate::viz::cluster::actions::DescribeChange;
-use crate::viz::cluster::draw::{arrowhead, coord};
 use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{
     ClientResult, ClusterRun, Expression, LiveViewModel, MessageHop, Panel, Participant, ServerView, Speech, TimeSeries,
 };
+use crate::viz::shapes::{arrowhead, coord};
 use crate::viz::strings::format_time_rounded;
 use crate::viz::verdicts::guarantee_item;
 

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
 use crate::viz::crash_points::CrashPoints;
-use crate::viz::sketch;
+use crate::viz::shapes::{arrow_step, picture_size};
 
 /// The attribute of the parts at which a drag of the crash can begin.
 const HANDLE: &str = "data-handle";
@@ -38,7 +38,7 @@ pub fn use_crash_drag(picture: Html, points: &CrashPoints, on_move: Option<Callb
         let to = match event.key().as_str() {
             "Home" => Some(0),
             "End" => Some(last),
-            _ => sketch::arrow_step(&event).map(|by| chosen.saturating_add_signed(by as isize).min(last)),
+            _ => arrow_step(&event).map(|by| chosen.saturating_add_signed(by as isize).min(last)),
         };
         let Some(to) = index_in(&event, HANDLE).and(to) else { return };
         event.prevent_default();
@@ -46,5 +46,5 @@ pub fn use_crash_drag(picture: Html, points: &CrashPoints, on_move: Option<Callb
             on_move.emit((to, false));
         }
     });
-    surface.view(picture, sketch::size(points.is_upright), on_pointer, onkeydown)
+    surface.view(picture, picture_size(points.is_upright), on_pointer, onkeydown)
 }

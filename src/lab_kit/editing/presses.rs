@@ -8,8 +8,7 @@ use yew::prelude::*;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Action, FAULTS_KEY, PressableConfig};
 use crate::viz::playback::Playhead;
-use crate::viz::primitives::rect;
-use crate::viz::sketch::pressable_over;
+use crate::viz::shapes::{pressable_over, rect};
 
 /// Handle through which a picture offers presses of type `P`. The default offers none, as in a figure or a card.
 #[derive(Clone)]

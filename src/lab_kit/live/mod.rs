@@ -48,11 +48,12 @@ pub use crate::viz::cluster::actions::{UserActionKind, server_list};
 pub use crate::viz::cluster::clients::{ClientHistory, CompletedOp, REFUSED, client_history, with_clients};
 pub use crate::viz::cluster::draw::participant_name;
 pub use crate::viz::cluster::hops::{lost_at, message_hops};
-pub use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Rect};
+pub use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout};
 pub use crate::viz::cluster::view_model::{
     Band, ClientResult, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant, ServerView,
     Speech, SpeechBuilder, TimeSeries, ValueCard, ValueStyle,
 };
+pub use crate::viz::shapes::Rect;
 
 /// Checks shared by the tests of every live lab.
 #[cfg(test)]

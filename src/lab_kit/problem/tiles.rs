@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::Figure;
-use crate::viz::primitives::{server_box, text};
+use crate::viz::shapes::{server_box, text};
 
 /// Returns the size of the picture.
 pub fn size(figure: &Figure) -> [i32; 2] {

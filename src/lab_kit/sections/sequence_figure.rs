@@ -4,8 +4,7 @@
 
 use yew::prelude::*;
 
-use crate::viz::primitives::text;
-use crate::viz::sketch::{Tone, arrow, lines, picture, rect, straight, stroke};
+use crate::viz::shapes::{Tone, arrow, lines, picture, rect, straight, stroke, text};
 
 const LANE_PITCH: i32 = 62;
 /// The height of the first lifeline, which leaves room for the interval's label.
@@ -64,7 +63,7 @@ impl Sequence {
         let [from, to] = self.interval.map(|time| point((0, time))[0]);
         let content = html! {
             <>
-                { rect([from, 26], [to - from, bottom - 30], self.interval_tone) }
+                { rect(self.interval_tone, [from, 26], [to - from, bottom - 30]) }
                 { text("", [(from + to) / 2, 18], FONT_SIZE, self.interval_label) }
                 { for (0..).zip(&self.lanes).map(lane) }
                 { for self.messages.iter().map(message) }

@@ -4,9 +4,7 @@ use yew::prelude::*;
 
 use crate::ui::term::with_emphasis;
 use crate::ui::widgets::dynamic_text;
-pub use crate::viz::cluster::draw::label;
-use crate::viz::cluster::draw::{coord, view_box};
-use crate::viz::cluster::layout::Point;
+use crate::viz::shapes::{Point, coord, view_box};
 
 /// A claim with its explanation and its figure.
 pub struct Chapter {

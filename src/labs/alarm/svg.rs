@@ -14,8 +14,7 @@ use super::windows::{RuleStatus, charted_rule};
 use crate::viz::avatar::{Expression, SpeakerSide, ana, avatar, speech_bubble};
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{MARGIN, reveal, x_of};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, rect, stroke};
+use crate::viz::shapes::{SMALL, Tone, rect, rounded_rect, stroke, text};
 
 /// SVG paths of the phone and of the sound waves shown while it rings.
 const PHONE: &str = "M-11-22H11V22H-11ZM-4 15H4";
@@ -107,7 +106,7 @@ impl AlertRenderer {
                 { text("start soft", [x, y - 8], SMALL, strings::budget(&self.settings)) }
                 <path class="liquid" d={if is_empty { String::new() } else { format!("M{x} {level}H{}V{bottom}H{x}z", x + width) }} />
                 <path class="glass" d={format!("M{} {y}H{}M{x} {y}V{bottom}H{}V{y}", x - 5, x + width + 5, x + width)} />
-                <rect class="plate" x={(middle - 38).to_string()} y={(y + height * 11 / 20 - 24).to_string()} width="76" height="47" rx="6" />
+                { rounded_rect("plate", [middle - 38, y + height * 11 / 20 - 24], [76, 47], 6) }
                 { text("left", [middle, y + height * 11 / 20], 26, strings::budget_left(snapshot.left_permille)) }
                 { text("soft", [middle, y + height * 11 / 20 + 18], 13, strings::LEFT) }
             </g>
@@ -122,10 +121,10 @@ impl AlertRenderer {
         let filled = gauge * status.fill_permille.min(1_000) as i32 / 1_000;
         html! {
             <g key={nth} class={if status.is_firing { "watch ringing" } else { "watch" }}>
-                { rect([x - 6, y - 16], [width - x + 2, pitch - 3], if is_charted { Tone::Glow } else { Tone::Paper }) }
+                { rect(if is_charted { Tone::Glow } else { Tone::Paper }, [x - 6, y - 16], [width - x + 2, pitch - 3]) }
                 { text("start", [x, y], 14, condition) }
-                { rect([x, y + 8], [gauge, 11], Tone::Plain) }
-                { rect([x, y + 8], [filled, 11], if status.is_firing { Tone::Red } else { Tone::Pen }) }
+                { rect(Tone::Plain, [x, y + 8], [gauge, 11]) }
+                { rect(if status.is_firing { Tone::Red } else { Tone::Pen }, [x, y + 8], [filled, 11]) }
                 { text("start does", [x + gauge + 6, y + 18], SMALL, state) }
             </g>
         }

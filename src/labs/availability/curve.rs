@@ -7,13 +7,11 @@ use yew::prelude::*;
 
 use super::context::PlayProps;
 use super::digits::{in_hours, precise};
-use super::draw::text;
 use super::mission_controls::{N_STEPS, on_time_step};
 use super::run::{MissionRun, reference_component};
 use super::strings;
 use crate::ui::widgets::placeholder;
-use crate::viz::cluster::draw::coord;
-use crate::viz::primitives::path;
+use crate::viz::shapes::{circle, coord, path, spaced_text};
 
 const CURVE: &str = ".availability .curve svg";
 /// The margins around the plot.
@@ -64,13 +62,13 @@ impl Plot {
     }
 
     fn dot(&self, class: &'static str, t: f64, reliability: f64) -> Html {
-        html! { <circle {class} cx={coord(self.x(t))} cy={coord(self.y(reliability))} r="6" /> }
+        circle(class, (self.x(t), self.y(reliability)), 6)
     }
 
     /// Renders centred text, moved sideways if it would leave the picture.
     fn label(&self, class: &'static str, (x, y): (f64, f64), words: String) -> Html {
         let reach = (words.chars().count() as f64 * f64::from(self.font_size) * 0.25 + 2.0).min(self.width / 2.0);
-        text(class, (x.clamp(reach, self.width - reach) as i32, y as i32), self.font_size, words)
+        spaced_text(class, (x.clamp(reach, self.width - reach) as i32, y as i32), self.font_size, words)
     }
 
     fn axes(&self, n_ticks: u8) -> Html {

@@ -10,16 +10,11 @@ use super::strings;
 use super::view_model::{BlockBox, Metrics, ViewModel};
 use crate::ui::format;
 use crate::viz::cluster::draw::crack;
-use crate::viz::primitives::path;
+use crate::viz::shapes::{path, spaced_text};
 
 /// Returns a block's unique key.
 pub fn key(path: &BlockPath) -> String {
     path.0.iter().map(|step| format!(".{step}")).collect()
-}
-
-/// Renders centred text. The space separates a block's texts when they are read as one string.
-pub fn text(class: &'static str, (x, y): (i32, i32), size: i32, text: String) -> Html {
-    html! { <>{ " " }<text {class} x={x.to_string()} y={y.to_string()} font-size={size.to_string()}>{ text }</text></> }
 }
 
 /// The state of an unfolded replica.
@@ -107,8 +102,8 @@ fn labelled_box((x, y): (i32, i32), vm: &ViewModel, name: String, (class, value)
             { path("box", rectangle([x, y, width, height])) }
             { path("thin", format!("M{} {y}h{}M{x} {}v{}", x - 4, width + 8, y - 4, height + 8)) }
             { path("thick", format!("M{} {}h{}M{} {}v{}", x - 4, y + height, width + 8, x + width, y - 4, height + 8)) }
-            { text("name", (x + width / 2, y + height / 2 - 3), fitted(&name), name) }
-            { text(class, (x + width / 2, y + height / 2 + font_size), fitted(&value) - 1, value) }
+            { spaced_text("name", (x + width / 2, y + height / 2 - 3), fitted(&name), name) }
+            { spaced_text(class, (x + width / 2, y + height / 2 + font_size), fitted(&value) - 1, value) }
         </>
     }
 }

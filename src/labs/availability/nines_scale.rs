@@ -8,9 +8,9 @@ use super::run::AvailabilityRun;
 use super::strings;
 use crate::content;
 use crate::lab_kit::page_state::scene;
-use crate::lab_kit::sections::theory::{drawing, label};
+use crate::lab_kit::sections::theory::drawing;
 use crate::ui::format::{self, pluralise};
-use crate::viz::cluster::draw::coord;
+use crate::viz::shapes::{coord, text};
 
 /// The vertical position of the axis.
 const AXIS: f64 = 44.0;
@@ -34,9 +34,9 @@ pub fn nines_scale(width: f64, marks: &[(&str, Probability)]) -> Html {
         html! {
             <>
                 <path class="brace" d={format!("M{} {}v10", coord(x), coord(AXIS - 5.0))} />
-                { label("", line(1.0), font_size + 1.0, format::probability(availability)) }
-                { label("soft", line(2.0), font_size, strings::in_one_unit(availability.downtime(Period::Year))) }
-                { label("soft", line(3.0), font_size, pluralise(n as usize, "nine")) }
+                { text("", line(1.0), font_size + 1.0, format::probability(availability)) }
+                { text("soft", line(2.0), font_size, strings::in_one_unit(availability.downtime(Period::Year))) }
+                { text("soft", line(3.0), font_size, pluralise(n as usize, "nine")) }
             </>
         }
     };
@@ -47,7 +47,7 @@ pub fn nines_scale(width: f64, marks: &[(&str, Probability)]) -> Html {
         html! {
             <>
                 <path class={classes!("pointer", class)} d={format!("M{} {}l-8-14h16z", coord(x), coord(AXIS - 1.0))} />
-                { label(class, (x.clamp(reach, width - reach), AXIS - 21.0), font_size + 2.0, name(mark)) }
+                { text(class, (x.clamp(reach, width - reach), AXIS - 21.0), font_size + 2.0, name(mark)) }
             </>
         }
     };

@@ -5,11 +5,12 @@ use faultline_model::quorum_system::members;
 use yew::prelude::*;
 
 use super::description::{describe_diagram, listed};
-use super::draw::{block_shape, replica_id, text, wires};
+use super::draw::{block_shape, replica_id, wires};
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, Metrics, Replicas, view_model};
 use crate::lab_kit::problem::Figure;
+use crate::viz::shapes::spaced_text;
 
 const WIDE: Metrics = Metrics { component: [140, 56], gap: 56, header: 26, lead: 24, font_size: 19 };
 const NARROW: Metrics = Metrics { component: [84, 42], gap: 16, header: 22, lead: 10, font_size: 16 };
@@ -39,8 +40,9 @@ pub fn picture(config: &AvailabilityConfig, lit: Option<&BlockPath>, figure: &Fi
                 .then_some("in-question")
         );
         let group = shown.filter(|it| !matches!(it, Block::Component(_) | Block::Series(_) | Block::Parallel(_)));
-        let header =
-            group.map(|group| text("label", (block.centre().0, block.y + 13), 16, strings::arrangement(config, group)));
+        let header = group.map(|group| {
+            spaced_text("label", (block.centre().0, block.y + 13), 16, strings::arrangement(config, group))
+        });
         html! { <g {class} {onclick}>{ block_shape(block, &vm, config) }{ for header }</g> }
     };
     let width = vm.width.max(width_min);

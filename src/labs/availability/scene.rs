@@ -8,7 +8,7 @@ use super::causes::{self, causes};
 use super::context::EditorContext;
 use super::crashes::{is_single_point_of_failure, survives};
 use super::diagram::block_tree;
-use super::draw::{cause_boxes, text, wires};
+use super::draw::{cause_boxes, wires};
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, Metrics, Replicas, ViewModel, view_model};
@@ -19,7 +19,7 @@ use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::cluster::labels::{Term, Tone, term_label};
-use crate::viz::primitives::path;
+use crate::viz::shapes::{path, spaced_text};
 
 const SERIES: Term = Term { text: "in series", id: "series", tone: Tone::Plain };
 const PARALLEL: Term = Term { text: "in parallel", id: "parallel", tone: Tone::Plain };
@@ -166,7 +166,7 @@ impl Scene {
         }
         if block.kind != BlockKind::Series && self.vm.causes.is_empty() {
             let (size, line) = if fits { (size, line) } else { (font_size, decimal(step.value)) };
-            beside.push(text("step", (block.centre().0, block.y + header - 12), size, line));
+            beside.push(spaced_text("step", (block.centre().0, block.y + header - 12), size, line));
         }
     }
 
@@ -202,7 +202,7 @@ impl Scene {
                 Some(group) if group.as_bridge().is_some() => labels.push(self.label(&BRIDGE, (x, y))),
                 Some(group) => {
                     let (k, n) = k_of_n(group);
-                    let count = text("count", (x - 46, y + 6), self.vm.metrics.font_size, format!("{k} of {n}"));
+                    let count = spaced_text("count", (x - 46, y + 6), self.vm.metrics.font_size, format!("{k} of {n}"));
                     let (term, offset) = match (k, n) {
                         _ if diagram.as_standby(group).is_some() => (&STANDBY, 50),
                         (1, _) => (&PARALLEL, 40),
@@ -259,7 +259,7 @@ impl Scene {
             <g>
                 <g class="people-picture" aria-hidden="true">
                     { avatar(0, at, scale, expression) }
-                    { text("", name, if self.is_narrow { 14 } else { 18 }, "Ana".to_owned()) }
+                    { spaced_text("", name, if self.is_narrow { 14 } else { 18 }, "Ana".to_owned()) }
                     { bubble }
                 </g>
                 { for outage.filter(|_| is_up == Some(false)).map(|at| self.label(&OUTAGE, at)) }

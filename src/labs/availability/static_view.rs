@@ -8,13 +8,14 @@ use yew::prelude::*;
 use super::causes::causes;
 use super::description::describe_diagram;
 use super::digits::{in_hours, precise_percent};
-use super::draw::{block_shape, cause_boxes, text, wires};
+use super::draw::{block_shape, cause_boxes, wires};
 use super::run::common_cause;
 use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{BlockBox, Metrics, Replicas, view_model};
 use crate::ui::format;
 use crate::viz::avatar::{Expression, avatar};
+use crate::viz::shapes::spaced_text;
 
 const WIDE: Metrics = Metrics { component: [124, 52], gap: 36, header: 22, lead: 18, font_size: 16 };
 const NARROW: Metrics = Metrics { gap: 20, header: 22, font_size: 15, ..Metrics::TIGHT };
@@ -49,7 +50,7 @@ pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, lines: 
             |it: &&Block| !matches!(it, Block::Component(_) | Block::Series(_)) && vm.n_chained(it).is_none();
         let header = config.diagram.block(&block.path).filter(is_redundant).map(|group| {
             let is_counted = matches!(group, Block::Replicas { .. }) && config.diagram.as_standby(group).is_none();
-            text(
+            spaced_text(
                 "label",
                 (block.centre().0, block.y + 13),
                 14,
@@ -58,7 +59,7 @@ pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, lines: 
         });
         html! { <g>{ block_shape(block, &vm, config) }{ for header }</g> }
     };
-    let fold = |&((x, y), n): &((i32, i32), usize)| html! { <>{ text("name", (x, y - 14), 15, format!("{n} more")) }{ text("name", (x, y + 2), 30, "…".to_owned()) }</> };
+    let fold = |&((x, y), n): &((i32, i32), usize)| html! { <>{ spaced_text("name", (x, y - 14), 15, format!("{n} more")) }{ spaced_text("name", (x, y + 2), 30, "…".to_owned()) }</> };
     let width = (vm.width + ANA_WIDTH).max(if is_narrow { 320 } else { 560 });
     let middle = (vm.width - ANA_WIDTH) / 2;
     // The page scales a long diagram down, so the result grows with it.
@@ -71,14 +72,14 @@ pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, lines: 
             viewBox={format!("{} 0 {width} {height}", middle - width / 2)}>
             { wires(&vm, config) }
             <g class="people-picture">
-                { avatar(0, [x - 30, y - 4], "0.55", Expression::Calm) }{ text("", (x - 30, y + 36), 15, "Ana".to_owned()) }
+                { avatar(0, [x - 30, y - 4], "0.55", Expression::Calm) }{ spaced_text("", (x - 30, y + 36), 15, "Ana".to_owned()) }
             </g>
             <g>{ for vm.blocks.iter().chain(&vm.copies).map(block) }</g>
             { cause_boxes(&vm) }
             <g>{ for vm.folds.iter().map(fold) }</g>
             <g class="outcome">
-                { text("up", (middle, height - 2 * font_size), font_size * 3 / 2, result) }
-                { text("down", (middle, height - font_size / 2), font_size, detail) }
+                { spaced_text("up", (middle, height - 2 * font_size), font_size * 3 / 2, result) }
+                { spaced_text("down", (middle, height - font_size / 2), font_size, detail) }
             </g>
         </svg>
     }

@@ -6,7 +6,6 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::context::EditorContext;
-use super::draw::text;
 use super::nines_scale::story_scale;
 use super::run::AvailabilityRun;
 use super::strings;
@@ -16,7 +15,7 @@ use crate::platform::query_values::parse_seed;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::hint;
 use crate::viz::chart::heatmap::MONTHS;
-use crate::viz::primitives::path;
+use crate::viz::shapes::{path, spaced_text};
 
 /// Further components appear only in the "This run" tab.
 const ROWS_MAX: usize = 8;
@@ -97,7 +96,7 @@ fn chart(rows: &[Row], label: String, playing_at: Option<Tick>, is_narrow: bool)
     for (nth, (name, lanes)) in rows.iter().enumerate() {
         let (top, layer) = (HEADER + row_height * nth as i32, if nth + 1 < rows.len() { 1 } else { 2 });
         data[0] += &format!("M0 {top}H{width}");
-        labels.push(text("", (size - 5, top + (row_height + size - 5) / 2), size, strings::shorten(name, 13)));
+        labels.push(spaced_text("", (size - 5, top + (row_height + size - 5) / 2), size, strings::shorten(name, 13)));
         let n_lanes = lanes.len() as i32;
         for (lane, timeline) in (0..).zip(lanes) {
             let (y, tall) = (top + 2 + (row_height - 4) * lane / n_lanes, ((row_height - 4) / n_lanes).max(1));
@@ -114,12 +113,12 @@ fn chart(rows: &[Row], label: String, playing_at: Option<Tick>, is_narrow: bool)
             && only.n_not_kept() > 0
         {
             let baseline = top + (row_height + size - 5) / 2;
-            labels.push(text("count", (left + 12, baseline), size, strings::too_many_to_draw(only)));
+            labels.push(spaced_text("count", (left + 12, baseline), size, strings::too_many_to_draw(only)));
         }
     }
     for (nth, month) in (0..).zip(MONTHS) {
         let name = if is_narrow { &month[..1] } else { month };
-        labels.push(text("", (left + 6 + span * nth / 12, 15), size, name.to_owned()));
+        labels.push(spaced_text("", (left + 6 + span * nth / 12, 15), size, name.to_owned()));
     }
     html! {
         <svg role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>

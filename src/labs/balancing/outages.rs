@@ -7,8 +7,7 @@ use super::presses::{Press, Verb};
 use super::queue_layout::QueueViewModel;
 use super::run::PolicyResult;
 use crate::lab_kit::editing::presses::{PressTarget, Presses};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, chip};
+use crate::viz::shapes::{SMALL, Tone, chip, text};
 
 /// The smallest height of a button.
 const TARGET_MIN: i32 = 24;

@@ -13,8 +13,9 @@ use crate::lab_kit::editing::presses::Presses;
 use crate::ui::format::fixed;
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, disc, straight, stroke};
+use crate::viz::shapes::{
+    self, SMALL, Tone, arrow, chip, curve_path, disc, picture_size, server_box_with_overshoot, straight, stroke, text,
+};
 
 /// With more workers than this, a server is drawn as one box.
 const N_WORKER_BOXES_MAX: usize = 4;
@@ -90,8 +91,8 @@ pub fn render(scene: &Scene) -> Html {
             { ana(scene) }
         </g>
     };
-    sketch::picture(
-        sketch::size(is_narrow),
+    shapes::picture(
+        picture_size(is_narrow),
         description(scene, &balancer, &queues),
         scene.presses.are_offered(),
         content,

@@ -12,7 +12,7 @@ use super::run::{is_healthy, outage, second_at};
 use super::settings::CacheConfig;
 use super::strings;
 use crate::viz::avatar::{Expression, face};
-use crate::viz::primitives::{label, squares};
+use crate::viz::shapes::{label, rect, squares};
 
 /// The same in every run, so that a stampede looks larger than a healthy queue.
 const QUERIES_PER_SQUARE: u32 = 20;
@@ -95,11 +95,6 @@ pub fn render(config: &CacheConfig, run: &ColdStartOutcome, at: Tick, is_narrow:
     }
 }
 
-fn rect([x, y, width, height]: Rect, class: &'static str) -> Html {
-    let [x, y, width, height] = [x, y, width, height].map(|length| length.to_string());
-    html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
-}
-
 /// Returns a path that crosses out the squares at `corners`, to mark timed-out requests.
 fn strokes(corners: &mut dyn Iterator<Item = [i32; 2]>, size: i32) -> String {
     corners.map(|[x, y]| format!("M{x} {}l{size}-{size}", y + size)).collect()
@@ -168,7 +163,7 @@ impl Snapshot<'_> {
         let position = |at: i32| [left + at % columns * pitch, y + 32 + at / columns * pitch];
         html! {
             <g>
-                { rect(cache, "box") }
+                { rect("box", [x, y], [width, height]) }
                 { label("name", [x + width / 2, y + 22], strings::CACHE) }
                 <path class="free" d={squares(&mut (n_full..n).map(position), self.square_size())} />
                 <path class="full" d={squares(&mut (0..n_full).map(position), self.square_size())} />
@@ -221,7 +216,7 @@ impl Snapshot<'_> {
         };
         html! {
             <g>
-                { rect(self.layout.database, "box") }
+                { rect("box", [x, y], [width, height]) }
                 { label("name", [middle, y + 22], strings::DATABASE) }
                 <path class={if is_wasted { "stale" } else { "full" }} d={squares(&mut inner(), size)} />
                 <path class="stroke" d={if is_wasted { strokes(&mut inner(), size) } else { String::new() }} />

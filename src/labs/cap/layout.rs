@@ -3,12 +3,12 @@
 
 use super::settings::first_side_size;
 use crate::viz::cluster::cast::Cast;
-use crate::viz::cluster::draw::bezier_path;
 use crate::viz::cluster::labels::Anchor;
-use crate::viz::cluster::layout::{BAND_HEIGHT, ClusterLayout, LinkCurve, PictureStyle, Point, Rect, elbow, straight};
+use crate::viz::cluster::layout::{BAND_HEIGHT, ClusterLayout, LinkCurve, PictureStyle, elbow, straight};
 use crate::viz::cluster::rift::Rift;
 use crate::viz::cluster::seats::{BELOW_HEIGHT, BESIDE_HEIGHT, Edge, cell};
 use crate::viz::cluster::view_model::Participant::{Client, Server};
+use crate::viz::shapes::{Point, Rect, curve_path};
 
 /// The servers are numbered, so that A and C mean only availability and consistency.
 pub const SERVER_NAMES: &[&str] = &["S1", "S2", "S3", "S4", "S5", "S6", "S7"];
@@ -162,7 +162,7 @@ fn link_servers(layout: &mut ClusterLayout) {
     if is_quiet {
         let hub = (middle, servers.iter().map(|rect| rect.centre.1).sum::<f64>() / servers.len() as f64);
         layout.stems =
-            servers.iter().map(|rect| bezier_path(elbow(inner(*rect), inner(*rect).0.midpoint(middle), hub))).collect();
+            servers.iter().map(|rect| curve_path(elbow(inner(*rect), inner(*rect).0.midpoint(middle), hub))).collect();
     }
     for (one, &from) in (0..).zip(&servers) {
         for (other, &to) in (0..).zip(&servers).skip(usize::from(one) + 1) {

@@ -11,9 +11,10 @@ use super::settings::CapConfig;
 use super::verdict::Responses;
 use crate::lab_kit::live::{ClusterLayout, Participant, Rect, TimeSeries, participant_name};
 use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::draw::{centred, coord, rectangle, text_width};
+use crate::viz::cluster::draw::text_width;
 use crate::viz::cluster::rift::RiftState;
 use crate::viz::cluster::seats::Edge;
+use crate::viz::shapes::{centred_rect, centred_text, coord};
 
 /// The room for the words before a bar.
 const LABEL_WIDTH: f64 = 176.0;
@@ -77,13 +78,13 @@ impl Meter {
             let rect = span(total, total + amount);
             total += amount;
             let words = (text_width(words, layout.small_font()) < rect.size.0)
-                .then(|| centred("", rect.centre, layout.small_font(), words.clone()));
-            parts.push(html! { <g class={classes!("part", is_over(total).then_some("over"))}>{ rectangle("", rect, 0.0) }{ for words }</g> });
+                .then(|| centred_text("", rect.centre, layout.small_font(), words.clone()));
+            parts.push(html! { <g class={classes!("part", is_over(total).then_some("over"))}>{ centred_rect("", rect, 0.0) }{ for words }</g> });
         }
         html! {
             <g class="cap-meter">
-                { centred(if is_over(total) { "end over" } else { "end" }, (LABEL_WIDTH - 6.0, y), 13.0, self.label.clone()) }
-                <g>{ for self.limit.map(|limit| rectangle("hole", span(0, limit), 0.0)) }</g>
+                { centred_text(if is_over(total) { "end over" } else { "end" }, (LABEL_WIDTH - 6.0, y), 13.0, self.label.clone()) }
+                <g>{ for self.limit.map(|limit| centred_rect("hole", span(0, limit), 0.0)) }</g>
                 <g>{ for parts }</g>
                 <path d={self.limit.map(|limit| format!("M{} {}v4m0 13v4", coord(x(limit)), coord(y - 10.5)))} />
             </g>
@@ -102,7 +103,7 @@ pub fn overlay(&OverlayContext { run, index, layout, at, .. }: &OverlayContext) 
         }
         spots
             .into_iter()
-            .map(|spot| centred("link-note distance", spot, layout.small_font(), format!("{} ms", ms(latency))))
+            .map(|spot| centred_text("link-note distance", spot, layout.small_font(), format!("{} ms", ms(latency))))
             .collect::<Html>()
     });
     html! { <><g>{ for latency }</g><g>{ for measures.meter.at(at).map(|meter| meter.view(layout)) }</g></> }
@@ -121,7 +122,7 @@ pub fn majority_counts(&OverlayContext { run, layout, snapshot, is_asking, .. }:
     let count = |(edge, side): (Edge, &Vec<u8>)| {
         let n_up = side.iter().filter(|server| !snapshot.is_down(**server)).count();
         let (class, verdict) = if 2 * n_up > n { ("", "majority") } else { ("soft", "no majority") };
-        centred(class, (edge.away(middle, 74.0), bottom + 15.0), 13.0, format!("{n_up} of {n}: {verdict}"))
+        centred_text(class, (edge.away(middle, 74.0), bottom + 15.0), 13.0, format!("{n_up} of {n}: {verdict}"))
     };
     Edge::BOTH.into_iter().zip(&layout.rifts[0].sides).map(count).collect()
 }

@@ -7,7 +7,7 @@ use super::layout::SERVER_NAMES;
 use crate::lab_kit::problem::tiles::{self, Tile};
 use crate::lab_kit::problem::{Figure, names};
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::text;
+use crate::viz::shapes::text;
 
 /// A client with its servers.
 pub struct ClientSide {

@@ -4,11 +4,10 @@ use yew::prelude::*;
 
 use crate::content::{Exercise, ViewOption};
 use crate::lab_kit::live::{Participant, Rect};
-use crate::lab_kit::sections::theory::label;
 use crate::viz::cluster::actions::held_link;
 use crate::viz::cluster::canvas::{OverlayContext, Staging};
-use crate::viz::cluster::draw::rectangle;
-use crate::viz::cluster::layout::{ClusterLayout, bezier_point};
+use crate::viz::cluster::layout::ClusterLayout;
+use crate::viz::shapes::{bezier_point, centred_rect, text};
 
 /// S3, and Ben, who asks it.
 const OWN_SERVER: u8 = 2;
@@ -29,10 +28,10 @@ pub fn overlay(&OverlayContext { run, index, layout, staging, at, .. }: &Overlay
     let font_size = if layout.is_narrow { 13.0 } else { 15.0 };
     let own = staging.role.and_then(|server| layout.servers.get(usize::from(server)));
     let frame =
-        own.map(|own| rectangle("own-server", Rect::new(own.centre, (own.size.0 + 12.0, own.size.1 + 12.0)), 6.0));
+        own.map(|own| centred_rect("own-server", Rect::new(own.centre, (own.size.0 + 12.0, own.size.1 + 12.0)), 6.0));
     let slow_link = held_link(&run.actions, at).and_then(|(from, to)| layout.find_link(from, to)).map(|(link, _)| {
         let (x, y) = bezier_point(link.curve, 0.5);
-        label("start slow-link", (x + 14.0, y - font_size - 8.0), font_size, "slow link")
+        text("start slow-link", (x + 14.0, y - font_size - 8.0), font_size, "slow link")
     });
     // Only a read that began after the last fault is the one in question.
     let since = run.actions.iter().rfind(|action| action.at <= at).map(|action| action.at);
@@ -40,8 +39,8 @@ pub fn overlay(&OverlayContext { run, index, layout, staging, at, .. }: &Overlay
     let timer = read.zip(own).filter(|_| staging.is_timed).map(|(read, own)| {
         let ms = (read.returned.unwrap_or(at).min(at).0 - read.invoked.0) / 1_000;
         match layout.is_narrow {
-            true => label("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms")),
-            false => label("timer", (own.centre.0 + 56.0, own.bottom() + 60.0), 20.0, format!("Ben waited {ms} ms")),
+            true => text("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms")),
+            false => text("timer", (own.centre.0 + 56.0, own.bottom() + 60.0), 20.0, format!("Ben waited {ms} ms")),
         }
     });
     let fog = staging.viewpoint().map(|server| fog(server, layout, font_size));
@@ -58,9 +57,9 @@ fn fog(own: u8, layout: &ClusterLayout, font_size: f64) -> Html {
     let name = layout.name(Participant::Server(own));
     html! {
         <>
-            { rectangle("fog", Rect::new((4.0 + size.0 / 2.0, middle), size), 6.0) }
-            { label("halo", (top.centre.0, middle - 3.0), font_size, format!("{name} cannot")) }
-            { label("halo", (top.centre.0, middle + font_size - 1.0), font_size, "see this side") }
+            { centred_rect("fog", Rect::new((4.0 + size.0 / 2.0, middle), size), 6.0) }
+            { text("halo", (top.centre.0, middle - 3.0), font_size, format!("{name} cannot")) }
+            { text("halo", (top.centre.0, middle + font_size - 1.0), font_size, "see this side") }
         </>
     }
 }

@@ -7,11 +7,11 @@ use super::verdict::{Corner, Network, Reply, Verdict};
 use crate::lab_kit::live::{Participant, participant_name};
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::draw::{LEGIBLE_FONT_SIZE, bezier_path, centred, coord, label};
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::labels::{Term, Tone};
-use crate::viz::cluster::layout::{BAND_HEIGHT, ClusterLayout, Point, straight};
+use crate::viz::cluster::layout::{BAND_HEIGHT, ClusterLayout, straight};
 use crate::viz::cluster::rift::RiftState;
+use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Point, centred_text, coord, curve_path, text, translate};
 
 /// The label of a client whose request was refused.
 pub const UNAVAILABLE: Term = Term { text: "unavailable", id: "cp", tone: Tone::Anomaly };
@@ -23,7 +23,7 @@ pub fn overlay(&OverlayContext { run, index, layout, snapshot, at, .. }: &Overla
     let can_cut = layout.partition_knob.is_some() && snapshot.rifts[0] == RiftState::Closed;
     memo((verdict, layout.clone(), can_cut.then_some(rift.ends)), |(verdict, layout, line)| {
         let view = if layout.is_lane { folded } else { triangle };
-        let d = line.map(|[from, to]| bezier_path(straight(from, to)));
+        let d = line.map(|[from, to]| curve_path(straight(from, to)));
         html! { <g><path class="dashed" {d} />{ for verdict.map(|verdict| view(verdict, layout)) }</g> }
     })
 }
@@ -104,7 +104,7 @@ fn folded(verdict: Verdict, layout: &ClusterLayout) -> Html {
         html! {
             <g class={classes!("corner", corner.state)} role="img" aria-label={corner.description()}>
                 { disc(corner.letter, corner.state, at, 9.0) }
-                { centred("start", (at.0 + 14.0, at.1), layout.small_font(), words) }
+                { centred_text("start", (at.0 + 14.0, at.1), layout.small_font(), words) }
             </g>
         }
     };
@@ -139,17 +139,16 @@ fn triangle(verdict: Verdict, layout: &ClusterLayout) -> Html {
     ];
     let edge = |[one, other]: [usize; 2]| {
         let class = if holds[one] && holds[other] { "kept-side" } else { "dashed" };
-        html! { <path {class} d={bezier_path(straight(spots[one].0, spots[other].0))} /> }
+        html! { <path {class} d={curve_path(straight(spots[one].0, spots[other].0))} /> }
     };
     let corner = |(corner, (centre, (x, y), align)): (&CornerText, Spot)| {
-        let line = |(nth, line): (u8, &String)| {
-            label(align, (x, y + 15.0 * f64::from(nth)), layout.small_font(), line.clone())
-        };
+        let line =
+            |(nth, line): (u8, &String)| text(align, (x, y + 15.0 * f64::from(nth)), layout.small_font(), line.clone());
         let n_lines = if layout.is_narrow && corner.letter == 'P' { 0 } else { 2 };
         html! {
             <g class={classes!("corner", corner.state)} role="img" aria-label={corner.description()}>
                 { disc(corner.letter, corner.state, centre, radius) }
-                { label(align, (x, y), 14.5, corner.name) }
+                { text(align, (x, y), 14.5, corner.name) }
                 <g class="detail">{ for (1..).zip(&corner.lines[..n_lines]).map(line) }</g>
             </g>
         }
@@ -170,12 +169,12 @@ pub fn disc(letter: char, state: &str, (x, y): Point, radius: f64) -> Html {
     let (text, font_size) =
         if state == "open" && radius > 12.0 { (format!("{letter}?"), 0.95) } else { (letter.to_string(), 1.1) };
     html! {
-        <g transform={format!("translate({} {})", coord(x), coord(y))}>
+        <g transform={translate((x, y))}>
             <g class="disc">
                 <circle class="halo" r={coord(radius * 1.3)} />
                 <circle r={coord(radius)} />
                 <path d={format!("M-{0} {0}L{0} -{0}", coord(radius * 0.85))} />
-                { centred("", (0.0, 0.0), (radius * font_size).max(LEGIBLE_FONT_SIZE), text) }
+                { centred_text("", (0.0, 0.0), (radius * font_size).max(LEGIBLE_FONT_SIZE), text) }
             </g>
         </g>
     }

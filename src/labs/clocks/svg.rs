@@ -7,7 +7,7 @@ use super::settings::{Stamp, View};
 use super::strings;
 use super::view_model::{Geometry, Scene};
 use crate::viz::description::description;
-use crate::viz::primitives::{circle, path, rect, text};
+use crate::viz::shapes::{circle, path, rect, text};
 
 /// The attributes with the index of an event, and of the process that a handle or a line belongs to.
 pub const EVENT: &str = "data-event";

@@ -10,8 +10,10 @@ use super::strings;
 use super::view_model::{Reveal, shown_events};
 use crate::ui::icon;
 use crate::viz::avatar::{Expression, avatar};
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, disc, glyph, lines, pressable, rounded_rect, straight, stroke};
+use crate::viz::shapes::{
+    SMALL, Tone, arrow, chip, circle, disc, lines, pressable, rounded_rect, server_box_with_overshoot, straight,
+    stroke, text, toned_glyph,
+};
 
 // Times, as x coordinates of the wide picture. Pairs are for A and B.
 const START: i32 = 88;
@@ -120,7 +122,7 @@ fn pill([x, y]: [i32; 2], tone: Tone, label: &str) -> Html {
     let width = label.len() as i32 * 7 + 9;
     html! {
         <g class={tone.class()}>
-            { rounded_rect([x - width / 2, y - 9], [width, 18], 9, tone) }
+            { rounded_rect(tone, [x - width / 2, y - 9], [width, 18], 9) }
             { lines("toned", [x, y], SMALL, label) }
         </g>
     }
@@ -297,10 +299,8 @@ impl Diagram<'_> {
     fn vote(&self, from: Participant, is_yes: bool, on_press: Option<&Callback<()>>) -> Html {
         let (route, name) = (Route::vote(from, self.frame), if is_yes { "YES" } else { "NO" });
         let Some(on_press) = on_press else { return self.message(route, 30, name) };
-        let [x, y] = route.along(self.frame, 30);
-        let label = html! {
-            <><circle class="touch-target" cx={x.to_string()} cy={y.to_string()} r="16" />{ pill([x, y], Tone::Ink, name) }</>
-        };
+        let at = route.along(self.frame, 30);
+        let label = html! { <>{ circle("touch-target", at, 16) }{ pill(at, Tone::Ink, name) }</> };
         let vote = pressable(strings::vote_button(name), None, on_press.clone(), label);
         html! { <g>{ route.arrow(self.frame, "", Tone::Grey) }{ vote }</g> }
     }
@@ -313,10 +313,10 @@ impl Diagram<'_> {
                 chip(at, [58, 32], Tone::Ink, SMALL, &format!("timeout:\n{}", strings::verb(decision)))
             }
             Some((at, Decision::Commit)) => {
-                html! { <>{ disc(at, 10, Tone::Wash) }{ glyph(icon::TICK, at, Tone::Pen) }</> }
+                html! { <>{ disc(at, 10, Tone::Wash) }{ toned_glyph(icon::TICK, at, Tone::Pen) }</> }
             }
             Some((at, Decision::Abort)) => {
-                html! { <>{ disc(at, 10, Tone::Ink) }{ glyph(icon::CROSS, at, Tone::Ink) }</> }
+                html! { <>{ disc(at, 10, Tone::Ink) }{ toned_glyph(icon::CROSS, at, Tone::Ink) }</> }
             }
             None if self.reveal == Reveal::Everything && !self.frame.is_upright => self.waiting_payments(bank),
             None => Html::default(),

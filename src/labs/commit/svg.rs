@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::diagram::{Diagram, Frame};
 use super::view_model::{Mark, PictureVm, PointVm, Reveal};
 use crate::viz::crash_points::{CrashPoint, CrashPoints};
-use crate::viz::sketch::{self, Tone};
+use crate::viz::shapes::{self, Tone, picture_size};
 
 /// The handlers of the picture's controls. A setting that an embed has locked has none.
 pub struct Controls {
@@ -25,7 +25,7 @@ pub fn render(vm: &PictureVm, is_narrow: bool, controls: Option<&Controls>) -> H
             { points.render("point", controls.and_then(|controls| controls.on_point.as_ref())) }
         </>
     };
-    sketch::picture(sketch::size(is_narrow), vm.description(), controls.is_some(), content)
+    shapes::picture(picture_size(is_narrow), vm.description(), controls.is_some(), content)
 }
 
 /// Places the crash points on the coordinator's lifeline.

@@ -17,7 +17,7 @@ use crate::lab_kit::settings::setting::Config;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph};
 use crate::viz::crash_points::crash_mark;
-use crate::viz::sketch;
+use crate::viz::shapes;
 use crate::viz::verdicts::guarantee_list;
 
 /// Props of the lazy-loaded tabs.
@@ -64,7 +64,7 @@ fn main_idea_tab() -> Html {
         html! {
             <div>
                 <p>{ dynamic_text(strings::crash_point(run.crash())) }</p>
-                { sketch::picture(Frame::UPRIGHT_SIZE, strings::line(&run), false, content) }
+                { shapes::picture(Frame::UPRIGHT_SIZE, strings::line(&run), false, content) }
             </div>
         }
     };

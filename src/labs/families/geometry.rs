@@ -1,6 +1,6 @@
 //! Where the parts of the picture go: three lanes over the data centres A, C and B, and a panel beside them.
 
-use crate::viz::sketch::{self, Curve};
+use crate::viz::shapes::{Curve, picture_size};
 
 /// The height of the data centres' headings.
 pub const HEAD: i32 = 20;
@@ -27,7 +27,7 @@ impl Geometry {
     /// Returns the geometry with room for the scorecard.
     pub fn with_scorecard(is_narrow: bool) -> Geometry {
         let (width, server_width, pitch) = if is_narrow { (358, 72, 83) } else { (484, 82, 112) };
-        Geometry { is_narrow, size: sketch::size(is_narrow), width, server_width, pitch }
+        Geometry { is_narrow, size: picture_size(is_narrow), width, server_width, pitch }
     }
 
     /// Returns the geometry with room for a third client.

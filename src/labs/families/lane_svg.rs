@@ -8,8 +8,10 @@ use super::view_model::{ArrowFrame, Client, Frame, Item, LaneFrame, Role, Server
 use super::words;
 use crate::ui::icon;
 use crate::viz::avatar::{Expression, avatar};
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, curve_path, disc, glyph, rect, rounded_rect, stroke};
+use crate::viz::shapes::{
+    SMALL, Tone, arrow, chip, curve_path, disc, rect, rounded_rect, server_box_with_overshoot, stroke, text,
+    toned_glyph,
+};
 
 /// The width of the bar that grows while a client waits, and the number of hops that fill it.
 const BAR_WIDTH: i32 = 46;
@@ -129,8 +131,8 @@ impl LaneView<'_> {
             <g class={classes!("client", has_failed.then_some("failed"))}>
                 { avatar(id, [x, y - 14], "0.36", expression) }
                 { text("", [x, y + 16], SMALL, words::client_name(id) + &detour) }
-                { rounded_rect([x - BAR_WIDTH / 2, y + 20], [BAR_WIDTH, 4], 1, Tone::Well) }
-                { rounded_rect([x - BAR_WIDTH / 2, y + 20], [filled, 4], 1, if has_failed { Tone::Grey } else { Tone::Pen }) }
+                { rounded_rect(Tone::Well, [x - BAR_WIDTH / 2, y + 20], [BAR_WIDTH, 4], 1) }
+                { rounded_rect(if has_failed { Tone::Grey } else { Tone::Pen }, [x - BAR_WIDTH / 2, y + 20], [filled, 4], 1) }
                 { text(if expression == Expression::Bad { "red" } else { "" }, [x, y + 38], SMALL, status.unwrap_or_default()) }
             </g>
         }
@@ -154,7 +156,7 @@ impl LaneView<'_> {
 
 /// Draws the mark of a lost message.
 fn cross(at: [i32; 2]) -> Html {
-    html! { <g class="dropped">{ disc(at, 7, Tone::Ink) }{ glyph(icon::CROSS, at, Tone::Ink) }</g> }
+    html! { <g class="dropped">{ disc(at, 7, Tone::Ink) }{ toned_glyph(icon::CROSS, at, Tone::Ink) }</g> }
 }
 
 /// Draws a server's items in a row. Those that do not fit are counted, oldest first.
@@ -178,7 +180,7 @@ fn cart(items: &[Item], [x, y]: [i32; 2], room: i32) -> Html {
         let width = chip_width(&label);
         let centre = left + (width + ITEM_GAP) / 2;
         left += width + ITEM_GAP;
-        let strike = (tone == Tone::Bad).then(|| rect([centre - width / 2 + 2, y], [width - 4, 1], Tone::Red));
+        let strike = (tone == Tone::Bad).then(|| rect(Tone::Red, [centre - width / 2 + 2, y], [width - 4, 1]));
         html! { <g>{ chip([centre, y], [width, 16], tone, SMALL, &label) }<g class="strike">{ for strike }</g></g> }
     };
     chips.into_iter().map(draw).collect()

@@ -8,8 +8,7 @@ use super::run::FAMILIES;
 use super::score::{Grade, Score};
 use super::strings::family;
 use super::words;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, chip, pressable, stroke};
+use crate::viz::shapes::{SMALL, Tone, chip, pressable, stroke, text};
 
 const COLUMN_WIDTH: i32 = 46;
 

@@ -8,8 +8,7 @@ use super::lane_svg::LaneView;
 use super::scorecard::Scorecard;
 use super::view_model::Frame;
 use super::words;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, picture, pressable, rounded_rect, stroke};
+use crate::viz::shapes::{SMALL, Tone, picture, pressable, rounded_rect, stroke, text};
 
 /// The height of a data centre.
 const SITE_HEIGHT: i32 = top(3) - 3;
@@ -100,7 +99,7 @@ fn site(frame: &Frame, geometry: Geometry, server: u8) -> Html {
     let class = if state == SiteState::Normal { "soft" } else { "" };
     html! {
         <g>
-            { rounded_rect(corner, size, 5, if state == SiteState::Down { Tone::Ghost } else { Tone::Paper }) }
+            { rounded_rect(if state == SiteState::Down { Tone::Ghost } else { Tone::Paper }, corner, size, 5) }
             { text(class, [geometry.server_x(server), 16], SMALL, words::site(server, state, geometry.is_narrow)) }
         </g>
     }

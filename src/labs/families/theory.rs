@@ -14,8 +14,7 @@ use super::view_model::Client;
 use super::words::{client_name, status};
 use crate::lab_kit::sections::theory::{Chapter, figure_width, main_idea};
 use crate::viz::playback::Timeline;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{Tone, chip, picture, rect};
+use crate::viz::shapes::{Tone, chip, picture, rect, text};
 
 const PARAGRAPHS: [&str; 3] = [
     "*Single-leader:* one server puts all writes in order, so they do not conflict. Distant clients wait for that server, and writes stop during a [failover](term:failover).",
@@ -49,7 +48,7 @@ fn figure(config: &FamiliesConfig, width: i32) -> Html {
             html! {
                 <>
                     { text("start soft", [2, y + 12], FONT_SIZE, client_name(client.operation().client)) }
-                    { rect([36, y], [length, 14], if nth == 0 { Tone::Pen } else { Tone::Wash }) }
+                    { rect(if nth == 0 { Tone::Pen } else { Tone::Wash }, [36, y], [length, 14]) }
                     { text("start", [42 + length, y + 12], FONT_SIZE, status(&client, true)) }
                 </>
             }

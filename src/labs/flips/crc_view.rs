@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::run::undetected_error;
 use super::strings;
-use crate::viz::primitives::text;
+use crate::viz::shapes::text;
 
 /// Geometry of the bit grid, in SVG units. `pitch` is the space per bit.
 struct BitGrid {

@@ -8,8 +8,7 @@ use yew::prelude::*;
 
 use super::run::CodeResult;
 use super::settings::{FlipsConfig, mask};
-use crate::viz::primitives::{squares, text};
-use crate::viz::sketch::{SMALL, Tone, rect};
+use crate::viz::shapes::{SMALL, Tone, rect, squares, text};
 
 /// The numbers of the parity bits, in the order in which they are sent.
 const CHECKS: [u8; 7] = [64, 32, 16, 8, 4, 2, 1];
@@ -83,7 +82,7 @@ impl Geometry {
         let side = 8 * self.cell;
         html! {
             <g>
-                { rect([x - 2, y - 2], [side + 3; 2], tone) }
+                { rect(tone, [x - 2, y - 2], [side + 3; 2]) }
                 <path class="covered" d={covered} />
                 <path class="covered flipped" d={flipped} />
                 { text("", [x + side / 2, y + side + 15], SMALL, format!("{check} {sign}")) }

@@ -6,8 +6,7 @@ use yew::prelude::*;
 use super::run::{CodeResult, bit_flipped_by_ecc, byte_sum};
 use super::settings::{FlipsConfig, mask};
 use super::{parity_sets, strings};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, SMALL, Tone, chip, rounded_rect, stroke};
+use crate::viz::shapes::{self, SMALL, Tone, chip, picture_size, rounded_rect, stroke, text};
 
 /// Dimensions of one layout, in SVG units.
 struct Geometry {
@@ -81,7 +80,7 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_
         </g>
     };
     let description = strings::describe(config, if is_asking { &[] } else { results });
-    sketch::picture(sketch::size(is_narrow), description, false, content)
+    shapes::picture(picture_size(is_narrow), description, false, content)
 }
 
 impl Geometry {
@@ -151,7 +150,7 @@ impl Geometry {
     /// Renders a ring around the bit that ECC memory flips, and its key.
     fn ecc_mark(&self, number: u32) -> Html {
         let ring = |[x, y]: [i32; 2], [width, height]: [i32; 2]| {
-            html! { <g class="ecc-ring">{ rounded_rect([x - width / 2, y - height / 2], [width, height], 6, Tone::Ink) }</g> }
+            html! { <g class="ecc-ring">{ rounded_rect(Tone::Ink, [x - width / 2, y - height / 2], [width, height], 6) }</g> }
         };
         let [x, y] = if self.is_narrow { [self.bits[0] + 56, 290] } else { [self.table[0] + 6, 308] };
         html! {

@@ -6,8 +6,7 @@ use yew::prelude::*;
 use super::settings::{FlipsConfig, mask};
 use super::strings;
 use crate::lab_kit::sections::theory::{self, Chapter};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, straight};
+use crate::viz::shapes::{self, SMALL, Tone, arrow, chip, straight, text};
 
 const TITLE: &str = "Compute it twice, and compare";
 const PARAGRAPHS: [&str; 3] = [
@@ -65,5 +64,5 @@ fn figure(is_narrow: bool) -> Html {
         "Ana sends “{sent}” with its checksum, {sent_check}. One bit flips, and “{arrived}” arrives. The bank computes \
          {recomputed}, which differs, so it detects the error."
     );
-    sketch::picture([width, 186], description, false, content)
+    shapes::picture([width, 186], description, false, content)
 }

@@ -7,7 +7,7 @@ use super::strings;
 use super::view_model::Scene;
 use crate::ui::format::pluralise;
 use crate::viz::description::description;
-use crate::viz::primitives::{label, path, rect, text};
+use crate::viz::shapes::{circle, label, path, rect, text};
 
 /// The attributes with an operation's index, and with 0 or 1 for the start or the end of its bar.
 pub const OP: &str = "data-op";
@@ -299,7 +299,7 @@ fn numbers(scene: &Scene) -> Vec<Html> {
         let y = scene.y(op)? - geometry.bar / 2 - if is_long { 0 } else { 2 };
         Some(html! {
             <g class="order-mark">
-                <circle cx={x.to_string()} cy={y.to_string()} r={if is_long { "5" } else { "10" }} />
+                { circle("", [x, y], if is_long { 5 } else { 10 }) }
                 { text("", [x, y + 4], 15, if is_long { String::new() } else { (nth + 1).to_string() }) }
             </g>
         })

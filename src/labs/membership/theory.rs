@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::lab_kit::sections::sequence_figure::{Sent, Sequence};
 use crate::lab_kit::sections::theory::{Chapter, main_idea};
-use crate::viz::sketch::Tone;
+use crate::viz::shapes::Tone;
 
 /// The time between two heartbeats in the figure, and the time that one travels.
 const INTERVAL: i32 = 27;

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use super::strings;
 use crate::viz::fault_state::ClusterState;
-use crate::viz::primitives::text;
+use crate::viz::shapes::text;
 use crate::viz::strings::display_name;
 
 /// Space for the node names to the left of and above the matrix.

@@ -10,8 +10,10 @@ use super::view_model::{ConsumerVm, Lookup, PictureVm, PointVm, Removal, StepSta
 use crate::ui::icon;
 use crate::viz::avatar::{Expression, avatar};
 use crate::viz::crash_points::{CrashPoint, CrashPoints, crash_mark};
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, disc, glyph, lines, rect, straight, stroke};
+use crate::viz::shapes::{
+    self, SMALL, Tone, arrow, chip, disc, lines, picture_size, rect, server_box_with_overshoot, straight, stroke, text,
+    toned_glyph,
+};
 
 // Times, as x coordinates of the wide picture.
 const START: i32 = 92;
@@ -54,7 +56,7 @@ pub fn render(vm: &PictureVm, is_narrow: bool, on_point: Option<&Callback<usize>
             { points.render("row", on_point) }
         </>
     };
-    sketch::picture(sketch::size(is_narrow), vm.description.clone(), on_point.is_some(), content)
+    shapes::picture(picture_size(is_narrow), vm.description.clone(), on_point.is_some(), content)
 }
 
 /// Places the crash points on the edge of the first consumer's box.
@@ -170,7 +172,7 @@ impl Frame {
         html! {
             <g>
                 { self.line("locked", [from, self.queue], [until, self.queue], Tone::Lit) }
-                { rect([x - 13, y - 9], [26, 18], Tone::Ink) }
+                { rect(Tone::Ink, [x - 13, y - 9], [26, 18]) }
                 { stroke("", format!("M{} {}l11 9l11-9", x - 11, y - 7), Tone::Ink) }
                 { note }
             </g>
@@ -244,7 +246,7 @@ impl Frame {
         let label_at = self.pick([left.midpoint(right), top + 9], [left.midpoint(right), top.midpoint(bottom)]);
         html! {
             <g class={Tone::Wash.class()}>
-                { rect([left, top], [right - left, bottom - top], Tone::Wash) }
+                { rect(Tone::Wash, [left, top], [right - left, bottom - top]) }
                 { lines("toned", label_at, SMALL, "transaction") }
             </g>
         }
@@ -296,13 +298,13 @@ impl Frame {
         let Some((removal, time)) = vm.removal.zip(removal_time(vm)) else { return Html::default() };
         let at = self.at(time, self.queue);
         let Removal::Ack(index) = removal else {
-            return html! { <g>{ disc(at, 10, Tone::Bad) }{ glyph(icon::CROSS, at, Tone::Bad) }</g> };
+            return html! { <g>{ disc(at, 10, Tone::Bad) }{ toned_glyph(icon::CROSS, at, Tone::Bad) }</g> };
         };
         let label = (time == LATE_ACK).then(|| {
             let label_at = self.pick([at[0] - 12, at[1] - 20], [at[0] - 6, at[1] + 24]);
             text("start haloed", label_at, SMALL, format!("{}’s late ack", strings::server(index)))
         });
-        html! { <g>{ disc(at, 10, Tone::Wash) }{ glyph(icon::TICK, at, Tone::Pen) }<g>{ for label }</g></g> }
+        html! { <g>{ disc(at, 10, Tone::Wash) }{ toned_glyph(icon::TICK, at, Tone::Pen) }<g>{ for label }</g></g> }
     }
 
     /// Renders the final states of the queue and of Ana's account.

@@ -4,16 +4,15 @@ use yew::prelude::*;
 
 use super::strings;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{self, SMALL, Tone};
+use crate::viz::shapes::{SMALL, Tone, picture_size, server_box_with_overshoot, stroke, text};
 
 /// Renders the plain area on the left of a wide picture.
 pub fn side_panel(width: i32, is_narrow: bool) -> Html {
-    let height = sketch::size(false)[1];
+    let height = picture_size(false)[1];
     let panel = html! {
         <>
             <path class="picture-margin" d={format!("M2 2H{width}V{}H2Z", height - 2)} />
-            { sketch::stroke("thin", format!("M{width} 0V{height}"), Tone::Well) }
+            { stroke("thin", format!("M{width} 0V{height}"), Tone::Well) }
         </>
     };
     html! { <g>{ for (!is_narrow).then_some(panel) }</g> }

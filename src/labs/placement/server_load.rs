@@ -11,8 +11,7 @@ use super::settings::{AccessKind, PlacementConfig};
 use super::strings;
 use super::view_model::busiest;
 use crate::viz::avatar::Expression;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, SMALL, Tone, lines, rect, rounded_rect, stroke};
+use crate::viz::shapes::{self, SMALL, Tone, lines, picture_size, rect, rounded_rect, stroke, text};
 
 /// Load from which a server is overloaded, in thousandths of its fair share.
 pub const HOT: u32 = 1_300;
@@ -40,7 +39,7 @@ struct Geometry {
 
 const WIDE: Geometry = Geometry {
     is_narrow: false,
-    size: sketch::size(false),
+    size: picture_size(false),
     left: 136,
     width: 544,
     base: 270,
@@ -49,7 +48,7 @@ const WIDE: Geometry = Geometry {
 };
 const NARROW: Geometry = Geometry {
     is_narrow: true,
-    size: sketch::size(true),
+    size: picture_size(true),
     left: 5,
     width: 348,
     base: 186,
@@ -113,7 +112,7 @@ pub fn render_servers(
             { ana(geometry.ana, is_narrow, PANEL_WIDTH - 12, client.expression, client.words) }
         </>
     };
-    sketch::picture(geometry.size, description, false, content)
+    shapes::picture(geometry.size, description, false, content)
 }
 
 /// Returns the celebrity's part of each server's load, in thousandths of an equal share.
@@ -199,7 +198,7 @@ impl Bars<'_> {
         let is_overloaded = self.run.times_fair(share, node) >= HOT;
         let part = |(from, to, tone): (u32, u32, Tone)| {
             let height = self.y(from) - self.y(to);
-            (height > 0).then(|| rounded_rect([middle - width / 2, self.y(to)], [width, height], 0, tone))
+            (height > 0).then(|| rounded_rect(tone, [middle - width / 2, self.y(to)], [width, height], 0))
         };
         let parts = [(0, hot_key, Tone::Pen), (hot_key, share, if is_overloaded { Tone::Bad } else { Tone::Wash })];
         let (tone, half) = (if is_queried { Tone::Glow } else { Tone::Plain }, (step / 2 - 3).min(40));
@@ -210,7 +209,7 @@ impl Bars<'_> {
                     { lines("", [middle, y + SERVER_HEIGHT / 2], 15, &node_label(node as u16)) }
                 </>
             },
-            false => rounded_rect([middle - width / 2, y], [width, SERVER_HEIGHT], 0, tone),
+            false => rounded_rect(tone, [middle - width / 2, y], [width, SERVER_HEIGHT], 0),
         };
         html! { <g><g class="load">{ for parts.into_iter().filter_map(part) }</g>{ server }</g> }
     }
@@ -246,7 +245,7 @@ impl Bars<'_> {
         let entry = |nth: i32, symbol: Html, label: &'static str| {
             html! { <g transform={format!("translate({x} {})", y + 19 * nth)}>{ symbol }{ text("start soft", [22, 4], SMALL, label) }</g> }
         };
-        let swatch = |tone| rect([0, -5], [16, 10], tone);
+        let swatch = |tone| rect(tone, [0, -5], [16, 10]);
         let has_hot_key = self.hot_key.iter().any(|share| *share > 0);
         html! {
             <g>

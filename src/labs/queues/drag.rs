@@ -11,7 +11,7 @@ use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_i
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::service_inputs::to_ms;
 use crate::viz::playback::Playhead;
-use crate::viz::sketch;
+use crate::viz::shapes::{arrow_step, picture_size};
 
 /// The attribute that holds an arrival's index.
 const HANDLE: &str = "data-handle";
@@ -45,7 +45,7 @@ impl ArrivalDrag {
     /// Wraps the picture of `example`.
     pub fn view(&self, picture: Html, mover: Mover, is_narrow: bool) -> Html {
         let on_pointer = self.on_pointer(mover.clone(), Layout::new(&mover.example, is_narrow));
-        self.surface.view(picture, sketch::size(is_narrow), on_pointer, on_key(mover))
+        self.surface.view(picture, picture_size(is_narrow), on_pointer, on_key(mover))
     }
 
     fn on_pointer(&self, mover: Mover, layout: Layout) -> Callback<Pointer> {
@@ -82,7 +82,7 @@ fn on_key(mover: Mover) -> Callback<KeyboardEvent> {
         let to_ms = match event.key().as_str() {
             "Home" => Some(0),
             "End" => Some(PERIOD_MS as i32),
-            _ => sketch::arrow_step(&event).zip(mover.arrival_ms(index)).map(|(by, now)| now + by * KEY_STEP_MS),
+            _ => arrow_step(&event).zip(mover.arrival_ms(index)).map(|(by, now)| now + by * KEY_STEP_MS),
         };
         if let Some(to_ms) = to_ms {
             event.prevent_default();

@@ -14,8 +14,9 @@ use crate::lab_kit::settings::service_inputs::{from_ms, to_ms};
 use crate::ui::format::with_percent_sign;
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{self, text};
-use crate::viz::sketch::{self, Handle, SMALL, Tone, chip, disc, draggable, lines, rect, rounded_rect, stroke};
+use crate::viz::shapes::{
+    self, Handle, SMALL, Tone, chip, circle, disc, draggable, lines, picture_size, rect, rounded_rect, stroke, text,
+};
 
 /// The mean width of a small character.
 pub const CHAR_WIDTH: i32 = 6;
@@ -132,7 +133,7 @@ pub fn render(scene: &ExampleScene, now: Tick) -> Html {
             { painter.ana() }
         </g>
     };
-    sketch::picture(sketch::size(scene.is_narrow), description(example, now), scene.presses.are_offered(), content)
+    shapes::picture(picture_size(scene.is_narrow), description(example, now), scene.presses.are_offered(), content)
 }
 
 /// The parts of the picture at one instant.
@@ -185,7 +186,7 @@ impl Painter<'_> {
         let gap = if tone == Tone::Pen { 2 } else { 0 };
         html! {
             <g class={tone.class()}>
-                { rounded_rect([left, middle - height / 2], [width - gap, height], 2, tone) }
+                { rounded_rect(tone, [left, middle - height / 2], [width - gap, height], 2) }
                 { for labels.iter().find(fits).map(|label| lines("toned", centre, SMALL, label)) }
             </g>
         }
@@ -201,7 +202,7 @@ impl Painter<'_> {
         let wait_tone = if request.wait() > wait_limit(SERVICE) { Tone::Bad } else { Tone::Wait };
         let slow_labels = [format!("slow: {}", whole_ms(service)), "slow".to_owned()];
         let service_labels: &[String] = if service == SLOW_SERVICE { &slow_labels } else { &[] };
-        let outline = || rect([x, y - height / 2], [self.layout.x(service) - self.layout.left, height], Tone::Ghost);
+        let outline = || rect(Tone::Ghost, [x, y - height / 2], [self.layout.x(service) - self.layout.left, height]);
         let name_class = if index == self.example.ana() { "end" } else { "end soft" };
         html! {
             <>
@@ -220,7 +221,7 @@ impl Painter<'_> {
         if !self.scene.presses.are_offered() {
             return dot;
         }
-        let ring = || primitives::circle("touch-target awaited", [x, y], self.layout.radius + 6);
+        let ring = || circle("touch-target awaited", [x, y], self.layout.radius + 6);
         let handle = Handle {
             index,
             label: format!("Arrival of {}", request_name(self.example, index)),
@@ -270,7 +271,7 @@ impl Painter<'_> {
         html! {
             <g>
                 { text("end", [left - 6, y + 4], SMALL, name) }
-                { rect([left, y - height / 2], [right - left, height], Tone::Well) }
+                { rect(Tone::Well, [left, y - height / 2], [right - left, height]) }
                 { by_key(served().map(turn)) }
             </g>
         }
@@ -320,8 +321,8 @@ impl Painter<'_> {
         html! {
             <g>
                 { disc([left + 7, y(0) + 6], 5, Tone::Ink) }
-                { rounded_rect([left, y(1)], [14, 11], 2, Tone::Wait) }
-                { rounded_rect([left, y(2)], [14, 11], 2, Tone::Pen) }
+                { rounded_rect(Tone::Wait, [left, y(1)], [14, 11], 2) }
+                { rounded_rect(Tone::Pen, [left, y(2)], [14, 11], 2) }
                 { for (0..).zip(["arrives", "waits", "is served"]).map(label) }
             </g>
         }
@@ -341,7 +342,7 @@ impl Painter<'_> {
         }
         html! {
             <g>
-                { rounded_rect([516, 8], [164, 304], 6, Tone::Paper) }
+                { rounded_rect(Tone::Paper, [516, 8], [164, 304], 6) }
                 { text("", [598, 28], 13, "This second") }
                 { text("", [555, 56], 20, utilisation) }
                 { text("soft", [555, 73], SMALL, "utilisation") }

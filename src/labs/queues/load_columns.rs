@@ -6,8 +6,7 @@ use yew::prelude::*;
 use super::long_run_svg::LongRunScene;
 use super::run::{LOADS, QueuesRun};
 use crate::ui::format::{fixed, with_percent_sign};
-use crate::viz::primitives::{self, text};
-use crate::viz::sketch::{SMALL, Tone, lines, pressable_over, rect, rounded_rect};
+use crate::viz::shapes::{SMALL, Tone, lines, pressable_over, rect, rounded_rect, text};
 
 /// Positions of the columns, in SVG units.
 struct Geometry {
@@ -63,11 +62,11 @@ pub fn render(scene: &LongRunScene, n_known: usize) -> Html {
 fn panel(is_narrow: bool, unit: &str) -> Html {
     if is_narrow {
         let title = format!("Long-run mean wait\n({unit}), by utilisation");
-        return html! { <g>{ rect([1, 234], [356, 65], Tone::Paper) }{ lines("start", [8, 266], SMALL, &title) }</g> };
+        return html! { <g>{ rect(Tone::Paper, [1, 234], [356, 65]) }{ lines("start", [8, 266], SMALL, &title) }</g> };
     }
     html! {
         <g>
-            { rounded_rect([516, 8], [164, 304], 6, Tone::Paper) }
+            { rounded_rect(Tone::Paper, [516, 8], [164, 304], 6) }
             { text("", [598, 28], 13, "In the long run") }
             { text("soft", [598, 44], SMALL, format!("mean wait ({unit})")) }
             { text("soft", [598, 305], SMALL, "utilisation (%)") }
@@ -89,13 +88,13 @@ fn column(scene: &LongRunScene, scale: Scale, nth: usize, load: u16, run: Option
     let mean_wait = run.map(|run| format!(". Mean wait: {}", super::strings::mean_wait(run))).unwrap_or_default();
     let content = html! {
         <g>
-            { rounded_rect([x - 11, base - height], [22, height], 1, tone) }
+            { rounded_rect(tone, [x - 11, base - height], [22, height], 1) }
             { text("", [x, base - height - 4], SMALL, value) }
             { text(if is_current { "" } else { "soft" }, [x, base + 13], SMALL, name) }
         </g>
     };
     let Some(on_load) = &scene.on_load else { return content };
-    let target = primitives::rect("touch-target", [x - pitch / 2, base - full - 14], [pitch, full + 30]);
+    let target = rect("touch-target", [x - pitch / 2, base - full - 14], [pitch, full + 30]);
     let label = format!("Set the utilisation to {}{mean_wait}", with_percent_sign(load));
     pressable_over(content, target, label, Some(is_current), on_load.reform(move |()| load))
 }

@@ -14,8 +14,7 @@ use super::load_columns;
 use super::run::{LOADS, LoadSweep, QueuesRun};
 use super::strings;
 use crate::ui::format::{self, with_percent_sign};
-use crate::viz::primitives::{path, text};
-use crate::viz::sketch::{self, SMALL, Tone, rounded_rect, stroke};
+use crate::viz::shapes::{self, SMALL, Tone, path, picture_size, rounded_rect, stroke, text};
 
 /// The most servers that get a lane.
 const LANES_MAX: u16 = 10;
@@ -116,7 +115,7 @@ pub fn render(scene: &LongRunScene, now: Tick) -> Html {
         </g>
     };
     let sentences: Vec<String> = comparison.iter().chain([&own]).map(Strip::description).collect();
-    sketch::picture(sketch::size(scene.is_narrow), sentences.join(" "), scene.on_load.is_some(), content)
+    shapes::picture(picture_size(scene.is_narrow), sentences.join(" "), scene.on_load.is_some(), content)
 }
 
 fn n_servers(run: &QueuesRun) -> u16 {
@@ -331,7 +330,7 @@ impl Strip<'_> {
         let mut legend = Vec::new();
         for (tone, label) in entries {
             let width = label.len() as i32 * CHAR_WIDTH + 14;
-            legend.push(rounded_rect([x, y - 8], [8, 8], 1, tone));
+            legend.push(rounded_rect(tone, [x, y - 8], [8, 8], 1));
             legend.push(text("start soft", [x + 12, y], SMALL, label));
             x += width + 4;
         }

@@ -5,10 +5,11 @@
 use super::catch_up::CatchUp;
 use crate::viz::cluster::cast::{Cast, Route};
 use crate::viz::cluster::labels::Anchor;
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, PictureStyle, Point, Rect, elbow};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, PictureStyle, elbow};
 use crate::viz::cluster::rift::Rift;
 use crate::viz::cluster::seats::{Edge, cell};
 use crate::viz::cluster::view_model::Participant::{Client, Server};
+use crate::viz::shapes::{Point, Rect};
 
 pub const SHELF_HEIGHT: f64 = 21.0;
 const RIFT_HEIGHT: f64 = 24.0;

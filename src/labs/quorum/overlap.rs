@@ -4,7 +4,7 @@ use faultline_model::quorum_system::letters;
 use yew::prelude::*;
 
 use super::settings::QuorumConfig;
-use crate::viz::cluster::draw::coord;
+use crate::viz::shapes::coord;
 
 /// The top of the rows for N, W and R.
 const ROWS: [f64; 3] = [10.0, 43.0, 76.0];

@@ -6,8 +6,9 @@ use super::catch_up::{CatchUp, Holder, Shelf, Transfer};
 use super::layout::SHELF_HEIGHT;
 use crate::lab_kit::live::{ClusterLayout, Participant, Rect, ValueStyle, server_list};
 use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::draw::{arrowhead, bezier_path, card_grid, centred, quorum_tag, rectangle};
+use crate::viz::cluster::draw::{card_grid, quorum_tag};
 use crate::viz::cluster::view_model::TextCard;
+use crate::viz::shapes::{arrowhead, centred_rect, centred_text, curve_path};
 
 pub fn overlay(context: &OverlayContext) -> Html {
     let Some(catch_up) = context.run.model.panels[0].lab_data.get::<CatchUp>() else { return Html::default() };
@@ -42,8 +43,8 @@ fn shelves(holder: &Holder, &OverlayContext { layout, snapshot, at, .. }: &Overl
         let card_area = Rect::new((rect.right() - 2.0 - room / 2.0, y), (room, 16.0));
         html! {
             <g>
-                { rectangle("shelf", rect, 0.0) }
-                { centred("start", (left, y), layout.small_font(), words) }
+                { centred_rect("shelf", rect, 0.0) }
+                { centred_text("start", (left, y), layout.small_font(), words) }
                 { card_grid(&[TextCard::new(value, ValueStyle::Latest)], card_area, 16.0) }
                 { for has_counted.then(|| quorum_tag("tag", "W", (rect.left(), y), 10.0)) }
             </g>
@@ -57,6 +58,6 @@ fn arrow(Transfer { from, to, .. }: Transfer, layout: &ClusterLayout) -> Option<
     let (link, is_reversed) = layout.find_link(Participant::Server(from), Participant::Server(to))?;
     let curve = link.part(link.parameter(0.95, is_reversed), is_reversed);
     Some(
-        html! { <path class="transfer" d={bezier_path(curve) + &arrowhead(curve[3].0 - curve[2].0, curve[3].1 - curve[2].1)} /> },
+        html! { <path class="transfer" d={curve_path(curve) + &arrowhead(curve[3].0 - curve[2].0, curve[3].1 - curve[2].1)} /> },
     )
 }

@@ -8,13 +8,14 @@ use super::settings::QuorumConfig;
 use super::{run, strings};
 use crate::lab_kit::frame::tabs::Tab;
 use crate::lab_kit::sections::last_result::LastResult;
-use crate::lab_kit::sections::theory::{Chapter, bar, chapters, drawing, figure_width, label, main_idea};
+use crate::lab_kit::sections::theory::{Chapter, bar, chapters, drawing, figure_width, main_idea};
 use crate::lab_kit::sim::page::SimPage;
 use crate::ui::format::{format_thousands, latency, percent, pluralise};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, placeholder};
-use crate::viz::cluster::draw::{card, coord};
+use crate::viz::cluster::draw::card;
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
+use crate::viz::shapes::{coord, text};
 
 /// A latency, a number of trials and their seed.
 type Sample = (Latency, u32, u64);
@@ -164,9 +165,9 @@ fn overlap_figure(config: &QuorumConfig, width: f64, font_size: f64) -> Html {
             <g>{ for (0..n).map(replica) }</g>
             <path class="brace own" d={format!("M{} 42v-9H{}v9", coord(x(0) + gap), coord(x(w) - gap))} />
             <path class="brace" d={format!("M{} 134v9H{}v-9", coord(x(n - r) + gap), coord(x(n) - gap))} />
-            { label("own", (middle(0, w), 22.0), font_size, format!("Ana’s write: W = {w}")) }
-            { label("", (middle(n - r, n), 165.0), font_size, format!("Ben’s read: R = {r}")) }
-            { label(class, (width / 2.0, 202.0), font_size + 4.0, verdict.clone()) }
+            { text("own", (middle(0, w), 22.0), font_size, format!("Ana’s write: W = {w}")) }
+            { text("", (middle(n - r, n), 165.0), font_size, format!("Ben’s read: R = {r}")) }
+            { text(class, (width / 2.0, 202.0), font_size + 4.0, verdict.clone()) }
         </>
     };
     drawing((width, 214.0), format!("The worst case for a read. {verdict}."), content)
@@ -240,18 +241,19 @@ fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated,
         html! {
             <>
                 <path class="grid" d={format!("M50 {}H{}", coord(y), coord(x(end_ms)))} />
-                { label("end soft", (42.0, y + 5.0), 14.0, percent(share, 0)) }
+                { text("end soft", (42.0, y + 5.0), 14.0, percent(share, 0)) }
             </>
         }
     };
-    let tick = |ms: u8| label("soft", (x(ms.into()), 216.0), 14.0, format!("{ms}\u{a0}ms"));
-    let (line, text) = if r + w > n { ("curve own", "start halo own") } else { ("curve wrong", "start halo wrong") };
+    let tick = |ms: u8| text("soft", (x(ms.into()), 216.0), 14.0, format!("{ms}\u{a0}ms"));
+    let (line, text_class) =
+        if r + w > n { ("curve own", "start halo own") } else { ("curve wrong", "start halo wrong") };
     let mark = |ms: f64| {
         let (share, x) = (stale_share(own, ms), x(ms));
         html! {
             <>
                 <circle class={line} cx={coord(x)} cy={coord(y(share))} r="4" />
-                { label(text, (x + 8.0, y(share) - 8.0), 16.0, rough_percent(share)) }
+                { text(text_class, (x + 8.0, y(share) - 8.0), 16.0, rough_percent(share)) }
             </>
         }
     };
@@ -259,17 +261,17 @@ fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated,
     let comparison = html! {
         <>
             <path class="curve other" d={curve(fastest) + &legend(78)} />
-            { label("start halo soft", (width - 156.0, 83.0), 15.0, "Fastest: W = R = 1") }
+            { text("start halo soft", (width - 156.0, 83.0), 15.0, "Fastest: W = R = 1") }
         </>
     };
     let content = html! {
         <>
-            { label("start", (4.0, 18.0), 16.0, "Chance of a stale read") }
+            { text("start", (4.0, 18.0), 16.0, "Chance of a stale read") }
             <g>{ for (0..=n_steps).map(grid_line) }{ for (0..=4).map(|nth| tick(nth * later_ms / 2)) }</g>
-            { label("soft", (width / 2.0, 238.0), 14.0, "Time since the write was saved") }
+            { text("soft", (width / 2.0, 238.0), 14.0, "Time since the write was saved") }
             <g>{ for (r + w > 2).then_some(comparison) }</g>
             <path class={line} d={curve(own) + &legend(54)} />
-            { label(text, (width - 156.0, 59.0), 15.0, format!("Yours: W = {w}, R = {r}")) }
+            { text(text_class, (width - 156.0, 59.0), 15.0, format!("Yours: W = {w}, R = {r}")) }
             { for marked.map(mark) }
         </>
     };

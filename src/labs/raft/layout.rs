@@ -2,10 +2,10 @@
 
 use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
 use crate::viz::cluster::cast::Cast;
-use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::labels::Anchor;
-use crate::viz::cluster::layout::{Point, straight};
+use crate::viz::cluster::layout::straight;
 use crate::viz::cluster::recorded::routing::route;
+use crate::viz::shapes::{Point, coord};
 
 /// The height of a row of clients on a phone.
 const CLIENT_ROW: f64 = 66.0;
@@ -147,7 +147,7 @@ pub fn ring_layout(cast: &Cast, _is_narrow: bool) -> ClusterLayout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::viz::cluster::layout::bezier_point;
+    use crate::viz::shapes::bezier_point;
 
     #[test]
     fn a_clients_link_crosses_no_other_server() {

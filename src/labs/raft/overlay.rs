@@ -12,9 +12,7 @@ use super::narration::name;
 use crate::lab_kit::live::Rect;
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::draw::coord;
-use crate::viz::cluster::draw::label as text;
-use crate::viz::cluster::layout::Point;
+use crate::viz::shapes::{Point, coord, rect, text};
 
 /// How many of the latest overwritten entries can be on screen.
 const OVERWRITTEN_MAX: usize = 40;
@@ -235,8 +233,4 @@ fn legend((x, y): Point, font_size: f64) -> Html {
             <path class="commit-marker" d={commit_marker((x + 246.0, y - 1.0), 16.0)} />{ label(x + 253.0, "commit index") }
         </g>
     }
-}
-
-fn rect(class: &'static str, (x, y): Point, (width, height): Point) -> Html {
-    html! { <rect {class} x={coord(x)} y={coord(y)} width={coord(width)} height={coord(height)} rx="3" /> }
 }

@@ -7,8 +7,7 @@ use super::narration::name;
 use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::panel;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{Tone, chip, picture, stroke};
+use crate::viz::shapes::{Tone, chip, picture, stroke, text};
 
 const VOTING: [&str; 2] = [
     "A server grants its vote if the candidate’s [term](term:leader-term) is current, the server has not voted for anyone else in that term, and the candidate’s log is at least as up to date as its own.",

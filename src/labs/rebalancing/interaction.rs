@@ -12,7 +12,7 @@ use super::view_model::ViewModel;
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::page_state::session::Session;
 use crate::viz::hash_ring::is_near;
-use crate::viz::sketch::arrow_step;
+use crate::viz::shapes::arrow_step;
 
 type RebalancingSession = Session<RebalancingConfig>;
 

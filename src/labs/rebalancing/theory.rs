@@ -7,8 +7,7 @@ use super::settings::{KeySet, RebalancingConfig, SchemeKind};
 use super::strings;
 use super::view_model::{Photo, ViewModel};
 use crate::lab_kit::sections::theory::{self, Chapter};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, Tone, chip};
+use crate::viz::shapes::{self, Tone, chip, text};
 
 const TITLE: &str = "A new server should move only its own share";
 const PARAGRAPHS: [&str; 3] = [
@@ -48,7 +47,7 @@ pub fn main_idea(is_narrow: bool) -> Html {
         part: "",
         title: TITLE,
         paragraphs: PARAGRAPHS.map(str::to_owned).to_vec(),
-        figure: sketch::picture(size, description, false, (0..).zip(&schemes).map(row).collect()),
+        figure: shapes::picture(size, description, false, (0..).zip(&schemes).map(row).collect()),
         note: html! { NOTE },
     })
 }

@@ -10,8 +10,10 @@ use super::text_fit::{self, FittedText, fit};
 use super::view_model::{Effect, Line, LogPicture, Mark, N_SLOTS, Note, RowState, Server};
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, disc, pressable, rect, rounded_rect, straight, stroke};
+use crate::viz::shapes::{
+    self, SMALL, Tone, arrow, chip, disc, picture_size, pressable, rect, rounded_rect, server_box_with_overshoot,
+    straight, stroke, text,
+};
 
 const TAPE_WIDTH: i32 = 244;
 pub const ENTRY_SIZE: [i32; 2] = [TAPE_WIDTH - 26, 38];
@@ -63,7 +65,7 @@ pub fn render(picture: &LogPicture, is_narrow: bool, offers: Option<&Offers>) ->
         </>
     };
     let has_controls = offers.is_some_and(|offers| !offers.writes.is_empty());
-    sketch::picture(
+    shapes::picture(
         geometry.size,
         picture.description(),
         has_controls,
@@ -75,7 +77,7 @@ impl Geometry {
     fn wide() -> Geometry {
         Geometry {
             is_narrow: false,
-            size: sketch::size(false),
+            size: picture_size(false),
             servers: [6, 502],
             server_top: 66,
             server_size: [180, 246],
@@ -95,7 +97,7 @@ impl Geometry {
             let has_note = line.effects.iter().filter_map(Effect::note).any(|note| note.is_essential);
             bottom += NARROW_ROW + if has_note { NARROW_NOTE } else { 0 };
         }
-        let size = sketch::size(true);
+        let size = picture_size(true);
         let tape_top = bottom + 9;
         let n_fitting = ((size[1] - tape_top - NARROW_HEADING) / NARROW_SLOT) as usize;
         let n_used = N_SLOTS.min(lines.len() + n_offers);
@@ -138,7 +140,7 @@ impl Geometry {
         let tone = if picture.is_large { Tone::Lit } else { Tone::Well };
         html! {
             <>
-                { rounded_rect([x, y], [TAPE_WIDTH, height], 0, Tone::Paper) }
+                { rounded_rect(Tone::Paper, [x, y], [TAPE_WIDTH, height], 0) }
                 { stroke("thin", holes.collect(), Tone::Plain) }
                 { text("start", [x + 15, y + 19], 15, title) }
                 { chip([x + TAPE_WIDTH - 50, y + 14], [74, 19], tone, 14, &picture.size) }
@@ -244,7 +246,7 @@ impl Geometry {
             let (write, [x, y]) = (*write, self.slot(slot));
             let face = html! {
                 <>
-                    { rect([x - ENTRY_SIZE[0] / 2, y - ENTRY_SIZE[1] / 2], ENTRY_SIZE, Tone::Ghost) }
+                    { rect(Tone::Ghost, [x - ENTRY_SIZE[0] / 2, y - ENTRY_SIZE[1] / 2], ENTRY_SIZE) }
                     { text("pen", [x, y + 5], 14, format!("+ {name}")) }
                 </>
             };
@@ -316,7 +318,7 @@ fn cell([x, y]: [i32; 2], value: &str, mark: Mark) -> Html {
     let font_size = if is_long { SMALL } else { 14 };
     let size = [text_fit::width(value, font_size) + if is_long { 7 } else { 12 }, 18];
     match mark {
-        Mark::Plain => sketch::lines("", [x, y], font_size, value),
+        Mark::Plain => shapes::lines("", [x, y], font_size, value),
         Mark::Computed => chip([x, y], size, Tone::Wash, font_size, value),
         Mark::Wrong => html! { <g class="wrong-cell">{ chip([x, y], size, Tone::Bad, font_size, value) }</g> },
     }
@@ -332,7 +334,7 @@ pub fn entry([x, y]: [i32; 2], line: &Line) -> Html {
     let sheets: &[i32] = if line.is_stack { &[4, 2, 0] } else { &[0] };
     html! {
         <>
-            { for sheets.iter().map(|offset| rect([left + offset, top + offset], ENTRY_SIZE, Tone::Ink)) }
+            { for sheets.iter().map(|offset| rect(Tone::Ink, [left + offset, top + offset], ENTRY_SIZE)) }
             { for (0..2).map(|nth| sql("start", [left + 6, baselines[nth]], fitted.font_size, &fitted.lines[nth])) }
             { text("end soft", [left + width - 5, baselines[fitted.shorter]], SMALL, line.size.clone()) }
         </>

@@ -1,6 +1,6 @@
 //! Fits a log entry or a statement into two lines of a box, by estimating the width of its text.
 
-use crate::viz::sketch::SMALL;
+use crate::viz::shapes::SMALL;
 
 /// The font size of text that has room.
 const NORMAL: i32 = 13;

@@ -10,8 +10,7 @@ use super::{run, strings};
 use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::format::format_thousands;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, Tone, arrow, chip, straight};
+use crate::viz::shapes::{self, Tone, arrow, chip, straight, text};
 
 const FORMATS: [(LogFormat, &str); 3] =
     [(LogFormat::Statement, "Statement-based"), (LogFormat::Row, "Row-based"), (LogFormat::WriteAhead, "WAL shipping")];
@@ -43,7 +42,7 @@ fn figure(is_narrow: bool) -> Html {
     let (descriptions, lanes): (Vec<String>, Vec<Html>) =
         (0..).zip(FORMATS).map(|(nth, (format, name))| lane(format, name, 30 + nth * pitch, is_narrow)).unzip();
     let content = html! { <g class="log-picture">{ text("start", [2, 16], 15, title.clone()) }{ for lanes }</g> };
-    sketch::picture([width, 30 + 3 * pitch], format!("{title}. {}", descriptions.join(" ")), false, content)
+    shapes::picture([width, 30 + 3 * pitch], format!("{title}. {}", descriptions.join(" ")), false, content)
 }
 
 /// Returns the description and the drawing of one format: its entry, and the result on either kind of follower.

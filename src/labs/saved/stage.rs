@@ -10,7 +10,7 @@ use super::svg::Picture;
 use super::view_model::Snapshot;
 use crate::lab_kit::editing::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::page_state::session::Session;
-use crate::viz::sketch::{self, arrow_step};
+use crate::viz::shapes::{arrow_step, picture_size};
 
 const HANDLE: &str = "data-handle";
 
@@ -55,7 +55,7 @@ pub fn use_stage(session: &Session<SavedConfig>, snapshot: &Snapshot, is_narrow:
     let picture = Picture { snapshot, geometry: Geometry::new(is_narrow), is_asking, on_toggle }.render();
     html! {
         <div class="saved-stage" data-setting="order row arrived">
-            { surface.view(picture, sketch::size(is_narrow), on_pointer, on_key) }
+            { surface.view(picture, picture_size(is_narrow), on_pointer, on_key) }
         </div>
     }
 }

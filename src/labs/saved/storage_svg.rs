@@ -10,8 +10,9 @@ use super::strings;
 use super::svg::Picture;
 use super::view_model::{Flush, Snapshot, is_violation};
 use crate::ui::widgets::by_key;
-use crate::viz::primitives::{server_box, text};
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, lines, pressable, rounded_rect, straight, stroke};
+use crate::viz::shapes::{
+    SMALL, Tone, arrow, chip, lines, pressable, rounded_rect, server_box, straight, stroke, text,
+};
 
 /// The least width of a block that has room for larger type and longer words.
 const ROOMY: i32 = 52;
@@ -49,7 +50,7 @@ impl Picture<'_> {
         let disk_y = disk[0] + if is_narrow { 82 } else { 32 };
         html! {
             <>
-                { rounded_rect([LEFT, memory[0]], [width, memory[1]], 6, tone) }
+                { rounded_rect(tone, [LEFT, memory[0]], [width, memory[1]], 6) }
                 <g class="server">{ server_box([LEFT + width / 2, disk[0] + disk[1] / 2], [width, disk[1]]) }</g>
                 { text("start", [14, memory_y], 15, "Memory") }
                 { text("start", [14, disk_y], 15, "Disk") }
@@ -107,7 +108,7 @@ impl Picture<'_> {
         html! {
             <g class={tone.class()}>
                 { line }
-                { rounded_rect([x - TAG_SIZE[0] / 2, tag_y - TAG_SIZE[1] / 2], TAG_SIZE, TAG_SIZE[1] / 2, tone) }
+                { rounded_rect(tone, [x - TAG_SIZE[0] / 2, tag_y - TAG_SIZE[1] / 2], TAG_SIZE, TAG_SIZE[1] / 2) }
                 { lines("toned", [x, tag_y], SMALL, word) }
             </g>
         }

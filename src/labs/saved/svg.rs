@@ -12,8 +12,9 @@ use super::{caption, strings};
 use crate::ui::icon;
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, Handle, SMALL, Tone, chip, disc, gliding, glyph, grips, stroke};
+use crate::viz::shapes::{
+    self, Handle, SMALL, Tone, chip, disc, draggable, gliding, grips, picture_size, stroke, text, toned_glyph,
+};
 
 /// The `data-handle` of the power cut. That of a step is its index in [`STEPS`].
 pub const CUT_HANDLE: usize = STEPS.len();
@@ -34,7 +35,7 @@ impl Picture<'_> {
             if self.is_asking { caption::question(self.snapshot) } else { strings::describe(self.snapshot) };
         let ana = (!self.geometry.is_narrow).then(|| self.ana());
         let content = html! { <>{ self.steps() }{ self.track() }{ self.power_cut() }{ self.storage() }{ for ana }{ self.total() }</> };
-        sketch::picture(sketch::size(self.geometry.is_narrow), description, self.has_controls(), content)
+        shapes::picture(picture_size(self.geometry.is_narrow), description, self.has_controls(), content)
     }
 
     fn has_controls(&self) -> bool {
@@ -50,7 +51,7 @@ impl Picture<'_> {
     fn handle(&self, index: usize, label: String, (position, value_text): (usize, String), content: Html) -> Html {
         let (range, value) = (1..=self.snapshot.plan.steps.len() as i32, position as i32 + 1);
         match self.has_controls() {
-            true => sketch::draggable(Handle { index, label, range, value, value_text, at: [0, 0] }, content),
+            true => draggable(Handle { index, label, range, value, value_text, at: [0, 0] }, content),
             false => content,
         }
     }
@@ -117,7 +118,7 @@ impl Picture<'_> {
             <>
                 { stroke("", format!("M0 {}V-13", 7 - TRACK_Y), tone) }
                 { disc([0, 0], 13, tone) }
-                <g class={classes!(bolt)}>{ glyph(icon::CRASH, [0, 0], Tone::Ink) }</g>
+                <g class={classes!(bolt)}>{ toned_glyph(icon::CRASH, [0, 0], Tone::Ink) }</g>
                 { for self.has_controls().then(|| grips([0, 0], 15, 0)) }
             </>
         };

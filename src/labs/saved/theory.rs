@@ -6,8 +6,7 @@ use yew::prelude::*;
 use super::settings::SavedConfig;
 use super::strings;
 use crate::lab_kit::sections::theory::{self, Chapter};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, SMALL, Tone, chip};
+use crate::viz::shapes::{self, SMALL, Tone, chip, text};
 
 const TITLE: &str = "Log first, then overwrite";
 const PARAGRAPHS: [&str; 3] = [
@@ -82,7 +81,7 @@ fn figure(is_narrow: bool) -> Html {
         )
     };
     let description = format!("Where the change is. {}", cuts.iter().map(describe).collect::<Vec<_>>().join(" "));
-    sketch::picture([pitch * cuts.len() as i32, 240], description, false, content)
+    shapes::picture([pitch * cuts.len() as i32, 240], description, false, content)
 }
 
 #[cfg(test)]

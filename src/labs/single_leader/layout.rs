@@ -3,8 +3,9 @@
 use crate::lab_kit::live::{ClusterLayout, Participant, Rect};
 use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::labels::Anchor;
-use crate::viz::cluster::layout::{LinkCurve, PictureStyle, Point, elbow, straight};
+use crate::viz::cluster::layout::{LinkCurve, PictureStyle, elbow, straight};
 use crate::viz::cluster::seats::{BELOW_HEIGHT, Edge, cell};
+use crate::viz::shapes::Point;
 
 /// The most log entries that a live run shows.
 pub const N_CARDS: usize = 4;
@@ -116,8 +117,8 @@ mod tests {
     use crate::lab_kit::sim::live_params::phases;
     use crate::labs::single_leader::settings::LeaderConfig;
     use crate::viz::cluster::labels::{PARTITION, visible_labels};
-    use crate::viz::cluster::layout::bezier_point;
     use crate::viz::cluster::snapshot::ClusterSnapshot;
+    use crate::viz::shapes::bezier_point;
 
     #[test]
     fn no_link_to_a_follower_passes_behind_the_first_server() {

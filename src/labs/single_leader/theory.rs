@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::settings::LeaderConfig;
 use crate::lab_kit::sections::sequence_figure::{Sent, Sequence};
 use crate::lab_kit::sections::theory::{Chapter, main_idea};
-use crate::viz::sketch::Tone;
+use crate::viz::shapes::Tone;
 
 pub fn theory(config: &LeaderConfig, is_narrow: bool) -> Html {
     main_idea(Chapter {

@@ -1,6 +1,6 @@
 //! Positions in the picture, for a course page's column and for a phone.
 
-use crate::viz::sketch;
+use crate::viz::shapes::picture_size;
 
 /// The number of rows of the queue.
 pub const QUEUE_ROWS: i32 = 5;
@@ -93,7 +93,7 @@ impl Geometry {
 
     /// Returns the chart's left, right, top and bottom. It leaves room for the lanes and the times below it.
     pub fn chart(&self, n_lanes: i32) -> [i32; 4] {
-        let [_, height] = sketch::size(self.is_narrow);
+        let [_, height] = picture_size(self.is_narrow);
         [self.axis[0], self.axis[1], self.band_top + 26, height - 22 - n_lanes * LANE_PITCH]
     }
 }

@@ -8,6 +8,7 @@ pub mod review_forecast;
 use yew::prelude::*;
 
 use super::chart::axis::{log_ticks, log2, millionths, ticks};
+use super::shapes::format_tenths;
 use super::strings;
 use crate::ui::format::fixed;
 use crate::ui::format::from_millionths;
@@ -125,7 +126,7 @@ impl Plot<'_> {
     }
 
     fn point(&self, (x, y): (f64, f64)) -> String {
-        format!("{} {}", tenths(self.x(x)), tenths(self.y(y)))
+        format!("{} {}", format_tenths(self.x(x)), format_tenths(self.y(y)))
     }
 
     fn path(&self, points: impl Iterator<Item = (f64, f64)>) -> String {
@@ -136,11 +137,6 @@ impl Plot<'_> {
         }
         path
     }
-}
-
-fn tenths(value: i32) -> String {
-    let sign = if value < 0 { "-" } else { "" };
-    format!("{sign}{}.{}", value.abs() / 10, value.abs() % 10)
 }
 
 /// Renders the chart with its legend and table.
@@ -210,15 +206,15 @@ fn axes(plot: &Plot) -> Html {
     let mut grid = String::new();
     let mut labels = Vec::new();
     for tick in x_ticks {
-        let x = tenths(plot.x(tick as f64 / 1e6));
+        let x = format_tenths(plot.x(tick as f64 / 1e6));
         grid.push_str(&format!("M{x} {TOP}V{bottom}"));
         let y = (bottom + 16).to_string();
         labels.push(html! { <text key={format!("x{tick}")} class="x" {x} {y}>{ from_millionths(tick) }</text> });
     }
     for tick in y_ticks {
         let y = plot.y(tick as f64 / 1e6);
-        grid.push_str(&format!("M{LEFT} {}H{right}", tenths(y)));
-        let (x, y) = ((LEFT - 7).to_string(), tenths(y + 40));
+        grid.push_str(&format!("M{LEFT} {}H{right}", format_tenths(y)));
+        let (x, y) = ((LEFT - 7).to_string(), format_tenths(y + 40));
         labels.push(html! { <text key={format!("y{tick}")} class="y" {x} {y}>{ from_millionths(tick) }</text> });
     }
     html! {
@@ -255,12 +251,12 @@ fn cursor(plot: &Plot) -> Html {
     let dots = plot.chart.series.iter().enumerate().filter_map(|(at, series)| Some((at, series.value(x)?)));
     let dot = |(at, y): (usize, f64)| {
         html! {
-            <circle key={at} class={format!("series-{at}")} r="4" cx={tenths(plot.x(x))} cy={tenths(plot.y(y))} />
+            <circle key={at} class={format!("series-{at}")} r="4" cx={format_tenths(plot.x(x))} cy={format_tenths(plot.y(y))} />
         }
     };
     html! {
         <g class="here-x">
-            <path d={format!("M{} {TOP}V{}", tenths(plot.x(x)), plot.height - BOTTOM)} />
+            <path d={format!("M{} {TOP}V{}", format_tenths(plot.x(x)), plot.height - BOTTOM)} />
             { for dots.map(dot) }
         </g>
     }
@@ -272,8 +268,8 @@ fn reference_marker(plot: &Plot, at: usize, marker: &Marker) -> Html {
     let (shift, anchor) = if is_right { (-90, "end") } else { (90, "start") };
     html! {
         <g key={at} class="published">
-            <path d={format!("M{} {}l6 6l-6 6l-6-6z", tenths(x), tenths(y - 60))} />
-            <text x={tenths(x + shift)} y={tenths(y + 40)} text-anchor={anchor}>{ &marker.name }</text>
+            <path d={format!("M{} {}l6 6l-6 6l-6-6z", format_tenths(x), format_tenths(y - 60))} />
+            <text x={format_tenths(x + shift)} y={format_tenths(y + 40)} text-anchor={anchor}>{ &marker.name }</text>
         </g>
     }
 }

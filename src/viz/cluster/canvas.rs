@@ -8,11 +8,11 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::actions::is_partitioned;
-use super::draw::{self, Utterance, coord};
+use super::draw::{self, Utterance};
 use super::hit_targets::{self, HitTarget, hit_targets};
 use super::instant::Instant;
 use super::labels::{self, Anchor, Label, render_labels, visible_labels};
-use super::layout::{BAND_HEIGHT, ClusterLayout, PictureStyle, Rect};
+use super::layout::{BAND_HEIGHT, ClusterLayout, PictureStyle};
 use super::snapshot::ClusterSnapshot;
 use super::spotlight::Lighting;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
@@ -20,6 +20,7 @@ use super::viewpoint;
 use crate::platform::browser::IS_BROWSER;
 use crate::ui::memo::memo;
 use crate::ui::widgets::dynamic_text;
+use crate::viz::shapes::{Rect, centred_rect, centred_text, coord, translate, view_box};
 
 /// A run and how to draw it.
 #[derive(Clone)]
@@ -195,7 +196,7 @@ impl Canvas {
         let (layers, is_divided) = self.layers(index, at, true);
         html! {
             <svg class={classes!(self.layouts[index].style.class(), is_divided.then_some("divided"))} {role}
-                aria-label={name} viewBox={draw::view_box(self.layouts[index].size)}>
+                aria-label={name} viewBox={view_box(self.layouts[index].size)}>
                 { layers }
             </svg>
         }
@@ -210,14 +211,14 @@ impl Canvas {
             let (x, y) = if self.is_stacked() { (0.0, height) } else { (width, 0.0) };
             (width, height) = (x + layout.size.0, height.max(y + above + layout.size.1));
             scenes.push(html! {
-                <g key={index} transform={format!("translate({} {})", coord(x), coord(y + above))}>
+                <g key={index} transform={translate((x, y + above))}>
                     <text x={coord(layout.size.0 / 2.0)} y="-6" font-size="19">{ if above > 0.0 { panel.title } else { "" } }</text>
                     { self.layers(index, at, false).0 }
                 </g>
             });
         }
         html! {
-            <svg class={self.layouts[0].style.class()} role="img" aria-label={description} viewBox={draw::view_box((width, height))}>
+            <svg class={self.layouts[0].style.class()} role="img" aria-label={description} viewBox={view_box((width, height))}>
                 { for scenes }
             </svg>
         }
@@ -309,7 +310,7 @@ impl Canvas {
 fn title_band(title: &str, layout: &ClusterLayout) -> Html {
     let title = if layout.is_narrow { title.split(':').next().unwrap_or(title) } else { title };
     let band = Rect::new((layout.size.0 / 2.0, BAND_HEIGHT / 2.0), (layout.size.0, BAND_HEIGHT));
-    html! { <>{ draw::rectangle("title-band", band, 0.0) }{ draw::centred("start", (8.0, band.centre.1), 14.0, title.to_owned()) }</> }
+    html! { <>{ centred_rect("title-band", band, 0.0) }{ centred_text("start", (8.0, band.centre.1), 14.0, title.to_owned()) }</> }
 }
 
 /// Removes a server's notes where its label takes their place.

@@ -11,11 +11,11 @@ use yew::prelude::*;
 
 use super::action_markers::{Marker, arrange};
 use super::actions::{DescribeChange, UserAction, UserActionKind};
-use super::draw::coord;
 use super::view_model::{Band, ClientResult, LiveViewModel, NEVER, OpStatus};
 use crate::platform::browser;
 use crate::ui::icon;
 use crate::ui::memo::{Deferred, Identity, Memo, MemoKey, memo};
+use crate::viz::shapes::{coord, translate};
 
 /// Marks and action icons render after the cluster view has been painted.
 const DEFERRED: Deferred = Deferred { selector: ".paper", is_playing: false };
@@ -81,7 +81,7 @@ impl Aside {
         let mut place = |at: Tick, width: f64| {
             let left = (geometry.x(at) - width).max(free_from);
             free_from = left + width + 1.0;
-            format!("translate({} {})", coord(left + width / 2.0), coord(y))
+            translate((left + width / 2.0, y))
         };
         let content: Html = match self {
             Aside::Moments(times, current) => {
@@ -301,7 +301,7 @@ fn render_action(marker: &Marker, action: &UserAction, title: String, geometry: 
     html! {
         <g key={format!("user-action-{}", marker.index)} {class}>
             <path d={format!("M{} 2V{}{to_marker}", coord(x), coord(top - 4.0))} />
-            <g transform={format!("translate({} {})", coord(marker.left), coord(top + geometry.row_height / 2.0))}>{ face }</g>
+            <g transform={translate((marker.left, top + geometry.row_height / 2.0))}>{ face }</g>
             <title>{ title }</title>
         </g>
     }
@@ -422,7 +422,7 @@ fn mark(
         <g class={classes!("mark", mark_class(result, now), (selected == Some(at)).then_some("picked"))} role="button"
             data-mark={at.to_string()} tabindex={if active == Some(at) { "0" } else { "-1" }}
             aria-label={format!("{}. {offer}", result.caption_at(now))} {onclick}
-            transform={format!("translate({} {})", coord(x), coord(y))}>
+            transform={translate((x, y))}>
             <rect class="reach" x={coord(-width / 2.0 - 4.0)} y={coord(-geometry.row_height / 2.0)}
                 width={coord(width + 8.0)} height={coord(geometry.row_height)} />
             { face(result, width, now, geometry) }

@@ -12,13 +12,13 @@ use yew::prelude::*;
 
 use super::actions::to_endpoint;
 use super::canvas::Press;
-use super::draw::{bezier_path, coord};
-use super::layout::{ClusterLayout, LinkCurve, PictureStyle, Point, Rect};
+use super::layout::{ClusterLayout, LinkCurve, PictureStyle};
 use super::snapshot::ClusterSnapshot;
 use super::view_model::Participant;
 use crate::platform::browser;
 use crate::ui::icon::{LINK, SCISSORS};
 use crate::ui::memo::memo;
+use crate::viz::shapes::{Point, Rect, circle, coord, curve_path, rounded_rect, translate};
 
 /// Identifies a clickable element of the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -215,28 +215,24 @@ fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
         TargetId::Server(index) => {
             let rect = layout.servers[usize::from(index)];
             let margin = if rect.size.1 < 30.0 { 2.0 } else { 5.0 };
-            html! {
-                <rect x={coord(rect.left() - margin)} y={coord(rect.top() - margin)} width={coord(rect.size.0 + 2.0 * margin)}
-                    height={coord(rect.size.1 + 2.0 * margin)} rx="5" />
-            }
+            let size = (rect.size.0 + 2.0 * margin, rect.size.1 + 2.0 * margin);
+            rounded_rect("", (rect.left() - margin, rect.top() - margin), size, 5)
         }
         TargetId::Link(index) => html! {
             <>
-                <path class="reach" d={bezier_path(layout.links[index].curve)} />
-                <circle cx={coord(x)} cy={coord(y)} r={coord(layout.small_font() + 2.0)} />
-                <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))} d={SCISSORS} />
+                <path class="reach" d={curve_path(layout.links[index].curve)} />
+                { circle("", (x, y), layout.small_font() + 2.0) }
+                <path class="icon" transform={translate((x, y))} d={SCISSORS} />
             </>
         },
         TargetId::Client(client) => {
             let radius = layout.clients[usize::from(client)].map_or(0.0, |slot| (46.0 * slot.scale).max(22.0));
-            let side = coord(2.0 * radius);
-            html! { <rect x={coord(x - radius)} y={coord(y - radius)} width={side.clone()} height={side} rx="8" /> }
+            rounded_rect("", (x - radius, y - radius), (2.0 * radius, 2.0 * radius), 8)
         }
         TargetId::Partition => html! {
             <>
-                <circle cx={coord(x)} cy={coord(y)} r="14" />
-                <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))}
-                    d={if hit.is_broken { LINK } else { SCISSORS }} />
+                { circle("", (x, y), 14) }
+                <path class="icon" transform={translate((x, y))} d={if hit.is_broken { LINK } else { SCISSORS }} />
             </>
         },
         TargetId::Menu(index) => html! {

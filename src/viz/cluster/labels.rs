@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use super::draw::coord;
-use super::layout::{ClusterLayout, Point, bezier_point};
+use super::layout::ClusterLayout;
 use super::snapshot::ClusterSnapshot;
 use super::view_model::{Participant, Speech};
+use crate::viz::shapes::{Point, bezier_point, coord, translate};
 
 pub const STALE_READ: Term = Term { text: "stale read", id: "stale-read", tone: Tone::Anomaly };
 pub const STALE_BALANCE: Term = Term { text: "stale balance", ..STALE_READ };
@@ -153,7 +153,7 @@ pub fn pill(term: &Term, (x, y): Point, font_size: f64, max_x: f64, is_interacti
         <g class={classes!("term-label", tone)} role={is_interactive.then_some("button")}
             tabindex={is_interactive.then_some("0")} data-term={is_interactive.then_some(term.id)}
             aria-label={is_interactive.then(|| format!("{}: show the definition", term.text.trim_end()))}
-            transform={format!("translate({} {})", coord(left), coord(y))}>
+            transform={translate((left, y))}>
             <rect x="0" y={coord(-height / 2.0)} width={coord(width)} height={coord(height)} rx={coord(height / 2.0)} />
             <text x={coord(font_size * 0.6 + text_width / 2.0)} y={coord(font_size * 0.34)} font-size={coord(font_size)}>{ term.text }</text>
             if is_interactive {

@@ -2,13 +2,11 @@
 
 use faultline_model::scenario::Links;
 
-use super::draw::{LEGIBLE_FONT_SIZE, name_among};
+use super::draw::name_among;
 use super::labels::Anchor;
 use super::rift::Rift;
 use super::view_model::Participant;
-
-/// A point in SVG units.
-pub type Point = (f64, f64);
+use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Point, Rect, between, bezier_point};
 
 /// The kind of picture, which decides how its servers are drawn. In all but the first, a unit is a pixel.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -88,13 +86,6 @@ pub struct Bubble {
     pub tail: Point,
 }
 
-/// A rectangle, given by its centre and size.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Rect {
-    pub centre: Point,
-    pub size: Point,
-}
-
 /// A network link, drawn as a cubic Bézier curve.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct LinkCurve {
@@ -138,10 +129,6 @@ impl LinkCurve {
     }
 }
 
-fn between(from: Point, to: Point, share: f64) -> Point {
-    (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
-}
-
 /// Returns a straight line, along which a message moves evenly.
 pub fn straight(from: Point, to: Point) -> [Point; 4] {
     [0.0, 1.0, 2.0, 3.0].map(|thirds| between(from, to, thirds / 3.0))
@@ -150,46 +137,6 @@ pub fn straight(from: Point, to: Point) -> [Point; 4] {
 /// Returns a curve that leaves level, turns along the upright line at `lane`, and arrives level.
 pub fn elbow(from: Point, lane: f64, to: Point) -> [Point; 4] {
     [from, (lane, from.1), (lane, to.1), to]
-}
-
-impl Rect {
-    pub const fn new(centre: Point, size: Point) -> Rect {
-        Rect { centre, size }
-    }
-
-    /// Returns whether this is a small server box that is wider than it is tall.
-    pub fn is_flat(self) -> bool {
-        self.size.0 < 100.0 && self.size.0 > self.size.1 * 1.25
-    }
-
-    /// Returns whether the rectangles are less than `gap` apart.
-    pub fn overlaps(self, other: Rect, gap: Point) -> bool {
-        (self.centre.0 - other.centre.0).abs() < f64::midpoint(self.size.0, other.size.0) + gap.0
-            && (self.centre.1 - other.centre.1).abs() < f64::midpoint(self.size.1, other.size.1) + gap.1
-    }
-
-    /// Returns where the line from the centre towards `target` leaves the rectangle.
-    pub fn edge_towards(self, target: Point) -> Point {
-        let (dx, dy) = (target.0 - self.centre.0, target.1 - self.centre.1);
-        let t = (self.size.0 / 2.0 / dx.abs().max(1e-6)).min(self.size.1 / 2.0 / dy.abs().max(1e-6));
-        (self.centre.0 + dx * t, self.centre.1 + dy * t)
-    }
-
-    pub fn left(self) -> f64 {
-        self.centre.0 - self.size.0 / 2.0
-    }
-
-    pub fn right(self) -> f64 {
-        self.centre.0 + self.size.0 / 2.0
-    }
-
-    pub fn top(self) -> f64 {
-        self.centre.1 - self.size.1 / 2.0
-    }
-
-    pub fn bottom(self) -> f64 {
-        self.centre.1 + self.size.1 / 2.0
-    }
 }
 
 impl Bubble {
@@ -247,11 +194,4 @@ impl ClusterLayout {
         let connects = |link: &&LinkCurve| link.ends == (from, to) || link.ends == (to, from);
         self.links.iter().find(connects).map(|link| (link, link.ends.0 != from))
     }
-}
-
-/// Evaluates a cubic Bézier curve at `t`, from 0 to 1.
-pub fn bezier_point([a, b, c, d]: [Point; 4], t: f64) -> Point {
-    let q = 1.0 - t;
-    let mix = |a, b, c, d| q * q * q * a + 3.0 * q * q * t * b + 3.0 * q * t * t * c + t * t * t * d;
-    (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
 }

@@ -4,10 +4,10 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::actions::{UserAction, is_cut};
-use super::draw::coord;
 use super::labels::{PARTITION, Term, Tone};
-use super::layout::{LinkCurve, Point};
+use super::layout::LinkCurve;
 use super::view_model::Participant;
+use crate::viz::shapes::{Point, coord};
 
 const BOTH_WAYS: Term = Term { tone: Tone::Highlight, ..PARTITION };
 const ONE_WAY: Term = Term { text: "one-way partition", ..BOTH_WAYS };

@@ -1,7 +1,8 @@
 //! Places a client, its speech bubble and its label in a cell beside the servers. A unit is a pixel.
 
 use super::labels::Anchor;
-use super::layout::{Bubble, ClientSlot, ClusterLayout, Point, Rect};
+use super::layout::{Bubble, ClientSlot, ClusterLayout};
+use crate::viz::shapes::{Point, Rect};
 
 /// The least height of a cell in which a client has its bubble beside it, and below it.
 pub const BESIDE_HEIGHT: f64 = 60.0;

@@ -4,11 +4,11 @@ use faultline_model::explain::{Fact, Moment, Reason, Replies, RunFacts};
 use faultline_model::quorum_system::members;
 use yew::prelude::*;
 
-use super::draw::{bezier_path, coord};
 use super::hops::to_participant;
 use super::labels::{self, Anchor, Label, Term, Tone};
-use super::layout::{Bubble, ClusterLayout, Rect};
+use super::layout::{Bubble, ClusterLayout};
 use super::view_model::Participant;
+use crate::viz::shapes::{Rect, curve_path, rounded_rect};
 
 /// The room around a lit box, for its badges and notes.
 const MARGIN: f64 = 13.0;
@@ -124,16 +124,14 @@ impl Lighting for Spotlight {
         let is_lit = |(one, other): (Participant, Participant)| {
             self.lights(one) && self.lights(other) && (self.peers.contains(&one) || self.peers.contains(&other))
         };
-        let links = layout.links.iter().filter(|link| is_lit(link.ends)).map(|link| bezier_path(link.curve));
+        let links = layout.links.iter().filter(|link| is_lit(link.ends)).map(|link| curve_path(link.curve));
         dimmed(drawing, &boxes, links.collect())
     }
 }
 
 /// Dims a drawing, apart from `boxes` and a band along `path`.
 pub fn dimmed(drawing: Html, boxes: &[Rect], path: String) -> Html {
-    let hole = |rect: &Rect| {
-        html! { <rect x={coord(rect.left())} y={coord(rect.top())} width={coord(rect.size.0)} height={coord(rect.size.1)} rx="8" /> }
-    };
+    let hole = |rect: &Rect| rounded_rect("", (rect.left(), rect.top()), rect.size, 8);
     html! {
         <g>
             <mask id="spotlight" maskUnits="userSpaceOnUse" x="-99" y="-99" width="1999" height="1999">

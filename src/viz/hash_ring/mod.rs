@@ -7,8 +7,7 @@ mod layout;
 use yew::prelude::*;
 
 pub use self::layout::{RingGeometry, is_near};
-use super::primitives::text;
-use super::sketch::{self, Handle, SMALL, Tone, disc, lines, stroke};
+use super::shapes::{self, Handle, SMALL, Tone, arrow, disc, draggable, lines, stroke, text};
 use crate::ui::widgets::by_key;
 
 /// Radius of the disc in the centre, which names the selected key.
@@ -85,7 +84,7 @@ impl HashRing {
         let clockwise = clockwise.map(|(degrees, gap)| geometry.point_ahead(*from, degrees, HUB + gap));
         html! {
             <g>
-                { sketch::arrow("thin", clockwise, Tone::Grey) }
+                { arrow("thin", clockwise, Tone::Grey) }
                 { stroke("", geometry.spoke(*from, [HUB, geometry.radius]), Tone::Ink) }
                 { disc([x, y], HUB, Tone::Ink) }
                 { text("", [x, y - 1], if name.chars().count() > 8 { SMALL } else { 15 }, name.clone()) }
@@ -136,8 +135,8 @@ impl HashRing {
             html! { <g class={tone.class()}>{ disc(at, half, *tone) }{ lines("toned", at, font_size, name) }</g> };
         let Some((index, label)) = handle.clone() else { return marker };
         let (range, value) = (0..=(self.geometry.n_positions - 1) as i32, *position as i32);
-        let grips = self.is_numbered.then(|| sketch::grips(at, half + 4, self.geometry.degrees(*position)));
+        let grips = self.is_numbered.then(|| shapes::grips(at, half + 4, self.geometry.degrees(*position)));
         let handle = Handle { index, label, range, value, value_text: value.to_string(), at };
-        sketch::draggable(handle, html! { <>{ marker }{ for grips }</> })
+        draggable(handle, html! { <>{ marker }{ for grips }</> })
     }
 }

@@ -5,6 +5,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::Playhead;
+use crate::viz::shapes::translate;
 
 /// Margin above and below the plot, so that thick lines are not clipped.
 pub const MARGIN: i32 = 10;
@@ -27,7 +28,7 @@ pub fn reveal(
         playhead.on_frame(move |at, _| {
             let x = x_of(at, end, [left, right]);
             set_attribute(&clip, "width", &(x - left).max(1).to_string());
-            set_attribute(&line, "transform", &translate(x, 0));
+            set_attribute(&line, "transform", &translate([x, 0]));
         });
     }
     let x = x_of(at, end, [left, right]);
@@ -41,14 +42,9 @@ pub fn reveal(
             </svg>
         },
         html! {
-            <path ref={line} class="playhead" transform={translate(x, 0)} d={format!("M0 {}V{}", top - MARGIN, bottom + MARGIN)} />
+            <path ref={line} class="playhead" transform={translate([x, 0])} d={format!("M0 {}V{}", top - MARGIN, bottom + MARGIN)} />
         },
     ]
-}
-
-/// Returns an SVG `transform` that translates by (x, y).
-pub fn translate(x: i32, y: i32) -> String {
-    format!("translate({x} {y})")
 }
 
 /// Sets an attribute directly in the DOM, bypassing Yew.

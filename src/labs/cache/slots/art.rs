@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::run::SlotsRun;
-use crate::viz::sketch::{SMALL, lines};
+use crate::viz::shapes::{SMALL, lines};
 
 /// The paths of each photo with their CSS classes, about 32 units wide around the origin.
 const DRAWINGS: [&[(&str, &str)]; 4] = [

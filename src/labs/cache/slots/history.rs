@@ -9,8 +9,7 @@ use super::art::art;
 use super::run::{Moment, Outcome, Score};
 use super::{Scene, wording};
 use crate::labs::cache::strings::policy_name;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, chip, lines, rect, rounded_rect};
+use crate::viz::shapes::{SMALL, Tone, chip, lines, rect, rounded_rect, text};
 
 /// The most entries that fit beside a policy's results.
 const N_ENTRIES_MAX: usize = 3;
@@ -18,7 +17,7 @@ const N_ENTRIES_MAX: usize = 3;
 const STRIP_PITCH: i32 = 36;
 
 pub fn history(Scene { moment, options, .. }: &Scene) -> Html {
-    let paper = || rounded_rect([482, 10], [198, 301], 6, Tone::Paper);
+    let paper = || rounded_rect(Tone::Paper, [482, 10], [198, 301], 6);
     match (options.is_narrow, options.compares) {
         (false, false) => html! { <>{ paper() }{ response_times(*moment) }</> },
         (false, true) => html! { <>{ paper() }{ compared_columns(*moment) }</> },
@@ -81,7 +80,7 @@ fn response_bar(step: &Step, [x, y]: [i32; 2]) -> Html {
         return chip([x + width / 2, y], [width, 20], tone(read), SMALL, &label);
     }
     let class = if read.is_stale { "start red" } else { "start pen" };
-    html! { <g>{ rect([x, y - 10], [width, 20], tone(read)) }{ lines(class, [x + 10, y], 13, &label) }</g> }
+    html! { <g>{ rect(tone(read), [x, y - 10], [width, 20]) }{ lines(class, [x + 10, y], 13, &label) }</g> }
 }
 
 fn compared_columns(moment: Moment) -> Html {
@@ -117,7 +116,7 @@ fn held(moment: Moment, [x, y]: [i32; 2]) -> Html {
     let entries = moment.finished().last().map_or(&[][..], |step| &step.entries);
     let icons =
         (-1..).zip(entries).map(|(nth, entry)| art(moment.run, entry.key, entry.version, [x + nth * 22, y], 50));
-    html! { <g>{ rect([x - 35, y - 10], [70, 20], Tone::Plain) }<g>{ for icons }</g></g> }
+    html! { <g>{ rect(Tone::Plain, [x - 35, y - 10], [70, 20]) }<g>{ for icons }</g></g> }
 }
 
 fn strip(moment: Moment) -> Html {

@@ -18,7 +18,7 @@ use yew::prelude::*;
 use self::layout::Layout;
 use self::run::Moment;
 use crate::lab_kit::editing::presses::Presses;
-use crate::viz::sketch;
+use crate::viz::shapes::{self, picture_size};
 
 /// What the picture shows besides its run.
 #[derive(Clone)]
@@ -61,5 +61,5 @@ pub fn picture(moment: Moment, options: &Options) -> Html {
         </g>
     };
     let description = wording::describe(moment, options);
-    sketch::picture(sketch::size(options.is_narrow), description, options.presses.are_offered(), content)
+    shapes::picture(picture_size(options.is_narrow), description, options.presses.are_offered(), content)
 }

@@ -12,8 +12,9 @@ use crate::lab_kit::editing::presses::PressTarget;
 use crate::labs::cache::strings;
 use crate::ui::format::milliseconds;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{server_box, text};
-use crate::viz::sketch::{self, SMALL, Tone, chip, lines, rounded_rect};
+use crate::viz::shapes::{
+    SMALL, Tone, arrow, chip, curve_path, disc, falling, lines, rounded_rect, server_box, straight, stroke, text,
+};
 
 const BUTTON_HEIGHT: i32 = 44;
 /// The width of the label "next out".
@@ -68,7 +69,7 @@ fn queue(Scene { layout, .. }: &Scene, read: Read) -> Html {
     let (pitch, size) = layout.pick((11, [8, 15]), (9, [6, 11]));
     let query = |nth: u32| {
         let tone = if nth + read.n_timeouts < read.n_queries { Tone::Wait } else { Tone::Red };
-        rounded_rect([layout.left + 9 + nth as i32 * pitch, layout.database_y + 12], size, 1, tone)
+        rounded_rect(tone, [layout.left + 9 + nth as i32 * pitch, layout.database_y + 12], size, 1)
     };
     html! { <g>{ for (0..read.n_queries).map(query) }</g> }
 }
@@ -148,9 +149,9 @@ fn stale_link(Scene { layout, .. }: &Scene, entry_x: i32, key: u32) -> Html {
     let [x, y] = [mix(from[0], to[0], 50), mix(from[1], to[1], 50)];
     html! {
         <g>
-            { sketch::stroke("dashed", sketch::curve_path(sketch::falling(from, to)), Tone::Bad) }
-            { sketch::disc([x, y], 10, Tone::Bad) }
-            { sketch::stroke("", format!("M{} {}h10m0 4h-10m2 4l6-12", x - 5, y - 2), Tone::Bad) }
+            { stroke("dashed", curve_path(falling(from, to)), Tone::Bad) }
+            { disc([x, y], 10, Tone::Bad) }
+            { stroke("", format!("M{} {}h10m0 4h-10m2 4l6-12", x - 5, y - 2), Tone::Bad) }
         </g>
     }
 }
@@ -189,14 +190,14 @@ fn next_out(Scene { moment, layout, .. }: &Scene) -> Html {
     html! {
         <g>
             { text("start soft", [left, y - 11], SMALL, "next out") }
-            { sketch::arrow("dashed thin", sketch::straight([left, y], [right - 4, y]), Tone::Plain) }
+            { arrow("dashed thin", straight([left, y], [right - 4, y]), Tone::Plain) }
         </g>
     }
 }
 
 fn tile_rect(Scene { layout, .. }: &Scene, [x, y]: [i32; 2], tone: Tone) -> Html {
     let [width, height] = layout.tile;
-    rounded_rect([x - width / 2, y - height / 2], layout.tile, 4, tone)
+    rounded_rect(tone, [x - width / 2, y - height / 2], layout.tile, 4)
 }
 
 /// Renders a version of a key around its centre. A photo has a label, with its version once it has been edited.

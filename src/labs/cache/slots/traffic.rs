@@ -7,7 +7,7 @@ use super::layout::mix;
 use super::run::Outcome;
 use super::{LOOKUP, QUERY, REPLY, Scene, wording};
 use crate::ui::format::counted;
-use crate::viz::sketch::{self, Curve, Tone};
+use crate::viz::shapes::{Curve, Tone, arrow, chip, curve_path, disc, falling, stroke};
 
 /// Renders the messages of the latest operation.
 pub fn traffic(scene: &Scene) -> Html {
@@ -77,16 +77,16 @@ fn messages(scene: &Scene, n: u32, [from, to]: [[i32; 2]; 2], tone: Tone, percen
     let spacing = scene.layout.pick(48, 38);
     let message = |nth: i32| {
         let dx = (2 * nth + 1 - n as i32) * spacing / 20;
-        let curve = sketch::falling([from[0] + dx, from[1]], [to[0] + dx, to[1]]);
+        let curve = falling([from[0] + dx, from[1]], [to[0] + dx, to[1]]);
         let (line, radius) = match n {
-            1 => (sketch::arrow("thick", curve, tone), 5),
-            _ => (sketch::stroke("thin", sketch::curve_path(curve), tone), 2),
+            1 => (arrow("thick", curve, tone), 5),
+            _ => (stroke("thin", curve_path(curve), tone), 2),
         };
         html! {
             <g>
                 { line }
                 if percent < 100 {
-                    { sketch::disc(along(curve, percent), radius, Tone::Solid) }
+                    { disc(along(curve, percent), radius, Tone::Solid) }
                 }
             </g>
         }
@@ -104,5 +104,5 @@ fn along([a, b, c, d]: Curve, percent: i32) -> [i32; 2] {
 /// Renders a label to the left of the columns.
 fn note(Scene { layout, .. }: &Scene, y: i32, tone: Tone, label: &str) -> Html {
     let size = layout.pick([90, 23], [82, 19]);
-    sketch::chip([layout.columns[0] - size[0] / 2, y], size, tone, layout.pick(14, 13), label)
+    chip([layout.columns[0] - size[0] / 2, y], size, tone, layout.pick(14, 13), label)
 }

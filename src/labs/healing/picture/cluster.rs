@@ -6,8 +6,10 @@ use yew::prelude::*;
 use super::layout::{FOOTER, Grid, NodeBox, Slots};
 use super::{Frame, first_fitting, text_width, users, wording};
 use crate::ui::icon;
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{SMALL, Tone, arrow, cross, glyph, lines, rect, rounded_rect, straight, stroke};
+use crate::viz::shapes::{
+    SMALL, Tone, arrow, cross, lines, rect, rounded_rect, server_box_with_overshoot, straight, stroke, text,
+    toned_glyph,
+};
 
 /// The smallest target that takes a press.
 const TARGET_MIN: i32 = 24;
@@ -69,7 +71,7 @@ fn name(frame: &Frame, index: usize, status: &NodeStatus) -> Html {
     let room = place.width - if has_symbol { 34 } else { 10 };
     let label = first_fitting(wording::node_names(index, status), font_size, room);
     let symbol =
-        glyph(icon::RESTART, [place.left + place.width - 13, y - 5], if is_on { Tone::Pen } else { Tone::Bad });
+        toned_glyph(icon::RESTART, [place.left + place.width - 13, y - 5], if is_on { Tone::Pen } else { Tone::Bad });
     html! {
         <>
             { text(if is_on { "start" } else { "start red" }, [place.left + 7, y], font_size, label) }
@@ -104,8 +106,8 @@ fn timer(frame: &Frame, place: NodeBox, status: &NodeStatus) -> Html {
     let label = first_fitting(wording::node_timers(status), SMALL, width);
     html! {
         <>
-            { rect(corner, [width, TIMER_HEIGHT], Tone::Well) }
-            <g class="faded">{ rect(corner, [filled, TIMER_HEIGHT], Tone::Wait) }</g>
+            { rect(Tone::Well, corner, [width, TIMER_HEIGHT]) }
+            <g class="faded">{ rect(Tone::Wait, corner, [filled, TIMER_HEIGHT]) }</g>
             { text("", [place.centre(), corner[1] + 12], SMALL, label) }
         </>
     }
@@ -159,7 +161,7 @@ impl Pods<'_> {
 
     fn shape(&self, [x, y]: [i32; 2], tone: Tone) -> Html {
         let [width, height] = self.grid.pod_size();
-        rounded_rect([x - width / 2, y - height / 2], [width, height], self.radius(), tone)
+        rounded_rect(tone, [x - width / 2, y - height / 2], [width, height], self.radius())
     }
 
     fn radius(&self) -> i32 {

@@ -7,8 +7,7 @@ use super::cluster::{node_box, pod_tone};
 use super::wording::{self, StageText};
 use super::{Frame, text_width};
 use crate::labs::healing::control_loop::ControlLoop;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, cross, rect, rounded_rect, straight, stroke};
+use crate::viz::shapes::{SMALL, Tone, arrow, chip, cross, rect, rounded_rect, straight, stroke, text};
 
 /// Tokens that would be closer together than this merge into bars.
 const TOKEN_PITCH_MIN: i32 = 6;
@@ -143,7 +142,7 @@ fn stage(frame: &Frame, index: usize, words: &StageText, tokens: &[Tone]) -> Htm
     };
     html! {
         <g>
-            { rounded_rect([x - width / 2, top], layout.stage_size, 12, if is_busy { Tone::Glow } else { Tone::Ink }) }
+            { rounded_rect(if is_busy { Tone::Glow } else { Tone::Ink }, [x - width / 2, top], layout.stage_size, 12) }
             { text("soft", [x, top + 15], SMALL, wording::STAGES[index]) }
             { text(class, [x, top + height / 2 + 5], font_size, words.value.clone()) }
             { below }
@@ -172,7 +171,7 @@ fn token_row(frame: &Frame, [x, bottom]: [i32; 2], tokens: &[Tone]) -> Html {
     let groups = tokens.chunk_by(|one, next| is_crowded && one == next).map(|group| {
         let left = edge(n_drawn);
         n_drawn += group.len() as i32;
-        rect([left + gap / 2, bottom - height], [(edge(n_drawn) - left - gap).max(1), height], tone(group[0]))
+        rect(tone(group[0]), [left + gap / 2, bottom - height], [(edge(n_drawn) - left - gap).max(1), height])
     });
     groups.collect()
 }

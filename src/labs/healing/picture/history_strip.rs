@@ -4,8 +4,7 @@ use yew::prelude::*;
 
 use super::{Frame, first_fitting, wording};
 use crate::labs::healing::history::{Failures, History, Span};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, chip, rect};
+use crate::viz::shapes::{SMALL, Tone, chip, rect, text};
 
 const ROW_HEIGHT: i32 = 15;
 const ROW_PITCH: i32 = 18;
@@ -63,7 +62,7 @@ pub fn render(frame: &Frame, history: &History, now: usize) -> Html {
     let names = wording::HISTORY_ROWS.into_iter().zip(tops).filter(|_| !layout.is_narrow);
     html! {
         <g class="history-strip">
-            { rect([left, tops[0]], [right - left, ROW_HEIGHT], Tone::Well) }
+            { rect(Tone::Well, [left, tops[0]], [right - left, ROW_HEIGHT]) }
             <g>{ for names.map(|(name, top)| text("end soft", [left - 8, top + 12], SMALL, name)) }</g>
             <g>{ for failures }</g>
             <g>{ for waits }</g>

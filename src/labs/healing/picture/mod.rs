@@ -20,7 +20,7 @@ use super::presses::Press;
 use super::run::{Moment, Run};
 use super::settings::whole_seconds;
 use crate::lab_kit::editing::presses::{PressTarget, Presses};
-use crate::viz::sketch;
+use crate::viz::shapes::{self, picture_size};
 
 /// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct Picture {
@@ -68,7 +68,7 @@ impl Picture {
             </g>
         };
         let description = wording::describe(frame.control_loop, moment);
-        sketch::picture(sketch::size(layout.is_narrow), description, interaction.presses.are_offered(), content)
+        shapes::picture(picture_size(layout.is_narrow), description, interaction.presses.are_offered(), content)
     }
 }
 

@@ -5,8 +5,7 @@ use yew::prelude::*;
 
 use super::{Frame, wording};
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, chip, rect};
+use crate::viz::shapes::{SMALL, Tone, chip, rect, text};
 
 /// The size of the load meter and of the database's label.
 const GAUGE: [i32; 2] = [112, 18];
@@ -47,8 +46,8 @@ fn load_meter(frame: &Frame, [x, y]: [i32; 2]) -> Html {
     let filled = width * i32::from(load.unwrap_or_default().min(100)) / 100;
     html! {
         <g>
-            { rect(corner, GAUGE, Tone::Well) }
-            <g class="faded">{ rect(corner, [filled, height], if is_overloaded { Tone::Red } else { Tone::Pen }) }</g>
+            { rect(Tone::Well, corner, GAUGE) }
+            <g class="faded">{ rect(if is_overloaded { Tone::Red } else { Tone::Pen }, corner, [filled, height]) }</g>
             { text("", [x, y + 4], SMALL, wording::load(load)) }
         </g>
     }

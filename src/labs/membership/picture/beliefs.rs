@@ -7,11 +7,12 @@ use super::inputs::{Inputs, ServerPlace, link_fault};
 use super::messages::messages;
 use super::ring::{Ring, Scale};
 use super::tally::tally;
-use super::{Style, along, tone_of};
+use super::{Style, tone_of};
 use crate::labs::membership::focus::Focus;
 use crate::labs::membership::observations::{Verdict, name};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, SMALL, Tone, chip, curve_path, rounded_rect, straight, stroke};
+use crate::viz::shapes::{
+    self, SMALL, Tone, along, chip, curve_path, picture_size, rounded_rect, straight, stroke, text,
+};
 
 pub fn beliefs_picture(focus: Focus, style: Style, inputs: &Inputs, label: String) -> Html {
     let n = focus.record.protocol.n;
@@ -29,7 +30,7 @@ pub fn beliefs_picture(focus: Focus, style: Style, inputs: &Inputs, label: Strin
             <g aria-hidden="true">{ labels }{ tally(focus, style.is_narrow) }</g>
         </g>
     };
-    sketch::picture(sketch::size(style.is_narrow), label, inputs.are_offered(), content)
+    shapes::picture(picture_size(style.is_narrow), label, inputs.are_offered(), content)
 }
 
 /// Returns a belief as one word.
@@ -159,7 +160,7 @@ impl Scene<'_> {
         let suspicion = belief.suspicion?;
         let left = suspicion.until.0.saturating_sub(self.focus.at.0);
         let whole = (suspicion.until - suspicion.since).0.max(left).max(1);
-        Some(rounded_rect(corner, [(width as u64 * left / whole) as i32, 2], 0, Tone::Solid))
+        Some(rounded_rect(Tone::Solid, corner, [(width as u64 * left / whole) as i32, 2], 0))
     }
 }
 

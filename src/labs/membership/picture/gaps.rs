@@ -5,8 +5,7 @@ use yew::prelude::*;
 
 use super::monitor::Geometry;
 use crate::ui::format::{compact_percent, milliseconds};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, lines, rounded_rect, stroke};
+use crate::viz::shapes::{SMALL, Tone, lines, rounded_rect, stroke, text};
 
 /// The longest gap in the histogram, in heartbeat intervals.
 pub const GAP_MAX: u32 = 6;
@@ -28,7 +27,7 @@ pub fn gaps(geometry: Geometry, interval: Tick, timeout: Tick, loss: f64) -> Htm
         let length = if k > 1 { (gap.0 / 1_000).to_string() } else { milliseconds(gap) };
         html! {
             <g>
-                { rounded_rect([x - COLUMN_WIDTH / 2, base - column_height], [COLUMN_WIDTH, column_height], 1, tone) }
+                { rounded_rect(tone, [x - COLUMN_WIDTH / 2, base - column_height], [COLUMN_WIDTH, column_height], 1) }
                 { text(class, [x, base - column_height - 5], SMALL, label) }
                 { text(if k > 1 { "" } else { "end" }, [if k > 1 { x } else { x + 14 }, base + 15], SMALL, length) }
             </g>

@@ -10,8 +10,7 @@ use crate::labs::membership::observations::name;
 use crate::ui::icon::{CLOCK, CRASH};
 use crate::viz::cluster::actions::{link_between, name_action};
 use crate::viz::cluster::canvas::{CanvasInput, Press};
-use crate::viz::primitives::{self, server_box};
-use crate::viz::sketch::{Tone, disc, glyph, pressable, stroke};
+use crate::viz::shapes::{Tone, disc, pressable, rect, server_box, stroke, toned_glyph};
 
 const MENU_SIZE: [i32; 2] = [26, 24];
 
@@ -66,8 +65,7 @@ impl Inputs {
         let canvas = self.canvas.as_ref().filter(|_| self.has_menus && self.are_offered())?;
         let on_press = canvas.on_press.reform(move |()| Press::Menu(Participant::Server(server)));
         let dots = format!("M{} {}h.01m5 0h.01m5 0h.01", corner[0] + 10, corner[1] + 10);
-        let content =
-            html! { <>{ stroke("thick", dots, Tone::Pen) }{ primitives::rect("touch-target", corner, MENU_SIZE) }</> };
+        let content = html! { <>{ stroke("thick", dots, Tone::Pen) }{ rect("touch-target", corner, MENU_SIZE) }</> };
         Some(pressable(format!("More faults for {}", name(server)), None, on_press, content))
     }
 
@@ -96,5 +94,5 @@ pub fn link_fault(faults: Faults, link: [u8; 2], centre: [i32; 2]) -> Option<Htm
         () if faults.is_held(link) => (CLOCK, Tone::Glow),
         () => return None,
     };
-    Some(html! { <g class="link-fault">{ disc(centre, 10, tone) }{ glyph(icon, centre, tone) }</g> })
+    Some(html! { <g class="link-fault">{ disc(centre, 10, tone) }{ toned_glyph(icon, centre, tone) }</g> })
 }

@@ -4,13 +4,12 @@ use faultline_model::protocols::membership::State;
 use faultline_model::trace::DeliveryStatus;
 use yew::prelude::*;
 
-use super::along;
 use super::beliefs::state_word;
 use super::ring::{Ring, Scale, length};
 use crate::labs::membership::focus::{Activity, Focus};
 use crate::labs::membership::observations::name;
 use crate::labs::membership::record::{Hop, Leg, Rumour};
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, straight};
+use crate::viz::shapes::{SMALL, Tone, along, arrow, chip, straight};
 
 /// The distance between a wire and each of its two directions.
 const LANE_OFFSET: i32 = 5;

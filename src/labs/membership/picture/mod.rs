@@ -13,7 +13,7 @@ pub use inputs::Inputs;
 pub use monitor::{monitor_description, monitor_picture};
 
 use super::observations::Verdict;
-use crate::viz::sketch::Tone;
+use crate::viz::shapes::Tone;
 
 /// How a picture is drawn.
 #[derive(Clone, Copy)]
@@ -39,9 +39,4 @@ fn tone_of(verdict: Verdict) -> Tone {
         Verdict::Dead => Tone::Solid,
         Verdict::FalsePositive => Tone::Red,
     }
-}
-
-/// Returns the point that lies `percent` of the way along a line.
-fn along([from, to]: [[i32; 2]; 2], percent: i32) -> [i32; 2] {
-    [0, 1].map(|axis| from[axis] + (to[axis] - from[axis]) * percent / 100)
 }

@@ -4,9 +4,9 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::Style;
 use super::gaps::{GAP_MAX, gaps};
 use super::inputs::{Inputs, ServerPlace};
-use super::{Style, along};
 use crate::lab_kit::live::{MessageHop, Panel, Participant};
 use crate::labs::membership::faults::Faults;
 use crate::labs::membership::monitor::{MONITOR, Monitor, overdue_after};
@@ -15,8 +15,9 @@ use crate::ui::format::milliseconds;
 use crate::ui::icon::HEART;
 use crate::ui::memo::memo;
 use crate::viz::cluster::labels::{self, Term, pill};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, SMALL, Tone, cross, curve_path, glyph, rect, rounded_rect, straight, stroke};
+use crate::viz::shapes::{
+    self, SMALL, Tone, along, cross, curve_path, picture_size, rect, rounded_rect, straight, stroke, text, toned_glyph,
+};
 
 const SUSPECTED: Term = Term { text: "suspected", id: "failure-detector", tone: labels::Tone::Highlight };
 const DECLARED_DEAD: Term = Term { text: "declared dead", id: "time-out", tone: labels::Tone::Failure };
@@ -42,7 +43,7 @@ pub struct Geometry {
 
 impl Geometry {
     fn new(Style { is_narrow, shows_gaps, .. }: Style, interval: Tick) -> Geometry {
-        let size = sketch::size(is_narrow);
+        let size = picture_size(is_narrow);
         let row_height = (size[1] - TOP - if shows_gaps { 94 } else { 8 }) / i32::from(MONITOR);
         let (server_size, monitor, bars) = match is_narrow {
             true => ([54, 40], [104, 28], [142, 350]),
@@ -107,7 +108,7 @@ pub fn monitor_picture(
             }) }
         </g>
     };
-    sketch::picture(geometry.size, label, has_terms, content)
+    shapes::picture(geometry.size, label, has_terms, content)
 }
 
 /// Returns the monitor's verdict on each server, or none while it is down.
@@ -153,8 +154,8 @@ fn background(geometry: Geometry, timeout: Tick, loss: Option<f64>) -> Html {
         html! {
             <g>
                 { stroke("thin", curve_path(straight(from, to)), Tone::Plain) }
-                { rect([bars[0], top], [bars[1] - bars[0], height], Tone::Well) }
-                { rect([overdue, top], [end - overdue, height], Tone::Glow) }
+                { rect(Tone::Well, [bars[0], top], [bars[1] - bars[0], height]) }
+                { rect(Tone::Glow, [overdue, top], [end - overdue, height]) }
                 { text("", [overdue.midpoint(end), top + height / 2 + 4], SMALL, if has_label { "suspect" } else { "" }) }
             </g>
         }
@@ -163,7 +164,7 @@ fn background(geometry: Geometry, timeout: Tick, loss: Option<f64>) -> Html {
         if is_narrow { "Monitor D: time since last heartbeat" } else { "Monitor D: time since the last heartbeat" };
     html! {
         <g>
-            { rounded_rect([board_left, 4], [width - board_left - 2, geometry.bottom() - 4], 6, Tone::Paper) }
+            { rounded_rect(Tone::Paper, [board_left, 4], [width - board_left - 2, geometry.bottom() - 4], 6) }
             { text("start", [bars[0], 21], if is_narrow { SMALL } else { 14 }, heading) }
             { text("pen", [along(geometry.wire(0), 50)[0], TOP - 4], if is_narrow { SMALL } else { 14 }, "heartbeats") }
             { for (0..MONITOR).map(row) }
@@ -201,7 +202,7 @@ fn heartbeat(geometry: Geometry, hop: &MessageHop, at: Tick) -> Option<Html> {
     let [x, y] = along(geometry.wire(row), elapsed.min(100) as i32);
     Some(match lost {
         Some(_) => html! { <g>{ cross("", [x, y], 5, Tone::Bad) }{ text("red", [x, y + 23], SMALL, "lost") }</g> },
-        None => html! { <g>{ glyph(HEART, [x, y], Tone::Pen) }</g> },
+        None => html! { <g>{ toned_glyph(HEART, [x, y], Tone::Pen) }</g> },
     })
 }
 
@@ -230,7 +231,7 @@ fn silence(geometry: Geometry, monitor: &Monitor, row: u8, verdict: Verdict, at:
     });
     html! {
         <g>
-            { rect([geometry.bars[0], top], [geometry.x(silence) - geometry.bars[0], height], tone) }
+            { rect(tone, [geometry.bars[0], top], [geometry.x(silence) - geometry.bars[0], height]) }
             <g>{ for earlier_timeout }</g>
         </g>
     }

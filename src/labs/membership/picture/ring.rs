@@ -3,7 +3,7 @@
 
 use std::f64::consts::TAU;
 
-use super::along;
+use crate::viz::shapes::along;
 
 /// How much room a server has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

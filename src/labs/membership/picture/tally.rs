@@ -8,8 +8,7 @@ use crate::labs::membership::captions::{own_doubts, tally_words};
 use crate::labs::membership::focus::Focus;
 use crate::labs::membership::observations::{Verdict, name};
 use crate::ui::memo::memo;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, chip, lines, rect, rounded_rect};
+use crate::viz::shapes::{SMALL, Tone, chip, lines, rect, rounded_rect, text};
 
 const N_COLUMNS: i32 = 14;
 /// From the bottom of a column up, so that the spread of a rumour reads as a curve.
@@ -46,7 +45,7 @@ pub fn tally(focus: Focus, is_narrow: bool) -> Html {
         let grid = Grid { left: 168, bottom: 296, column_width: 13, height: 50, n_rows };
         return html! {
             <g class="tally">
-                { rounded_rect([0, 241], [358, 59], 6, Tone::Paper) }
+                { rounded_rect(Tone::Paper, [0, 241], [358, 59], 6) }
                 { text(class, [7, 258], 14, format!("{count} {belief}")) }
                 { text(class, [7, 275], SMALL, if is_wrong { "false positive" } else { "Beliefs over time →" }) }
                 { note([7, 292], doubts) }
@@ -58,7 +57,7 @@ pub fn tally(focus: Focus, is_narrow: bool) -> Html {
     let grid = Grid { left: 489, bottom: 254, column_width: 13, height: 100, n_rows };
     html! {
         <g class="tally">
-            { rounded_rect([478, 8], [202, 304], 6, Tone::Paper) }
+            { rounded_rect(Tone::Paper, [478, 8], [202, 304], 6) }
             { text(class, [579, 44], 28, count) }
             { text(class, [579, 65], 15, belief) }
             <g>{ for is_wrong.then(|| chip([579, 85], [104, 20], Tone::Red, 13, "false positive")) }</g>
@@ -104,22 +103,22 @@ fn history(grid: Grid, columns: &[Column]) -> Html {
 fn cell(grid: Grid, column: i32, row: i32, n_rows: i32, tone: Tone) -> Html {
     let [bottom, top] = [row, row + n_rows].map(|row| grid.bottom - row * grid.height / grid.n_rows);
     rounded_rect(
+        tone,
         [grid.left + column * grid.column_width, top],
         [grid.column_width - 3, (bottom - top - 3).max(1)],
         1,
-        tone,
     )
 }
 
 /// Draws when the subject was running, under the columns.
 fn truth(grid: Grid, columns: &[Column]) -> Html {
-    let mut spans = vec![rect([grid.left, 281], [N_COLUMNS * grid.column_width - 3, 22], Tone::Well)];
+    let mut spans = vec![rect(Tone::Well, [grid.left, 281], [N_COLUMNS * grid.column_width - 3, 22])];
     let mut left = grid.left;
     for span in columns.chunk_by(|one, other| one.is_subject_down == other.is_subject_down) {
         let width = span.len() as i32 * grid.column_width - 3;
         let (tone, label) = if span[0].is_subject_down { (Tone::Solid, "crashed") } else { (Tone::Wash, "running") };
         let label = lines("toned", [left + width / 2, 292], SMALL, if span.len() < 4 { "" } else { label });
-        spans.push(html! { <g class={tone.class()}>{ rect([left, 281], [width, 22], tone) }{ label }</g> });
+        spans.push(html! { <g class={tone.class()}>{ rect(tone, [left, 281], [width, 22]) }{ label }</g> });
         left += width + 3;
     }
     html! { <g>{ for spans }</g> }

@@ -17,8 +17,7 @@ use crate::ui::format::join_words;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::cluster::actions::is_link_down;
 use crate::viz::cluster::view_model::{self, Participant, Speech};
-use crate::viz::primitives::{self, text};
-use crate::viz::sketch::{SMALL, Tone, pressable, rounded_rect};
+use crate::viz::shapes::{SMALL, Tone, pressable, rect, rounded_rect, text};
 
 /// The clients of a live run in each data centre. Ben reads from both leaders in turn.
 const LIVE_CLIENTS: [&[u8]; 2] = [&[0, 1], &[2]];
@@ -68,7 +67,7 @@ fn seated(scene: &Scene, client: u8, site: u8, seat: &Seat) -> Html {
     let figure = match scene.menu_opener(Participant::Client(client)).filter(|_| !scene.is_live()) {
         Some(on_press) => {
             let target = Area::around([x, y + 8], if is_large { [52, 72] } else { [34, 40] });
-            let content = html! { <>{ figure }{ primitives::rect("touch-target", target.corner(), target.size()) }</> };
+            let content = html! { <>{ figure }{ rect("touch-target", target.corner(), target.size()) }</> };
             pressable(format!("Send a request as {}", person(client)), None, on_press, content)
         }
         None => figure,
@@ -189,7 +188,7 @@ fn buttons(scene: &Scene, site: u8, tray: Area) -> Html {
         let [x, y] = room.centre();
         let content = html! {
             <g class={tone.class()}>
-                { rounded_rect(room.corner(), room.size(), 5, if is_in_cart { Tone::Plain } else { tone }) }
+                { rounded_rect(if is_in_cart { Tone::Plain } else { tone }, room.corner(), room.size(), 5) }
                 { placed([x, y - 7], 72, good(name)) }
                 { text("toned", [x, y + 17], SMALL, format!("{sign}{name}")) }
             </g>

@@ -14,7 +14,7 @@ use super::{Scene, links, timestamp_text};
 use crate::labs::multi_leader::comparison::{Comparison, Fate};
 use crate::labs::multi_leader::record::Write;
 use crate::labs::multi_leader::strings::city;
-use crate::viz::sketch::{Tone, arrow, rect, rounded_rect, straight};
+use crate::viz::shapes::{Tone, arrow, rect, rounded_rect, straight};
 
 /// A version in a box, with what has become of it.
 struct VersionCard<'a> {
@@ -89,7 +89,7 @@ fn card(card: &VersionCard, room: Area) -> Html {
     let [heading, middle, footer] = three_rows(room);
     html! {
         <g class={classes!("version", card.tone.class())}>
-            { rounded_rect(room.corner(), room.size(), 6, card.tone) }
+            { rounded_rect(card.tone, room.corner(), room.size(), 6) }
             { soft_text(heading, 13, &format!("{}’s version", city(card.site))) }
             { keyed_value(Area { x: middle.x + 4, width: middle.width - 8, ..middle }, card.key, card.value) }
             { fitted_text("toned", footer, 14, card.status) }
@@ -117,7 +117,7 @@ fn replication(winner: usize, room: Area) -> Html {
 fn number(room: Area, is_lit: bool, text: &str) -> Html {
     let tone = if is_lit { Tone::Lit } else { Tone::Plain };
     let line = Area::around(room.centre(), [room.width, room.height.min(22)]);
-    html! { <g class={tone.class()}>{ rect(room.corner(), room.size(), tone) }{ fitted_text("toned", line, 18, text) }</g> }
+    html! { <g class={tone.class()}>{ rect(tone, room.corner(), room.size()) }{ fitted_text("toned", line, 18, text) }</g> }
 }
 
 /// Draws two texts side by side, with a sign between them.

@@ -1,7 +1,7 @@
 //! Where the data centres, their links and the comparison go, for two and three data centres at both sizes.
 
 use crate::viz::avatar::SpeakerSide;
-use crate::viz::sketch::size;
+use crate::viz::shapes::picture_size;
 
 /// A rectangle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -197,7 +197,7 @@ fn three_narrow() -> Layout {
 
 impl Site {
     fn mirrored(&self, is_narrow: bool) -> Site {
-        let [width, _] = size(is_narrow);
+        let [width, _] = picture_size(is_narrow);
         self.mapped(&|[x, y]| [width - x, y], true)
     }
 

@@ -14,8 +14,7 @@ use crate::labs::multi_leader::strings::{self, city};
 use crate::viz::cluster::actions::fault_labels;
 use crate::viz::cluster::view_model::Participant;
 use crate::viz::names::Names;
-use crate::viz::primitives::{self, server_box, text};
-use crate::viz::sketch::{SMALL, Tone, chip, pressable, rect, stroke};
+use crate::viz::shapes::{SMALL, Tone, chip, pressable, rect, server_box, stroke, text};
 
 const HEADER_HEIGHT: i32 = 24;
 const FOLLOWERS_HEIGHT: i32 = 22;
@@ -62,7 +61,7 @@ fn menu_button(scene: &Scene, site: u8, header: Area) -> Option<Html> {
     let content = html! {
         <>
             { stroke("thick", format!("M{} {y}h.01m6 0h.01m6 0h.01", x - 6), Tone::Pen) }
-            { primitives::rect("touch-target", button.corner(), button.size()) }
+            { rect("touch-target", button.corner(), button.size()) }
         </>
     };
     Some(pressable(format!("More faults for {}", city(site)), None, on_press, content))
@@ -83,7 +82,7 @@ fn holdings(scene: &Scene, site: u8, body: Area) -> Html {
     if values.len() == 1 {
         return content;
     }
-    let siblings = html! { <g class="siblings">{ rect(body.corner(), body.size(), Tone::Glow) }{ content }</g> };
+    let siblings = html! { <g class="siblings">{ rect(Tone::Glow, body.corner(), body.size()) }{ content }</g> };
     if !scene.offers_cart() || first.key.as_str() != CART {
         return siblings;
     }

@@ -15,8 +15,9 @@ use crate::ui::icon::{LINK, SCISSORS};
 use crate::viz::cluster::actions::{is_link_down, link_between};
 use crate::viz::cluster::canvas::Press;
 use crate::viz::cluster::view_model::Participant;
-use crate::viz::primitives::{path, text};
-use crate::viz::sketch::{SMALL, Tone, arrow, curve_path, disc, glyph, rounded_rect, straight, stroke};
+use crate::viz::shapes::{
+    SMALL, Tone, along, arrow, curve_path, disc, path, rounded_rect, straight, stroke, text, toned_glyph,
+};
 
 /// The most updates that are drawn at once.
 const UPDATES_MAX: usize = 8;
@@ -39,11 +40,6 @@ pub fn is_cut(scene: &Scene, pair: [u8; 2]) -> bool {
 
 pub fn links(scene: &Scene, layout: &Layout) -> Html {
     html! { <g>{ for pairs(scene).into_iter().map(|pair| link(scene, layout, pair)) }</g> }
-}
-
-/// Returns the point that lies `percent` of the way along a link.
-fn along([from, to]: [[i32; 2]; 2], percent: i32) -> [i32; 2] {
-    [0, 1].map(|axis| from[axis] + (to[axis] - from[axis]) * percent / 100)
 }
 
 fn link(scene: &Scene, layout: &Layout, pair: [u8; 2]) -> Html {
@@ -78,7 +74,7 @@ fn handle(scene: &Scene, pair: [u8; 2], middle: [i32; 2]) -> Option<Html> {
     let label = format!("{verb} the link between {} and {}", city(pair[0]), city(pair[1]));
     let target = Area::around(middle, if scene.n_sites() == 2 { [44; 2] } else { [34; 2] });
     let content = html! {
-        <>{ disc(middle, 14, Tone::Ink) }{ glyph(if is_cut { LINK } else { SCISSORS }, middle, Tone::Pen) }</>
+        <>{ disc(middle, 14, Tone::Ink) }{ toned_glyph(if is_cut { LINK } else { SCISSORS }, middle, Tone::Pen) }</>
     };
     if !scene.is_live() {
         let press = if is_cut { CartPress::Repair(pair) } else { CartPress::Cut(pair) };
@@ -113,7 +109,7 @@ fn update(scene: &Scene, layout: &Layout, Update { from, to, entry, message }: &
     html! {
         <g class={tone.class()}>
             { path("arrowhead", tip) }
-            { rounded_rect(room.corner(), room.size(), 6, tone) }
+            { rounded_rect(tone, room.corner(), room.size(), 6) }
             { bare_value(room.inset(2), entry.key, &entry.version.value) }
             <g>{ for is_held.then(|| text("haloed", [x, room.y - 3], SMALL, "held")) }</g>
         </g>

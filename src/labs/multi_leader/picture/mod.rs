@@ -24,7 +24,7 @@ use crate::viz::cluster::canvas::Press;
 use crate::viz::cluster::draw::Utterance;
 use crate::viz::cluster::spotlight::Spotlight;
 use crate::viz::cluster::view_model::Participant;
-use crate::viz::sketch::{self, Tone, rounded_rect};
+use crate::viz::shapes::{self, Tone, picture_size, rounded_rect};
 
 /// A run at one time, and how to draw it.
 pub struct Scene<'a> {
@@ -70,7 +70,7 @@ impl<'a> Scene<'a> {
     pub fn view(&self, label: String) -> Html {
         let layout = Layout::new(self.n_sites(), self.has_cart, self.is_narrow);
         let grounds = layout.sites.iter().filter_map(|site| site.ground);
-        let grounds = grounds.map(|ground| rounded_rect(ground.corner(), ground.size(), 8, Tone::Paper));
+        let grounds = grounds.map(|ground| rounded_rect(Tone::Paper, ground.corner(), ground.size(), 8));
         let sites = (0..).zip(&layout.sites).map(|(site, place)| {
             html! { <g>{ clients::clients(self, site, place) }{ leader::leader(self, site, place.leader) }</g> }
         });
@@ -83,7 +83,7 @@ impl<'a> Scene<'a> {
                 <g aria-hidden="true">{ links::updates(self, &layout) }</g>
             </g>
         };
-        sketch::picture(sketch::size(self.is_narrow), label, self.inputs.on_press.is_some(), content)
+        shapes::picture(picture_size(self.is_narrow), label, self.inputs.on_press.is_some(), content)
     }
 
     fn n_sites(&self) -> u8 {

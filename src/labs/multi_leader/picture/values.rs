@@ -8,8 +8,7 @@ use super::layout::Area;
 use crate::labs::multi_leader::presses::CART;
 use crate::labs::multi_leader::record::items;
 use crate::labs::multi_leader::strings;
-use crate::viz::primitives::path;
-use crate::viz::sketch::{SMALL, Tone, cross, disc, lines, rect, stroke};
+use crate::viz::shapes::{SMALL, Tone, cross, disc, lines, path, rect, stroke};
 
 /// The goods that can be drawn. Each has its own place in a cart, so that two carts can be compared at a glance.
 pub const GOODS: [&str; 3] = ["bread", "milk", "eggs"];
@@ -56,7 +55,7 @@ fn has(items: &[ShortStr], name: &str) -> bool {
 
 /// Draws the goods among `present`. Those that are `wrong` are marked: they have been lost, or have come back.
 fn goods(present: &[ShortStr], wrong: &[ShortStr]) -> Html {
-    let mark = |tone| rect([-17, -19], [34, 37], tone);
+    let mark = |tone| rect(tone, [-17, -19], [34, 37]);
     let place = |(index, name): (i32, &str)| {
         let content = match (has(present, name), has(wrong, name)) {
             (true, false) => good(name),

@@ -11,8 +11,7 @@ use super::view_model::{AXIS_HEIGHT, Geometry, Scene};
 use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel};
-use crate::viz::primitives::text;
-use crate::viz::sketch;
+use crate::viz::shapes::{self, picture_size, text};
 
 /// Renders the Theory tab's first chapter. Its figure runs the same range query on key ranges and on hash ranges.
 pub fn main_idea(is_narrow: bool) -> Html {
@@ -42,7 +41,7 @@ pub fn main_idea(is_narrow: bool) -> Html {
         part: "",
         title: strings::IDEA,
         paragraphs: strings::IDEA_PARAGRAPHS.map(str::to_owned).to_vec(),
-        figure: sketch::picture([sketch::size(is_narrow)[0], 2 * height - 8], results.join(" "), false, halves),
+        figure: shapes::picture([picture_size(is_narrow)[0], 2 * height - 8], results.join(" "), false, halves),
         note: html! { strings::IDEA_SOURCE },
     })
 }

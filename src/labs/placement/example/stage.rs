@@ -13,7 +13,7 @@ use super::svg::{self, Interaction, KEY, KEY_ROW};
 use super::view_model::{Geometry, Scene};
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::page_state::session::Session;
-use crate::viz::sketch;
+use crate::viz::shapes::{arrow_step, picture_size};
 
 /// The attribute with a boundary's index.
 const HANDLE: &str = "data-handle";
@@ -65,7 +65,7 @@ pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html
     let editor = Rc::new(Editor { session, geometry, drag, current_key, picked, surface });
     let picture = editor.surface.view(
         svg::render(&scene, &interaction),
-        sketch::size(is_narrow),
+        picture_size(is_narrow),
         editor.callback(Editor::on_pointer),
         editor.callback(Editor::on_key),
     );
@@ -159,7 +159,7 @@ impl Editor {
         let step = match event.key().as_str() {
             "Home" => Some(-100),
             "End" => Some(100),
-            _ => sketch::arrow_step(&event),
+            _ => arrow_step(&event),
         };
         match (index_in(&event, HANDLE), index_in(&event, KEY), step) {
             (Some(index), _, Some(step)) => self.edit(move |example| {

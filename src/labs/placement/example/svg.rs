@@ -9,8 +9,10 @@ use super::strings;
 use super::view_model::{AXIS_HEIGHT, Geometry, HASH_WIDTH, Highlight, KEY_SIZE, Scene, StoredChip};
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::Expression;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, Handle, SMALL, Tone, chip, disc, gliding, lines, rounded_rect, stroke};
+use crate::viz::shapes::{
+    self, Handle, SMALL, Tone, arrow, chip, disc, draggable, gliding, lines, picture_size, rounded_rect, straight,
+    stroke, text,
+};
 
 /// The attribute with a key's index.
 pub const KEY: &str = "data-key-index";
@@ -53,7 +55,7 @@ pub(super) fn render(scene: &Scene, interaction: &Interaction) -> Html {
         </>
     };
     let has_controls = interaction.current_key.is_some() || interaction.can_move_boundaries;
-    sketch::picture(sketch::size(is_narrow), description, has_controls, content)
+    shapes::picture(picture_size(is_narrow), description, has_controls, content)
 }
 
 /// Renders the upper half of the picture, from the keys down to the axis.
@@ -104,7 +106,7 @@ fn steps(scene: &Scene) -> Html {
                 { text("start", [10, 38], 13, strings::KEYS_IN_ORDER) }
                 { stroke("thin", "M22 48V68".to_owned(), Tone::Plain) }
                 { text("start pen", [10, 86], 13, rule) }
-                { sketch::arrow("thin", sketch::straight([22, 96], [22, 122]), Tone::Plain) }
+                { arrow("thin", straight([22, 96], [22, 122]), Tone::Plain) }
                 { text("start", [10, 139], 13, ranges) }
             </>
         }
@@ -149,7 +151,7 @@ fn range(scene: &Scene, server: usize) -> Html {
     let tone = if scene.load(server).is_some_and(|load| load.is_queried) { Tone::Glow } else { Tone::Ink };
     html! {
         <g>
-            { rounded_rect([from, y], [to - from, AXIS_HEIGHT], 0, tone) }
+            { rounded_rect(tone, [from, y], [to - from, AXIS_HEIGHT], 0) }
             { lines("", [(from + to) / 2, y + AXIS_HEIGHT / 2], 13, &label.unwrap_or_default()) }
         </g>
     }
@@ -160,24 +162,24 @@ fn boundary(scene: &Scene, index: usize, can_move: bool) -> Html {
     let position = ranges.boundaries()[index];
     let x = scene.geometry.edge_x(ranges.axis(), position);
     if !can_move {
-        return rounded_rect([x - 2, y - 1], [4, AXIS_HEIGHT + 2], 0, Tone::Solid);
+        return rounded_rect(Tone::Solid, [x - 2, y - 1], [4, AXIS_HEIGHT + 2], 0);
     }
     let ([label, value_text], room) = (strings::boundary(&scene.config, index), ranges.room_for(index));
     let range = i32::from(room.start)..=i32::from(room.end) - 1;
     let grip = html! {
         <>
-            { rounded_rect([x - 6, y + 1], [12, 30], 5, Tone::Pen) }
+            { rounded_rect(Tone::Pen, [x - 6, y + 1], [12, 30], 5) }
             <path class="boundary-grip" d={format!("M{} {}v12m4 0v-12", x - 2, y + 10)} />
         </>
     };
-    sketch::draggable(Handle { index, label, range, value: position.into(), value_text, at: [x, y + 16] }, grip)
+    draggable(Handle { index, label, range, value: position.into(), value_text, at: [x, y + 16] }, grip)
 }
 
 /// Renders a rounded label around the origin.
 fn pill([width, height]: [i32; 2], tone: Tone, font_size: i32, label: &str) -> Html {
     html! {
         <g class={tone.class()}>
-            { rounded_rect([-width / 2, -height / 2], [width, height], height / 2, tone) }
+            { rounded_rect(tone, [-width / 2, -height / 2], [width, height], height / 2) }
             { lines("toned", [0, 0], font_size, label) }
         </g>
     }
@@ -263,8 +265,8 @@ fn loads(scene: &Scene, server: usize, [x, y]: [i32; 2]) -> Html {
             true => text(class, [x, y - 4], SMALL, format!("{number} {unit}")),
             false => text(class, [x + width - 20, y + 9], SMALL, number),
         };
-        let filled = rate.filter(|rate| *rate > 0).map(|rate| rounded_rect([x, y], [length(rate), thickness], 1, tone));
-        html! { <g>{ rounded_rect([x, y], [full_length, thickness], 1, Tone::Well) }{ for filled }{ label }</g> }
+        let filled = rate.filter(|rate| *rate > 0).map(|rate| rounded_rect(tone, [x, y], [length(rate), thickness], 1));
+        html! { <g>{ rounded_rect(Tone::Well, [x, y], [full_length, thickness], 1) }{ for filled }{ label }</g> }
     };
     let query_chip = |tone, label: &str| chip([x + width / 2, y + 24], [width + 2, 16], tone, SMALL, label);
     let second_row = match (scene.config.queried(), load) {

@@ -1,7 +1,7 @@
 //! The picture's two layouts: the servers stand beside the rule, or below it on a phone.
 
 use crate::viz::hash_ring::RingGeometry;
-use crate::viz::sketch;
+use crate::viz::shapes::picture_size;
 
 /// The smallest row that fits a line of text.
 const PITCH_MIN: i32 = 15;
@@ -57,7 +57,7 @@ impl Frame {
     }
 
     pub fn size(&self) -> [i32; 2] {
-        sketch::size(self.is_upright)
+        picture_size(self.is_upright)
     }
 
     pub(super) fn ring(&self, n_positions: u128) -> RingGeometry {

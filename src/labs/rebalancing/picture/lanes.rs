@@ -9,8 +9,7 @@ use crate::labs::rebalancing::photos::N_POSITIONS;
 use crate::labs::rebalancing::rule::{Rule, SHARD_WIDTH};
 use crate::labs::rebalancing::view_model::{Load, Photo, Server, Tally, ViewModel};
 use crate::ui::widgets::by_key;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, gliding, lines, rect, straight};
+use crate::viz::shapes::{SMALL, Tone, arrow, chip, gliding, lines, rect, straight, text};
 
 /// Maximum number of boxes in a lane. With more shards, a box stands for several.
 const BOXES_MAX: u32 = 40;
@@ -47,7 +46,7 @@ fn lane(server: &Server, lanes: Rows, nth: usize, frame: &Frame) -> Html {
         true => lines("", [15, y], 13, &node_label(server.node.id)),
         false => arrow("thin", straight([width - 4, y], [width + 14, y]), Tone::Plain),
     };
-    html! { <g>{ rect([4, y - height / 2], [width - 8, height], Tone::Paper) }{ pointer }</g> }
+    html! { <g>{ rect(Tone::Paper, [4, y - height / 2], [width - 8, height]) }{ pointer }</g> }
 }
 
 // --- The photos
@@ -106,7 +105,7 @@ fn shard_table(owners: &[[u16; 2]], frame: &Frame) -> Html {
         let Spot { at, size: [width, _] } = shard_box(shard, 1, owners, frame);
         let tone = if is_moved(&shard) { Tone::Wash } else { Tone::Plain };
         let range = text("start soft", [3 - width / 2, 4], SMALL, strings::shard_range(shard as u16));
-        let outline = rect([-width / 2, -SHARD_HEIGHT / 2], [width, SHARD_HEIGHT], tone);
+        let outline = rect(tone, [-width / 2, -SHARD_HEIGHT / 2], [width, SHARD_HEIGHT]);
         gliding(shard, at, html! { <g class="shard">{ outline }{ range }</g> })
     };
     html! { <><g>{ for (0..owners.len()).filter(is_moved).map(outline) }</g>{ by_key((0..owners.len()).map(shard)) }</> }
@@ -132,7 +131,7 @@ fn shard_boxes(loads: &[Load], per_box: u32, frame: &Frame) -> Html {
     let size = [pitch - 3, lanes.pitch * 3 / 5];
     let row = |(nth, tones): (usize, &Vec<Tone>)| {
         let shard =
-            |(column, tone): (i32, &Tone)| rect([left + column * pitch, lanes.y(nth) - size[1] / 2], size, *tone);
+            |(column, tone): (i32, &Tone)| rect(*tone, [left + column * pitch, lanes.y(nth) - size[1] / 2], size);
         html! { <g class="shards">{ for (0..).zip(tones).map(shard) }</g> }
     };
     rows.iter().enumerate().map(row).collect()
@@ -170,7 +169,7 @@ fn moved_share(vm: &ViewModel, frame: &Frame) -> Html {
     let square = |nth: i32| {
         let corner = [x - half_width + nth % n_columns * pitch, y - half_height + nth / n_columns * pitch];
         let filled = ((ppm - nth * 10_000).clamp(0, 10_000) as u32 * side as u32).div_ceil(10_000) as i32;
-        html! { <g>{ rect(corner, [side, side], Tone::Plain) }{ for (filled > 0).then(|| rect(corner, [filled, side], Tone::Pen)) }</g> }
+        html! { <g>{ rect(Tone::Plain, corner, [side, side]) }{ for (filled > 0).then(|| rect(Tone::Pen, corner, [filled, side])) }</g> }
     };
     html! { <><g>{ for (0..100).map(square) }</g>{ text("soft", [x, y + half_height + 18], SMALL, strings::PERCENT_SQUARES) }</> }
 }

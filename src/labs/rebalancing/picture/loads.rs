@@ -6,8 +6,7 @@ use yew::prelude::*;
 use super::{Frame, strings};
 use crate::labs::rebalancing::view_model::{Load, Server, ViewModel};
 use crate::ui::format::fixed;
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{SMALL, Tone, lines, rounded_rect, stroke};
+use crate::viz::shapes::{SMALL, Tone, lines, rounded_rect, server_box_with_overshoot, stroke, text};
 
 /// Width of a character of a server's count.
 const CHARACTER: i32 = 6;
@@ -59,7 +58,7 @@ fn rows(vm: &ViewModel, most: f64, frame: &Frame) -> Html {
     let row = |(nth, server): (usize, &Server)| {
         let top = rows.y(nth) - height / 2;
         let part = |(start, n, tone): (u32, u32, Tone)| {
-            rounded_rect([x(start.into()), top], [(x((start + n).into()) - x(start.into())).max(1), height], 0, tone)
+            rounded_rect(tone, [x(start.into()), top], [(x((start + n).into()) - x(start.into())).max(1), height], 0)
         };
         let fair = server.load.filter(|_| !server.has_left()).map(|_| {
             let x = x(vm.fair_share() * f64::from(server.node.weight));

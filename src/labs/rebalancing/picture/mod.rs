@@ -18,8 +18,7 @@ use super::view_model::{Photo, Tally, ViewModel};
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::hash_ring::RingGeometry;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{self, SMALL, Tone, chip, gliding, rect, rounded_rect, stroke};
+use crate::viz::shapes::{self, SMALL, Tone, chip, gliding, rect, rounded_rect, stroke, text};
 
 /// Height of a photo's chip, and its width if there is room.
 const CHIP: [i32; 2] = [21, 19];
@@ -68,7 +67,7 @@ pub fn picture(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Ht
             <g>{ for (!frame.is_upright).then(|| html! { <>{ header(vm) }{ legend(vm) }</> }) }</g>
         </>
     };
-    sketch::picture(frame.size(), strings::description(vm), handlers.is_some(), content)
+    shapes::picture(frame.size(), strings::description(vm), handlers.is_some(), content)
 }
 
 /// Returns the index of the photo that a press at this point selects.
@@ -112,7 +111,7 @@ fn photo_chips(vm: &ViewModel, spots: &[Spot]) -> Html {
         };
         let outer = size.map(|length| length + 6);
         let has_halo = is_selected && tone != Tone::Lit;
-        let halo = has_halo.then(|| rounded_rect(outer.map(|length| -(length / 2)), outer, 6, Tone::Lit));
+        let halo = has_halo.then(|| rounded_rect(Tone::Lit, outer.map(|length| -(length / 2)), outer, 6));
         let chip = chip([0, 0], *size, tone, SMALL, &photo.hash.to_string());
         gliding(photo.hash, *at, html! { <g class="photo"><g>{ for halo }</g>{ chip }</g> })
     };
@@ -152,7 +151,7 @@ fn legend(vm: &ViewModel) -> Html {
     let pitch = if has_bars { 82 } else { 108 };
     let entry = |(nth, (_, size, tone, name)): (i32, (bool, [i32; 2], Tone, &'static str))| {
         let x = 358 + nth * pitch;
-        html! { <g>{ rect([x, 303], size, tone) }{ text("start soft", [x + size[0] + 6, 313], SMALL, name) }</g> }
+        html! { <g>{ rect(tone, [x, 303], size) }{ text("start soft", [x + size[0] + 6, 313], SMALL, name) }</g> }
     };
     (0..).zip(entries.into_iter().filter(|(is_shown, ..)| *is_shown)).map(entry).collect()
 }

@@ -8,8 +8,10 @@ use super::{CHIP, Frame, Handlers, Spot, photo_chips, strings};
 use crate::labs::rebalancing::photos::{N_SERVERS, NEWCOMER};
 use crate::labs::rebalancing::settings::SchemeKind;
 use crate::labs::rebalancing::view_model::{Photo, Server, ViewModel};
-use crate::viz::primitives::server_box_with_overshoot;
-use crate::viz::sketch::{self, SMALL, Tone, arrow, chip, curve_path, falling, lines, pressable, straight, stroke};
+use crate::viz::shapes::{
+    SMALL, Tone, arrow, arrow_step, chip, curve_path, falling, lines, pressable, server_box_with_overshoot, straight,
+    stroke,
+};
 
 const N_ROWS: usize = NEWCOMER as usize + 1;
 /// The least room for a photo with two digits. A fuller row wraps onto a second line.
@@ -117,7 +119,7 @@ pub fn selector(vm: &ViewModel, on_select: &Callback<usize>, chips: Html) -> Htm
     let selected = vm.photos.iter().position(|photo| u64::from(photo.hash) == vm.lookup.hash).unwrap_or_default();
     let on_select = on_select.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if let Some(step) = sketch::arrow_step(&event) {
+        if let Some(step) = arrow_step(&event) {
             event.prevent_default();
             on_select.emit((selected as i32 + step).rem_euclid(n as i32) as usize);
         }

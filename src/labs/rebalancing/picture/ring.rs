@@ -7,8 +7,7 @@ use super::{CHIP, Frame, Spot, strings};
 use crate::labs::rebalancing::rule::RingRule;
 use crate::labs::rebalancing::view_model::ViewModel;
 use crate::viz::hash_ring::{HashRing, Token, Walk};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, disc, lines};
+use crate::viz::shapes::{SMALL, Tone, disc, lines, text};
 
 /// With more tokens, only those that change and the selected key's successor are named.
 const NAMED_MAX: usize = 24;

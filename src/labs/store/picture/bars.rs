@@ -4,10 +4,9 @@ use faultline_model::store::{Client, Epoch};
 use yew::prelude::*;
 
 use super::layout::Layout;
-use super::shapes::{path, rect, text};
 use crate::labs::store::words;
-use crate::viz::cluster::draw::{coord, hatching};
-use crate::viz::cluster::layout::Rect;
+use crate::viz::cluster::draw::hatching;
+use crate::viz::shapes::{Rect, centred_rect, coord, legible_text, path};
 
 const MARGIN: f64 = 10.0;
 
@@ -41,22 +40,22 @@ pub fn view(epoch: &Epoch, layout: &Layout, is_asking: bool) -> Html {
                 ((to - from - 1.5).max(1.5), if is_served { 6.0 } else { 11.0 }),
             );
             match is_served {
-                true => html! { <g>{ rect("served", place, 2.0) }</g> },
-                false => html! { <g class="refused">{ rect("", place, 2.0) }{ path("", hatching(place)) }</g> },
+                true => html! { <g>{ centred_rect("served", place, 2.0) }</g> },
+                false => html! { <g class="refused">{ centred_rect("", place, 2.0) }{ path("", hatching(place)) }</g> },
             }
         };
         let (marks, share) = match is_asking {
             true => (
-                rect("unknown", Rect::new((f64::midpoint(left, right), y), (right - left, 10.0)), 2.0),
+                centred_rect("unknown", Rect::new((f64::midpoint(left, right), y), (right - left, 10.0)), 2.0),
                 "?\u{a0}%".to_owned(),
             ),
             false => (stretches.into_iter().map(stretch).collect(), words::share(n_served, ring.count())),
         };
         html! {
             <g class={words::operation(client)}>
-                { text("start soft", (MARGIN, y), font, format!("{} can {}", words::client(client), words::operation(client))) }
+                { legible_text("start soft", (MARGIN, y), font, format!("{} can {}", words::client(client), words::operation(client))) }
                 <g>{ marks }</g>
-                { text(if n_served < ring.count() && !is_asking { "end over" } else { "end" }, (width - MARGIN, y), font, format!("{share} of keys")) }
+                { legible_text(if n_served < ring.count() && !is_asking { "end over" } else { "end" }, (width - MARGIN, y), font, format!("{share} of keys")) }
             </g>
         }
     };
@@ -64,10 +63,10 @@ pub fn view(epoch: &Epoch, layout: &Layout, is_asking: bool) -> Html {
         Rect::new((x(f64::from(ring.distance(ring.first(), epoch.key.position)) + 0.5), middle), (6.0, font * 2.4));
     html! {
         <g class="key-space">
-            { rect("margin", Rect::new((width / 2.0, middle), (width, bottom - layout.bars_top)), 0.0) }
+            { centred_rect("margin", Rect::new((width / 2.0, middle), (width, bottom - layout.bars_top)), 0.0) }
             { path("divide", format!("M0 {}H{}", coord(layout.bars_top), coord(width))) }
             { for Client::BOTH.map(bar) }
-            <g class="taken">{ rect("", pin, 3.0) }</g>
+            <g class="taken">{ centred_rect("", pin, 3.0) }</g>
         </g>
     }
 }

@@ -3,7 +3,7 @@
 
 use faultline_model::store::{Client, Epoch, NewNode, Node, Part};
 
-use crate::viz::cluster::layout::{Point, Rect};
+use crate::viz::shapes::{Point, Rect};
 
 /// The measurements of a format. Arrays are indexed by the number of regions, less one.
 pub struct Metrics {

@@ -9,12 +9,11 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::layout::Layout;
-use super::shapes::{distance, rounded, text, towards};
 use crate::labs::store::frame::Frame;
 use crate::labs::store::playable::Playable;
-use crate::viz::cluster::draw::{coord, message_glyph};
-use crate::viz::cluster::layout::Point;
+use crate::viz::cluster::draw::message_glyph;
 use crate::viz::cluster::view_model::{MessageGlyph, ValueCard, ValueStyle};
+use crate::viz::shapes::{Point, coord, distance, legible_text, rounded_path, towards};
 
 fn length(route: &[Point]) -> f64 {
     route.windows(2).map(|pair| distance(pair[0], pair[1])).sum()
@@ -58,8 +57,7 @@ pub fn view(playable: &Playable, frame: &Frame, layout: &Layout, at: Tick) -> Ht
         };
         let dashes = format!("{}{} 9999", if hop.is_reply { "0 " } else { "" }, coord(travelled));
         let class = if request.client == Client::Writer { "trail write" } else { "trail" };
-        let trail =
-            html! { <path {key} {class} pathLength={coord(whole)} stroke-dasharray={dashes} d={rounded(&route)} /> };
+        let trail = html! { <path {key} {class} pathLength={coord(whole)} stroke-dasharray={dashes} d={rounded_path(&route)} /> };
         Some((trail, html! { <g {key}>{ message_glyph(glyph, point_along(&route, travelled), scale) }</g> }))
     };
     let drawn = recent.clone().zip(&hops[recent]).filter(|(_, hop)| playable.is_drawn(hop, at));
@@ -74,6 +72,6 @@ fn delayed(playable: &Playable, layout: &Layout, at: Tick, scale: f64) -> Option
     let ((x, y), card) = (layout.coordinator(0), ValueCard { value: write.value, style: ValueStyle::Uncommitted });
     let sent = write.invoked + playable.epoch(at).cluster.write_delay();
     (is_waiting && at < sent && playable.is_followed(write, at)).then(|| {
-        html! { <g>{ message_glyph(MessageGlyph::Value(card), (x, y), scale) }{ text("start held-up", (x + 16.0, y), layout.metrics.font, "delayed") }</g> }
+        html! { <g>{ message_glyph(MessageGlyph::Value(card), (x, y), scale) }{ legible_text("start held-up", (x + 16.0, y), layout.metrics.font, "delayed") }</g> }
     })
 }

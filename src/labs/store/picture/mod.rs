@@ -9,7 +9,6 @@ mod messages;
 mod people;
 mod ring;
 mod ring_panel;
-mod shapes;
 mod sites;
 mod spotlight;
 mod targets;
@@ -30,8 +29,8 @@ use crate::lab_kit::descriptor::InLesson;
 use crate::platform::browser::IS_BROWSER;
 use crate::ui::format::pluralise;
 use crate::ui::memo::memo;
-use crate::viz::cluster::draw::view_box;
 use crate::viz::cluster::spotlight::Spotlight;
+use crate::viz::shapes::view_box;
 
 /// How the picture responds to presses.
 #[derive(Clone, PartialEq)]

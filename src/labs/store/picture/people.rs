@@ -4,14 +4,13 @@ use faultline_model::store::{Client, LOCAL_ROUND_TRIP, Status};
 use yew::prelude::*;
 
 use super::layout::Layout;
-use super::shapes::{path, point, rect, text};
 use crate::labs::store::frame::{Bubble, Frame};
 use crate::labs::store::words;
 use crate::viz::avatar::{Expression, avatar};
 use crate::viz::cluster::draw::card;
 use crate::viz::cluster::labels::{PARTITION, STALE_READ, TIMEOUT, Term, Tone, pill};
-use crate::viz::cluster::layout::{Point, Rect};
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
+use crate::viz::shapes::{Point, Rect, centred_rect, legible_text, path, point};
 
 const UNAVAILABLE: Term = Term { text: "unavailable", id: "refused-request", tone: Tone::Anomaly };
 const STREAMING: Term = Term { text: "streaming", id: "streaming", tone: Tone::Plain };
@@ -45,7 +44,7 @@ pub fn view(frame: &Frame, layout: &Layout) -> Html {
         html! {
             <g>
                 { avatar(client as u8, [x as i32, HEAD_Y], "0.48", expression) }
-                { text("", (x, feet - NAME_SIZE * 0.65), NAME_SIZE, words::client(client)) }
+                { legible_text("", (x, feet - NAME_SIZE * 0.65), NAME_SIZE, words::client(client)) }
                 <g>{ for bubble.as_ref().map(|bubble| speech(client, bubble, bubble_place(client, layout), expression)) }</g>
             </g>
         }
@@ -69,23 +68,23 @@ fn speech(
         _ => "Got",
     };
     let content = match result {
-        Some((Status::Refused, _)) => text("", (x, y), font, "Refused"),
-        Some((Status::TimedOut, _)) => text("", (x, y), font, "No answer"),
+        Some((Status::Refused, _)) => legible_text("", (x, y), font, "Refused"),
+        Some((Status::TimedOut, _)) => legible_text("", (x, y), font, "No answer"),
         Some((status, took)) => html! {
             <>
-                { text("end", (words_x, y - font * 0.45), font, verb) }
-                { text(if took > LOCAL_ROUND_TRIP { "end slow" } else { "end soft" }, (words_x, y + font * 0.55), font * 0.76, format!("in {}", words::ms(took))) }
+                { legible_text("end", (words_x, y - font * 0.45), font, verb) }
+                { legible_text(if took > LOCAL_ROUND_TRIP { "end slow" } else { "end soft" }, (words_x, y + font * 0.55), font * 0.76, format!("in {}", words::ms(took))) }
                 { value_card(if status == Status::Stale { ValueStyle::Anomalous } else { ValueStyle::Latest }) }
             </>
         },
         None if is_write => {
-            html! { <>{ text("end", (words_x, y), font, "Write") }{ value_card(ValueStyle::Latest) }</> }
+            html! { <>{ legible_text("end", (words_x, y), font, "Write") }{ value_card(ValueStyle::Latest) }</> }
         }
-        None => text("", (x, y), font, "Read …"),
+        None => legible_text("", (x, y), font, "Read …"),
     };
     let edge = x - side * (width / 2.0 - 1.0);
     let tail = format!("M{}l{}l{}", point((edge, y - 7.0)), point((-side * 10.0, 7.0)), point((side * 10.0, 7.0)));
-    html! { <g class={classes!("bubble", expression.class())}>{ rect("", place, 7.0) }{ path("", tail) }<g>{ content }</g></g> }
+    html! { <g class={classes!("bubble", expression.class())}>{ centred_rect("", place, 7.0) }{ path("", tail) }<g>{ content }</g></g> }
 }
 
 /// Renders the labels. Unless `is_interactive`, they are plain text.

@@ -5,10 +5,8 @@ use std::f64::consts::TAU;
 use faultline_model::store::{Cluster, Faults, Key, Node};
 use yew::prelude::*;
 
-use super::shapes::{disc, path, point, text};
 use crate::labs::store::words;
-use crate::viz::cluster::draw::{coord, view_box};
-use crate::viz::cluster::layout::Point;
+use crate::viz::shapes::{Point, circle, coord, legible_text, path, point, view_box};
 
 /// The most tokens whose positions are written beside them.
 const NUMBERED_MAX: usize = 12;
@@ -45,7 +43,7 @@ pub fn token(node: &Node, class: &'static str, faults: &Faults, at: Point, radiu
     let slash = faults.is_down(node).then(|| stroke((x - radius, y + radius)) + &stroke((x + half, y - half)));
     html! {
         <g class={classes!("token", class, slash.is_some().then_some("down"))}>
-            { disc("", at, radius) }{ text("", at, font, name) }{ path("ink", slash.unwrap_or_default()) }
+            { circle("", at, radius) }{ legible_text("", at, font, name) }{ path("ink", slash.unwrap_or_default()) }
         </g>
     }
 }
@@ -102,9 +100,9 @@ impl RingView<'_> {
         html! {
             <g>
                 { path("ink", format!("M{}L{}", point(track.at(angle, radius)), point(track.at(angle, track.radius)))) }
-                { disc("hub", track.centre, radius) }
-                { text("", (x, y - size * 0.4), size, name.to_string()) }
-                { text("soft", (x, y + size * 0.35 + 4.0), size * 0.74, hash) }
+                { circle("hub", track.centre, radius) }
+                { legible_text("", (x, y - size * 0.4), size, name.to_string()) }
+                { legible_text("soft", (x, y + size * 0.35 + 4.0), size * 0.74, hash) }
             </g>
         }
     }
@@ -121,11 +119,11 @@ impl RingView<'_> {
         let outside = track.radius + track.token_radius * 0.6;
         html! {
             <g>
-                { disc("track", track.centre, track.radius) }
+                { circle("track", track.centre, track.radius) }
                 <path class="walk" d={walk} stroke-width={coord(track.token_radius * 0.6)} />
                 { path("moved", moved.map(|it| track.arc(self.angle(it.after), f64::from(it.width) / n_positions, outside)).collect()) }
                 { path("cable", track.tick(0.0)) }
-                { disc("pin", track.at(start, track.radius), track.token_radius / 3.0) }
+                { circle("pin", track.at(start, track.radius), track.token_radius / 3.0) }
             </g>
         }
     }
@@ -162,11 +160,13 @@ impl RingView<'_> {
                 ""
             };
             let number = numbers_at.map(|by| match step {
-                Some(false) if !self.shows_zones => text("skipped", track.at(angle, track.radius + by), 13.0, "skip"),
-                _ => text("soft", track.at(angle, track.radius + by), 13.0, words::position(position)),
+                Some(false) if !self.shows_zones => {
+                    legible_text("skipped", track.at(angle, track.radius + by), 13.0, "skip")
+                }
+                _ => legible_text("soft", track.at(angle, track.radius + by), 13.0, words::position(position)),
             });
             let zone = self.shows_zones.then(|| {
-                text(
+                legible_text(
                     "soft",
                     track.at(angle, track.radius - track.token_radius - 11.0),
                     13.0,
@@ -195,7 +195,7 @@ pub fn rings(cluster: &Cluster, key: Key, shows_walk: bool, is_narrow: bool) -> 
         let centre = ((f64::from(region) + 0.5) * width / f64::from(n), height / 2.0);
         let track = Track { centre, radius, token_radius: radius / 6.0, numbers_at: Some(radius / 6.0 + 14.0) };
         let corner = (centre.0 - radius - 34.0, 12.0);
-        let name = text("start", corner, 15.0, if n_regions > 1 { words::region(region) } else { "" });
+        let name = legible_text("start", corner, 15.0, if n_regions > 1 { words::region(region) } else { "" });
         html! { <g>{ view.circle(track, region) }{ view.hub(track, radius * 0.44) }{ view.tokens(track, region) }{ name }</g> }
     };
     let stored = if shows_walk {
@@ -205,8 +205,9 @@ pub fn rings(cluster: &Cluster, key: Key, shows_walk: bool, is_narrow: bool) -> 
     };
     let name = format!("A hash ring, on which “{}” lies at {}.{stored}", key.name, words::position(key.position));
     let joiner = cluster.topology().joiner().filter(|joiner| shows_walk && joiner.region < n);
-    let legend =
-        joiner.map(|it| text("start soft", (6.0, height - 8.0), 13.0, format!("Outer arc: {}’s replicas", it.name())));
+    let legend = joiner.map(|it| {
+        legible_text("start soft", (6.0, height - 8.0), 13.0, format!("Outer arc: {}’s replicas", it.name()))
+    });
     html! {
         <svg class="people-picture store-picture" role="img" aria-label={name} viewBox={view_box((width, height))}>
             { for (0..n).map(ring).chain(legend) }

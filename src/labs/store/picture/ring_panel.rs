@@ -5,10 +5,9 @@ use yew::prelude::*;
 
 use super::layout::{Layout, RING_BESIDE, column};
 use super::ring::{RingView, Track, token};
-use super::shapes::{path, rect, text};
 use crate::labs::store::words;
-use crate::viz::cluster::draw::{coord, shorten};
-use crate::viz::cluster::layout::Rect;
+use crate::viz::cluster::draw::shorten;
+use crate::viz::shapes::{Rect, centred_rect, coord, legible_text, path};
 
 const CHIPS_PER_ROW: usize = 4;
 /// The height of one line of the preference list.
@@ -70,14 +69,14 @@ pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Html {
         let place = chip(nth, layout)?;
         Some(html! {
             <g class={classes!("key", (*key == epoch.key).then_some("taken"))}>
-                { rect("", place, place.size.1 / 2.0) }{ text("", place.centre, metrics.font, shorten(key.name.as_str(), 6)) }
+                { centred_rect("", place, place.size.1 / 2.0) }{ legible_text("", place.centre, metrics.font, shorten(key.name.as_str(), 6)) }
             </g>
         })
     };
     let panel = Rect::new((metrics.panel / 2.0, layout.bars_top / 2.0), (metrics.panel, layout.bars_top));
     html! {
         <g>
-            { rect("margin", panel, 4.0) }
+            { centred_rect("margin", panel, 4.0) }
             { path("divide", if metrics.panel > 0.0 { format!("M{} 0V{}", coord(metrics.panel), coord(layout.bars_top)) } else { String::new() }) }
             <g>{ for (0..).zip(&tracks).map(|(region, track)| ring.circle(*track, region)) }</g>
             <g>{ for tracks.first().map(|track| ring.hub(*track, (innermost - 5.0).max(21.0))) }</g>
@@ -111,15 +110,16 @@ fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout, 
         } else {
             "middle"
         };
-        html! { <g>{ text("end", (left - 5.0, y), metrics.font, format!("{} ({place})", words::region(region))) }{ for list(region, (left, y)) }</g> }
+        html! { <g>{ legible_text("end", (left - 5.0, y), metrics.font, format!("{} ({place})", words::region(region))) }{ for list(region, (left, y)) }</g> }
     };
     match n_regions {
         1 if !layout.is_narrow => {
             let left = middle + 30.0 - n * step / 2.0;
-            html! { <g>{ text("soft end", (left - 5.0, last), metrics.font, "Stored on") }{ for list(0, (left, last)) }</g> }
+            html! { <g>{ legible_text("soft end", (left - 5.0, last), metrics.font, "Stored on") }{ for list(0, (left, last)) }</g> }
         }
         1 => {
-            let title = text("soft", (middle, last - line), metrics.font * 1.1, format!("“{}” is stored on", key.name));
+            let title =
+                legible_text("soft", (middle, last - line), metrics.font * 1.1, format!("“{}” is stored on", key.name));
             html! { <g>{ title }{ for list(0, (middle - n * step / 2.0, last)) }</g> }
         }
         _ => html! { <g>{ for (0..n_list_lines(layout, n_keys)).map(row) }</g> },

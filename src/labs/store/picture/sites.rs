@@ -5,14 +5,14 @@ use faultline_model::store::{Client, Epoch, N_BATCHES, NODE_CAPACITY_GB, Part};
 use yew::prelude::*;
 
 use super::layout::{Layout, NodeBox};
-use super::shapes::{disc, glyph, path, point, rect, rounded, text};
 use crate::labs::store::frame::Frame;
 use crate::labs::store::words;
 use crate::ui::icon;
-use crate::viz::cluster::draw::{card, coord, crack, hatching};
-use crate::viz::cluster::layout::{Point, Rect};
+use crate::viz::cluster::draw::{card, crack, hatching};
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
-use crate::viz::primitives::server_box_with_overshoot;
+use crate::viz::shapes::{
+    Point, Rect, centred_rect, circle, coord, glyph, legible_text, path, point, rounded_path, server_box_with_overshoot,
+};
 
 /// Returns the place of a site's crash symbol, at the end of its title.
 pub fn corner(site: Rect, title_height: f64) -> Point {
@@ -41,11 +41,11 @@ pub fn view(frame: &Frame, layout: &Layout, data_gb: Option<u32>) -> Html {
         let (is_down, (x, y)) = (down.contains(&part), corner(place, height));
         html! {
             <g class={classes!(class, (is_down || is_out).then_some("down"))}>
-                { rect("", place, height / 3.5) }
+                { centred_rect("", place, height / 3.5) }
                 { path("hatch", if class == "zone" && (is_down || is_out) { hatching(place) } else { String::new() }) }
-                { text("start", (place.left() + metrics.padding + 2.0, y), size, name) }
+                { legible_text("start", (place.left() + metrics.padding + 2.0, y), size, name) }
                 if is_down {
-                    { text("end state", (x + 4.0, y), size, "down") }
+                    { legible_text("end state", (x + 4.0, y), size, "down") }
                 } else {
                     { glyph("icon", icon::CRASH, (x, y), height / 30.0) }
                 }
@@ -53,7 +53,7 @@ pub fn view(frame: &Frame, layout: &Layout, data_gb: Option<u32>) -> Html {
         }
     };
     let slot = |(_, place): &(_, Rect)| {
-        html! { <g class="slot">{ rect("", *place, 3.0) }{ text("", place.centre, metrics.font, if place.size.0 > 76.0 { "+ Add node" } else { "+ Add" }) }</g> }
+        html! { <g class="slot">{ centred_rect("", *place, 3.0) }{ legible_text("", place.centre, metrics.font, if place.size.0 > 76.0 { "+ Add node" } else { "+ Add" }) }</g> }
     };
     html! {
         <g>
@@ -74,7 +74,7 @@ pub fn is_cut(epoch: &Epoch, region: u8) -> bool {
 fn cables(epoch: &Epoch, layout: &Layout) -> Html {
     let (metrics, [ana, ben], n_regions) =
         (layout.metrics, Client::BOTH.map(|it| layout.client(it)), layout.regions.len() as u8);
-    let drops: String = layout.nodes.iter().map(|node| rounded(&layout.drop(node))).collect();
+    let drops: String = layout.nodes.iter().map(|node| rounded_path(&layout.drop(node))).collect();
     let ocean = (n_regions > 1).then(|| format!("M{}L{}", point(layout.coordinator(0)), point(layout.coordinator(1))));
     let rift = |&(region, x): &(u8, f64)| {
         let swing = (metrics.gaps[usize::from(n_regions) - 1] / 4.0).min(6.0);
@@ -102,7 +102,7 @@ fn cables(epoch: &Epoch, layout: &Layout) -> Html {
         .and_then(|it| layout.node(it.id));
     let stream = |source: u8| {
         let ([_, from_corner, from], [_, to_corner, to]) = (layout.drop(layout.node(source)?), layout.drop(joiner?));
-        Some(rounded(&[from, from_corner, to_corner, to]))
+        Some(rounded_path(&[from, from_corner, to_corner, to]))
     };
     let middle = f64::midpoint(layout.coordinator(0).0, layout.coordinator(n_regions.min(2) - 1).0);
     let round_trip = epoch.cluster.replication().round_trip.0 / 1_000;
@@ -114,12 +114,12 @@ fn cables(epoch: &Epoch, layout: &Layout) -> Html {
     };
     html! {
         <g>
-            { path("cable", rounded(&[ana, (ana.0, metrics.link), (ben.0, metrics.link), ben]) + &drops) }
+            { path("cable", rounded_path(&[ana, (ana.0, metrics.link), (ben.0, metrics.link), ben]) + &drops) }
             { path("ocean", ocean.unwrap_or_default()) }
             <g>{ for layout.cuts.iter().filter_map(rift) }</g>
             { path("stream", members(epoch.cluster.sources()).filter_map(stream).collect()) }
-            <g>{ for (0..n_regions).map(|region| disc("port", layout.coordinator(region), 4.5)) }</g>
-            { text("soft", (middle, metrics.link - if n_regions == 2 { metrics.font * 1.75 } else { 14.0 }), metrics.font, distance) }
+            <g>{ for (0..n_regions).map(|region| circle("port", layout.coordinator(region), 4.5)) }</g>
+            { legible_text("soft", (middle, metrics.link - if n_regions == 2 { metrics.font * 1.75 } else { 14.0 }), metrics.font, distance) }
         </g>
     }
 }
@@ -133,13 +133,13 @@ fn node_box(frame: &Frame, &NodeBox { id, rect: place, port, .. }: &NodeBox, dat
     let (right, font) = ((x + width * 0.18, y), (height * 0.55).min(width * 0.33).min(22.0));
     let state = match (value, data_gb) {
         _ if is_down => Some(crack(right, (height / 56.0).min(width / 70.0), 0.0)),
-        _ if is_joining => Some(text("new", right, font * 0.75, "new")),
+        _ if is_joining => Some(legible_text("new", right, font * 0.75, "new")),
         (_, Some(gb)) => {
             let stored = words::stored_gb(cluster, id, gb);
             let amount = words::terabytes(stored)
                 .trim_end_matches(if width > 80.0 { &[] as &[char] } else { &['\u{a0}', 'T', 'B'] })
                 .to_owned();
-            Some(text(
+            Some(legible_text(
                 if stored > NODE_CAPACITY_GB.into() { "over" } else { "" },
                 (x + width * 0.14, y),
                 font * 0.75,
@@ -159,15 +159,15 @@ fn node_box(frame: &Frame, &NodeBox { id, rect: place, port, .. }: &NodeBox, dat
         let at = (port.0 + (port.0 - x).signum() * 4.0, y + (client as u8 as f64 - 0.5) * (height / 2.0).max(17.0));
         let has_counted = frame.bubbles[client as usize].as_ref().is_some_and(|it| it.counted >> id & 1 == 1);
         (has_counted && width > 58.0 && height > 22.0 && frame.values.len() > 1).then(
-            || html! { <g {class}>{ disc("", at, (height / 4.0).clamp(9.0, 10.5)) }{ text("", at, 12.2, letter) }</g> },
+            || html! { <g {class}>{ circle("", at, (height / 4.0).clamp(9.0, 10.5)) }{ legible_text("", at, 12.2, letter) }</g> },
         )
     };
     html! {
         <g key={id}>
             <g class={classes!("server", if value.is_some() { "replica" } else { "idle" }, is_down.then_some("down"))}>
                 { server_box_with_overshoot([x, y].map(|it| it.round() as i32), [width, height].map(|it| it as i32), 2) }
-                { rect("received", Rect::new((place.left() + 1.0 + filled / 2.0, y), (filled, height - 3.0)), 0.0) }
-                { text("letter", (if state.is_some() { x - width * 0.28 } else { x }, y), name_font, name) }
+                { centred_rect("received", Rect::new((place.left() + 1.0 + filled / 2.0, y), (filled, height - 3.0)), 0.0) }
+                { legible_text("letter", (if state.is_some() { x - width * 0.28 } else { x }, y), name_font, name) }
                 <g>{ for state }</g>
             </g>
             <g>{ for Client::BOTH.into_iter().zip([("tag", "W"), ("tag read", "R")]).filter_map(tag) }</g>

@@ -4,10 +4,9 @@ use faultline_model::store::Client;
 use yew::prelude::*;
 
 use super::layout::Layout;
-use super::shapes::rounded;
-use crate::viz::cluster::layout::Rect;
 use crate::viz::cluster::spotlight::{Spotlight, dimmed, tag_below};
 use crate::viz::cluster::view_model::Participant;
+use crate::viz::shapes::{Rect, rounded_path};
 
 /// The room for a client with its bubble and its label.
 const CLIENT_ROOM: (f64, f64) = (196.0, 130.0);
@@ -20,7 +19,7 @@ pub fn apply(spotlight: &Spotlight, layout: &Layout, drawing: Html) -> Html {
     let inwards = |client| if client == Client::Writer { 68.0 } else { -68.0 };
     let of_clients = clients().map(|client| Rect::new((layout.client(client).0 + inwards(client), 0.0), CLIENT_ROOM));
     let boxes: Vec<Rect> = of_nodes.chain(of_clients).collect();
-    let routes = clients().flat_map(|client| nodes().map(move |node| rounded(&layout.route(client, node))));
+    let routes = clients().flat_map(|client| nodes().map(move |node| rounded_path(&layout.route(client, node))));
     let tags = nodes().map(|node| tag_below(spotlight, node.rect, layout.metrics.font, layout.size.0));
     html! { <g>{ dimmed(drawing, &boxes, routes.collect()) }<g>{ for tags }</g></g> }
 }

@@ -6,12 +6,11 @@ use yew::prelude::*;
 use super::Input;
 use super::layout::Layout;
 use super::ring_panel::{chip, tracks};
-use super::shapes::{disc, glyph, rect};
 use super::sites::{corner, is_cut};
 use crate::labs::store::words;
 use crate::ui::icon;
 use crate::viz::cluster::hit_targets::roving_keys;
-use crate::viz::cluster::layout::{Point, Rect};
+use crate::viz::shapes::{Point, Rect, centred_rect, circle, glyph};
 
 struct Target {
     /// It stays the same while the target is pressed, so that the focus does too.
@@ -99,8 +98,8 @@ pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout, input: &Input) -> Html
         html! {
             <g key={id} {class} role="button" data-hand={nth.to_string()} tabindex={if nth == first { "0" } else { "-1" }}
                 aria-label={name.clone()} onclick={input.on_press.reform(move |_| change.clone())}>
-                { rect("", place, 6.0) }
-                { for knob.map(|d| html! { <>{ disc("", at, radius) }{ glyph("icon", d, at, radius / 17.0) }</> }) }
+                { centred_rect("", place, 6.0) }
+                { for knob.map(|d| html! { <>{ circle("", at, radius) }{ glyph("icon", d, at, radius / 17.0) }</> }) }
                 <title>{ name }</title>
             </g>
         }

@@ -7,8 +7,7 @@ use super::Picture;
 use crate::labs::storm::geometry::Geometry;
 use crate::labs::storm::strings;
 use crate::labs::storm::view_model::BreakerView;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, chip, disc, lines, rect, rounded_rect, stroke};
+use crate::viz::shapes::{SMALL, Tone, chip, disc, lines, rect, rounded_rect, stroke, text};
 
 const STATES: [State; 3] = [State::Closed, State::Open, State::HalfOpen];
 
@@ -50,7 +49,7 @@ fn states(picture: &Picture, current: State) -> Html {
         let tone = if state == current { lit } else { Tone::Well };
         html! {
             <g class={classes!(tone.class(), (state == current).then_some("current"))}>
-                { rounded_rect([x - 33, 7], [66, 24], 12, tone) }
+                { rounded_rect(tone, [x - 33, 7], [66, 24], 12) }
                 { text("toned", [x, 23], 13, strings::breaker_state(state)) }
             </g>
         }
@@ -81,8 +80,8 @@ fn countdown(geometry: &Geometry, view: &BreakerView) -> Html {
     let width_left = (width as u64 * view.time_left.0 / view.rules.open_for.0) as i32;
     html! {
         <>
-            { rect(corner, [width, 6], Tone::Well) }
-            { rect(corner, [width_left, 6], Tone::Solid) }
+            { rect(Tone::Well, corner, [width, 6]) }
+            { rect(Tone::Solid, corner, [width_left, 6]) }
             { text("soft", [corner[0] + width / 2, wire_y + 40], SMALL, strings::time_left(view.time_left)) }
         </>
     }

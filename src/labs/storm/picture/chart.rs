@@ -13,8 +13,7 @@ use crate::labs::storm::run::{Inputs, Run};
 use crate::labs::storm::strings;
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::reveal;
-use crate::viz::primitives::{path, text};
-use crate::viz::sketch::SMALL;
+use crate::viz::shapes::{SMALL, path, text};
 
 thread_local! {
     static LAST_CURVES: LastResult<(Inputs, [i32; 4]), Curves> = const { LastResult::new() };

@@ -9,9 +9,7 @@ use crate::labs::storm::presses::Press;
 use crate::labs::storm::strings;
 use crate::labs::storm::view_model::{Snapshot, UserResult};
 use crate::viz::avatar::{Expression, avatar};
-use crate::viz::playback::reveal::translate;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, arrow, chip, cross, rounded_rect, straight, stroke};
+use crate::viz::shapes::{SMALL, Tone, arrow, chip, cross, rounded_rect, straight, stroke, text, translate};
 
 /// The height of the page, and how much of it is above the wire.
 const PAGE_HEIGHT: i32 = 78;
@@ -41,7 +39,7 @@ pub fn page(geometry: &Geometry, result: UserResult) -> Html {
     html! {
         <g class="storm-page">
             { ana }
-            { rounded_rect([left, top], [width, PAGE_HEIGHT], 6, tone) }
+            { rounded_rect(tone, [left, top], [width, PAGE_HEIGHT], 6) }
             { stroke("thin", format!("M{left} {}h{width}M{} {}h1m4 0h1m4 0h1", top + 12, left + 8, top + 6), tone) }
             { text(class, [x, wire_y - 6], font_size, strings::page_title(result)) }
             <g>{ content }</g>
@@ -54,7 +52,7 @@ fn product([x, y]: [i32; 2], page_width: i32, result: UserResult, rank: i32) -> 
     let size = [page_width * 23 / 100, 30];
     match result {
         UserResult::Answered => html! {
-            <>{ chip([x, y], size, Tone::Pen, SMALL, "") }<path class="heart" d={HEART} transform={translate(x, y)} /></>
+            <>{ chip([x, y], size, Tone::Pen, SMALL, "") }<path class="heart" d={HEART} transform={translate([x, y])} /></>
         },
         UserResult::Fallback => chip([x, y], size, Tone::Wait, SMALL, &rank.to_string()),
         _ => chip([x, y], size, Tone::Ghost, SMALL, ""),

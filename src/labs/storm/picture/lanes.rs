@@ -10,8 +10,7 @@ use crate::labs::storm::geometry::{Geometry, LANE_PITCH};
 use crate::labs::storm::run::Run;
 use crate::labs::storm::strings;
 use crate::viz::playback::reveal::x_of;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, rounded_rect};
+use crate::viz::shapes::{SMALL, Tone, rounded_rect, text};
 
 /// A generous width of one character of a label.
 const CHAR_WIDTH: i32 = 6;
@@ -48,7 +47,7 @@ fn band(&Band { label, tone, .. }: &Band, [left, right]: [i32; 2], y: i32) -> Ht
     let fits = right - left > label.len() as i32 * CHAR_WIDTH;
     html! {
         <g class={tone.class()}>
-            { rounded_rect([left, y], [(right - left).max(1), LANE_PITCH - 3], 1, tone) }
+            { rounded_rect(tone, [left, y], [(right - left).max(1), LANE_PITCH - 3], 1) }
             { text("toned", [left.midpoint(right), y + 11], SMALL, if fits { label } else { "" }) }
         </g>
     }

@@ -22,7 +22,7 @@ use super::strings;
 use super::view_model::{Snapshot, drawn_time};
 use crate::lab_kit::editing::presses::Presses;
 use crate::viz::playback::{Playhead, animated};
-use crate::viz::sketch::{self, Tone, rect};
+use crate::viz::shapes::{Tone, picture, picture_size, rect};
 
 /// A run, and how to draw it.
 #[derive(Clone)]
@@ -51,7 +51,7 @@ impl Picture {
         chart: impl FnOnce(&chart::ChartProps) -> Html,
     ) -> Html {
         let Picture { run, geometry, .. } = self;
-        let [width, height] = sketch::size(geometry.is_narrow);
+        let [width, height] = picture_size(geometry.is_narrow);
         let frame = match playhead {
             Some(playhead) => {
                 let picture = self.clone();
@@ -62,12 +62,12 @@ impl Picture {
         let props = chart::ChartProps { run: run.clone(), geometry, at, playhead: playhead.cloned() };
         let content = html! {
             <g class="storm-picture">
-                { rect([1, geometry.band_top], [width - 2, height - geometry.band_top - 1], Tone::Paper) }
+                { rect(Tone::Paper, [1, geometry.band_top], [width - 2, height - geometry.band_top - 1]) }
                 <g>{ frame }</g>
                 <g>{ for (!is_small(run.settings())).then(|| chart(&props)) }</g>
             </g>
         };
-        sketch::picture([width, height], strings::describe(run, at), self.presses.are_offered(), content)
+        picture([width, height], strings::describe(run, at), self.presses.are_offered(), content)
     }
 
     /// Renders everything that changes from one animation frame to the next.

@@ -10,9 +10,7 @@ use crate::labs::storm::geometry::{Geometry, QUEUE_ROWS};
 use crate::labs::storm::presses::Press;
 use crate::labs::storm::strings;
 use crate::labs::storm::view_model::{Queue, ServerState, Snapshot, Square};
-use crate::viz::playback::reveal::translate;
-use crate::viz::primitives::{server_box_with_overshoot, text};
-use crate::viz::sketch::{SMALL, Tone, rect};
+use crate::viz::shapes::{SMALL, Tone, rect, server_box_with_overshoot, text, translate};
 
 /// The order in which a column fills, in rows from the wire.
 const ROW_ORDER: [i32; QUEUE_ROWS as usize] = [0, -1, 1, -2, 2];
@@ -44,7 +42,7 @@ pub fn queue(geometry: &Geometry, queue: &Queue) -> Html {
     let middle = tail.midpoint(queue_head);
     html! {
         <g class="storm-queue">
-            { rect([tail - 2, wire_y - height / 2], [queue_head - tail + 4, height], Tone::Paper) }
+            { rect(Tone::Paper, [tail - 2, wire_y - height / 2], [queue_head - tail + 4, height]) }
             { requests(&placed, pitch - 4) }
             { text("", [middle, geometry.title_y()], font_size, strings::queue_length(queue.n_requests)) }
             { text("soft", [column_x(gap_column), wire_y + 1], SMALL, if overflows { "…" } else { "" }) }
@@ -61,7 +59,7 @@ pub fn server(picture: &Picture, snapshot: &Snapshot) -> Html {
     let (x, height) = (left.midpoint(right), geometry.box_height());
     let is_down = matches!(snapshot.server, ServerState::Impaired(Incident::Stopped | Incident::Down));
     let inside = if is_down {
-        html! { <g class="crack" transform={translate(x, wire_y)}><path d={CRACK} /></g> }
+        html! { <g class="crack" transform={translate([x, wire_y])}><path d={CRACK} /></g> }
     } else {
         let work = snapshot.in_service.map(|square| (square, [x, wire_y - 8]));
         let capacity = strings::capacity(picture.run.settings().capacity_per_s, geometry.is_narrow);

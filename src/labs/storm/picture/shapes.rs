@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::labs::storm::view_model::Square;
-use crate::viz::sketch::{Tone, stroke};
+use crate::viz::shapes::{Tone, cross_path, path, stroke};
 
 /// A rectangle's centre and size.
 pub type Cell = ([i32; 2], [i32; 2]);
@@ -12,17 +12,13 @@ pub type Cell = ([i32; 2], [i32; 2]);
 pub fn cells(cells: &[Cell], tone: Tone) -> Html {
     let outline =
         |([x, y], [width, height]): &Cell| format!("M{} {}h{width}v{height}h-{width}z", x - width / 2, y - height / 2);
-    html! { <path class={classes!("shape", tone.class())} d={cells.iter().map(outline).collect::<String>()} /> }
+    path(tone, cells.iter().map(outline).collect())
 }
 
 /// Renders a cross in each rectangle.
 pub fn crosses(cells: &[Cell], class: &'static str) -> Html {
-    let cross = |([x, y], [width, height]): &Cell| {
-        let radius = (width.min(height) + 2) / 4;
-        let side = 2 * radius;
-        format!("M{} {}l{side} {side}m0 -{side}l-{side} {side}", x - radius, y - radius)
-    };
-    stroke(class, cells.iter().map(cross).collect(), Tone::Red)
+    let crosses = cells.iter().map(|&(centre, [width, height])| cross_path(centre, (width.min(height) + 2) / 4));
+    stroke(class, crosses.collect(), Tone::Red)
 }
 
 /// Renders requests around their centres: a first attempt is solid, a retry is light, and an expired one is crossed.

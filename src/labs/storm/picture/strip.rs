@@ -10,8 +10,7 @@ use crate::labs::storm::run::Run;
 use crate::labs::storm::strings;
 use crate::labs::storm::view_model::{UserResult, result_of};
 use crate::viz::playback::reveal::x_of;
-use crate::viz::primitives::text;
-use crate::viz::sketch::{SMALL, Tone, lines};
+use crate::viz::shapes::{SMALL, Tone, lines, text};
 
 /// The number of seconds in view. The strip scrolls once they are full.
 const N_SECONDS: u64 = 14;

@@ -12,8 +12,7 @@ use crate::labs::storm::geometry::Geometry;
 use crate::labs::storm::run::is_small;
 use crate::labs::storm::strings;
 use crate::labs::storm::view_model::{Snapshot, Square};
-use crate::viz::primitives::text;
-use crate::viz::sketch::{Tone, arrow, straight, stroke};
+use crate::viz::shapes::{Tone, arrow, straight, stroke, text};
 
 /// The distance between two requests on the wire.
 const GAP: i32 = 24;

@@ -8,14 +8,14 @@ use yew::prelude::*;
 use super::layout::demo_layout;
 use super::scenario::{Client, DemoRun, DemoSettings, Hop, MessageKind, SERVERS};
 use crate::ui::memo::memo;
-use crate::viz::cluster::draw::view_box;
-use crate::viz::cluster::draw::{self, card, coord};
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
+use crate::viz::cluster::draw::{self, card};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve};
 use crate::viz::cluster::snapshot::ClusterSnapshot;
 use crate::viz::cluster::view_model::{
     Expression, MessageGlyph, MessageHop, Panel, Participant, Quorums, SecondLine, ServerView, Speech, ValueCard,
     ValueStyle,
 };
+use crate::viz::shapes::{bezier_point, coord, translate, view_box};
 
 /// The link that the visitor cuts.
 const CUT_LINK: (Participant, Participant) = (Participant::Client(0), Participant::Server(SERVERS - 1));
@@ -108,10 +108,6 @@ fn speeches(run: &DemoRun, at: Tick) -> [Speech; 2] {
         None => Speech::default(),
     };
     [ana, ben]
-}
-
-fn translate((x, y): Point) -> String {
-    format!("translate({} {})", coord(x), coord(y))
 }
 
 fn scissors(link: &LinkCurve, on_cut: &Callback<()>) -> Html {

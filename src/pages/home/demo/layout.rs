@@ -1,8 +1,9 @@
 //! Positions of the demo's clients, servers and links, in a wide layout and a tall one for phones.
 
 use super::scenario::SERVERS;
-use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Rect};
+use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout};
 use crate::viz::cluster::view_model::Participant;
+use crate::viz::shapes::Rect;
 
 /// Returns the demo's layout. In the narrow one, Ana is above and Ben below.
 pub fn demo_layout(is_narrow: bool) -> ClusterLayout {

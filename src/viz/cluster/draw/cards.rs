@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use super::{LEGIBLE_FONT_SIZE, centred, label, rectangle, shorten, text_width, value_class};
-use crate::viz::cluster::layout::Rect;
+use super::{shorten, text_width, value_class};
 use crate::viz::cluster::view_model::TextCard;
+use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Rect, centred_rect, centred_text, text};
 
 const GAP: f64 = 3.0;
 const PADDING: f64 = 7.0;
@@ -54,7 +54,7 @@ pub fn card_grid(cards: &[TextCard], area: Rect, side_max: f64) -> Html {
         n => Some(format!("+{n}")),
     };
     let shown = cards[..n_shown].iter().enumerate().map(|(nth, card)| fitted_card(card, cell(nth), side_max));
-    shown.chain(rest.map(|rest| centred("", cell(n_shown).centre, LEGIBLE_FONT_SIZE, rest))).collect()
+    shown.chain(rest.map(|rest| centred_text("", cell(n_shown).centre, LEGIBLE_FONT_SIZE, rest))).collect()
 }
 
 /// Renders a card in the middle of a cell, with its caption if that fits too.
@@ -69,18 +69,18 @@ pub fn fitted_card(card: &TextCard, cell: Rect, side_max: f64) -> Html {
     let size = ((widest(&lines, font_size) + PADDING).max(side).min(cell.size.0), side.max(text_height));
     let rect = Rect::new((cell.centre.0, cell.centre.1 - below / 2.0), size);
     if card.is_gap() {
-        return html! { <g>{ rectangle("hole", rect, 3.0) }</g> };
+        return html! { <g>{ centred_rect("hole", rect, 3.0) }</g> };
     }
     let n_chars = ((cell.size.0 / text_width("n", font_size)) as usize).max(2);
     let line = |(nth, line): (usize, &String)| {
         let offset = LINE_HEIGHT * (nth as f64 - (lines.len() - 1) as f64 / 2.0);
-        centred("", (rect.centre.0, rect.centre.1 + offset), font_size, shorten(line, n_chars))
+        centred_text("", (rect.centre.0, rect.centre.1 + offset), font_size, shorten(line, n_chars))
     };
     let caption_at = (rect.centre.0, rect.bottom() + CAPTION_HEIGHT - 1.0);
     html! {
         <g>
-            <g class={value_class(card.style)}>{ rectangle("", rect, 3.0) }{ for lines.iter().enumerate().map(line) }</g>
-            { for has_caption.then(|| label("soft", caption_at, LEGIBLE_FONT_SIZE, card.caption.clone())) }
+            <g class={value_class(card.style)}>{ centred_rect("", rect, 3.0) }{ for lines.iter().enumerate().map(line) }</g>
+            { for has_caption.then(|| text("soft", caption_at, LEGIBLE_FONT_SIZE, card.caption.clone())) }
         </g>
     }
 }

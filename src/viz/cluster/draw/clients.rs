@@ -3,13 +3,14 @@
 use yew::prelude::*;
 
 use super::cards::{card_grid, pitch};
-use super::{LEGIBLE_FONT_SIZE, centred, coord, label, participant_name, text_width};
+use super::{participant_name, text_width};
 use crate::ui::format::fixed;
 use crate::ui::memo::memo;
 use crate::viz::avatar::{self, face};
-use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point, Rect};
+use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout};
 use crate::viz::cluster::seats::HEAD_SCALE;
 use crate::viz::cluster::view_model::{Expression, Participant, SecondLine, Speech, TextCard};
+use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Point, Rect, centred_text, coord, text};
 
 /// A speech bubble, with what a finished run adds to it.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -68,7 +69,7 @@ fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, u
             <g class={classes!("person", client_class, expression_class)} transform={format!("translate({} {}) scale({})", coord(x), coord(y), fixed(scale, 2))}>
                 { face(client, expression) }
             </g>
-            { label("", name_at, name_size, participant_name(Participant::Client(client))) }
+            { text("", name_at, name_size, participant_name(Participant::Client(client))) }
             if speech.text.is_empty() {
                 <g></g>
             } else {
@@ -109,9 +110,9 @@ fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expres
     html! {
         <g class={classes!("bubble", expression_class)}>
             <path class="skin" d={bubble_path(bubble.corner, bubble.size, tail)} />
-            { centred("", word_at, word_size, speech.text) }
+            { centred_text("", word_at, word_size, speech.text) }
             <g>{ for area.map(|area| card_grid(&cards, area, side)) }</g>
-            { label("second", (x, top + height - second_size * 0.42), second_size, second) }
+            { text("second", (x, top + height - second_size * 0.42), second_size, second) }
         </g>
     }
 }

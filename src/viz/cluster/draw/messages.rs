@@ -3,10 +3,11 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::{bezier_path, card, coord};
+use super::card;
 use crate::ui::icon::HEART;
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve};
 use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel, Participant, ValueCard, ValueStyle};
+use crate::viz::shapes::{Point, bezier_point, coord, curve_path};
 
 /// The longest time for which a message stays visible after it is sent.
 const VISIBLE_MAX: Tick = Tick(60_000);
@@ -56,7 +57,7 @@ fn message(
     if at >= ends && hop.lost.is_none() {
         // Replies that contributed to the client's result leave a trail for a while.
         let leaves_trail = hop.is_used && at < ends + linger;
-        return leaves_trail.then(|| html! { <path {key} class="trail done" d={bezier_path(link.curve)} /> });
+        return leaves_trail.then(|| html! { <path {key} class="trail done" d={curve_path(link.curve)} /> });
     }
     if at > ends + linger {
         return None;
@@ -84,7 +85,7 @@ fn message(
 pub fn trail(link: &LinkCurve, is_reversed: bool, progress: f64, is_write: bool) -> Html {
     let part = link.part(link.parameter(progress, is_reversed), is_reversed);
     let class = if is_write { "trail write" } else { "trail" };
-    html! { <path {class} d={bezier_path(part)} /> }
+    html! { <path {class} d={curve_path(part)} /> }
 }
 
 /// Renders a message's symbol.

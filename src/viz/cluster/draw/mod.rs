@@ -18,9 +18,8 @@ pub use self::clients::{Utterance, clients, clients_saying};
 pub use self::messages::{message_glyph, messages, messages_where, trail};
 pub use self::servers::{hatching, quorum_tag, value_area};
 pub use self::topology::topology;
-use super::layout::{Point, Rect};
 use super::view_model::{Participant, ValueCard, ValueStyle};
-use crate::viz::message_style::format_tenths;
+use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Point, coord, rect, translate};
 
 const SERVER_NAMES: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const CLIENT_NAMES: [&str; 9] = ["Ana", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gita", "Hugo", "Iris"];
@@ -42,19 +41,6 @@ pub fn name_among(server_names: &[&'static str], participant: Participant) -> &'
         Participant::Server(server) if usize::from(server) < server_names.len() => server_names[usize::from(server)],
         other => participant_name(other),
     }
-}
-
-/// The smallest font size for text that must be read on a phone, where a unit is about a pixel.
-pub const LEGIBLE_FONT_SIZE: f64 = 12.5;
-
-/// Formats an SVG coordinate to one decimal place.
-pub fn coord(value: f64) -> String {
-    format_tenths((value * 10.0).round() as i32)
-}
-
-/// Formats the `viewBox` of a picture with this width and height, in whole units.
-pub fn view_box((width, height): (f64, f64)) -> String {
-    format!("0 0 {} {}", width.round() as u32, height.round() as u32)
 }
 
 /// Returns the CSS classes of a value card.
@@ -90,8 +76,8 @@ pub fn text_card(at: Point, text: &str, class: &'static str, size_max: Point) ->
     let font_size = (height * 0.62).min(fitting).max(LEGIBLE_FONT_SIZE);
     let shown = shorten(text, (((width - 3.0) / (font_size * CHAR_WIDTH)) as usize).max(2));
     html! {
-        <g {class} transform={format!("translate({} {})", coord(at.0), coord(at.1))}>
-            <rect x={coord(-width / 2.0)} y={coord(-height / 2.0)} width={coord(width)} height={coord(height)} rx="3" />
+        <g {class} transform={translate(at)}>
+            { rect("", (-width / 2.0, -height / 2.0), (width, height)) }
             <text y={coord(font_size * 0.35)} font-size={coord(font_size)}>{ shown }</text>
         </g>
     }
@@ -109,23 +95,6 @@ pub fn text_width(text: &str, font_size: f64) -> f64 {
     text.chars().count() as f64 * font_size * 0.48
 }
 
-/// Renders text on the baseline at a position. It is centred, unless `class` has `start` or `end`.
-pub fn label(class: &'static str, (x, y): Point, font_size: f64, text: impl Into<AttrValue>) -> Html {
-    let text: AttrValue = text.into();
-    html! { <text {class} x={coord(x)} y={coord(y)} font-size={coord(font_size)}>{ text }</text> }
-}
-
-/// Like [`label`], but the text is also centred vertically.
-pub fn centred(class: &'static str, (x, y): Point, font_size: f64, text: impl Into<AttrValue>) -> Html {
-    label(class, (x, y + font_size * 0.35), font_size, text)
-}
-
-/// Renders a rectangle with this corner radius.
-pub fn rectangle(class: &'static str, rect: Rect, radius: f64) -> Html {
-    let [x, y, width, height, rx] = [rect.left(), rect.top(), rect.size.0, rect.size.1, radius].map(coord);
-    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
-}
-
 /// Renders the jagged line that marks a fault.
 pub fn crack((x, y): Point, scale: f64, angle: f64) -> Html {
     html! {
@@ -134,28 +103,4 @@ pub fn crack((x, y): Point, scale: f64, angle: f64) -> Html {
             <path d="M3-20-6-5 6 4-3 20" />
         </g>
     }
-}
-
-/// Returns the SVG path of a cubic Bézier curve.
-pub fn bezier_path([a, b, c, d]: [Point; 4]) -> String {
-    format!(
-        "M{} {}C{} {} {} {} {} {}",
-        coord(a.0),
-        coord(a.1),
-        coord(b.0),
-        coord(b.1),
-        coord(c.0),
-        coord(c.1),
-        coord(d.0),
-        coord(d.1)
-    )
-}
-
-/// Returns the path of an arrowhead at the current point, for a line in the direction (`dx`, `dy`).
-pub fn arrowhead(dx: f64, dy: f64) -> String {
-    let length = (dx * dx + dy * dy).sqrt().max(1.0);
-    let (dx, dy) = (dx / length * 8.0, dy / length * 8.0);
-    let barb = |side: f64| (-dx + side * dy * 0.45, -dy - side * dx * 0.45);
-    let [(x1, y1), (x2, y2)] = [barb(1.0), barb(-1.0)];
-    format!("m{} {}l{} {}l{} {}", coord(x1), coord(y1), coord(-x1), coord(-y1), coord(x2), coord(y2))
 }

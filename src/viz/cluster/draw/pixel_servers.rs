@@ -3,9 +3,10 @@
 use yew::prelude::*;
 
 use super::cards::{card_grid, fitted_card, pitch};
-use super::{LEGIBLE_FONT_SIZE, centred, crack, rectangle, text_width};
-use crate::viz::cluster::layout::{ClusterLayout, PictureStyle, Rect};
+use super::{crack, text_width};
+use crate::viz::cluster::layout::{ClusterLayout, PictureStyle};
 use crate::viz::cluster::view_model::{ServerView, TextCard};
+use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Rect, centred_rect, centred_text};
 
 /// A lower box of a column has its note inside, because there is no room above it.
 const NOTE_ABOVE_FROM: f64 = 30.0;
@@ -44,13 +45,13 @@ fn name_beside_values(
     let right = if is_note_inside { left + 22.0 } else { rect.right() - inset };
     let area = Rect::new((left.midpoint(right), y), (right - left, height - 6.0));
     let note = match is_note_inside {
-        true => centred("note", (right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note),
+        true => centred_text("note", (right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note),
         false => note_pill(note, rect),
     };
     html! {
         <>
             <g>{ for server.is_down.then(|| crack((rect.right() - inset, y + 3.0), height / 70.0, 0.0)) }</g>
-            { centred("name start", (rect.left() + inset, y), font_size, name) }
+            { centred_text("name start", (rect.left() + inset, y), font_size, name) }
             <g class="held">{ card_grid(cards, area, (height * 0.62).clamp(17.0, 40.0).min(width * 0.34)) }</g>
             { note }
         </>
@@ -63,7 +64,7 @@ fn note_pill(note: String, server: Rect) -> Html {
         return html! { <g></g> };
     }
     let pill = Rect::new((server.centre.0, server.top() - 5.0), (text_width(&note, LEGIBLE_FONT_SIZE) + 12.0, 16.0));
-    html! { <g class="note-pill">{ rectangle("", pill, 8.0) }{ centred("", pill.centre, LEGIBLE_FONT_SIZE, note) }</g> }
+    html! { <g class="note-pill">{ centred_rect("", pill, 8.0) }{ centred_text("", pill.centre, LEGIBLE_FONT_SIZE, note) }</g> }
 }
 
 /// Renders the newest entries of a log. The first note is the server's role, which stands beside its name if it fits.
@@ -83,8 +84,8 @@ fn name_above_log(name: &'static str, server: &ServerView, log: &[TextCard], rec
     let role_class = if server.is_leader { "note leads" } else { "note" };
     html! {
         <>
-            { centred("name start", (rect.left() + 6.0, header_y - 1.5), 18.0, name) }
-            { centred(role_class, (rect.left() + 21.0, header_y), LEGIBLE_FONT_SIZE, role) }
+            { centred_text("name start", (rect.left() + 6.0, header_y - 1.5), 18.0, name) }
+            { centred_text(role_class, (rect.left() + 21.0, header_y), LEGIBLE_FONT_SIZE, role) }
             <g class="held">{ for last_slots(log, (room / pitch) as usize).iter().enumerate().map(entry) }</g>
             <g>{ for server.is_down.then(|| crack((rect.right() - 2.0, rect.centre.1), 0.8, 0.0)) }</g>
             { note_pill(notes.join(" · "), rect) }

@@ -2,10 +2,12 @@
 
 use yew::prelude::*;
 
-use super::{LEGIBLE_FONT_SIZE, card, centred, coord, crack, label, pixel_servers, rectangle};
-use crate::viz::cluster::layout::{ClusterLayout, Point, Rect};
+use super::{card, crack, pixel_servers};
+use crate::viz::cluster::layout::ClusterLayout;
 use crate::viz::cluster::view_model::{Participant, ServerView, ValueCard};
-use crate::viz::primitives::server_box_with_overshoot;
+use crate::viz::shapes::{
+    LEGIBLE_FONT_SIZE, Point, Rect, centred_rect, centred_text, circle, coord, server_box_with_overshoot, text,
+};
 
 /// Returns the part of a server's box that neither its name nor its menu button covers.
 pub fn value_area(rect: Rect, is_narrow: bool) -> Rect {
@@ -37,8 +39,8 @@ pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, layout:
 pub fn quorum_tag(class: &'static str, letter: &'static str, at: Point, radius: f64) -> Html {
     html! {
         <g {class}>
-            <circle cx={coord(at.0)} cy={coord(at.1)} r={coord(radius)} />
-            { centred("", at, (radius + 2.0).max(LEGIBLE_FONT_SIZE), letter) }
+            { circle("", at, radius) }
+            { centred_text("", at, (radius + 2.0).max(LEGIBLE_FONT_SIZE), letter) }
         </g>
     }
 }
@@ -62,7 +64,7 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
     let halo = Rect::new(rect.centre, (rect.size.0 + 12.0, rect.size.1 + 12.0));
     html! {
         <g key={index} class={classes!("server", server.is_down.then_some("down"))}>
-            <g>{ for (server.is_leader && !server.is_down).then(|| rectangle("halo", halo, 6.0)) }</g>
+            <g>{ for (server.is_leader && !server.is_down).then(|| centred_rect("halo", halo, 6.0)) }</g>
             { server_box_with_overshoot(whole(rect.centre), whole(rect.size), overshoot) }
             if server.is_down { <path class="hatch" d={hatching(rect)} /> } else { <g></g> }
             { contents(name, server, rect, layout) }
@@ -87,10 +89,10 @@ fn free_contents(name: &'static str, server: &ServerView, rect: Rect, layout: &C
         let inset = if layout.is_narrow { 17.0 } else { 32.0 };
         (rect.left() + inset, y + font_size * if notes.is_empty() { 0.35 } else { 0.55 })
     };
-    let note = |(nth, text): (usize, &String)| {
+    let note = |(nth, line): (usize, &String)| {
         let (inset, size) = if layout.is_narrow || width < 130.0 { (9.0, 14.0) } else { (16.0, 17.0) };
         let class = if server.is_leader && nth == 0 { "note leads" } else { "note" };
-        label(class, (rect.left() + inset, rect.top() + size + 4.0 + nth as f64 * (size + 2.0)), size, text.clone())
+        text(class, (rect.left() + inset, rect.top() + size + 4.0 + nth as f64 * (size + 2.0)), size, line.clone())
     };
     let clear_of_name = name_at.0 + font_size * 0.4 + height / 4.0;
     let (crack_x, crack_height) = match height > 2.0 * width {
@@ -99,7 +101,7 @@ fn free_contents(name: &'static str, server: &ServerView, rect: Rect, layout: &C
     };
     html! {
         <>
-            { label("name", name_at, font_size, name) }
+            { text("name", name_at, font_size, name) }
             <g>{ for notes.iter().enumerate().map(note) }</g>
             <g class="held">{ stored_values(server, rect) }</g>
             <g>{ for server.is_down.then(|| crack((crack_x, y), crack_height / 50.0, 0.0)) }</g>

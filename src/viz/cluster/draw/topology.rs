@@ -5,12 +5,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::crack;
 use super::servers::{quorum_tags, server_box};
-use super::{bezier_path, centred, coord, crack, rectangle};
 use crate::ui::memo::memo;
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Rect, bezier_point};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve};
 use crate::viz::cluster::snapshot::ClusterSnapshot;
 use crate::viz::cluster::view_model::ServerView;
+use crate::viz::shapes::{Rect, bezier_point, centred_rect, centred_text, circle, coord, curve_path};
 
 /// With more links than this, links are drawn faintly and their cracks are small.
 const DENSE_FROM: usize = 20;
@@ -42,12 +43,9 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
     };
     let cracks = separate(layout.links.iter().enumerate().map(crack_at), CRACK_ROOM * crack_scale);
     let line = |(index, link): (usize, &LinkCurve)| {
-        let d = bezier_path(link.curve);
+        let d = curve_path(link.curve);
         if !snapshot.is_link_down[index] {
-            let (x, y) = link.mark();
-            let grip = link.can_partition.then(|| {
-                html! { <circle class="grip" cx={coord(x)} cy={coord(y)} r={coord(4.8 * layout.symbol_scale())} /> }
-            });
+            let grip = link.can_partition.then(|| circle("grip", link.mark(), 4.8 * layout.symbol_scale()));
             return html! { <g key={index}><path class="cable" {d} />{ for grip }</g> };
         }
         let middle = link.mark();
@@ -91,7 +89,7 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
 fn arm(rect: Rect, layout: &ClusterLayout) -> Html {
     let x = rect.centre.0 + 7.0_f64.copysign(rect.centre.0 - layout.size.0 / 2.0);
     let word = if layout.is_narrow { "via" } else { "coordinator" };
-    html! { <g class="arm">{ rectangle("", rect, 5.0) }{ centred("", (x, rect.centre.1 - 0.5), 13.0, word) }</g> }
+    html! { <g class="arm">{ centred_rect("", rect, 5.0) }{ centred_text("", (x, rect.centre.1 - 0.5), 13.0, word) }</g> }
 }
 
 #[cfg(test)]

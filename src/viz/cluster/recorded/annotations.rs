@@ -10,11 +10,12 @@ use yew::prelude::*;
 use super::{Holding, Holdings, RecordedCluster};
 use crate::ui::memo::memo;
 use crate::viz::cluster::actions::to_endpoint;
-use crate::viz::cluster::draw::{card_grid, coord, label, value_area};
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, Rect, bezier_point};
+use crate::viz::cluster::draw::{card_grid, value_area};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve};
 use crate::viz::cluster::snapshot::ClusterSnapshot;
 use crate::viz::cluster::view_model::{ServerView, TextCard, ValueStyle};
 use crate::viz::fault_state::{ClusterState, ReplicaState};
+use crate::viz::shapes::{Point, Rect, bezier_point, text};
 use crate::viz::strings;
 
 /// How many recent operations are searched for a value's age.
@@ -120,7 +121,7 @@ type Marker = (String, f64);
 
 /// Renders each link's note. So many that they would cover each other become one, in the corner of the picture.
 fn link_notes(layout: &ClusterLayout, markers: &[(usize, Marker)]) -> Html {
-    let note = |class: &'static str, at: Point, text: String| label(class, at, layout.small_font(), text);
+    let note = |class: &'static str, at: Point, words: String| text(class, at, layout.small_font(), words);
     let on_link = |(index, (text, along)): &(usize, Marker)| {
         let (x, y) = bezier_point(layout.links[*index].curve, *along);
         note("link-note", (x, y - 18.0), text.clone())
@@ -149,21 +150,20 @@ fn link_marker(layout: &ClusterLayout, link: &LinkCurve, state: &ClusterState) -
         .or_else(|| held.0.then(|| ("held".to_owned(), 0.5)))
 }
 
-fn server(text: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
+fn server(view: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
     let area = value_area(rect, layout.is_narrow);
-    let note = text.notes.join(" · ");
+    let note = view.notes.join(" · ");
     let font_size = if layout.is_narrow || rect.is_flat() { 13.0 } else { 16.0 };
     let half_note = note.chars().count() as f64 * font_size * 0.27;
     let note_x = rect.centre.0.min(layout.size.0 - half_note - 2.0).max(half_note + 2.0);
     // The menu button of a flat box is above it.
     let note_y = if rect.is_flat() { rect.bottom() + 18.0 } else { rect.top() - 11.0 };
-    let all: Vec<&str> = text.values.iter().map(|card| card.text.as_str()).collect();
+    let all: Vec<&str> = view.values.iter().map(|card| card.text.as_str()).collect();
     html! {
-        <g class={classes!("stored", text.is_down.then_some("down"))}>
+        <g class={classes!("stored", view.is_down.then_some("down"))}>
             <title>{ if all.is_empty() { "No value".to_owned() } else { all.join(", ") } }</title>
-            <text class={classes!("link-note", text.is_leader.then_some("leads"))} x={coord(note_x)} y={coord(note_y)}
-                font-size={coord(font_size)}>{ note }</text>
-            <g>{ card_grid(&text.values, area, 42.0) }</g>
+            { text(if view.is_leader { "link-note leads" } else { "link-note" }, (note_x, note_y), font_size, note) }
+            <g>{ card_grid(&view.values, area, 42.0) }</g>
         </g>
     }
 }

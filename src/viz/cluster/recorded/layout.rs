@@ -4,8 +4,9 @@ use std::f64::consts::{PI, TAU};
 
 use super::routing::{label_spot, route};
 use crate::viz::cluster::labels::Anchor;
-use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point, Rect, bezier_point};
+use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout};
 use crate::viz::cluster::view_model::Participant;
+use crate::viz::shapes::{Point, Rect, bezier_point};
 
 /// Height of a row of compact clients, including their labels.
 const CLIENT_ROW: f64 = 74.0;

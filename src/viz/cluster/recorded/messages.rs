@@ -6,14 +6,15 @@ use yew::prelude::*;
 
 use super::RecordedCluster;
 use super::label_symbols::{self, COPY};
-use crate::viz::cluster::draw::{coord, message_glyph, text_card, trail};
+use crate::viz::cluster::draw::{message_glyph, text_card, trail};
 use crate::viz::cluster::hops::to_participant;
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve};
 use crate::viz::cluster::view_model::{MessageGlyph, Panel};
 use crate::viz::fault_state::ClusterState;
 use crate::viz::names::Names;
 use crate::viz::narrated::{Narrated, Symbol};
 use crate::viz::playback::trace_index::lost_from;
+use crate::viz::shapes::{Point, bezier_point, coord, text};
 
 /// How far along its link a held message waits.
 const HELD_AT: f64 = 0.75;
@@ -122,9 +123,7 @@ fn message(cluster: &RecordedCluster, layout: &ClusterLayout, flight: &Flight) -
     let note = [(is_lost, "lost"), (is_held && !is_link_held, "held"), (is_duplicate, "duplicate")]
         .into_iter()
         .find(|(holds, _)| *holds);
-    let note = note.map(|(_, note)| {
-        html! { <text class="link-note" x={coord(x)} y={coord(y + 15.0 * scale + 13.0)} font-size={coord(layout.small_font())}>{ note }</text> }
-    });
+    let note = note.map(|(_, note)| text("link-note", (x, y + 15.0 * scale + 13.0), layout.small_font(), note));
     html! {
         <g key={id.0} class={classes!(is_lost.then_some("lost"))}>
             <title>{ Names::of(recording).replace_ids(&label) }</title>

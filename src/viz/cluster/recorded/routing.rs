@@ -1,6 +1,6 @@
 //! Routes the links of a general layout around the boxes, and finds free spots for their labels.
 
-use crate::viz::cluster::layout::{Point, Rect, bezier_point};
+use crate::viz::shapes::{Point, Rect, bezier_point};
 
 /// Sideways offsets to try for a link's control points, the straightest first.
 const BENDS: [f64; 9] = [0.0, 35.0, -35.0, 70.0, -70.0, 110.0, -110.0, 160.0, -160.0];

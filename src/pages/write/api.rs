@@ -98,7 +98,7 @@ mod tests {
     use faultline_script::challenges::CHALLENGES;
     use faultline_script::program::Program;
 
-    use super::super::record_natively;
+    use super::super::run::record_natively;
     use super::*;
 
     #[test]

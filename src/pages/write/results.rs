@@ -7,7 +7,9 @@ use yew::prelude::*;
 
 use super::history_table::history_sentences;
 use super::params::{EditorParams, Task};
-use super::{SearchState, strings};
+use super::run::WorkerState;
+use super::state::{EditorState, SearchState};
+use super::strings;
 use crate::platform::embed;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
@@ -19,19 +21,28 @@ const N_SENTENCES: usize = 4;
 
 /// The inputs of the results panel.
 pub struct Results<'a> {
-    pub task: &'a Task,
+    task: &'a Task,
     /// Whether the displayed scenario is the challenge's default, with no faults.
-    pub is_fault_free: bool,
+    is_fault_free: bool,
     /// The displayed run.
-    pub transcript: &'a Transcript,
+    transcript: &'a Transcript,
     /// Whether the latest program has a syntax error, or has not run yet. The displayed run says nothing about it then.
-    pub is_outdated: bool,
-    pub(super) search: &'a SearchState,
+    is_outdated: bool,
+    search: &'a SearchState,
     /// Plays the displayed run.
-    pub on_watch: Callback<MouseEvent>,
+    on_watch: Callback<MouseEvent>,
 }
 
-impl Results<'_> {
+impl<'a> Results<'a> {
+    pub fn new(state: &'a EditorState, worker_state: &'a WorkerState, on_watch: Callback<MouseEvent>) -> Results<'a> {
+        let EditorParams { task, scenario, .. } = &*state.params;
+        let transcript = &worker_state.run.transcript;
+        let is_fault_free = *scenario == task.challenge.happy_path();
+        let awaits_run = transcript.events().is_empty() && !scenario.steps.is_empty();
+        let is_outdated = worker_state.error.is_some() || awaits_run;
+        Results { task, is_fault_free, transcript, is_outdated, search: &state.search, on_watch }
+    }
+
     /// Returns whether the search found no counterexample and the displayed run passes too.
     pub fn is_solved(&self) -> bool {
         !self.is_outdated && self.transcript.failure.is_none() && self.search_passed() == Some(true)

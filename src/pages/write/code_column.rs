@@ -1,0 +1,59 @@
+//! The page's first column: the editor, the search and its results.
+
+use faultline_script::ScriptError;
+use faultline_script::program::Program;
+use yew::prelude::*;
+
+use super::editor::Editor;
+use super::results::Results;
+use super::state::EditorState;
+use super::storage::TaskStore;
+use super::{edits, help, search, strings, versions};
+use crate::platform::embed;
+use crate::platform::query::QUERY_MAX;
+use crate::ui::notice::notice;
+use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
+use crate::viz::playback::Playhead;
+
+pub fn view(state: &EditorState, error: Option<ScriptError>, results: &Results, playhead: &Playhead) -> Html {
+    let params = &*state.params;
+    let store = state.store();
+    let saved = store.saved();
+
+    let own_program = state.is_from_link.then(|| saved.program.clone().unwrap_or_else(|| params.task.starter()));
+    let document = format!("{} {} {}", params.task.id(), *state.is_from_link, store.n_switches.get());
+    let replace = edits::save_and_show(state, TaskStore::replace);
+
+    html! {
+        <section class="code" aria-label={strings::PROGRAM}>
+            { help::program_notes(params, own_program, &replace) }
+            <Editor {document} program={params.program.source.clone()} {error} on_input={edits::on_input(state)} />
+            { why_unsaved(state).map_or_else(placeholder, |why| notice("Your changes are not saved", paragraph(why))) }
+            { store.note.get().map_or_else(placeholder, |note| notice(strings::OTHER_TAB, paragraph(note))) }
+            <p class="actions">
+                <button type="button" class="primary" onclick={search::on_toggle(state, playhead.on_run())}>
+                    { dynamic_text(if state.is_searching() { strings::STOP } else { strings::SEARCH }) }
+                </button>
+                { help::reset_buttons(params, &saved, &replace) }
+            </p>
+            { results.view() }
+            { other_versions(state, &saved.others) }
+            { help::help(params, &replace) }
+        </section>
+    }
+}
+
+/// Returns why the user's changes would be lost on a reload, if they would.
+fn why_unsaved(state: &EditorState) -> Option<&'static str> {
+    let is_only_in_url = *state.is_from_link || embed::is_embedded();
+    if is_only_in_url && state.params.to_query().len() > QUERY_MAX {
+        return Some(strings::NOT_SAVED);
+    }
+    state.store().is_full().then_some(strings::STORAGE_FULL)
+}
+
+fn other_versions(state: &EditorState, others: &[Program]) -> Html {
+    let own: Vec<Program> = others.iter().filter(|other| !state.params.task.is_starter(other)).cloned().collect();
+    let on_open = edits::save_and_show(state, TaskStore::switch_to);
+    versions::other_versions(&own, &on_open, &edits::on_delete_version(state))
+}

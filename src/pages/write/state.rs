@@ -1,0 +1,133 @@
+//! The state of the editor page: the task and its program, what is saved, and the search.
+
+use std::rc::Rc;
+
+use faultline_script::challenges::Scenario;
+use faultline_script::program::Program;
+use faultline_script::search::SearchResult;
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+use super::params::EditorParams;
+use super::storage::{TaskStore, load_all};
+use super::worker_client::ScriptWorker;
+use crate::platform::embed;
+use crate::platform::navigation::Site;
+use crate::platform::query::QueryWarning;
+use crate::study::programs::SavedProgram;
+
+/// The page's initial state, from the URL and localStorage.
+pub struct InitialState {
+    pub params: EditorParams,
+    pub warnings: Vec<QueryWarning>,
+    store: Rc<TaskStore>,
+    /// Whether the URL has a program other than the user's own. Edits to it are not saved.
+    is_from_link: bool,
+}
+
+impl InitialState {
+    fn load(query: &str) -> InitialState {
+        let (mut params, warnings) = EditorParams::from_query(query);
+        let store = Rc::new(TaskStore::open(&params.task));
+        let has_program = params.program != params.task.starter();
+        let is_from_link = has_program && store.has_other_work(&params.program);
+        if let Some(own) = store.saved().program.filter(|own| !has_program && !params.task.is_starter(own)) {
+            params.program = own;
+        }
+        InitialState { params, warnings, store, is_from_link }
+    }
+}
+
+/// State of the counterexample search.
+#[derive(Clone, PartialEq)]
+pub enum SearchState {
+    Idle,
+    /// Progress in thousandths.
+    Running(u16),
+    Finished(Rc<SearchResult>),
+}
+
+/// Handles to the page's state, which callbacks clone.
+#[derive(Clone)]
+pub struct EditorState {
+    pub initial: Rc<InitialState>,
+    pub params: UseStateHandle<EditorParams>,
+    store: UseStateHandle<Rc<TaskStore>>,
+    pub is_from_link: UseStateHandle<bool>,
+    pub challenge_progress: UseStateHandle<Vec<SavedProgram>>,
+    pub worker: Rc<ScriptWorker>,
+    pub search: UseStateHandle<SearchState>,
+}
+
+impl EditorState {
+    pub fn store(&self) -> Rc<TaskStore> {
+        (*self.store).clone()
+    }
+
+    pub fn is_searching(&self) -> bool {
+        matches!(*self.search, SearchState::Running(_))
+    }
+
+    /// Cancels a running search, or discards the result of a finished one.
+    pub fn reset_search(&self) {
+        self.worker.cancel();
+        self.search.set(SearchState::Idle);
+    }
+
+    /// Puts a program in the editor, without saving it.
+    pub fn show_program(&self, program: Program) {
+        self.reset_search();
+        self.params.set(EditorParams { program, ..(*self.params).clone() });
+    }
+
+    pub fn show_scenario(&self, scenario: Scenario) {
+        self.params.set(EditorParams { scenario, ..(*self.params).clone() });
+    }
+
+    pub fn reload_progress(&self) {
+        self.challenge_progress.set(load_all());
+    }
+}
+
+#[hook]
+pub fn use_editor_state(site: &Site) -> EditorState {
+    let initial = use_memo(site.navigation_id, |_| InitialState::load(&site.location.query));
+    EditorState {
+        params: use_state(|| initial.params.clone()),
+        store: use_state(|| initial.store.clone()),
+        is_from_link: use_state_eq(|| initial.is_from_link),
+        challenge_progress: use_state(load_all),
+        worker: use_memo((), |()| ScriptWorker::default()),
+        search: use_state_eq(|| SearchState::Idle),
+        initial,
+    }
+}
+
+/// Reloads the state on navigation: to another challenge, or Back to an earlier program.
+#[hook]
+pub fn use_reload_on_navigation(state: &EditorState, site: &Site) {
+    let state = state.clone();
+    use_effect_with(site.navigation_id, move |_| {
+        state.reset_search();
+        state.store.set(state.initial.store.clone());
+        state.is_from_link.set(state.initial.is_from_link);
+        state.reload_progress();
+        state.params.set(state.initial.params.clone());
+    });
+}
+
+/// Saves that the task is solved and notifies the host page.
+#[hook]
+pub fn use_solved(state: &EditorState, is_solved: bool) {
+    let name = state.params.task.challenge.name;
+    let store = state.store();
+    let state = state.clone();
+    use_effect_with(is_solved, move |is_solved| {
+        if !is_solved {
+            return;
+        }
+        store.mark_solved();
+        state.reload_progress();
+        embed::post_to_host("goal", &[("goal", JsValue::from_str(name)), ("reached", JsValue::TRUE)]);
+    });
+}

@@ -285,6 +285,25 @@ fn no_lab_styles_a_part_of_the_frame() {
     }
 }
 
+/// Returns the conditions of the media queries that ask for the window's width.
+fn width_queries_in(css: &str) -> Vec<&str> {
+    let conditions = css.split("@media").skip(1).filter_map(|rule| rule.split('{').next());
+    conditions.map(str::trim).filter(|condition| condition.contains("width")).collect()
+}
+
+/// A lab's room depends on its host: an embed, a slide or the story editor may give it any part of the window.
+#[test]
+fn no_lab_asks_for_the_width_of_the_window() {
+    let example = "@media print { a { width: 0 } } @media screen and (max-width: 9rem) {} @container (width < 9rem) {}";
+    assert_eq!(width_queries_in(example), ["screen and (max-width: 9rem)"]);
+
+    for lab in LABS {
+        let path = format!("src/labs/{}/style.css", lab.id);
+        let css = std::fs::read_to_string(project::root().join(&path)).expect("every lab has a style sheet");
+        assert_eq!(width_queries_in(&css), [""; 0], "{path}: use a container query instead");
+    }
+}
+
 #[test]
 fn queries_are_split_in_one_place() {
     let files = project::files();

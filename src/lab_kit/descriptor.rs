@@ -4,6 +4,7 @@ use yew::Html;
 
 use crate::content::Lab;
 use crate::lab_kit::clip::RunClip;
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::page_state::scene_in_link;
 use crate::lab_kit::problem::{Problem, ProblemSource};
 use crate::lab_kit::settings::setting::Config;
@@ -39,6 +40,9 @@ pub trait LabSpec: Config {
     const EXAM_PROBLEMS: Option<&'static LazyProblems> = None;
     /// Explains the anomalies of a query's run, if the lab answers "Why?".
     const WHY: Option<Explain> = None;
+
+    /// Returns the conditions that goals can use. This links in their evaluators, so a page leaves it to its tabs.
+    fn goal_vocabulary() -> Vocabulary;
 
     /// Renders the interactive page.
     fn page() -> Html;
@@ -99,6 +103,8 @@ pub struct LabDescriptor {
     pub lockable: &'static [EmbedOption],
     /// The elements that an embed can hide, as CSS class and label.
     pub hideable: &'static [EmbedOption],
+    /// See [`LabSpec::goal_vocabulary`].
+    pub goal_vocabulary: fn() -> Vocabulary,
     /// Runs the scenario in a query string and describes the outcome as text.
     pub report: fn(query: &str) -> Report,
     /// See [`LabSpec::numbers`].
@@ -120,6 +126,7 @@ impl LabDescriptor {
             lab,
             lockable,
             hideable: L::HIDEABLE,
+            goal_vocabulary: L::goal_vocabulary,
             report: |query| {
                 let Linked { config, warnings, problem_report, .. } = Linked::<L>::parse(query);
                 let RunSummary { mut text, fingerprint } = config.summary();

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::content::OwnStory;
 use crate::lab_kit::frame::layout::LabLayout;
-use crate::lab_kit::guide::challenges::Judge;
+use crate::lab_kit::goals::Judge;
 use crate::viz::cluster::view_model::OpStatus;
 
 /// What a lab hosts.

@@ -4,6 +4,7 @@
 //! - [`page_state`]: what the page shows and allows, its reducer, and the views' handle to it
 //! - [`frame`]: the page into which a lab puts its parts
 //! - [`guide`], [`settings`], [`sections`], [`editing`]: what fills the frame
+//! - [`goals`]: the table of a lab's goal conditions, and their evaluator
 //! - [`problem`]: exam problems and their working
 //! - [`sim`], [`live`], [`cluster_page`]: finite scenarios, live runs and their page, for the labs that run the simulator
 //! - [`why`]: the pause at an anomaly, its causes, and the changes that would have prevented it
@@ -15,6 +16,7 @@ pub mod cluster_page;
 pub mod descriptor;
 pub mod editing;
 pub mod frame;
+pub mod goals;
 pub mod guest;
 pub mod guide;
 pub mod live;

@@ -156,15 +156,18 @@ with_labs!(labs);
 impl EmbedOptions {
     /// Serialises the options for `frame.js`, as tab-separated lines of kind, name and label. They include the lab's
     /// presets, and its goals' conditions with an example value as the label.
+    ///
+    /// Native only, because the descriptors would link every lab into the wasm.
+    #[cfg(not(target_arch = "wasm32"))]
     pub fn to_text(&self) -> String {
-        let line = |kind: &str, (name, label): &EmbedOption| format!("{kind}\t{name}\t{label}\n");
+        let line = |kind: &str, (name, label): &(&str, &str)| format!("{kind}\t{name}\t{label}\n");
         let keys = self.lockable.iter().map(|key| line("key", key));
         let parts = self.hideable.iter().map(|part| line("part", part));
         let retired = self.retired.iter().map(|part| line("retired", part));
         let exercises = content::exercises(self.lab);
         let presets = exercises.predictions().map(|preset| line("preset", &(&preset.id, &preset.title)));
-        let conditions = exercises.goals().flat_map(|goal| goal.requirements());
-        let conditions = conditions.map(|condition| line("condition", &(&condition.name, &condition.value)));
+        let examples = descriptor(self.lab).into_iter().flat_map(|lab| (lab.goal_vocabulary)().examples());
+        let conditions = examples.map(|example| line("condition", &(&example.name, &example.value)));
         keys.chain(parts).chain(retired).chain(presets).chain(conditions).collect()
     }
 }

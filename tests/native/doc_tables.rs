@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use expect_test::expect_file;
-use faultline::content::{self, LABS};
+use faultline::content::LABS;
+use faultline::lab_kit::goals::Example;
 use faultline::lab_kit::settings::setting::{Config, Control, Setting};
+use faultline::labs;
 
 use crate::evidence::report;
 use crate::project;
@@ -39,17 +41,26 @@ fn the_manual_lists_every_law() {
     check_table("docs/validation.md", "| Labs | Law |", rows);
 }
 
-/// Returns one example of each condition in a lab's challenges, in the syntax of the `goal` embed option.
+/// Returns an example of each of a lab's conditions, in the syntax of the `goal` embed option. A bound that takes both
+/// suffixes appears once, with `_*`.
 fn goals_of(lab: &str) -> Vec<String> {
-    let conditions = content::exercises(lab).goals().flat_map(|goal| goal.requirements());
-    let all: BTreeMap<&str, &str> = conditions.rev().map(|it| (it.name.as_str(), it.value.as_str())).collect();
-    all.into_iter().map(|(name, value)| format!("`{name}:{}`", value.split(',').next().unwrap_or_default())).collect()
+    let examples = (labs::descriptor(lab).expect(lab).goal_vocabulary)().examples();
+    let mut by_name: BTreeMap<String, String> = BTreeMap::new();
+    for Example { name, value } in examples {
+        match name.strip_suffix("_max") {
+            Some(stem) if by_name.remove(&format!("{stem}_min")).is_some() => {
+                by_name.insert(format!("{stem}_*"), value)
+            }
+            _ => by_name.insert(name, value),
+        };
+    }
+    by_name.iter().map(|(name, value)| format!("`{name}:{value}`")).collect()
 }
 
 #[test]
 fn the_manual_lists_the_goals_of_every_lab() {
     let goals: BTreeMap<_, _> = LABS.iter().map(|lab| (lab.id, goals_of(lab.id).join(", "))).collect();
-    let rows = goals.iter().filter(|(_, goals)| !goals.is_empty()).map(|(id, goals)| format!("| `{id}` | {goals} |"));
+    let rows = goals.iter().map(|(id, goals)| format!("| `{id}` | {goals} |"));
     check_table("EMBEDDING.md", "| Lab | Conditions |", rows);
 }
 

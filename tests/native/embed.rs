@@ -80,6 +80,8 @@ fn embed_option_files_have_three_fields_per_line() {
         let expected =
             [options.lockable.len(), options.hideable.len(), content::exercises(options.lab).predictions().count()];
         assert_eq!(["key", "part", "preset"].map(count), expected, "{}", options.lab);
+        let vocabulary = (labs::descriptor(options.lab).expect("a lab").goal_vocabulary)();
+        assert_eq!(count("condition"), vocabulary.examples().len(), "{}", options.lab);
         assert!(text.lines().all(|line| line.split('\t').count() == 3), "{}: {text}", options.lab);
     }
 }

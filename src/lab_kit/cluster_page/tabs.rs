@@ -9,8 +9,8 @@ use super::events::{live_events, replay};
 use super::live_sections;
 use crate::content::Exercise;
 use crate::lab_kit::frame::tabs::{RenderedSection, Section, Tab, TabSet, dynamic_section, goal_section};
+use crate::lab_kit::goals::Judge;
 use crate::lab_kit::guest::Shared;
-use crate::lab_kit::guide::challenges::Judge;
 use crate::lab_kit::live::{self, GoalContext, LiveLab, live_report, unaided_counts};
 use crate::lab_kit::page_state::{FAULTS_KEY, scene};
 use crate::lab_kit::sections::history_link;
@@ -76,14 +76,15 @@ impl<C: LiveLab> SimPage<C> {
         // The run is about to be recomputed from `stale_from` on.
         let now = self.playhead.at.max(*rewound_from).min(stale_from);
         let of_settings = of_settings.clone();
+        let vocabulary = of_settings.vocabulary();
         let condition = move |name: &str, value: &str| {
-            C::SETTING_CONDITIONS.contains(&name).then(|| of_settings.condition(name, value))?
+            vocabulary().is_also_live(name).then(|| of_settings.condition(name, value))?
         };
         let count = move |goal: &Exercise, name: &str| {
             let (_, count) = C::COUNTERS.iter().find(|(other, _)| *other == name)?;
             Some(count(&GoalContext { model: &model, actions: &actions, since: scene::end_time(&goal.scene)?, now }))
         };
-        Judge::Live { count: Rc::new(count), condition: Rc::new(condition) }
+        Judge::Live { count: Rc::new(count), condition: Rc::new(condition), vocabulary }
     }
 
     /// Returns the permalink query for the playhead at the moment of the call.

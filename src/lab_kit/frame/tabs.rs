@@ -11,8 +11,9 @@ use yew::prelude::*;
 use super::Room;
 use super::layout::LabLayout;
 use super::share::share_button;
+use crate::lab_kit::goals::{Condition, Judge, Vocabulary};
 use crate::lab_kit::guest::{RunHandle, Shared};
-use crate::lab_kit::guide::challenges::{Condition, Judge, challenge_panel};
+use crate::lab_kit::guide::challenges::challenge_panel;
 use crate::lab_kit::page_state::Mode;
 use crate::platform::embed;
 use crate::ui::lazy::RenderFn;
@@ -61,8 +62,10 @@ pub struct TabSet<V: 'static> {
     pub sections: &'static [Section<V>],
     /// Describes the run as text, for copying.
     pub report: fn(&V) -> String,
-    /// Evaluates a goal's condition from its name and value. Returns `None` if either is unknown.
+    /// Evaluates a goal's condition from its name and value. Returns `None` if the lab cannot use it.
     pub condition: fn(&V, &str, &str) -> Option<Condition>,
+    /// Lists and checks the conditions that `condition` takes.
+    pub vocabulary: fn() -> Vocabulary,
 }
 
 /// A section of a tab, or of the open goal.
@@ -158,6 +161,7 @@ impl<V> TabSet<V> {
         Judge::Finished {
             memo_key: memo_key.clone(),
             condition: Rc::new(move |name, value| condition(&props, name, value)),
+            vocabulary: self.vocabulary,
         }
     }
 }

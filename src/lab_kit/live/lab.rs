@@ -75,8 +75,6 @@ pub trait LiveLab: SimConfig {
     const STRINGS: &'static LiveStrings;
     /// What the lab's goals can count.
     const COUNTERS: &'static [Counter];
-    /// The goal conditions that depend on the settings alone, and so can be judged in a live run too.
-    const SETTING_CONDITIONS: &'static [&'static str] = &[];
 
     /// The rows that reports call by an older name, as pairs of the name on the page and the released one.
     const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] = &[];

@@ -12,7 +12,7 @@ use faultline_model::trace::Recording;
 use super::Experiment;
 use super::client_stats::ClientStats;
 use super::conflicts::{Conflict, Resolution};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::{Condition, ConditionText};
 use crate::viz::captions::request_name;
 use crate::viz::names::Names;
 
@@ -33,9 +33,6 @@ pub const RESULTS_HINT: &str =
 pub const CONFLICTS: &str = "Conflicting writes";
 pub const CONFLICTS_HINT: &str = "Two writes conflict if they are concurrent: neither had seen the other. A write that failed or timed out is counted only if replicas still hold it at the end.";
 pub const NO_CONFLICT: &str = "No acknowledged writes conflict.";
-
-pub const AT_MOST: &str = "at most";
-pub const AT_LEAST: &str = "at least";
 
 /// Maximum number of violations per property that a report describes.
 const VIOLATIONS_MAX: usize = 5;
@@ -271,6 +268,16 @@ pub fn converged(stats: &ClientStats) -> &'static str {
     }
 }
 
+/// The results of [`converged`], which a goal can ask for.
+pub const CONVERGENCE: &[(&str, &str)] = &[("yes", "yes"), ("no", "no"), ("not tested", "not tested")];
+
+/// Evaluates the condition that [`converged`] is `wanted`. `statement` says that the replicas converge.
+pub fn goal_converged(statement: &str, wanted: &str, stats: &ClientStats) -> Condition {
+    let actual = converged(stats);
+    let text = if wanted == "yes" { statement.into() } else { ConditionText::equal(statement, wanted, actual) };
+    Condition::new(text, actual == wanted)
+}
+
 /// Names a request within a sentence on the page: `Ana’s “write x=2”`. Reports use ids instead.
 pub fn named_request(operation: &Operation) -> String {
     let client = Names::LETTERS.name(Endpoint::Client(operation.client));
@@ -351,22 +358,6 @@ fn values(seen: &[ReadValue], merges: bool) -> String {
 /// Formats a request with its invocation time.
 pub fn request(operation: &Operation) -> String {
     format!("{}: {}", duration(operation.invoked), request_name(operation))
-}
-
-/// Words a condition that is a statement, which a goal wants to be true or false.
-pub fn claim(statement: &str, value: &str, now: &str) -> ConditionText {
-    if value == "yes" { statement.into() } else { goal(statement, "", value, now) }
-}
-
-/// Formats a challenge condition with its current value, unless that is the one asked for:
-/// `Replicas: at most 3 (this run: 5)`. The playhead may be at an earlier moment.
-pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> ConditionText {
-    match relation {
-        "" if value == now => format!("{name}: {value}").into(),
-        "" => ConditionText::this_run(format!("{name}: {value}"), now),
-        AT_MOST if value == "0" => ConditionText::this_run(format!("{name}: none"), now),
-        _ => ConditionText::this_run(format!("{name}: {relation} {value}"), now),
-    }
 }
 
 /// What follows the name of the server whose reply alone decided a read.

@@ -5,46 +5,52 @@ use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::whole;
+use crate::lab_kit::goals::{Condition, Table};
 use crate::platform::query_values::{millionths, parse_percent};
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMetrics) -> Option<Condition> {
-    let number = || value.parse::<u64>().ok();
-    let minutes = || number().map(|n| Tick(n * Tick::MINUTE.0));
-    let (label, is_met) = match name {
-        "woken_max" => {
-            let max = minutes()?;
-            (
-                strings::goal_detection_time(value, max, metrics.detection_time),
-                metrics.detection_time.is_some_and(|after| after <= max),
-            )
-        }
-        "rings_on_max" => {
-            // An alert has no reset time if it stopped early, but also if the errors never stop.
-            let is_met = metrics.has_ended
-                && !metrics.is_reset_pending
-                && metrics.detection_time.is_some()
-                && metrics.reset_time.unwrap_or_default() <= minutes()?;
-            (strings::goal_reset_time(value, minutes()?, metrics), is_met)
-        }
-        "nothing_max" => {
-            (strings::goal_false_alerts(value, metrics.n_false_alerts), metrics.n_false_alerts as u64 <= number()?)
-        }
-        "calls_max" => (strings::goal_pages(value, metrics.pages.len()), metrics.pages.len() as u64 <= number()?),
-        "used_min" => (strings::goal_used(value, metrics.used_permille), metrics.used_permille >= 10 * number()?),
-        "load_max" => (strings::goal_load(value).into(), u64::from(settings.per_hour) <= number()?),
-        "objective_min" => {
-            let allowed_ppm = 1_000_000 - millionths(parse_percent(value).ok()?);
-            (strings::goal_objective(value).into(), settings.allowed_ppm <= allowed_ppm)
-        }
-        "outage_min" => {
-            let min = minutes()?;
-            (strings::goal_outage(value).into(), metrics.incident.is_some_and(|[from, until]| until - from >= min))
-        }
-        _ => return None,
-    };
-    Some(Condition::new(label, is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<Settings, AlertMetrics> {
+    let mut table = Table::<Settings, AlertMetrics>::default();
+
+    table.bound("woken_max", "2", minutes, |_, metrics, max| {
+        let text = strings::goal_detection_time(&max.text, max.value, metrics.detection_time);
+        Condition::new(text, metrics.detection_time.is_some_and(|after| max.admits(after)))
+    });
+    table.bound("rings_on_max", "10", minutes, |_, metrics, max| {
+        // An alert has no reset time if it stopped early, but also if the errors never stop.
+        let has_reset = metrics.has_ended && !metrics.is_reset_pending && metrics.detection_time.is_some();
+        let is_met = has_reset && max.admits(metrics.reset_time.unwrap_or_default());
+        Condition::new(strings::goal_reset_time(&max.text, max.value, metrics), is_met)
+    });
+    table.bound("nothing_max", "0", whole, |_, metrics, max| {
+        Condition::new(
+            strings::goal_false_alerts(&max.text, metrics.n_false_alerts),
+            max.admits(metrics.n_false_alerts),
+        )
+    });
+    table.bound("calls_max", "0", whole, |_, metrics, max| {
+        Condition::new(strings::goal_pages(&max.text, metrics.pages.len()), max.admits(metrics.pages.len()))
+    });
+    table.bound("used_min", "50", whole, |_, metrics, min| {
+        Condition::new(strings::goal_used(&min.text, metrics.used_permille), min.admits(metrics.used_permille / 10))
+    });
+    table.bound("load_max", "10", whole, |settings, _, max| {
+        Condition::new(strings::goal_load(&max.text), max.admits(u64::from(settings.per_hour)))
+    });
+    table.bound("objective_min", "99.9", parse_percent, |settings, _, min| {
+        let allowed_ppm = 1_000_000 - millionths(min.value);
+        Condition::new(strings::goal_objective(&min.text), settings.allowed_ppm <= allowed_ppm)
+    });
+    table.bound("outage_min", "10", minutes, |_, metrics, min| {
+        let is_met = metrics.incident.is_some_and(|[from, until]| min.admits(until - from));
+        Condition::new(strings::goal_outage(&min.text), is_met)
+    });
+    table
+}
+
+fn minutes(text: &str) -> Result<Tick, String> {
+    whole::<u32>(text).map(|n| Tick(u64::from(n) * Tick::MINUTE.0))
 }
 
 #[cfg(test)]
@@ -73,7 +79,10 @@ mod tests {
             let config = AlarmConfig::from_query(&query::encode_query(scene)).0;
             let metrics = metrics(&config.run, &outcome(&config.run));
             assert!(metrics.detection_time.is_some());
-            assert_eq!(condition("rings_on_max", "10", &config.run, &metrics).map(|it| it.is_met), Some(false));
+            assert_eq!(
+                measures().evaluate("rings_on_max", "10", &config.run, &metrics).map(|it| it.is_met),
+                Some(false)
+            );
         }
     }
 
@@ -97,7 +106,8 @@ mod tests {
             }
             let metrics = metrics(&config.run, &outcome(&config.run));
             for crate::content::Requirement { name, value, .. } in challenge.requirements() {
-                let condition = condition(name, value, &config.run, &metrics).expect("a condition of this lab");
+                let condition =
+                    measures().evaluate(name, value, &config.run, &metrics).expect("a condition of this lab");
                 assert!(condition.is_met, "{}: {}", challenge.id, condition.text);
             }
         }

@@ -25,6 +25,7 @@ use yew::{Html, html};
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::run_pages::timeline_page;
 use crate::labs::{self, EmbedOption};
 use settings::AlarmConfig;
@@ -48,6 +49,10 @@ impl LabSpec for AlarmConfig {
         labs::SHARE,
     ];
     const RETIRED: &'static [EmbedOption] = &[("slow", "What a latency alert would see")];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::AlarmLab /> }

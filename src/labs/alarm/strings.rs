@@ -8,7 +8,7 @@ use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
 use super::windows::{HeldBack, RuleStatus};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::sections::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, threshold_ppm};
 use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{

@@ -6,7 +6,7 @@ use faultline_model::alerting::{AlertOutcome, RULES, Settings};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::false_alerts::FalseAlerts;
 use super::run::{AlertMetrics, false_alerts_per_month};
 use super::settings::AlarmConfig;
@@ -51,7 +51,10 @@ static TABS: TabSet<AlarmTabProps> = TabSet {
             advanced_with(&props.run.session, || html! { <RuleFile settings={props.run.session.config.run.clone()} /> })
         }),
     ],
-    condition: |AlarmTabProps { run, .. }, name, value| condition(name, value, &run.session.config.run, &run.metrics),
+    condition: |AlarmTabProps { run, .. }, name, value| {
+        measures().evaluate(name, value, &run.session.config.run, &run.metrics)
+    },
+    vocabulary: || measures().vocabulary,
     report: |AlarmTabProps { run, .. }| {
         let settings = &run.session.config.run;
         report::report(settings, &run.outcome, &run.metrics, &false_alerts_per_month(settings))

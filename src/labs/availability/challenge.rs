@@ -1,56 +1,60 @@
 //! Challenge conditions of the availability lab: reach an availability with limited components.
 
-use faultline_model::block_diagram::{Block, Spec};
-use faultline_model::decimal::Decimal;
+use faultline_model::block_diagram::{Block, Name, NameError, Spec};
 use faultline_model::maths::probability::Probability;
 
 use super::crashes::survives;
 use super::run::{AvailabilityRun, shared_components};
 use super::settings::AvailabilityConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::{percent, whole};
+use crate::lab_kit::goals::{Condition, Table};
 
-/// Evaluates one condition.
-pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<Condition> {
-    let limit = || value.parse::<Decimal>().ok();
-    let probability = || Some(Probability::from_spec(&Spec::percent(limit()?).ok()?));
-    let (text, is_met) = match name {
-        "availability_min" => {
-            let goal = probability()?;
-            let system = run.exact.as_ref().map_or(Probability::DOWN, |exact| exact.system);
-            (strings::goal_availability(value, strings::hidden_shortfall(system, goal)).into(), system.reaches(goal))
-        }
-        "components_max" => {
-            let max: usize = value.parse().ok()?;
-            let n = config.diagram.instances().len();
-            (strings::goal_components(max, n), n <= max)
-        }
-        "component_availability_max" => {
-            let best = probability()?;
-            let is_met = config
-                .diagram
-                .specs()
-                .values()
-                .map(Probability::from_spec)
-                .all(|component| component.down >= best.down);
-            (strings::goal_component(value).into(), is_met)
-        }
-        "needs" => {
-            let needed: Vec<&str> = value.split(',').map(str::trim).collect();
-            let is_met = needed.iter().all(|stem| is_needed(stem, config)) || has_stages(needed.len(), config);
-            (strings::goal_needs(&needed).into(), is_met)
-        }
-        "crashes_survived_min" => {
-            let min: usize = value.parse().ok()?;
-            (
-                strings::goal_crashes(min).into(),
-                config.crashed.len() >= min && survives(&config.diagram, &config.crashed),
-            )
-        }
-        "beta_min" => (strings::goal_beta(value).into(), is_at_least(config.beta, limit()?)),
-        _ => return None,
-    };
-    Some(Condition::new(text, is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<AvailabilityConfig, AvailabilityRun> {
+    let mut table = Table::<AvailabilityConfig, AvailabilityRun>::default();
+
+    table.bound("availability_min", "99.99", probability, |_, run, min| {
+        let system = run.exact.as_ref().map_or(Probability::DOWN, |exact| exact.system);
+        let shortfall = strings::hidden_shortfall(system, min.value);
+        Condition::new(strings::goal_availability(&min.text, shortfall), system.reaches(min.value))
+    });
+    table.bound("components_max", "6", whole, |config, _, max| {
+        let n = config.diagram.instances().len();
+        Condition::new(strings::goal_components(max.value, n), max.admits(n))
+    });
+    table.bound("component_availability_max", "99.9", probability, |config, _, max| {
+        let is_met = config.diagram.specs().values().all(|spec| Probability::from_spec(spec).down >= max.value.down);
+        Condition::new(strings::goal_component(&max.text), is_met)
+    });
+    table.parsed("needs", "web", parse_stems, |config, _, stems| {
+        let stems: Vec<&str> = stems.iter().map(String::as_str).collect();
+        let is_met = stems.iter().all(|stem| is_needed(stem, config)) || has_stages(stems.len(), config);
+        Condition::new(strings::goal_needs(&stems), is_met)
+    });
+    table.bound("crashes_survived_min", "1", whole, |config, _, min| {
+        let is_met = min.admits(config.crashed.len()) && survives(&config.diagram, &config.crashed);
+        Condition::new(strings::goal_crashes(min.value), is_met)
+    });
+    table.bound("beta_min", "5", percent, |config, _, min| {
+        Condition::new(strings::goal_beta(&min.text), min.admits(config.beta))
+    });
+    table
+}
+
+fn probability(text: &str) -> Result<Probability, String> {
+    let spec = Spec::percent(percent(text)?).map_err(|error| error.to_string())?;
+    Ok(Probability::from_spec(&spec))
+}
+
+/// Parses the beginnings of components' names, separated by commas.
+fn parse_stems(text: &str) -> Result<Vec<String>, String> {
+    let stems = text.split(',').map(str::trim);
+    // A reserved word is not a name, but a name can start with one.
+    if stems.clone().all(|stem| matches!(stem.parse::<Name>(), Ok(_) | Err(NameError::Reserved(_)))) {
+        return Ok(stems.map(str::to_owned).collect());
+    }
+    Err("expected the start of a component’s name".to_owned())
 }
 
 /// Returns whether the system is a series of at least `n` separate stages, whatever their components are called. A
@@ -68,11 +72,6 @@ fn is_needed(stem: &str, config: &AvailabilityConfig) -> bool {
     is_up.contains(&false) && !structure.is_up(&is_up)
 }
 
-/// Compares two decimals exactly.
-fn is_at_least(beta: Decimal, least: Decimal) -> bool {
-    u128::from(beta.digits()) * least.unit() >= u128::from(least.digits()) * beta.unit()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -82,7 +81,7 @@ mod tests {
     fn is_met(name: &str, value: &str, query: &str) -> bool {
         let (config, warnings) = AvailabilityConfig::from_query(&encode_query(query));
         assert_eq!(warnings, Vec::new(), "{query}");
-        condition(name, value, &config, &AvailabilityRun::new(&config)).expect("a known condition").is_met
+        measures().evaluate(name, value, &config, &AvailabilityRun::new(&config)).expect("a known condition").is_met
     }
 
     #[test]

@@ -64,6 +64,7 @@ mod year_strip;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::problem::ProblemSource;
 use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::labs::{self, EmbedOption};
@@ -94,6 +95,10 @@ impl LabSpec for AvailabilityConfig {
     const CLIP: Option<&'static LazyClip> = Some(&clip::CLIP);
     const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
     const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problem::FOR_EXAMS);
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <LabOrProblem problem={&problem::PAGE}><view::AvailabilityLab /></LabOrProblem> }

@@ -16,7 +16,7 @@ use super::input_mode::InputMode;
 use super::run::{AvailabilityRun, MissionRun, reference_component};
 use super::settings::{AvailabilityConfig, Panel};
 use super::working::{self, Dependence};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{self, fixed, join_words, pluralise, significant};
 
 pub const SIDE_PANEL: &str = "Beside the diagram";

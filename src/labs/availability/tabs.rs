@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::context::EditorContext;
 use super::mission_theory::mission_theory;
 use super::notation::notation_panel;
@@ -56,7 +56,8 @@ static TABS: TabSet<AvailabilityTabProps> = TabSet {
         section(Tab::Settings, "Failures", |props| failure_settings(&props.context, &props.run)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.context.session)),
     ],
-    condition: |props, name, value| condition(name, value, &props.context.session.config, &props.run),
+    condition: |props, name, value| measures().evaluate(name, value, &props.context.session.config, &props.run),
+    vocabulary: || measures().vocabulary,
     report: |props| report(&props.context.session.config, &props.run),
 };
 

@@ -24,6 +24,7 @@ mod view_model;
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::editing::presses::Presses;
+use crate::lab_kit::goals::Vocabulary;
 use crate::labs::{self, EmbedOption};
 use run::BalancingRun;
 use settings::BalancingConfig;
@@ -43,6 +44,10 @@ impl LabSpec for BalancingConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::BalancingLab /> }

@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, percent_number_against};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -315,9 +315,9 @@ pub fn goal_staleness(staleness: Tick) -> String {
     format!("The maximum age of the load data is {staleness} or more")
 }
 
-pub fn goal_fault(word: &str) -> String {
-    match word {
-        "slow" => "Server 1 is slow".to_owned(),
+pub fn goal_fault(fault: ServerFault) -> String {
+    match fault {
+        ServerFault::Slow => "Server 1 is slow".to_owned(),
         _ => "Server 1 fails every request".to_owned(),
     }
 }

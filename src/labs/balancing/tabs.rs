@@ -4,7 +4,7 @@ use faultline_model::queueing::BalancingPolicy;
 use faultline_model::queueing::rate_limit::Limiter;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES};
 use super::{strings, theory};
@@ -35,7 +35,8 @@ static TABS: TabSet<BalancingTabProps> = TabSet {
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config, &props.run),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &props.run),
+    vocabulary: || measures().vocabulary,
     report: |props| strings::report(&props.session.config, &props.run),
 };
 

@@ -25,6 +25,7 @@ mod view;
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::editing::presses::Presses;
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::labs::{self, EmbedOption};
 use run::CacheRun;
@@ -48,6 +49,10 @@ impl LabSpec for CacheConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::CacheLab /> }

@@ -13,7 +13,7 @@ use super::run::{CacheRun, N_REQUESTS, outage, second_at, warm_misses};
 use super::settings::{CacheConfig, View, format_zipf};
 use super::slots::run::{Score, SlotsRun};
 use super::slots::wording::lookup_label;
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{
     self, counted, fixed_against, format_thousands, percent_number, percent_rounded_down, pluralise_large,

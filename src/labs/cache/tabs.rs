@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::panels::{by_size, expiry, guarantees, metrics, more};
 use super::run::{CacheRun, FinishedRun};
 use super::settings::{CacheConfig, View};
@@ -53,7 +53,8 @@ static TABS: TabSet<CacheTabProps> = TabSet {
         }),
         section(Tab::Settings, ADVANCED, |props| advanced_with(&props.session, || zipf_slider(&props.session))),
     ],
-    condition: |props, name, value| condition(name, value, &props.run_config, &props.finished.run),
+    condition: |props, name, value| measures().evaluate(name, value, &props.run_config, &props.finished.run),
+    vocabulary: || measures().vocabulary,
     report: |props| strings::report(&props.session.config, &complete_run(props)),
 };
 

@@ -1,92 +1,70 @@
 //! Challenge conditions of the CAP lab. They are checked on both CP and AP, whichever the page shows.
 
 use faultline_model::checks::Property;
-use faultline_model::decimal::Decimal;
 use faultline_model::tick::Tick;
 
 use super::run::{AllRuns, SideRun};
 use super::settings::CapConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::millis;
+use crate::lab_kit::goals::{Condition, Table};
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
 use crate::ui::format::duration_against;
 
-/// Evaluates one condition, or returns `None` if it is unknown.
-pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) -> Option<Condition> {
-    let (subject, relation) = split(name);
-    let is_met = |now: u64| {
-        let value: Option<u64> = value.parse().ok();
-        value.is_some_and(|value| if relation == Relation::Max { now <= value } else { now >= value })
-    };
-    if subject == "ap_converged" {
-        let now = labels::converged(&runs.ap.stats);
-        let text = labels::claim(strings::GOAL_CONVERGED, value, now);
-        return Some(Condition::new(text, now == value));
-    }
-    if subject == "cp_slowest" {
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<CapConfig, AllRuns> {
+    let mut table = Table::<CapConfig, AllRuns>::default();
+    // Released goals have names such as `cp_slowest` and `cp_slowest_max_ms`.
+    table.vocabulary.has_loose_names = true;
+
+    table.count("nodes_*", "3", strings::NODES, |config, _| config.nodes.into());
+    table.count("operations_*", "6", strings::GOAL_OPERATIONS, |_, runs| runs.ap.stats.operations().len());
+    table.count("cut_ms_*", "50", strings::GOAL_PARTITION, |_, runs| partition_ms(&runs.ap));
+    table.count("requests_in_cut_*", "4", strings::GOAL_IN_PARTITION, |_, runs| n_requests_in_partition(&runs.ap));
+
+    table.count("cp_refused_*", "0", strings::GOAL_CP_REFUSED, |_, runs| runs.cp.stats.n_refused());
+    table.count("cp_answered_*", "70", strings::GOAL_CP_ANSWERED, |_, runs| {
+        let counts = runs.cp.stats.counts;
+        100 * counts.n_received_answered / counts.n_received.max(1)
+    });
+    table.count("cp_paid_out_*", "100", strings::GOAL_CP_PAID_OUT, |_, runs| runs.cp.paid_out() as usize);
+    table.bound("cp_slowest_max", "22", millis, |_, runs, max| {
         let slowest = runs.cp.stats.latency.map(|latency| latency.slowest);
-        let is_met = slowest.zip(ms(value)).is_some_and(|(slowest, max)| slowest <= max);
-        let now = match slowest.zip(ms(value)) {
-            Some((slowest, max)) => duration_against(slowest, max, labels::duration),
+        let now = match slowest {
+            Some(slowest) => duration_against(slowest, max.value, labels::duration),
             None => labels::slowest(&runs.cp.stats),
         };
-        let text = labels::goal(strings::GOAL_SLOWEST, labels::AT_MOST, value, &now);
-        return Some(Condition::new(text, is_met));
-    }
-    // A property to violate is AP's, unless it is prefixed: `CP available`.
-    let side = if value.starts_with("CP") { &runs.cp } else { &runs.ap };
-    if let Some(shared) = goal::condition(name, value, config, &side.stats.experiment) {
-        return Some(shared);
-    }
-    let (label, now) = count(subject, config, runs)?;
-    let relation = if relation == Relation::Max { labels::AT_MOST } else { labels::AT_LEAST };
-    Some(Condition::new(labels::goal(label, relation, value, &now.to_string()), is_met(now)))
+        Condition::new(max.describe(strings::GOAL_SLOWEST, now), slowest.is_some_and(|slowest| max.admits(slowest)))
+    });
+
+    table.count("ap_refused_*", "0", strings::GOAL_AP_REFUSED, |_, runs| runs.ap.stats.n_refused());
+    table.count("ap_conflicts_*", "1", strings::GOAL_CONFLICTS, |_, runs| runs.ap.stats.conflicts.len());
+    table.count("ap_lost_*", "0", strings::GOAL_LOST, |_, runs| runs.ap.stats.n_violations(Property::NoAckedWriteLost));
+    table.count("ap_stale_*", "2", strings::GOAL_STALE, |_, runs| runs.ap.stats.n_violations(Property::NoStaleRead));
+    table.count("paid_out_*", "240", strings::GOAL_PAID_OUT, |_, runs| runs.ap.paid_out() as usize);
+    table.choice("ap_converged", "yes", labels::CONVERGENCE, |_, runs, wanted| {
+        labels::goal_converged(strings::GOAL_CONVERGED, wanted, &runs.ap.stats)
+    });
+
+    table.parsed(goal::BREAKS, "CP available", parse_violation, |_, runs, Violation { property, is_cp }| {
+        let side = if is_cp { &runs.cp } else { &runs.ap };
+        goal::breaks(property, side.stats.experiment.violates(property))
+    });
+    goal::add_fixed_settings(&mut table, "nodes=3");
+    table
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Relation {
-    Max,
-    Min,
+/// A property that one of the two systems is to violate.
+struct Violation {
+    property: Property,
+    is_cp: bool,
 }
 
-/// Splits a condition's name into its subject and its bound, ignoring a unit suffix.
-fn split(name: &str) -> (&str, Relation) {
-    let name = name.strip_suffix("_ms").unwrap_or(name);
-    match name.strip_suffix("_max") {
-        Some(subject) => (subject, Relation::Max),
-        None => (name.strip_suffix("_min").unwrap_or(name), Relation::Min),
-    }
-}
-
-/// Returns the label and current value of a counted subject.
-fn count(subject: &str, config: &CapConfig, runs: &AllRuns) -> Option<(&'static str, u64)> {
-    let stale = |run: &SideRun| run.stats.n_violations(Property::NoStaleRead);
-    let (text, n) = match subject {
-        "nodes" => (strings::NODES, usize::from(config.nodes)),
-        "operations" => (strings::GOAL_OPERATIONS, runs.ap.stats.operations().len()),
-        "cut_ms" => (strings::GOAL_PARTITION, partition_ms(&runs.ap)),
-        "requests_in_cut" => (strings::GOAL_IN_PARTITION, n_requests_in_partition(&runs.ap)),
-        "cp_refused" => (strings::GOAL_CP_REFUSED, runs.cp.stats.n_refused()),
-        "ap_refused" => (strings::GOAL_AP_REFUSED, runs.ap.stats.n_refused()),
-        "cp_answered" => {
-            let counts = runs.cp.stats.counts;
-            (strings::GOAL_CP_ANSWERED, 100 * counts.n_received_answered / counts.n_received.max(1))
-        }
-        "ap_conflicts" => (strings::GOAL_CONFLICTS, runs.ap.stats.conflicts.len()),
-        "ap_lost" => (strings::GOAL_LOST, runs.ap.stats.n_violations(Property::NoAckedWriteLost)),
-        "ap_stale" => (strings::GOAL_STALE, stale(&runs.ap)),
-        "paid_out" => (strings::GOAL_PAID_OUT, runs.ap.paid_out() as usize),
-        "cp_paid_out" => (strings::GOAL_CP_PAID_OUT, runs.cp.paid_out() as usize),
-        _ => return None,
-    };
-    Some((text, n as u64))
-}
-
-/// Parses decimal milliseconds.
-fn ms(text: &str) -> Option<Tick> {
-    let number: Decimal = text.parse().ok()?;
-    u64::try_from(u128::from(number.digits()) * 1_000 / number.unit()).ok().map(Tick)
+/// Parses a property, which is AP's unless it is prefixed: `CP available`.
+fn parse_violation(text: &str) -> Result<Violation, String> {
+    let name = text.strip_prefix("CP ").or(text.strip_prefix("AP ")).unwrap_or(text);
+    Ok(Violation { property: goal::parse_property(name, &[])?, is_cp: text.starts_with("CP") })
 }
 
 /// Returns how many requests reached a replica during a partition.
@@ -105,6 +83,7 @@ fn partition_ms(run: &SideRun) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::goals::GoalError;
     use crate::lab_kit::live::unaided_counts;
     use crate::lab_kit::page_state::scene;
     use crate::lab_kit::settings::setting::Config;
@@ -113,7 +92,8 @@ mod tests {
         let config = CapConfig::from_query(&crate::platform::query::encode_query(query)).0;
         let runs = AllRuns::new(&config);
         for (name, value, is_met) in conditions {
-            let condition = condition(name, value, &config, &runs).unwrap_or_else(|| panic!("{name} is not known"));
+            let condition =
+                measures().evaluate(name, value, &config, &runs).unwrap_or_else(|| panic!("{name} is not known"));
             assert_eq!(condition.is_met, *is_met, "{name} {value}: {}", condition.text);
         }
     }
@@ -179,10 +159,16 @@ mod tests {
     }
 
     #[test]
-    fn unknown_conditions_and_invalid_numbers_are_not_met() {
-        let config = CapConfig::default();
-        let runs = AllRuns::new(&config);
-        assert_eq!(condition("luck_min", "1", &config, &runs), None);
-        check("", &[("nodes_max", "many", false), ("cp_slowest_max_ms", "soon", false)]);
+    fn released_spellings_keep_their_bounds() {
+        check("", &[("nodes", "2", true), ("nodes", "4", false), ("nodes_max_ms", "4", true)]);
+        check("", &[("cp_slowest", "23", true), ("cp_slowest_min", "23", true), ("cp_slowest_ms", "21.9", false)]);
+    }
+
+    #[test]
+    fn unknown_conditions_and_invalid_numbers_are_errors() {
+        let vocabulary = measures().vocabulary;
+        assert_eq!(vocabulary.check("luck_min", "1"), Err(GoalError::UnknownName));
+        assert!(matches!(vocabulary.check("nodes_max", "many"), Err(GoalError::BadValue { .. })));
+        assert!(matches!(vocabulary.check("cp_slowest_max_ms", "soon"), Err(GoalError::BadValue { .. })));
     }
 }

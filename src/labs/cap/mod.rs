@@ -35,6 +35,7 @@ mod why;
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::problem::ProblemSource;
 use crate::lab_kit::problem::entry::LabOrProblem;
@@ -76,6 +77,10 @@ impl LabSpec for CapConfig {
     const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
     const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problem::FOR_EXAMS);
     const WHY: Option<Explain> = Some(explain_query::<Self>);
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <LabOrProblem problem={&problem::PAGE}><ClusterPage<CapConfig> spec={&view::PAGE} /></LabOrProblem> }

@@ -7,7 +7,7 @@ use faultline_model::protocols::leaderless::WithOptions;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::panels::{ca, definitions, delay, example, known_systems, levels, pacelc, settings};
 use super::run::{AllRuns, CapRun, SideRun, search_spec};
 use super::settings::{CapConfig, Side, Story};
@@ -100,7 +100,8 @@ static TABS: TabSet<CapTabProps> = TabSet {
         section(Tab::Settings, "Bank or cart · Network", settings),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],
-    condition: |props, name, value| condition(name, value, props.page.config(), &props.all_runs()),
+    condition: |props, name, value| measures().evaluate(name, value, props.page.config(), &props.all_runs()),
+    vocabulary: || measures().vocabulary,
     report: |props| strings::report(props.page.config(), &props.run),
 };
 

@@ -1,75 +1,116 @@
 //! Challenge conditions of the logical clocks lab.
 
-use faultline_model::logical_time::{DeliveryOrder, Diagram, Relation};
+use faultline_model::logical_time::{DeliveryOrder, Diagram, Relation, Timestamp, is_message_name, is_process_name};
 
 use super::settings::{ClocksConfig, View};
 use super::strings;
 use super::view_model::Scene;
-use crate::content;
-use crate::lab_kit::guide::challenges::Condition;
-use crate::lab_kit::settings::setting::Config;
-use crate::platform::query::encode_query;
+use crate::lab_kit::goals::values::{challenge_start, whole};
+use crate::lab_kit::goals::{Condition, Table};
 use crate::ui::format::join_words;
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, config: &ClocksConfig) -> Option<Condition> {
-    let scene = Scene::new(config, true);
-    let (diagram, words): (_, Vec<&str>) = (scene.diagram, value.split(' ').collect());
-    let process = |name: &str| (0..diagram.processes().len()).find(|it| diagram.process_name(*it) == name);
-    let first = |name: &str| scene.stamps.get(diagram.lane(process(name)?).next()?);
-    let last = |name: &str| scene.stamps.get(diagram.lane(process(name)?).next_back()?);
-    let (text, is_met) = match (name, &words[..]) {
-        ("happens_before", [a, b]) => (
-            format!("{a}’s first event happens before {b}’s last"),
-            first(a).zip(last(b)).is_some_and(|(a, b)| a.relation_to(b) == Relation::Before),
-        ),
-        ("no_message", [a, b]) => {
-            let joins = |ends: &[usize; 2]| {
-                ends.iter().all(|event| [process(a), process(b)].contains(&Some(diagram.events()[*event].process)))
-            };
-            (format!("No message goes between {a} and {b}"), !diagram.arrows().iter().any(joins))
-        }
-        ("concurrent", [a, b]) => (
-            format!("The last events of {a} and {b} are concurrent"),
-            last(a).zip(last(b)).is_some_and(|(a, b)| a.relation_to(b) == Relation::Concurrent),
-        ),
-        ("lamport_gap", [a, b, gap]) => {
-            let gap: u32 = gap.parse().ok()?;
-            let is_met = last(a).zip(last(b)).is_some_and(|(a, b)| a.lamport + gap == b.lamport);
-            (format!("{a}’s last Lamport timestamp is {gap} less than {b}’s"), is_met)
-        }
-        ("vector", _) => {
-            let vector: Vec<u32> = words.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
-            (
-                format!("An event has the timestamp {}", strings::vector(&vector)),
-                scene.stamps.iter().any(|it| it.vector == vector),
-            )
-        }
-        ("consistent_cut", ["yes"]) => {
-            ("The cut is consistent".to_owned(), config.view == View::Cut && scene.crossings.is_consistent())
-        }
-        ("in_transit", _) => {
-            let is_moving =
-                |message: &&str| scene.crossings.in_transit.iter().any(|event| scene.message(*event) == *message);
-            let names: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
-            (format!("{} are in transit", join_words(&names, "and")), words.iter().all(is_moving))
-        }
-        ("order", ["fifo"]) => ("Messages are delivered in FIFO order".to_owned(), config.order == DeliveryOrder::Fifo),
-        ("causal_but_not_total", ["yes"]) => (
-            "Under causal order, two processes deliver in different orders".to_owned(),
-            config.order == DeliveryOrder::Causal && scene.run.as_ref().is_some_and(|run| run.against_total.is_some()),
-        ),
-        ("only_times" | "only_cut", [id]) => {
-            let challenge = content::exercises(super::LAB.id).challenge(id)?;
-            let start = ClocksConfig::from_query(&encode_query(&challenge.scene.query)).0;
-            match name {
-                "only_cut" => ("Only the cut has changed".to_owned(), diagram == &**start.diagram()),
-                _ => ("Events have only moved along their lines".to_owned(), is_reordering(start.diagram(), diagram)),
-            }
-        }
-        _ => return None,
-    };
-    Some(Condition::new(text, is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<ClocksConfig> {
+    let mut table = Table::<ClocksConfig>::default();
+
+    table.parsed("happens_before", "A C", parse_processes, |config, _, [a, b]| {
+        let scene = Scene::new(config, true);
+        let stamps = first_stamp(&scene, &a).zip(last_stamp(&scene, &b));
+        let is_met = stamps.is_some_and(|(a, b)| a.relation_to(b) == Relation::Before);
+        Condition::new(format!("{a}’s first event happens before {b}’s last"), is_met)
+    });
+    table.parsed("no_message", "A C", parse_processes, |config, _, [a, b]| {
+        let is_met = !has_message_between(Scene::new(config, true).diagram, &a, &b);
+        Condition::new(format!("No message goes between {a} and {b}"), is_met)
+    });
+    table.parsed("concurrent", "A C", parse_processes, |config, _, [a, b]| {
+        let scene = Scene::new(config, true);
+        let stamps = last_stamp(&scene, &a).zip(last_stamp(&scene, &b));
+        let is_met = stamps.is_some_and(|(a, b)| a.relation_to(b) == Relation::Concurrent);
+        Condition::new(format!("The last events of {a} and {b} are concurrent"), is_met)
+    });
+    table.parsed("lamport_gap", "A C 4", parse_gap, |config, _, ([a, b], gap)| {
+        let scene = Scene::new(config, true);
+        let stamps = last_stamp(&scene, &a).zip(last_stamp(&scene, &b));
+        let is_met = stamps.is_some_and(|(a, b)| b.lamport.checked_sub(a.lamport) == Some(gap));
+        Condition::new(format!("{a}’s last Lamport timestamp is {gap} less than {b}’s"), is_met)
+    });
+    table.parsed("vector", "2 3 2", parse_vector, |config, _, vector| {
+        let is_met = Scene::new(config, true).stamps.iter().any(|stamp| stamp.vector == vector);
+        Condition::new(format!("An event has the timestamp {}", strings::vector(&vector)), is_met)
+    });
+
+    table.flag("consistent_cut", "yes", |config, _| {
+        let is_met = config.view == View::Cut && Scene::new(config, true).crossings.is_consistent();
+        Condition::new("The cut is consistent", is_met)
+    });
+    table.parsed("in_transit", "m3 m4", parse_messages, |config, _, messages| {
+        let scene = Scene::new(config, true);
+        let in_transit = &scene.crossings.in_transit;
+        let is_met = messages.iter().all(|name| in_transit.iter().any(|event| scene.message(*event) == name.as_str()));
+        Condition::new(format!("{} are in transit", join_words(&messages, "and")), is_met)
+    });
+
+    table.flag("order", "fifo", |config, _| {
+        Condition::new("Messages are delivered in FIFO order", config.order == DeliveryOrder::Fifo)
+    });
+    table.flag("causal_but_not_total", "yes", |config, _| {
+        let differs = Scene::new(config, true).run.as_ref().is_some_and(|run| run.against_total.is_some());
+        let is_met = config.order == DeliveryOrder::Causal && differs;
+        Condition::new("Under causal order, two processes deliver in different orders", is_met)
+    });
+
+    table.parsed("only_times", "far-apart-yet-concurrent", challenge_start::<ClocksConfig>, |config, _, start| {
+        let is_met = is_reordering(start.diagram(), Scene::new(config, true).diagram);
+        Condition::new("Events have only moved along their lines", is_met)
+    });
+    table.parsed("only_cut", "two-in-transit", challenge_start::<ClocksConfig>, |config, _, start| {
+        Condition::new("Only the cut has changed", Scene::new(config, true).diagram == &**start.diagram())
+    });
+    table
+}
+
+/// Parses the names of two processes. The diagram may lack them, because the student can add them.
+fn parse_processes(text: &str) -> Result<[String; 2], String> {
+    match text.split_once(' ') {
+        Some((a, b)) if is_process_name(a) && is_process_name(b) && !b.contains(' ') => Ok([a.into(), b.into()]),
+        _ => Err("expected the names of two processes".to_owned()),
+    }
+}
+
+fn parse_gap(text: &str) -> Result<([String; 2], u32), String> {
+    let (processes, gap) = text.rsplit_once(' ').unwrap_or_default();
+    let parsed = parse_processes(processes).ok().zip(gap.parse().ok());
+    parsed.ok_or_else(|| "expected the names of two processes and a whole number".to_owned())
+}
+
+fn parse_vector(text: &str) -> Result<Vec<u32>, String> {
+    let entries: Result<Vec<u32>, String> = text.split(' ').map(whole).collect();
+    entries.map_err(|_| "expected a whole number for each process".to_owned())
+}
+
+fn parse_messages(text: &str) -> Result<Vec<String>, String> {
+    if !text.split(' ').all(is_message_name) {
+        return Err("expected the names of messages".to_owned());
+    }
+    Ok(text.split(' ').map(str::to_owned).collect())
+}
+
+fn process(diagram: &Diagram, name: &str) -> Option<usize> {
+    (0..diagram.processes().len()).find(|process| diagram.process_name(*process) == name)
+}
+
+fn first_stamp<'a>(scene: &'a Scene, name: &str) -> Option<&'a Timestamp> {
+    scene.stamps.get(scene.diagram.lane(process(scene.diagram, name)?).next()?)
+}
+
+fn last_stamp<'a>(scene: &'a Scene, name: &str) -> Option<&'a Timestamp> {
+    scene.stamps.get(scene.diagram.lane(process(scene.diagram, name)?).next_back()?)
+}
+
+fn has_message_between(diagram: &Diagram, a: &str, b: &str) -> bool {
+    let pair = [process(diagram, a), process(diagram, b)];
+    diagram.arrows().iter().any(|ends| ends.iter().all(|event| pair.contains(&Some(diagram.events()[*event].process))))
 }
 
 /// Returns whether each process has the same events in both diagrams, at whatever ticks.
@@ -90,11 +131,13 @@ fn is_reordering(a: &Diagram, b: &Diagram) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::settings::setting::Config;
+    use crate::platform::query::encode_query;
 
     #[test]
     fn a_shortcut_fails_the_restriction() {
         let is_met = |name, value, query: &str| {
-            condition(name, value, &ClocksConfig::from_query(&encode_query(query)).0).unwrap().is_met
+            measures().evaluate(name, value, &ClocksConfig::from_query(&encode_query(query)).0, &()).unwrap().is_met
         };
         let direct = "d=A: send(m1)@2;B:;C: recv(m1)@5";
         assert!(is_met("happens_before", "A C", direct));

@@ -4,7 +4,7 @@ use faultline_model::logical_time::{Diagram, random_diagram};
 use faultline_model::prng;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::settings::{ClocksConfig, Stamp, View};
 use super::theory::theory;
 use super::view_model::Scene;
@@ -55,7 +55,8 @@ static TABS: TabSet<ClocksTabProps> = TabSet {
             |props| advanced(&props.session),
         ),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &()),
+    vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config),
 };
 

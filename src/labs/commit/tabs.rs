@@ -3,7 +3,7 @@
 use faultline_model::two_phase_commit::{InDoubtPolicy, Plan};
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::diagram::{Diagram, Frame};
 use super::settings::{CRASH_POINTS, CommitConfig, IN_DOUBT_POLICIES, Recovery};
 use super::view_model::Reveal;
@@ -43,7 +43,8 @@ static TABS: TabSet<CommitTabProps> = TabSet {
             |props| advanced_with(&props.session, || in_doubt(&props.session)),
         ),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &()),
+    vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config, &runs(&props.session.config)),
 };
 

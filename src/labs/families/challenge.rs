@@ -1,42 +1,61 @@
-//! Challenge conditions of the replication strategies lab. A condition is named `<family>_<measure>_max`,
-//! `<family>_<measure>_min` or after a setting.
+//! Challenge conditions of the replication strategies lab.
 
 use faultline_model::tick::Tick;
 
 use super::cases::{Case, RUNS};
-use super::run::{FAMILIES, FamiliesRun, MEASURES, count};
+use super::run::{FAMILIES, FamiliesRun, Measure, count};
 use super::settings::FamiliesConfig;
 use super::{strings, words};
-use crate::lab_kit::guide::challenges::Condition;
-use crate::platform::query_values::{parse_choice, parse_duration_in};
+use crate::lab_kit::goals::values::whole;
+use crate::lab_kit::goals::{Condition, Table};
+use crate::platform::query_values::parse_duration_in;
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &FamiliesRun) -> Option<Condition> {
-    if name == "between_min" {
-        let min = parse_duration_in(value, Tick::ZERO, Tick::MINUTE).ok()?;
-        return Some(Condition::new(strings::goal_wan_latency(&min.to_string()), config.wan_latency >= min));
+/// What a goal can count for each family, with its part of the condition's name.
+const COUNTED: [(&str, Measure); 4] = [
+    ("refused", Measure::Refused),
+    ("lost", Measure::Lost),
+    ("stale", Measure::StaleReads),
+    ("conflicts", Measure::Conflicts),
+];
+
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<FamiliesConfig, FamiliesRun> {
+    let mut table = Table::<FamiliesConfig, FamiliesRun>::default();
+
+    table.bound(
+        "between_min",
+        "20ms",
+        |text| parse_duration_in(text, Tick::ZERO, Tick::MINUTE),
+        |config, _, min| {
+            Condition::new(strings::goal_wan_latency(&min.value.to_string()), min.admits(config.wan_latency))
+        },
+    );
+    let cases: Vec<_> = RUNS.iter().filter_map(|(name, case)| Some((*name, (*case)?))).collect();
+    table.choice("run", "cut", &cases, |config, _, case| {
+        Condition::new(strings::goal_case(words::case(case)), Case::of(config) == Some(case))
+    });
+
+    table.parsed("writes_min", "2", whole, |_, run, min| enough_requests(run, true, min));
+    table.parsed("reads_min", "1", whole, |_, run, min| enough_requests(run, false, min));
+    // These were released as lower bounds, despite their names.
+    table.parsed("writes_max", "2", whole, |_, run, min| enough_requests(run, true, min)).unlisted();
+    table.parsed("reads_max", "1", whole, |_, run, min| enough_requests(run, false, min)).unlisted();
+
+    for (side, family) in FAMILIES.into_iter().enumerate() {
+        for (name, measure) in COUNTED {
+            table.bound(&format!("{}_{name}_*", family.key()), "1", whole, move |_, run, bound| {
+                let actual = count(&run.sides[side], measure).unwrap_or_default();
+                Condition::new(strings::goal(family, measure, bound.is_max, bound.value, actual), bound.admits(actual))
+            });
+        }
     }
-    if name == "run" {
-        let case = parse_choice(value, RUNS).ok()??;
-        return Some(Condition::new(strings::goal_case(words::case(case)), Case::of(config) == Some(case)));
-    }
-    let (subject, is_max) = match name.strip_suffix("_max") {
-        Some(subject) => (subject, true),
-        None => (name.strip_suffix("_min")?, false),
-    };
-    let limit: usize = value.parse().ok()?;
-    if let "writes" | "reads" = subject {
-        let is_write = subject == "writes";
-        let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write() == is_write).count();
-        let text = strings::goal_requests(if is_write { "write" } else { "read" }, limit, n);
-        return Some(Condition::new(text, n >= limit));
-    }
-    let (family, stats) = FAMILIES.into_iter().zip(&run.sides).find(|(family, _)| subject.starts_with(family.key()))?;
-    let measure = subject.strip_prefix(family.key())?.strip_prefix('_')?;
-    let measure = MEASURES.into_iter().find(|known| known.key() == measure)?;
-    let actual = count(stats, measure)?;
-    let is_met = if is_max { actual <= limit } else { actual >= limit };
-    Some(Condition::new(strings::goal(family, measure, is_max, limit, actual), is_met))
+    table
+}
+
+fn enough_requests(run: &FamiliesRun, is_write: bool, min: usize) -> Condition {
+    let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write() == is_write).count();
+    let noun = if is_write { "write" } else { "read" };
+    Condition::new(strings::goal_requests(noun, min, n), n >= min)
 }
 
 #[cfg(test)]
@@ -50,7 +69,8 @@ mod tests {
         let config = FamiliesConfig::from_query(&crate::platform::query::encode_query(query)).0;
         let run = FamiliesRun::compute(&config);
         let challenge = exercises(super::super::LAB.id).challenge(id).expect(id);
-        let conditions = challenge.requirements().iter().map(|it| condition(&it.name, &it.value, &config, &run));
+        let conditions =
+            challenge.requirements().iter().map(|it| measures().evaluate(&it.name, &it.value, &config, &run));
         conditions.flatten().filter(|it| !it.is_met).map(|it| it.text.to_string()).collect()
     }
 
@@ -74,7 +94,7 @@ mod tests {
             ("leaderless_refused_max", "2", "Leaderless fails at most 2 requests (this run: 0)"),
             ("writes_min", "2", "The clients send at least 2 writes (this run: 1)"),
         ] {
-            assert_eq!(condition(name, value, &config, &run).unwrap().text.to_string(), expected);
+            assert_eq!(measures().evaluate(name, value, &config, &run).unwrap().text.to_string(), expected);
         }
     }
 }

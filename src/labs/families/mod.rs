@@ -44,6 +44,7 @@ use yew::prelude::*;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
 use run::FamiliesRun;
@@ -74,6 +75,10 @@ impl LabSpec for FamiliesConfig {
     ];
     const RETIRED: &'static [EmbedOption] = &[("why", strings::REASONS)];
     const CLIP: Option<&'static LazyClip> = Some(&static_view::CLIP);
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::FamiliesLab /> }

@@ -40,22 +40,6 @@ impl Family {
     }
 }
 
-impl Measure {
-    /// Returns the name used in challenge conditions.
-    pub fn key(self) -> &'static str {
-        match self {
-            Measure::Refused => "refused",
-            Measure::Downtime => "downtime",
-            Measure::Lost => "lost",
-            Measure::StaleReads => "stale",
-            Measure::Conflicts => "conflicts",
-            Measure::Median => "median",
-            Measure::Slowest => "slowest",
-            Measure::Converged => "converged",
-        }
-    }
-}
-
 /// Results of one scenario under each replication strategy.
 #[derive(Clone, PartialEq)]
 pub struct FamiliesRun {

@@ -11,7 +11,7 @@ use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
 use super::settings::{Clients, FamiliesConfig, SITES};
 use super::view_model::{Client, Status, written};
 use super::words::{client_name, read_value, wait};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};
 use crate::ui::format::{fixed, pluralise};

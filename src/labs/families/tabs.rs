@@ -6,7 +6,7 @@ use faultline_model::history::Command;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::panels::{comparison, differences, lab_links, settings, throughput};
 use super::playback::rest_at;
 use super::run::{FAMILIES, FamiliesRun};
@@ -87,7 +87,8 @@ static TABS: TabSet<FamiliesTabProps> = TabSet {
         section(Tab::Settings, "Distance · Failover", settings),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
-    condition: |props, name, value| condition(name, value, &props.config, &props.run()),
+    condition: |props, name, value| measures().evaluate(name, value, &props.config, &props.run()),
+    vocabulary: || measures().vocabulary,
     report: |props| report(&props.at_playhead()),
 };
 

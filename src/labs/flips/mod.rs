@@ -23,6 +23,7 @@ use yew::{Html, html};
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::labs::{self, EmbedOption};
 use settings::FlipsConfig;
 
@@ -34,6 +35,10 @@ impl LabSpec for FlipsConfig {
     const HIDEABLE: &'static [EmbedOption] =
         &[("beside", strings::CONTROLS), ("ways", strings::PATTERNS), labs::PREDICTIONS, labs::CHALLENGES, labs::SHARE];
     const RETIRED: &'static [EmbedOption] = &[("long", strings::LONG)];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::FlipsLab /> }

@@ -1,6 +1,6 @@
 //! UI strings of the error-codes lab.
 
-use faultline_model::error_codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
+use faultline_model::error_codes::{CheckOutcome, Code, N_CHARACTERS};
 use faultline_model::maths::codes::Fraction;
 
 use super::run::{CodeResult, undetected_error};
@@ -198,13 +198,6 @@ fn names(codes: &[Code]) -> String {
         _ => code(*it).to_owned(),
     };
     join_words(&codes.iter().map(name).collect::<Vec<_>>(), "and")
-}
-
-/// Parses the code names in a challenge condition: `parity sum`.
-pub fn parse_codes(keys: &str) -> Option<Vec<Code>> {
-    const KEYS: [&str; 5] = ["parity", "sum", "crc", "ecc", "reed-solomon"];
-    let code = |key: &str| KEYS.iter().position(|other| *other == key).map(|at| CODES[at]);
-    keys.split(' ').map(code).collect()
 }
 
 /// Returns a bit's accessible name: `Bit 4 of character 6, “1”`.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::run::{CodeResult, fingerprint};
 use super::settings::FlipsConfig;
 use super::{report, strings, theory};
@@ -30,7 +30,8 @@ static TABS: TabSet<FlipsTabProps> = TabSet {
         section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.session.config, &props.results)),
         section(Tab::Run, strings::GUARANTEES, |props| guarantees_tab(&props.session.config, &props.results)),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &()),
+    vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config),
 };
 

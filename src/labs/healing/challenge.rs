@@ -5,38 +5,42 @@ use faultline_model::kubernetes::INCIDENT_S;
 use super::run::Run;
 use super::settings::INCIDENTS;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
-use crate::platform::query_values::parse_choice;
+use crate::lab_kit::goals::values::whole;
+use crate::lab_kit::goals::{Condition, Table};
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, run: &Run) -> Option<Condition> {
-    let (settings, outcome) = (&run.settings, run.outcome());
-    let number = || value.parse::<u32>().ok();
-    let within = |actual: Option<u32>| Some(actual.is_some_and(|actual| Some(actual) <= number()));
-    let (label, is_met) = match name {
-        "felt_max" => (
-            strings::goal_downtime(number()?, outcome.equivalent_downtime_ms()),
-            outcome.equivalent_downtime_ms() <= 1_000 * number()?,
-        ),
-        "answered_max" => {
-            (strings::goal_answered(value, run.result.errors_end_after_s()), within(run.result.errors_end_after_s())?)
-        }
-        "healed_max" => {
-            (strings::goal_healed(value, run.result.converged_after_s()), within(run.result.converged_after_s())?)
-        }
-        "happens" => {
-            let incident = parse_choice(value, INCIDENTS).ok()??;
-            (strings::goal_incident(incident).into(), run.sole_incident() == Some(incident) && !run.fails_empty_node())
-        }
-        "survivor_load_max" => {
-            let load = load_without_fullest_node(run);
-            (strings::goal_survivor_load(value, load), within(load)?)
-        }
-        "busy_min" => (strings::goal_busy(value).into(), u32::from(settings.busy_permille) >= 10 * number()?),
-        "times_min" => (strings::goal_load_factor(value).into(), u32::from(settings.load_times) >= number()?),
-        _ => return None,
-    };
-    Some(Condition::new(label, is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<(), Run> {
+    let mut table = Table::<(), Run>::default();
+
+    table.bound("felt_max", "0", whole::<u32>, |_, run, max| {
+        let downtime_ms = run.outcome().equivalent_downtime_ms();
+        Condition::new(strings::goal_downtime(max.value, downtime_ms), max.admits(downtime_ms.div_ceil(1_000)))
+    });
+    table.bound("answered_max", "55", whole, |_, run, max| {
+        let after_s = run.result.errors_end_after_s();
+        Condition::new(strings::goal_answered(&max.text, after_s), after_s.is_some_and(|it| max.admits(it)))
+    });
+    table.bound("healed_max", "120", whole, |_, run, max| {
+        let after_s = run.result.converged_after_s();
+        Condition::new(strings::goal_healed(&max.text, after_s), after_s.is_some_and(|it| max.admits(it)))
+    });
+    table.bound("survivor_load_max", "100", whole, |_, run, max| {
+        let load = load_without_fullest_node(run);
+        Condition::new(strings::goal_survivor_load(&max.text, load), load.is_some_and(|it| max.admits(it)))
+    });
+
+    let incidents: Vec<_> = INCIDENTS.iter().filter_map(|(name, incident)| Some((*name, (*incident)?))).collect();
+    table.choice("happens", "node", &incidents, |_, run, incident| {
+        let is_met = run.sole_incident() == Some(incident) && !run.fails_empty_node();
+        Condition::new(strings::goal_incident(incident), is_met)
+    });
+    table.bound("busy_min", "85", whole, |_, run, min| {
+        Condition::new(strings::goal_busy(&min.text), min.admits(u32::from(run.settings.busy_permille) / 10))
+    });
+    table.bound("times_min", "10", whole, |_, run, min| {
+        Condition::new(strings::goal_load_factor(&min.text), min.admits(u32::from(run.settings.load_times)))
+    });
+    table
 }
 
 /// Returns the load on the other pods if the fullest node fails, in per cent of their capacity and rounded up, or `None`

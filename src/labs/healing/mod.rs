@@ -23,6 +23,7 @@ mod view;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::run_pages::timeline_page;
 use crate::labs::{self, EmbedOption};
 pub use presses::Press;
@@ -48,6 +49,10 @@ impl LabSpec for HealingConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::HealingLab /> }

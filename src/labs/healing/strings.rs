@@ -7,7 +7,7 @@ use faultline_model::placement::ring::node_label;
 use super::presses::{PRESSES_MAX, PressLimit};
 use super::run::{Moment, Run};
 use super::settings::seconds;
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::settings::service_inputs::from_ms;
 use crate::ui::format::{duration_against, pluralise, seconds_rounded_down, with_percent_sign};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};

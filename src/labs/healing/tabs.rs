@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::kubernetes::Incident;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::run::Run;
 use super::settings::HealingConfig;
 use super::theory::theory;
@@ -41,7 +41,8 @@ static TABS: TabSet<HealingTabProps> = TabSet {
         section(Tab::Settings, strings::SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.run.session)),
     ],
-    condition: |HealingTabProps { run, .. }, name, value| condition(name, value, &run.finished),
+    condition: |HealingTabProps { run, .. }, name, value| measures().evaluate(name, value, &(), &run.finished),
+    vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.run.finished),
 };
 

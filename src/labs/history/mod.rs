@@ -30,6 +30,7 @@ use yew::{Html, html};
 
 use super::{LabSpec, LazyProblems, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::labs::{self, EmbedOption};
 use settings::HistoryConfig;
@@ -50,6 +51,10 @@ impl LabSpec for HistoryConfig {
     ];
 
     const EXAM_PROBLEMS: Option<&'static LazyProblems> = Some(&problem::FOR_EXAMS);
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <LabOrProblem problem={&problem::PAGE}><view::HistoryLab /></LabOrProblem> }

@@ -7,7 +7,7 @@ use faultline_model::consistency::{History, Model};
 use faultline_model::prng::{self, pick};
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::settings::{HistoryConfig, notation, parse_history};
 use super::theory::theory;
 use super::{edit, fingerprint, report, strings, view_model};
@@ -57,7 +57,8 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
             |props| advanced(&props.session),
         ),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &()),
+    vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config),
 };
 

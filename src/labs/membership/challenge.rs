@@ -7,32 +7,39 @@ use faultline_model::tick::Tick;
 use super::run::MembershipRun;
 use super::settings::MembershipConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::{Condition, ConditionText};
-use crate::lab_kit::settings::setting::Config;
-use crate::lab_kit::sim::strings as labels;
+use crate::lab_kit::goals::values::whole;
+use crate::lab_kit::goals::{Bound, Condition, ConditionText, Table};
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, config: &MembershipConfig, run: &MembershipRun) -> Option<Condition> {
-    if let Some(row) = MembershipConfig::SETTINGS.iter().find(|row| row.key == name) {
-        let actual = row.value.write(config);
-        return Some(Condition::new(labels::goal(row.label, "", value, &actual), actual == value));
-    }
-    let (subject, is_max) = match name.strip_suffix("_max") {
-        Some(subject) => (subject, true),
-        None => (name.strip_suffix("_min")?, false),
-    };
-    let views = &run.record.views;
-    let count = |n: usize| (Some(n as u64), n.to_string());
-    let (measure, (actual, text)) = match subject {
-        "wrong" => (Measure::FalsePositives, count(views.alarms.len())),
-        "crashes" => (Measure::Crashes, count(views.deaths.len())),
-        "known_ms" => (Measure::DetectionMs, millis(slowest_detection(&views.deaths))),
-        "stuck_ms" => (Measure::DelayMs, millis(Some(longest_hold(&config.scenario.steps, run.record.end)))),
-        _ => return None,
-    };
-    let goal: u64 = value.parse().ok()?;
-    let is_met = actual.is_some_and(|actual| if is_max { actual <= goal } else { actual >= goal });
-    Some(Condition::new(ConditionText::this_run(strings::goal(measure, is_max, goal), text), is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<MembershipConfig, MembershipRun> {
+    let mut table = Table::<MembershipConfig, MembershipRun>::default();
+
+    table.bound("wrong_*", "1", whole, |_, run, bound| {
+        limit(Measure::FalsePositives, &bound, count(run.record.views.alarms.len()))
+    });
+    table.bound("crashes_*", "1", whole, |_, run, bound| {
+        limit(Measure::Crashes, &bound, count(run.record.views.deaths.len()))
+    });
+    table.bound("known_ms_*", "5000", whole, |_, run, bound| {
+        limit(Measure::DetectionMs, &bound, millis(slowest_detection(&run.record.views.deaths)))
+    });
+    table.bound("stuck_ms_*", "4000", whole, |config, run, bound| {
+        limit(Measure::DelayMs, &bound, millis(Some(longest_hold(&config.scenario.steps, run.record.end))))
+    });
+
+    table.setting("do", "2000 crash r3");
+    table.other_settings();
+    table
+}
+
+/// Evaluates a bound on a quantity, given as a number and as text. Without a number, the bound is not met.
+fn limit(measure: Measure, bound: &Bound<u64>, (actual, text): (Option<u64>, String)) -> Condition {
+    let is_met = actual.is_some_and(|actual| bound.admits(actual));
+    Condition::new(ConditionText::this_run(strings::goal(measure, bound), text), is_met)
+}
+
+fn count(n: usize) -> (Option<u64>, String) {
+    (Some(n as u64), n.to_string())
 }
 
 /// What a condition limits.

@@ -31,6 +31,7 @@ mod view_matrix;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::live::live_summary;
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
@@ -60,6 +61,10 @@ impl LabSpec for MembershipConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <ClusterPage<MembershipConfig> spec={&view::PAGE} /> }

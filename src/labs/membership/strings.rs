@@ -15,6 +15,7 @@ use super::large_cluster::{Means, sample_means};
 use super::run::MembershipRun;
 use super::settings::{DetectorKind, MembershipConfig, Watcher};
 use super::view_matrix::Snapshot;
+use crate::lab_kit::goals::Bound;
 use crate::lab_kit::sim::{scenario, strings as labels};
 use crate::platform::jobs::ProgressStrings;
 use crate::ui::format::{self, fixed, format_thousands};
@@ -80,9 +81,10 @@ pub const JOB_STRINGS: ProgressStrings = ProgressStrings {
 };
 
 /// Words a goal's upper or lower limit.
-pub fn goal(measure: Measure, is_max: bool, limit: u64) -> String {
-    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
-    match (measure, is_max, limit) {
+pub fn goal(measure: Measure, bound: &Bound<u64>) -> String {
+    let relation = bound.relation();
+    let limit = bound.value;
+    match (measure, bound.is_max, limit) {
         (Measure::FalsePositives, true, 0) => "No running server is declared dead".to_owned(),
         (Measure::FalsePositives, false, 1) => "A running server is declared dead".to_owned(),
         (Measure::FalsePositives, ..) => format!("Running servers declared dead: {relation} {limit}"),

@@ -6,7 +6,7 @@ use faultline_model::scenario::{Action, HoldTarget, Links};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::large_cluster::LargeCluster;
 use super::run::MembershipRun;
 use super::settings::{DetectorKind, MembershipConfig};
@@ -57,7 +57,8 @@ static TABS: TabSet<MembershipTabProps> = TabSet {
         section(Tab::Settings, "Detector · Network", |props| settings_tab(&props.page)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],
-    condition: |props, name, value| condition(name, value, props.page.config(), &props.run),
+    condition: |props, name, value| measures().evaluate(name, value, props.page.config(), &props.run),
+    vocabulary: || measures().vocabulary,
     report: |props| strings::report(props.page.config(), &props.run),
 };
 

@@ -6,59 +6,69 @@ use faultline_model::protocols::multi_leader::Conflicts;
 use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::{Condition, ConditionText};
+use crate::lab_kit::goals::values::whole;
+use crate::lab_kit::goals::{Bound, Condition, ConditionText, Table};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
 use crate::ui::format::pluralise;
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown.
-pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<Condition> {
-    let stats = &run.stats;
-    if name == "converged" {
-        let actual = labels::converged(stats);
-        return Some(Condition::new(labels::claim(strings::GOAL_CONVERGED, value, actual), actual == value));
-    }
-    if let Some(violation) = goal::condition(name, value, config, &stats.experiment) {
-        return Some(violation);
-    }
-    let (subject, is_max) = match name.strip_suffix("_max") {
-        Some(subject) => (subject, true),
-        None => (name.strip_suffix("_min")?, false),
-    };
-    let (label, actual) = count(subject, config, run)?;
-    let is_met = value.parse().is_ok_and(|value: usize| if is_max { actual <= value } else { actual >= value });
-    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
-    let text = match (name, value) {
-        ("conflicts_min", "1") => strings::GOAL_ANY_CONFLICT.into(),
-        ("lost_min", "1") => strings::GOAL_ANY_LOST.into(),
-        ("newer_lost_min", "1") => strings::GOAL_ANY_NEWER_LOST.into(),
-        ("lost_max", "0") => ConditionText::this_run(strings::GOAL_NONE_LOST.to_owned(), format!("{actual} lost")),
-        ("values_max", "1") => ConditionText::this_run(strings::GOAL_ONE_VALUE.to_owned(), pluralise(actual, "value")),
-        _ => labels::goal(label, relation, value, &actual.to_string()),
-    };
-    Some(Condition::new(text, is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<MultiConfig, MultiLeaderRun> {
+    let mut table = Table::<MultiConfig, MultiLeaderRun>::default();
+
+    table.bound("conflicts_*", "1", whole, |_, run, bound| {
+        at_least_one(&bound, strings::GOAL_CONFLICTS, strings::GOAL_ANY_CONFLICT, run.stats.conflicts.len())
+    });
+    table.bound("lost_*", "1", whole, |_, run, bound| {
+        let n = run.losses.len();
+        if bound.is_max && bound.text == "0" {
+            return Condition::new(
+                ConditionText::this_run(strings::GOAL_NONE_LOST.into(), format!("{n} lost")),
+                n == 0,
+            );
+        }
+        at_least_one(&bound, strings::LOST, strings::GOAL_ANY_LOST, n)
+    });
+    table.bound("newer_lost_*", "1", whole, |_, run, bound| {
+        let n = run.lost_writes().iter().filter(|it| it.loser.at > it.winner.at).count();
+        at_least_one(&bound, strings::GOAL_NEWER_LOST, strings::GOAL_ANY_NEWER_LOST, n)
+    });
+    table.bound("values_*", "1", whole::<u64>, |config, run, bound| {
+        let n = n_values(config, &run.stats);
+        if bound.is_max && bound.text == "1" {
+            return Condition::new(
+                ConditionText::this_run(strings::GOAL_ONE_VALUE.into(), pluralise(n, "value")),
+                n <= 1,
+            );
+        }
+        bound.on_count(strings::GOAL_VALUES, n)
+    });
+    table.choice("converged", "yes", labels::CONVERGENCE, |_, run, wanted| {
+        labels::goal_converged(strings::GOAL_CONVERGED, wanted, &run.stats)
+    });
+
+    table.count("between_ms_*", "100", strings::WAN_LATENCY, |config, _| (config.wan_latency.0 / 1_000) as usize);
+    table.count("overtook_*", "1", strings::OUT_OF_ORDER, |_, run| run.propagation.n_out_of_order);
+    table.count("refused_*", "0", strings::GOAL_REFUSED, |_, run| run.stats.n_refused());
+    table.count("steps_*", "5", strings::GOAL_STEPS, |config, _| config.scenario.steps.len());
+    table.count("write_ms_*", "5", strings::GOAL_WRITE_MS, |_, run| slowest_write_ms(&run.stats));
+    table.count("writes_*", "4", strings::GOAL_WRITES, |_, run| {
+        run.stats.operations().iter().filter(|it| it.action.is_write()).count()
+    });
+    table.count("writers_*", "2", strings::GOAL_WRITERS, |config, run| n_writers(config, &run.stats));
+
+    goal::add_breaks(&mut table, "no acknowledged write is lost", &[], |run| Some(&run.stats.experiment));
+    goal::add_fixed_settings(&mut table, "conflicts=lww");
+    table
 }
 
-/// Returns the label and the value of the quantity that `subject` names.
-fn count(subject: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<(&'static str, usize)> {
-    let stats = &run.stats;
-    Some(match subject {
-        "between_ms" => (strings::WAN_LATENCY, (config.wan_latency.0 / 1_000) as usize),
-        "conflicts" => (strings::GOAL_CONFLICTS, stats.conflicts.len()),
-        "lost" => (strings::LOST, run.losses.len()),
-        "newer_lost" => {
-            (strings::GOAL_NEWER_LOST, run.lost_writes().iter().filter(|it| it.loser.at > it.winner.at).count())
-        }
-        "overtook" => (strings::OUT_OF_ORDER, run.propagation.n_out_of_order),
-        "refused" => (strings::GOAL_REFUSED, stats.n_refused()),
-        "steps" => (strings::GOAL_STEPS, config.scenario.steps.len()),
-        "values" => (strings::GOAL_VALUES, n_values(config, stats)),
-        "write_ms" => (strings::GOAL_WRITE_MS, slowest_write_ms(stats)),
-        "writes" => (strings::GOAL_WRITES, stats.operations().iter().filter(|it| it.action.is_write()).count()),
-        "writers" => (strings::GOAL_WRITERS, n_writers(config, stats)),
-        _ => return None,
-    })
+/// Evaluates a bound on a count. `any` is the sentence for a minimum of one.
+fn at_least_one(bound: &Bound<u64>, label: &str, any: &str, count: usize) -> Condition {
+    if !bound.is_max && bound.text == "1" {
+        return Condition::new(any, count >= 1);
+    }
+    bound.on_count(label, count)
 }
 
 /// Returns the most values that any replica serves for one key at the end. Each sibling counts, but merged writes count
@@ -101,6 +111,7 @@ fn n_writers(config: &MultiConfig, stats: &ClientStats) -> usize {
 mod tests {
     use super::*;
     use crate::content::exercises;
+    use crate::lab_kit::goals::GoalError;
     use crate::lab_kit::settings::setting::Config;
     use crate::labs::multi_leader::LAB;
 
@@ -113,7 +124,8 @@ mod tests {
     fn check(query: &str, conditions: &[(&str, &str, bool)]) {
         let (config, run) = run_query(query);
         for (name, value, is_met) in conditions {
-            let condition = condition(name, value, &config, &run).unwrap_or_else(|| panic!("{name} is not known"));
+            let condition =
+                measures().evaluate(name, value, &config, &run).unwrap_or_else(|| panic!("{name} is not known"));
             assert_eq!(condition.is_met, *is_met, "{name} {value}: {}", condition.text);
         }
     }
@@ -156,7 +168,7 @@ mod tests {
             let is_solved = |query: &str| {
                 let (config, run) = run_query(query);
                 let is_met = |it: &crate::content::Requirement| {
-                    condition(&it.name, &it.value, &config, &run).is_some_and(|it| it.is_met)
+                    measures().evaluate(&it.name, &it.value, &config, &run).is_some_and(|it| it.is_met)
                 };
                 challenge.requirements().iter().all(is_met)
             };
@@ -166,18 +178,18 @@ mod tests {
     }
 
     #[test]
-    fn unknown_conditions_and_invalid_values_are_not_met() {
-        let (config, run) = run_query("");
-        assert_eq!(condition("luck_min", "1", &config, &run), None);
-        assert_eq!(condition("luck", "1", &config, &run), None);
-        check("", &[("steps_max", "many", false)]);
+    fn unknown_conditions_and_invalid_values_are_errors() {
+        let vocabulary = measures().vocabulary;
+        assert_eq!(vocabulary.check("luck_min", "1"), Err(GoalError::UnknownName));
+        assert_eq!(vocabulary.check("luck", "1"), Err(GoalError::UnknownName));
+        assert!(matches!(vocabulary.check("steps_max", "many"), Err(GoalError::BadValue { .. })));
     }
 
     #[test]
     fn the_conditions_of_the_cart_goals_are_sentences() {
         let text = |query, name, value| {
             let (config, run) = run_query(query);
-            condition(name, value, &config, &run).expect("a known condition").text.to_string()
+            measures().evaluate(name, value, &config, &run).expect("a known condition").text.to_string()
         };
         assert_eq!(text("", "lost_max", "0"), "No write is discarded (this run: 1 lost)");
         assert_eq!(

@@ -6,7 +6,7 @@ use faultline_model::history::{Command, Value};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::controls::{more, network};
 use super::panels::{conflicts, single_leader_comparison, topologies};
 use super::run::{MultiLeaderRun, search_spec};
@@ -64,7 +64,8 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
         ),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
-    condition: |page, name, value| condition(name, value, page.config(), &full_run(page)),
+    condition: |page, name, value| measures().evaluate(name, value, page.config(), &full_run(page)),
+    vocabulary: || measures().vocabulary,
     report: |page| strings::report(page.config(), &full_run(page)),
 };
 

@@ -4,30 +4,32 @@ use faultline_model::delivery_semantics::DeliveryRun;
 
 use super::settings::{OnceConfig, STEPS, TRANSACTIONS};
 use super::{report, strings};
-use crate::lab_kit::guide::challenges::Condition;
-use crate::platform::query_values::parse_choice;
+use crate::lab_kit::goals::values::whole;
+use crate::lab_kit::goals::{Condition, Table};
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryRun]) -> Option<Condition> {
-    let plan = &config.plan;
-    let n = value.parse::<u8>();
-    let paid = || runs.iter().map(|run| run.n_paid);
-    let (label, is_met) = match (name, n) {
-        ("always_pays", Ok(n)) => (strings::goal_always(n), plan.crashes > 0 && paid().all(|paid| paid == n)),
-        ("sometimes_pays", Ok(n)) => (strings::goal_sometimes(n), paid().any(|paid| paid == n)),
-        ("crashes", Ok(n)) => (strings::goal_crashes(n), plan.crashes == n),
-        ("last", _) => {
-            let last = plan.units().pop().and_then(|mut steps| steps.pop());
-            let required = parse_choice(value, STEPS).ok()?;
-            (strings::goal_last(strings::step_name(required)), last == Some(required))
-        }
-        ("not_together", _) => {
-            let (_, excluded) = TRANSACTIONS.iter().find(|(_, steps)| report::transaction(*steps) == value)?;
-            (strings::goal_not_transaction(strings::transaction(*excluded)), plan.tied != *excluded)
-        }
-        _ => return None,
-    };
-    Some(Condition::new(label, is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<OnceConfig, [DeliveryRun]> {
+    let mut table = Table::<OnceConfig, [DeliveryRun]>::default();
+
+    table.parsed("always_pays", "1", whole, |config, runs, n| {
+        Condition::new(strings::goal_always(n), config.plan.crashes > 0 && runs.iter().all(|run| run.n_paid == n))
+    });
+    table.parsed("sometimes_pays", "0", whole, |_, runs, n| {
+        Condition::new(strings::goal_sometimes(n), runs.iter().any(|run| run.n_paid == n))
+    });
+    table.parsed("crashes", "1", whole, |config, _, n| {
+        Condition::new(strings::goal_crashes(n), config.plan.crashes == n)
+    });
+    table.choice("last", "done", STEPS, |config, _, step| {
+        let last = config.plan.units().pop().and_then(|mut steps| steps.pop());
+        Condition::new(strings::goal_last(strings::step_name(step)), last == Some(step))
+    });
+
+    let transactions: Vec<_> = TRANSACTIONS.iter().map(|(_, steps)| (report::transaction(*steps), *steps)).collect();
+    table.choice("not_together", "pay and note", &transactions, |config, _, excluded| {
+        Condition::new(strings::goal_not_transaction(strings::transaction(excluded)), config.plan.tied != excluded)
+    });
+    table
 }
 
 #[cfg(test)]
@@ -40,6 +42,9 @@ mod tests {
     #[test]
     fn no_crash_point_is_proved_safe_without_a_crash() {
         let config = OnceConfig::from_query("crashes=0").0;
-        assert_eq!(condition("always_pays", "1", &config, &table(&config.plan)).map(|it| it.is_met), Some(false));
+        assert_eq!(
+            measures().evaluate("always_pays", "1", &config, &table(&config.plan)).map(|it| it.is_met),
+            Some(false)
+        );
     }
 }

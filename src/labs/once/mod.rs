@@ -24,6 +24,7 @@ use yew::{Html, html};
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::labs::{self, EmbedOption};
 use settings::OnceConfig;
 use view_model::{PictureVm, Reveal};
@@ -42,6 +43,10 @@ impl LabSpec for OnceConfig {
         labs::SHARE,
     ];
     const RETIRED: &'static [EmbedOption] = &[("chances", strings::REDELIVERY)];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::OnceLab /> }

@@ -7,7 +7,7 @@ use faultline_model::delivery_semantics::{DeliveryEventKind, DeliveryRun, ORDERS
 use faultline_model::maths::delivery::deliveries;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::settings::{OnceConfig, TRANSACTIONS};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, report, strings, svg};
@@ -45,7 +45,8 @@ static TABS: TabSet<OnceTabProps> = TabSet {
             |props| advanced_with(&props.session, || redeliveries(&props.session.config)),
         ),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config, &props.runs),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &props.runs),
+    vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config, &props.runs),
 };
 

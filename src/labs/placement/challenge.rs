@@ -4,53 +4,62 @@ use super::example;
 use super::run::{Measure, PlacementRun, QueryKind};
 use super::settings::{ACCESSES, PlacementConfig, SOURCES};
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
-use crate::platform::query_values::{choice_name, parse_choice};
+use crate::lab_kit::goals::values::whole;
+use crate::lab_kit::goals::{Condition, ConditionText, Table};
+use crate::platform::query_values::choice_name;
 
-/// Evaluates one condition. Returns `None` if its name or value is invalid. A condition on the example is never met
-/// beside a large run, nor the reverse.
-pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &PlacementRun) -> Option<Condition> {
-    let (condition, needs_example) = match example::challenge::condition(name, value, &config.example) {
-        Some(condition) => (condition, true),
-        None => (large_run_condition(name, value, config, run)?, false),
-    };
-    Some(match needs_example == config.example.is_shown {
-        true => condition,
-        false => Condition::new(strings::goal_in_other_picture(&condition.text.wanted, needs_example), false),
-    })
+/// The limits on the busiest server's load, in hundredths of its fair share.
+const LOADS: [(&str, Measure); 3] = [
+    ("data_hundredths_max", Measure::Data),
+    ("reads_hundredths_max", Measure::Reads),
+    ("writes_hundredths_max", Measure::Writes),
+];
+
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<PlacementConfig, PlacementRun> {
+    let mut table = Table::<PlacementConfig, PlacementRun>::default();
+
+    table.choice("data", "posts", SOURCES, |config, _, source| {
+        in_large_run(config, strings::goal_source(choice_name(source, SOURCES)), config.source == source)
+    });
+    table.choice("access", "celebrity", ACCESSES, |config, _, access| {
+        in_large_run(config, strings::goal_access(access), config.access == access)
+    });
+    table.bound("percent_min", "30", whole, |config, _, min| {
+        in_large_run(config, strings::goal_percent(&min.text), min.admits(u32::from(config.percent)))
+    });
+    table.bound("nodes_min", "6", whole, |config, _, min| {
+        in_large_run(config, strings::goal_nodes(&min.text), min.admits(u32::from(config.n_nodes)))
+    });
+    table.bound("sub_keys_max", "20", whole, |config, _, max| {
+        let n = u32::from(config.n_hot) * u32::from(config.salts);
+        in_large_run(config, strings::goal_sub_keys(&max.text, n), max.admits(n))
+    });
+
+    for (name, measure) in LOADS {
+        table.bound(name, "120", whole::<u32>, move |config, run, max| {
+            let limit_permille = max.value.saturating_mul(10);
+            let permille = strings::busiest_node(run, run.outcome(config.strategy), measure).1;
+            in_large_run(config, strings::goal_max_load(measure, limit_permille, permille), permille <= limit_permille)
+        });
+    }
+    for (name, query) in [("next_nodes_max", QueryKind::Next), ("group_nodes_max", QueryKind::Group)] {
+        table.bound(name, "1", whole, move |config, run, max| {
+            let n = run.n_nodes_queried(run.outcome(config.strategy), query) as u32;
+            in_large_run(config, strings::goal_fan_out(run, query, max.value, n), max.admits(n))
+        });
+    }
+
+    example::challenge::add_measures(&mut table);
+    table
 }
 
-fn large_run_condition(name: &str, value: &str, config: &PlacementConfig, run: &PlacementRun) -> Option<Condition> {
-    let outcome = run.outcome(config.strategy);
-    let number = || value.parse::<u32>().ok();
-    let at_most = |measure: Measure| {
-        let (limit, times) = (number()? * 10, strings::busiest_node(run, outcome, measure).1);
-        Some((strings::goal_max_load(measure, limit, times), times <= limit))
-    };
-    let fan_out_at_most = |fan_out_at_most: QueryKind| {
-        let (limit, n) = (number()?, run.n_nodes_queried(outcome, fan_out_at_most) as u32);
-        Some((strings::goal_fan_out(run, fan_out_at_most, limit, n), n <= limit))
-    };
-    let (label, is_met) = match name {
-        "data" => (strings::goal_source(value).into(), choice_name(config.source, SOURCES) == value),
-        "access" => {
-            let wanted = parse_choice(value, ACCESSES).ok()?;
-            (strings::goal_access(wanted).into(), config.access == wanted)
-        }
-        "percent_min" => (strings::goal_percent(value).into(), u32::from(config.percent) >= number()?),
-        "nodes_min" => (strings::goal_nodes(value).into(), u32::from(config.n_nodes) >= number()?),
-        "sub_keys_max" => {
-            let n = u32::from(config.n_hot) * u32::from(config.salts);
-            (strings::goal_sub_keys(value, n), n <= number()?)
-        }
-        "data_hundredths_max" => at_most(Measure::Data)?,
-        "reads_hundredths_max" => at_most(Measure::Reads)?,
-        "writes_hundredths_max" => at_most(Measure::Writes)?,
-        "next_nodes_max" => fan_out_at_most(QueryKind::Next)?,
-        "group_nodes_max" => fan_out_at_most(QueryKind::Group)?,
-        _ => return None,
-    };
-    Some(Condition::new(label, is_met))
+/// Returns a condition that is never met beside the example.
+fn in_large_run(config: &PlacementConfig, text: impl Into<ConditionText>, is_met: bool) -> Condition {
+    if config.example.is_shown {
+        return Condition::new(strings::goal_in_other_picture(&text.into().wanted, false), false);
+    }
+    Condition::new(text, is_met)
 }
 
 #[cfg(test)]
@@ -62,7 +71,7 @@ mod tests {
     fn a_condition_is_met_only_by_the_run_in_the_picture() {
         let is_met = |query: &str, name, value| {
             let config: PlacementConfig = scene::parse(query);
-            condition(name, value, &config, &PlacementRun::new(&config)).expect("it is known").is_met
+            measures().evaluate(name, value, &config, &PlacementRun::new(&config)).expect("it is known").is_met
         };
         assert!(is_met("n=100", "nodes_min", "6") && !is_met("n=100&example=names", "nodes_min", "6"));
         assert!(

@@ -27,6 +27,7 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::labs::{self, EmbedOption};
 use crate::viz::chart::chart_image;
 use run::PlacementRun;
@@ -50,6 +51,10 @@ impl LabSpec for PlacementConfig {
         labs::SHARE,
     ];
     const RETIRED: &'static [EmbedOption] = &[("sizing", strings::SIZING), ("routing", strings::routing::TITLE)];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::PlacementLab /> }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::controls::{more, size};
 use super::example;
 use super::key_import::import_panel;
@@ -57,7 +57,10 @@ static TABS: TabSet<PlacementTabProps> = TabSet {
             )
         }),
     ],
-    condition: |PlacementTabProps { state, .. }, name, value| condition(name, value, state.config(), &state.run),
+    condition: |PlacementTabProps { state, .. }, name, value| {
+        measures().evaluate(name, value, state.config(), &state.run)
+    },
+    vocabulary: || measures().vocabulary,
     report: |PlacementTabProps { state, .. }| match state.config().example {
         config if config.is_shown => example::strings::report(&config),
         _ => strings::report(state.config(), &state.run),

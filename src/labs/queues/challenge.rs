@@ -1,38 +1,71 @@
 //! Challenge conditions of the queueing lab: meet a latency target with few servers at high utilisation.
 
+use std::rc::Rc;
+
 use faultline_model::maths::queueing::median_of_slowest_ppm;
-use faultline_model::tick::Tick;
 
 use super::example::ExampleRun;
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::{whole, whole_millis};
+use crate::lab_kit::goals::{Condition, Table};
 
-/// Evaluates one challenge condition. `long_run` is `None` beside an example. Returns `None` if the condition's name is
-/// unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, config: &QueuesConfig, long_run: Option<&QueuesRun>) -> Option<Condition> {
-    let number: u16 = value.parse().ok()?;
-    let limit = Tick(u64::from(number) * Tick::MILLISECOND.0);
-    if name == "ana_wait_max" {
-        let Some(example) = ExampleRun::new(config) else { return Some(Condition::new(strings::GOAL_EXAMPLE, false)) };
+/// Returns the lab's table of goal measures. There is no long run beside an example.
+pub fn measures() -> Table<QueuesConfig, Option<Rc<QueuesRun>>> {
+    let mut table = Table::<QueuesConfig, Option<Rc<QueuesRun>>>::default();
+
+    table.bound("ana_wait_max", "0", whole_millis, |config, _, max| {
+        let Some(example) = ExampleRun::new(config) else { return Condition::new(strings::GOAL_EXAMPLE, false) };
         let wait = example.anas_wait();
-        return Some(Condition::new(strings::goal_anas_wait(limit, wait), wait <= limit));
-    }
-    let Some(run) = long_run else { return Some(Condition::new(strings::GOAL_LONG_RUN, false)) };
-    let is_within = |time: Tick| run.is_stable() && time <= limit;
-    let (label, is_met) = match name {
-        "busy_min" => (strings::goal_busy(number).into(), run.workload().busy_permille() >= u64::from(number) * 10),
-        "servers_max" => (strings::goal_servers(number).into(), config.n <= number),
-        "service_min" => (strings::goal_service(limit).into(), config.service >= limit),
-        "slowness_min" => (strings::goal_slowness(number).into(), config.slowness >= number),
-        "slowest_max" => (strings::goal_slowest(limit, run.is_stable().then(|| run.p99())), is_within(run.p99())),
-        "page_max" => {
-            let page = run.outcome.times.quantile(median_of_slowest_ppm(config.fan_out.into()));
-            (strings::goal_page(limit, run.is_stable().then_some(page)), is_within(page))
+        Condition::new(strings::goal_anas_wait(max.value, wait), max.admits(wait))
+    });
+
+    table.bound("busy_min", "70", whole::<u16>, |_, run, min| {
+        let Some(run) = run else { return needs_long_run() };
+        Condition::new(strings::goal_busy(min.value), run.workload().busy_permille() >= u64::from(min.value) * 10)
+    });
+    table.bound("servers_max", "10", whole, |config, run, max| {
+        if run.is_some() {
+            Condition::new(strings::goal_servers(max.value), max.admits(config.n))
+        } else {
+            needs_long_run()
         }
-        "calls_min" => (strings::goal_calls(number).into(), config.fan_out >= number),
-        _ => return None,
-    };
-    Some(Condition::new(label, is_met))
+    });
+    table.bound("service_min", "100", whole_millis, |config, run, min| {
+        if run.is_some() {
+            Condition::new(strings::goal_service(min.value), min.admits(config.service))
+        } else {
+            needs_long_run()
+        }
+    });
+    table.bound("slowness_min", "3", whole, |config, run, min| {
+        if run.is_some() {
+            Condition::new(strings::goal_slowness(min.value), min.admits(config.slowness))
+        } else {
+            needs_long_run()
+        }
+    });
+    table.bound("calls_min", "100", whole, |config, run, min| {
+        if run.is_some() {
+            Condition::new(strings::goal_calls(min.value), min.admits(config.fan_out))
+        } else {
+            needs_long_run()
+        }
+    });
+    table.bound("slowest_max", "1000", whole_millis, |_, run, max| {
+        let Some(run) = run else { return needs_long_run() };
+        let p99 = run.is_stable().then(|| run.p99());
+        Condition::new(strings::goal_slowest(max.value, p99), p99.is_some_and(|p99| max.admits(p99)))
+    });
+    table.bound("page_max", "1000", whole_millis, |config, run, max| {
+        let Some(run) = run else { return needs_long_run() };
+        let page = run.is_stable().then(|| run.outcome.times.quantile(median_of_slowest_ppm(config.fan_out.into())));
+        Condition::new(strings::goal_page(max.value, page), page.is_some_and(|page| max.admits(page)))
+    });
+    table
+}
+
+fn needs_long_run() -> Condition {
+    Condition::new(strings::GOAL_LONG_RUN, false)
 }

@@ -24,6 +24,7 @@ mod view;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::labs::{self, EmbedOption};
 use example::ExampleRun;
 use example_svg::ExampleScene;
@@ -49,6 +50,10 @@ impl LabSpec for QueuesConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::QueuesLab /> }

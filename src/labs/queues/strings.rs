@@ -12,7 +12,7 @@ use super::example::Pattern;
 use super::example_text::whole_ms;
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{self, duration_against, exact_duration, fixed, format_thousands, significant_ms, time_in_ms};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 

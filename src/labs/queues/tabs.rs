@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::example::ExampleRun;
 use super::example_text;
 use super::panels::{arrangements, example_table, latency_distribution, queue_length, scalability};
@@ -38,7 +38,8 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
             advanced_with(&props.session, || scalability(&props.session, props.layout.viewport.is_narrow))
         }),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config, props.run.as_deref()),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &props.run),
+    vocabulary: || measures().vocabulary,
     report,
 };
 

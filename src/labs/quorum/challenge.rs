@@ -1,5 +1,7 @@
 //! Challenge conditions of the quorum lab.
 
+use std::rc::Rc;
+
 use faultline_model::checks::Property;
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::wars::Evaluated;
@@ -7,54 +9,88 @@ use faultline_model::maths::wars::Evaluated;
 use super::run::ClosedForm;
 use super::settings::QuorumConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::{decimal, percent, whole};
+use crate::lab_kit::goals::{Condition, Table};
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::counterexample::goal;
+use crate::platform::query_values::parse_latency;
 
-/// The state that a condition is checked against.
-pub struct ChallengeState<'a> {
-    pub config: &'a QuorumConfig,
-    pub exact: &'a ClosedForm,
+/// The guarantees that a goal can require, each with its condition's name and its wording.
+const GUARANTEES: [(&str, &str, Property); 3] = [
+    ("no_stale_read", strings::GOAL_NO_STALE, Property::NoStaleRead),
+    ("no_lost_write", strings::GOAL_NO_LOST, Property::NoAckedWriteLost),
+    ("linearizable", strings::GOAL_LINEARIZABLE, Property::Linearizable),
+];
+
+/// The results that a condition is checked against.
+pub struct QuorumResults {
+    pub exact: Rc<ClosedForm>,
     /// `None` in a live run.
-    pub experiment: Option<&'a Experiment>,
+    pub experiment: Option<Experiment>,
     /// `None` until all trials have been sampled.
-    pub sampled: Option<&'a Evaluated>,
+    pub sampled: Option<Rc<Evaluated>>,
 }
 
-/// Evaluates one condition, or returns `None` if it is unknown.
-pub fn condition(name: &str, value: &str, state: &ChallengeState) -> Option<Condition> {
-    let ChallengeState { config, exact, experiment, sampled } = *state;
-    let count = || value.parse::<u8>().ok();
-    let (text, is_met) = match name {
-        "n_max" => (strings::goal_n(value).into(), config.n <= count()?),
-        "reads_survive" => (strings::goal_reads_survive(value).into(), exact.crashes.0 >= count()?),
-        "writes_survive" => (strings::goal_writes_survive(value).into(), exact.crashes.1 >= count()?),
-        "read_p99_ms_max" => {
-            let ms = sampled.map(|sampled| sampled.read_ms(990).value_ms);
-            (strings::goal_read_ms(value, ms), ms.is_some_and(|ms| strings::displayed_ms(ms) <= number(value)))
-        }
-        "write_p99_ms_max" => {
-            let ms = sampled.map(|sampled| sampled.write_ms(990).value_ms);
-            (strings::goal_write_ms(value, ms), ms.is_some_and(|ms| strings::displayed_ms(ms) <= number(value)))
-        }
-        "current_at_once_min" => {
-            let share = sampled.map(|sampled| sampled.consistent_at(0.0).value());
-            let is_met = share.is_some_and(|share| strings::displayed_percent(share) >= number(value));
-            (strings::goal_current(value, share), is_met)
-        }
-        "latency" => {
-            (strings::goal_latency(value).into(), !config.has_round_trips() && config.latency.to_string() == value)
-        }
-        "no_stale_read" => (strings::GOAL_NO_STALE.into(), !experiment?.violates(Property::NoStaleRead)),
-        "no_lost_write" => (strings::GOAL_NO_LOST.into(), !experiment?.violates(Property::NoAckedWriteLost)),
-        "linearizable" => (strings::GOAL_LINEARIZABLE.into(), !experiment?.violates(Property::Linearizable)),
-        _ => return goal::condition(name, value, config, experiment?),
-    };
-    Some(Condition::new(text, is_met))
+impl QuorumResults {
+    fn keeps(&self, property: Property) -> bool {
+        self.experiment.as_ref().is_some_and(|experiment| !experiment.violates(property))
+    }
 }
 
-/// Parses a condition's number. Invalid text gives NaN, so the condition is never met.
-fn number(text: &str) -> f64 {
-    let read = |number: Decimal| number.digits() as f64 / number.unit() as f64;
-    text.parse().map_or(f64::NAN, read)
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<QuorumConfig, QuorumResults> {
+    let mut table = Table::<QuorumConfig, QuorumResults>::default();
+
+    let replicas = table
+        .bound("n_max", "4", whole, |config, _, max| Condition::new(strings::goal_n(&max.text), max.admits(config.n)));
+    replicas.also_live();
+    let reads = table.bound("reads_survive", "2", whole, |_, results, min| {
+        Condition::new(strings::goal_reads_survive(&min.text), min.admits(results.exact.crashes.0))
+    });
+    reads.also_live();
+    let writes = table.bound("writes_survive", "1", whole, |_, results, min| {
+        Condition::new(strings::goal_writes_survive(&min.text), min.admits(results.exact.crashes.1))
+    });
+    writes.also_live();
+
+    table.bound("read_p99_ms_max", "0.6", float_ms, |_, results, max| {
+        let ms = results.sampled.as_ref().map(|sampled| sampled.read_ms(990).value_ms);
+        Condition::new(strings::goal_read_ms(&max.text, ms), ms.is_some_and(|ms| max.admits(strings::displayed_ms(ms))))
+    });
+    table.bound("write_p99_ms_max", "7", float_ms, |_, results, max| {
+        let ms = results.sampled.as_ref().map(|sampled| sampled.write_ms(990).value_ms);
+        Condition::new(
+            strings::goal_write_ms(&max.text, ms),
+            ms.is_some_and(|ms| max.admits(strings::displayed_ms(ms))),
+        )
+    });
+    table.bound("current_at_once_min", "100", float_percent, |_, results, min| {
+        let share = results.sampled.as_ref().map(|sampled| sampled.consistent_at(0.0).value());
+        let is_met = share.is_some_and(|share| min.admits(strings::displayed_percent(share)));
+        Condition::new(strings::goal_current(&min.text, share), is_met)
+    });
+    table.parsed("latency", "lnkd-disk", parse_latency, |config, _, latency| {
+        let latency = latency.to_string();
+        let is_met = !config.has_round_trips() && config.latency.to_string() == latency;
+        Condition::new(strings::goal_latency(&latency), is_met)
+    });
+
+    for (name, text, property) in GUARANTEES {
+        table.flag(name, "kept", move |_, results| Condition::new(text, results.keeps(property)));
+    }
+    goal::add_breaks(&mut table, "linearizable", &[], |results| results.experiment.as_ref());
+    goal::add_fixed_settings(&mut table, "r=2&w=2");
+    table
+}
+
+fn float_ms(text: &str) -> Result<f64, String> {
+    decimal(text).map(to_float)
+}
+
+fn float_percent(text: &str) -> Result<f64, String> {
+    percent(text).map(to_float)
+}
+
+fn to_float(number: Decimal) -> f64 {
+    number.digits() as f64 / number.unit() as f64
 }

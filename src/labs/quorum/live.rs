@@ -59,7 +59,6 @@ const TWO_NOTES_N_MAX: u8 = 4;
 const WORK: Tick = Tick(1_200);
 
 impl LiveLab for QuorumConfig {
-    const SETTING_CONDITIONS: &'static [&'static str] = &["reads_survive", "writes_survive", "n_max"];
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Ben got", "You"],
         label: "Ana writes to the replicas, and Ben reads from them",

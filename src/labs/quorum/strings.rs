@@ -10,7 +10,7 @@ use faultline_model::protocols::leaderless::{Conflicts, Repair};
 use super::run::{ClosedForm, K_VALUES, consistent_anywhere, within_versions};
 use super::settings::{OpenPanel, QuorumConfig};
 use super::{analysis, load};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::ui::format::{self, format_thousands, latency, rounded};
 

@@ -7,7 +7,7 @@ use faultline_model::maths::wars::Evaluated;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::{ChallengeState, condition};
+use super::challenge::{QuorumResults, measures};
 use super::controls::{network, replication};
 use super::metrics::{availability, latencies, quorum_figures, staleness, strict_note};
 use super::run::{self, ClosedForm};
@@ -16,7 +16,8 @@ use super::settings::QuorumConfig;
 use super::strings;
 use super::theory::{theory, voting_rules};
 use crate::lab_kit::frame::tabs::{Tab, TabSet, goal_section, section};
-use crate::lab_kit::guide::challenges::{Condition, RunStatus};
+use crate::lab_kit::goals::Condition;
+use crate::lab_kit::guide::challenges::RunStatus;
 use crate::lab_kit::real_system::named_configs::{RIAK, RIAK_STRICT, TEXTBOOK_LEADERLESS, named_configs_panel};
 use crate::lab_kit::real_system::tab::{real_system_section, simulated_recording};
 use crate::lab_kit::sections::theory::folded;
@@ -60,6 +61,7 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
         section(Tab::Settings, ADVANCED, |props| advanced(&props.page.session)),
     ],
     condition: quorum_condition,
+    vocabulary: || measures().vocabulary,
     report: |QuorumTabProps { page, exact, .. }| {
         let Some(system) = page.system() else { return String::new() };
         strings::report(page.config(), exact, &system.experiment, run::sampled(page.config()).as_ref())
@@ -147,13 +149,12 @@ fn settings_tab(QuorumTabProps { page, .. }: &QuorumTabProps) -> Html {
 
 fn quorum_condition(props: &QuorumTabProps, name: &str, value: &str) -> Option<Condition> {
     let QuorumTabProps { page, exact, sampled, is_current } = props;
-    let config = page.config();
-    let experiment = page.system().map(|system| &system.experiment);
-    condition(
-        name,
-        value,
-        &ChallengeState { config, exact, experiment, sampled: sampled.as_deref().filter(|_| *is_current) },
-    )
+    let results = QuorumResults {
+        exact: exact.clone(),
+        experiment: page.system().map(|system| system.experiment.clone()),
+        sampled: if *is_current { sampled.clone() } else { None },
+    };
+    measures().evaluate(name, value, page.config(), &results)
 }
 
 /// Renders the action menu for the playhead.

@@ -5,47 +5,43 @@ use faultline_model::protocols::raft::SafetyRules;
 use super::run::ElectionStats;
 use super::settings::RaftConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::one_of;
+use crate::lab_kit::goals::{Condition, Table};
 use crate::lab_kit::settings::setting::Config;
-use crate::lab_kit::sim::{Experiment, strings as labels};
+use crate::lab_kit::sim::Experiment;
 
-/// Evaluates one condition, or returns `None` if this lab does not know it.
-pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Experiment) -> Option<Condition> {
-    if name == "missing" {
-        return only_rule_disabled(value, config);
-    }
-    if let Some(row) = RaftConfig::SETTINGS.iter().find(|row| row.key == name) {
-        let actual = row.value.write(config);
-        return Some(Condition::new(labels::goal(row.label, "", value, &actual), actual == value));
-    }
-    let (subject, is_max) = match name.strip_suffix("_max") {
-        Some(subject) => (subject, true),
-        None => (name.strip_suffix("_min")?, false),
-    };
-    let ElectionStats { n_won, without_leader, n_lost } = ElectionStats::new(config, experiment);
-    let operations = experiment.recording.operations();
-    let (label, actual) = match subject {
-        "lost" => (strings::GOAL_LOST, n_lost as u64),
-        "elections" => (strings::GOAL_ELECTIONS, n_won as u64),
-        "without_leader_ms" => (strings::GOAL_LEADERLESS, without_leader.0.div_ceil(1_000)),
-        "writes" => {
-            let acked = operations.iter().filter(|it| it.action.is_write() && it.outcome.is_done());
-            (strings::GOAL_WRITES, acked.count() as u64)
-        }
-        _ => return None,
-    };
-    let goal: u64 = value.parse().ok()?;
-    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
-    let is_met = if is_max { actual <= goal } else { actual >= goal };
-    Some(Condition::new(labels::goal(label, relation, value, &actual.to_string()), is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<RaftConfig, Experiment> {
+    let mut table = Table::<RaftConfig, Experiment>::default();
+
+    table.count("lost_*", "1", strings::GOAL_LOST, |config, run| ElectionStats::new(config, run).n_lost);
+    table.count("elections_*", "1", strings::GOAL_ELECTIONS, |config, run| ElectionStats::new(config, run).n_won);
+    table.count("without_leader_ms_*", "100", strings::GOAL_LEADERLESS, |config, run| {
+        ElectionStats::new(config, run).without_leader.0.div_ceil(1_000) as usize
+    });
+    table.count("writes_*", "2", strings::GOAL_WRITES, |_, run| {
+        run.recording.operations().iter().filter(|it| it.action.is_write() && it.outcome.is_done()).count()
+    });
+    table.parsed("missing", "log", parse_rule, |config, _, (label, other_rules)| {
+        Condition::new(strings::goal_missing(label), config.rules == other_rules)
+    });
+
+    table.setting("logs", "1 1 2;1;-");
+    table.setting("do", "500 crash r0");
+    table.other_settings();
+    table
 }
 
-/// Evaluates the condition that exactly this safety rule is disabled.
-fn only_rule_disabled(key: &str, config: &RaftConfig) -> Option<Condition> {
-    let row = RaftConfig::SETTINGS.iter().find(|row| row.key == key)?;
-    let expected = RaftConfig::from_query(&format!("{key}=off")).0.rules;
-    let is_rule = expected != SafetyRules::ALL;
-    is_rule.then(|| Condition::new(strings::goal_missing(row.label), config.rules == expected))
+/// Parses the key of a safety rule. Returns its label, and the rules that remain without it.
+fn parse_rule(text: &str) -> Result<(&'static str, SafetyRules), String> {
+    let mut options = Vec::new();
+    for row in RaftConfig::SETTINGS {
+        let rules = RaftConfig::from_query(&format!("{}=off", row.key)).0.rules;
+        if rules != SafetyRules::ALL {
+            options.push((row.key, (row.label, rules)));
+        }
+    }
+    one_of(text, &options)
 }
 
 #[cfg(test)]
@@ -54,7 +50,10 @@ mod tests {
 
     #[test]
     fn missing_is_met_only_if_exactly_that_rule_is_disabled() {
-        let is_met = |key, query: &str| only_rule_disabled(key, &RaftConfig::from_query(query).0).map(|it| it.is_met);
+        let experiment = crate::labs::raft::run::experiment(&RaftConfig::default());
+        let is_met = |key, query: &str| {
+            measures().evaluate("missing", key, &RaftConfig::from_query(query).0, &experiment).map(|it| it.is_met)
+        };
         let keys = ["newest", "first", "log", "vote", "match", "majority", "own"];
         for key in keys {
             for disabled in keys {

@@ -28,6 +28,7 @@ mod why;
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::cluster_page::ClusterPage;
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::live::{live_summary, static_picture};
 use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::why::{Explain, explain_query};
@@ -59,6 +60,10 @@ impl LabSpec for RaftConfig {
     ];
     const CLIP: Option<&'static LazyClip> = Some(&finite::CLIP);
     const WHY: Option<Explain> = Some(explain_query::<Self>);
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <ClusterPage<RaftConfig> spec={&view::PAGE} /> }

@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use faultline_model::world::run_until;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::settings::RaftConfig;
 use super::trials::TrialsPanel;
 use super::{run, strings, theory};
@@ -56,7 +56,8 @@ static TABS: TabSet<RaftPage> = TabSet {
         section(Tab::Settings, "Timers · Network", settings),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
-    condition: |page, name, value| condition(name, value, page.config(), &page.system()?.experiment),
+    condition: |page, name, value| measures().evaluate(name, value, page.config(), &page.system()?.experiment),
+    vocabulary: || measures().vocabulary,
     report: |page| page.system().map_or_else(String::new, |system| strings::report(page.config(), &system.experiment)),
 };
 

@@ -1,85 +1,89 @@
 //! Challenge conditions of the rebalancing lab: cluster size, data moved, load balance, duration and routing-table
 //! size.
 
-use faultline_model::decimal::Decimal;
 use faultline_model::placement::rebalance::{Cost, Stage, State};
 use faultline_model::tick::Tick;
 
-use super::run::RebalancingRun;
+use super::run::SchemeResult;
 use super::settings::{KINDS, RebalancingConfig, parse_node};
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
-use crate::platform::query_values::parse_choice;
+use crate::lab_kit::goals::values::{scaled, seconds, whole};
+use crate::lab_kit::goals::{Condition, Table};
 use crate::ui::format::{duration_against, fixed_against, format_thousands};
 
-/// Evaluates one challenge condition for the selected scheme. Returns `None` if its name is unknown or its value is
-/// invalid.
-pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &RebalancingRun) -> Option<Condition> {
-    let result = run.result(config.kind);
-    let (stages, end) = (result.stages(), result.end());
-    let is_done = result.outcome.is_ok() && !stages.is_empty();
-    let max_of = |metric: fn(&Stage) -> u64| stages.iter().map(metric).max().unwrap_or_default();
-    let (label, is_met) = match name {
-        "scheme" => {
-            let kind = parse_choice(value, KINDS).ok()?;
-            (strings::goal_scheme(kind).into(), config.kind == kind)
-        }
-        "keys_max" => {
-            let most = end.and_then(|state| state.nodes.iter().map(|(_, n)| *n).max()).unwrap_or_default();
-            (strings::goal_keys(value, most), is_done && most <= value.parse().ok()?)
-        }
-        "moved_keys_max" => {
-            let moved = max_of(|stage| stage.n_moved.into());
-            (strings::goal_moved_keys(value, moved), is_done && moved <= value.parse().ok()?)
-        }
-        "nodes_min" => {
-            let n = end.map_or(0, |state| state.nodes.len());
-            (strings::goal_nodes(value, n), n >= value.parse().ok()?)
-        }
-        "moved_max" => {
-            let moved = max_of(|stage| stage.moved_ppm().into());
-            let limit = scaled(value, 10_000)?;
-            let now = fixed_against(
-                moved as f64 / 10_000.0,
-                limit as f64 / 10_000.0,
-                if (1..1_000).contains(&moved) { 3 } else { 1 },
-            );
-            (strings::goal_moved(value, &now), is_done && moved <= limit)
-        }
-        "fullest_max" => {
-            let fullest = end.map_or(0, |state| state.evenness.max_permille);
-            let limit = scaled(value, 1_000)?;
-            let now = fixed_against(f64::from(fullest) / 1_000.0, limit as f64 / 1_000.0, 2);
-            (strings::goal_fullest(value, &now), is_done && u64::from(fullest) <= limit)
-        }
-        "seconds_max" => {
-            let longest = Tick(max_of(|stage| stage.duration.0));
-            let limit = Tick(scaled(value, 1_000_000)?);
-            let now = duration_against(longest, limit, |time| time.to_string());
-            (strings::goal_duration(&limit.to_string(), &now), is_done && longest <= limit)
-        }
-        "table_max" => {
-            let units = |state: &State| state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();
-            let cost =
-                end.map(|state| Cost::for_scheme(config.scheme(config.kind), units(state), state.n_shards).n_entries);
-            let n = cost.unwrap_or(u32::MAX);
-            let max: u32 = value.parse().ok()?;
-            (strings::goal_table(&format_thousands(max.into()), &format_thousands(n.into())), is_done && n <= max)
-        }
-        "gone" => {
-            let node = parse_node(value).ok()?;
-            let is_gone = |state: &&State| state.nodes.iter().all(|(other, _)| other.id != node);
-            (strings::goal_gone(node).into(), is_done && end.as_ref().is_some_and(is_gone))
-        }
-        "mbs_max" => (strings::goal_mbs(value).into(), config.mbs <= value.parse().ok()?),
-        "gb_min" => (strings::goal_gb(value).into(), config.gb >= value.parse().ok()?),
-        _ => return None,
-    };
-    Some(Condition::new(label, is_met))
+/// Returns the lab's table of goal measures, which apply to the result of the selected scheme.
+pub fn measures() -> Table<RebalancingConfig, SchemeResult> {
+    let mut table = Table::<RebalancingConfig, SchemeResult>::default();
+
+    table.choice("scheme", "ring", KINDS, |config, _, kind| {
+        Condition::new(strings::goal_scheme(kind), config.kind == kind)
+    });
+    table.bound("mbs_max", "100", whole, |config, _, max| {
+        Condition::new(strings::goal_mbs(&max.text), max.admits(config.mbs))
+    });
+    table.bound("gb_min", "1000", whole, |config, _, min| {
+        Condition::new(strings::goal_gb(&min.text), min.admits(config.gb))
+    });
+
+    table.bound("moved_keys_max", "2", whole, |_, result, max| {
+        let moved = worst_stage(result, |stage| stage.n_moved.into());
+        Condition::new(strings::goal_moved_keys(&max.text, moved), is_done(result) && max.admits(moved))
+    });
+    table.bound("moved_max", "10", percent_as_ppm, |_, result, max| {
+        let ppm = worst_stage(result, |stage| stage.moved_ppm().into());
+        let n_places = if (1..1_000).contains(&ppm) { 3 } else { 1 };
+        let now = fixed_against(ppm as f64 / 10_000.0, max.value as f64 / 10_000.0, n_places);
+        Condition::new(strings::goal_moved(&max.text, &now), is_done(result) && max.admits(ppm))
+    });
+    table.bound("seconds_max", "900", seconds, |_, result, max| {
+        let longest = Tick(worst_stage(result, |stage| stage.duration.0));
+        let now = duration_against(longest, max.value, |time| time.to_string());
+        Condition::new(strings::goal_duration(&max.value.to_string(), &now), is_done(result) && max.admits(longest))
+    });
+
+    table.bound("nodes_min", "5", whole, |_, result, min| {
+        let n = result.end().map_or(0, |state| state.nodes.len());
+        Condition::new(strings::goal_nodes(&min.text, n), min.admits(n))
+    });
+    table.bound("keys_max", "6", whole, |_, result, max| {
+        let most = result.end().and_then(|state| state.nodes.iter().map(|(_, n)| *n).max()).unwrap_or_default();
+        Condition::new(strings::goal_keys(&max.text, most), is_done(result) && max.admits(most))
+    });
+    table.bound("fullest_max", "1.15", ratio_as_permille, |_, result, max| {
+        let permille = result.end().map_or(0, |state| state.evenness.max_permille);
+        let now = fixed_against(f64::from(permille) / 1_000.0, max.value as f64 / 1_000.0, 2);
+        Condition::new(strings::goal_fullest(&max.text, &now), is_done(result) && max.admits(permille.into()))
+    });
+    table.bound("table_max", "2000", whole::<u32>, |config, result, max| {
+        let n = result.end().map_or(u32::MAX, |state| n_table_entries(config, state));
+        let text = strings::goal_table(&format_thousands(max.value.into()), &format_thousands(n.into()));
+        Condition::new(text, is_done(result) && max.admits(n))
+    });
+    table.parsed("gone", "n0", parse_node, |_, result, node| {
+        let is_gone = result.end().is_some_and(|state| state.nodes.iter().all(|(other, _)| other.id != node));
+        Condition::new(strings::goal_gone(node), is_done(result) && is_gone)
+    });
+    table
 }
 
-/// Parses a decimal as a whole number of units of 1/`parts`.
-fn scaled(text: &str, parts: u64) -> Option<u64> {
-    let number: Decimal = text.parse().ok()?;
-    Some((u128::from(number.digits()) * u128::from(parts) / number.unit()) as u64)
+/// Returns whether there are changes, and the scheme has carried out all of them.
+fn is_done(result: &SchemeResult) -> bool {
+    result.outcome.is_ok() && !result.stages().is_empty()
+}
+
+fn worst_stage(result: &SchemeResult, cost: fn(&Stage) -> u64) -> u64 {
+    result.stages().iter().map(cost).max().unwrap_or_default()
+}
+
+fn n_table_entries(config: &RebalancingConfig, state: &State) -> u32 {
+    let units = state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();
+    Cost::for_scheme(config.scheme(config.kind), units, state.n_shards).n_entries
+}
+
+fn percent_as_ppm(text: &str) -> Result<u64, String> {
+    scaled(text, 10_000)
+}
+
+fn ratio_as_permille(text: &str) -> Result<u64, String> {
+    scaled(text, 1_000)
 }

@@ -31,6 +31,7 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::labs::{self, EmbedOption};
 use crate::viz::chart::chart_image;
 use run::RebalancingRun;
@@ -60,6 +61,10 @@ impl LabSpec for RebalancingConfig {
         labs::SHARE,
     ];
     const RETIRED: &'static [EmbedOption] = &[("overload", strings::overload::TITLE)];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::RebalancingLab /> }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::controls::more;
 use super::curves::{balance_chart, moved_chart, tokens_table};
 use super::overload::{self, AUTOMATION};
@@ -64,7 +64,10 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
         section(Tab::Settings, OWN_RING, |_| own_ring()),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
-    condition: |props, name, value| condition(name, value, &props.displayed, &props.run),
+    condition: |props, name, value| {
+        measures().evaluate(name, value, &props.displayed, props.run.result(props.displayed.kind))
+    },
+    vocabulary: || measures().vocabulary,
     report: |props| strings::report(&props.displayed, &props.run),
 };
 

@@ -24,6 +24,7 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::labs::{self, EmbedOption};
 use settings::LogConfig;
 use view_model::{Concealed, LogPicture};
@@ -42,6 +43,10 @@ impl LabSpec for LogConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::ReplicationLogLab /> }

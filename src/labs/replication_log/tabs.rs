@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::replication_log::{BadLine, Cell, Column, Entry, OLDER_ID, ReplayOutcome, Script, Table};
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::settings::{LOG_FORMATS, LogConfig, LogFormat};
 use super::view_model::cell_text;
 use super::{report, run, strings, theory};
@@ -37,7 +37,8 @@ static TABS: TabSet<LogTabProps> = TabSet {
         section(Tab::Settings, "Script", |props| more_settings(&props.session)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &()),
+    vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config, &run::replication(&props.session.config)),
 };
 

@@ -6,46 +6,61 @@ use faultline_model::storage::power_cut::{CrashPoint, FsyncMode, Step};
 use super::settings::SavedConfig;
 use super::step_order::STEPS;
 use super::{report, strings};
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::{setting_value, whole};
+use crate::lab_kit::goals::{Condition, Table};
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, config: &SavedConfig, cuts: &[CrashPoint]) -> Option<Condition> {
-    let steps = &config.order.steps;
-    let [is_atomic, is_durable] =
-        strings::guarantees(&config.plan(), cuts).map(|(_, violation)| violation.is_none() && !cuts.is_empty());
-    let named_step = || STEPS.iter().map(|(_, step)| *step).find(|step| report::step(*step) == value);
-    let (label, is_met) = match name {
-        "whole" => (strings::ATOMICITY.into(), is_atomic),
-        "kept" => (strings::DURABILITY.into(), is_durable && steps.contains(&Step::Tell)),
-        "gone" => (strings::GOAL_LOST.into(), !is_durable && !cuts.is_empty()),
-        "forced" => {
-            let log = steps.iter().position(|step| *step == Step::ForceLog);
-            let ack_at = steps.iter().position(|step| *step == Step::Tell);
-            let is_forced = log.zip(ack_at).is_some_and(|(log, ack_at)| log < ack_at);
-            (strings::GOAL_FORCED.into(), is_forced && config.force == FsyncMode::Works)
-        }
-        "takes" => (strings::goal_force_time(value).into(), config.force_time.compact() == value),
-        "does" => {
-            named_step().map(|step| (strings::goal_has_step(strings::step(step)).into(), steps.contains(&step)))?
-        }
-        "leaves_out" => {
-            named_step().map(|step| (strings::goal_omits_step(strings::step(step)).into(), !steps.contains(&step)))?
-        }
-        "forces_max" => {
-            let max = value.parse().ok()?;
-            let forces = steps.iter().filter(|step| matches!(step, Step::ForceLog | Step::ForcePages));
-            let n = forces.count();
-            (strings::goal_forces(max, n), n <= max as usize)
-        }
-        "per_second" => {
-            let min = value.parse().ok()?;
-            let is_fast = |n_forces| {
-                n_forces > 0
-                    && saved_per_second(config.group_size, config.force_time, n_forces).is_none_or(|saved| saved >= min)
-            };
-            (strings::goal_per_second(min).into(), config.order.n_forces_before_ack().is_some_and(is_fast))
-        }
-        _ => return None,
-    };
-    Some(Condition::new(label, is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<SavedConfig, [CrashPoint]> {
+    let mut table = Table::<SavedConfig, [CrashPoint]>::default();
+
+    table.flag("whole", "yes", |config, cuts| {
+        let [is_atomic, _] = kept_guarantees(config, cuts);
+        Condition::new(strings::ATOMICITY, is_atomic)
+    });
+    table.flag("kept", "yes", |config, cuts| {
+        let [_, is_durable] = kept_guarantees(config, cuts);
+        Condition::new(strings::DURABILITY, is_durable && config.order.steps.contains(&Step::Tell))
+    });
+    table.flag("gone", "yes", |config, cuts| {
+        let [_, is_durable] = kept_guarantees(config, cuts);
+        Condition::new(strings::GOAL_LOST, !is_durable && !cuts.is_empty())
+    });
+
+    let steps: Vec<_> = STEPS.iter().map(|(_, step)| (report::step(*step), *step)).collect();
+    table.choice("does", "clear the log", &steps, |config, _, step| {
+        Condition::new(strings::goal_has_step(strings::step(step)), config.order.steps.contains(&step))
+    });
+    table.choice("leaves_out", "write the log", &steps, |config, _, step| {
+        Condition::new(strings::goal_omits_step(strings::step(step)), !config.order.steps.contains(&step))
+    });
+    table.flag("forced", "yes", |config, _| {
+        let force_at = config.order.steps.iter().position(|step| *step == Step::ForceLog);
+        let ack_at = config.order.steps.iter().position(|step| *step == Step::Tell);
+        let is_forced = force_at.zip(ack_at).is_some_and(|(force_at, ack_at)| force_at < ack_at);
+        Condition::new(strings::GOAL_FORCED, is_forced && config.force == FsyncMode::Works)
+    });
+    table.bound("forces_max", "1", whole::<u32>, |config, _, max| {
+        let n = config.order.steps.iter().filter(|step| matches!(step, Step::ForceLog | Step::ForcePages)).count();
+        Condition::new(strings::goal_forces(max.value, n), max.admits(n as u32))
+    });
+
+    table.parsed("takes", "5ms", parse_force_time, |config, _, time| {
+        Condition::new(strings::goal_force_time(&time), config.force_time.compact() == time)
+    });
+    table.bound("per_second", "10000", whole, |config, _, min| {
+        let n_forces = config.order.n_forces_before_ack().unwrap_or_default();
+        let is_met = n_forces > 0
+            && saved_per_second(config.group_size, config.force_time, n_forces).is_none_or(|saved| min.admits(saved));
+        Condition::new(strings::goal_per_second(min.value), is_met)
+    });
+    table
+}
+
+/// Returns whether atomicity and durability hold at every power cut. Neither does if there is no cut.
+fn kept_guarantees(config: &SavedConfig, cuts: &[CrashPoint]) -> [bool; 2] {
+    strings::guarantees(&config.plan(), cuts).map(|(_, violation)| violation.is_none() && !cuts.is_empty())
+}
+
+fn parse_force_time(text: &str) -> Result<String, String> {
+    setting_value::<SavedConfig>("takes", text)
 }

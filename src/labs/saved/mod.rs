@@ -29,6 +29,7 @@ use yew::{Html, html};
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::labs::{self, EmbedOption};
 use geometry::Geometry;
 use settings::SavedConfig;
@@ -49,6 +50,10 @@ impl LabSpec for SavedConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::SavedLab /> }

@@ -9,7 +9,7 @@ use faultline_model::storage::power_cut::{
 use super::payment::{self, TOTAL};
 use super::settings::{Moment, SavedConfig};
 use super::view_model::{Flush, Snapshot, tally};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{self, fixed, format_thousands};
 
 pub const VISUALISATION: &str = "Memory and disk at a power cut";

@@ -7,7 +7,7 @@ use faultline_model::maths::estimates::checkpoint_interval;
 use faultline_model::storage::power_cut::{CrashPoint, Plan};
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::settings::SavedConfig;
 use super::view_model::Snapshot;
 use super::{fingerprint, report, strings, theory};
@@ -61,7 +61,8 @@ static TABS: TabSet<SavedTabProps> = TabSet {
             advanced_with(&props.session, || metrics_tab(&props.session, props.layout.is_open(Tab::Settings)))
         }),
     ],
-    condition: |props, name, value| condition(name, value, &props.session.config, &props.cuts),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &props.cuts),
+    vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config, &props.cuts),
 };
 

@@ -1,7 +1,6 @@
 //! Challenge conditions of the single-leader lab.
 
 use faultline_model::checks::Property;
-use faultline_model::decimal::Decimal;
 use faultline_model::protocols::single_leader::Reads;
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
@@ -10,50 +9,69 @@ use faultline_model::trace::Recording;
 use super::run::{self, FailoverCost, n_leader_crashes};
 use super::settings::LeaderConfig;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::millis;
+use crate::lab_kit::goals::{Bound, Condition, Table};
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::{Experiment, strings as labels};
 use crate::ui::format::duration_against;
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<Condition> {
-    if let Some(property) = parse_property(name) {
-        let is_met = !experiment.violates(property) && value == "kept";
-        return Some(Condition::new(labels::property(property), is_met));
+/// The guarantees that a goal can require, by their conditions' names.
+const GUARANTEES: [(&str, Property); 4] = [
+    ("nothing_lost", Property::NoAckedWriteLost),
+    ("read_your_writes", Property::ReadYourWrites),
+    ("monotonic_reads", Property::MonotonicReads),
+    ("converged", Property::Converged),
+];
+
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<LeaderConfig, Experiment> {
+    let mut table = Table::<LeaderConfig, Experiment>::default();
+
+    for (name, property) in GUARANTEES {
+        table.flag(name, "kept", move |_, run| Condition::new(labels::property(property), !run.violates(property)));
     }
-    if let Some(violation) = goal::condition(name, value, config, experiment) {
-        return Some(violation);
-    }
-    if name == "any_crash" {
-        let losing = losing_crash(config, experiment);
-        let text = strings::goal_any_crash(losing, experiment.violates(Property::NoAckedWriteLost));
-        return Some(Condition::new(text, losing.is_none()));
-    }
-    if name == "reads_not" {
-        return Some(Condition::new(strings::GOAL_NOT_LEADER, config.reads != Reads::Leader));
-    }
-    if name == "lag" || name == "lat" || name == "service" {
-        let (text, actual) = match name {
-            "lag" => (strings::LAG_LABEL, config.lag.to_string()),
-            "lat" => (strings::LATENCY_LABEL, config.latency.to_string()),
-            _ => (strings::SERVICE_LABEL, config.service.compact()),
-        };
-        return Some(Condition::new(labels::goal(text, "", value, &actual), actual == value));
-    }
-    let (subject, is_max) = match name.strip_suffix("_max") {
-        Some(subject) => (subject, true),
-        None => (name.strip_suffix("_min")?, false),
-    };
-    let (label, actual, formatted) = measure(subject, config, experiment)?;
-    let goal = if subject.ends_with("_ms") { parse_ms_as_us(value)? } else { value.parse().ok()? };
-    let formatted = match subject.ends_with("_ms") && actual != u64::MAX {
-        true => duration_against(Tick(actual), Tick(goal), labels::duration),
-        false => formatted,
-    };
-    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
-    let is_met = if is_max { actual <= goal } else { actual >= goal };
-    Some(Condition::new(labels::goal(label, relation, value, &formatted), is_met))
+    table.flag("any_crash", "kept", |config, run| {
+        let losing = losing_crash(config, run);
+        Condition::new(strings::goal_any_crash(losing, run.violates(Property::NoAckedWriteLost)), losing.is_none())
+    });
+
+    table.count("leader_crashes_*", "1", strings::GOAL_CRASHES, |_, run| n_leader_crashes(&*run.recording));
+    table.count("writes_*", "3", strings::GOAL_WRITES, |_, run| n_done(&*run.recording, true));
+    table.count("reads_*", "7", strings::GOAL_READS, |_, run| n_done(&*run.recording, false));
+    table.count("failovers_*", "1", strings::GOAL_FAILOVERS, |config, run| cost(config, run).n_failovers);
+    table.count("refused_*", "0", strings::GOAL_UNANSWERED, |config, run| cost(config, run).n_writes_unanswered);
+    table.bound("without_leader_ms_*", "70", millis, |config, run, bound| {
+        time_limit(strings::GOAL_WITHOUT, &bound, Some(cost(config, run).without_leader))
+    });
+    table.bound("write_ms_*", "8", millis, |config, run, bound| {
+        time_limit(strings::GOAL_WRITE_MS, &bound, cost(config, run).writes.map(|writes| writes.median))
+    });
+    table.bound("read_ms_*", "10", millis, |config, run, bound| {
+        time_limit(strings::GOAL_READ_MS, &bound, cost(config, run).reads.map(|reads| reads.slowest))
+    });
+
+    table.flag("reads_not", "leader", |config, _| {
+        Condition::new(strings::GOAL_NOT_LEADER, config.reads != Reads::Leader)
+    });
+    table.setting("lag", "40ms");
+    table.setting("lat", "2ms");
+    table.setting("service", "6ms");
+
+    let own = &[Property::OneLeader, Property::ConsistentPrefix];
+    goal::add_breaks(&mut table, "no acknowledged write is lost", own, |run| Some(run));
+    goal::add_fixed_settings(&mut table, "acks=0");
+    table
+}
+
+fn cost(config: &LeaderConfig, experiment: &Experiment) -> FailoverCost {
+    FailoverCost::measure(config, experiment, experiment.recording.end())
+}
+
+/// Evaluates a bound on a time. If no request gives one, the time counts as infinite.
+fn time_limit(label: &str, bound: &Bound<Tick>, time: Option<Tick>) -> Condition {
+    let Some(time) = time else { return Condition::new(bound.describe(label, strings::NONE), !bound.is_max) };
+    Condition::new(bound.describe(label, duration_against(time, bound.value, labels::duration)), bound.admits(time))
 }
 
 /// Finds a replica and a time, just after a response to a client, at which one more permanent crash would lose an
@@ -72,48 +90,10 @@ fn losing_crash(config: &LeaderConfig, experiment: &Experiment) -> Option<(u8, T
     })
 }
 
-fn parse_property(name: &str) -> Option<Property> {
-    Some(match name {
-        "nothing_lost" => Property::NoAckedWriteLost,
-        "read_your_writes" => Property::ReadYourWrites,
-        "monotonic_reads" => Property::MonotonicReads,
-        "converged" => Property::Converged,
-        _ => return None,
-    })
-}
-
-/// Returns the label of the quantity that `subject` names, its value (a count or microseconds) and that value as text.
-fn measure(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<(&'static str, u64, String)> {
-    let recording = &*experiment.recording;
-    let cost = FailoverCost::measure(config, experiment, recording.end());
-    let count = |label, n: usize| Some((label, n as u64, n.to_string()));
-    let time = |label, span: Option<Tick>| {
-        let formatted = span.map_or_else(|| strings::NONE.to_owned(), labels::duration);
-        Some((label, span.map_or(u64::MAX, |span| span.0), formatted))
-    };
-    match subject {
-        "leader_crashes" => count(strings::GOAL_CRASHES, n_leader_crashes(recording)),
-        "writes" => count(strings::GOAL_WRITES, n_done(recording, true)),
-        "reads" => count(strings::GOAL_READS, n_done(recording, false)),
-        "failovers" => count(strings::GOAL_FAILOVERS, cost.n_failovers),
-        "refused" => count(strings::GOAL_UNANSWERED, cost.n_writes_unanswered),
-        "without_leader_ms" => time(strings::GOAL_WITHOUT, Some(cost.without_leader)),
-        "write_ms" => time(strings::GOAL_WRITE_MS, cost.writes.map(|writes| writes.median)),
-        "read_ms" => time(strings::GOAL_READ_MS, cost.reads.map(|reads| reads.slowest)),
-        _ => None,
-    }
-}
-
 /// Returns the number of successful writes or reads, so that rejecting requests cannot solve a challenge.
 fn n_done(recording: &dyn Recording, is_write: bool) -> usize {
     let matching = recording.operations().iter().filter(|it| it.action.is_write() == is_write);
     matching.filter(|it| it.outcome.is_done()).count()
-}
-
-/// Parses decimal milliseconds into microseconds.
-fn parse_ms_as_us(text: &str) -> Option<u64> {
-    let number: Decimal = text.parse().ok()?;
-    u64::try_from(u128::from(number.digits()) * 1_000 / number.unit()).ok()
 }
 
 #[cfg(test)]
@@ -130,7 +110,8 @@ mod tests {
         let query = settings.iter().fold(challenge.scene.query.clone(), set);
         let config = LeaderConfig::from_query(&crate::platform::query::encode_query(&query)).0;
         let experiment = run::experiment(&config);
-        let conditions = challenge.requirements().iter().map(|it| condition(&it.name, &it.value, &config, &experiment));
+        let conditions =
+            challenge.requirements().iter().map(|it| measures().evaluate(&it.name, &it.value, &config, &experiment));
         conditions.flatten().filter(|it| !it.is_met).map(|it| it.text.to_string()).collect()
     }
 

@@ -9,7 +9,7 @@ use super::in_sync;
 use super::logs::{EntryStatus, EntryView};
 use super::run::{FailoverCost, Variant, closed_form_write_latency, compare_variants};
 use super::settings::LeaderConfig;
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::sim::client_stats::Latencies;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::viz::strings::display_name;

@@ -4,7 +4,7 @@ use faultline_model::history::Command;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::controls::{failover_settings, network, read_settings};
 use super::failover::failover_panel;
 use super::logs::log_panel;
@@ -55,7 +55,8 @@ static TABS: TabSet<LeaderPage> = TabSet {
         section(Tab::Settings, "Reads · Failover · Network", settings_tab),
         section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
     ],
-    condition: |page, name, value| condition(name, value, page.config(), &page.system()?.experiment),
+    condition: |page, name, value| measures().evaluate(name, value, page.config(), &page.system()?.experiment),
+    vocabulary: || measures().vocabulary,
     report: |page| page.system().map_or_else(String::new, |system| strings::report(page.config(), &system.experiment)),
 };
 

@@ -12,49 +12,64 @@ use super::exhibit::{Drills, Exhibit};
 use super::settings::{StoreConfig, Test};
 use super::words::{self, stored_gb, terabytes};
 use crate::content::{self, Exercise};
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::whole;
+use crate::lab_kit::goals::{Condition, Table};
 use crate::lab_kit::page_state::scene;
 use crate::platform::query_values::{parse_duration_in, parse_percent};
 use crate::ui::format::capitalised;
 use crate::ui::format::{pluralise, with_percent_sign};
 
+/// Returns the lab's table of goal measures. Each gives a requirement and its text, which need no design.
+pub fn measures() -> Table<(), (), (Requirement, String)> {
+    let mut table = Table::<(), (), (Requirement, String)>::default();
+
+    for kind in FaultKind::ALL {
+        let name = format!("survives_{}", kind.name());
+        table.parsed(&name, "on", parse_optional_latency, move |_, _, limit| {
+            (Requirement::Survives(kind, limit.unwrap_or(REMOTE_ROUND_TRIP_MAX)), survives_text(kind, limit))
+        });
+    }
+    table.parsed("regions_min", "2", whole::<u8>, |_, _, n| {
+        (Requirement::Regions(n), format!("Runs in at least {}", pluralise(n.into(), "region")))
+    });
+    table.parsed("data_gb", "2000", whole::<u32>, |_, _, gb| {
+        let text = format!("Stores {}, at {} per node", terabytes(gb.into()), terabytes(NODE_CAPACITY_GB.into()));
+        (Requirement::Fits(gb), text)
+    });
+    table.flag("no_stale_reads", "on", |_, _| (Requirement::NoStaleReads, "No stale reads".to_owned()));
+    table.parsed("read_latency_max", "10ms", parse_latency, |_, _, limit| {
+        (Requirement::ReadsWithin(limit), format!("Reads take at most {}", words::ms(limit)))
+    });
+    table.parsed("availability_min", "99.999", parse_percent, |_, _, percent| {
+        (Requirement::Available(from_percent(percent)), format!("At least {} available", with_percent_sign(percent)))
+    });
+    table
+}
+
+fn parse_latency(text: &str) -> Result<Tick, String> {
+    parse_duration_in(text, Tick::MILLISECOND, Tick::SECOND)
+}
+
+/// Parses a latency limit, or `on` for none.
+fn parse_optional_latency(text: &str) -> Result<Option<Tick>, String> {
+    if text == "on" {
+        return Ok(None);
+    }
+    parse_latency(text).map(Some).map_err(|_| "expected `on`, or a time from 1ms to 1s".to_owned())
+}
+
+fn survives_text(kind: FaultKind, limit: Option<Tick>) -> String {
+    match (kind, limit) {
+        (FaultKind::Partition, None) => "Serves both sides of a partition".to_owned(),
+        (FaultKind::Partition, Some(limit)) => format!("Within {} on both sides of a partition", words::ms(limit)),
+        (_, None) => format!("Survives the loss of any {}", kind.name()),
+        (_, Some(limit)) => format!("Within {} with any {} down", words::ms(limit), kind.name()),
+    }
+}
+
 /// Parses a condition into a requirement and its text.
 pub fn requirement(name: &str, value: &str) -> Option<(Requirement, String)> {
-    let limit = || parse_duration_in(value, Tick::MILLISECOND, Tick::SECOND).ok();
-    if let Some(kind) = FaultKind::ALL.into_iter().find(|kind| name.strip_prefix("survives_") == Some(kind.name())) {
-        let text = match (kind, value) {
-            (FaultKind::Partition, "on") => "Serves both sides of a partition".to_owned(),
-            (FaultKind::Partition, _) => format!("Within {} on both sides of a partition", words::ms(limit()?)),
-            (_, "on") => format!("Survives the loss of any {}", kind.name()),
-            _ => format!("Within {} with any {} down", words::ms(limit()?), kind.name()),
-        };
-        return Some((Requirement::Survives(kind, limit().unwrap_or(REMOTE_ROUND_TRIP_MAX)), text));
-    }
-    Some(match name {
-        "regions_min" => {
-            let n = value.parse().ok()?;
-            (Requirement::Regions(n), format!("Runs in at least {}", pluralise(n.into(), "region")))
-        }
-        "data_gb" => {
-            let gb: u32 = value.parse().ok()?;
-            (
-                Requirement::Fits(gb),
-                format!("Stores {}, at {} per node", terabytes(gb.into()), terabytes(NODE_CAPACITY_GB.into())),
-            )
-        }
-        "no_stale_reads" => (Requirement::NoStaleReads, "No stale reads".to_owned()),
-        "read_latency_max" => {
-            (Requirement::ReadsWithin(limit()?), format!("Reads take at most {}", words::ms(limit()?)))
-        }
-        "availability_min" => {
-            let percent = parse_percent(value).ok()?;
-            (
-                Requirement::Available(from_percent(percent)),
-                format!("At least {} available", with_percent_sign(percent)),
-            )
-        }
-        _ => return None,
-    })
+    measures().evaluate(name, value, &(), &())
 }
 
 /// Evaluates one condition. Returns `None` if its name is unknown or its value is invalid.

@@ -41,6 +41,7 @@ use yew::prelude::*;
 
 use super::{LabSpec, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::problem::ProblemSource;
 use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::lab_kit::why::{Explain, explain_query};
@@ -66,6 +67,10 @@ impl LabSpec for StoreConfig {
     const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
     const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problem::FOR_EXAMS);
     const WHY: Option<Explain> = Some(explain_query::<Self>);
+
+    fn goal_vocabulary() -> Vocabulary {
+        brief::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <LabOrProblem problem={&problem::PAGE}><view::StoreLab /></LabOrProblem> }

@@ -7,7 +7,7 @@ use faultline_model::store::{Epoch, Placement};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::brief::condition;
+use super::brief::{condition, measures};
 use super::brief_view::open_brief;
 use super::exhibit::Testing;
 use super::history::history;
@@ -95,6 +95,7 @@ static TABS: TabSet<StoreTabProps> = TabSet {
         section(Tab::Working, "", ring_working),
     ],
     condition: |props, name, value| condition(name, value, &props.moment()),
+    vocabulary: || measures().vocabulary,
     report: |props| if props.awaits_test() { UNTESTED.to_owned() } else { report::report(&props.moment()) },
 };
 

@@ -2,46 +2,51 @@
 
 use faultline_model::job;
 use faultline_model::retry_storm::{Incident, Recovery, ServiceJob, Settings};
-use faultline_model::tick::{Tick, parse_duration};
+use faultline_model::tick::Tick;
 
 use super::run::Run;
 use super::strings;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::{seconds, whole};
+use crate::lab_kit::goals::{Condition, Table};
 
-/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, run: &Run) -> Option<Condition> {
-    let (settings, outcome) = (run.settings(), &run.outcome);
-    let seconds = || parse_duration(&format!("{value}s")).ok();
-    let (label, is_met) = match name {
-        "back_max" => {
-            let recovery = run.goodput_recovery();
-            let is_met = match recovery {
-                Recovery::After(after) => after <= seconds()?,
-                Recovery::NeverDown => true,
-                Recovery::StillDown => false,
-            };
-            (strings::goal_recovery(value, seconds()?, recovery), is_met)
-        }
-        "refused_max" => {
-            let n = outcome.sum(|slot| slot.n_refused) + outcome.sum(|slot| slot.n_cut_off);
-            (strings::goal_refused(value, n), n <= value.parse().ok()?)
-        }
-        "load_min" => (strings::goal_load(value).into(), settings.asked_per_s >= value.parse().ok()?),
-        "tries_min" => (strings::goal_tries(value).into(), settings.n_tries >= value.parse().ok()?),
-        "lasts_max" => {
-            let total = total_outage(run);
-            (strings::goal_duration(value, seconds()?, total), total <= seconds()?)
-        }
-        "stopped_min" => {
-            let is_stopped = settings.trouble == Incident::Stopped && settings.incident_end() < settings.end;
-            (strings::goal_stopped(value).into(), is_stopped && settings.trouble_for >= seconds()?)
-        }
-        "capacity_max" => (strings::goal_capacity(value).into(), settings.capacity_per_s <= value.parse().ok()?),
-        "down" => (strings::GOAL_DOWN.into(), outcome.recovery == Recovery::StillDown),
-        "healthy" => (strings::GOAL_HEALTHY.into(), is_healthy_without_incident(run)),
-        _ => return None,
-    };
-    Some(Condition::new(label, is_met))
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<Settings, Run> {
+    let mut table = Table::<Settings, Run>::default();
+
+    table.bound("back_max", "5", seconds, |_, run, max| {
+        let recovery = run.goodput_recovery();
+        let is_met = match recovery {
+            Recovery::After(after) => max.admits(after),
+            Recovery::NeverDown => true,
+            Recovery::StillDown => false,
+        };
+        Condition::new(strings::goal_recovery(&max.text, max.value, recovery), is_met)
+    });
+    table.bound("refused_max", "0", whole, |_, run, max| {
+        let n = run.outcome.sum(|slot| slot.n_refused) + run.outcome.sum(|slot| slot.n_cut_off);
+        Condition::new(strings::goal_refused(&max.text, n), max.admits(n))
+    });
+    table.bound("lasts_max", "5", seconds, |_, run, max| {
+        let total = total_outage(run);
+        Condition::new(strings::goal_duration(&max.text, max.value, total), max.admits(total))
+    });
+    table.flag("down", "yes", |_, run| Condition::new(strings::GOAL_DOWN, run.outcome.recovery == Recovery::StillDown));
+    table.flag("healthy", "yes", |_, run| Condition::new(strings::GOAL_HEALTHY, is_healthy_without_incident(run)));
+
+    table.bound("load_min", "280", whole, |settings, _, min| {
+        Condition::new(strings::goal_load(&min.text), min.admits(settings.asked_per_s))
+    });
+    table.bound("tries_min", "4", whole, |settings, _, min| {
+        Condition::new(strings::goal_tries(&min.text), min.admits(settings.n_tries))
+    });
+    table.bound("capacity_max", "300", whole, |settings, _, max| {
+        Condition::new(strings::goal_capacity(&max.text), max.admits(settings.capacity_per_s))
+    });
+    table.bound("stopped_min", "10", seconds, |settings, _, min| {
+        let is_stopped = settings.trouble == Incident::Stopped && settings.incident_end() < settings.end;
+        Condition::new(strings::goal_stopped(&min.text), is_stopped && min.admits(settings.trouble_for))
+    });
+    table
 }
 
 /// Adds up all outages. A stall that no press ends counts until the end of the run.

@@ -23,6 +23,7 @@ mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::run_pages::timeline_page;
 use crate::labs::{self, EmbedOption};
 use settings::StormConfig;
@@ -49,6 +50,10 @@ impl LabSpec for StormConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
+
+    fn goal_vocabulary() -> Vocabulary {
+        challenge::measures().vocabulary
+    }
 
     fn page() -> Html {
         html! { <view::StormLab /> }

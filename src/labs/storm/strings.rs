@@ -14,7 +14,7 @@ use super::mitigations::TrialResult;
 use super::run::Run;
 use super::settings::BreakerChoice;
 use super::view_model::{BreakerView, ServerState, Snapshot, UserResult, sum_last_second};
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::settings::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{
     counted, duration_against, exact_duration, fixed, format_thousands, percent_rounded_down, pluralise,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::condition;
+use super::challenge::measures;
 use super::mitigations::{MITIGATIONS, TrialsJob, contention_results};
 use super::run::{Inputs, Run};
 use super::settings::StormConfig;
@@ -58,7 +58,8 @@ static TABS: TabSet<StormTabProps> = TabSet {
         section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.run.session)),
     ],
-    condition: |StormTabProps { run, .. }, name, value| condition(name, value, &run.run),
+    condition: |StormTabProps { run, .. }, name, value| measures().evaluate(name, value, run.run.settings(), &run.run),
+    vocabulary: || measures().vocabulary,
     report: |props| strings::report(&props.run.run),
 };
 

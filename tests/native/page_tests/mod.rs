@@ -7,6 +7,7 @@ mod cache_lab;
 mod challenge_list;
 mod closed_tabs;
 mod descriptions;
+mod goal_measures;
 mod goals;
 mod healing_lab;
 mod instants;

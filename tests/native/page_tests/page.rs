@@ -43,7 +43,11 @@ impl Page {
     }
 
     pub fn at<C: Config>(query: &str) -> Page {
-        let location = Location { route: Route::lab(C::LAB), query: query.to_owned() };
+        Page::of_lab(C::LAB, query)
+    }
+
+    pub fn of_lab(lab: &'static str, query: &str) -> Page {
+        let location = Location { route: Route::lab(lab), query: query.to_owned() };
         let html = render::<App>(AppProps { root: BaseUrl::Relative("../../"), location });
         Page(parse(&html).unwrap_or_else(|error| panic!("{query}: {error}")))
     }

@@ -21,6 +21,7 @@ mod timestamps;
 pub use broadcast::{Awaited, BroadcastRun, Delivery, DeliveryOrder, Inversion};
 pub use cut::{Crossings, Marker, Overtaking, Snapshot};
 pub use generate::random_diagram;
+pub use notation::{is_message_name, is_process_name};
 pub use timestamps::{Relation, Timestamp, lamport_order};
 
 /// The last tick at which an event can happen. The first is 1.

@@ -126,10 +126,7 @@ fn call(text: &str) -> Option<(&str, Option<&str>)> {
 fn process(text: &str) -> Result<(String, i32), String> {
     let bad_skew = || format!("`{}` needs a skew in whole milliseconds, as in `B(-40)` or `B(40ms)`", quote(text));
     let (name, skew) = call(text).ok_or_else(bad_skew)?;
-    let is_name = name.starts_with(char::is_alphabetic)
-        && name.chars().all(|c| c.is_alphanumeric() || matches!(c, ' ' | '_' | '-' | '\''))
-        && name.chars().count() <= PROCESS_NAME_MAX;
-    if !is_name {
+    if !is_process_name(name) {
         return Err(format!(
             "`{}` is not a name for a process; start with a letter and use up to {PROCESS_NAME_MAX} letters and \
              digits, as in `P1` or `Alice`",
@@ -178,9 +175,7 @@ fn event(text: &str, process: usize) -> Option<Event> {
     let (head, tick) = text.split_once('@').unwrap_or((text, "0"));
     let (name, message) = call(head)?;
     let (_, kind) = *KINDS.iter().find(|(known, _)| known.eq_ignore_ascii_case(name))?;
-    let is_name =
-        |name: &str| (1..=NAME_MAX).contains(&name.len()) && name.bytes().all(|it| it.is_ascii_alphanumeric());
-    let is_valid = if kind == EventKind::Local { message.is_none() } else { message.is_some_and(is_name) };
+    let is_valid = if kind == EventKind::Local { message.is_none() } else { message.is_some_and(is_message_name) };
     // A tick that is too large gets the message about the range.
     let tick = u8::try_from(tick.parse::<u32>().ok()?).unwrap_or(u8::MAX);
     is_valid.then(|| Event { process, tick, kind, message: message.unwrap_or_default().to_owned() })
@@ -205,4 +200,16 @@ impl Diagram {
         }
         lines.join(separator)
     }
+}
+
+/// Returns whether the notation allows a process to have this name.
+pub fn is_process_name(name: &str) -> bool {
+    name.starts_with(char::is_alphabetic)
+        && name.chars().all(|c| c.is_alphanumeric() || matches!(c, ' ' | '_' | '-' | '\''))
+        && name.chars().count() <= PROCESS_NAME_MAX
+}
+
+/// Returns whether the notation allows a message to have this name.
+pub fn is_message_name(name: &str) -> bool {
+    (1..=NAME_MAX).contains(&name.len()) && name.bytes().all(|it| it.is_ascii_alphanumeric())
 }

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use super::judge::{Condition, Judgement};
 use super::list::{heading, onward};
 use crate::content::{Exercise, Requirement};
 use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::goals::{Condition, Judgement};
 use crate::lab_kit::guide::choices::goal_reached;
 use crate::lab_kit::page_state::{Help, Move};
 use crate::lab_kit::settings::controls::brought_controls;

@@ -1,20 +1,17 @@
 //! Challenges mode: the list of a lab's goals and predictions, and the one that is open.
 //!
 //! All of it loads with the tabs, and `panel` renders it into the sidebar. A `prediction` needs nothing from the lab. A
-//! `goal` is judged on the lab's run by a [`Judge`], and so is the goal of a `story_step`.
+//! `goal` is judged on the lab's run by a [`Judge`](crate::lab_kit::goals::Judge), and so is
+//! the goal of a `story_step`.
 
-mod condition_text;
 mod goal;
 mod host_goal;
-mod judge;
 mod list;
 mod panel;
 mod prediction;
 mod story_step;
 
-pub use condition_text::ConditionText;
 pub use goal::{HINT, SHOW};
-pub use judge::{Condition, Judge};
 pub use list::{heading, onward};
 pub use panel::{OwnGoal, RunStatus, challenge_panel};
 

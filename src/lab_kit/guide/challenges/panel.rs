@@ -8,12 +8,12 @@ use yew::prelude::*;
 
 use super::goal::{GoalView, goal_controls};
 use super::host_goal::use_host_goal;
-use super::judge::{Judge, Judgement};
 use super::list::ChallengeList;
 use super::prediction::prediction_panel;
 use super::story_step::use_step_extras;
 use crate::content::Exercise;
 use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::goals::{Judge, Judgement};
 use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::platform::browser::{self, IS_BROWSER};
 use crate::platform::embed;
@@ -78,7 +78,7 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let can_judge = matches!(judge, Judge::Finished { .. }) && !layout.is_asking() && !status.is_stale;
     let host_goal = if can_judge { host_goal.as_ref().as_ref() } else { None };
     let host_judgement = use_judgement(judge, host_goal, status);
-    let banner = use_host_goal(layout, host_goal.and(Some(host_judgement)));
+    let banner = use_host_goal(layout, judge.vocabulary(), host_goal.and(Some(host_judgement)));
     // The sidebar's elements exist only after the first render.
     use_is_mounted();
     let is_pending = status.is_stale || status.is_estimating || status.is_playing;

@@ -6,7 +6,8 @@ use yew::prelude::*;
 
 use super::{SearchButton, SearchRequest, searchable, settings_key, strings};
 use crate::content::Exercise;
-use crate::lab_kit::guide::challenges::Condition;
+use crate::lab_kit::goals::values::one_of;
+use crate::lab_kit::goals::{Condition, Table};
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
@@ -17,27 +18,65 @@ use crate::ui::widgets::placeholder;
 
 /// Name of the condition that a property is violated. Its value is the property, such as `no stale read`, prefixed with
 /// the system's name if there are several: `AP no stale read`.
-const BREAKS: &str = "breaks";
+pub const BREAKS: &str = "breaks";
 
-/// Evaluates the two conditions that all such challenges share: `breaks`, and `settings` for settings that must not
-/// change.
-pub fn condition<C: SimConfig>(name: &str, value: &str, config: &C, experiment: &Experiment) -> Option<Condition> {
-    let (text, is_met) = match name {
-        BREAKS => {
-            let property = parse_property(value, experiment)?;
-            (strings::goal(property), experiment.violates(property))
-        }
-        "settings" => {
-            let required = C::from_query(&encode_query(value)).0;
-            (strings::SETTINGS_STAY.into(), settings_key(config) == settings_key(&required))
-        }
-        _ => return None,
-    };
-    Some(Condition::new(text, is_met))
+/// The properties that every run is checked for.
+const COMMON_PROPERTIES: [Property; 7] = [
+    Property::NoAckedWriteLost,
+    Property::NoStaleRead,
+    Property::ReadYourWrites,
+    Property::MonotonicReads,
+    Property::Linearizable,
+    Property::Converged,
+    Property::Available,
+];
+
+/// Parses the name of a property that every run is checked for, or of one of the lab's `own`.
+///
+/// # Errors
+/// Lists the valid names.
+pub fn parse_property(text: &str, own: &[Property]) -> Result<Property, String> {
+    let properties = COMMON_PROPERTIES.iter().chain(own).copied();
+    let names: Vec<String> = properties.clone().map(|property| property.to_string()).collect();
+    let options: Vec<(&str, Property)> = names.iter().map(String::as_str).zip(properties).collect();
+    one_of(text, &options)
+}
+
+/// Words the condition that a property is violated.
+pub fn breaks(property: Property, is_violated: bool) -> Condition {
+    Condition::new(strings::goal(property), is_violated)
+}
+
+/// Adds the condition `breaks`, for a lab with one system. `own` are the properties that only this lab checks.
+pub fn add_breaks<C, R: 'static>(
+    table: &mut Table<C, R>,
+    example: &str,
+    own: &'static [Property],
+    experiment: fn(&R) -> Option<&Experiment>,
+) {
+    let parse = move |text: &str| parse_property(text, own);
+    table.parsed(BREAKS, example, parse, move |_, run, property| {
+        breaks(property, experiment(run).is_some_and(|experiment| experiment.violates(property)))
+    });
+}
+
+/// Adds the condition `settings`, which is a query string of the settings that must not change.
+pub fn add_fixed_settings<C: SimConfig, R: ?Sized>(table: &mut Table<C, R>, example: &str) {
+    table.parsed("settings", example, parse_settings::<C>, |config, _, required| {
+        Condition::new(strings::SETTINGS_STAY, settings_key(config) == settings_key(&required))
+    });
+}
+
+fn parse_settings<C: SimConfig>(query: &str) -> Result<C, String> {
+    let (config, warnings) = C::from_query(&encode_query(query));
+    match warnings.first() {
+        Some(warning) => Err(format!("expected settings as in this lab’s links, but `{}` is not valid", warning.key)),
+        None => Ok(config),
+    }
 }
 
 /// Returns the property named in `value`, if the run has a verdict on it.
-fn parse_property(value: &str, experiment: &Experiment) -> Option<Property> {
+fn checked_property(value: &str, experiment: &Experiment) -> Option<Property> {
     let is_named = |verdict: &&Verdict| value.ends_with(&verdict.property.to_string());
     experiment.verdicts().iter().find(is_named).map(|verdict| verdict.property)
 }
@@ -57,5 +96,5 @@ fn shorter_run_button(goal: &Exercise, systems: &[System], search_button: &Searc
         [_] => 0,
         several => several.iter().position(|system| value.starts_with(system.name))?,
     };
-    Some(search_button(system, parse_property(value, &systems[system].experiment)?))
+    Some(search_button(system, checked_property(value, &systems[system].experiment)?))
 }

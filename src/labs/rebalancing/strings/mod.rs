@@ -12,7 +12,7 @@ use super::rule::Rule;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
 use super::settings::{KeySet, RebalancingConfig, SchemeKind};
 use super::view_model::ViewModel;
-use crate::lab_kit::guide::challenges::ConditionText;
+use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{counted, fixed, format_thousands, nonzero_percent, pluralise_large, two_unit_duration};
 
 pub const VISUALISATION: &str = "The keys that move";

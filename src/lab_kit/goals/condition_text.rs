@@ -36,6 +36,12 @@ impl ConditionText {
         ConditionText { wanted, measured: Some(Measured::ThisRun(value.to_string())) }
     }
 
+    /// Returns `label: wanted`, followed by the run's value if that differs.
+    pub fn equal(label: &str, wanted: &str, actual: &str) -> ConditionText {
+        let text = format!("{label}: {wanted}");
+        if actual == wanted { text.into() } else { ConditionText::this_run(text, actual) }
+    }
+
     /// Returns the text that follows what is wanted, with its leading space. It is empty if nothing was measured.
     pub fn suffix(&self) -> String {
         self.measured.as_ref().map(|measured| format!(" {measured}")).unwrap_or_default()

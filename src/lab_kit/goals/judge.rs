@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::condition_text::ConditionText;
+use super::{ConditionText, Vocabulary};
 use crate::content::{Answer, Exercise, Requirement};
 use crate::ui::memo::MemoKey;
 
@@ -19,14 +19,14 @@ impl Condition {
     }
 }
 
-/// What a lab can say about the run on screen. Each function returns `None` for a name that it does not know.
+/// What a lab can say about the run on screen. Each function returns `None` for what it cannot judge.
 #[derive(Clone)]
 pub enum Judge {
     /// Evaluates a condition on a finished run, from its name and value. The key identifies the settings and the run.
-    Finished { memo_key: MemoKey, condition: Rc<ConditionFn> },
+    Finished { memo_key: MemoKey, condition: Rc<ConditionFn>, vocabulary: fn() -> Vocabulary },
     /// Counts how often something has happened in a live run since the start of a goal, and evaluates the conditions
     /// that depend on its settings alone.
-    Live { count: Rc<CountFn>, condition: Rc<ConditionFn> },
+    Live { count: Rc<CountFn>, condition: Rc<ConditionFn>, vocabulary: fn() -> Vocabulary },
 }
 
 type ConditionFn = dyn Fn(&str, &str) -> Option<Condition>;
@@ -35,7 +35,7 @@ type CountFn = dyn Fn(&Exercise, &str) -> Option<u32>;
 /// How far a run is from a goal.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Judgement {
-    /// The goal's conditions. Those that the lab does not know are left out; the tests check that there are none.
+    /// The goal's conditions. Those that the lab cannot use are left out; the content has none.
     pub conditions: Vec<(Requirement, Condition)>,
     /// In a live run, the count so far and the count that is needed.
     pub count: Option<(u32, u32)>,
@@ -45,6 +45,12 @@ impl Judge {
     pub fn condition(&self, name: &str, value: &str) -> Option<Condition> {
         let (Judge::Finished { condition, .. } | Judge::Live { condition, .. }) = self;
         condition(name, value)
+    }
+
+    /// Returns the function that lists the lab's conditions, including those that this run cannot be judged on.
+    pub fn vocabulary(&self) -> fn() -> Vocabulary {
+        let (Judge::Finished { vocabulary, .. } | Judge::Live { vocabulary, .. }) = self;
+        *vocabulary
     }
 
     pub fn judge(&self, goal: &Exercise) -> Judgement {

@@ -8,13 +8,11 @@ use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::page_state::scene_in_link;
 use crate::lab_kit::problem::{Problem, ProblemSource};
 use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::settings::setting::EmbedOption;
 use crate::lab_kit::why::Explain;
 use crate::platform::query::QueryWarning;
 use crate::ui::lazy::LazyView;
 use crate::ui::viewport::Viewport;
-
-/// A setting that an embed can lock, or an element that it can hide: its name in URLs and its label.
-pub type EmbedOption = (&'static str, &'static str);
 
 /// A lab's lazily loaded runs for cards to play.
 pub type LazyClip = LazyView<StaticViewProps, RunClip>;

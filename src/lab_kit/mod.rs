@@ -1,27 +1,33 @@
 //! Building blocks shared by all lab pages. Nothing here depends on a specific lab.
 //!
-//! - [`descriptor`], [`clip`], [`guest`]: a lab's interfaces to the app, to cards and to a lecturer's own story
+//! A module uses only those that come before it here.
+//!
+//! - [`settings`], [`goals`]: a lab's tables of settings and of goal measures, without HTML
 //! - [`page_state`]: what the page shows and allows, its reducer, and the views' handle to it
-//! - [`frame`]: the page into which a lab puts its parts
-//! - [`guide`], [`settings`], [`sections`], [`editing`]: what fills the frame
-//! - [`goals`]: the table of a lab's goal conditions, and their evaluator
-//! - [`problem`]: exam problems and their working
-//! - [`sim`], [`live`], [`cluster_page`]: finite scenarios, live runs and their page, for the labs that run the simulator
+//! - [`editing`], [`controls`], [`problem_link`]: presses in the picture, form controls, and the way to a problem
+//! - [`layout`], [`rest`]: the page's state apart from its scene, and the code that it loads later
+//! - [`guide`], [`frame`]: the story and the challenges, and the page into which a lab puts its parts
+//! - [`sections`], [`run_pages`]: parts of tabs, and the pages of labs that play a run without the simulator
 //! - [`why`]: the pause at an anomaly, its causes, and the changes that would have prevented it
-//! - [`run_pages`]: the pages of the other labs that play a run
+//! - [`problem`]: exam problems and their working
+//! - [`clip`], [`descriptor`]: a lab's interfaces to cards and to the app
+//! - [`sim`]: finite scenarios, for the labs that run the simulator
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
+//! - [`live`], [`cluster_page`]: live runs, and the page that shows both kinds
 
 pub mod clip;
 pub mod cluster_page;
+pub mod controls;
 pub mod descriptor;
 pub mod editing;
 pub mod frame;
 pub mod goals;
-pub mod guest;
 pub mod guide;
+pub mod layout;
 pub mod live;
 pub mod page_state;
 pub mod problem;
+pub mod problem_link;
 pub mod real_system;
 pub mod rest;
 pub mod run_pages;

@@ -11,7 +11,7 @@
 use yew::prelude::*;
 
 use crate::content::Answer;
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Phase};
 use crate::platform::embed;
 use crate::platform::script_flags::{ScriptFlag, use_script_flag};

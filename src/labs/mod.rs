@@ -56,8 +56,9 @@ mod tests;
 
 use crate::content;
 pub use crate::lab_kit::descriptor::{
-    EmbedOption, LabDescriptor, LabSpec, LazyClip, LazyProblems, Numbers, Report, RunSummary, StaticViewProps,
+    LabDescriptor, LabSpec, LazyClip, LazyProblems, Numbers, Report, RunSummary, StaticViewProps,
 };
+pub use crate::lab_kit::settings::setting::EmbedOption;
 use crate::ui::lazy::LazyView;
 
 /// The predictions, which every lab has.

@@ -47,7 +47,22 @@ const LAYERS: &[&str] = &[
     "study::export",
     "ui",
     "viz",
-    "lab_kit",
+    "lab_kit::settings",
+    "lab_kit::goals",
+    "lab_kit::page_state",
+    "lab_kit::editing",
+    "lab_kit::controls",
+    "lab_kit::problem_link",
+    "lab_kit::layout",
+    "lab_kit::rest",
+    "lab_kit::guide",
+    "lab_kit::frame",
+    "lab_kit::sections",
+    "lab_kit::run_pages",
+    "lab_kit::why",
+    "lab_kit::problem",
+    "lab_kit::clip",
+    "lab_kit::descriptor",
     "lab_kit::sim",
     "lab_kit::real_system",
     "lab_kit::live",
@@ -381,9 +396,10 @@ fn forbidden_imports_are_reported() {
     );
     check(
         "src/lab_kit/guide/story.rs",
-        "fn f() { crate::lab_kit::live::page() }\n",
+        "fn f() { crate::lab_kit::live::page() }\nuse crate::lab_kit::frame::Bar;\n",
         expect![[r#"
-            src/lab_kit/guide/story.rs:1: `lab_kit::live` is a layer above `lab_kit`: move the code down, or pass it in
+            src/lab_kit/guide/story.rs:1: `lab_kit::live` is a layer above `lab_kit::guide`: move the code down, or pass it in
+            src/lab_kit/guide/story.rs:2: `lab_kit::frame` is a layer above `lab_kit::guide`: move the code down, or pass it in
         "#]],
     );
     check(

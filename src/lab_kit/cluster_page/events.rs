@@ -7,7 +7,7 @@ use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
 use crate::content::strip_terms;
-use crate::lab_kit::guest::{LiveAction, LiveEvents, LiveRequest, ReplayedRun};
+use crate::lab_kit::layout::run_handle::{LiveAction, LiveEvents, LiveRequest, ReplayedRun};
 use crate::lab_kit::live::{LiveLab, fingerprint};
 use crate::lab_kit::sim::live_params::{config_at, phases};
 use crate::viz::cluster::actions::{UserAction, UserActionKind, name_action};
@@ -29,7 +29,7 @@ pub fn live_events<C: LiveLab>(config: &C, run: &ClusterRun, since: Tick) -> Liv
     LiveEvents { actions: actions.map(action).collect(), requests: requests(&run.model, since, run.stale_from) }
 }
 
-/// The lab's [`crate::lab_kit::guest::Replay`].
+/// The lab's [`crate::lab_kit::layout::run_handle::Replay`].
 pub fn replay<C: LiveLab>(query: &str, since: Tick) -> Result<ReplayedRun, String> {
     let (config, warnings) = C::from_query(query);
     if let Some(warning) = warnings.first() {

@@ -11,7 +11,7 @@ use super::history_strip::StripProps;
 use super::playback::Playback;
 use super::spec::ClusterRest;
 use crate::lab_kit::frame::PageSlots;
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::live::{LiveLab, PictureHost};
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::rest::Rest;

@@ -10,7 +10,7 @@ use super::dispatch::{record_pause, record_progress};
 use super::spec::ClusterRest;
 use super::stage::Rewind;
 use super::staged::{Staged, use_staged};
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::live::{LiveLab, n_user_actions};
 use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::cues::use_has_moved;

@@ -4,7 +4,7 @@ use yew::Html;
 
 use super::history_strip::{StripProps, history_strip};
 use super::stage::{MenuProps, server_menu};
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
 use crate::lab_kit::live::{LiveLab, Simulate, fingerprint};
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::rest::LazyRest;

@@ -13,7 +13,7 @@ use super::replay_notice;
 use super::spec::ClusterRest;
 use super::stage::{MenuProps, Rewind, Stage};
 use super::timeline::LiveTimeline;
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::live::{LiveLab, use_live_run};
 use crate::lab_kit::page_state::session::{OnSet, Session};
 use crate::lab_kit::rest::Rest;

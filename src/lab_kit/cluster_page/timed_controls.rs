@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::wrapper_classes;
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{hint, select};
 

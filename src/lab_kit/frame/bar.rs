@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Move};
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::route::Route;

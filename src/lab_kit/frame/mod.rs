@@ -10,11 +10,9 @@
 //! ```
 
 mod bar;
-pub mod layout;
 mod main_controls;
 mod panel;
 mod player;
-mod room;
 pub mod share;
 mod stage;
 pub mod tabs;
@@ -24,17 +22,16 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub use self::bar::{Bar, Heading, close_menu, menu_keys};
-use self::layout::LabLayout;
-pub use self::main_controls::Controls;
 use self::panel::PlacedControls;
-pub use self::room::{Room, use_room};
 use self::share::fingerprint_notice;
-pub use self::stage::{CANVAS_ID, STAGE_ID, caption, caption_of, squared};
+pub use self::stage::{STAGE_ID, caption, caption_of, squared};
+use super::controls::Controls;
+use super::layout::LabLayout;
 use crate::content::ViewOption;
+use crate::lab_kit::controls::undo_keys;
 use crate::lab_kit::guide::presenter::PresenterMode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Access, Mode};
-use crate::lab_kit::settings::controls::undo_keys;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::notice::query_warnings;
 use crate::viz::playback::Playhead;

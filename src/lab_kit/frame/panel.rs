@@ -3,12 +3,13 @@
 use yew::prelude::*;
 
 use super::PageSlots;
-use super::layout::LabLayout;
-use super::room::Expanded;
-use super::tabs::{OpenTab, Tab, withheld};
+use super::tabs::{OpenTab, withheld};
 use crate::lab_kit::guide::challenges::RunStatus;
 use crate::lab_kit::guide::presenter;
 use crate::lab_kit::guide::story::story_panel;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::layout::Tab;
+use crate::lab_kit::layout::room::Expanded;
 use crate::lab_kit::page_state::{Mode, Shown};
 use crate::platform::browser;
 use crate::ui::icon::{self, icon};

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::PageSlots;
-use super::layout::LabLayout;
 use crate::lab_kit::guide::story::step_numbers;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::autoplay::{has_played, resume};
 use crate::lab_kit::page_state::{Move, Shown};
 use crate::platform::browser;

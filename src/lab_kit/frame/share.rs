@@ -9,7 +9,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::{close_menu, menu_keys};
-use crate::lab_kit::guest::RunHandle;
+use crate::lab_kit::layout::run_handle::RunHandle;
 use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
 use crate::platform::query::with_value;
 use crate::platform::route::Route;

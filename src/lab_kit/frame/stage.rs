@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::PageSlots;
-use super::layout::LabLayout;
-use super::room::Expanded;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::layout::room::{CANVAS_ID, Expanded};
 use crate::lab_kit::page_state::Shown;
 use crate::ui::icon::{self, icon};
 use crate::ui::size_watch::SizeWatch;
@@ -13,8 +13,6 @@ use crate::ui::widgets::dynamic_text;
 
 /// DOM id of the stage.
 pub const STAGE_ID: &str = "picture";
-/// DOM id of the box that the picture fills.
-pub const CANVAS_ID: &str = "canvas";
 
 /// Wraps a picture that is a single SVG.
 pub fn squared(svg: Html) -> Html {

@@ -8,51 +8,18 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::Room;
-use super::layout::LabLayout;
 use super::share::share_button;
 use crate::lab_kit::goals::{Condition, Judge, Vocabulary};
-use crate::lab_kit::guest::{RunHandle, Shared};
 use crate::lab_kit::guide::challenges::challenge_panel;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::layout::Tab;
+use crate::lab_kit::layout::room::Room;
+use crate::lab_kit::layout::run_handle::{RunHandle, Shared};
 use crate::lab_kit::page_state::Mode;
 use crate::platform::embed;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::{Deferred, Memo, MemoKey};
 use crate::ui::widgets::{fold, hint};
-
-/// A tab of the panel, other than the guide.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Tab {
-    /// What is true of any run.
-    Theory,
-    /// The details of the run in the picture.
-    Run,
-    /// The settings that are not beside the picture.
-    Settings,
-    /// How the result follows from the settings.
-    Working,
-}
-
-impl Tab {
-    /// Returns the DOM id of the tab's sections.
-    pub fn id(self) -> &'static str {
-        match self {
-            Tab::Theory => "tab-theory",
-            Tab::Run => "tab-run",
-            Tab::Settings => "tab-settings",
-            Tab::Working => "tab-working",
-        }
-    }
-
-    pub fn name(self) -> &'static str {
-        match self {
-            Tab::Theory => "Theory",
-            Tab::Run => "This run",
-            Tab::Settings => "Settings",
-            Tab::Working => "Working",
-        }
-    }
-}
 
 pub const REAL_SYSTEM: &str = "On a real system";
 const CONCEALED: &str = "This could give the answer away. It appears once the question has been answered.";

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::choices::{choice_buttons, goal_reached, praise, say_and_ask, skip_button, verdict};
 use crate::content::{Answer, Exercise, Outcome};
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::autoplay::has_played;
 use crate::lab_kit::page_state::{Move, Phase};
 use crate::platform::embed;

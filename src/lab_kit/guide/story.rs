@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::choices::choice_keys;
 use super::step_text::StepView;
 use crate::content::Exercise;
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::ui::icon::{self, icon};
 use crate::ui::next_link::{course_link, follows_course, story_links};

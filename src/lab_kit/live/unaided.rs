@@ -4,7 +4,7 @@ use faultline_model::tick::Tick;
 
 use super::run_cache::user_actions;
 use super::{GoalContext, LiveLab};
-use crate::lab_kit::guest::Counts;
+use crate::lab_kit::layout::run_handle::Counts;
 use crate::lab_kit::sim::live_params::phases;
 
 /// How far the run is played on: five minutes on screen, for a time scale of 1.

@@ -9,11 +9,10 @@ use yew::prelude::*;
 
 use super::address_bar::{remember_latest, use_address_bar};
 use super::{Access, Action, Cause, HostOptions, Mode, Move, PageState, scene};
-use crate::lab_kit::frame::layout::reveal_picture;
-use crate::lab_kit::guest::Guest;
+use crate::content::OwnStory;
 use crate::lab_kit::settings::setting::Config;
-use crate::platform::embed;
 use crate::platform::navigation::use_site;
+use crate::platform::{browser, embed};
 use crate::study::progress::activity::{self, Kind};
 use crate::ui::memo::MemoKey;
 use crate::ui::slider::Drag;
@@ -32,6 +31,16 @@ impl<C: Config> Reducible for Store<C> {
         remember_latest(&next);
         Rc::new(Store(next))
     }
+}
+
+/// A lecturer's own material in a lab. It loads lazily, above the labs, and reaches them as a context. So no lab has code
+/// of its own for it.
+#[derive(Clone, PartialEq)]
+pub enum Guest {
+    /// Their story, in place of the lab's.
+    Story(&'static OwnStory),
+    /// The editor in which they make one.
+    Editor,
 }
 
 /// Receives a setting's key and its new value.
@@ -220,6 +229,11 @@ impl<C: Config> Session<C> {
     }
 }
 
+/// Scrolls back up to the picture, which leaves the screen only under zoom.
+pub fn reveal_picture() {
+    browser::scroll_up_to(".bench");
+}
+
 /// Creates the session for the lab on this page.
 #[hook]
 pub fn use_session<C: Config>() -> Session<C> {
@@ -262,7 +276,7 @@ fn host_options(guest: Option<Guest>) -> HostOptions {
         locked_keys: embed::locked_keys(),
         preset: embed::preset(),
         own_story,
-        is_editing: matches!(guest, Some(Guest::Editor(_))),
+        is_editing: matches!(guest, Some(Guest::Editor)),
     }
 }
 

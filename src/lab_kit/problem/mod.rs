@@ -20,19 +20,14 @@ use faultline_model::prng::{self, SimRng};
 pub use self::page::page;
 pub use self::question::working;
 use super::page_state::{scene, scene_in_link};
+use super::problem_link::{BACK_KEY, KEY, THIS};
 use super::settings::setting::Config;
 use crate::platform::query::{Query, QueryParams, QueryWarning, key_of, truncate};
 pub use crate::study::problem::{Expected, Figure, Mistake, Part, Problem, SetQuestion, names};
 use crate::study::problem::{LETTERS, NUMBER_MAX};
 
-/// The query key that asks for a problem.
-const KEY: &str = "exam";
-/// The value of [`KEY`] for a problem about the link's own scene.
-const THIS: &str = "this";
 /// The query key of the student's answers so far.
 const ANSWERS_KEY: &str = "answers";
-/// The query key of the lab's query at the moment that it was left for a numbered problem.
-const BACK_KEY: &str = "back";
 
 /// A problem, or why there is none and what to change.
 pub type Posed = Result<Problem, String>;
@@ -75,7 +70,7 @@ pub fn is_markable(probability: Probability) -> bool {
 impl<C: Config> ProblemSource<C> {
     /// Parses a query, unless it asks for no problem. An invalid number produces a warning and the first problem.
     pub fn parse(&self, query: &str) -> Option<ProblemLink<C>> {
-        let value = entry::requested(query)?;
+        let value = super::problem_link::requested(query)?;
         let rest = Query::new(query).without(&|pair| matches!(key_of(pair), KEY | ANSWERS_KEY | BACK_KEY));
         if value == THIS {
             let (scene, warnings) = scene_in_link(&rest);
@@ -105,8 +100,8 @@ impl<C: Config> ProblemLink<C> {
     /// Formats the link's canonical query.
     pub fn to_query(&self) -> String {
         match self.number {
-            Some(number) => entry::numbered(number),
-            None => entry::about(&self.scene),
+            Some(number) => super::problem_link::numbered(number),
+            None => super::problem_link::about(&self.scene),
         }
     }
 

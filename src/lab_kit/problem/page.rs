@@ -7,9 +7,10 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::question::{Press, Question, working};
-use super::{ANSWERS_KEY, BACK_KEY, Expected, Figure, KEY, LETTERS, Part, Problem, ProblemSource, answers, entry};
+use super::{ANSWERS_KEY, BACK_KEY, Expected, Figure, KEY, LETTERS, Part, Problem, ProblemSource, answers};
 use crate::content::{self, Lab};
 use crate::lab_kit::frame::{Bar, STAGE_ID};
+use crate::lab_kit::problem_link;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{self, QueryParams};
@@ -27,7 +28,7 @@ pub fn page<C: Config>(source: &ProblemSource<C>, query: &str) -> Html {
     let Some(link) = source.parse(query) else { return Html::default() };
     let mut params = QueryParams::parse(query);
     let (answers, back) = (params.take_text(ANSWERS_KEY).unwrap_or_default(), params.take_text(BACK_KEY));
-    let scene = entry::scene_query(&link.scene);
+    let scene = problem_link::scene_query(&link.scene);
     let back = back.or_else(|| link.number.is_none().then(|| scene.clone()));
     let links = Links { lab: C::LAB, number: link.number, own: link.to_query(), back, scene };
     let content = match link.problem {
@@ -65,11 +66,11 @@ impl Links {
             return Html::default();
         }
         let next = self.number.map_or(1, |number| next_number(self.lab, number));
-        self.link(class, "Another problem", &self.keeping_back(entry::numbered(next)))
+        self.link(class, "Another problem", &self.keeping_back(problem_link::numbered(next)))
     }
 
     fn keeping_back(&self, problem: String) -> String {
-        self.back.as_ref().map_or(problem.clone(), |back| entry::returning_to(&problem, back))
+        self.back.as_ref().map_or(problem.clone(), |back| problem_link::returning_to(&problem, back))
     }
 }
 
@@ -299,7 +300,7 @@ fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>
     let sets_problems = |lab: &&Lab| lab.id != links.lab && KINDS.iter().any(|kind| kind.lab == lab.id);
     let others = content::LABS.iter().filter(sets_problems).map(|lab| {
         let number = any_number(lab.id, links.number.unwrap_or_default().into());
-        html! { <Link to={Route::lab(lab.id)} query={entry::numbered(number)}>{ lab.title }</Link> }
+        html! { <Link to={Route::lab(lab.id)} query={problem_link::numbered(number)}>{ lab.title }</Link> }
     });
     let takes_own_scenes = content::PROBLEM_LABS.iter().any(|lab| lab.id == links.lab);
     html! {

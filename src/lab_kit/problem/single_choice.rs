@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use super::equation::Equation;
-use super::{Expected, Figure, Part, Posed, Problem, entry};
+use super::{Expected, Figure, Part, Posed, Problem};
+use crate::lab_kit::problem_link;
 use crate::lab_kit::settings::setting::Config;
 
 /// A multiple-choice question about a scene.
@@ -37,7 +38,7 @@ impl<C: Config> SingleChoice<C> {
         let working = Equation::new(self.why.clone(), String::new(), self.choices[self.correct].clone());
         let part = Part::new(self.text.clone(), Expected::Choice { options, right: self.correct }, vec![working]);
         let scene = self.scene.clone();
-        let query = entry::scene_query(&scene);
+        let query = problem_link::scene_query(&scene);
         let problem = Problem {
             statement: statement.to_owned(),
             remark: "",

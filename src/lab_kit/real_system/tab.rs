@@ -5,8 +5,9 @@ use yew::prelude::*;
 
 use super::catalogue::EXHIBITS;
 use super::player::{self, Gallery};
-use crate::lab_kit::frame::layout::LabLayout;
-use crate::lab_kit::frame::tabs::{REAL_SYSTEM, Tab};
+use crate::lab_kit::frame::tabs::REAL_SYSTEM;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;

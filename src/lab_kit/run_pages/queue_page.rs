@@ -7,11 +7,12 @@ use faultline_model::tick::Tick;
 use web_sys::Node;
 use yew::prelude::*;
 
-use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
-use crate::lab_kit::frame::{Controls, PageSlots, caption};
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::frame::{PageSlots, caption};
+use crate::lab_kit::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{LazyRest, Rest, use_rest};
-use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::format;
 use crate::ui::lazy::RenderFn;

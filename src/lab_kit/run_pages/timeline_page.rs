@@ -6,12 +6,12 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::controls::service_form::service_controls;
 use crate::lab_kit::frame::tabs::TabSet;
 use crate::lab_kit::frame::{PageSlots, caption};
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::service_inputs::service_controls;
 use crate::lab_kit::settings::setting::{Config, Lens};
 use crate::ui::memo::{Identity, MemoKey};
 use crate::ui::widgets::{dynamic_text, panel};

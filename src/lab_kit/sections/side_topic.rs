@@ -4,8 +4,8 @@
 
 use yew::prelude::*;
 
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::query;
 use crate::ui::widgets::panel;

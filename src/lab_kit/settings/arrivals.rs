@@ -3,28 +3,22 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::queueing::ArrivalRate;
 use faultline_model::tick::Tick;
-use web_sys::HtmlSelectElement;
-use yew::prelude::*;
 
 use super::service_inputs::{LOAD_RANGE, PER_SECOND};
 use super::setting::{Control, Lens, SettingValue};
-use crate::platform::number::Quantity;
 use crate::platform::query::truncate;
 use crate::platform::query_values::parse_integer;
-use crate::ui::inline_input::InlineInput;
-use crate::ui::widgets::select_options;
 
 /// With a third decimal, `1.500` would be ambiguous.
-const DECIMALS: u8 = 2;
-const RANGE_HUNDREDTHS: [u32; 2] = [1, LOAD_RANGE[1] * 100];
+pub(crate) const DECIMALS: u8 = 2;
+pub(crate) const RANGE_HUNDREDTHS: [u32; 2] = [1, LOAD_RANGE[1] * 100];
 const PER_MINUTE: &str = "/min";
-const UNIT_NAME: &str = "Unit of the arrival rate";
 
 /// An arrival rate as it was entered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Arrivals {
-    hundredths: u32,
-    is_per_minute: bool,
+    pub(crate) hundredths: u32,
+    pub(crate) is_per_minute: bool,
 }
 
 impl Arrivals {
@@ -52,29 +46,6 @@ impl Arrivals {
         let hundredths = whole.map(|whole| whole * 100).or_else(with_decimals)?;
         let [min, max] = RANGE_HUNDREDTHS;
         (min..=max).contains(&hundredths).then_some(Arrivals { hundredths, is_per_minute: per_minute.is_some() })
-    }
-
-    /// Renders the words "300 requests a second", with a field and a choice of unit. `on_change` also receives whether
-    /// the change continues a burst of typing.
-    pub fn inputs(self, on_change: Callback<(Arrivals, bool)>) -> Html {
-        let on_number = on_change.reform(move |(hundredths, is_gesture)| (Arrivals { hundredths, ..self }, is_gesture));
-        let on_unit = on_change.reform(move |event: Event| {
-            let is_per_minute = event.target_unchecked_into::<HtmlSelectElement>().value() == "minute";
-            (Arrivals { is_per_minute, ..self }, false)
-        });
-        let (name, unit) = match self.is_per_minute {
-            true => ("Requests per minute", "minute"),
-            false => ("Requests per second", "second"),
-        };
-        let units = ["second", "minute"].map(|unit| (unit.to_owned(), unit.to_owned()));
-        html! {
-            <>
-                <InlineInput {name} quantity={Quantity::Rate} decimals={u32::from(DECIMALS)}
-                    range={RANGE_HUNDREDTHS} number={self.hundredths} on_change={on_number} />
-                { if self.hundredths == 100 { " request a " } else { " requests a " } }
-                <select aria-label={UNIT_NAME} onchange={on_unit}>{ select_options(units.into(), unit) }</select>
-            </>
-        }
     }
 }
 

@@ -15,13 +15,15 @@ use faultline_model::decimal::Decimal;
 use faultline_model::tick::Tick;
 
 use super::service_inputs::ServiceInputs;
-use crate::lab_kit::descriptor::EmbedOption;
 use crate::platform::number::Quantity;
 use crate::platform::permalink::versioned_fingerprint;
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{
     Choices, choice_name, parse_choice, parse_count, parse_duration_in, parse_integer, parse_percent, parse_seed,
 };
+
+/// A setting that an embed can lock, or an element that it can hide: its name in URLs and its label.
+pub type EmbedOption = (&'static str, &'static str);
 
 /// One setting of a lab.
 pub struct Setting<C: 'static> {

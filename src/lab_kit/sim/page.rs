@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::panels::forked;
 use super::scenario::SimConfig;
 use super::system::System;
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::session::Session;
 use crate::ui::memo::{Memo, MemoKey};
 use crate::ui::widgets::placeholder;

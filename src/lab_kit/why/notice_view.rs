@@ -9,7 +9,7 @@ use super::notice::{self, Notice};
 use super::open_inquiry::run_identity;
 use super::page::{RunOnScreen, Scene, Why};
 use super::state::WhyState;
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::browser;
 use crate::ui::format::capitalised;

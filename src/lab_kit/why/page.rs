@@ -9,8 +9,8 @@ use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::frame::{PageSlots, caption};
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::widgets::placeholder;

@@ -14,7 +14,7 @@ use super::notice_view::{pause_switch, show_notice};
 use super::open_inquiry::{View, run_identity};
 use super::page::{Scene, Why};
 use super::state::WhyState;
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Cause, Mode};
 use crate::platform::embed;
 use crate::viz::playback::Playhead;

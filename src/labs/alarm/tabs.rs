@@ -12,13 +12,15 @@ use super::run::{AlertMetrics, false_alerts_per_month};
 use super::settings::AlarmConfig;
 use super::theory::theory;
 use super::{report, strings};
-use crate::lab_kit::frame::tabs::{Tab, TabSet, section};
+use crate::lab_kit::controls::advanced::advanced_with;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::controls::service_form;
+use crate::lab_kit::frame::tabs::{TabSet, section};
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::run_pages::timeline_page::{RESULTS, TimelineTabProps};
 use crate::lab_kit::sections::prometheus_rules;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
-use crate::lab_kit::settings::advanced::advanced_with;
-use crate::lab_kit::settings::controls::fields;
 use crate::lab_kit::settings::service_inputs;
 use crate::platform::browser;
 use crate::ui::table::{head, row, table};
@@ -46,7 +48,7 @@ static TABS: TabSet<AlarmTabProps> = TabSet {
         }),
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Settings, strings::ALARMS, |props| client_only(|| settings_tab(&props.run.session))),
-        section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
+        section(Tab::Settings, service_form::SUMMARY, |props| service_form::own_numbers(&props.run.session)),
         section(Tab::Settings, "Advanced, with Prometheus", |props| {
             advanced_with(&props.run.session, || html! { <RuleFile settings={props.run.session.config.run.clone()} /> })
         }),

@@ -12,7 +12,7 @@ use super::settings::{AT, AlarmConfig};
 use super::svg::AlertRenderer;
 use super::tabs::{self, AlarmRun, AlarmTabProps};
 use crate::content::ViewOption;
-use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::session::use_session;
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};

@@ -12,9 +12,9 @@ use super::examples::{EXAMPLES, current_example};
 use super::mission_controls::rounded_time;
 use super::play_panels::play_panels;
 use super::settings::AvailabilityConfig;
-use crate::lab_kit::frame::Controls;
-use crate::lab_kit::settings::lockable::{Lockable, lockable};
-use crate::lab_kit::settings::switch_field::switch_field;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::lockable::{Lockable, lockable};
+use crate::lab_kit::controls::switch_field::switch_field;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{placeholder, select};
 

@@ -7,7 +7,7 @@ use super::context::{EditorContext, PlayProps};
 use super::settings::AvailabilityConfig;
 use super::tabs::AvailabilityTabProps;
 use super::{curve, description, editor, mission_controls, play_bar, tabs, toolbar};
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
 use crate::lab_kit::rest::lazy_rest;
 
 pub struct AvailabilityRest {

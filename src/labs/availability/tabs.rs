@@ -15,10 +15,11 @@ use super::run::AvailabilityRun;
 use super::simulated_year::simulated_year;
 use super::strings;
 use super::theory::theory;
-use crate::lab_kit::frame::layout::LabLayout;
-use crate::lab_kit::frame::tabs::{Tab, TabSet, section};
+use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
+use crate::lab_kit::frame::tabs::{TabSet, section};
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::sections::theory::folded;
-use crate::lab_kit::settings::advanced::{ADVANCED, advanced};
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::widgets::placeholder;
 

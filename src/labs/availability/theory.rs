@@ -15,7 +15,7 @@ use super::strings;
 use super::tabs::AvailabilityTabProps;
 use super::toolbar::{add_in_parallel, apply};
 use super::working::{dependence, k_of_n, steps};
-use crate::lab_kit::frame::tabs::Tab;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::theory::{Chapter, bar, chapters, figure_width};
 use crate::platform::query_values::parse_percent;

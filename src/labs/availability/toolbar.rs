@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::context::EditorContext;
 use super::crashes::{crash_or_restart, n_crashed};
 use super::strings;
-use crate::lab_kit::settings::lockable::Lockable;
+use crate::lab_kit::controls::lockable::Lockable;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::{dynamic_text, placeholder};

@@ -10,7 +10,7 @@ use super::nines_scale::story_scale;
 use super::run::AvailabilityRun;
 use super::strings;
 use crate::content::ViewOption;
-use crate::lab_kit::settings::lockable::Lockable;
+use crate::lab_kit::controls::lockable::Lockable;
 use crate::platform::query_values::parse_seed;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::hint;

@@ -8,12 +8,13 @@ use super::challenge::measures;
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES};
 use super::{strings, theory};
-use crate::lab_kit::frame::tabs::{Tab, TabSet, section};
+use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
+use crate::lab_kit::controls::field;
+use crate::lab_kit::controls::service_form;
+use crate::lab_kit::frame::tabs::{TabSet, section};
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::run_pages::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::sections::theory::MAIN_IDEA;
-use crate::lab_kit::settings::advanced::{ADVANCED, advanced};
-use crate::lab_kit::settings::controls::field;
-use crate::lab_kit::settings::service_inputs;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{client_only, hint, panel, status};
@@ -32,7 +33,7 @@ static TABS: TabSet<BalancingTabProps> = TabSet {
         section(Tab::Settings, "Workload", |props| {
             props.settings(strings::SETTINGS, &["n", "workers", "work", "s", "timeout"])
         }),
-        section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
+        section(Tab::Settings, service_form::SUMMARY, |props| service_form::own_numbers(&props.session)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
     condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &props.run),

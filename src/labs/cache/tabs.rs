@@ -11,12 +11,13 @@ use super::settings::{CacheConfig, View};
 use super::strings;
 use super::theory::theory;
 use super::view::zipf_slider;
-use crate::lab_kit::frame::layout::LabLayout;
-use crate::lab_kit::frame::tabs::{Tab, TabSet, dynamic_section, section};
+use crate::lab_kit::controls::advanced::{ADVANCED, advanced_with};
+use crate::lab_kit::controls::service_form;
+use crate::lab_kit::frame::tabs::{TabSet, dynamic_section, section};
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
-use crate::lab_kit::settings::advanced::{ADVANCED, advanced_with};
-use crate::lab_kit::settings::service_inputs;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::jobs::Progress;
 use crate::ui::memo::{Identity, MemoKey};
@@ -47,8 +48,8 @@ static TABS: TabSet<CacheTabProps> = TabSet {
         section(Tab::Run, strings::METRICS, metrics),
         section(Tab::Theory, strings::EXPIRY, expiry),
         section(Tab::Settings, strings::MORE, |props| client_only(|| more(&props.session))),
-        section(Tab::Settings, service_inputs::SUMMARY, |props| match props.session.config.view {
-            View::ColdStart => service_inputs::own_numbers(&props.session),
+        section(Tab::Settings, service_form::SUMMARY, |props| match props.session.config.view {
+            View::ColdStart => service_form::own_numbers(&props.session),
             View::Policies | View::Photos | View::Typed => placeholder(),
         }),
         section(Tab::Settings, ADVANCED, |props| advanced_with(&props.session, || zipf_slider(&props.session))),

@@ -14,15 +14,17 @@ use super::slots::run::Moment;
 use super::tabs::{self, CacheTabProps};
 use super::timeline::{Operations, trace_index};
 use super::{slots, strings};
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::lockable::Lockable;
+use crate::lab_kit::controls::service_form;
 use crate::lab_kit::editing::presses::Presses;
-use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
-use crate::lab_kit::frame::tabs::Tab;
-use crate::lab_kit::frame::{self, Controls, PageSlots};
+use crate::lab_kit::frame;
+use crate::lab_kit::frame::PageSlots;
+use crate::lab_kit::layout::Tab;
+use crate::lab_kit::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
 use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
-use crate::lab_kit::settings::lockable::Lockable;
-use crate::lab_kit::settings::service_inputs;
 use crate::platform::jobs::{self, use_job, use_job_if};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;
@@ -190,7 +192,7 @@ fn main_controls(session: &CacheSession, run: &CacheRun) -> Controls {
         }
         View::Typed => return Controls::default().fields(session, &["rule", "typed", "show", "places"]),
     };
-    let mut controls = service_inputs::service_controls(session, keys);
+    let mut controls = service_form::service_controls(session, keys);
     controls.result = derived_traffic(session, run);
     controls
 }

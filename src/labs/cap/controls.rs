@@ -6,11 +6,11 @@ use yew::prelude::*;
 use super::settings::{CapConfig, LIVE_NODES, Show, Side, Workload};
 use super::verdict::{connected_groups, has_cut_link, is_partitioned};
 use crate::content::ViewOption;
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::lockable::Lockable;
+use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::live::UserActionKind;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::wrapper_classes;
-use crate::lab_kit::settings::lockable::Lockable;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::view_model::NEVER;
 

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::settings::{CapConfig, Show, Side};
 use super::triangle::disc;
-use crate::lab_kit::frame::tabs::Tab;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::live::{
     Bubble, ClientSlot, ClusterLayout, Expression, Participant, Rect, ServerView, Speech, ValueCard, ValueStyle,
 };

@@ -8,11 +8,11 @@ use super::edit::{self, Edited};
 use super::settings::{ClocksConfig, ORDERS, STAMPS, Stamp, VIEWS, View};
 use super::strings;
 use super::view_model::Scene;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::lockable::lockable;
+use crate::lab_kit::controls::switch_field::switch_field;
 use crate::lab_kit::editing::editor_controls::{action_button, labelled_button, sign};
-use crate::lab_kit::frame::Controls;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::lockable::lockable;
-use crate::lab_kit::settings::switch_field::switch_field;
 use crate::ui::widgets::{dynamic_text, select};
 
 /// Renders the switch for the view, and the one for its timestamps or its delivery order.

@@ -8,7 +8,7 @@ use super::tabs::{self, ClocksTabProps};
 use super::{fingerprint, strings};
 use crate::lab_kit::editing::editor_controls::definition;
 use crate::lab_kit::frame::PageSlots;
-use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::use_session;
 use crate::lab_kit::rest::{lazy_rest, use_rest};

@@ -9,12 +9,13 @@ use super::tabs::{self, CommitTabProps};
 use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, runs, strings};
 use crate::content::ViewOption;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::switch_field::switch_field;
 use crate::lab_kit::editing::crash_drag::use_crash_drag;
-use crate::lab_kit::frame::layout::use_layout;
-use crate::lab_kit::frame::{Controls, PageSlots, caption_of};
+use crate::lab_kit::frame::{PageSlots, caption_of};
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
-use crate::lab_kit::settings::switch_field::switch_field;
 use crate::ui::lazy::RenderFn;
 use crate::ui::term::with_emphasis;
 

@@ -6,7 +6,7 @@ use super::run::{FAMILIES, Family, MEASURES};
 use super::settings::FamiliesConfig;
 use super::strings;
 use super::tabs::FamiliesTabProps;
-use crate::lab_kit::settings::controls::fields;
+use crate::lab_kit::controls::fields;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::format::fixed;

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::settings::{FlipsConfig, mask};
 use super::strings;
+use crate::lab_kit::controls::lockable::Lockable;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::lockable::Lockable;
 use crate::platform::browser;
 
 /// The grid of bit buttons. It uses a roving tabindex: Tab enters the grid once, and the arrow keys move between bits.

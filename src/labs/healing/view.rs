@@ -13,7 +13,7 @@ use super::settings::{AT, HealingConfig};
 use super::strings;
 use super::tabs::{self, HealingRun, HealingTabProps};
 use crate::lab_kit::editing::presses::Presses;
-use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};

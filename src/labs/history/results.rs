@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::strings;
 use super::view_model::{SPAN_RANGE, Window, last_tick};
+use crate::lab_kit::controls::lockable::Lockable;
 use crate::lab_kit::editing::editor_controls::{action_button, labelled_button, sign};
 use crate::lab_kit::frame::caption_of;
-use crate::lab_kit::settings::lockable::Lockable;
 use crate::ui::format::{join_words, pluralise, pluralise_large};
 use crate::ui::widgets::{dynamic_text, hint};
 

@@ -12,7 +12,7 @@ use super::tabs::{self, HistoryTabProps};
 use super::{fingerprint, long, strings, view_model};
 use crate::lab_kit::editing::editor_controls::{action_button, definition};
 use crate::lab_kit::frame::PageSlots;
-use crate::lab_kit::frame::layout::use_layout;
+use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::cues::use_on_cue;
 use crate::lab_kit::page_state::session::use_session;

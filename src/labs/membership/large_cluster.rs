@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::fields;
 use crate::platform::jobs::{self, use_job_if};
 use crate::ui::widgets::{hint, panel, paragraph, status};
 

@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use super::settings::OnceConfig;
 use super::strings;
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::wrapper_classes;
 use crate::platform::browser;
 use crate::ui::widgets::dynamic_text;
 

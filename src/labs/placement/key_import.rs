@@ -14,7 +14,7 @@ use yew::prelude::*;
 use super::settings::{IMPORT_BYTES_MAX, PlacementConfig, Source};
 use super::strings;
 use super::view::PlacementState;
-use crate::lab_kit::settings::key_import_field::{KeyImport, KeyImportField, import_report, to_csv};
+use crate::lab_kit::controls::key_import_field::{KeyImport, KeyImportField, import_report, to_csv};
 use crate::platform::browser::{IS_BROWSER, storage};
 use crate::platform::query::truncate;
 use crate::ui::notice::notice;

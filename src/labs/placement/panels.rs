@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use super::strings;
 use super::view::PlacementState;
-use crate::lab_kit::settings::controls::fields;
+use crate::lab_kit::controls::fields;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{client_only, hint, panel, paragraph, status};
 

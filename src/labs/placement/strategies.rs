@@ -9,7 +9,7 @@ use super::strings;
 use super::tabs::PlacementTabProps;
 use super::view::PlacementState;
 use super::view_model::Layout;
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::ui::widgets::{dynamic_text, hint, paragraph, placeholder};
 
 /// Renders the comparison. A phone or an embed shows one measure at a time.

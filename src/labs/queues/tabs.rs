@@ -13,11 +13,12 @@ use super::settings::QueuesConfig;
 use super::strings;
 use super::theory::theory;
 use super::view::fingerprint;
-use crate::lab_kit::frame::tabs::{Tab, TabSet, optional_section, section};
+use crate::lab_kit::controls::advanced::{ADVANCED, advanced_with};
+use crate::lab_kit::controls::service_form;
+use crate::lab_kit::frame::tabs::{TabSet, optional_section, section};
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::run_pages::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::sections::theory::MAIN_IDEA;
-use crate::lab_kit::settings::advanced::{ADVANCED, advanced_with};
-use crate::lab_kit::settings::service_inputs;
 use crate::lab_kit::settings::setting::Config;
 
 /// Props of the lazy-loaded views. Their run is the long run, or `None` beside an example.
@@ -33,7 +34,7 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
         section(Tab::Settings, strings::SETTINGS, |props| {
             props.settings(strings::SETTINGS, &["work", "s", "slow", "promise"])
         }),
-        section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
+        section(Tab::Settings, service_form::SUMMARY, |props| service_form::own_numbers(&props.session)),
         section(Tab::Settings, ADVANCED, |props| {
             advanced_with(&props.session, || scalability(&props.session, props.layout.viewport.is_narrow))
         }),

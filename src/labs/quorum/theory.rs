@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::settings::QuorumConfig;
 use super::{run, strings};
-use crate::lab_kit::frame::tabs::Tab;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::lab_kit::sections::theory::{Chapter, bar, chapters, drawing, figure_width, main_idea};
 use crate::lab_kit::sim::page::SimPage;

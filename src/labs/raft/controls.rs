@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use super::settings::{EXAMPLES, RULES, RaftConfig};
 use super::strings;
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::basic_fields;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{button, placeholder, select};

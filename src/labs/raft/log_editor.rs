@@ -12,10 +12,10 @@ use super::log_analysis::{
 };
 use super::narration::name;
 use super::settings::{EXAMPLES, RaftConfig};
-use crate::lab_kit::frame::CANVAS_ID;
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::field;
+use crate::lab_kit::layout::room::CANVAS_ID;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::field;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::platform::browser;
 use crate::ui::term::with_terms;

@@ -5,10 +5,10 @@ use yew::prelude::*;
 use super::scripts::{EXAMPLES, Example};
 use super::settings::{LogConfig, VERSIONS};
 use super::strings;
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::lockable::lockable;
+use crate::lab_kit::controls::switch_field::setting_switch;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::lockable::lockable;
-use crate::lab_kit::settings::switch_field::setting_switch;
 use crate::platform::query_values::choice_name;
 use crate::ui::widgets::select;
 

@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use super::settings::LeaderConfig;
 use super::strings;
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::fields;
 use crate::platform::navigation::Link;
 use crate::platform::query::encode_query;
 use crate::platform::route::Route;

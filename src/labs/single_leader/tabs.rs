@@ -11,13 +11,14 @@ use super::logs::log_panel;
 use super::settings::LeaderConfig;
 use super::theory::theory;
 use super::{in_sync, run, strings};
-use crate::lab_kit::frame::tabs::{Tab, TabSet, dynamic_section, goal_section, section};
+use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
+use crate::lab_kit::frame::tabs::{TabSet, dynamic_section, goal_section, section};
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::real_system::named_configs::{
     KAFKA, POSTGRES, TEXTBOOK_SINGLE_LEADER, VALKEY, named_configs_panel,
 };
 use crate::lab_kit::real_system::tab::{lost_write_offer, real_system_section, simulated_recording};
 use crate::lab_kit::sections::theory::MAIN_IDEA;
-use crate::lab_kit::settings::advanced::{ADVANCED, advanced};
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;

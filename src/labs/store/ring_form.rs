@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::query::{Invalid, is_even, value, with_values};
 use super::settings::StoreConfig;
+use crate::lab_kit::controls::lockable::Lockable;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::lockable::Lockable;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::browser;
 use crate::ui::text_field::error_sentence;

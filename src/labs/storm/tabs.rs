@@ -11,13 +11,14 @@ use super::run::{Inputs, Run};
 use super::settings::StormConfig;
 use super::strings;
 use super::theory::theory;
-use crate::lab_kit::frame::tabs::{Tab, TabSet, section};
+use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::controls::service_form;
+use crate::lab_kit::frame::tabs::{TabSet, section};
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::run_pages::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::lab_kit::sections::theory::MAIN_IDEA;
-use crate::lab_kit::settings::advanced::{ADVANCED, advanced};
-use crate::lab_kit::settings::controls::fields;
-use crate::lab_kit::settings::service_inputs;
 use crate::platform::jobs::{self, use_job_if};
 use crate::ui::format::short_seconds;
 use crate::ui::table::{Row, head, row, table};
@@ -55,7 +56,7 @@ static TABS: TabSet<StormTabProps> = TabSet {
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Run, LOG, |props| props.page.log(short_seconds)),
         section(Tab::Settings, "Clients · Incident", |props| client_only(|| settings_tab(&props.run.session))),
-        section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
+        section(Tab::Settings, service_form::SUMMARY, |props| service_form::own_numbers(&props.run.session)),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.run.session)),
     ],
     condition: |StormTabProps { run, .. }, name, value| measures().evaluate(name, value, run.run.settings(), &run.run),

@@ -14,7 +14,7 @@ use super::strings;
 use super::tabs::{self, StormTabProps};
 use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::frame::PageSlots;
-use crate::lab_kit::frame::layout::{LabLayout, pending_picture, use_layout};
+use crate::lab_kit::layout::{LabLayout, pending_picture, use_layout};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};

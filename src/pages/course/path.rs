@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::content::{self, Lab, PARTS, Part, Topic};
-use crate::lab_kit::problem;
+use crate::lab_kit::problem_link;
 use crate::pages::common::progress_marks::{done_mark, lab_done_mark};
 use crate::pages::common::sketches;
 use crate::pages::common::thumbnail::thumbnail;
@@ -109,7 +109,7 @@ fn step_text(title: &'static str, note: String) -> Html {
 /// Renders the links to a topic's exam problems and programming exercises, if it has any.
 fn optional_steps(topic: &'static Topic) -> Option<Html> {
     let problem = |lab: &'static Lab| {
-        html! { <Link to={Route::Lab(lab)} query={problem::entry::from_seed(None)}>{ "Solve an exam problem" }</Link> }
+        html! { <Link to={Route::Lab(lab)} query={problem_link::from_seed(None)}>{ "Solve an exam problem" }</Link> }
     };
     let exercise = |exercise: &WriteExercise| {
         let text = format!("Write it yourself: {}", exercise.title);

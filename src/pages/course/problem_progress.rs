@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::lab_kit::problem::entry;
+use crate::lab_kit::problem_link;
 use crate::platform::browser;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
@@ -19,8 +19,7 @@ pub fn ProblemProgress() -> Html {
         let score = kind.score(&activity)?;
         let is_unfinished = score.n_right + score.n_wrong < kind.n_parts;
         let marks = format!("{} of {}{}", score.n_right, kind.n_parts, if is_unfinished { ", unfinished" } else { "" });
-        let name =
-            html! { <Link to={Route::lab(kind.lab)} query={entry::numbered(kind.number(seed))}>{ kind.title }</Link> };
+        let name = html! { <Link to={Route::lab(kind.lab)} query={problem_link::numbered(kind.number(seed))}>{ kind.title }</Link> };
         Some(Row { name, cells: vec![text(kind.topic().title), text(marks)], ..Row::default() })
     };
     let rows: Vec<Row> = KINDS.iter().filter_map(row).collect();

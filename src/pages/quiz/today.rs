@@ -6,7 +6,7 @@ use super::cards::DailySet;
 use super::due::StudyScope;
 use super::saved_exams::stored_attempts;
 use crate::content::{self, TextBundle, Topic};
-use crate::lab_kit::problem::entry;
+use crate::lab_kit::problem_link;
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::Link;
@@ -102,7 +102,7 @@ fn mock_task(attempts: &Attempts, exam: Day, now: LocalTime) -> Task {
 /// Returns the page and the query that ask a problem or a calculation with the numbers of `seed`.
 pub fn drill_location(drill: Drill, seed: u64) -> (Route, String) {
     match drill {
-        Drill::Problem(kind) => (Route::lab(kind.lab), entry::numbered(kind.number(seed))),
+        Drill::Problem(kind) => (Route::lab(kind.lab), problem_link::numbered(kind.number(seed))),
         Drill::Calculation(card) => (Route::Practice, query::write(&[("template", card.to_owned())])),
     }
 }

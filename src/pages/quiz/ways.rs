@@ -8,7 +8,7 @@ use super::exam::size_fields;
 use super::saved_exams::{SavedExam, saved_exams};
 use super::today::drill_location;
 use crate::content::{self, Lab, Topic};
-use crate::lab_kit::problem;
+use crate::lab_kit::problem_link;
 use crate::pages::common::sketches::{self, Sketch};
 use crate::platform::browser;
 use crate::platform::navigation::Link;
@@ -165,7 +165,7 @@ fn problem_offers(scope: &StudyScope, activity: &Activity, seed: Option<u64>) ->
             1 => "Exam problems about a diagram, one at a time.",
             _ => "One exam problem in several parts. Your mistakes are named, and then you run the system.",
         };
-        let query = problem::entry::numbered(any_number(lab.id, seed.unwrap_or_default()));
+        let query = problem_link::numbered(any_number(lab.id, seed.unwrap_or_default()));
         Some(Offer { needs_topics: false, ..Offer::new(lab.title.to_owned(), about, Route::lab(lab.id), query) })
     };
     let mut offers: Vec<Offer> = [short].into_iter().chain(content::LABS.iter().filter_map(of_lab)).collect();

@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use super::list::{heading, onward};
 use crate::content::{Exercise, Requirement};
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::controls::brought_controls;
 use crate::lab_kit::goals::{Condition, Judgement};
 use crate::lab_kit::guide::choices::goal_reached;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Help, Move};
-use crate::lab_kit::settings::controls::brought_controls;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::content::Requirement;
-use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::goals::{Condition, Judgement, Vocabulary};
+use crate::lab_kit::layout::LabLayout;
 use crate::platform::embed;
 use crate::platform::query::QueryWarning;
 use crate::ui::notice::query_warnings;

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::content::{self, Answer, Exercise, N_LISTED_MAX};
-use crate::lab_kit::frame::layout::{LabLayout, next_link};
+use crate::lab_kit::layout::{LabLayout, next_link};
 use crate::lab_kit::page_state::Move;
 use crate::platform::embed;
 use crate::study::progress::activity::{Activity, Kind};

@@ -13,7 +13,7 @@ mod story_step;
 
 pub use goal::{HINT, SHOW};
 pub use list::{heading, onward};
-pub use panel::{OwnGoal, RunStatus, challenge_panel};
+pub use panel::{RunStatus, challenge_panel};
 
 /// The name of the mode, and of its goals in the embed builder.
 pub const CHALLENGES: &str = "Challenges";

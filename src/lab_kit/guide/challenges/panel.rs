@@ -12,8 +12,8 @@ use super::list::ChallengeList;
 use super::prediction::prediction_panel;
 use super::story_step::use_step_extras;
 use crate::content::Exercise;
-use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::goals::{Judge, Judgement};
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::platform::browser::{self, IS_BROWSER};
 use crate::platform::embed;
@@ -30,13 +30,6 @@ pub struct RunStatus {
     pub is_playing: bool,
     /// Whether figures that a goal may need are still being estimated.
     pub is_estimating: bool,
-}
-
-/// An open goal that its lab has judged and rendered, because the student hands in an answer.
-#[derive(Clone)]
-pub struct OwnGoal {
-    pub is_met: bool,
-    pub view: Html,
 }
 
 /// Renders the panel. `sections` are the lab's own additions to an open goal.

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::list::{heading, onward};
 use crate::content::{Answer, Exercise};
-use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::guide::choices::{choice_buttons, choice_keys, say_and_ask, skip_button, verdict};
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::autoplay::has_played;
 use crate::lab_kit::page_state::{Move, Phase};
 use crate::ui::term::with_terms;

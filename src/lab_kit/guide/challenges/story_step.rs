@@ -9,9 +9,9 @@ use yew::prelude::*;
 
 use super::goal::{checks, pips};
 use crate::content::{Answer, Exercise, Requirement};
-use crate::lab_kit::frame::layout::LabLayout;
 use crate::lab_kit::goals::Judgement;
 use crate::lab_kit::guide::choices::verdict_line;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::autoplay::has_played;
 use crate::lab_kit::page_state::{Mode, Move, Phase};
 use crate::platform::embed;

@@ -14,7 +14,7 @@ mod wake_lock;
 
 use yew::prelude::*;
 
-use crate::lab_kit::frame::layout::LabLayout;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::Move;
 use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy, use_lazy_if};

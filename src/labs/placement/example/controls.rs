@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use super::super::settings::PlacementConfig;
 use super::strings;
-use crate::lab_kit::frame::Controls;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::field;
+use crate::lab_kit::controls::switch_field::setting_switch;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::settings::controls::field;
-use crate::lab_kit::settings::switch_field::setting_switch;
 
 pub fn controls(session: &Session<PlacementConfig>) -> Controls {
     let example = &session.config.example;

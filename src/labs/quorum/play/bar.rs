@@ -8,8 +8,8 @@ use super::super::controls::change_quorums;
 use super::super::counting::{Counting, Sets};
 use super::super::settings::{N_MAX, QuorumConfig};
 use super::{QuorumSession, scenes};
+use crate::lab_kit::controls::switch_field::switch_field;
 use crate::lab_kit::page_state::scene;
-use crate::lab_kit::settings::switch_field::switch_field;
 use crate::ui::widgets::{placeholder, select};
 
 /// A textbook quorum system.

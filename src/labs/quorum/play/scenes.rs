@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use super::super::settings::QuorumConfig;
 use super::QuorumSession;
-use crate::lab_kit::frame::layout::reveal_picture;
 use crate::lab_kit::live::{LiveLab, OpStatus};
+use crate::lab_kit::page_state::session::reveal_picture;
 use crate::lab_kit::sim::live_params::{initial_config, phases};
 use crate::lab_kit::sim::scenario::Scenario;
 use crate::platform::browser;

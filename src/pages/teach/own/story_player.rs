@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::{LabView, failure, use_attachments, waiting};
 use crate::content::{self, Lab, OwnStory, TextBundle};
 use crate::lab_kit::frame::Heading;
-use crate::lab_kit::guest::Guest;
+use crate::lab_kit::page_state::session::Guest;
 use crate::pages::teach::byline::{byline, credit};
 use crate::pages::teach::own_work::{edit_location, save_as_draft};
 use crate::platform::loader::use_text_bundles;

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::items::{Contents, Entry};
 use super::scored_questions::{PackagedCourse, marked_steps, opened_card_id, step_card_id, story_unit_id};
 use crate::content::CardKind;
-use crate::lab_kit::problem::entry;
+use crate::lab_kit::problem_link;
 use crate::pages::teach::share::file_stem;
 use crate::platform::attachment;
 use crate::platform::route::Route;
@@ -52,7 +52,7 @@ pub fn request(root: &str, contents: &Contents, settings: &PackageSettings) -> V
 fn problems_unit(kinds: &[&ProblemKind], seed: u64) -> Option<Value> {
     let page = |kind: &&ProblemKind| Route::lab(kind.lab).path();
     let step = |kind: &&ProblemKind| {
-        let (path, query) = (format!("own/{}/", kind.id), entry::numbered(kind.number(seed)));
+        let (path, query) = (format!("own/{}/", kind.id), problem_link::numbered(kind.number(seed)));
         json!({ "kind": "lab", "title": kind.title, "page": page(kind), "path": path, "query": query })
     };
     let steps: Vec<Value> = kinds.iter().map(step).collect();

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::content::{Card, CardKind, plain};
-use crate::lab_kit::problem::entry;
+use crate::lab_kit::problem_link;
 use crate::pages::teach::own_work::icon_button;
 use crate::platform::browser;
 use crate::platform::navigation::use_site;
@@ -91,7 +91,7 @@ struct ExampleProps {
 /// A link that opens a problem of this kind in a new tab.
 #[component]
 fn Example(ExampleProps { kind, seed }: &ExampleProps) -> Html {
-    let href = use_site().href(&Route::lab(kind.lab), &entry::numbered(kind.number(*seed)));
+    let href = use_site().href(&Route::lab(kind.lab), &problem_link::numbered(kind.number(*seed)));
     html! { <a class="question-answers" {href} target="_blank">{ "See an example" }</a> }
 }
 

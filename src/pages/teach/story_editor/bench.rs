@@ -11,7 +11,7 @@ use super::capture::{end_of, events_since, pause_time, stopped_at};
 use super::state::{Editor, Place};
 use super::{film, form, happened};
 use crate::content::{Answer, Exercise, Scene};
-use crate::lab_kit::guest::RunHandle;
+use crate::lab_kit::layout::run_handle::RunHandle;
 use crate::lab_kit::page_state::{Cause, Move};
 use crate::platform::query::{is_live, with_value};
 use crate::study::own::story_step::{self, QUESTION_VIEW, kind};

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::content::Scene;
-use crate::lab_kit::guest::{LiveEvents, LiveRequest, RunHandle};
+use crate::lab_kit::layout::run_handle::{LiveEvents, LiveRequest, RunHandle};
 use crate::lab_kit::page_state::scene::end_time;
 use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
 use crate::lab_kit::sim::strings::REPLIED_FIRST;

@@ -8,7 +8,7 @@ use super::bench::Desk;
 use super::state::Editor;
 use crate::content::{Answer, Requirement, strip_terms};
 use crate::lab_kit::goals::{Condition, Judge};
-use crate::lab_kit::guest::RunHandle;
+use crate::lab_kit::layout::run_handle::RunHandle;
 use crate::labs::EmbedOption;
 use crate::pages::teach::own_work::{icon_button, lockable};
 use crate::study::own::story_file::StoryStep;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::bench::Desk;
 use super::capture::{decoded, end_of, events_since, scene_on_screen, stopped_at};
 use super::state::Place;
-use crate::lab_kit::guest::{LiveAction, LiveRequest};
+use crate::lab_kit::layout::run_handle::{LiveAction, LiveRequest};
 use crate::platform::query::is_live;
 use crate::study::own::story_file::StoryStep;
 use crate::study::own::story_step::{kind, scene};

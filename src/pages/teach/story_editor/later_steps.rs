@@ -7,7 +7,7 @@ use faultline_model::tick::{Tick, parse_duration};
 
 use super::capture::{REPLIES_FIRST, decoded, end_of, proposed_sentence, without_fingerprint};
 use super::happened::start_of;
-use crate::lab_kit::guest::{LiveRequest, Replay};
+use crate::lab_kit::layout::run_handle::{LiveRequest, Replay};
 use crate::pages::teach::own_work::lockable;
 use crate::platform::query::{encode_query, is_live, value_of, with_value};
 use crate::study::own::story_file::StoryStep;

@@ -37,8 +37,9 @@ use super::own_course::add_story_link;
 use super::own_work::{new_id, title_field};
 use super::share::{Output, ShareDialog};
 use crate::content::Lab;
-use crate::lab_kit::guest::Guest;
+use crate::lab_kit::layout::run_handle::EditorView;
 use crate::lab_kit::page_state::scene_query;
+use crate::lab_kit::page_state::session::Guest;
 use crate::platform::attachment;
 use crate::platform::loader::{STORY_EDITOR_STYLES, load_stylesheet};
 use crate::platform::navigation::{Link, Location, use_site};
@@ -113,7 +114,7 @@ fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html
     let editor = Editor::new(state.clone(), use_force_update());
     let follower = editor.clone();
     use_storage_listener(move || follower.follow_other_tab());
-    let guest = use_memo((), |()| Guest::Editor(Callback::from(|run| html! { <bench::Bench {run} /> })));
+    let form = use_memo((), |()| EditorView(Callback::from(|run| html! { <bench::Bench {run} /> })));
     let on_title = editor.on_input("title", |story, title| story.title = title);
     let on_preview = {
         let (site, editor, route) = (site.clone(), editor.clone(), Route::Lab(lab));
@@ -141,7 +142,9 @@ fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html
                 </nav>
             </header>
             <ContextProvider<Editor> context={editor.clone()}>
-                <ContextProvider<Guest> context={(*guest).clone()}>{ view.0() }</ContextProvider<Guest>>
+                <ContextProvider<Guest> context={Guest::Editor}>
+                    <ContextProvider<EditorView> context={(*form).clone()}>{ view.0() }</ContextProvider<EditorView>>
+                </ContextProvider<Guest>>
             </ContextProvider<Editor>>
             <Definitions />
             <div>{ for is_sharing.then(|| share_dialog(lab, &editor, is_sharing.setter())) }</div>

@@ -1,13 +1,23 @@
 //! Form controls and keyboard shortcuts that edit a lab's configuration.
 
+pub mod advanced;
+mod key_cleanup;
+pub mod key_import_field;
+pub mod list;
+pub mod lockable;
+pub mod service_form;
+pub mod switch_field;
+
+pub use self::list::Controls;
+
 use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::advanced::ADVANCED;
-use super::lockable::Lockable;
-use super::setting::{Config, Control, Setting};
+use self::advanced::ADVANCED;
+use self::lockable::Lockable;
+use super::settings::setting::{Config, Control, Setting};
 use crate::lab_kit::page_state::Move;
 use crate::lab_kit::page_state::session::Session;
 use crate::platform::browser;

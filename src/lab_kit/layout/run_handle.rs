@@ -1,25 +1,17 @@
-//! A lecturer's own material in a lab: their story in place of the lab's, or the editor in which they make one.
-//!
-//! Both load lazily, above the labs. They reach a lab through the [`Guest`] context, and the editor gets the lab's run
-//! as a [`RunHandle`]. So no lab has code of its own for either.
+//! [`RunHandle`]: the run on screen, as the story editor and the Share dialogue get it.
 
 use std::rc::Rc;
 
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::content::OwnStory;
-use crate::lab_kit::frame::layout::LabLayout;
+use super::LabLayout;
 use crate::lab_kit::goals::Judge;
 use crate::viz::cluster::view_model::OpStatus;
 
-/// What a lab hosts.
+/// The context that renders the story editor for the run on screen.
 #[derive(Clone, PartialEq)]
-pub enum Guest {
-    Story(&'static OwnStory),
-    /// Renders the editor for the run on screen.
-    Editor(Callback<RunHandle, Html>),
-}
+pub struct EditorView(pub Callback<RunHandle, Html>);
 
 /// The run on screen, for the story editor and the Share dialogue. Its functions are slow, so they run on demand.
 #[derive(Clone)]

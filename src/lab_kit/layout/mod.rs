@@ -1,20 +1,23 @@
 //! [`LabLayout`]: a lab page's state apart from its scene. The [`frame`](crate::lab_kit::frame) renders the page from it.
 
+pub mod room;
+pub mod run_handle;
+pub mod tab;
+
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use web_sys::Node;
 use yew::prelude::*;
 
-use super::tabs::Tab;
-use super::{Room, use_room};
+use self::room::{Room, use_room};
+use self::run_handle::{EditorView, RunHandle};
+pub use self::tab::Tab;
 use crate::content::{Exercise, LabExercises, OwnStory};
-use crate::lab_kit::guest::{Guest, RunHandle};
-use crate::lab_kit::guide::challenges::OwnGoal;
+use crate::lab_kit::controls::BroughtControls;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Access, Cause, Mode, Move};
-use crate::lab_kit::problem::entry::ProblemButtons;
-use crate::lab_kit::settings::controls::BroughtControls;
+use crate::lab_kit::problem_link::ProblemButtons;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
@@ -82,6 +85,13 @@ pub struct LabLayout {
     pub(crate) banner_host: NodeRef,
 }
 
+/// An open goal that its lab has judged and rendered, because the student hands in an answer.
+#[derive(Clone)]
+pub struct OwnGoal {
+    pub is_met: bool,
+    pub view: Html,
+}
+
 /// Creates a lab's layout state. All tabs start closed, so that they cost nothing until they are wanted.
 #[hook]
 pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
@@ -93,7 +103,7 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     let renders_closed_tabs = use_script_flag(ScriptFlag::AllTabs) || !browser::IS_BROWSER;
     let kept_tabs = use_kept_tabs(&room, session.memo_key());
     let site = use_site();
-    let editor = if let Some(Guest::Editor(editor)) = use_context::<Guest>() { Some(editor) } else { None };
+    let editor = use_context::<EditorView>().map(|editor| editor.0);
     LabLayout {
         lab: C::LAB,
         viewport: room.viewport(),
@@ -221,11 +231,6 @@ impl LabLayout {
         let onclick = self.on_move.reform(move |_| pressed.clone());
         html! { <button type="button" {class} {onclick}>{ dynamic_text(name.to_owned()) }</button> }
     }
-}
-
-/// Scrolls back up to the picture, which leaves the screen only under zoom.
-pub fn reveal_picture() {
-    browser::scroll_up_to(".bench");
 }
 
 /// Renders the link to the step of the course that follows a lab.

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use super::controls::advanced_field;
-use super::setting::{Config, Prominence, Setting};
+use super::advanced_field;
 use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::setting::{Config, Prominence, Setting};
 use crate::ui::widgets::client_only;
 
 pub const ADVANCED: &str = "Advanced";

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use super::controls::wrapper_classes;
-use super::setting::Config;
+use super::wrapper_classes;
 use crate::lab_kit::editing::editor_controls::switch;
 use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::setting::Config;
 use crate::ui::text_field::InputValue;
 
 /// Renders the buttons with their label. `on_choose` receives an index into `names`.

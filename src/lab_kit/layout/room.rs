@@ -2,10 +2,12 @@
 
 use yew::prelude::*;
 
-use super::CANVAS_ID;
-use super::tabs::Tab;
+use super::Tab;
 use crate::platform::browser::{self, IS_BROWSER};
 use crate::ui::viewport::Viewport;
+
+/// DOM id of the box that the picture fills.
+pub const CANVAS_ID: &str = "canvas";
 
 /// The narrowest stage for a wide drawing, and for the widest ones, in pixels.
 const WIDE_MIN: f64 = 600.0;
@@ -88,16 +90,16 @@ impl Room {
         if self.is_expanded(Expanded::Picture) { Viewport::default() } else { self.fit.viewport }
     }
 
-    pub(super) fn has_strip(&self) -> bool {
+    pub(crate) fn has_strip(&self) -> bool {
         self.fit.has_strip && !self.is_expanded(Expanded::Picture)
     }
 
-    pub(super) fn is_expanded(&self, part: Expanded) -> bool {
+    pub(crate) fn is_expanded(&self, part: Expanded) -> bool {
         *self.expanded == Some(part)
     }
 
     /// Returns the handler that expands a part, or gives it its usual size again.
-    pub(super) fn toggle(&self, part: Expanded) -> Callback<MouseEvent> {
+    pub(crate) fn toggle(&self, part: Expanded) -> Callback<MouseEvent> {
         let next = (!self.is_expanded(part)).then_some(part);
         let expanded = self.expanded.setter();
         Callback::from(move |_| {
@@ -109,7 +111,7 @@ impl Room {
     }
 
     /// Returns the value of `data-room`.
-    pub(super) fn name(&self) -> Option<&'static str> {
+    pub(crate) fn name(&self) -> Option<&'static str> {
         self.expanded.map(|part| match part {
             Expanded::Panel => "panel",
             Expanded::Picture => "picture",
@@ -117,7 +119,7 @@ impl Room {
     }
 
     /// Returns the receiver of the stage's width and height. A hidden stage keeps its drawing.
-    pub(super) fn on_resize(&self) -> Callback<[f64; 2]> {
+    pub(crate) fn on_resize(&self) -> Callback<[f64; 2]> {
         let fit = self.fit.setter();
         Callback::from(move |size: [f64; 2]| {
             if size[0] > 0.0 {
@@ -127,7 +129,7 @@ impl Room {
     }
 
     /// Returns the key handler with which Escape returns to the guide.
-    pub(super) fn on_escape(&self) -> Callback<KeyboardEvent> {
+    pub(crate) fn on_escape(&self) -> Callback<KeyboardEvent> {
         let room = self.clone();
         Callback::from(move |event: KeyboardEvent| {
             let is_away = room.tab.is_some() || room.expanded.is_some();

@@ -26,32 +26,16 @@ pub fn measures() -> Table<QueuesConfig, Option<Rc<QueuesRun>>> {
         Condition::new(strings::goal_busy(min.value), run.workload().busy_permille() >= u64::from(min.value) * 10)
     });
     table.bound("servers_max", "10", whole, |config, run, max| {
-        if run.is_some() {
-            Condition::new(strings::goal_servers(max.value), max.admits(config.n))
-        } else {
-            needs_long_run()
-        }
+        in_long_run(run, strings::goal_servers(max.value), max.admits(config.n))
     });
     table.bound("service_min", "100", whole_millis, |config, run, min| {
-        if run.is_some() {
-            Condition::new(strings::goal_service(min.value), min.admits(config.service))
-        } else {
-            needs_long_run()
-        }
+        in_long_run(run, strings::goal_service(min.value), min.admits(config.service))
     });
     table.bound("slowness_min", "3", whole, |config, run, min| {
-        if run.is_some() {
-            Condition::new(strings::goal_slowness(min.value), min.admits(config.slowness))
-        } else {
-            needs_long_run()
-        }
+        in_long_run(run, strings::goal_slowness(min.value), min.admits(config.slowness))
     });
     table.bound("calls_min", "100", whole, |config, run, min| {
-        if run.is_some() {
-            Condition::new(strings::goal_calls(min.value), min.admits(config.fan_out))
-        } else {
-            needs_long_run()
-        }
+        in_long_run(run, strings::goal_calls(min.value), min.admits(config.fan_out))
     });
     table.bound("slowest_max", "1000", whole_millis, |_, run, max| {
         let Some(run) = run else { return needs_long_run() };
@@ -64,6 +48,11 @@ pub fn measures() -> Table<QueuesConfig, Option<Rc<QueuesRun>>> {
         Condition::new(strings::goal_page(max.value, page), page.is_some_and(|page| max.admits(page)))
     });
     table
+}
+
+/// Returns a condition on the settings that only a long run can meet.
+fn in_long_run(run: &Option<Rc<QueuesRun>>, text: String, is_met: bool) -> Condition {
+    if run.is_some() { Condition::new(text, is_met) } else { needs_long_run() }
 }
 
 fn needs_long_run() -> Condition {

@@ -41,8 +41,10 @@ impl QuorumResults {
 pub fn measures() -> Table<QuorumConfig, QuorumResults> {
     let mut table = Table::<QuorumConfig, QuorumResults>::default();
 
-    let replicas = table
-        .bound("n_max", "4", whole, |config, _, max| Condition::new(strings::goal_n(&max.text), max.admits(config.n)));
+    let replicas = table.bound("n_max", "4", whole, |config, _, max| {
+        let text = strings::goal_n(&max.text);
+        Condition::new(text, max.admits(config.n))
+    });
     replicas.also_live();
     let reads = table.bound("reads_survive", "2", whole, |_, results, min| {
         Condition::new(strings::goal_reads_survive(&min.text), min.admits(results.exact.crashes.0))
@@ -55,14 +57,13 @@ pub fn measures() -> Table<QuorumConfig, QuorumResults> {
 
     table.bound("read_p99_ms_max", "0.6", float_ms, |_, results, max| {
         let ms = results.sampled.as_ref().map(|sampled| sampled.read_ms(990).value_ms);
-        Condition::new(strings::goal_read_ms(&max.text, ms), ms.is_some_and(|ms| max.admits(strings::displayed_ms(ms))))
+        let is_met = ms.is_some_and(|ms| max.admits(strings::displayed_ms(ms)));
+        Condition::new(strings::goal_read_ms(&max.text, ms), is_met)
     });
     table.bound("write_p99_ms_max", "7", float_ms, |_, results, max| {
         let ms = results.sampled.as_ref().map(|sampled| sampled.write_ms(990).value_ms);
-        Condition::new(
-            strings::goal_write_ms(&max.text, ms),
-            ms.is_some_and(|ms| max.admits(strings::displayed_ms(ms))),
-        )
+        let is_met = ms.is_some_and(|ms| max.admits(strings::displayed_ms(ms)));
+        Condition::new(strings::goal_write_ms(&max.text, ms), is_met)
     });
     table.bound("current_at_once_min", "100", float_percent, |_, results, min| {
         let share = results.sampled.as_ref().map(|sampled| sampled.consistent_at(0.0).value());

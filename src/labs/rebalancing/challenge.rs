@@ -2,6 +2,7 @@
 //! size.
 
 use faultline_model::placement::rebalance::{Cost, Stage, State};
+use faultline_model::placement::ring::NODES_MAX;
 use faultline_model::tick::Tick;
 
 use super::run::SchemeResult;
@@ -59,7 +60,7 @@ pub fn measures() -> Table<RebalancingConfig, SchemeResult> {
         let text = strings::goal_table(&format_thousands(max.value.into()), &format_thousands(n.into()));
         Condition::new(text, is_done(result) && max.admits(n))
     });
-    table.parsed("gone", "n0", parse_node, |_, result, node| {
+    table.parsed("gone", "n0", parse_possible_node, |_, result, node| {
         let is_gone = result.end().is_some_and(|state| state.nodes.iter().all(|(other, _)| other.id != node));
         Condition::new(strings::goal_gone(node), is_done(result) && is_gone)
     });
@@ -78,6 +79,14 @@ fn worst_stage(result: &SchemeResult, cost: fn(&Stage) -> u64) -> u64 {
 fn n_table_entries(config: &RebalancingConfig, state: &State) -> u32 {
     let units = state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();
     Cost::for_scheme(config.scheme(config.kind), units, state.n_shards).n_entries
+}
+
+fn parse_possible_node(text: &str) -> Result<u16, String> {
+    let node = parse_node(text)?;
+    if usize::from(node) >= NODES_MAX {
+        return Err(format!("expected a server from n0 to n{}", NODES_MAX - 1));
+    }
+    Ok(node)
 }
 
 fn percent_as_ppm(text: &str) -> Result<u64, String> {

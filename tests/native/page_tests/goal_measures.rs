@@ -86,6 +86,7 @@ fn plausible_mistakes_are_bad_values() {
         ("quorum", "read_p99_ms_max", "5ms"),
         ("quorum", "settings", "r=2&nose=1"),
         ("raft", "missing", "prevote"),
+        ("rebalancing", "gone", "n5000"),
         ("saved", "takes", "1h"),
         ("single_leader", "nothing_lost", "broken"),
         ("store", "survives_node", "off"),

@@ -163,6 +163,21 @@ const RULES: &[Rule] = &[
         forbidden: &["yew", "html!", "Html", "web_sys"],
     },
     Rule {
+        reason: "settings, runs and goal measures contain no HTML",
+        applies_to: is_without_html,
+        forbidden: &["yew", "html!", "Html", "web_sys"],
+    },
+    Rule {
+        reason: "a lab has one lazy boundary; see `lab_kit::rest`",
+        applies_to: |path| path.starts_with("src/labs/"),
+        forbidden: &["use_lazy", "use_lazy_if", "use_lazy_fn", "use_lazy_when"],
+    },
+    Rule {
+        reason: "an address can be reused, so it identifies no run; use `Identity`",
+        applies_to: |path| path.starts_with("src/labs/") || path.starts_with("src/lab_kit/"),
+        forbidden: &["as_ptr"],
+    },
+    Rule {
         reason: "the home page's demo is drawn without lab code, which would enlarge its first load",
         applies_to: |path| path.starts_with("src/pages/home/demo/") && !path.ends_with("/view.rs"),
         forbidden: &["lab_kit", "labs"],
@@ -196,6 +211,12 @@ fn must_be_reproducible(path: &str) -> bool {
 
 fn is_model(path: &str) -> bool {
     path.starts_with("crates/model/src/")
+}
+
+fn is_without_html(path: &str) -> bool {
+    let Some(module) = app_module(path) else { return false };
+    let segments: Vec<&str> = module.split("::").collect();
+    matches!(segments[..], ["labs", _, "settings" | "run", ..] | ["lab_kit", "settings" | "goals", ..])
 }
 
 /// Lists a file's violations, one per line of output, sorted by line number.
@@ -276,6 +297,32 @@ fn imports_of_other_labs(module: &str, code: &str) -> Vec<Violation> {
 fn the_source_follows_the_architecture_rules() {
     let report: String = project::files().iter().map(violations).collect();
     assert!(report.is_empty(), "{} violations\n{report}", report.lines().count());
+}
+
+/// The modules of a large lab. Each is a file or a folder.
+const LAB_PARTS: [&str; 8] = ["settings", "run", "picture", "tabs", "problems", "view", "strings", "tests"];
+/// The most source files that a lab may have without being sorted into [`LAB_PARTS`].
+const SMALL_LAB_FILES_MAX: usize = 20;
+
+#[test]
+fn every_large_lab_has_the_same_parts() {
+    let modules: Vec<String> = project::files().iter().filter_map(|file| app_module(&file.path)).collect();
+    let mut large_labs = Vec::new();
+
+    for lab in LABS {
+        let prefix = format!("labs::{}::", lab.id);
+        let inner: Vec<&str> = modules.iter().filter_map(|module| module.strip_prefix(&prefix)).collect();
+        let n_files = inner.len() + 1;
+        if n_files <= SMALL_LAB_FILES_MAX {
+            continue;
+        }
+
+        let strays: Vec<_> = inner.iter().filter(|it| !LAB_PARTS.iter().any(|part| is_within(it, part))).collect();
+        assert!(strays.is_empty(), "{}: move {strays:?} into one of {LAB_PARTS:?}", lab.id);
+        large_labs.push(lab.id);
+    }
+
+    assert!(["availability", "cap", "quorum"].iter().all(|core| large_labs.contains(core)), "{large_labs:?}");
 }
 
 /// The classes of the frame's parts, and the attributes that tell its layout or its host.
@@ -363,6 +410,14 @@ fn forbidden_words_are_reported() {
             crates/model/src/lookup.rs:3: `keys`: `lookup` exposes no hash order, and does not use std's randomly seeded tables
         "#]],
     );
+    check(
+        "src/labs/quorum/run/latency.rs",
+        "fn working() -> Html {}\n",
+        expect![[r#"
+            src/labs/quorum/run/latency.rs:1: `Html`: settings, runs and goal measures contain no HTML
+        "#]],
+    );
+    check("src/labs/quorum/tabs/metrics.rs", "fn working() -> Html {}\n", expect![[""]]);
     check("crates/model/src/maths/probability.rs", "pub struct Probability(f64);\n", expect![[""]]);
     check(
         "src/ui/slider.rs",

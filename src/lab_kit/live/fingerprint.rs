@@ -1,6 +1,6 @@
 //! The fingerprints of live runs.
 //!
-//! A view model keeps its traces as `dyn Any`, and only [`LiveLab::hash_traces`] knows their types. That keeps the code
+//! A view model keeps its traces as `dyn Any`, and only [`super::LiveRun::hash_traces`] knows their types. That keeps the code
 //! that describes and hashes every event out of a lab's first chunk.
 
 use std::any::Any;

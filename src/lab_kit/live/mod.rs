@@ -15,34 +15,35 @@
 //! setting is a timed change (`set=`). Both are in the URL, so a live run is as deterministic as any other and replays
 //! from its URL. Each user action recomputes the run from the start; `run_cache` hides that latency.
 //!
-//! A lab implements [`LiveLab`], which supplies the [`LiveViewModel`], the [`ClusterLayout`] and the [`Counter`]s.
+//! A lab implements [`LiveRun`], [`LivePicture`] and [`LiveWords`], which together make it a [`LiveLab`].
 
 mod counters;
 mod counts;
 mod essential_hops;
 mod explanations;
 mod fingerprint;
-mod lab;
+mod picture;
 mod replica_logs;
 mod report;
+mod run;
 mod run_cache;
 mod side_by_side;
 mod unaided;
+mod words;
 
 pub use counters::{Counter, GoalContext, streak};
 pub use counts::{finite_counts, live_counts};
 pub use essential_hops::{Essential, essential_hops};
 pub use explanations::{explain_from_facts, live_facts};
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
-pub use lab::{
-    DrawPicture, Guarantee, LiveLab, LiveStrings, Liveness, MONOTONIC_READS, PictureHost, READ_WRITE_GUARANTEES,
-    Simulate,
-};
+pub use picture::{DrawPicture, LivePicture, PictureHost};
 pub use replica_logs::{LogRecorder, LogState, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
+pub use run::{LiveRun, Liveness, Simulate};
 pub use run_cache::{n_user_actions, use_live_run, user_actions};
 pub use side_by_side::single_value_server;
 pub use unaided::unaided_counts;
+pub use words::{Guarantee, LiveStrings, LiveWords, MONOTONIC_READS, READ_WRITE_GUARANTEES};
 
 pub use crate::viz::cluster::actions::{UserActionKind, server_list};
 pub use crate::viz::cluster::clients::{ClientHistory, CompletedOp, REFUSED, client_history, with_clients};
@@ -54,6 +55,11 @@ pub use crate::viz::cluster::view_model::{
     Speech, SpeechBuilder, TimeSeries, ValueCard, ValueStyle,
 };
 pub use crate::viz::shapes::Rect;
+
+/// A lab with a live mode.
+pub trait LiveLab: LiveRun + LivePicture + LiveWords {}
+
+impl<C: LiveRun + LivePicture + LiveWords> LiveLab for C {}
 
 /// Checks shared by the tests of every live lab.
 #[cfg(test)]

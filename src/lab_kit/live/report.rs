@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::lab::LiveLab;
+use super::LiveLab;
 use super::run_cache::user_actions;
 use crate::content::strip_terms;
 use crate::lab_kit::descriptor::RunSummary;

@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::lab::{LiveLab, Simulate};
+use super::{LiveLab, Simulate};
 use crate::lab_kit::sim::live_params::{applied_changes, phases};
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::actions::{UserAction, UserActionKind};

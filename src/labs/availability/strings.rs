@@ -9,13 +9,14 @@ use faultline_model::maths::outages::{OutageTimeline, Simulation};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
-use super::causes::{Cause, has_unequal_members};
-use super::crashes::{instance_ids, is_single_point_of_failure, survives};
-use super::digits::{in_hours, precise_percent};
-use super::input_mode::InputMode;
+use super::run::causes::{Cause, has_unequal_members};
+use super::run::crashes::{instance_ids, is_single_point_of_failure, survives};
+use super::run::working;
+use super::run::working::Dependence;
 use super::run::{AvailabilityRun, MissionRun, reference_component};
+use super::settings::digits::{in_hours, precise_percent};
+use super::settings::input_mode::InputMode;
 use super::settings::{AvailabilityConfig, Panel};
-use super::working::{self, Dependence};
 use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{self, fixed, join_words, pluralise, significant};
 

@@ -1,25 +1,17 @@
 //! Caching lab: hit ratios, cache eviction policies (LRU, FIFO, CLOCK, SIEVE, S3-FIFO, LFU), invalidation, TTL
 //! expiry, and the cache stampede (thundering herd) that overloads the database after a cold start.
 //!
-//! `settings` and `presses` map the configuration to the query string, and `run` runs the model. `slots` draws a few
-//! requests one at a time. Large runs have `charts`: `cold_start` (the cache is flushed under load) and `policies` (hit
-//! ratios side by side). `timeline` drives playback, `strings` holds the UI strings and `challenge` checks goals. `view`
-//! assembles the page, and `tabs` shows the `panels` below the visualisation.
+//! - `settings` maps the configuration and its `presses` to the query string
+//! - `run` runs the model, and its `timeline` drives playback
+//! - `picture` draws a few requests one at a time in `slots`. Large runs have `charts`: `cold_start` (the cache is
+//!   flushed under load) and `policies` (hit ratios side by side)
+//! - `view` is the page, and `tabs` has the theory and the metrics
 
-mod caption;
-mod challenge;
-mod charts;
-mod cold_start;
-mod panels;
-mod policies;
-mod presses;
+mod picture;
 mod run;
 mod settings;
-mod slots;
 mod strings;
 mod tabs;
-mod theory;
-mod timeline;
 mod view;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
@@ -29,8 +21,8 @@ use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::labs::{self, EmbedOption};
 use run::CacheRun;
+use run::slots::Moment;
 use settings::CacheConfig;
-use slots::run::Moment;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::CACHE;
@@ -51,7 +43,7 @@ impl LabSpec for CacheConfig {
     ];
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
@@ -63,13 +55,13 @@ impl LabSpec for CacheConfig {
         let run = LAST_STATIC_RUN.with(|cache| cache.get_or_compute(&self.scenario(), CacheRun::compute));
         let is_narrow = props.viewport.is_narrow;
         match &*run {
-            CacheRun::ColdStart(run) => cold_start::render(self, run, self.at, is_narrow, false),
-            CacheRun::Policies(counts) => policies::render(counts, self.rule, is_narrow, false),
+            CacheRun::ColdStart(run) => picture::cold_start::render(self, run, self.at, is_narrow, false),
+            CacheRun::Policies(counts) => picture::policies::render(counts, self.rule, is_narrow, false),
             CacheRun::Slots(run) => {
                 let compares = !run.has_photos;
                 let presses = Presses::default();
-                let options = slots::Options { is_narrow, compares, is_asking: false, n_users: 1, presses };
-                slots::picture(Moment::new(run, self.rule, self.at, false), &options)
+                let options = picture::slots::Options { is_narrow, compares, is_asking: false, n_users: 1, presses };
+                picture::slots::picture(Moment::new(run, self.rule, self.at, false), &options)
             }
         }
     }

@@ -8,11 +8,11 @@ use faultline_model::caching::workload::{AccessPattern, FAVOURITES, PERIOD, SCAN
 use faultline_model::maths::caching::{hit_ratio, measured_hit_ratio, sample_ttl_hit_ratio, ttl_hit_ratio};
 use faultline_model::tick::Tick;
 
-use super::presses::{CROWD, format_press};
+use super::picture::slots::wording::lookup_label;
+use super::run::slots::{Score, SlotsRun};
 use super::run::{CacheRun, N_REQUESTS, outage, second_at, warm_misses};
+use super::settings::presses::{CROWD, format_press};
 use super::settings::{CacheConfig, View, format_zipf};
-use super::slots::run::{Score, SlotsRun};
-use super::slots::wording::lookup_label;
 use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{

@@ -1,36 +1,19 @@
 //! The CAP lab: the same requests and the same partition under a CP system, which refuses, and an AP system, which
 //! answers anyway.
 //!
-//! `settings` maps the URL to a configuration. `live` is live mode, with the workloads `register` and `bank`; `run`
-//! simulates finite scenarios, and `strings` describes their results. `layout`, `triangle` and `staging` make the
-//! picture, `controls` stand beside it, and `theory` and `panels` have the tabs' content.
+//! - `settings` maps the URL to a configuration
+//! - `run` simulates `finite` scenarios, and `live` runs of a `register` or a `bank`. Its `verdict` says which of C, A
+//!   and P a system shows
+//! - `picture` lays out the shared cluster picture, and adds the `triangle`
+//! - `view` is the page with its controls, `tabs` has the theory, and `problems` sets exam problems
 
-mod bank;
-mod challenge;
-mod controls;
-mod description;
-mod finite;
-mod healing_problem;
-mod latency_problem;
-mod layout;
-mod live;
-mod measures;
-mod numbers;
-mod panels;
-mod problem;
-mod problem_picture;
-mod register;
-mod rule;
+mod picture;
+mod problems;
 mod run;
 mod settings;
-mod staging;
 mod strings;
 mod tabs;
-mod theory;
-mod triangle;
-mod verdict;
 mod view;
-mod why;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -74,24 +57,24 @@ impl LabSpec for CapConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
-    const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
-    const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problem::FOR_EXAMS);
+    const PROBLEMS: Option<ProblemSource<Self>> = Some(problems::SOURCE);
+    const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problems::FOR_EXAMS);
     const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
-        html! { <LabOrProblem problem={&problem::PAGE}><ClusterPage<CapConfig> spec={&view::PAGE} /></LabOrProblem> }
+        html! { <LabOrProblem problem={&problems::PAGE}><ClusterPage<CapConfig> spec={&view::PAGE} /></LabOrProblem> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, finite::finite_run)
+        static_picture(self, props.viewport, run::finite::finite_run)
     }
 
     fn numbers(&self) -> Numbers {
-        numbers::numbers(self)
+        run::numbers::numbers(self)
     }
 
     fn summary(&self) -> RunSummary {

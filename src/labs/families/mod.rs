@@ -5,40 +5,20 @@
 //! config ──▶ Comparison of three Lanes ──at(t)──▶ Frame ──▶ picture, caption, scores
 //! ```
 //!
-//! `settings` and `cases` map the configuration to the query string. `lane` reduces one design's trace to `arrows`,
-//! `faults` and stored values, and `comparison` puts three lanes on one timeline. `live` does the same for a live run,
-//! with `workload` and `lost_writes`. `view_model` is one instant, which `caption`, `words` and `score` put into words
-//! and `svg` draws. `view` is the page, with `playback` and `actions`. The lazy-loaded `tabs` show the checked `run`.
+//! - `settings` maps the configuration and its `cases` to the query string
+//! - In `run`, `lane` reduces one design's trace to `arrows`, `faults` and stored values, and `comparison` puts three
+//!   lanes on one timeline. `live` does the same for a live run
+//! - In `picture`, `view_model` is one instant, which `svg` draws and `caption` puts into words
+//! - `view` is the page, with `playback` and `actions`, and `tabs` shows the checked runs
 
-mod actions;
-mod arrows;
-mod caption;
-mod cases;
-mod challenge;
-mod comparison;
-mod faults;
-mod geometry;
-mod lane;
-mod lane_svg;
-mod live;
-mod lost_writes;
-mod panels;
-mod playback;
+mod picture;
 mod run;
-mod score;
-mod scorecard;
 mod settings;
-mod static_view;
 mod strings;
-mod svg;
 mod tabs;
 #[cfg(test)]
 mod tests;
-mod theory;
 mod view;
-mod view_model;
-mod words;
-mod workload;
 
 use yew::prelude::*;
 
@@ -74,10 +54,10 @@ impl LabSpec for FamiliesConfig {
         labs::SHARE,
     ];
     const RETIRED: &'static [EmbedOption] = &[("why", strings::REASONS)];
-    const CLIP: Option<&'static LazyClip> = Some(&static_view::CLIP);
+    const CLIP: Option<&'static LazyClip> = Some(&picture::static_view::CLIP);
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
@@ -85,7 +65,7 @@ impl LabSpec for FamiliesConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_view::picture(self, props.viewport.is_narrow)
+        picture::static_view::picture(self, props.viewport.is_narrow)
     }
 
     fn summary(&self) -> RunSummary {
@@ -95,14 +75,14 @@ impl LabSpec for FamiliesConfig {
 
 fn report(config: &FamiliesConfig) -> String {
     match config.scenario.live.until {
-        Some(until) => live::live_report(config, until),
+        Some(until) => run::live::live_report(config, until),
         None => strings::report(config, &FamiliesRun::compute(config)),
     }
 }
 
 fn fingerprint(config: &FamiliesConfig) -> String {
     match config.scenario.live.until {
-        Some(until) => live::live_fingerprint(config, until),
+        Some(until) => run::live::live_fingerprint(config, until),
         None => FamiliesRun::compute(config).fingerprint(),
     }
 }

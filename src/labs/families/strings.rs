@@ -6,11 +6,11 @@ use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
-use super::lane::Request;
+use super::picture::view_model::{Client, Status, written};
+use super::picture::words::{client_name, read_value, wait};
+use super::run::lane::Request;
 use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
 use super::settings::{Clients, FamiliesConfig, SITES};
-use super::view_model::{Client, Status, written};
-use super::words::{client_name, read_value, wait};
 use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};

@@ -3,16 +3,16 @@
 use faultline_model::checks::Property;
 use faultline_model::tick::Tick;
 
-use super::actions::with_server;
-use super::caption::caption;
-use super::cases::{CASES, Case};
-use super::comparison::Comparison;
+use super::picture::caption::caption;
+use super::picture::view_model::{ArrowFrame, Frame, LaneFrame, Role, Status};
+use super::picture::words::{description, server_name};
 use super::run::FamiliesRun;
-use super::score::scores;
+use super::run::comparison::Comparison;
+use super::run::score::scores;
 use super::settings::FamiliesConfig;
+use super::settings::cases::{CASES, Case};
 use super::strings;
-use super::view_model::{ArrowFrame, Frame, LaneFrame, Role, Status};
-use super::words::{description, server_name};
+use super::view::actions::with_server;
 use crate::content::strip_terms;
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::settings::setting::Config;

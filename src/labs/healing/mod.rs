@@ -2,23 +2,15 @@
 //! slow database or a crash loop. It covers reconciliation, liveness and readiness probes, pod eviction and
 //! autoscaling.
 //!
-//! `settings` and `presses` map the configuration to the query string, `run` runs the model and `pace` plays it.
-//! `control_loop` and `history` derive the facts that `picture` draws. `strings`, `caption` and `report` hold the text,
-//! and `challenge` checks goals. `view` is the page, and `tabs` is lazy-loaded.
+//! - `settings` maps the configuration and its `presses` to the query string
+//! - `run` runs the model. Its `control_loop` and `history` derive the facts that `picture` draws
+//! - `view` is the page, and `tabs` has the theory and the results
 
-mod caption;
-mod challenge;
-mod control_loop;
-mod history;
-mod pace;
 mod picture;
-mod presses;
-mod report;
 mod run;
 mod settings;
 mod strings;
 mod tabs;
-mod theory;
 mod view;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
@@ -26,8 +18,8 @@ use crate::content::{self, Lab};
 use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::run_pages::timeline_page;
 use crate::labs::{self, EmbedOption};
-pub use presses::Press;
 use settings::HealingConfig;
+pub use settings::presses::Press;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::HEALING;
@@ -51,7 +43,7 @@ impl LabSpec for HealingConfig {
     ];
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
@@ -64,6 +56,6 @@ impl LabSpec for HealingConfig {
 
     fn summary(&self) -> RunSummary {
         let run = run::Run::cached(self);
-        RunSummary { text: report::report(&run), fingerprint: run.outcome().fingerprint() }
+        RunSummary { text: run::report::report(&run), fingerprint: run.outcome().fingerprint() }
     }
 }

@@ -4,8 +4,8 @@ use faultline_model::kubernetes::closed_form::{recovery_s, replaced_s, rollout_l
 use faultline_model::kubernetes::{ActionRecord, EventKind, INCIDENT_S, Incident, Settings, Version};
 use faultline_model::placement::ring::node_label;
 
-use super::presses::{PRESSES_MAX, PressLimit};
 use super::run::{Moment, Run};
+use super::settings::presses::{PRESSES_MAX, PressLimit};
 use super::settings::seconds;
 use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::settings::service_inputs::from_ms;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use faultline_model::kubernetes::Incident;
 use yew::prelude::*;
 
-use super::caption::{caption, working};
-use super::pace::{Pace, use_running_timers};
+use super::picture::caption::{caption, working};
+use super::picture::pace::{Pace, use_running_timers};
 use super::picture::{Interaction, Picture};
 use super::run::Run;
 use super::settings::{AT, HealingConfig};

@@ -1,32 +1,18 @@
 //! Failure detection and group membership lab: compares fixed-timeout heartbeats, the phi accrual failure detector and
 //! SWIM gossip. It shows the trade-off between detection time and false positives.
 //!
-//! `settings` maps the configuration to the query string. `run` and `finite` run a finite scenario, which `presses` extend,
-//! and `live` is live mode. Either a `monitor` watches the servers, or they watch each other: then a `record` of the run
-//! gives the `focus` on the one server that the `faults` single out. `picture` draws both, and `observations` finds their
-//! detections and false positives. `view_matrix` shows all membership views, and `large_cluster` simulates a crash in a
-//! much larger cluster. `view` is the page, `controls` stand beside the picture, and `tabs` is lazy-loaded.
+//! - `settings` maps the configuration to the query string, and turns `presses` into steps
+//! - `run` simulates `finite` and `live` runs. Either a `monitor` watches the servers, or they watch each other and
+//!   leave a `record`. `observations` finds the detections and false positives of both
+//! - `picture` draws the monitor, or the `focus` on the one server that the faults single out
+//! - `view` is the page with its controls. `tabs` shows all membership views, and a crash in a much larger cluster
 
-mod captions;
-mod challenge;
-mod controls;
-mod faults;
-mod finite;
-mod focus;
-mod large_cluster;
-mod live;
-mod monitor;
-mod observations;
 mod picture;
-mod presses;
-mod record;
 mod run;
 mod settings;
 mod strings;
 mod tabs;
-mod theory;
 mod view;
-mod view_matrix;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -60,10 +46,10 @@ impl LabSpec for MembershipConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
+    const CLIP: Option<&'static LazyClip> = Some(&picture::hosts::CLIP);
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
@@ -71,7 +57,7 @@ impl LabSpec for MembershipConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        view::static_picture(self, props.viewport.is_narrow)
+        picture::hosts::static_picture(self, props.viewport.is_narrow)
     }
 
     fn summary(&self) -> RunSummary {

@@ -10,11 +10,11 @@ use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Event;
 
-use super::challenge::Measure;
-use super::large_cluster::{Means, sample_means};
 use super::run::MembershipRun;
+use super::run::challenge::Measure;
 use super::settings::{DetectorKind, MembershipConfig, Watcher};
-use super::view_matrix::Snapshot;
+use super::tabs::large_cluster::{Means, sample_means};
+use super::tabs::view_matrix::Snapshot;
 use crate::lab_kit::goals::Bound;
 use crate::lab_kit::sim::{scenario, strings as labels};
 use crate::platform::jobs::ProgressStrings;

@@ -1,30 +1,18 @@
 //! Multi-leader replication lab: one leader per data centre, write conflicts between them, and conflict resolution by
 //! last write wins, siblings or merging. It also covers version vectors and replication topologies.
 //!
-//! `settings` maps the configuration to the query string. `run` runs the scenario, and for comparison the same workload
-//! with a single remote leader and with the other topologies. `live` and `finite` each make a `record` of their run,
-//! which `picture` draws and `captions` narrates. `presses` turns a press in the picture into steps. `strings` holds the
-//! UI strings and `challenge` checks goals. The rest is Yew: `view`, `controls`, and the lazy-loaded `tabs` with `panels`
-//! and `version_vectors`.
+//! - `settings` maps the configuration to the query string, and turns `presses` into steps
+//! - `run` runs the scenario, and for comparison the same workload with a single remote leader and with the other
+//!   topologies. `live` and `finite` each make a `record` of their run
+//! - `picture` draws a record, and its `captions` narrate it
+//! - `view` is the page with its controls, and `tabs` has the conflicts and the `version_vectors`
 
-mod captions;
-mod challenge;
-mod comparison;
-mod controls;
-mod finite;
-mod live;
-mod panels;
 mod picture;
-mod presses;
-mod record;
 mod run;
 mod settings;
 mod strings;
 mod tabs;
-mod theory;
-mod version_vectors;
 mod view;
-mod why;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -34,9 +22,9 @@ use crate::lab_kit::live::live_summary;
 use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::why::{Explain, explain_query};
 use crate::labs::{self, EmbedOption};
-pub use presses::CartPress;
 use run::MultiLeaderRun;
 use settings::MultiConfig;
+pub use settings::presses::CartPress;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::MULTI_LEADER;
@@ -62,11 +50,11 @@ impl LabSpec for MultiConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
+    const CLIP: Option<&'static LazyClip> = Some(&picture::hosts::CLIP);
     const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
@@ -74,7 +62,7 @@ impl LabSpec for MultiConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        view::static_picture(self, props.viewport.is_narrow)
+        picture::hosts::static_picture(self, props.viewport.is_narrow)
     }
 
     fn summary(&self) -> RunSummary {

@@ -1,29 +1,17 @@
 //! The sharding lab. Its story uses the twelve keys of `example`. A large run places up to a million keys on nodes with
 //! five strategies.
 //!
-//! `settings` defines the URL parameters. `run` feeds those of a large run to the model, as a resumable job.
-//! `view_model` (geometry) and `strings` (UI strings) are pure. The rest is Yew: `server_load` draws a large run,
-//! `strategies` and `lanes` compare all strategies, `controls` and `panels` hold the settings and tables, and
-//! `key_import` takes the user's own keys.
+//! - `settings` defines the URL parameters
+//! - `run` feeds those of a large run to the model, as a resumable job
+//! - `picture` draws the `example`, a large run's `server_load`, and the `lanes` that compare all strategies
+//! - `view` is the page with its controls. `tabs` has the tables, and `key_import` takes the user's own keys there
 
-mod caption;
-mod challenge;
-mod controls;
-mod example;
-mod key_import;
-mod lanes;
-mod load_bars;
-mod panels;
-mod parts;
-mod routing;
+mod picture;
 mod run;
-mod server_load;
 mod settings;
-mod strategies;
 mod strings;
 mod tabs;
 mod view;
-mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -53,7 +41,7 @@ impl LabSpec for PlacementConfig {
     const RETIRED: &'static [EmbedOption] = &[("sizing", strings::SIZING), ("routing", strings::routing::TITLE)];
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
@@ -61,25 +49,25 @@ impl LabSpec for PlacementConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        if routing::ROUTING.is_named_in(&props.query) {
-            let runs = routing::RoutingRun::all(self);
-            return chart_image(&routing::misrouted_chart(&runs, props.viewport.is_narrow));
+        if tabs::routing::ROUTING.is_named_in(&props.query) {
+            let runs = tabs::routing::RoutingRun::all(self);
+            return chart_image(&tabs::routing::misrouted_chart(&runs, props.viewport.is_narrow));
         }
         if self.example.is_shown {
-            return example::svg::render_static(&self.example, props.viewport.is_narrow);
+            return picture::example::svg::render_static(&self.example, props.viewport.is_narrow);
         }
         let run = PlacementRun::new(self);
         // A URL that names a strategy shows only that one.
         match props.query.contains("show=") {
-            true => load_bars::render_bars(&run, run.outcome(self.strategy), props.viewport.is_narrow),
-            false => lanes::render_static(&run, props.viewport),
+            true => picture::load_bars::render_bars(&run, run.outcome(self.strategy), props.viewport.is_narrow),
+            false => picture::lanes::render_static(&run, props.viewport),
         }
     }
 
     fn summary(&self) -> RunSummary {
         if self.example.is_shown {
             return RunSummary {
-                text: example::strings::report(&self.example),
+                text: picture::example::strings::report(&self.example),
                 fingerprint: self.example.fingerprint(),
             };
         }

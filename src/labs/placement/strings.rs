@@ -7,10 +7,10 @@ use faultline_model::placement::ring::node_label;
 use faultline_model::placement::salt::SaltPosition;
 use faultline_model::placement::strategy::Strategy;
 
-use super::routing::RoutingRun;
+use super::picture::view_model::busiest;
 use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
 use super::settings::{AccessKind, PlacementConfig, Source, format_weights, format_zipf};
-use super::view_model::busiest;
+use super::tabs::routing::RoutingRun;
 use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{self, fixed_against, format_thousands, pluralise_large};
 use crate::viz::strings::display_name;
@@ -304,7 +304,7 @@ pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let n_requests = u64::from(hottest_key.reads) + u64::from(hottest_key.writes);
     match n_requests * 100 >= all * HOT_PERCENT {
         true => {
-            let key = super::key_import::display_key(&hottest_key.key);
+            let key = super::tabs::key_import::display_key(&hottest_key.key);
             format!("{shard}. The key {key} alone gets {}.", format::percent_of(n_requests, all))
         }
         false => format!("{shard}. No single key stands out."),
@@ -398,7 +398,7 @@ pub fn fan_out_cell(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKi
 pub fn fan_out_sentence(run: &PlacementRun) -> String {
     let n_returned = run.fan_out(&run.outcomes[0], QueryKind::Group).n_returned;
     let request = request_name(run, QueryKind::Group).to_lowercase();
-    let middle = super::key_import::display_key(run.placed.middle());
+    let middle = super::tabs::key_import::display_key(run.placed.middle());
     format!(
         "The table compares three requests: the key {middle}, the next hundred keys from there, and {request} ({}).",
         pluralise_large(n_returned.into(), "key")
@@ -443,7 +443,7 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
         format!("Requests: {spread}"),
         cluster_line(run),
     ];
-    lines.extend(super::key_import::lookup(config).map(|user_keys| import_summary(&user_keys.imported)));
+    lines.extend(super::tabs::key_import::lookup(config).map(|user_keys| import_summary(&user_keys.imported)));
     let loads = |it: &StrategyOutcome| format!("{}: {}", reported_strategy(it.strategy), busiest_nodes(run, it));
     lines.extend(run.outcomes.iter().map(loads));
     lines.extend(salt_line(run, config));
@@ -480,7 +480,7 @@ pub fn salting_summary(run: &PlacementRun, config: &PlacementConfig) -> String {
 /// Returns the report's line on the salted keys and their cost to clients; `None` if nothing is salted.
 fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String> {
     let names: Vec<String> =
-        run.placed.hot.iter().take(3).map(|hot| super::key_import::display_key(&hot.name)).collect();
+        run.placed.hot.iter().take(3).map(|hot| super::tabs::key_import::display_key(&hot.name)).collect();
     let n = run.placed.hot.len();
     (n > 0).then(|| {
         let more = if n > names.len() { format!(" and {} more", n - names.len()) } else { String::new() };
@@ -638,7 +638,7 @@ pub fn sizing_line(sizing: &SizingRow) -> String {
 pub mod routing {
     use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
 
-    use super::super::routing::RoutingRun;
+    use crate::labs::placement::tabs::routing::RoutingRun;
     use crate::ui::format::{counted, fixed, format_thousands, percent, percent_from_ppm, pluralise_large};
 
     pub const TITLE: &str = "Request routing";

@@ -1,41 +1,19 @@
 //! The quorum lab: leaderless replication with N, R and W.
 //!
-//! `settings`, `counting` and `round_trips` map the URL to a configuration, and `analysis` enumerates its quorums.
-//! `load` and `latency` work out their costs, and `play` has the panels about them. `run` simulates the cluster, computes
-//! the closed forms and holds the Monte Carlo samples, which `sampling` generates incrementally. `strings` describes the
-//! results and `challenge` evaluates challenge conditions. The rest is UI.
+//! - `settings` maps the URL to a configuration, with quorums counted by replicas, by votes or as sets
+//! - `run` simulates `live` and `finite` runs, works out the quorums' `analysis`, `load` and `latency`, and words the
+//!   `report`
+//! - `picture` lays out the shared cluster picture, and adds the hints to it
+//! - `view` is the page, with its `controls` and with what `play` adds
+//! - `tabs` has the `theory` and the sampled `metrics`, and `problems` sets exam problems
 
-mod analysis;
-mod catch_up;
-mod challenge;
-mod controls;
-mod coordinators;
-mod counting;
-mod description;
-mod finite;
-mod goals;
-mod latency;
-mod layout;
-mod live;
-mod load;
-mod metrics;
-mod numbers;
-mod overlap;
-mod overlay;
-mod play;
-mod problem;
-mod round_trips;
-mod rounds;
+mod picture;
+mod problems;
 mod run;
-mod sampling;
 mod settings;
-mod staleness_curve;
-mod stored;
 mod strings;
 mod tabs;
-mod theory;
 mod view;
-mod why;
 
 use super::{LabSpec, LazyClip, Numbers, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -74,24 +52,24 @@ impl LabSpec for QuorumConfig {
         labs::SHARE,
     ];
     const CLIP: Option<&'static LazyClip> = Some(&view::CLIP);
-    const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
-    const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problem::FOR_EXAMS);
+    const PROBLEMS: Option<ProblemSource<Self>> = Some(problems::SOURCE);
+    const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problems::FOR_EXAMS);
     const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
-        html! { <LabOrProblem problem={&problem::PAGE}><ClusterPage<QuorumConfig> spec={&view::PAGE} /></LabOrProblem> }
+        html! { <LabOrProblem problem={&problems::PAGE}><ClusterPage<QuorumConfig> spec={&view::PAGE} /></LabOrProblem> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, finite::finite_run)
+        static_picture(self, props.viewport, run::finite::finite_run)
     }
 
     fn numbers(&self) -> Numbers {
-        numbers::numbers(self)
+        run::numbers::numbers(self)
     }
 
     fn summary(&self) -> RunSummary {
@@ -102,7 +80,7 @@ impl LabSpec for QuorumConfig {
         if self.is_sampled() {
             run::sample_more(self, u32::MAX);
         }
-        let text = strings::report(self, &run::ClosedForm::new(self), &experiment, run::sampled(self).as_ref());
+        let text = run::report::report(self, &run::ClosedForm::new(self), &experiment, run::sampled(self).as_ref());
         RunSummary { text, fingerprint: experiment.recording.fingerprint() }
     }
 }

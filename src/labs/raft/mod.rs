@@ -1,29 +1,17 @@
 //! The Raft lab: a Raft cluster whose safety rules can be disabled one at a time.
 //!
-//! `settings` is the configuration in the URL. `live` simulates a live run, and `run` and `finite` a finite scenario.
-//! Both record a `history` of the servers, which `overlay` draws into the shared picture and `narration` puts into words.
-//! `log_editor` is "Set up the logs", and `trials` shows the 1,000 fault-injection runs.
+//! - `settings` is the configuration in the URL
+//! - `run` simulates `live` and `finite` runs. Both record a `history` of the servers, which `narration` puts into
+//!   words
+//! - `picture` lays out the shared cluster picture, and its `overlay` adds the terms and the timers
+//! - `view` is the page, whose `log_editor` is "Set up the logs". `tabs` has the 1,000 fault-injection `trials`
 
-mod challenge;
-mod controls;
-mod description;
-mod finite;
-mod goals;
-mod history;
-mod layout;
-mod live;
-mod log_analysis;
-mod log_editor;
-mod narration;
-mod overlay;
+mod picture;
 mod run;
 mod settings;
 mod strings;
 mod tabs;
-mod theory;
-mod trials;
 mod view;
-mod why;
 
 use super::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -58,11 +46,11 @@ impl LabSpec for RaftConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const CLIP: Option<&'static LazyClip> = Some(&finite::CLIP);
+    const CLIP: Option<&'static LazyClip> = Some(&run::finite::CLIP);
     const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
@@ -70,7 +58,7 @@ impl LabSpec for RaftConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        static_picture(self, props.viewport, finite::finite_run)
+        static_picture(self, props.viewport, run::finite::finite_run)
     }
 
     fn summary(&self) -> RunSummary {

@@ -4,30 +4,19 @@
 //!
 //! The story uses the small example in `photos`. Generated keys allow all seven schemes and large clusters.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs all schemes as one job. `view_model` and
-//! `rule` compute what is drawn of a change, and `caption` and `strings` word it; all are pure. `challenge` checks
-//! goals. The rest is Yew: `picture` draws, `interaction` handles presses and drags, `controls` has the inputs and
-//! `view` the page. The lazy-loaded `tabs` show the `theory`, the `panels`, the `curves` that `sampling` computes, and
-//! `overload`, which has a separate simulation.
+//! - `settings` maps the configuration to the query string
+//! - `run` runs all schemes as one job
+//! - In `picture`, `view_model` and `rule` compute what is drawn of a change, and `interaction` handles presses and
+//!   drags
+//! - `view` is the page with its controls. `tabs` has the `curves` that `sampling` computes, and `overload`, which has
+//!   a separate simulation
 
-mod caption;
-mod challenge;
-mod controls;
-mod curves;
-mod interaction;
-mod overload;
-mod panels;
-mod photos;
 mod picture;
-mod rule;
 mod run;
-mod sampling;
 mod settings;
 mod strings;
 mod tabs;
-mod theory;
 mod view;
-mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -63,7 +52,7 @@ impl LabSpec for RebalancingConfig {
     const RETIRED: &'static [EmbedOption] = &[("overload", strings::overload::TITLE)];
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {
@@ -71,9 +60,9 @@ impl LabSpec for RebalancingConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        if overload::AUTOMATION.is_named_in(&props.query) {
-            let runs = overload::OverloadRuns::compute(&self.overload());
-            return chart_image(&overload::failure_chart(&runs, props.viewport.is_narrow));
+        if tabs::overload::AUTOMATION.is_named_in(&props.query) {
+            let runs = tabs::overload::OverloadRuns::compute(&self.overload());
+            return chart_image(&tabs::overload::failure_chart(&runs, props.viewport.is_narrow));
         }
         view::static_view(self, props.viewport.is_narrow)
     }

@@ -6,7 +6,7 @@ use super::settings::LeaderConfig;
 use super::strings;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::fields;
-use crate::lab_kit::live::LiveLab;
+use crate::lab_kit::live::LiveWords;
 use crate::lab_kit::page_state::session::Session;
 use crate::platform::navigation::Link;
 use crate::platform::query::encode_query;

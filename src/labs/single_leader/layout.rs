@@ -112,7 +112,7 @@ mod tests {
     use faultline_model::tick::Tick;
 
     use super::*;
-    use crate::lab_kit::live::{LiveLab, user_actions};
+    use crate::lab_kit::live::{LiveRun, user_actions};
     use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::live_params::phases;
     use crate::labs::single_leader::settings::LeaderConfig;

@@ -19,9 +19,10 @@ use super::layout::{N_CARDS, cluster_layout};
 use super::settings::LeaderConfig;
 use super::{description, in_sync};
 use crate::lab_kit::live::{
-    ClientHistory, ClientResult, ClusterLayout, Counter, LiveLab, LiveStrings, LiveViewModel, LogRecorder, LogState,
-    MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ValueCard, ValueStyle, client_history,
-    explain_from_facts, leader_workload, message_hops, participant_name, trace_fingerprint, with_clients,
+    ClientHistory, ClientResult, ClusterLayout, Counter, LivePicture, LiveRun, LiveStrings, LiveViewModel, LiveWords,
+    LogRecorder, LogState, MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ValueCard,
+    ValueStyle, client_history, explain_from_facts, leader_workload, message_hops, participant_name, trace_fingerprint,
+    with_clients,
 };
 use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
@@ -38,16 +39,7 @@ pub const OUT_OF_SYNC: &str = "out of sync";
 
 const FAILOVER: Term = Term { text: "failover", id: "failover", tone: Tone::Highlight };
 
-impl LiveLab for LeaderConfig {
-    const STRINGS: &'static LiveStrings = &LiveStrings {
-        rows: &["Ana saved", "Ben got", "You"],
-        label: "Ana, Ben, the leader and its followers",
-        hint: "The leader accepts every write and replicates it to its followers. Press a server to crash it.",
-        guarantees: READ_WRITE_GUARANTEES,
-        has_wide_marks: false,
-        explains_every_result: false,
-        time_scale: 1,
-    };
+impl LiveRun for LeaderConfig {
     const COUNTERS: &'static [Counter] = &[
         ("lost_writes", |attempt| u32::from(attempt.has_lost_write(attempt.since))),
         ("safe_failovers", |attempt| {
@@ -132,15 +124,18 @@ impl LiveLab for LeaderConfig {
     fn hash_traces(traces: &[AnyTrace]) -> String {
         trace_fingerprint::<WithOptions<Batched>>(&*traces[0])
     }
+}
 
-    fn layout(&self, view_model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
-        let leader = view_model.panels[0].leader.at(at).copied().unwrap_or_default();
-        cluster_layout(&Cast::live(self.followers + 1, &[leader; 2]), &[leader], is_tall)
-    }
-
-    fn describe_settings(&self) -> String {
-        description::settings(self)
-    }
+impl LiveWords for LeaderConfig {
+    const STRINGS: &'static LiveStrings = &LiveStrings {
+        rows: &["Ana saved", "Ben got", "You"],
+        label: "Ana, Ben, the leader and its followers",
+        hint: "The leader accepts every write and replicates it to its followers. Press a server to crash it.",
+        guarantees: READ_WRITE_GUARANTEES,
+        has_wide_marks: false,
+        explains_every_result: false,
+        time_scale: 1,
+    };
 
     fn play_prompt(&self) -> Option<&'static str> {
         self.kafka
@@ -174,10 +169,6 @@ impl LiveLab for LeaderConfig {
         }
     }
 
-    fn report_details(&self, _: &LiveViewModel, now: Tick) -> String {
-        in_sync::report(self, now).into_iter().map(|line| line + "\n").collect()
-    }
-
     fn describe_change(_: &str, value: &str) -> (String, String) {
         let sentence = match value {
             "0" => "Replication is now asynchronous: the leader acknowledges each write at once.".to_owned(),
@@ -185,6 +176,21 @@ impl LiveLab for LeaderConfig {
             n => format!("From the next write on, a leader waits for {n} followers before it acknowledges a write."),
         };
         (sentence, format!("Sync = {value}"))
+    }
+
+    fn report_details(&self, _: &LiveViewModel, now: Tick) -> String {
+        in_sync::report(self, now).into_iter().map(|line| line + "\n").collect()
+    }
+}
+
+impl LivePicture for LeaderConfig {
+    fn layout(&self, view_model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
+        let leader = view_model.panels[0].leader.at(at).copied().unwrap_or_default();
+        cluster_layout(&Cast::live(self.followers + 1, &[leader; 2]), &[leader], is_tall)
+    }
+
+    fn describe_settings(&self) -> String {
+        description::settings(self)
     }
 }
 

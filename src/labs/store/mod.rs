@@ -5,37 +5,21 @@
 //!    └──▶ Cluster ──▶ scorecard, drills
 //! ```
 //!
-//! `settings` is the configuration, and `query` its URL form. `playable` simulates it, and `playback` moves through
-//! the run. `frame` is one instant, which `picture` draws and `caption` describes, with `words`. `view` is the page,
-//! with `controls` and `scorecard`. The rest loads with the `tabs`: a `brief` and its drills, `theory`, the
-//! picture's `description`, the working of the `levels`, and the `ring_form` with its `working`.
+//! - `settings` is the configuration, and its `query` the URL form
+//! - In `run`, `playable` simulates it, `frame` is one instant, and `brief` has the drills of a design
+//! - `picture` draws a frame, with its `caption` and the `scorecard`
+//! - `view` is the page, with its `controls` and its `playback`
+//! - `tabs` has the working of the `levels` and the `ring_form`, and `problems` sets exam problems
 
-mod brief;
-mod brief_view;
-mod caption;
-mod controls;
-mod description;
-mod exhibit;
-mod frame;
-mod history;
-mod levels;
 mod picture;
-mod playable;
-mod playback;
-mod problem;
-mod query;
-mod report;
-mod ring_form;
-mod scorecard;
+mod problems;
+mod run;
 mod settings;
+mod strings;
 mod tabs;
 #[cfg(test)]
 mod tests;
-mod theory;
 mod view;
-mod why;
-mod words;
-mod working;
 
 use yew::prelude::*;
 
@@ -56,24 +40,24 @@ impl LabSpec for StoreConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         labs::TIMELINE,
         ("beside", view::CONTROLS),
-        ("design-score", scorecard::TITLE),
+        ("design-score", picture::scorecard::TITLE),
         ("log-panel", tabs::LOG),
-        ("own-ring", ring_form::TITLE),
+        ("own-ring", tabs::ring_form::TITLE),
         ("failure-rates", tabs::RATES),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const PROBLEMS: Option<ProblemSource<Self>> = Some(problem::SOURCE);
-    const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problem::FOR_EXAMS);
+    const PROBLEMS: Option<ProblemSource<Self>> = Some(problems::SOURCE);
+    const EXAM_PROBLEMS: Option<&'static super::LazyProblems> = Some(&problems::FOR_EXAMS);
     const WHY: Option<Explain> = Some(explain_query::<Self>);
 
     fn goal_vocabulary() -> Vocabulary {
-        brief::measures().vocabulary
+        run::brief::measures().vocabulary
     }
 
     fn page() -> Html {
-        html! { <LabOrProblem problem={&problem::PAGE}><view::StoreLab /></LabOrProblem> }
+        html! { <LabOrProblem problem={&problems::PAGE}><view::StoreLab /></LabOrProblem> }
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
@@ -81,10 +65,10 @@ impl LabSpec for StoreConfig {
     }
 
     fn summary(&self) -> RunSummary {
-        RunSummary { text: report::report(self), fingerprint: self.run_fingerprint() }
+        RunSummary { text: run::report::report(self), fingerprint: self.run_fingerprint() }
     }
 
     fn numbers(&self) -> Numbers {
-        report::numbers(self)
+        run::report::numbers(self)
     }
 }

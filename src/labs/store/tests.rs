@@ -3,12 +3,14 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::store::{Client, Level, Placement, Requirement, Scenario, Status, Topology, nodes_max};
 use faultline_model::tick::Tick;
 
-use super::brief::{pairs, par, requirement, run_drills};
-use super::caption::caption;
-use super::frame::Frame;
-use super::playable::Playable;
+use super::picture::caption::caption;
+use super::run::brief::{pairs, par, requirement, run_drills};
+use super::run::frame::Frame;
+use super::run::playable::Playable;
+use super::run::report;
 use super::settings::StoreConfig;
-use super::{LAB, problem, report, ring_form, working};
+use super::tabs::{ring_form, working};
+use super::{LAB, problems};
 use crate::content;
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::problem::Expected;
@@ -90,7 +92,7 @@ fn each_failed_requirement_has_a_drill_that_shows_why() {
         let drills = run_drills(&scene::parse(&brief.scene.query), brief.requirements());
         for exhibit in drills.failures.iter().flatten() {
             let playable = Playable::new(&exhibit.scenario, Tick::SECOND);
-            let result = exhibit.witness.map(|client| super::words::result(&playable, client as usize));
+            let result = exhibit.witness.map(|client| super::strings::result(&playable, client as usize));
             text += &format!("{}: {} {}\n", brief.id, exhibit.note, result.unwrap_or_default()).replace(" \n", "\n");
         }
     }
@@ -161,7 +163,7 @@ fn a_textbook_exercise_can_be_entered_as_it_is_printed() {
 
 #[test]
 fn the_sample_keys_follow_a_smaller_ring() {
-    let sample = super::query::value(&config(""), "keys");
+    let sample = super::settings::query::value(&config(""), "keys");
     let texts = ["32", "3, 11, 20, 27", "position", "3", &sample, "", ""].map(str::to_owned);
     let keys = ring_form::entered(&config(""), &texts).unwrap().scenario.keys;
     assert_eq!(keys.len(), config("").scenario.keys.len());
@@ -199,14 +201,14 @@ fn links_refer_to_nodes_by_their_names() {
 
 #[test]
 fn an_availability_is_truncated_however_many_nines_it_has() {
-    let text = |down| super::words::availability(Probability { up: 1.0 - down, down }).replace('\u{a0}', " ");
+    let text = |down| super::strings::availability(Probability { up: 1.0 - down, down }).replace('\u{a0}', " ");
     let expected = ["98.89 %", "99.99985 %", "99.9999975 %", "99.9999989 %", "> 99.999999 %", "100 %"];
     assert_eq!([0.011_09, 1.41e-6, 2.5e-8, 1.027e-8, 9.9e-9, 0.0].map(text), expected);
 }
 
 #[test]
 fn a_size_is_rounded_to_nearest_but_never_onto_the_disks_size() {
-    let sizes = [1_334, 667, 1_000, 1_002].map(|gb| super::words::terabytes(gb).replace("\u{a0}TB", ""));
+    let sizes = [1_334, 667, 1_000, 1_002].map(|gb| super::strings::terabytes(gb).replace("\u{a0}TB", ""));
     assert_eq!(sizes, ["1.33", "0.67", "1", "1.002"]);
 }
 
@@ -233,7 +235,10 @@ fn bubbles_bars_and_caption_agree_at_every_stop() {
 #[test]
 fn a_restarted_region_is_not_called_running_while_its_node_is_down() {
     let epochs = config("regions=1&nodes=1&do=5 crash A;6 crash eu;7 restart eu").scenario.epochs();
-    assert_eq!(super::words::change(&epochs[2], &epochs[3]).unwrap(), "Europe has restarted, with 1 node still down.");
+    assert_eq!(
+        super::strings::change(&epochs[2], &epochs[3]).unwrap(),
+        "Europe has restarted, with 1 node still down."
+    );
 }
 
 #[test]
@@ -265,18 +270,18 @@ fn a_number_keeps_its_problem() {
         Question d: Ben then reads at LOCAL_QUORUM. Can his read be stale?
         Answer d: Yes, the read can miss the write
     "#]]
-        .assert_eq(&[1, 2].map(|number| testing::report(&problem::SOURCE, &format!("exam={number}"))).concat());
+        .assert_eq(&[1, 2].map(|number| testing::report(&problems::SOURCE, &format!("exam={number}"))).concat());
 }
 
 #[test]
 fn generated_problems_accept_only_the_preference_list() {
-    check_generated(&problem::SOURCE, 200, |config, problem| {
+    check_generated(&problems::SOURCE, 200, |config, problem| {
         let Expected::Set(set) = &problem.parts[0].expected else { panic!("no set") };
         assert_eq!(config.scenario.topology.positions().count(), 100);
         assert_eq!(config.scenario.topology.joiner().is_some(), config.scenario.topology.n_regions() == 1);
         assert_eq!((0..64).filter(|it| (set.judge)(*it).is_none()).collect::<Vec<_>>(), [set.example]);
     });
     for query in ["", "regions=1&nodes=1", "regions=3&nodes=5&join=asia:7&down=C", "ring=-8..23&tokens=5/8,11&join=9"] {
-        check_answers::<StoreConfig>(&(problem::SOURCE.ask)(&config(query)).unwrap(), query);
+        check_answers::<StoreConfig>(&(problems::SOURCE.ask)(&config(query)).unwrap(), query);
     }
 }

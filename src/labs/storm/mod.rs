@@ -2,24 +2,17 @@
 //! triggered them has ended. It compares mitigations: load shedding, LIFO queues, dropping expired requests, circuit
 //! breakers, retry budgets and exponential backoff with jitter.
 //!
-//! `settings` and `presses` map the configuration to the query string, and `run` runs the model. `view_model` computes
-//! one instant and `curves` the chart of a large run. `strings` holds the UI strings, `challenge` checks goals and
-//! `mitigations` tries each mitigation in turn. The rest is Yew: `view` (the page), `picture` and the lazy-loaded `tabs`.
+//! - `settings` maps the configuration and its `presses` to the query string
+//! - `run` runs the model, and its `mitigations` tries each one in turn
+//! - In `picture`, `view_model` computes one instant, and `curves` the chart of a large run
+//! - `view` is the page, and `tabs` has the theory and the comparison
 
-mod caption;
-mod challenge;
-mod curves;
-mod geometry;
-mod mitigations;
 mod picture;
-mod presses;
 mod run;
 mod settings;
 mod strings;
 mod tabs;
-mod theory;
 mod view;
-mod view_model;
 
 use super::{LabSpec, RunSummary, StaticViewProps};
 use crate::content::{self, Lab};
@@ -31,7 +24,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::STORM;
 
-pub use presses::Press;
+pub use settings::presses::Press;
 
 pub type Spec = StormConfig;
 
@@ -52,7 +45,7 @@ impl LabSpec for StormConfig {
     ];
 
     fn goal_vocabulary() -> Vocabulary {
-        challenge::measures().vocabulary
+        run::challenge::measures().vocabulary
     }
 
     fn page() -> Html {

@@ -10,10 +10,10 @@ use faultline_model::retry_storm::{
 };
 use faultline_model::tick::Tick;
 
-use super::mitigations::TrialResult;
+use super::picture::view_model::{BreakerView, ServerState, Snapshot, UserResult, sum_last_second};
 use super::run::Run;
+use super::run::mitigations::TrialResult;
 use super::settings::BreakerChoice;
-use super::view_model::{BreakerView, ServerState, Snapshot, UserResult, sum_last_second};
 use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::settings::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{

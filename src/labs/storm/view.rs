@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::caption::caption;
 use super::picture::Picture;
+use super::picture::caption::caption;
 use super::picture::chart::{ChartProps, chart};
-use super::presses::Press;
 use super::run::{Inputs, Run, RunJob, simulate};
+use super::settings::presses::Press;
 use super::settings::{AT, RUN_MAX, StormConfig};
 use super::strings;
 use super::tabs::{self, StormTabProps};

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::cluster::{node_box, pod_tone};
 use super::wording::{self, StageText};
 use super::{Frame, text_width};
-use crate::labs::healing::control_loop::ControlLoop;
+use crate::labs::healing::run::control_loop::ControlLoop;
 use crate::viz::shapes::{SMALL, Tone, arrow, chip, cross, rect, rounded_rect, straight, stroke, text};
 
 /// Tokens that would be closer together than this merge into bars.

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{Frame, first_fitting, wording};
-use crate::labs::healing::history::{Failures, History, Span};
+use crate::labs::healing::run::history::{Failures, History, Span};
 use crate::viz::shapes::{SMALL, Tone, chip, rect, text};
 
 const ROW_HEIGHT: i32 = 15;

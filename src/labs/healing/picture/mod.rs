@@ -1,9 +1,11 @@
 //! The picture: Ana and the cluster above, its control loop below, and the history at the bottom.
 
+pub mod caption;
 mod cluster;
 mod controller;
 mod history_strip;
 mod layout;
+pub mod pace;
 mod users;
 mod wording;
 
@@ -14,10 +16,10 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use self::layout::{Layout, NARROW, Slots, WIDE};
-use super::control_loop::ControlLoop;
-use super::history::History;
-use super::presses::Press;
+use super::run::control_loop::ControlLoop;
+use super::run::history::History;
 use super::run::{Moment, Run};
+use super::settings::presses::Press;
 use super::settings::whole_seconds;
 use crate::lab_kit::editing::presses::{PressTarget, Presses};
 use crate::viz::shapes::{self, picture_size};

@@ -3,9 +3,9 @@
 use faultline_model::kubernetes::{NodeStatus, PodPhase, PodSnapshot};
 use faultline_model::placement::ring::node_label;
 
-use crate::labs::healing::control_loop::{ControlLoop, Remedy, Symptom};
-use crate::labs::healing::history::{Activity, Failures, Span};
 use crate::labs::healing::run::Moment;
+use crate::labs::healing::run::control_loop::{ControlLoop, Remedy, Symptom};
+use crate::labs::healing::run::history::{Activity, Failures, Span};
 use crate::labs::healing::strings::{failed_share, pods};
 use crate::ui::format::{counted, pluralise};
 

@@ -3,13 +3,13 @@
 use faultline_model::protocols::membership::{Belief, State};
 use yew::prelude::*;
 
+use super::focus::Focus;
 use super::inputs::{Inputs, ServerPlace, link_fault};
 use super::messages::messages;
 use super::ring::{Ring, Scale};
 use super::tally::tally;
 use super::{Style, tone_of};
-use crate::labs::membership::focus::Focus;
-use crate::labs::membership::observations::{Verdict, name};
+use crate::labs::membership::run::observations::{Verdict, name};
 use crate::viz::shapes::{
     self, SMALL, Tone, along, chip, curve_path, picture_size, rounded_rect, straight, stroke, text,
 };

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::lab_kit::editing::presses::{PressTarget, Presses, press_button};
 use crate::lab_kit::live::Participant;
-use crate::labs::membership::faults::Faults;
-use crate::labs::membership::observations::name;
+use crate::labs::membership::run::faults::Faults;
+use crate::labs::membership::run::observations::name;
 use crate::ui::icon::{CLOCK, CRASH};
 use crate::viz::cluster::actions::{link_between, name_action};
 use crate::viz::cluster::canvas::{CanvasInput, Press};

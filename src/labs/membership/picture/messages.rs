@@ -5,10 +5,10 @@ use faultline_model::trace::DeliveryStatus;
 use yew::prelude::*;
 
 use super::beliefs::state_word;
+use super::focus::{Activity, Focus};
 use super::ring::{Ring, Scale, length};
-use crate::labs::membership::focus::{Activity, Focus};
-use crate::labs::membership::observations::name;
-use crate::labs::membership::record::{Hop, Leg, Rumour};
+use crate::labs::membership::run::observations::name;
+use crate::labs::membership::run::record::{Hop, Leg, Rumour};
 use crate::viz::shapes::{SMALL, Tone, along, arrow, chip, straight};
 
 /// The distance between a wire and each of its two directions.

@@ -1,7 +1,10 @@
 //! The lab's pictures: one monitor that watches three servers, and a cluster whose servers watch each other.
 
 mod beliefs;
+pub mod captions;
+pub mod focus;
 mod gaps;
+pub mod hosts;
 mod inputs;
 mod messages;
 mod monitor;
@@ -12,7 +15,7 @@ pub use beliefs::beliefs_picture;
 pub use inputs::Inputs;
 pub use monitor::{monitor_description, monitor_picture};
 
-use super::observations::Verdict;
+use super::run::observations::Verdict;
 use crate::viz::shapes::Tone;
 
 /// How a picture is drawn.

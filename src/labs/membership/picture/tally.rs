@@ -3,10 +3,10 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::captions::{own_doubts, tally_words};
+use super::focus::Focus;
 use super::tone_of;
-use crate::labs::membership::captions::{own_doubts, tally_words};
-use crate::labs::membership::focus::Focus;
-use crate::labs::membership::observations::{Verdict, name};
+use crate::labs::membership::run::observations::{Verdict, name};
 use crate::ui::memo::memo;
 use crate::viz::shapes::{SMALL, Tone, chip, lines, rect, rounded_rect, text};
 

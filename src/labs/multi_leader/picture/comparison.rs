@@ -11,8 +11,8 @@ use yew::prelude::*;
 use super::layout::{Area, Layout};
 use super::values::{fitted_text, keyed_value};
 use super::{Scene, links, timestamp_text};
-use crate::labs::multi_leader::comparison::{Comparison, Fate};
-use crate::labs::multi_leader::record::Write;
+use crate::labs::multi_leader::run::comparison::{Comparison, Fate};
+use crate::labs::multi_leader::run::record::Write;
 use crate::labs::multi_leader::strings::city;
 use crate::viz::shapes::{Tone, arrow, rect, rounded_rect, straight};
 

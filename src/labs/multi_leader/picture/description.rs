@@ -3,7 +3,7 @@
 use faultline_model::protocols::multi_leader::Conflicts;
 
 use super::{Scene, clients, links};
-use crate::labs::multi_leader::record::Stored;
+use crate::labs::multi_leader::run::record::Stored;
 use crate::labs::multi_leader::strings::{self, city, person};
 use crate::ui::format::join_words;
 use crate::viz::cluster::instant::UNKNOWN;

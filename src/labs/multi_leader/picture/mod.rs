@@ -1,9 +1,11 @@
 //! The lab's one picture: a leader in each city with its clients, the links between the leaders, and below them the
 //! comparison that decided between two versions.
 
+pub mod captions;
 mod clients;
 mod comparison;
 mod description;
+pub mod hosts;
 mod layout;
 mod leader;
 mod links;
@@ -16,8 +18,8 @@ use faultline_model::version::VersionVector;
 use yew::prelude::*;
 
 use self::layout::Layout;
-use super::presses::CartPress;
-use super::record::{RunRecord, Stored};
+use super::run::record::{RunRecord, Stored};
+use super::settings::presses::CartPress;
 use crate::lab_kit::editing::presses::Presses;
 use crate::viz::cluster::actions::UserAction;
 use crate::viz::cluster::canvas::Press;

@@ -5,8 +5,8 @@ use faultline_model::ids::ShortStr;
 use yew::prelude::*;
 
 use super::layout::Area;
-use crate::labs::multi_leader::presses::CART;
-use crate::labs::multi_leader::record::items;
+use crate::labs::multi_leader::run::record::items;
+use crate::labs::multi_leader::settings::presses::CART;
 use crate::labs::multi_leader::strings;
 use crate::viz::shapes::{SMALL, Tone, cross, disc, lines, path, rect, stroke};
 

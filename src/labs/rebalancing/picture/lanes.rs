@@ -4,10 +4,10 @@ use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::frame::Rows;
+use super::rule::{Rule, SHARD_WIDTH};
+use super::view_model::{Load, Photo, Server, Tally, ViewModel};
 use super::{CHIP, Frame, Spot, strings};
-use crate::labs::rebalancing::photos::N_POSITIONS;
-use crate::labs::rebalancing::rule::{Rule, SHARD_WIDTH};
-use crate::labs::rebalancing::view_model::{Load, Photo, Server, Tally, ViewModel};
+use crate::labs::rebalancing::settings::photos::N_POSITIONS;
 use crate::ui::widgets::by_key;
 use crate::viz::shapes::{SMALL, Tone, arrow, chip, gliding, lines, rect, straight, text};
 

@@ -3,8 +3,8 @@
 use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
+use super::view_model::{Load, Server, ViewModel};
 use super::{Frame, strings};
-use crate::labs::rebalancing::view_model::{Load, Server, ViewModel};
 use crate::ui::format::fixed;
 use crate::viz::shapes::{SMALL, Tone, lines, rounded_rect, server_box_with_overshoot, stroke, text};
 

@@ -3,18 +3,22 @@
 //! `ring` and `lanes` draw the rule. `photo_rows` draws the servers with Ana's photos, and `loads` draws them with a
 //! bar for any number of generated keys.
 
+pub mod caption;
 mod frame;
+pub mod interaction;
 mod lanes;
 mod loads;
 mod photo_rows;
 mod ring;
+pub mod rule;
+pub mod view_model;
 
 use yew::prelude::*;
 
 pub use self::frame::Frame;
-use super::rule::Rule;
+use self::rule::Rule;
+use self::view_model::{Photo, Tally, ViewModel};
 use super::strings::picture as strings;
-use super::view_model::{Photo, Tally, ViewModel};
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::hash_ring::RingGeometry;
@@ -158,7 +162,7 @@ fn legend(vm: &ViewModel) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use super::super::view_model::tests::{photo_queries, view_model};
+    use super::view_model::tests::{photo_queries, view_model};
     use super::*;
 
     #[test]

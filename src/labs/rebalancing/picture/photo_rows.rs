@@ -4,10 +4,10 @@ use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::loads::server_row;
+use super::view_model::{Photo, Server, ViewModel};
 use super::{CHIP, Frame, Handlers, Spot, photo_chips, strings};
-use crate::labs::rebalancing::photos::{N_SERVERS, NEWCOMER};
 use crate::labs::rebalancing::settings::SchemeKind;
-use crate::labs::rebalancing::view_model::{Photo, Server, ViewModel};
+use crate::labs::rebalancing::settings::photos::{N_SERVERS, NEWCOMER};
 use crate::viz::shapes::{
     SMALL, Tone, arrow, arrow_step, chip, curve_path, falling, lines, pressable, server_box_with_overshoot, straight,
     stroke,

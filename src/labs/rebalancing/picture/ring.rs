@@ -3,9 +3,9 @@
 use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
+use super::rule::RingRule;
+use super::view_model::ViewModel;
 use super::{CHIP, Frame, Spot, strings};
-use crate::labs::rebalancing::rule::RingRule;
-use crate::labs::rebalancing::view_model::ViewModel;
 use crate::viz::hash_ring::{HashRing, Token, Walk};
 use crate::viz::shapes::{SMALL, Tone, disc, lines, text};
 

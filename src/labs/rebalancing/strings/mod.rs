@@ -6,12 +6,12 @@ use faultline_model::maths::placement::ClosedForm;
 use faultline_model::placement::rebalance::{Change, Cost, Load, MigrationSource, Stage, State, write_changes};
 use faultline_model::placement::ring::node_label;
 
-use super::caption::photo_caption;
-use super::overload::OverloadRuns;
-use super::rule::Rule;
+use super::picture::caption::photo_caption;
+use super::picture::rule::Rule;
+use super::picture::view_model::ViewModel;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
 use super::settings::{KeySet, RebalancingConfig, SchemeKind};
-use super::view_model::ViewModel;
+use super::tabs::overload::OverloadRuns;
 use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{counted, fixed, format_thousands, nonzero_percent, pluralise_large, two_unit_duration};
 
@@ -561,7 +561,7 @@ pub fn goal_gb(min: &str) -> String {
 pub mod overload {
     use faultline_model::placement::overload::{Decider, Incident, OperatorAction, OverloadOutcome};
 
-    use super::super::overload::{DECIDERS, OverloadRuns};
+    use crate::labs::rebalancing::tabs::overload::{DECIDERS, OverloadRuns};
     use crate::ui::format::{format_thousands, percent_from_permille, pluralise};
 
     pub const TITLE: &str = "Automatic or manual rebalancing?";

@@ -2,9 +2,9 @@
 
 use faultline_model::placement::ring::node_label;
 
-use super::super::rule::{RingRule, Rule, SHARD_WIDTH};
 use super::super::settings::SchemeKind;
-use super::super::view_model::{Server, Tally, ViewModel};
+use crate::labs::rebalancing::picture::rule::{RingRule, Rule, SHARD_WIDTH};
+use crate::labs::rebalancing::picture::view_model::{Server, Tally, ViewModel};
 use crate::ui::format::{fixed, format_thousands, nonzero_percent, pluralise_large};
 
 pub const ANA: &str = "Ana";

@@ -4,7 +4,7 @@ use faultline_model::store::{Client, Epoch};
 use yew::prelude::*;
 
 use super::layout::Layout;
-use crate::labs::store::words;
+use crate::labs::store::strings;
 use crate::viz::cluster::draw::hatching;
 use crate::viz::shapes::{Rect, centred_rect, coord, legible_text, path};
 
@@ -49,11 +49,11 @@ pub fn view(epoch: &Epoch, layout: &Layout, is_asking: bool) -> Html {
                 centred_rect("unknown", Rect::new((f64::midpoint(left, right), y), (right - left, 10.0)), 2.0),
                 "?\u{a0}%".to_owned(),
             ),
-            false => (stretches.into_iter().map(stretch).collect(), words::share(n_served, ring.count())),
+            false => (stretches.into_iter().map(stretch).collect(), strings::share(n_served, ring.count())),
         };
         html! {
-            <g class={words::operation(client)}>
-                { legible_text("start soft", (MARGIN, y), font, format!("{} can {}", words::client(client), words::operation(client))) }
+            <g class={strings::operation(client)}>
+                { legible_text("start soft", (MARGIN, y), font, format!("{} can {}", strings::client(client), strings::operation(client))) }
                 <g>{ marks }</g>
                 { legible_text(if n_served < ring.count() && !is_asking { "end over" } else { "end" }, (width - MARGIN, y), font, format!("{share} of keys")) }
             </g>

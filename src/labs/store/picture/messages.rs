@@ -9,8 +9,8 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::layout::Layout;
-use crate::labs::store::frame::Frame;
-use crate::labs::store::playable::Playable;
+use crate::labs::store::run::frame::Frame;
+use crate::labs::store::run::playable::Playable;
 use crate::viz::cluster::draw::message_glyph;
 use crate::viz::cluster::view_model::{MessageGlyph, ValueCard, ValueStyle};
 use crate::viz::shapes::{Point, coord, distance, legible_text, rounded_path, towards};

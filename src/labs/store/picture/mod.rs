@@ -4,11 +4,14 @@
 //! Everything but the `messages` is drawn from a [`Frame`], and so changes only on events.
 
 mod bars;
+pub mod caption;
+pub mod description;
 mod layout;
 mod messages;
 mod people;
 mod ring;
 mod ring_panel;
+pub mod scorecard;
 mod sites;
 mod spotlight;
 mod targets;
@@ -19,11 +22,11 @@ use faultline_model::store::{Change, Client, Key};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use self::description::describe;
 use self::layout::Layout;
 pub use self::ring::rings;
-use super::description::describe;
-use super::frame::Frame;
-use super::playable::Playable;
+use super::run::frame::Frame;
+use super::run::playable::Playable;
 use super::settings::StoreConfig;
 use crate::lab_kit::descriptor::InLesson;
 use crate::platform::browser::IS_BROWSER;

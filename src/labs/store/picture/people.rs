@@ -4,8 +4,8 @@ use faultline_model::store::{Client, LOCAL_ROUND_TRIP, Status};
 use yew::prelude::*;
 
 use super::layout::Layout;
-use crate::labs::store::frame::{Bubble, Frame};
-use crate::labs::store::words;
+use crate::labs::store::run::frame::{Bubble, Frame};
+use crate::labs::store::strings;
 use crate::viz::avatar::{Expression, avatar};
 use crate::viz::cluster::draw::card;
 use crate::viz::cluster::labels::{PARTITION, STALE_READ, TIMEOUT, Term, Tone, pill};
@@ -44,7 +44,7 @@ pub fn view(frame: &Frame, layout: &Layout) -> Html {
         html! {
             <g>
                 { avatar(client as u8, [x as i32, HEAD_Y], "0.48", expression) }
-                { legible_text("", (x, feet - NAME_SIZE * 0.65), NAME_SIZE, words::client(client)) }
+                { legible_text("", (x, feet - NAME_SIZE * 0.65), NAME_SIZE, strings::client(client)) }
                 <g>{ for bubble.as_ref().map(|bubble| speech(client, bubble, bubble_place(client, layout), expression)) }</g>
             </g>
         }
@@ -73,7 +73,7 @@ fn speech(
         Some((status, took)) => html! {
             <>
                 { legible_text("end", (words_x, y - font * 0.45), font, verb) }
-                { legible_text(if took > LOCAL_ROUND_TRIP { "end slow" } else { "end soft" }, (words_x, y + font * 0.55), font * 0.76, format!("in {}", words::ms(took))) }
+                { legible_text(if took > LOCAL_ROUND_TRIP { "end slow" } else { "end soft" }, (words_x, y + font * 0.55), font * 0.76, format!("in {}", strings::ms(took))) }
                 { value_card(if status == Status::Stale { ValueStyle::Anomalous } else { ValueStyle::Latest }) }
             </>
         },

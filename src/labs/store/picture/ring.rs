@@ -5,7 +5,7 @@ use std::f64::consts::TAU;
 use faultline_model::store::{Cluster, Faults, Key, Node};
 use yew::prelude::*;
 
-use crate::labs::store::words;
+use crate::labs::store::strings;
 use crate::viz::shapes::{Point, circle, coord, legible_text, path, point, view_box};
 
 /// The most tokens whose positions are written beside them.
@@ -34,7 +34,7 @@ pub struct RingView<'a> {
 
 /// Renders a node as a disc with its name.
 pub fn token(node: &Node, class: &'static str, faults: &Faults, at: Point, radius: f64) -> Html {
-    let name = words::short_name(node.name());
+    let name = strings::short_name(node.name());
     let font = radius * if name.len() > 1 { 1.0 } else { 1.15 };
     // Three characters of the smallest font need this much room.
     let radius = if name.len() > 2 { radius.max(12.0) } else { radius };
@@ -95,7 +95,7 @@ impl RingView<'_> {
         let hash = format!(
             "{}{}",
             if radius > 32.0 && position.abs() < 1_000 { "hash " } else { "" },
-            words::position(position)
+            strings::position(position)
         );
         html! {
             <g>
@@ -163,7 +163,7 @@ impl RingView<'_> {
                 Some(false) if !self.shows_zones => {
                     legible_text("skipped", track.at(angle, track.radius + by), 13.0, "skip")
                 }
-                _ => legible_text("soft", track.at(angle, track.radius + by), 13.0, words::position(position)),
+                _ => legible_text("soft", track.at(angle, track.radius + by), 13.0, strings::position(position)),
             });
             let zone = self.shows_zones.then(|| {
                 legible_text(
@@ -195,15 +195,18 @@ pub fn rings(cluster: &Cluster, key: Key, shows_walk: bool, is_narrow: bool) -> 
         let centre = ((f64::from(region) + 0.5) * width / f64::from(n), height / 2.0);
         let track = Track { centre, radius, token_radius: radius / 6.0, numbers_at: Some(radius / 6.0 + 14.0) };
         let corner = (centre.0 - radius - 34.0, 12.0);
-        let name = legible_text("start", corner, 15.0, if n_regions > 1 { words::region(region) } else { "" });
+        let name = legible_text("start", corner, 15.0, if n_regions > 1 { strings::region(region) } else { "" });
         html! { <g>{ view.circle(track, region) }{ view.hub(track, radius * 0.44) }{ view.tokens(track, region) }{ name }</g> }
     };
     let stored = if shows_walk {
-        format!(" It is stored on {}.", words::named(cluster.topology(), cluster.range(key.position).replicas.clone()))
+        format!(
+            " It is stored on {}.",
+            strings::named(cluster.topology(), cluster.range(key.position).replicas.clone())
+        )
     } else {
         String::new()
     };
-    let name = format!("A hash ring, on which “{}” lies at {}.{stored}", key.name, words::position(key.position));
+    let name = format!("A hash ring, on which “{}” lies at {}.{stored}", key.name, strings::position(key.position));
     let joiner = cluster.topology().joiner().filter(|joiner| shows_walk && joiner.region < n);
     let legend = joiner.map(|it| {
         legible_text("start soft", (6.0, height - 8.0), 13.0, format!("Outer arc: {}’s replicas", it.name()))

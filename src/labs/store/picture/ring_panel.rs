@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::layout::{Layout, RING_BESIDE, column};
 use super::ring::{RingView, Track, token};
-use crate::labs::store::words;
+use crate::labs::store::strings;
 use crate::viz::cluster::draw::shorten;
 use crate::viz::shapes::{Rect, centred_rect, coord, legible_text, path};
 
@@ -110,7 +110,7 @@ fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout, 
         } else {
             "middle"
         };
-        html! { <g>{ legible_text("end", (left - 5.0, y), metrics.font, format!("{} ({place})", words::region(region))) }{ for list(region, (left, y)) }</g> }
+        html! { <g>{ legible_text("end", (left - 5.0, y), metrics.font, format!("{} ({place})", strings::region(region))) }{ for list(region, (left, y)) }</g> }
     };
     match n_regions {
         1 if !layout.is_narrow => {

@@ -5,8 +5,8 @@ use faultline_model::store::{Client, Epoch, N_BATCHES, NODE_CAPACITY_GB, Part};
 use yew::prelude::*;
 
 use super::layout::{Layout, NodeBox};
-use crate::labs::store::frame::Frame;
-use crate::labs::store::words;
+use crate::labs::store::run::frame::Frame;
+use crate::labs::store::strings;
 use crate::ui::icon;
 use crate::viz::cluster::draw::{card, crack, hatching};
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
@@ -32,7 +32,7 @@ pub fn view(frame: &Frame, layout: &Layout, data_gb: Option<u32>) -> Html {
             ),
             _ => (
                 "region",
-                words::part(part, frame.epoch.cluster.topology()),
+                strings::part(part, frame.epoch.cluster.topology()),
                 metrics.titles.0,
                 metrics.titles.0 * 0.6,
                 false,
@@ -135,8 +135,8 @@ fn node_box(frame: &Frame, &NodeBox { id, rect: place, port, .. }: &NodeBox, dat
         _ if is_down => Some(crack(right, (height / 56.0).min(width / 70.0), 0.0)),
         _ if is_joining => Some(legible_text("new", right, font * 0.75, "new")),
         (_, Some(gb)) => {
-            let stored = words::stored_gb(cluster, id, gb);
-            let amount = words::terabytes(stored)
+            let stored = strings::stored_gb(cluster, id, gb);
+            let amount = strings::terabytes(stored)
                 .trim_end_matches(if width > 80.0 { &[] as &[char] } else { &['\u{a0}', 'T', 'B'] })
                 .to_owned();
             Some(legible_text(
@@ -152,7 +152,7 @@ fn node_box(frame: &Frame, &NodeBox { id, rect: place, port, .. }: &NodeBox, dat
             card(right, ValueCard { value, style }, (height - 8.0).max(17.0).min((width * 0.4).max(21.0)))
         }),
     };
-    let name = words::short_name(cluster.topology().name(id));
+    let name = strings::short_name(cluster.topology().name(id));
     let name_font = font * (1.2 - 0.2 * name.len() as f64);
     let filled = if is_joining { (width - 2.0) * f64::from(n_batches + 1) / f64::from(N_BATCHES + 1) } else { 0.0 };
     let tag = |(client, (class, letter)): (Client, (&'static str, &'static str))| {

@@ -7,7 +7,7 @@ use super::Input;
 use super::layout::Layout;
 use super::ring_panel::{chip, tracks};
 use super::sites::{corner, is_cut};
-use crate::labs::store::words;
+use crate::labs::store::strings;
 use crate::ui::icon;
 use crate::viz::cluster::hit_targets::roving_keys;
 use crate::viz::shapes::{Point, Rect, centred_rect, circle, glyph};
@@ -29,8 +29,8 @@ fn crash_target(epoch: &Epoch, chain: &[Part], place: Rect, anchor: Point) -> Ta
     let (change, topology) =
         (cause.map_or(Change::Crash(chain[0]), |part| Change::Restart(*part)), epoch.cluster.topology());
     let is_indirect = cause.is_some_and(|part| *part != chain[0]);
-    let name =
-        is_indirect.then(|| format!("{}, with {}", words::press(&change, topology), words::part(chain[0], topology)));
+    let name = is_indirect
+        .then(|| format!("{}, with {}", strings::press(&change, topology), strings::part(chain[0], topology)));
     Target { id: chain[0].to_string(), change, name, place, anchor }
 }
 
@@ -83,7 +83,7 @@ pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout, input: &Input) -> Html
     );
     let first = layout.regions.len() + layout.zones.len();
     let button = |(nth, Target { id, change, name, place, .. }): (usize, Target)| {
-        let name = name.unwrap_or_else(|| words::press(&change, epoch.cluster.topology()));
+        let name = name.unwrap_or_else(|| strings::press(&change, epoch.cluster.topology()));
         let knob = match change {
             Change::Cut(_) => Some(icon::SCISSORS),
             Change::Heal(_) => Some(icon::LINK),

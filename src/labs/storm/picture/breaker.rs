@@ -4,9 +4,9 @@ use faultline_model::retry_storm::breaker::{State, Window};
 use yew::prelude::*;
 
 use super::Picture;
-use crate::labs::storm::geometry::Geometry;
+use super::geometry::Geometry;
+use super::view_model::BreakerView;
 use crate::labs::storm::strings;
-use crate::labs::storm::view_model::BreakerView;
 use crate::viz::shapes::{SMALL, Tone, chip, disc, lines, rect, rounded_rect, stroke, text};
 
 const STATES: [State; 3] = [State::Closed, State::Open, State::HalfOpen];

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::curves::{Curves, Note};
+use super::geometry::{Geometry, LANE_PITCH};
 use super::lanes::n_lanes;
 use crate::lab_kit::sections::last_result::LastResult;
-use crate::labs::storm::curves::{Curves, Note};
-use crate::labs::storm::geometry::{Geometry, LANE_PITCH};
 use crate::labs::storm::run::{Inputs, Run};
 use crate::labs::storm::strings;
 use crate::viz::playback::Playhead;

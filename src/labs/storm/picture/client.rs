@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::Picture;
+use super::geometry::Geometry;
+use super::view_model::{Snapshot, UserResult};
 use crate::lab_kit::editing::presses::PressTarget;
-use crate::labs::storm::geometry::Geometry;
-use crate::labs::storm::presses::Press;
+use crate::labs::storm::settings::presses::Press;
 use crate::labs::storm::strings;
-use crate::labs::storm::view_model::{Snapshot, UserResult};
 use crate::viz::avatar::{Expression, avatar};
 use crate::viz::shapes::{SMALL, Tone, arrow, chip, cross, rounded_rect, straight, stroke, text, translate};
 

@@ -6,7 +6,7 @@ use faultline_model::retry_storm::breaker::State;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::labs::storm::geometry::{Geometry, LANE_PITCH};
+use super::geometry::{Geometry, LANE_PITCH};
 use crate::labs::storm::run::Run;
 use crate::labs::storm::strings;
 use crate::viz::playback::reveal::x_of;

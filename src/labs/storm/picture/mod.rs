@@ -2,12 +2,16 @@
 //! a small run has a strip of what each user got, and a large one has a chart.
 
 mod breaker;
+pub mod caption;
 pub mod chart;
 mod client;
+mod curves;
+mod geometry;
 mod lanes;
 mod service;
 mod shapes;
 mod strip;
+pub mod view_model;
 mod wire;
 
 use std::rc::Rc;
@@ -15,11 +19,11 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::geometry::Geometry;
-use super::presses::Press;
+use self::geometry::Geometry;
+use self::view_model::{Snapshot, drawn_time};
 use super::run::{Run, is_small};
+use super::settings::presses::Press;
 use super::strings;
-use super::view_model::{Snapshot, drawn_time};
 use crate::lab_kit::editing::presses::Presses;
 use crate::viz::playback::{Playhead, animated};
 use crate::viz::shapes::{Tone, picture, picture_size, rect};

@@ -4,12 +4,12 @@ use faultline_model::retry_storm::Incident;
 use yew::prelude::*;
 
 use super::Picture;
+use super::geometry::{Geometry, QUEUE_ROWS};
 use super::shapes::requests;
+use super::view_model::{Queue, ServerState, Snapshot, Square};
 use crate::lab_kit::editing::presses::PressTarget;
-use crate::labs::storm::geometry::{Geometry, QUEUE_ROWS};
-use crate::labs::storm::presses::Press;
+use crate::labs::storm::settings::presses::Press;
 use crate::labs::storm::strings;
-use crate::labs::storm::view_model::{Queue, ServerState, Snapshot, Square};
 use crate::viz::shapes::{SMALL, Tone, rect, server_box_with_overshoot, text, translate};
 
 /// The order in which a column fills, in rows from the wire.

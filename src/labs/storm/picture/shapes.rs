@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::labs::storm::view_model::Square;
+use super::view_model::Square;
 use crate::viz::shapes::{Tone, cross_path, path, stroke};
 
 /// A rectangle's centre and size.

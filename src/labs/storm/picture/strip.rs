@@ -3,12 +3,12 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::geometry::{Geometry, LANE_PITCH};
 use super::lanes::{lanes, n_lanes};
 use super::shapes::{Cell, cells, crosses};
-use crate::labs::storm::geometry::{Geometry, LANE_PITCH};
+use super::view_model::{UserResult, result_of};
 use crate::labs::storm::run::Run;
 use crate::labs::storm::strings;
-use crate::labs::storm::view_model::{UserResult, result_of};
 use crate::viz::playback::reveal::x_of;
 use crate::viz::shapes::{SMALL, Tone, lines, text};
 

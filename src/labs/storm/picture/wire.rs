@@ -6,12 +6,12 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::Picture;
+use super::geometry::Geometry;
 use super::service::n_columns;
 use super::shapes::requests;
-use crate::labs::storm::geometry::Geometry;
+use super::view_model::{Snapshot, Square};
 use crate::labs::storm::run::is_small;
 use crate::labs::storm::strings;
-use crate::labs::storm::view_model::{Snapshot, Square};
 use crate::viz::shapes::{Tone, arrow, straight, stroke, text};
 
 /// The distance between two requests on the wire.

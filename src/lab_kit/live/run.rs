@@ -1,0 +1,40 @@
+//! [`LiveRun`]: how a lab simulates its live run, and what can be measured in it.
+
+use faultline_model::tick::Tick;
+
+use super::counters::Counter;
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::viz::cluster::view_model::{AnyTrace, LiveViewModel};
+
+/// A function like [`LiveRun::simulate`].
+pub type Simulate<C> = fn(&[(Tick, C)], Tick) -> LiveViewModel;
+
+/// A guarantee that must be met eventually, so that a run which goes on cannot violate it.
+pub struct Liveness {
+    pub name: &'static str,
+    /// A sentence about what has yet to happen, if anything has.
+    pub awaited: Option<String>,
+}
+
+/// The simulation of a live run. The initial configuration is [`SimConfig::LIVE_QUERY`].
+pub trait LiveRun: SimConfig {
+    /// What the lab's goals can count.
+    const COUNTERS: &'static [Counter];
+
+    /// Simulates the run up to `until`. Each phase is a configuration with the time from which it applies.
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel;
+
+    /// Returns what simulates this configuration in the lab's first chunk. Without it, the page waits for
+    /// [`Self::simulate`], which then loads with the lab's rest.
+    fn first_simulate(&self) -> Option<Simulate<Self>> {
+        Some(Self::simulate)
+    }
+
+    /// Returns the fingerprint of the traces that [`Self::simulate`] put in its view model.
+    fn hash_traces(traces: &[AnyTrace]) -> String;
+
+    /// Returns the state at `at` of a guarantee that must be met eventually, if the lab has one.
+    fn liveness(_model: &LiveViewModel, _at: Tick) -> Option<Liveness> {
+        None
+    }
+}

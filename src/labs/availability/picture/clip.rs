@@ -1,0 +1,47 @@
+//! The diagram as a card plays it: first without its result, then the working line by line, and then the result.
+
+use std::rc::Rc;
+
+use faultline_model::decimal::Decimal;
+use faultline_model::tick::Tick;
+
+use super::static_view::{diagram_with_result, result_lines};
+use crate::content::strip_terms;
+use crate::lab_kit::clip::RunClip;
+use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::settings::setting::Config;
+use crate::labs::availability::run::causes;
+use crate::labs::availability::run::causes::causes;
+use crate::labs::availability::run::working;
+use crate::labs::availability::settings::AvailabilityConfig;
+use crate::labs::availability::strings;
+use crate::ui::lazy::lazy_view;
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = availability_static::availability_clip(clip); }
+
+/// Returns a clip in which each second adds a line of the working.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = AvailabilityConfig::from_query(&props.query).0;
+    let line = |step: &working::Step| format!("{} = {}", step.formula, working::digits(&config)(step.value));
+    let causes = causes(&config);
+    let lines: Vec<String> = match working::dependence(&config) {
+        _ if !causes.is_empty() => causes::steps(&config, &causes, working::digits(&config)).iter().map(line).collect(),
+        Some(dependence) => vec![strip_terms(&strings::dependence(&dependence, &config, None))],
+        None => working::steps(&config).iter().map(line).collect(),
+    };
+    let end = lines.len().max(1) as u64;
+    let second = |at: Tick| at.0 / Tick::SECOND.0;
+    let result = result_lines(&config);
+    // The blocks of a common cause are the first step of the working.
+    let as_asked = AvailabilityConfig { beta: Decimal::ZERO, ..config.clone() };
+    let frame = move |at| {
+        let shown = if second(at) < end { ["?".to_owned(), String::new()] } else { result.clone() };
+        diagram_with_result(if second(at) == 0 { &as_asked } else { &config }, true, shown)
+    };
+    RunClip {
+        stops: (0..=end).map(|second| Tick(second * Tick::SECOND.0)).collect(),
+        frame: Rc::new(frame),
+        caption: Rc::new(move |at| lines[..lines.len().min(second(at) as usize)].join("\n")),
+        result: Rc::new(|_| None),
+    }
+}

@@ -1,0 +1,164 @@
+//! The reliability R(t) of the system beside that of one component, which takes the year's place on a mission.
+
+use faultline_model::maths::mission::hours;
+use faultline_model::maths::probability::Probability;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::labs::availability::run::{MissionRun, reference_component};
+use crate::labs::availability::settings::digits::{in_hours, precise};
+use crate::labs::availability::strings;
+use crate::labs::availability::view::context::PlayProps;
+use crate::labs::availability::view::mission_controls::{N_STEPS, on_time_step};
+use crate::ui::widgets::placeholder;
+use crate::viz::shapes::{circle, coord, path, spaced_text};
+
+const CURVE: &str = ".availability .curve svg";
+/// The margins around the plot.
+const LEFT: f64 = 44.0;
+const RIGHT: f64 = 16.0;
+const TOP: f64 = 24.0;
+const BOTTOM: f64 = 22.0;
+
+/// Returns where the time axis ends, in hours: at a round number beyond the mission and twice the MTTF. It stays still
+/// during a drag.
+pub fn axis_end(PlayProps { context, run, axis }: &PlayProps) -> f64 {
+    let config = &context.session.config;
+    let t = config.mission.map_or(1.0, hours);
+    if !context.session.drag.get() || axis.get() < t {
+        let longest = || config.diagram.names().iter().filter_map(|name| config.life(name).mttf()).fold(0.0, f64::max);
+        let wanted = (2.0 * run.mission.as_ref().and_then(|it| it.mttf).unwrap_or_else(longest)).max(t) * (1.0 - 1e-9);
+        let powers = std::iter::successors(Some(0.001), |power| Some(power * 10.0)).take(40);
+        let mut round = powers.flat_map(|power| [1.0, 2.0, 4.0, 6.0, 8.0].map(|digit| digit * power));
+        axis.set(round.find(|end| *end >= wanted).unwrap_or(wanted));
+    }
+    axis.get()
+}
+
+/// The scales of the plot.
+struct Plot {
+    width: f64,
+    height: f64,
+    end: f64,
+    font_size: i32,
+}
+
+impl Plot {
+    fn x(&self, t: f64) -> f64 {
+        LEFT + t / self.end * (self.width - LEFT - RIGHT)
+    }
+
+    fn y(&self, reliability: f64) -> f64 {
+        TOP + (1.0 - reliability) * (self.height - TOP - BOTTOM)
+    }
+
+    fn line(&self, reliability: impl Fn(f64) -> Probability) -> String {
+        let times = (0..=N_STEPS).map(|step| self.end * f64::from(step) / f64::from(N_STEPS));
+        times.fold("M".to_owned(), |d, t| d + &format!("{} {} ", coord(self.x(t)), coord(self.y(reliability(t).up))))
+    }
+
+    fn level(&self, reliability: f64) -> String {
+        format!("M{} {}H{}", coord(LEFT), coord(self.y(reliability)), coord(self.x(self.end)))
+    }
+
+    fn dot(&self, class: &'static str, t: f64, reliability: f64) -> Html {
+        circle(class, (self.x(t), self.y(reliability)), 6)
+    }
+
+    /// Renders centred text, moved sideways if it would leave the picture.
+    fn label(&self, class: &'static str, (x, y): (f64, f64), words: String) -> Html {
+        let reach = (words.chars().count() as f64 * f64::from(self.font_size) * 0.25 + 2.0).min(self.width / 2.0);
+        spaced_text(class, (x.clamp(reach, self.width - reach) as i32, y as i32), self.font_size, words)
+    }
+
+    fn axes(&self, n_ticks: u8) -> Html {
+        let time = |nth: u8| {
+            let t = self.end * f64::from(nth) / f64::from(n_ticks);
+            self.label("tick", (self.x(t), self.height - 5.0), in_hours(t))
+        };
+        let value = |(at, name): (f64, &str)| self.label("tick", (LEFT / 2.0, self.y(at) + 5.0), name.to_owned());
+        html! {
+            <g>
+                { path("grid", self.level(1.0) + &self.level(0.5)) }
+                { path("axis", format!("M{} {}V{}H{}", coord(LEFT), coord(TOP), coord(self.y(0.0)), coord(self.x(self.end)))) }
+                { for [(1.0, "R = 1"), (0.5, "0.5"), (0.0, "0")].map(value) }
+                { for (0..=n_ticks).map(time) }
+            </g>
+        }
+    }
+}
+
+/// Renders the curves and the buttons below them.
+pub fn curve(props: &PlayProps) -> Html {
+    let session = &props.context.session;
+    let has_curve = session.config.depends_on_time();
+    let mission = props.run.mission.as_ref().filter(|_| has_curve && !session.mode().is_asking());
+    let name = strings::component_label(&reference_component(&session.config, props.context.selected().map(|it| it.1)));
+    let key = |class: &'static str| html! { <svg viewBox="0 0 24 8" aria-hidden="true">{ path(class, "M0 4H24".to_owned()) }</svg> };
+    html! {
+        <>
+            <div class="curve" hidden={!has_curve}>{ mission.map_or_else(placeholder, |mission| chart(props, mission)) }</div>
+            <p class="curve-key" hidden={!has_curve}>
+                <span>{ key("system") }{ "the system" }</span>{ " " }
+                <span key={name.clone()}>{ key("one") }{ format!("one “{name}”") }</span>
+            </p>
+        </>
+    }
+}
+
+fn chart(props: &PlayProps, mission: &MissionRun) -> Html {
+    let (context, config) = (&props.context, &props.context.session.config);
+    let (width, height, font_size) = if context.is_narrow { (390.0, 130.0, 13) } else { (856.0, 140.0, 15) };
+    let plot = Plot { width, height, end: axis_end(props), font_size };
+    let name = reference_component(config, context.selected().map(|(_, block)| block));
+    let (one, t, now) = (config.life(&name), mission.hours, mission.reliability);
+    let (system, floor) = (plot.line(|t| mission.model.reliability(t)), plot.y(0.0));
+    let mttf = mission.mttf.map(|mttf| {
+        let marker = path("mean", format!("M{} {}l5 8h-10z", coord(plot.x(mttf)), coord(floor - 8.0)));
+        html! { <>{ marker }{ plot.label("", (plot.x(mttf), floor - 11.0), "MTTF".to_owned()) }</> }
+    });
+    let crossover = mission.model.crossover(one).filter(|at| *at < plot.end).map(|at| {
+        let reliability = one.reliability(at).up;
+        let place = (plot.x(at) + f64::from(font_size) * 4.5, plot.y(reliability.min(0.7)) - 10.0);
+        html! { <>{ plot.dot("crossover", at, reliability) }{ plot.label("", place, format!("crossover {}", in_hours(at))) }</> }
+    });
+    let reading = format!("R({}) = {}", in_hours(t), precise(now));
+    let label =
+        format!("Reliability over time of the system and of one {}. {reading}", strings::component_label(&name));
+    let (on_step, drag) = (on_time_step(context, plot.end), context.session.drag.clone());
+    let on_release = Callback::from(move |_: PointerEvent| drag.set(false));
+    let drag = context.session.drag.clone();
+    let on_pointer = Callback::from(move |event: PointerEvent| {
+        let is_dragging = event.buttons() == 1 && (event.type_() == "pointerdown" || drag.get());
+        if let Some(step) = step_at(&event, width).filter(|_| is_dragging) {
+            on_step.emit((step, drag.replace(true)));
+        }
+    });
+    html! {
+        <svg role="img" aria-label={label} viewBox={format!("0 0 {} {}", coord(width), coord(height))} onpointerdown={on_pointer.clone()}
+            onpointermove={on_pointer} onpointerup={on_release.clone()} onpointercancel={on_release}>
+            { path("area", format!("{system}V{}H{}z", coord(floor), coord(LEFT))) }
+            { plot.axes(if context.is_narrow { 2 } else { 4 }) }
+            { path("goal", config.target.map(|_| plot.level(strings::target(config).up)).unwrap_or_default()) }
+            { path("one", plot.line(|t| one.reliability(t))) }
+            { path("system", system) }
+            { path("cursor", format!("M{} {}V{}", coord(plot.x(t)), coord(TOP - 5.0), coord(floor))) }
+            <g>{ for mttf }</g>
+            <g>{ for crossover }</g>
+            { plot.dot("mission-end", t, now.up) }
+            { plot.label("reading", (plot.x(t), TOP - 9.0), reading) }
+        </svg>
+    }
+}
+
+/// Returns the step of the time axis under the pointer, and captures a pressed pointer for the drag.
+fn step_at(event: &PointerEvent, width: f64) -> Option<i32> {
+    let svg: Element = crate::platform::browser::document()?.query_selector(CURVE).ok()??;
+    if event.type_() == "pointerdown" {
+        // Fails only if the pointer has already been lifted.
+        let _ = svg.set_pointer_capture(event.pointer_id());
+    }
+    let bounds = svg.get_bounding_client_rect();
+    let x = (f64::from(event.client_x()) - bounds.left()) / bounds.width() * width;
+    Some(((x - LEFT) / (width - LEFT - RIGHT) * f64::from(N_STEPS) + 0.5) as i32)
+}

@@ -1,0 +1,140 @@
+//! The wrong answers that students usually give to a problem, each with the sentence that names its cause. Pure.
+
+use faultline_model::block_diagram::{Block, BlockPath};
+use faultline_model::maths::derivation::{self, Step};
+use faultline_model::maths::mission::hours;
+use faultline_model::maths::probability::Probability;
+
+use crate::lab_kit::problem::Mistake;
+use crate::labs::availability::run::working::k_of_n;
+use crate::labs::availability::settings::AvailabilityConfig;
+use crate::labs::availability::strings::component_label;
+
+const INVERTED: &str = "That is the probability of failure. Subtract it from 1.";
+
+fn owned<const N: usize>(mistakes: [(f64, &str); N]) -> Vec<Mistake> {
+    mistakes.map(|(value, text)| (value, text.to_owned())).into()
+}
+
+/// Returns the mistakes in the probability of a block, given the steps of the diagram's derivation.
+pub fn of_block(config: &AvailabilityConfig, steps: &[Step], path: &BlockPath) -> Vec<Mistake> {
+    let diagram = &config.diagram;
+    let value = |path: &BlockPath| match diagram.block(path)? {
+        Block::Component(name) => Some(derivation::component(diagram, name, config.mission).up),
+        _ => steps.iter().rfind(|step| step.path == *path && step.given.is_empty()).map(|step| step.value.up),
+    };
+    let Some((block, right)) = diagram.block(path).zip(value(path)) else { return Vec::new() };
+    let (k, n) = k_of_n(block);
+    let member = |nth: usize| value(&path.child(nth % block.children().len().max(1)));
+    let naive =
+        derivation::derive_ignoring_shared(diagram, config.mission).into_iter().rfind(|step| step.path == *path);
+    let mut mistakes = owned([(1.0 - right, INVERTED)]);
+    mistakes.extend(
+        naive.map(|it| (it.value.up, "You treated the places of a shared component as independent.".to_owned())),
+    );
+    mistakes.extend(match (block, block.as_bridge(), (0..n).map(member).collect::<Option<Vec<f64>>>()) {
+        (Block::Component(name), ..) => {
+            let ratio = config.mission.zip(config.life(name).mttf()).map(|(t, mttf)| hours(t) / mttf);
+            let text =
+                "You used 1 − t / MTTF, which holds only for very short missions. Reliability falls exponentially.";
+            ratio.map(|ratio| owned([(1.0 - ratio, text)])).unwrap_or_default()
+        }
+        (_, Some([.., middle]), _) => {
+            let label = component_label(&middle);
+            let case = |is_up: bool, text: String| {
+                Some((steps.iter().rfind(|step| step.given == [(middle.clone(), is_up)])?.value.up, text))
+            };
+            let without = case(false, format!("You left out the two paths through {label}."));
+            without.into_iter().chain(case(true, format!("You assumed that {label} never fails."))).collect()
+        }
+        (_, _, Some(members)) if diagram.as_standby(block).is_some() => owned([(
+            any(&members),
+            "You used the parallel formula, but a cold spare cannot fail while it is switched off.",
+        )]),
+        (Block::Series(_), _, Some(members)) => {
+            let each = block
+                .drawn_components()
+                .into_iter()
+                .map(|name| derivation::component(diagram, &name, config.mission).up);
+            series(&members, each.product())
+        }
+        (_, _, Some(members)) if k == 1 => parallel(&members),
+        (_, _, Some(members)) if k < n => at_least(k, &members, right),
+        _ => Vec::new(),
+    });
+    mistakes
+}
+
+fn all(members: &[f64]) -> f64 {
+    members.iter().product()
+}
+
+fn any(members: &[f64]) -> f64 {
+    1.0 - members.iter().map(|up| 1.0 - up).product::<f64>()
+}
+
+fn mean(members: &[f64]) -> f64 {
+    members.iter().sum::<f64>() / members.len() as f64
+}
+
+fn series(stages: &[f64], all_components: f64) -> Vec<Mistake> {
+    owned([
+        (stages.iter().copied().fold(1.0, f64::min), "You took the weakest stage, but the other stages can fail too."),
+        (all_components, "You multiplied the components, but a redundant group counts as one stage."),
+        (any(stages), "You used the parallel formula, but these stages are in series: all are needed."),
+        (mean(stages), "You averaged the stages, but a series is worse than its weakest stage."),
+    ])
+}
+
+fn parallel(branches: &[f64]) -> Vec<Mistake> {
+    owned([
+        (all(branches), "You multiplied, but these are in parallel. The group fails only if every branch fails."),
+        (
+            branches.iter().copied().fold(0.0, f64::max),
+            "You took the best branch, but a spare makes the group better than that.",
+        ),
+        (mean(branches), "You averaged the branches. Start from the probability that every branch fails."),
+    ])
+}
+
+fn at_least(k: usize, members: &[f64], right: f64) -> Vec<Mistake> {
+    let n = members.len();
+    vec![
+        (all(members), format!("You required all {n}, but {k} are enough.")),
+        (any(members), format!("You treated one survivor as enough, but {k} are needed.")),
+        (right - all(members), format!("You left out the case in which all {n} work.")),
+        (all(&members[..k]), format!("You required {k} particular members, but any {k} will do.")),
+    ]
+}
+
+/// Returns the mistakes in the probability that a bridge works, given that its middle does.
+pub fn assumed(right: Probability, system: Probability) -> Vec<Mistake> {
+    owned([(right.down, INVERTED), (system.up, "That allows for the middle component to fail, but here it works.")])
+}
+
+/// Returns the mistakes in the minutes of downtime in a month of this many minutes.
+pub fn downtime(system: Probability, month: f64) -> Vec<Mistake> {
+    let right = system.down * month;
+    owned([
+        (right / 60.0, "That is in hours. Give it in minutes."),
+        (system.down * 365.0 * 1_440.0, "That is the downtime of a year."),
+        (month - right, "That is the uptime. Use 1 − A."),
+        (system.down * 30.437 * 1_440.0, "You used an average month of 30.44 days."),
+        (system.down * 30.0 * 1_440.0, "You used a month of 30 days."),
+    ])
+}
+
+/// Returns the mistakes in a system's MTTF, in hours.
+pub fn mttf(config: &AvailabilityConfig) -> Vec<Mistake> {
+    let lives: Vec<f64> = config.diagram.instances().iter().filter_map(|it| config.life(&it.name).mttf()).collect();
+    let first_failure = 1.0 / lives.iter().map(|life| 1.0 / life).sum::<f64>();
+    let mut mistakes = owned([
+        (lives.iter().sum(), "You added the lifetimes, but these components all age at the same time."),
+        (
+            first_failure,
+            "That is the mean time to the first failure if all are running, but the system can survive a failure.",
+        ),
+    ]);
+    mistakes.extend(lives.iter().map(|life| (*life, "That is the MTTF of one component.".to_owned())));
+    mistakes
+}

@@ -1,0 +1,388 @@
+//! The complete working, from the components' ratings to the downtime or the MTTF, for its panel and the report. Pure.
+
+use faultline_model::block_diagram::{Block, Diagram, Name, OutageLog, Rating, Spec};
+use faultline_model::calendar::Calendar;
+use faultline_model::maths::derivation::{self, Rule, Step};
+use faultline_model::maths::mission::{Life, hours};
+use faultline_model::maths::probability::Probability;
+use faultline_model::tick::Period;
+
+use super::causes::{self, Cause, causes, independent_part, rated};
+use super::crashes::instance_ids;
+use super::working::{formula, has_common_cause, k_of_n};
+use super::{AvailabilityRun, MissionRun};
+use crate::lab_kit::problem::equation::Equation;
+use crate::labs::availability::picture::highlight::Highlight;
+use crate::labs::availability::settings::AvailabilityConfig;
+use crate::labs::availability::settings::digits::{count, in_hours, precise, six_digits, to_digits};
+use crate::labs::availability::strings::component_label;
+use crate::ui::format::join_words;
+
+/// R(t) is written as a sum of exponentials if it has at most this many.
+const EXPONENTIALS_MAX: usize = 6;
+/// The most components that a group's name lists.
+const NAMES_MAX: usize = 4;
+
+/// Returns the steps in order. Each has an equation.
+pub fn full_working(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<Highlight> {
+    let Some(system) = run.system() else { return Vec::new() };
+    let mut lines = probability_steps(config, system);
+    match &run.mission {
+        Some(mission) => lines.extend(mttf_step(config, mission).map(plain)),
+        None => {
+            lines.push(plain(downtime_step(config, system)));
+            lines.extend(uptime_step(run, system).map(plain));
+            lines.extend(run.mean_cycle().into_iter().flat_map(|cycle| outage_steps(config, cycle)).map(plain));
+        }
+    }
+    lines
+}
+
+/// Returns the steps that lead to the system's availability or reliability.
+pub fn probability_steps(config: &AvailabilityConfig, system: Probability) -> Vec<Highlight> {
+    let mut lines = Vec::new();
+    for name in config.diagram.names() {
+        let about = |equation| Highlight { components: vec![name.clone()], ..plain(equation) };
+        lines.extend(component_steps(config, &name).into_iter().map(about));
+    }
+    let not_written = |why: &str| {
+        plain(Equation::new(format!("{why}, so the exact result is not written out"), String::new(), precise(system)))
+    };
+    let causes = causes(config);
+    match derivation::derive(&config.diagram, config.mission) {
+        _ if !causes.is_empty() => lines.extend(cause_steps(config, &causes)),
+        _ if has_common_cause(config) => lines.push(not_written("A common cause links the components")),
+        None => lines.push(not_written("The shared components need too many cases")),
+        Some(steps) => lines.extend(steps.into_iter().map(|step| Highlight {
+            equation: Some(Equation::new(
+                title(&config.diagram, &step),
+                formula(config, &step, precise),
+                precise(step.value),
+            )),
+            components: step.given.iter().map(|(name, _)| name.clone()).collect(),
+            group: step.given.is_empty().then_some(step.path),
+            given: step.given,
+            instances: Vec::new(),
+        })),
+    }
+    lines
+}
+
+/// Returns the steps that split each member's downtime, and then put each common cause in series with its group.
+fn cause_steps(config: &AvailabilityConfig, causes: &[Cause]) -> Vec<Highlight> {
+    let beta = config.beta;
+    let mut lines = Vec::new();
+    for Cause { group, availability } in causes {
+        let names = group.drawn_components();
+        let down = |name: &Name| precise(rated(config, name).inverted());
+        for name in &names {
+            let title = format!("{} by itself: 1 − (1 − β) × unavailability", component_label(name));
+            let result = independent_part(config, causes, name).map(precise).unwrap_or_default();
+            let equation = Equation::new(title, format!("1 − (1 − {beta}\u{a0}%) × {}", down(name)), result);
+            lines.push(Highlight { components: vec![name.clone()], ..plain(equation) });
+        }
+        let downs: Vec<String> = names.iter().map(down).collect();
+        let without = |down: &String| format!("1 − {beta}\u{a0}% × {down}");
+        let formula = match group {
+            Block::Replicas { .. } if downs.len() > 1 => {
+                format!("({})", downs.iter().map(without).collect::<Vec<_>>().join(") × ("))
+            }
+            _ if downs.iter().all(|down| *down == downs[0]) => without(&downs[0]),
+            _ => without(&format!("({})^(1/{})", downs.join(" × "), downs.len())),
+        };
+        let equation =
+            Equation::new("The common cause: 1 − β × unavailability".to_owned(), formula, precise(*availability));
+        lines.push(Highlight { components: names, ..plain(equation) });
+    }
+    for step in causes::steps(config, causes, precise) {
+        let Some(block) = config.diagram.block(&step.path) else { continue };
+        let (k, n) = k_of_n(block);
+        let then = if causes.iter().any(|cause| cause.group == *block) { ", times the common cause" } else { "" };
+        let title = format!("{}: {}{then}", group_name(block, step.path.depth() == 0), at_least(k, n));
+        lines.push(Highlight {
+            group: Some(step.path),
+            ..plain(Equation::new(title, step.formula, precise(step.value)))
+        });
+    }
+    lines
+}
+
+fn plain(equation: Equation) -> Highlight {
+    Highlight { equation: Some(equation), ..Highlight::default() }
+}
+
+/// Returns the steps that turn a component's rating into a probability.
+fn component_steps(config: &AvailabilityConfig, name: &Name) -> Vec<Equation> {
+    let diagram = &config.diagram;
+    let Some((rating, spec)) = diagram.rating(name).zip(diagram.spec(name)) else { return Vec::new() };
+    let is_replicated = diagram.instances().iter().any(|it| it.name == *name && it.id != name.as_str());
+    let who = format!("{}{}", if is_replicated { "One " } else { "" }, component_label(name));
+    let step = |rule: &str, formula, result| Equation::new(format!("{who}: {rule}"), formula, result);
+    let (value, life) = (precise(derivation::component(diagram, name, config.mission)), Life::from_spec(spec).mttf());
+    let (mttf, mttr) = (life.unwrap_or_default(), six_digits(hours(spec.mttr().unwrap_or(config.mttr))));
+    let (availability, is_rate) = (Probability::from_spec(spec), matches!(rating, Rating::Rate { .. }));
+    let (rate, shown_mttf) = (six_digits(1.0 / mttf), six_digits(mttf));
+    let mut steps = Vec::new();
+    if let Rating::Log(log) = rating {
+        let [uptime, downtime] = log_formulas(log, config.calendar);
+        steps.push(step("MTTF = uptime / outages", uptime, in_hours(mttf)));
+        steps.push(step("MTTR = downtime / outages", downtime, in_hours(hours(spec.mttr().unwrap_or_default()))));
+    }
+    match (config.mission.zip(life), rating, spec) {
+        (Some((t, _)), ..) => {
+            let t = six_digits(hours(t));
+            if !matches!(spec, Spec::Mtbf { .. }) {
+                let formula = format!("{mttr} × {} / {}", precise(availability), precise(availability.inverted()));
+                steps.push(step("MTTF = MTTR × A / (1 − A)", formula, in_hours(mttf)));
+            }
+            steps.push(match is_rate {
+                true => step("R = e^(−λt)", format!("e^(−{rate} × {t})"), value),
+                false => step("R = e^(−t / MTTF)", format!("e^(−{t} / {shown_mttf})"), value),
+            });
+        }
+        (_, _, Spec::Mtbf { .. }) => {
+            steps.extend(is_rate.then(|| step("MTTF = 1 / λ", format!("1 / {rate}"), in_hours(mttf))));
+            steps.push(step("A = MTTF / (MTTF + MTTR)", format!("{shown_mttf} / ({shown_mttf} + {mttr})"), value));
+        }
+        (_, Rating::Spec(Spec::Down { down, per, .. }), _) => {
+            let [down, period] = [*down, config.calendar.length(*per)].map(|time| six_digits(hours(time) * 60.0));
+            steps.push(step("1 − downtime / period", format!("1 − {down} min / {period} min"), value));
+        }
+        (_, _, Spec::Nines { nines, .. }) => steps.push(step("from its nines", format!("1 − 10^(−{nines})"), value)),
+        _ if config.mission.is_some() => steps.push(step("a fixed probability", String::new(), value)),
+        _ => {}
+    }
+    steps
+}
+
+/// Writes the formulas of a log's MTTF and MTTR, in hours.
+fn log_formulas(log: &OutageLog, calendar: Calendar) -> [String; 2] {
+    let outages: Vec<String> = log.outages().iter().map(|outage| six_digits(hours(outage.length(calendar)))).collect();
+    let observed = six_digits(hours(log.observed().length(calendar)));
+    let downtime = six_digits(hours(log.downtime(calendar)));
+    let n = outages.len();
+    let sum = if n == 1 { downtime.clone() } else { format!("({})", outages.join(" + ")) };
+    [format!("({observed} − {downtime}) / {n}"), format!("{sum} / {n}")]
+}
+
+/// Says what a step of the derivation does.
+fn title(diagram: &Diagram, step: &Step) -> String {
+    let Some(block) = diagram.block(&step.path) else { return String::new() };
+    let state = |(name, is_up): &(Name, bool)| {
+        format!("{} {}", component_label(name), if *is_up { "works" } else { "has failed" })
+    };
+    let case = join_words(&step.given.iter().map(state).collect::<Vec<_>>(), "and");
+    let arrangement = match (&step.rule, k_of_n(block)) {
+        (Rule::Cases { pivot, .. }, _) if case.is_empty() => {
+            return format!("Weight the two cases by {}", component_label(pivot));
+        }
+        (Rule::Cases { pivot, .. }, _) => format!("weight the cases by {}", component_label(pivot)),
+        (Rule::Standby { n, .. }, _) => format!("{n} units in cold standby"),
+        (Rule::Formula(formula), _) if !case.is_empty() => match (formula.k, formula.members.len()) {
+            (_, 0) if formula.value.up <= 0.0 => "no path is left".to_owned(),
+            (_, 0) if formula.value.down <= 0.0 => "nothing else is needed".to_owned(),
+            (_, 0) => "one part decides".to_owned(),
+            (1, 2) if block.as_bridge().is_some() => "two lines in parallel".to_owned(),
+            (2, 2) if block.as_bridge().is_some() => "two pairs in series".to_owned(),
+            (k, n) => format!("the rest, {}", at_least(k, n)),
+        },
+        (_, (k, n)) => at_least(k, n),
+    };
+    let subject = if case.is_empty() { group_name(block, step.path.depth() == 0) } else { format!("If {case}") };
+    format!("{subject}: {arrangement}")
+}
+
+fn at_least(k: usize, n: usize) -> String {
+    match k {
+        _ if k == n => "in series".to_owned(),
+        1 => "in parallel".to_owned(),
+        _ => format!("at least {k} of {n}"),
+    }
+}
+
+fn group_name(block: &Block, is_root: bool) -> String {
+    let mut names: Vec<String> = block.drawn_components().iter().map(component_label).collect();
+    if names.len() > NAMES_MAX {
+        let n_more = names.split_off(NAMES_MAX - 1).len();
+        names.push(format!("{n_more} more"));
+    }
+    match block {
+        _ if is_root => "The system".to_owned(),
+        Block::Replicas { .. } => format!("The {} group", join_words(&names, "and")),
+        Block::Parallel(members) | Block::KOfN { members, .. }
+            if block.as_bridge().is_none() && members.iter().any(|it| !matches!(it, Block::Component(_))) =>
+        {
+            format!("The {} branches", members.len())
+        }
+        _ => join_words(&names, "and"),
+    }
+}
+
+/// Returns the step that finds the system's MTTF, if it has one.
+pub fn mttf_step(config: &AvailabilityConfig, mission: &MissionRun) -> Option<Equation> {
+    let (mttf, diagram) = (mission.mttf?, &config.diagram);
+    let (title, result) = ("MTTF: the area under R(t)".to_owned(), in_hours(mttf));
+    if let Some(rate) = mission.model.series_rate().filter(|_| diagram.instances().len() > 1) {
+        let formula = format!("1 / ({}) = 1 / {}", rate_sum(config), six_digits(rate));
+        return Some(Equation::new("MTTF = 1 / λ: in series, the failure rates add up".to_owned(), formula, result));
+    }
+    let terms = mission.model.exponential_terms().filter(|terms| terms.len() <= EXPONENTIALS_MAX);
+    Some(match (terms, diagram.as_standby(diagram.root())) {
+        (Some(terms), _) => {
+            let sum = |write: fn(u32, String) -> String| {
+                let signed = |(c, rate): &(i32, f64)| {
+                    format!(" {} {}", if *c < 0 { '−' } else { '+' }, write(c.unsigned_abs(), six_digits(*rate)))
+                };
+                terms.iter().map(signed).collect::<String>().trim_start_matches(" + ").to_owned()
+            };
+            let curve = sum(|c, rate| if c == 1 { format!("e^(−{rate}t)") } else { format!("{c}e^(−{rate}t)") });
+            Equation::new(format!("{title} = {curve}"), sum(|c, rate| format!("{c} / {rate}")), result)
+        }
+        (_, Some((_, n))) => Equation::new(title, format!("{n} × {}", six_digits(mttf / f64::from(n))), result),
+        _ => Equation::new(format!("{title}, integrated numerically"), "∫ R(t) dt".to_owned(), result),
+    })
+}
+
+/// Writes the sum of all components' failure rates per hour: `20 × 0.00001 + 0.0005`.
+fn rate_sum(config: &AvailabilityConfig) -> String {
+    let term = |name: &Name| {
+        let rate = six_digits(1.0 / config.life(name).mttf()?);
+        Some(match instance_ids(&config.diagram, name).len() {
+            1 => rate,
+            n => format!("{n} × {rate}"),
+        })
+    };
+    config.diagram.names().iter().filter_map(term).collect::<Vec<_>>().join(" + ")
+}
+
+/// Returns the length of the configuration's year in hours.
+pub fn year_hours(config: &AvailabilityConfig) -> f64 {
+    hours(config.calendar.length(Period::Year))
+}
+
+/// Returns the length of the configuration's month in minutes, and its name.
+pub fn month(config: &AvailabilityConfig) -> (f64, &'static str) {
+    let name = if config.calendar == Calendar::Average { "an average month" } else { "a 30-day month" };
+    (hours(config.calendar.length(Period::Month)) * 60.0, name)
+}
+
+/// Returns the step that finds the downtime of a month.
+pub fn downtime_step(config: &AvailabilityConfig, system: Probability) -> Equation {
+    let (minutes, month) = month(config);
+    Equation::new(
+        format!("Downtime in {month}"),
+        format!("{} × {} min", precise(system.inverted()), six_digits(minutes)),
+        format!("{}\u{a0}min", to_digits(system.down * minutes, if system.down * minutes < 1e3 { 4 } else { 6 })),
+    )
+}
+
+fn uptime_step(run: &AvailabilityRun, system: Probability) -> Option<Equation> {
+    let (title, uptime) = ("Mean uptime between outages: A / outages per hour".to_owned(), run.mean_uptime()?);
+    Some(Equation::new(title, format!("{} / {}", precise(system), six_digits(system.up / uptime)), in_hours(uptime)))
+}
+
+/// Returns the steps that find how often the system fails. `cycle` is the mean time between outages in hours.
+fn outage_steps(config: &AvailabilityConfig, cycle: f64) -> [Equation; 2] {
+    let (frequency, year) = (six_digits(1.0 / cycle), year_hours(config));
+    let between = "Mean time between outages, including the repair: 1 / outages per hour";
+    [
+        Equation::new(between.to_owned(), format!("1 / {frequency}"), in_hours(cycle)),
+        Equation::new(
+            "Outages per year".to_owned(),
+            format!("{frequency} × {} h", six_digits(year)),
+            count(year / cycle),
+        ),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::{Expect, expect};
+
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+
+    fn check(query: &str, expected: &Expect) {
+        let config: AvailabilityConfig = scene::parse(query);
+        let steps = full_working(&config, &AvailabilityRun::new(&config)).into_iter().filter_map(|step| step.equation);
+        let text: String = steps.map(|it| format!("{}; {}{}\n", it.title, it.left_side(), it.result)).collect();
+        expected.assert_eq(&text.replace('\u{a0}', " "));
+    }
+
+    #[test]
+    fn a_bridge_is_split_at_its_middle() {
+        check(
+            "d=bridge (a 0.9 | b 0.9 | c 0.9 | d 0.9 | e 0.9)",
+            &expect![[r#"
+            If e works: two pairs in series; (1 − 0.1 × 0.1) × (1 − 0.1 × 0.1) = 0.9801
+            If e has failed: two lines in parallel; 1 − (1 − 0.9 × 0.9) × (1 − 0.9 × 0.9) = 0.9639
+            Weight the two cases by e; 0.9 × 0.9801 + 0.1 × 0.9639 = 0.97848
+            Downtime in an average month; 0.02152 × 43829.1 min = 943.2 min
+            Mean uptime between outages: A / outages per hour; 0.97848 / 0.0441 = 22.19 h
+            Mean time between outages, including the repair: 1 / outages per hour; 1 / 0.0441 = 22.68 h
+            Outages per year; 0.0441 × 8765.82 h = 386.6
+        "#]],
+        );
+    }
+
+    #[test]
+    fn shared_components_are_split_until_the_rest_is_independent() {
+        check(
+            "d=a 90% > c 90% | b 90% > d 90% | a > e 90% > d | b > e > c",
+            &expect![[r#"
+            If e works and d works: the rest, in parallel; 1 − 0.1 × 0.1 = 0.99
+            If e works, d has failed and c works: the rest, in parallel; 1 − 0.1 × 0.1 = 0.99
+            If e works, d has failed and c has failed: no path is left; 0
+            If e works and d has failed: weight the cases by c; 0.9 × 0.99 + 0.1 × 0 = 0.891
+            If e works: weight the cases by d; 0.9 × 0.99 + 0.1 × 0.891 = 0.9801
+            If e has failed: the rest, in parallel; 1 − (1 − 0.9 × 0.9) × (1 − 0.9 × 0.9) = 0.9639
+            Weight the two cases by e; 0.9 × 0.9801 + 0.1 × 0.9639 = 0.97848
+            Downtime in an average month; 0.02152 × 43829.1 min = 943.2 min
+            Mean uptime between outages: A / outages per hour; 0.97848 / 0.0441 = 22.19 h
+            Mean time between outages, including the repair: 1 / outages per hour; 1 / 0.0441 = 22.68 h
+            Outages per year; 0.0441 × 8765.82 h = 386.6
+        "#]],
+        );
+    }
+
+    #[test]
+    fn the_first_step_converts_each_rating() {
+        check(
+            "d=1 of 3 pc mtbf 5d mttr 4h > api down 261s/month > standby 2 u rate 0.1/h&month=30d",
+            &expect![[r#"
+            One pc: A = MTTF / (MTTF + MTTR); 120 / (120 + 4) = 0.967742
+            api: 1 − downtime / period; 1 − 4.35 min / 43200 min = 0.9998993
+            One u: MTTF = 1 / λ; 1 / 0.1 = 10 h
+            One u: A = MTTF / (MTTF + MTTR); 10 / (10 + 1) = 0.909091
+            The pc group: in parallel; 1 − 0.032258³ = 0.99996643
+            The u group: 2 units in cold standby; 1 − (0.1²/2) / (1 + 0.1 + 0.1²/2) = 0.995475
+            The system: in series; 0.99996643 × 0.9998993 × 0.995475 = 0.995341
+            Downtime in a 30-day month; 0.004659 × 43200 min = 201.2 min
+            Mean uptime between outages: A / outages per hour; 0.995341 / 0.00917385 = 108.5 h
+            Mean time between outages, including the repair: 1 / outages per hour; 1 / 0.00917385 = 109 h
+            Outages per year; 0.00917385 × 8760 h = 80.36
+        "#]],
+        );
+    }
+
+    #[test]
+    fn a_mission_ends_with_its_mttf() {
+        check(
+            "d=2 of 3 module mttf 1000h&t=200h",
+            &expect![[r#"
+            One module: R = e^(−t / MTTF); e^(−200 / 1000) = 0.818731
+            The system: at least 2 of 3; 0.818731³ + 3 × 0.818731² × 0.181269 = 0.913337
+            MTTF: the area under R(t) = 3e^(−0.002t) − 2e^(−0.003t); 3 / 0.002 − 2 / 0.003 = 833.3 h
+        "#]],
+        );
+        check(
+            "d=standby 3 unit 99% mttr 10h&t=99h",
+            &expect![[r#"
+            One unit: MTTF = MTTR × A / (1 − A); 10 × 0.99 / 0.01 = 990 h
+            One unit: R = e^(−t / MTTF); e^(−99 / 990) = 0.904837
+            The system: 3 units in cold standby; e^(−0.1) × (1 + 0.1 + 0.1²/2) = 0.9998453
+            MTTF: the area under R(t); 3 × 990 = 2,970 h
+        "#]],
+        );
+    }
+}

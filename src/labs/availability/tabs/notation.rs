@@ -1,0 +1,98 @@
+//! The diagram as text: the field and its examples.
+
+use std::rc::Rc;
+
+use faultline_model::block_diagram::{Diagram, NotationError};
+use yew::prelude::*;
+
+use crate::lab_kit::controls::lockable::{Lockable, lockable};
+use crate::lab_kit::frame::STAGE_ID;
+use crate::labs::availability::settings::AvailabilityConfig;
+use crate::labs::availability::settings::typed_notation::{normalise, typed_position};
+use crate::labs::availability::strings;
+use crate::labs::availability::view::context::EditorContext;
+use crate::platform::browser;
+use crate::platform::query_values::parse_builtin;
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::ui::widgets::{hint, panel};
+
+/// Examples of the notation, with what each shows.
+const EXAMPLES: [(&str, &str); 9] = [
+    ("web 99% > db 99%", "in series"),
+    ("web1 99% | web2 99%", "in parallel"),
+    ("web 99% > (db1 99% | db2 99%)", "both, with brackets"),
+    ("2 of 3 server 99%", "three replicas, of which two are needed"),
+    ("2 of (a 90% | b 95% | c 99%)", "three different parts, of which two are needed"),
+    ("pump rate 0.0002/h > valve mttf 2000h", "a failure rate and a mean time to failure"),
+    ("server down 1h, 2h, 5h in 200h", "a log of three outages"),
+    ("standby 3 unit mttf 1000h", "one active unit and two cold spares"),
+    ("bridge (a 90% | b 90% | c 90% | d 90% | e 90%)", "lines a–c and b–d, joined by e"),
+];
+
+/// Renders the text field and the examples. Invalid text keeps the last valid diagram and marks the error.
+pub fn notation_panel(context: &EditorContext) -> Html {
+    let config = context.session.config.clone();
+    let validate: Validator = Rc::new(move |text| {
+        let plain = normalise(text).map_err(error_sentence)?;
+        let diagram: Diagram = plain.parse().map_err(|error| error_excerpt(text, &error))?;
+        let next = AvailabilityConfig { diagram, ..config.clone() };
+        next.check().map(|()| next.diagram.to_string()).map_err(error_sentence)
+    });
+    let on_input = {
+        let context = context.clone();
+        Callback::from(move |input: InputValue| {
+            if let Ok(diagram) = input.text.parse() {
+                context.change(input.is_gesture, move |config| config.set_diagram(diagram));
+            }
+        })
+    };
+    let example = |(text, meaning): (&'static str, &'static str)| {
+        let context = context.clone();
+        let onclick = Callback::from(move |_| {
+            let mut next = context.session.config.clone();
+            next.set_diagram(parse_builtin(text));
+            context.on_scene.emit(Ok((next, None)));
+            browser::scroll_to(STAGE_ID);
+        });
+        html! { <li><button type="button" {onclick}><code>{ text }</code></button>{ " " }{ meaning }</li> }
+    };
+    let value = context.session.config.diagram.to_string();
+    let field = html! {
+        <TextField id="notation" label={strings::NOTATION_LABEL} hint={strings::NOTATION_HINT} {value} {validate} {on_input}
+            is_live=true is_multiline=true />
+    };
+    let examples = html! { <Lockable setting="d"><ul class="examples" aria-label="Examples">{ for EXAMPLES.map(example) }</ul></Lockable> };
+    panel("notation", strings::NOTATION, vec![lockable("d", field), examples, hint(strings::DIAGRAM_HINT)])
+}
+
+/// Renders an excerpt with the error highlighted, and the error message.
+fn error_excerpt(text: &str, error: &NotationError) -> Html {
+    const AROUND: usize = 24;
+    let chars: Vec<char> = text.chars().collect();
+    let (from, to) = (typed_position(text, error.at.start), typed_position(text, error.at.end));
+    let (first, last) = (from.saturating_sub(AROUND), (to + AROUND).min(chars.len()));
+    let part = |range: std::ops::Range<usize>| chars[range].iter().collect::<String>().replace('\n', " ");
+    let before = if first > 0 { "… " } else { "" };
+    let after = if last < chars.len() { " …" } else { "" };
+    let marked = if from == to { "▯".to_owned() } else { part(from..to) };
+    html! {
+        <>
+            <code class="excerpt">
+                { format!("{before}{}", part(first..from)) }<mark>{ marked }</mark>{ format!("{}{after}", part(to..last)) }
+            </code>
+            <span>{ strings::notation_error(from, error) }</span>
+        </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn valid_notation_is_unchanged() {
+        for (text, _) in EXAMPLES {
+            assert_eq!(parse_builtin::<Diagram>(&normalise(text).expect("unambiguous")).to_string(), text);
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! The tab panels: component importance, replicas needed, reliability versus availability, the table of nines, and
+//! the settings.
+
+use faultline_model::block_diagram::Name;
+use faultline_model::calendar::Calendar;
+use faultline_model::maths::availability::{ComponentResult, replicas_for_target};
+use faultline_model::maths::mtbf::{reliability, same_availability};
+use faultline_model::maths::probability::Probability;
+use faultline_model::tick::{Period, Tick};
+use yew::prelude::*;
+
+use crate::lab_kit::controls::lockable::lockable;
+use crate::lab_kit::controls::{field, fields};
+use crate::labs::availability::run::{AvailabilityRun, common_cause};
+use crate::labs::availability::strings;
+use crate::labs::availability::view::context::EditorContext;
+use crate::platform::query_values::parse_percent;
+use crate::ui::format::{self, significant};
+use crate::ui::slider::{Slider, slider};
+use crate::ui::table::{Row, head, row, table, text};
+use crate::ui::widgets::{hint, panel, paragraph, placeholder, select, status};
+
+/// Renders the components ranked by potential gain.
+pub fn improve(run: &AvailabilityRun, calendar: Calendar) -> Html {
+    let Ok(exact) = &run.exact else {
+        return placeholder();
+    };
+    let ranks = 1..=exact.components.len();
+    let by_rank = ranks.flat_map(|rank| exact.components.iter().filter(move |component| component.gain_rank == rank));
+    let component = |component: &ComponentResult| {
+        row(
+            strings::component_name(component),
+            vec![strings::gain(component, calendar), significant(component.importance)],
+        )
+    };
+    let columns = head(&[strings::COMPONENT, strings::GAIN, strings::IMPORTANCE]);
+    panel(
+        "improve",
+        strings::IMPROVE,
+        vec![table(strings::IMPROVE, &columns, by_rank.map(component).collect()), hint(strings::IMPROVE_HINT)],
+    )
+}
+
+/// Renders the fields for the target and the length of a month.
+pub fn target_panel(context: &EditorContext) -> Html {
+    panel("replicas", strings::TARGET, vec![fields(&context.session, "inline", &["target", "month"])])
+}
+
+/// Renders the repair time and β. Each has the class of the section with which an embed's `hide=` removes it.
+pub fn failure_settings(context: &EditorContext, run: &AvailabilityRun) -> Html {
+    let n_groups = run.exact.as_ref().map_or(0, |exact| exact.groups.len());
+    let beta = html! { <div class="improve">{ beta_field(context, n_groups) }</div> };
+    let note = strings::own_repair_times(&context.session.config).map(hint);
+    let year = html! { <div class="year">{ fields(&context.session, "inline", &["mttr"]) }{ for note }</div> };
+    panel("failures", strings::FAILURES, vec![year, beta])
+}
+
+/// Renders the β slider and the number of groups that it applies to.
+fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
+    if let Some(other) = context.session.config.excludes_beta() {
+        return hint(format!("A common cause β cannot be combined with {other}."));
+    }
+    let beta = context.session.config.beta;
+    let on_slide = {
+        let context = context.clone();
+        Callback::from(move |(percent, is_gesture): (i32, bool)| {
+            if let Ok(beta) = parse_percent(&percent.to_string()) {
+                context.change(is_gesture, move |config| config.beta = beta);
+            }
+        })
+    };
+    let (value, value_text) = (beta.to_string(), format!("{beta} %"));
+    let beta = Slider { id: "beta", label: strings::BETA_LABEL, min: 0, max: 100, value, value_text };
+    html! {
+        <>
+            { lockable("beta", slider(beta, &context.session.drag, on_slide)) }
+            { hint(strings::beta_hint(n_groups)) }
+        </>
+    }
+}
+
+/// Renders how many replicas of a component reach the target, or why no number does.
+pub fn replicas(context: &EditorContext) -> Html {
+    let config = &context.session.config;
+    let names = config.diagram.names();
+    let Some(name) = config.chosen_component().or_else(|| names.first().cloned()) else {
+        return placeholder();
+    };
+    let component = config.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
+    let target = strings::target(config);
+    let answer = replicas_for_target(component, config.needed, common_cause(config), target);
+    let count = |(n, availability): &(u8, Probability)| {
+        let verdict = strings::replicas_verdict(*availability, target);
+        row(strings::k_of_n(config.needed, *n), vec![format::probability(*availability), verdict])
+    };
+    let columns = head(&[strings::N_REPLICAS, strings::OF_THE_STAGE, strings::TARGET]);
+    panel(
+        "replicas",
+        strings::REPLICAS,
+        vec![
+            replicas_fields(context, &name, names),
+            status(strings::replicas_needed(answer.needed, &name, config.needed, config)),
+            table(strings::REPLICAS, &columns, answer.table.iter().map(count).collect()),
+            hint(strings::replicas_hint(config)),
+        ],
+    )
+}
+
+fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Html {
+    let options = names.iter().map(|name| (name.to_string(), name.to_string())).collect();
+    let on_select = {
+        let context = context.clone();
+        Callback::from(move |value: String| {
+            let part = names.iter().find(|name| name.as_str() == value).cloned();
+            context.change(false, move |config| config.part = part);
+        })
+    };
+    html! {
+        <div class="fields inline">
+            { lockable("part", select(strings::COMPONENT, options, name.as_str(), on_select)) }
+            { field(&context.session, "need") }
+        </div>
+    }
+}
+
+/// Renders reliability versus availability: the same downtime as many short outages or a few long ones.
+pub fn reliability_panel(run: &AvailabilityRun, calendar: Calendar) -> Html {
+    let Ok(exact) = &run.exact else {
+        return placeholder();
+    };
+    let system = exact.system;
+    let per_year = |period| Tick::YEAR.0 as f64 / calendar.length(period).0 as f64;
+    let rate = |(name, n, period): (&'static str, f64, Period)| match same_availability(system, n * per_year(period)) {
+        Some(rates) => {
+            let month = reliability(rates.mtbf, calendar.length(Period::Month));
+            let times = [rates.mttr, rates.mtbf].map(|tick| tick.to_string());
+            row(name, times.into_iter().chain([format::percent(month.up, 2)]).collect())
+        }
+        None => row(name, vec![strings::NONE.to_owned(); 3]),
+    };
+    let columns = head(&[strings::OUTAGES, strings::MTTR_EACH, strings::MTBF_BETWEEN, strings::MONTH_WITHOUT]);
+    panel(
+        "rhythms",
+        strings::RELIABILITY,
+        vec![
+            paragraph(strings::reliability_intro(system, calendar)),
+            table(strings::RELIABILITY, &columns, strings::RATES.into_iter().map(rate).collect()),
+            hint(strings::RELIABILITY_HINT),
+        ],
+    )
+}
+
+/// Renders the table of nines, with a row for this system. The cell that is often misprinted is marked.
+pub fn nines(run: &AvailabilityRun, calendar: Calendar) -> Html {
+    let system = run.exact.as_ref().ok().map(|exact| exact.system);
+    let row = |availability: Probability, n_nines: u32| {
+        let is_here = system.is_some_and(|system| system.percent() == availability.percent());
+        Row {
+            class: if is_here { "here" } else { "" },
+            name: text(strings::nines_row(availability, is_here)),
+            cells: Period::ALL
+                .map(|period| text(strings::nines_cell(n_nines, availability, period, calendar)))
+                .to_vec(),
+        }
+    };
+    let whole = |n: u32| Probability::from_down(strings::ten_to_the_minus(n));
+    let mut rows: Vec<Row> = (1..=6).map(|n| row(whole(n), n)).collect();
+    if let Some(system) = system.filter(|_| rows.iter().all(|row| row.class.is_empty())) {
+        rows.insert((1..=6).filter(|n| whole(*n).down > system.down).count(), row(system, 0));
+    }
+    let periods = Period::ALL.map(|period| text(strings::per(period)));
+    let columns: Vec<Html> = std::iter::once(text(strings::AVAILABILITY)).chain(periods).collect();
+    panel(
+        "nines",
+        strings::NINES,
+        vec![
+            table(strings::NINES, &columns, rows),
+            hint(format!("{} {}", strings::NINES_HINT, strings::year_convention(calendar))),
+        ],
+    )
+}

@@ -1,0 +1,188 @@
+//! The controls of a mission without repair: its length, the components' MTTF, and the result.
+
+use std::rc::Rc;
+
+use faultline_model::block_diagram::rating::compact_hours;
+use faultline_model::block_diagram::{Name, Rating};
+use faultline_model::maths::mission::hours;
+use faultline_model::tick::{Tick, parse_duration};
+use yew::prelude::*;
+
+use super::context::{EditorContext, PlayProps};
+use super::controls::{availability_fields, selected_names, target_verdict};
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::lockable::Lockable;
+use crate::labs::availability::picture::curve::axis_end;
+use crate::labs::availability::settings::digits::{in_hours, precise_percent, to_digits};
+use crate::labs::availability::settings::input_mode::{InputMode, without_hours_separator};
+use crate::labs::availability::settings::parse_mission;
+use crate::labs::availability::strings;
+use crate::platform::number::{self, NumberError, Quantity};
+use crate::ui::slider::{Slider, slider};
+use crate::ui::term::with_terms;
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::ui::widgets::dynamic_text;
+
+/// The number of steps of the mission time's slider.
+pub const N_STEPS: i32 = 100;
+/// The stops of the MTTF slider, in hours.
+const LIVES: [u64; 9] = [10, 100, 500, 1_000, 2_000, 5_000, 10_000, 100_000, 1_000_000];
+
+/// Renders the controls.
+pub fn mission_controls(props: &PlayProps) -> Controls {
+    let (context, config) = (&props.context, &props.context.session.config);
+    let names = selected_names(context);
+    let are_fixed = names.iter().all(|name| config.life(name).is_fixed());
+    let mission = props.run.mission.as_ref().filter(|_| !context.session.mode().is_asking());
+    let reliability = mission.map_or_else(|| "?".to_owned(), |mission| precise_percent(mission.reliability));
+    let (mttf, meaning) = match mission.and_then(|mission| mission.mttf) {
+        Some(mttf) => (in_hours(mttf), "mean time to failure ([MTTF](term:mttf))"),
+        None => (String::new(), "An [MTTF](term:mttf) needs a failure rate for every component."),
+    };
+    let at = match config.depends_on_time() {
+        true => format!("[reliability](term:reliability) at {}", in_hours(config.mission.map_or(0.0, hours))),
+        false => "[reliability](term:reliability) of the system".to_owned(),
+    };
+    let rating = if are_fixed { availability_fields(context) } else { life_fields(context, names) };
+    let mut controls = Controls::default().with("percent", rating);
+    if config.depends_on_time() {
+        controls = controls.with_first("t", time_fields(props));
+    }
+    controls.with_result(html! {
+        <section class="results" aria-label={strings::RESULT}>
+            <p class="headline"><b>{ dynamic_text(reliability) }</b>{ " " }<span>{ with_terms(&at) }</span></p>
+            <p class="working"><b>{ dynamic_text(mttf) }</b>{ " " }<span>{ with_terms(meaning) }</span></p>
+            { for target_verdict(config, mission.map(|mission| mission.reliability)) }
+        </section>
+    })
+}
+
+/// Rounds a number of hours to `n` significant digits, within the range of durations.
+pub fn rounded_time(hours: f64, n: u32) -> Tick {
+    let text = format!("{}h", to_digits(hours.max(0.001), n));
+    parse_duration(&text).unwrap_or(Tick::MAX_TYPED)
+}
+
+/// Returns a callback that sets the mission time to a step of the time axis, which ends at `end` hours.
+pub fn on_time_step(context: &EditorContext, end: f64) -> Callback<(i32, bool)> {
+    let context = context.clone();
+    Callback::from(move |(step, is_gesture): (i32, bool)| {
+        let time = rounded_time(end * f64::from(step.clamp(1, N_STEPS)) / f64::from(N_STEPS), 4);
+        context.change(is_gesture, move |config| config.set_mission_in_hours(time));
+    })
+}
+
+/// Rewrites a typed duration as the parser expects it. A bare number means hours.
+fn with_unit(text: &str) -> Result<String, String> {
+    match number::normalise(&without_hours_separator(text), Quantity::Duration, "") {
+        Ok(plain) if plain.ends_with(|c: char| c.is_ascii_digit()) => Ok(plain + "h"),
+        Ok(plain) => Ok(plain),
+        Err(NumberError::Invalid) => Ok(text.to_owned()),
+        Err(NumberError::Ambiguous(question)) => Err(question),
+    }
+}
+
+fn time_fields(props: &PlayProps) -> Html {
+    let (session, end) = (props.context.session.clone(), axis_end(props));
+    let time = session.config.mission.unwrap_or_default();
+    let position = ((hours(time) / end * f64::from(N_STEPS) + 0.5) as i32).to_string();
+    let value_text = in_hours(hours(time));
+    let steps =
+        Slider { id: "mission", label: strings::MISSION_TIME, min: 1, max: N_STEPS, value: position, value_text };
+    let slider = slider(steps, &session.drag, on_time_step(&props.context, end));
+    let validate: Validator = Rc::new(|text| {
+        with_unit(text).and_then(|it| parse_mission(&it)).map(|span| span.to_string()).map_err(error_sentence)
+    });
+    let value = session.config.typed_mission.map(|span| span.to_string()).unwrap_or_default();
+    let on_input = Callback::from(move |input| session.set("t", input));
+    html! {
+        <div class="amount with-unit">
+            { slider }
+            <TextField id="mission-time" label="Mission time, such as 150h" {value} {validate} {on_input}
+                is_live=true quantity={Quantity::Custom} />
+        </div>
+    }
+}
+
+/// Parses an MTTF such as `2000` or `3 years`, a failure rate such as `0.0002/h`, or a fixed probability such as `90%`.
+fn parse_life(text: &str) -> Result<Rating, String> {
+    InputMode::Mttf.parse(text)
+}
+
+/// Writes a rating as [`parse_life`] reads it, without its keyword and time to repair.
+fn life_text(rating: &Rating) -> String {
+    let text = rating.to_string();
+    match rating {
+        Rating::Mttf { .. } | Rating::Rate { .. } => text.split(' ').nth(1).unwrap_or_default().to_owned(),
+        Rating::Spans { life, .. } => life.to_string(),
+        _ => text,
+    }
+}
+
+/// Renders the slider and the field that set the MTTF of the named components.
+fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
+    let config = &context.session.config;
+    let mttf =
+        config.life(&names[0]).mttf().filter(|first| names.iter().all(|it| config.life(it).mttf() == Some(*first)));
+    let value = match (mttf, config.diagram.rating(&names[0])) {
+        (Some(_), Some(rating @ (Rating::Mttf { .. } | Rating::Rate { .. } | Rating::Spans { .. }))) => {
+            life_text(rating)
+        }
+        (Some(mttf), _) => compact_hours(rounded_time(mttf, 6)),
+        (None, _) => String::new(),
+    };
+    let label = match (context.selection.is_some(), names.len()) {
+        (false, _) => "MTTF or failure rate of each block",
+        (true, 1) => "Its MTTF or failure rate",
+        (true, _) => "MTTF or failure rate of each",
+    };
+    let position = LIVES.iter().rposition(|stop| *stop as f64 <= mttf.unwrap_or_default() + 1e-6).unwrap_or_default();
+    let on_input = {
+        let context = context.clone();
+        Callback::from(move |input: InputValue| {
+            let (Ok(new), names) = (parse_life(&input.text), names.clone()) else { return };
+            let rate = move |old: &Rating| {
+                // With a time to repair, a percentage would be an availability.
+                let mttr = old.mttr().filter(|_| !matches!(new, Rating::Spec(_)));
+                Some(mttr.into_iter().fold(new.clone(), Rating::with_mttr))
+            };
+            context.change(input.is_gesture, move |config| config.rate(&names, rate));
+        })
+    };
+    let on_slide = on_input.reform(|(at, is_gesture): (i32, bool)| InputValue {
+        text: LIVES.get(at as usize).map(u64::to_string).unwrap_or_default(),
+        is_gesture,
+    });
+    // The field is empty while the components differ.
+    let validate: Validator = Rc::new(|text| match text.trim() {
+        "" => Ok(String::new()),
+        _ => parse_life(text).map(|rating| life_text(&rating)).map_err(error_sentence),
+    });
+    let value_text = mttf.map_or_else(|| strings::MIXED.to_owned(), in_hours);
+    let stops =
+        Slider { id: "life", label, min: 0, max: LIVES.len() as i32 - 1, value: position.to_string(), value_text };
+    html! {
+        <Lockable setting="d">
+            <div class="amount with-unit block-editor">
+                { slider(stops, &context.session.drag, on_slide) }
+                <TextField id="life-time" label="MTTF, or a failure rate such as 0.0002/h" {value} {validate} {on_input} is_live=true
+                    quantity={Quantity::Custom} restore={context.restore_diagram()} />
+            </div>
+        </Lockable>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lifetime_is_typed_as_hours_as_a_duration_or_as_a_rate() {
+        let read = |text| parse_life(text).map(|rating| life_text(&rating));
+        assert_eq!(
+            ["2000", "2,5 days", "0,0002 / h", "2e-4/h", "0.0005 per hour", "90 %", "1,000 h"].map(read),
+            ["2000h", "2.5d", "0.0002/h", "0.0002/h", "0.0005/h", "90%", "1000h"].map(|it| Ok(it.to_owned()))
+        );
+        assert!(["0", "soon", "1,500 days", "2/moon", "0.0002"].map(read).iter().all(Result::is_err));
+    }
+}

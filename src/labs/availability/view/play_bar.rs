@@ -1,0 +1,119 @@
+//! What Play adds to the panel: with or without repair, the examples and the working.
+
+use faultline_model::block_diagram::{Name, Rating, Spec};
+use faultline_model::maths::mission::Mission;
+use faultline_model::maths::probability::Probability;
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::context::{EditorContext, PlayProps};
+use super::editor::play_text;
+use super::mission_controls::rounded_time;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::lockable::{Lockable, lockable};
+use crate::lab_kit::controls::switch_field::switch_field;
+use crate::labs::availability::settings::AvailabilityConfig;
+use crate::labs::availability::settings::examples::{EXAMPLES, current_example};
+use crate::labs::availability::tabs::play_panels::play_panels;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{placeholder, select};
+
+/// Adds them to the controls, and returns the text that follows the lab's sentence.
+pub fn add_play_parts(props: &PlayProps, controls: &mut Controls) -> Html {
+    let context = &props.context;
+    let config = &context.session.config;
+    let current = usize::from(config.mission.is_some());
+    let on_repair = {
+        let context = context.clone();
+        Callback::from(move |choice: usize| {
+            let mut config = context.session.config.clone();
+            match choice {
+                _ if choice == current => {}
+                0 => {
+                    config.set_mission(None);
+                    context.on_scene.emit(Ok((config, context.selection.clone())));
+                }
+                _ => context.on_scene.emit(Ok((without_repair(config), context.selection.clone()))),
+            }
+        })
+    };
+    let on_example = {
+        let (on_scene, panel) = (context.on_scene.clone(), config.panel);
+        Callback::from(move |title: String| {
+            if let Some(example) = EXAMPLES.iter().find(|example| example.title == title) {
+                let scene = example.scene();
+                on_scene.emit(Ok((AvailabilityConfig { panel: scene.panel.or(panel), ..scene }, None)));
+            }
+        })
+    };
+    let titles = EXAMPLES.iter().map(|example| (example.title.to_owned(), example.title.to_owned()));
+    let options = std::iter::once((String::new(), "Examples…".to_owned())).chain(titles).collect();
+    let example = current_example(config);
+    let repair = switch_field("A failed component", &["Is repaired", "Stays down"], Some(current), on_repair);
+    *controls = std::mem::take(controls)
+        .with("repair", html! { <Lockable setting="t"><div class="play-bar">{ repair }</div></Lockable> });
+    controls.settings = html! {
+        <Lockable setting="d">
+            <div class="play-bar">
+                { select("Examples", options, example.map_or("", |it| it.title), on_example) }
+                <p hidden={example.is_none()}>{ with_terms(example.map_or("", |it| it.text)) }</p>
+            </div>
+        </Lockable>
+    };
+    controls.working = Some(play_panels(props));
+    controls.opens_working = config.panel.is_some();
+    let note = conversion_note(context).or_else(|| example.is_none().then(|| lockable("d", play_text(context))));
+    note.unwrap_or_else(placeholder)
+}
+
+/// Says that a mission has turned percentages into lifetimes, if it has, and offers to keep them as they are.
+fn conversion_note(context: &EditorContext) -> Option<Html> {
+    let config = &context.session.config;
+    let is_converted =
+        |name: &Name| matches!(config.diagram.rating(name), Some(Rating::Spec(Spec::Percent { mttr: Some(_), .. })));
+    let names: Vec<Name> = config.diagram.names().into_iter().filter(is_converted).collect();
+    config.mission.filter(|_| !names.is_empty())?;
+    let context = context.clone();
+    let onclick = Callback::from(move |_| {
+        let names = names.clone();
+        context.change(false, move |config| config.rate(&names, as_fixed_probability));
+    });
+    Some(html! {
+        <Lockable setting="d">
+            <div class="conversion">
+                <p>{ "Your percentages were read as availabilities, and became MTTFs." }</p>
+                <button type="button" {onclick}>{ "Use them as reliabilities" }</button>
+            </div>
+        </Lockable>
+    })
+}
+
+fn as_fixed_probability(rating: &Rating) -> Option<Rating> {
+    let Rating::Spec(Spec::Percent { up, .. }) = rating else { return None };
+    Some(Rating::Spec(Spec::Percent { up: *up, mttr: None }))
+}
+
+/// Returns the same system on a mission of about a third of its MTTF. Each bare availability gets the default time to
+/// repair, because it would otherwise be read as a fixed probability.
+fn without_repair(mut config: AvailabilityConfig) -> AvailabilityConfig {
+    let (diagram, mttr) = (config.diagram.clone(), config.mttr);
+    let is_bare =
+        |name: &_| diagram.spec(name).is_some_and(|it| it.mttr().is_none() && Probability::from_spec(it).down > 0.0);
+    let bare: Vec<_> = diagram.names().into_iter().filter(is_bare).collect();
+    config.rate(&bare, |rating| Some(rating.clone().with_mttr(mttr)));
+    let mttf = Mission::new(&config.diagram).ok().and_then(|mission| mission.mttf());
+    config.set_mission_in_hours(mttf.map_or(Tick::DAY, |mttf| rounded_time(mttf / 3.0, 1)));
+    config
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::page_state::scene;
+
+    #[test]
+    fn switching_repair_off_never_turns_an_availability_into_a_reliability() {
+        let config = without_repair(scene::parse("d=web 99% > db mttf 594h > wire 100%&mttr=6h"));
+        assert_eq!(config, scene::parse("d=web 99% mttr 6h > db mttf 594h > wire 100%&mttr=6h&t=100h"));
+    }
+}

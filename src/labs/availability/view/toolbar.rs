@@ -1,0 +1,172 @@
+//! The toolbar at the selected block, and the edits behind its buttons.
+
+use faultline_model::block_diagram::standby::STANDBY_UNITS_MAX;
+use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name};
+use yew::prelude::*;
+
+use super::context::EditorContext;
+use crate::lab_kit::controls::lockable::Lockable;
+use crate::labs::availability::run::crashes::{crash_or_restart, n_crashed};
+use crate::labs::availability::strings;
+use crate::platform::query_values::parse_builtin;
+use crate::ui::icon::{self, icon};
+use crate::ui::widgets::{dynamic_text, placeholder};
+
+pub const SERIES_ICON: &str = "M-11 0H-9M-2 0H2M9 0H11M-9-4H-2V4H-9ZM2-4H9V4H2Z";
+pub const PARALLEL_ICON: &str = "M-11 0H-8M8 0H11M-4-5H-8V5H-4M4-5H8V5H4M-4-8H4V-2H-4ZM-4 2H4V8H-4Z";
+const REMOVE_ICON: &str = "M-6-6 6 6M6-6-6 6";
+const MORE_ICON: &str = "M-7 0h.01M0 0h.01M7 0h.01";
+
+/// Names for new components, in the order in which "Add in series" uses them.
+pub const NEW_NAMES: [&str; 7] = ["load_balancer", "cache", "payments", "queue", "web_server", "database", "component"];
+
+/// Applies an edit. A new component is rated in the same form as the one that it copies.
+///
+/// # Errors
+/// Says why the edit is not possible.
+pub fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, String> {
+    if let Edit::Replicate { path, n, .. } = edit
+        && *n > STANDBY_UNITS_MAX
+        && diagram.block(path).is_some_and(|block| diagram.as_standby(block).is_some())
+    {
+        return Err(format!("cold standby takes at most {STANDBY_UNITS_MAX} units"));
+    }
+    if let Edit::InsertAfter { path, .. }
+    | Edit::InsertBefore { path, .. }
+    | Edit::AddBeside { path, .. }
+    | Edit::Replicate { path, .. }
+    | Edit::Unwrap { path }
+    | Edit::Remove { path }
+    | Edit::Move { path, .. } = edit
+        && diagram.enclosing_bridge(path).is_some()
+    {
+        return Err(
+            "a bridge has exactly five components. Change this one’s value, or select the whole bridge under “…”"
+                .to_owned(),
+        );
+    }
+    let mut edited = diagram.apply(edit).map_err(|error| error.to_string())?;
+    if let Edit::InsertAfter { path, part } | Edit::InsertBefore { path, part } | Edit::AddBeside { path, part } = edit
+        && let (ComponentRef::New(new, _), Some(like)) = (part, diagram.block(path))
+    {
+        let rating = diagram.rating(&like.drawn_components()[0]);
+        let rated = edited.diagram.with_ratings(|name, _| rating.filter(|_| name == new).cloned());
+        edited.diagram = rated.map_err(|error| error.to_string())?;
+    }
+    Ok(edited)
+}
+
+/// Renders the toolbar, if a block is selected.
+pub fn toolbar(context: &EditorContext) -> Html {
+    let Some((path, block)) = context.selected() else {
+        return placeholder();
+    };
+    let config = &context.session.config;
+    let diagram = &config.diagram;
+    let tool = |[name, text]: [&'static str; 2], shape, is_possible: bool, onclick: Callback<MouseEvent>| {
+        html! {
+            <button type="button" aria-label={name} aria-disabled={(!is_possible).to_string()} {onclick}>
+                { icon(shape) }{ dynamic_text(text) }
+            </button>
+        }
+    };
+    let edit_tool = |names, shape, edit: Edit| {
+        tool(names, shape, apply(diagram, &edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
+    };
+    let crash = match block {
+        Block::Component(name) => {
+            let (n_down, n) = n_crashed(config, name);
+            let (label, shape) =
+                if n_down < n { (strings::CRASH, icon::CRASH) } else { (strings::RESTART, icon::RESTART) };
+            let (context, name) = (context.clone(), name.clone());
+            let onclick = Callback::from(move |_| {
+                let name = name.clone();
+                context.change(false, move |config| crash_or_restart(config, &name));
+            });
+            tool([label; 2], shape, true, onclick)
+        }
+        _ => placeholder(),
+    };
+    let shows_fields = context.shows_fields.clone();
+    let is_expanded = shows_fields.to_string();
+    html! {
+        <Lockable setting="d">
+            <div class="toolbar" role="group" aria-label={strings::TOOLBAR_LABEL}>
+                { edit_tool([strings::ADD_IN_SERIES, "+ series"], SERIES_ICON, add_in_series(diagram, path, block)) }
+                { edit_tool([strings::ADD_IN_PARALLEL, "+ parallel"], PARALLEL_ICON, add_in_parallel(diagram, path, block)) }
+                { crash }
+                { edit_tool([strings::REMOVE, ""], REMOVE_ICON, Edit::Remove { path: path.clone() }) }
+                <button type="button" class="more block-editor" aria-label={strings::MORE} title={strings::MORE}
+                    aria-expanded={is_expanded} onclick={move |_| shows_fields.set(!*shows_fields)}>{ icon(MORE_ICON) }</button>
+            </div>
+        </Lockable>
+    }
+}
+
+/// Creates a component with a fresh name, as available as the first component of `like`.
+pub fn new_component(diagram: &Diagram, stem: &Name, like: &Block) -> ComponentRef {
+    let spec = diagram.spec(&like.drawn_components()[0]).cloned().unwrap_or_else(|| parse_builtin("99%"));
+    ComponentRef::New(diagram.fresh_name(stem), spec)
+}
+
+/// Returns the replica group that a block is or directly belongs to, with its k and n.
+fn replica_group(diagram: &Diagram, path: &BlockPath) -> Option<(BlockPath, u8, u8)> {
+    let candidates = [Some(path.clone()), path.parent().map(|(parent, _)| parent)];
+    candidates.into_iter().flatten().find_map(|path| match diagram.block(&path)? {
+        Block::Replicas { k, n, .. } => Some((path, *k, *n)),
+        _ => None,
+    })
+}
+
+fn add_in_series(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
+    let names = NEW_NAMES.map(parse_builtin::<Name>);
+    let stem = names.iter().find(|name| diagram.spec(name).is_none()).unwrap_or(&names[NEW_NAMES.len() - 1]);
+    let path = replica_group(diagram, path).map_or_else(|| path.clone(), |(group, ..)| group);
+    Edit::InsertAfter { path, part: new_component(diagram, stem, block) }
+}
+
+/// Adds a spare: one more replica, or a numbered copy of the block's first component.
+pub fn add_in_parallel(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
+    if let Some((path, k, n)) = replica_group(diagram, path) {
+        return Edit::Replicate { path, k, n: n.saturating_add(1) };
+    }
+    if matches!(block, Block::Series(_)) || block.as_bridge().is_some() {
+        return Edit::Replicate { path: path.clone(), k: 1, n: 2 };
+    }
+    let name = block.drawn_components().swap_remove(0);
+    let numbered = format!("{name}_2").parse().ok().filter(|_| !name.as_str().ends_with(|c: char| c.is_ascii_digit()));
+    Edit::AddBeside { path: path.clone(), part: new_component(diagram, &numbered.unwrap_or(name), block) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn after(tool: fn(&Diagram, &BlockPath, &Block) -> Edit, text: &str, path: &[u8]) -> String {
+        let (diagram, path): (Diagram, _) = (parse_builtin(text), BlockPath(path.to_vec()));
+        let edit = tool(&diagram, &path, diagram.block(&path).expect("a block"));
+        diagram.apply(&edit).expect("a valid edit").diagram.to_string()
+    }
+
+    #[test]
+    fn a_spare_is_a_copy_of_the_selected_block() {
+        assert_eq!(after(add_in_parallel, "web 90% > db 99%", &[1]), "web 90% > (db 99% | db_2 99%)");
+        assert_eq!(after(add_in_parallel, "db1 99%", &[]), "db1 99% | db2 99%");
+        assert_eq!(after(add_in_parallel, "2 of 3 app 99%", &[0]), "2 of 4 app 99%");
+        assert_eq!(after(add_in_parallel, "web 90% > db 99%", &[]), "1 of 2 (web 90% > db 99%)");
+    }
+
+    #[test]
+    fn a_spare_for_one_part_of_a_bridge_does_not_bypass_the_bridge() {
+        let text = "bridge (a 90% | b 90% | c 90% | d 90% | e 90%)";
+        let (diagram, middle): (Diagram, _) = (parse_builtin(text), BlockPath(vec![2, 2]));
+        let edit = add_in_parallel(&diagram, &middle, diagram.block(&middle).expect("e"));
+        assert!(apply(&diagram, &edit).is_err_and(|reason| reason.contains("five components")));
+        assert!(after(add_in_parallel, text, &[]).starts_with("1 of 2 "));
+    }
+
+    #[test]
+    fn a_new_stage_follows_a_replica_group_instead_of_joining_it() {
+        assert_eq!(after(add_in_series, "2 of 3 app 99%", &[0]), "2 of 3 app 99% > load_balancer 99%");
+    }
+}

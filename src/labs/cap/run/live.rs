@@ -1,0 +1,250 @@
+//! Live mode of the CAP lab: its strings and goals. [`super::register`] and [`super::bank`] simulate its two workloads.
+
+use faultline_model::protocols::caspaxos::CasPaxos;
+use faultline_model::protocols::leaderless::Leaderless;
+use faultline_model::tick::Tick;
+use faultline_model::trace::Trace;
+
+use super::verdict::{has_cut_link, is_partitioned};
+use super::{bank, register};
+use crate::lab_kit::live::{
+    ClientResult, Counter, GoalContext, Guarantee, LiveRun, LiveStrings, LiveViewModel, LiveWords, OpStatus, Simulate,
+    combined_fingerprint, streak, trace_fingerprint,
+};
+use crate::labs::cap::settings::{CapConfig, LIVE_NODES, Side, Workload};
+use crate::labs::cap::strings;
+use crate::viz::cluster::clients::Summarise;
+use crate::viz::cluster::view_model::AnyTrace;
+
+const GUARANTEES: &[Guarantee] = &[
+    ("[Consistency](term:consistency): every request sees the latest write", |result, _| {
+        result.status == OpStatus::Anomaly
+    }),
+    ("[Availability](term:availability): every running server answers", |result, _| result.has_refusal),
+];
+
+const REGISTER: LiveStrings = LiveStrings {
+    rows: &["Ana wrote", "CP answered", "AP answered", "You"],
+    label: "Ana writes to one of three servers, and Ben reads from another",
+    hint: "Press the scissors to partition the network, or press a server to crash it.",
+    guarantees: GUARANTEES,
+    has_wide_marks: false,
+    explains_every_result: true,
+    time_scale: 1,
+};
+
+const BANK: LiveStrings = LiveStrings {
+    rows: &["CP bank", "AP bank", "You"],
+    label: "A bank with three servers",
+    has_wide_marks: true,
+    ..REGISTER
+};
+
+/// A live run has three servers, whatever `nodes` says for finite ones.
+fn with_live_nodes(config: &CapConfig) -> CapConfig {
+    CapConfig { nodes: LIVE_NODES, ..config.clone() }
+}
+
+fn simulate_register(phases: &[(Tick, CapConfig)], until: Tick) -> LiveViewModel {
+    register::simulate(&with_live_nodes(&phases[0].1), until)
+}
+
+impl LiveRun for CapConfig {
+    const COUNTERS: &'static [Counter] = &[
+        ("stale_reads", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
+        ("refused_writes", |context| u32::from(context.results().any(|result| result.has_refusal && !result.is_read))),
+        ("cp_answers_in_partition", |context| streak_in_partition(context, strings::heading(Side::Cp), true)),
+        ("cp_successes_in_partition", |context| {
+            let has_cp = panel_index(context, strings::heading(Side::Cp)).is_some();
+            let is_only_cp = has_cp && context.model.panels.len() == 1;
+            streak(context.results().map(|result| {
+                is_only_cp && result.status == OpStatus::Ok && is_partitioned(context.actions, result.invoked, 3)
+            }))
+        }),
+        ("overdrafts", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
+        ("ap_months_in_partition", |context| streak_in_partition(context, strings::bank_heading(Side::Ap), false)),
+        ("unanswered_ap_reads", |context| {
+            let row = panel_index(context, strings::heading(Side::Ap)).map(|index| index + 1);
+            let mut reads = context.results().filter(|result| result.is_read && Some(usize::from(result.row)) == row);
+            u32::from(reads.any(|read| read.status == OpStatus::Failed))
+        }),
+        ("refused_reads_without_a_cut", |context| {
+            let is_uncut = |read: &ClientResult| {
+                [read.invoked, read.returned].iter().all(|at| !has_cut_link(context.actions, *at, 3))
+            };
+            u32::from(context.results().any(|result| result.is_read && result.has_refusal && is_uncut(result)))
+        }),
+    ];
+
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
+        match phases[0].1.workload {
+            Workload::Value => simulate_register(phases, until),
+            Workload::Bank => {
+                let phases: Vec<_> = phases.iter().map(|(from, config)| (*from, with_live_nodes(config))).collect();
+                bank::simulate(&phases, until)
+            }
+        }
+    }
+
+    fn first_simulate(&self) -> Option<Simulate<Self>> {
+        (self.workload == Workload::Value).then_some(simulate_register)
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        combined_fingerprint(traces.iter().map(|trace| match trace.is::<Trace<CasPaxos>>() {
+            true => trace_fingerprint::<CasPaxos>(&**trace),
+            false => trace_fingerprint::<Leaderless>(&**trace),
+        }))
+    }
+}
+
+impl LiveWords for CapConfig {
+    const STRINGS: &'static LiveStrings = &REGISTER;
+
+    fn strings(&self) -> &'static LiveStrings {
+        match (self.workload, self.show.live_sides()) {
+            _ if self.scenario.live.until.is_none() => &LiveStrings { label: "The servers and their clients", ..BANK },
+            (Workload::Value, [Side::Cp]) => &LiveStrings { rows: &["Ana wrote", "CP answered", "You"], ..REGISTER },
+            (Workload::Value, [_]) => &LiveStrings { rows: &["Ana wrote", "AP answered", "You"], ..REGISTER },
+            (Workload::Value, _) => &REGISTER,
+            (Workload::Bank, [Side::Cp]) => &LiveStrings { rows: &["CP bank", "You"], ..BANK },
+            (Workload::Bank, [_]) => &LiveStrings { rows: &["AP bank", "You"], ..BANK },
+            (Workload::Bank, _) => &BANK,
+        }
+    }
+
+    fn explain_settings(&self) -> String {
+        "Each month begins with 100 in the account. Ana withdraws first, and Ben a moment later.".to_owned()
+    }
+
+    fn describe_change(_: &str, value: &str) -> (String, String) {
+        (format!("From next month, Ana and Ben each withdraw {value}."), format!("{value} each"))
+    }
+
+    fn summariser(&self) -> Summarise {
+        match (self.workload, self.scenario.live.until) {
+            (Workload::Bank, Some(_)) => |months, _| counters(months, &[OVERDRAFTS, FAILED_MONTHS], "no overdrafts"),
+            _ => |results, _| counters(results, &[STALE_READS, REFUSALS, TIMEOUTS], "no failed requests"),
+        }
+    }
+
+    fn rows_of_systems(&self) -> &'static [(&'static str, u8)] {
+        match (self.workload, self.show.live_sides()) {
+            (_, [_]) => &[],
+            (Workload::Value, _) => &[("CP", 1), ("AP", 2)],
+            (Workload::Bank, _) => &[("CP bank", 0), ("AP bank", 1)],
+        }
+    }
+}
+
+/// Something that is counted under the picture: its test, its noun in the singular and the plural, and its term.
+type Tally = (fn(&ClientResult) -> bool, [&'static str; 2], &'static str);
+
+const STALE_READS: Tally = (|result| result.status == OpStatus::Anomaly, ["stale read", "stale reads"], "stale-read");
+const REFUSALS: Tally = (|result| result.has_refusal, ["refusal", "refusals"], "cp");
+const TIMEOUTS: Tally =
+    (|result| result.status == OpStatus::Failed && !result.has_refusal, ["timeout", "timeouts"], "time-out");
+const OVERDRAFTS: Tally = (STALE_READS.0, ["overdraft", "overdrafts"], "stale-read");
+const FAILED_MONTHS: Tally = (REFUSALS.0, ["month with a failed request", "months with a failed request"], "cp");
+
+/// Words the tallies that are not zero, or returns `nothing` if all are.
+fn counters(results: &[ClientResult], tallies: &[Tally], nothing: &str) -> Vec<(String, bool)> {
+    let mut parts = Vec::new();
+    for (matches, [one, many], term) in tallies {
+        let n = results.iter().filter(|result| matches(result)).count();
+        if n > 0 {
+            parts.extend((!parts.is_empty()).then(|| (" · ".to_owned(), false)));
+            parts.push((format!("[{n} {}](term:{term})", if n == 1 { one } else { many }), true));
+        }
+    }
+    if parts.is_empty() { vec![(nothing.to_owned(), false)] } else { parts }
+}
+
+/// Returns the index of the system with this title, if it is displayed.
+fn panel_index(context: &GoalContext, title: &str) -> Option<usize> {
+    context.model.panels.iter().position(|panel| panel.title == title)
+}
+
+/// Counts the good results in a row that a system gave during a partition: Ben's reads, or else a bank's months.
+fn streak_in_partition(context: &GoalContext, title: &str, is_read: bool) -> u32 {
+    let Some(index) = panel_index(context, title) else { return 0 };
+    // Ana's writes have a row above those of the reads.
+    let row = usize::from(is_read) + index;
+    streak(context.results().filter(|result| usize::from(result.row) == row && result.is_read == is_read).map(
+        |result| {
+            is_partitioned(context.actions, result.invoked, 3) && result.status == OpStatus::Ok && !result.has_refusal
+        },
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::live::testing::check_run_cache;
+    use crate::lab_kit::live::user_actions;
+    use crate::lab_kit::page_state::scene;
+    use crate::lab_kit::settings::setting::Config;
+    use crate::lab_kit::sim::scenario::SimConfig;
+
+    #[test]
+    fn live_view_matches_a_replay_of_its_url() {
+        check_run_cache::<CapConfig>();
+    }
+
+    #[test]
+    fn refusals_of_ana_do_not_interrupt_the_answers_to_ben() {
+        let config: CapConfig = scene::parse("live=1s&workload=value&lat=3ms&timeout=14ms&do=49 partition r0 | r1 r2");
+        let (now, actions) = (Tick(250_000), user_actions(&config));
+        let model = CapConfig::simulate(&[(Tick::ZERO, config)], now);
+        let context = GoalContext { model: &model, actions: &actions, since: Tick(48_000), now };
+        assert_eq!(streak_in_partition(&context, strings::heading(Side::Cp), true), 4);
+    }
+
+    #[test]
+    fn a_failure_after_a_partition_has_healed_does_not_blame_the_network() {
+        let failures = |timeout: u64| {
+            let config: CapConfig = scene::parse(&format!(
+                "live=1s&side=cp&workload=value&lat=3ms&timeout={timeout}ms&do=69 partition r0 r1 | r2;140 heal"
+            ));
+            let model = CapConfig::simulate(&[(Tick::ZERO, config)], Tick(600_000));
+            let results = model.results.iter().enumerate();
+            let late =
+                results.filter(|(_, result)| result.status == OpStatus::Failed && result.invoked > Tick(140_000));
+            late.map(|(nth, _)| model.explain_at(nth, Tick::HOUR)).collect::<Vec<_>>()
+        };
+        let hurried = failures(14);
+        assert!(!hurried.is_empty() && hurried.iter().all(|it| it.contains("had fallen behind")), "{hurried:?}");
+        assert_eq!(failures(24), [""; 0]);
+    }
+
+    #[test]
+    fn the_counters_include_the_timeouts_of_both_systems() {
+        let counted = |steps: &str| {
+            let config: CapConfig = scene::parse(&format!("live=1s&workload=value&lat=3ms&timeout=14ms&do={steps}"));
+            let (model, now) = (CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(96_000)), Tick(96_000));
+            let parts = config.summariser()(&model.results[..model.n_results(now)], now);
+            crate::content::strip_terms(&parts.into_iter().map(|(text, _)| text).collect::<String>())
+        };
+        assert_eq!(counted(""), "no failed requests");
+        assert_eq!(counted("47 crash r2"), "2 timeouts");
+        assert_eq!(counted("47 crash r0"), "2 timeouts");
+        assert_eq!(counted("47 partition r0 r1 | r2"), "1 stale read · 1 refusal");
+    }
+
+    #[test]
+    fn released_live_links_still_run_the_bank() {
+        for query in ["live=on", "live=300ms", "live=300ms&story=register&side=cp"] {
+            assert_eq!(CapConfig::from_query(query).0.workload, Workload::Bank, "{query}");
+        }
+    }
+
+    #[test]
+    fn a_live_run_has_three_servers_whatever_nodes_says() {
+        let fingerprint = |nodes: u8| {
+            let config: CapConfig = scene::parse(&format!("live=1s&nodes={nodes}&workload=value&do=47 crash r2"));
+            assert!(config.n_replicas() >= LIVE_NODES);
+            CapConfig::hash_traces(&CapConfig::simulate(&[(Tick::ZERO, config)], Tick(200_000)).traces)
+        };
+        assert_eq!([fingerprint(2), fingerprint(7)], [fingerprint(3), fingerprint(3)]);
+    }
+}

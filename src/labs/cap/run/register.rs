@@ -1,0 +1,217 @@
+//! The CAP lab's main live run: Ana writes 1, 2, 3 and so on, and Ben reads after each write.
+//!
+//! Both systems get each request at the same moment, because a request has a fixed slot that is longer than the client's
+//! timeout.
+
+use std::rc::Rc;
+
+use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
+use faultline_model::explain::{Elections, Explainable, RunFacts};
+use faultline_model::ids::OpId;
+use faultline_model::tick::Tick;
+use faultline_model::world::Setup;
+
+use super::verdict::{Reply, Response, Responses};
+use crate::lab_kit::live::{
+    ClientResult, CompletedOp, Essential, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel,
+    Participant, Speech, TimeSeries, ValueStyle, client_history, essential_hops, participant_name, single_value_server,
+    with_clients,
+};
+use crate::labs::cap::picture::layout::SERVER_NAMES;
+use crate::labs::cap::picture::triangle::UNAVAILABLE;
+use crate::labs::cap::settings::{CapConfig, Side};
+use crate::labs::cap::strings;
+use crate::platform::query_values::parse_builtin;
+use crate::viz::cluster::view_model::AnyTrace;
+use crate::viz::names::Names;
+use crate::viz::time_order::sort_by_time;
+use crate::viz::wording::{Narrate, Wording};
+
+/// The servers that Ana and Ben use.
+pub const COORDINATORS: [u8; 2] = [0, 2];
+/// One-way latency between a client and its server.
+const CLIENT_DELAY: Tick = Tick(3_000);
+
+/// One system's run.
+struct SystemRun {
+    side: Side,
+    panel: Panel,
+    ops: Vec<(CompletedOp, ClientResult)>,
+    facts: Rc<RunFacts>,
+    trace: AnyTrace,
+}
+
+/// Simulates the displayed systems up to `until`.
+pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
+    let run = |(index, side): (usize, &Side)| match side {
+        Side::Cp => run_system(config, index, *side, config.consensus(), until),
+        _ => run_system(config, index, *side, config.leaderless(*side), until),
+    };
+    let mut systems: Vec<SystemRun> = config.show.live_sides().iter().enumerate().map(run).collect();
+    systems[0].panel.narration = narration(&systems);
+    let n_systems = systems.len();
+    let mut marks: Vec<(ClientResult, CompletedOp, usize)> = Vec::new();
+    for (nth, system) in systems.iter().enumerate() {
+        for (op, result) in &system.ops {
+            // Ana's row shows each write once. In a comparison, a failure belongs to the system in which it happened.
+            let row = match op.is_read || op.status == OpStatus::Failed && n_systems > 1 {
+                true => nth as u8 + 1,
+                false if nth + 1 == n_systems => 0,
+                false => continue,
+            };
+            let subject = if n_systems == 1 { server_name(op) } else { strings::side(system.side) };
+            let caption = format!("{subject} {}", outcome(op, result));
+            marks.push((ClientResult { row, caption, ..result.clone() }, *op, nth));
+        }
+    }
+    sort_by_time(&mut marks, |(result, ..)| result.returned);
+    let results = marks.iter().map(|(result, ..)| result.clone()).collect();
+    let facts: Vec<(Side, Rc<RunFacts>)> = systems.iter().map(|system| (system.side, system.facts.clone())).collect();
+    let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
+    let explain = move |nth: usize, narrate: Option<Narrate>| {
+        let (result, op, system) = &marks[nth];
+        let (side, facts) = &facts[*system];
+        let wording = Wording { facts, names: Names(SERVER_NAMES), is_live: true };
+        let id = OpId(op.op as u32);
+        if !wording.has_problem(id) {
+            return op.explain_older_value().map(|why| format!("{}. {why}", result.caption));
+        }
+        let problem = narrate?(&wording, id);
+        Some(if n_systems > 1 { format!("{}: {problem}", strings::side(*side)) } else { problem })
+    };
+    LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), traces) }
+}
+
+fn run_system<P: Explainable<Message: Essential>>(
+    config: &CapConfig,
+    index: usize,
+    side: Side,
+    protocol: P,
+    until: Tick,
+) -> SystemRun {
+    // A refusal must arrive before its client gives up.
+    let client_timeout = config.timeout + CLIENT_DELAY + CLIENT_DELAY + Tick::MILLISECOND;
+    let setup = Setup { n_replicas: 3, ..with_clients(config.setup(), 2, CLIENT_DELAY, client_timeout) };
+    let phases = [Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(client_timeout + Tick(3_000)) }];
+    let mut servers = vec![TimeSeries::default(); 3];
+    let run = play(&setup, &phases, until, &mut |snapshot| {
+        let server = single_value_server(&protocol, snapshot, ValueStyle::Latest);
+        servers[usize::from(snapshot.replica)].push(snapshot.at, server);
+    });
+    let trace = Rc::new(run.trace);
+    let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
+    let refusal = Speech { term: Some(&UNAVAILABLE), ..Speech::from_text("Refused", Expression::Bad) };
+    let history = client_history(&facts, index, 2, |client| client, refusal);
+    let ops: Vec<_> = history.ops.into_iter().zip(history.results).collect();
+    // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
+    let is_shown = |hop: &MessageHop| match (hop.from, hop.to) {
+        (Participant::Server(_), Participant::Server(_)) => {
+            side == Side::Cp || matches!(hop.glyph, MessageGlyph::Value(_) | MessageGlyph::Siblings(_))
+        }
+        _ => true,
+    };
+    let hops = essential_hops(&trace).into_iter().filter(is_shown).collect();
+    let title = strings::heading(side);
+    let lab_data = Responses::lab_data(side, &COORDINATORS, ops.iter().map(response).collect(), config.measures());
+    let panel = Panel {
+        title,
+        lab_data,
+        server_names: SERVER_NAMES,
+        hops,
+        servers,
+        newest: history.newest,
+        requests: history.requests,
+        speech: history.speech,
+        facts: Some(facts.clone()),
+        ..Panel::default()
+    };
+    SystemRun { side, panel, ops, facts, trace }
+}
+
+fn response((op, result): &(CompletedOp, ClientResult)) -> Response {
+    let reply = match op.status {
+        OpStatus::Ok => Reply::Correct,
+        OpStatus::Anomaly => Reply::Stale,
+        OpStatus::Failed if result.has_refusal => Reply::Refused,
+        OpStatus::Failed => Reply::TimedOut,
+    };
+    let (client, &ClientResult { is_read, invoked, returned, .. }) = (op.client, result);
+    Response { client, server: COORDINATORS[usize::from(client)], is_read, invoked, returned, reply }
+}
+
+/// Returns the workload: a slot for Ana's write, then a slot for Ben's read.
+fn round(slot: Tick) -> Round {
+    let turn = |client: u8, request, start: Tick| RoundRequest {
+        client,
+        whom: RequestTarget::Replica(COORDINATORS[usize::from(client)]),
+        key: parse_builtin("x"),
+        request,
+        after: None,
+        pause: start + Tick(2_000),
+    };
+    let turns = vec![turn(0, Request::Count, Tick::ZERO), turn(1, Request::Read, slot)];
+    Round { turns, period: slot + slot, ..Round::default() }
+}
+
+/// Compares the two systems' responses to each read, and to each write that they treated differently.
+fn narration(systems: &[SystemRun]) -> TimeSeries<String> {
+    let mut sentences = TimeSeries::default();
+    let [cp, ap] = systems else { return sentences };
+    for ((cp_op, cp_result), (ap_op, ap_result)) in cp.ops.iter().zip(&ap.ops) {
+        let sentence = match (outcome(cp_op, cp_result), outcome(ap_op, ap_result)) {
+            (cp, ap) if cp != ap => format!("CP {cp}. AP {ap}."),
+            (both, _) if cp_op.status == OpStatus::Ok => format!("Both systems {both}."),
+            _ => continue,
+        };
+        sentences.restate(cp_result.returned.max(ap_result.returned), sentence);
+    }
+    sentences
+}
+
+/// Says what a system did with a request, as a predicate: `refused Ben`.
+fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
+    let (who, value) = (participant_name(Participant::Client(op.client)), op.value());
+    match op.status {
+        OpStatus::Failed if result.has_refusal => format!("refused {who}"),
+        OpStatus::Failed if op.is_read => format!("did not answer {who}"),
+        OpStatus::Failed => format!("did not confirm {who}’s write"),
+        OpStatus::Anomaly if value == 0 => format!("gave {who} no value instead of {}", op.newest),
+        OpStatus::Anomaly => format!("gave {who} the old {value} instead of {}", op.newest),
+        OpStatus::Ok if op.is_read && value < op.newest => format!("gave {who} the {value}"),
+        OpStatus::Ok if op.is_read => format!("gave {who} the latest value, {value}"),
+        OpStatus::Ok => format!("saved {who}’s {value}"),
+    }
+}
+
+/// Returns the name of the server that a request went to.
+fn server_name(op: &CompletedOp) -> &'static str {
+    SERVER_NAMES[usize::from(COORDINATORS[usize::from(op.client)])]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::live::live_report;
+    use crate::lab_kit::page_state::scene;
+
+    #[test]
+    fn a_write_that_takes_effect_is_not_said_to_be_refused() {
+        let query =
+            "live=95ms&side=cp&workload=value&lat=3ms&timeout=14ms&do=55.2 partition r0 | r1;64.4 partition r0 | r2";
+        let report = live_report(&scene::parse::<CapConfig>(query)).expect("a live run");
+        assert!(report.contains("may still take effect") && report.contains("value, 2"), "{report}");
+        assert!(!report.contains("refused Ana"), "{report}");
+    }
+
+    #[test]
+    fn only_a_write_that_was_attempted_may_still_take_effect() {
+        let report = |at: &str| {
+            let query =
+                format!("live=120ms&side=cp&workload=value&lat=3ms&timeout=14ms&do={at} crash r1;{at} crash r2");
+            live_report(&scene::parse::<CapConfig>(&query)).expect("a live run")
+        };
+        let (during, before) = (report("60"), report("46"));
+        assert!(during.contains("timed out. It may still take effect.") && during.contains("refused Ana"), "{during}");
+        assert!(before.contains("refused Ana") && !before.contains("may still"), "{before}");
+    }
+}

@@ -1,0 +1,254 @@
+//! The three lanes at one instant. The picture, its text alternative, the caption and the scorecard all read it.
+
+use faultline_model::history::{Command, Operation, Outcome, Value};
+use faultline_model::ids::{OpId, ShortStr};
+use faultline_model::protocol::StoredValue;
+use faultline_model::protocols::versions::Conflicts;
+use faultline_model::tick::Tick;
+
+use crate::labs::families::run::Family;
+use crate::labs::families::run::arrows::Arrow;
+use crate::labs::families::run::comparison::Comparison;
+use crate::labs::families::run::faults::Faults;
+use crate::labs::families::run::lane::{Lane, LossCause, Request};
+
+/// The whole picture at one time.
+pub struct Frame<'a> {
+    pub faults: Faults,
+    pub lanes: [LaneFrame<'a>; 3],
+    /// The time that a message takes to another data centre, roughly.
+    pub hop: Tick,
+}
+
+pub struct LaneFrame<'a> {
+    pub family: Family,
+    pub servers: [Server; 3],
+    /// By data centre: the request of a client there to which something happened last.
+    pub clients: [Option<Client<'a>>; 3],
+    pub arrows: Vec<ArrowFrame>,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Server {
+    pub role: Role,
+    /// The leadership term, in the single-leader design.
+    pub term: Option<u16>,
+    /// Oldest first.
+    pub items: Vec<Item>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Role {
+    Down,
+    Leader,
+    /// A leader that has been replaced without knowing it.
+    StaleLeader,
+    Follower,
+    Replica,
+    /// It keeps conflicting writes side by side.
+    Siblings,
+    /// It serves the union of conflicting writes.
+    Merged,
+}
+
+/// An item in a cart, or a key with its value.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Item {
+    pub label: String,
+    pub write: OpId,
+    pub client: u8,
+    pub is_discarded: bool,
+}
+
+#[derive(Clone, Copy)]
+pub struct Client<'a> {
+    pub request: &'a Request,
+    pub status: Status,
+    pub waited: Tick,
+    /// Whether the answer depends on a message to another data centre.
+    pub waits_for_peer: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Status {
+    Waiting,
+    /// Waiting, while a question about the outcome is open.
+    Unknown,
+    Answered,
+    StaleRead,
+    Lost(LossCause),
+    /// Without a quorum, and certainly without effect.
+    Refused,
+    /// Without a quorum, but perhaps with effect.
+    Failed,
+    TimedOut,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct ArrowFrame {
+    pub client: u8,
+    pub from: u8,
+    pub to: u8,
+    pub is_awaited: bool,
+    /// Whether its latest message is lost, or is going to be.
+    pub is_lost: bool,
+    /// Whether a message has got to its end.
+    pub has_ended: bool,
+    pub has_reply: bool,
+    /// How far along it a message or its reply is, in thousandths.
+    pub dot: Option<u64>,
+}
+
+impl Status {
+    pub fn is_failure(self) -> bool {
+        matches!(self, Status::Refused | Status::Failed | Status::TimedOut)
+    }
+
+    pub fn is_anomaly(self) -> bool {
+        matches!(self, Status::StaleRead | Status::Lost(_))
+    }
+}
+
+impl<'a> Frame<'a> {
+    pub fn at(comparison: &'a Comparison, at: Tick, is_asking: bool) -> Frame<'a> {
+        let lanes = comparison.lanes.each_ref().map(|lane| LaneFrame::at(lane, at, is_asking));
+        Frame { faults: comparison.lanes[0].faults_at(at), lanes, hop: comparison.hop }
+    }
+}
+
+impl<'a> LaneFrame<'a> {
+    fn at(lane: &'a Lane, at: Tick, is_asking: bool) -> LaneFrame<'a> {
+        let started = &lane.requests[..lane.requests.partition_point(|request| request.operation.invoked <= at)];
+        let clients = [0, 1, 2].map(|site| {
+            let local = started.iter().filter(|request| request.operation.client % 3 == site);
+            local.max_by_key(|request| latest_news(request, at)).map(|request| Client::at(request, at, is_asking))
+        });
+        let mut arrows = Vec::new();
+        for request in started {
+            let is_shown = clients.iter().flatten().any(|client| std::ptr::eq(client.request, request));
+            let frames = request.arrows.iter().filter_map(|arrow| ArrowFrame::at(arrow, request.operation.client, at));
+            arrows.extend(frames.filter(|arrow| is_shown || arrow.dot.is_some()));
+        }
+        let servers = [0, 1, 2].map(|server| Server::at(lane, server, at, &clients));
+        LaneFrame { family: lane.family, servers, clients, arrows }
+    }
+
+    pub fn has_role(&self, role: Role) -> bool {
+        self.servers.iter().any(|server| server.role == role)
+    }
+}
+
+/// Returns when something last happened to a request. Of simultaneous news, a loss comes last.
+fn latest_news(request: &Request, at: Tick) -> (Tick, bool) {
+    let lost_at = request.loss.map(|loss| loss.at).filter(|lost_at| *lost_at <= at);
+    let returned = request.operation.returned.filter(|returned| *returned <= at);
+    (lost_at.or(returned).unwrap_or(request.operation.invoked), lost_at.is_some())
+}
+
+impl<'a> Client<'a> {
+    pub fn at(request: &'a Request, at: Tick, is_asking: bool) -> Client<'a> {
+        let returned = request.operation.returned.filter(|returned| *returned <= at);
+        let status = match (&request.operation.outcome, request.loss) {
+            _ if returned.is_none() && is_asking => Status::Unknown,
+            _ if returned.is_none() => Status::Waiting,
+            (_, Some(loss)) if loss.at <= at => Status::Lost(loss.cause),
+            (Outcome::Refused { .. }, _) => Status::Refused,
+            (Outcome::Failed { .. }, _) => Status::Failed,
+            (Outcome::TimedOut, _) => Status::TimedOut,
+            _ if request.is_stale_read => Status::StaleRead,
+            _ => Status::Answered,
+        };
+        let waited = returned.unwrap_or(at) - request.operation.invoked;
+        Client { request, status, waited, waits_for_peer: request.waits_for_peer(at) }
+    }
+
+    pub fn operation(&self) -> &'a Operation {
+        &self.request.operation
+    }
+}
+
+impl ArrowFrame {
+    fn at(arrow: &Arrow, client: u8, at: Tick) -> Option<ArrowFrame> {
+        let sent = &arrow.trips[..arrow.trips.partition_point(|trip| trip.sent <= at)];
+        let latest = sent.last()?;
+        let share = |from: Tick, to: Tick| (at - from).0 * 1_000 / (to - from).0;
+        let dot = match latest.replied {
+            _ if at < latest.ended => Some(share(latest.sent, latest.ended)),
+            Some(replied) if at < replied => Some(1_000 - share(latest.ended, replied)),
+            _ => None,
+        };
+        let alike = || sent.iter().filter(|trip| trip.is_lost == latest.is_lost);
+        Some(ArrowFrame {
+            client,
+            from: arrow.from,
+            to: arrow.to,
+            is_awaited: alike().any(|trip| trip.is_awaited),
+            is_lost: latest.is_lost,
+            has_ended: alike().any(|trip| trip.ended <= at),
+            has_reply: alike().any(|trip| trip.replied.is_some_and(|replied| replied <= at)),
+            dot,
+        })
+    }
+}
+
+impl Server {
+    fn at(lane: &Lane, server: u8, at: Tick, clients: &[Option<Client>]) -> Server {
+        let stored = lane.stores.at(server, at);
+        let mut items: Vec<Item> = Vec::new();
+        let losers = clients.iter().flatten().filter(|client| matches!(client.status, Status::Lost(_)));
+        let discarded = losers.filter(|client| {
+            client.request.loss.is_some_and(|loss| loss.had_it[usize::from(server)])
+                && !lane.stores.has(server, at, client.operation())
+        });
+        let discarded = discarded.map(|client| Item::new(written(client.operation()), client.operation(), true));
+        for item in stored.iter().flat_map(|value| items_of(lane, value)).chain(discarded) {
+            if !items.contains(&item) {
+                items.insert(items.partition_point(|older| older.write <= item.write), item);
+            }
+        }
+        let leadership = lane.leaderships.iter().find(|leader| leader.replica == server && leader.is_at(at));
+        let term = leadership.map(|leader| leader.term).filter(|_| lane.family == Family::SingleLeader);
+        let is_replaced = |term| lane.leaderships.iter().any(|other| other.term > term && other.from <= at);
+        let conflict = stored.windows(2).find(|pair| pair[0].key == pair[1].key);
+        let is_mergeable = |pair: &[StoredValue]| pair.iter().all(|it| matches!(it.value, Value::Set(_)));
+        let role = match (lane.family, conflict) {
+            _ if lane.faults_at(at).is_down(server) => Role::Down,
+            (_, Some(pair)) if lane.conflicts == Conflicts::Merge && is_mergeable(pair) => Role::Merged,
+            (_, Some(_)) => Role::Siblings,
+            (Family::Leaderless, _) => Role::Replica,
+            _ if term.is_some_and(is_replaced) => Role::StaleLeader,
+            _ if leadership.is_some() => Role::Leader,
+            _ => Role::Follower,
+        };
+        Server { role, term, items }
+    }
+}
+
+impl Item {
+    fn new(label: String, write: &Operation, is_discarded: bool) -> Item {
+        Item { label, write: write.id, client: write.client, is_discarded }
+    }
+}
+
+/// Splits a stored value into items, each with the write that made it.
+fn items_of(lane: &Lane, stored: &StoredValue) -> Vec<Item> {
+    let last_write = &lane.requests[stored.write.0 as usize].operation;
+    let Value::Set(items) = &stored.value else {
+        return vec![Item::new(format!("{}={}", stored.key, stored.value), last_write, false)];
+    };
+    let item = |item: &ShortStr| {
+        let mut operations = lane.requests.iter().map(|request| &request.operation);
+        let add = operations.find(|it| it.key == stored.key && it.action == Command::Add(*item));
+        Item::new(item.to_string(), add.unwrap_or(last_write), false)
+    };
+    items.iter().map(item).collect()
+}
+
+/// Names what a request is about: `milk`, `x=2` or `x`.
+pub fn written(operation: &Operation) -> String {
+    match &operation.action {
+        Command::Add(item) => item.to_string(),
+        Command::Write(value) => format!("{}={value}", operation.key),
+        Command::Read | Command::Withdraw(_) | Command::Increment(_) => operation.key.to_string(),
+    }
+}

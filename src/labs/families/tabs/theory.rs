@@ -1,0 +1,81 @@
+//! The main idea with which the Theory tab begins: what each design waits for, and what it may lose.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use crate::lab_kit::sections::theory::{Chapter, figure_width, main_idea};
+use crate::labs::families::picture::scorecard::tone;
+use crate::labs::families::picture::view_model::Client;
+use crate::labs::families::picture::words::{client_name, status};
+use crate::labs::families::run::comparison::Comparison;
+use crate::labs::families::run::lane::Lane;
+use crate::labs::families::run::score::{Score, scores};
+use crate::labs::families::settings::FamiliesConfig;
+use crate::labs::families::settings::cases::Case;
+use crate::labs::families::strings::family;
+use crate::viz::playback::Timeline;
+use crate::viz::shapes::{Tone, chip, picture, rect, text};
+
+const PARAGRAPHS: [&str; 3] = [
+    "*Single-leader:* one server puts all writes in order, so they do not conflict. Distant clients wait for that server, and writes stop during a [failover](term:failover).",
+    "*Multi-leader:* the nearest server accepts a write at once, even in a partition. Two leaders can then accept [conflicting writes](term:write-conflict).",
+    "*Leaderless:* a request waits for a [quorum](term:quorum), so no failover is needed. If W + R > N, the quorums overlap. They do not put writes in order, so conflicts remain.",
+];
+const NOTE: &str = "The figure shows the cases “No fault” and “Both at once” with your settings. Adding to a cart takes two leaderless rounds: a read, then a write. In the designs with leaders, clients read their nearest server; reading from the single leader would avoid stale reads while it leads.";
+const FONT_SIZE: i32 = 14;
+const ROW_HEIGHT: i32 = 72;
+
+pub fn chapter(config: &FamiliesConfig, is_narrow: bool) -> Html {
+    main_idea(Chapter {
+        part: "",
+        title: "The designs differ in who may accept a write",
+        paragraphs: PARAGRAPHS.map(str::to_owned).to_vec(),
+        figure: figure(config, figure_width(is_narrow) as i32),
+        note: html! { { NOTE } },
+    })
+}
+
+/// Draws how long each client waits without a fault, beside what becomes of two concurrent writes.
+fn figure(config: &FamiliesConfig, width: i32) -> Html {
+    let calm = Comparison::new(&Case::NoFault.applied_to(config), Tick::ZERO);
+    let concurrent = scores(config, Case::BothAtOnce);
+    let requests = calm.lanes.iter().flat_map(|lane| clients(lane, calm.end()));
+    let longest = requests.map(|client| client.waited.0).max().unwrap_or_default().max(1);
+    let row = |(row, (lane, score)): (i32, (&Lane, &Score))| {
+        let top = 28 + row * ROW_HEIGHT;
+        let bar = |(nth, client): (i32, Client)| {
+            let (y, length) = (top + 24 + nth * 20, (client.waited.0 * (width as u64 - 215) / longest) as i32 + 1);
+            html! {
+                <>
+                    { text("start soft", [2, y + 12], FONT_SIZE, client_name(client.operation().client)) }
+                    { rect(if nth == 0 { Tone::Pen } else { Tone::Wash }, [36, y], [length, 14]) }
+                    { text("start", [42 + length, y + 12], FONT_SIZE, status(&client, true)) }
+                </>
+            }
+        };
+        html! {
+            <>
+                { text("start", [2, top + 16], FONT_SIZE + 1, family(lane.family)) }
+                { for (0..).zip(clients(lane, calm.end())).map(bar) }
+                { chip([width - 52, top + 41], [96, 34], tone(score.grade), FONT_SIZE, &score.text) }
+            </>
+        }
+    };
+    let describe = |(lane, score): (&Lane, &Score)| {
+        let wait = |it: Client| format!("{}: {}", client_name(it.operation().client), status(&it, false));
+        let waits: Vec<String> = clients(lane, calm.end()).map(wait).collect();
+        format!("{}. {}. Both at once: {}. ", family(lane.family), waits.join(". "), score.text)
+    };
+    let content = html! {
+        <>
+            { text("start soft", [2, 16], FONT_SIZE, "Time to add an item") }
+            { text("soft", [width - 52, 16], FONT_SIZE, "Both at once") }
+            { for (0..).zip(calm.lanes.iter().zip(&concurrent)).map(row) }
+        </>
+    };
+    picture([width, 28 + 3 * ROW_HEIGHT], calm.lanes.iter().zip(&concurrent).map(describe).collect(), false, content)
+}
+
+fn clients(lane: &Lane, at: Tick) -> impl Iterator<Item = Client<'_>> {
+    lane.requests.iter().map(move |request| Client::at(request, at, false))
+}

@@ -1,0 +1,202 @@
+//! Page component of the lab: the three lanes with the scorecard, the story and controls beside them, and the tabs.
+
+pub mod actions;
+pub mod playback;
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use self::actions::Actions;
+use self::playback::use_playback;
+use super::picture::caption::{ASKING, caption};
+use super::picture::scorecard::Scorecard;
+use super::picture::svg::{Panel, Picture};
+use super::picture::view_model::Frame;
+use super::picture::words;
+use super::run::comparison::Comparison;
+use super::run::score::scores;
+use super::settings::FamiliesConfig;
+use super::settings::cases::{CASES, Case};
+use super::strings;
+use super::tabs::{self, FamiliesTabProps};
+use crate::content::Exercise;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::frame::{PageSlots, caption_of};
+use crate::lab_kit::layout::use_layout;
+use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::page_state::{Mode, scene};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
+use crate::lab_kit::sim::live_params::config_at;
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::platform::embed;
+use crate::ui::memo::memo;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{button, select};
+use crate::viz::fault_menu::{ControlsState, Selection};
+use crate::viz::playback::transport::finite_transport;
+use crate::viz::playback::{Playhead, animated};
+
+/// What the lab's first screen does without.
+struct FamiliesRest {
+    tabs: fn(&FamiliesTabProps) -> Html,
+    action_menu: fn(&FamiliesTabProps) -> Html,
+    fingerprint: fn(&FamiliesConfig) -> String,
+}
+
+lazy_rest! {
+    static REST: FamiliesRest = families_rest(FamiliesRest {
+        tabs: tabs::render_tabs,
+        action_menu: tabs::action_menu,
+        fingerprint: super::fingerprint,
+    });
+}
+
+/// The lab's root component.
+#[component]
+pub fn FamiliesLab() -> Html {
+    let session = use_session::<FamiliesConfig>();
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
+    let (comparison, playhead) = use_playback(&session);
+    let linked = session.config.scenario.trace.as_ref().map(|_| session.config.run_key());
+    let hash = linked.as_ref().and_then(|_| rest.require()).map(|rest| rest.fingerprint);
+    let fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
+    let actions = Actions { session: session.clone(), playhead: playhead.clone() };
+    let current = match playhead.is_open_ended() {
+        true => session.at_playhead(
+            config_at(&session.config, playhead.at),
+            FamiliesConfig::TIMED_KEYS,
+            actions.handler(Actions::set_live),
+        ),
+        false => session.clone(),
+    };
+    let scorecard = use_scorecard(&current, &actions);
+    let props = FamiliesTabProps {
+        config: session.config.clone(),
+        session: current.clone(),
+        layout: layout.with_controls_of(&current),
+        playhead: playhead.clone(),
+        selection: use_state_eq(ControlsState::default),
+        shows_routine: use_state(|| false),
+    };
+    let can_act = can_change_steps(&session) && !embed::hides("act");
+    let has_scorecard = !comparison.has_third_client();
+    let case_list = case_list(&scorecard);
+    let picture = Picture {
+        is_narrow: layout.viewport.is_narrow,
+        panel: if has_scorecard { Panel::Scorecard(Box::new(scorecard)) } else { Panel::ThirdClient },
+        quorums: [current.config.w, current.config.r],
+        on_toggle: can_act.then(|| actions.handler(Actions::toggle_server)),
+    };
+    let fault_button = can_act.then(|| fault_button(&comparison, &actions, &props.selection));
+    let known_fingerprint = || (*fingerprint).clone().unwrap_or_default();
+    let page = PageSlots {
+        class: "simulated families side-by-side",
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        fingerprint: fingerprint.is_some().then_some(&known_fingerprint),
+        picture: picture_view(comparison.clone(), picture, &playhead, layout.is_asking()),
+        caption: caption_view(comparison, &playhead, layout.is_asking()),
+        clock: Some(finite_transport(&playhead, &[])),
+        selection: (can_act && props.selection.is_open()).then(|| rest.view(|rest| (rest.action_menu)(&props))),
+        playhead: Some(playhead),
+        controls: controls(&current, case_list, fault_button),
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
+        ..PageSlots::default()
+    };
+    layout.view(&session, page)
+}
+
+/// Another run could answer an open question, or would answer a different one.
+fn can_change_steps(session: &Session<FamiliesConfig>) -> bool {
+    session.access.can_inject_faults && !session.mode().is_asking()
+}
+
+/// Returns the scorecard with the scores of the cases that have been run to their end.
+#[hook]
+fn use_scorecard(session: &Session<FamiliesConfig>, actions: &Actions) -> Scorecard {
+    let (config, playhead, mode) = (&session.config, &actions.playhead, session.mode());
+    let all = use_memo(Case::NoFault.applied_to(&config.run_key()), |config| CASES.map(|case| scores(config, case)));
+    let current = Case::of(config).filter(|_| !playhead.is_open_ended());
+    let finished = current.filter(|_| playhead.at >= playhead.end && !mode.is_asking());
+    let watched = use_mut_ref(|| [false; 4]);
+    if let Some(case) = finished {
+        watched.borrow_mut()[case as usize] = true;
+    }
+    let told = use_memo((), |()| story_cases(&session.state.exercises().story));
+    let is_scored = |case: Case| match *mode {
+        _ if finished == Some(case) => true,
+        // A step shows what the story has told so far, however the student got there.
+        Mode::Story { index, .. } if mode.is_scripted() => current != Some(case) && told[..index].contains(&Some(case)),
+        Mode::Summary => true,
+        _ => !mode.is_asking() && watched.borrow()[case as usize],
+    };
+    Scorecard {
+        columns: CASES.map(|case| is_scored(case).then(|| all[case as usize].clone())),
+        current,
+        on_run: can_change_steps(session).then(|| actions.handler(Actions::run_case)),
+    }
+}
+
+/// Returns the case of each step of the story.
+fn story_cases(story: &[Exercise]) -> Vec<Option<Case>> {
+    story.iter().map(|step| Case::of(&scene::parse(&step.scene.query))).collect()
+}
+
+fn picture_view(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhead, is_asking: bool) -> Html {
+    let onkeydown = (!is_asking).then(|| playhead.on_key());
+    html! {
+        <div class="squared" role="group" tabindex="0" aria-label={strings::KEYBOARD_HELP} data-setting="run do" {onkeydown}>
+            { animated(playhead, move |at| picture.view(&Frame::at(&comparison, at, is_asking))) }
+        </div>
+    }
+}
+
+fn caption_view(comparison: Rc<Comparison>, playhead: &Playhead, is_asking: bool) -> Html {
+    let text = animated(playhead, move |at| {
+        let text = if is_asking { ASKING.to_owned() } else { caption(&Frame::at(&comparison, at, false)) };
+        memo(text, |text| with_terms(text))
+    });
+    caption_of(text)
+}
+
+/// Renders the button for the faults that the picture does not offer.
+fn fault_button(comparison: &Comparison, actions: &Actions, selection: &UseStateHandle<ControlsState>) -> Html {
+    if !actions.playhead.is_open_ended() {
+        let selection = selection.clone();
+        let open = move |_| selection.set(ControlsState { selected: Some(Selection::Replica(0)), ..*selection });
+        return button(strings::MORE_FAULTS, Callback::from(open));
+    }
+    let is_partitioned = comparison.lanes[0].faults_at(actions.playhead.at + Tick(100)).is_partitioned();
+    let onclick = actions.handler(Actions::toggle_partition).reform(move |_| is_partitioned);
+    html! { <button type="button" {onclick}>{ if is_partitioned { strings::HEAL } else { strings::CUT_OFF } }</button> }
+}
+
+/// Renders the cases as a list.
+fn case_list(scorecard: &Scorecard) -> Option<Html> {
+    let name = |case: Case| words::case(case).replace('\n', " ");
+    let own = scorecard.current.is_none().then(|| strings::OWN_STEPS.to_owned());
+    let selected = scorecard.current.map_or(strings::OWN_STEPS.to_owned(), name);
+    let options = own.into_iter().chain(CASES.map(name)).map(|name| (name.clone(), name));
+    let on_select =
+        scorecard.on_run.as_ref()?.filter_reform(move |chosen| CASES.into_iter().find(|it| name(*it) == chosen));
+    let on_select = Callback::from(move |chosen| on_select.emit(chosen).unwrap_or_default());
+    Some(select(strings::CASE, options.collect(), &selected, on_select))
+}
+
+fn controls(session: &Session<FamiliesConfig>, case_list: Option<Html>, fault_button: Option<Html>) -> Controls {
+    let mut controls = Controls::default();
+    if session.mode().is_scripted() {
+        return controls.basic_fields(session, &["conflicts", "acks", "w", "r"]);
+    }
+    if let Some(list) = case_list {
+        controls = controls.with("run", list);
+    }
+    controls = controls.basic_fields(session, &["conflicts"]);
+    if let Some(button) = fault_button {
+        controls = controls.with("do", html! { <span class="act">{ button }</span> });
+    }
+    let result = html! { <p class="working"><span>{ with_terms(&strings::reads(&session.config)) }</span></p> };
+    controls.basic_fields(session, &["acks", "w", "r"]).with_result(result)
+}

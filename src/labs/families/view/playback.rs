@@ -1,0 +1,47 @@
+//! Runs the scene of the lab's page, and moves the playhead through it.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::cues::use_has_moved;
+use crate::lab_kit::page_state::session::Session;
+use crate::labs::families::run::comparison::{Comparison, horizon};
+use crate::labs::families::settings::FamiliesConfig;
+use crate::viz::playback::{Playhead, Timeline, use_timeline};
+
+/// Returns the three runs of the scene, and the playhead.
+#[hook]
+pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playhead) {
+    let scenario = &session.config.scenario;
+    let (until, given) = (scenario.live.until, scenario.at.or(scenario.live.until));
+    // Undo, navigation and every user action move a live run to the time in its configuration.
+    let position = (until, scenario.at, scenario.steps.len(), scenario.live.changes.len());
+    let has_moved = use_has_moved(session, position);
+    let previous = use_mut_ref(|| None::<Playhead>);
+    let played = previous.borrow().as_ref().filter(|_| !has_moved).map(Playhead::now);
+    let reached = until.and(played.max(given).max(until)).unwrap_or_default();
+    let comparison = use_memo((session.config.run_key(), horizon(reached)), |(run, _)| Comparison::new(run, reached));
+    let (end, at) = (comparison.end(), given.unwrap_or(comparison.end()));
+    let on_rest = {
+        let session = session.clone();
+        Callback::from(move |at| session.update_view_state(move |config| rest_at(config, at, end)))
+    };
+    let playhead = use_timeline(comparison.clone(), at, &on_rest);
+    let playhead = match has_moved && until.is_some() {
+        true => playhead.jumped(at, scenario.at.is_none() && session.mode().runs_on()),
+        false => playhead,
+    };
+    let playhead = use_autoplay(session, playhead);
+    previous.replace(Some(playhead.clone()));
+    (comparison, playhead)
+}
+
+/// Records the playhead. A finished run has none, so that it stays finished when a setting makes it longer.
+pub fn rest_at(config: &mut FamiliesConfig, at: Tick, end: Tick) {
+    let scenario = &mut config.scenario;
+    scenario.live.until = scenario.live.until.map(|until| until.max(at));
+    scenario.at = (at < end).then_some(at);
+}

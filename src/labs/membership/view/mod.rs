@@ -1,0 +1,24 @@
+//! The parts of the failure-detector lab's page.
+
+pub mod controls;
+
+use self::controls::{controls, controls_with_text_field};
+use super::run::finite::finite_run;
+use super::settings::MembershipConfig;
+use super::tabs;
+use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use crate::lab_kit::rest::lazy_rest;
+
+pub static PAGE: ClusterSpec<MembershipConfig> =
+    ClusterSpec { class: "simulated membership", controls: controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<MembershipConfig> = membership_rest(ClusterRest {
+        controls: controls_with_text_field,
+        finite: finite_run,
+        action_menu: tabs::action_menu,
+        tabs: tabs::render_tabs,
+        why: None,
+        shared: SharedRest::NEW,
+    });
+}

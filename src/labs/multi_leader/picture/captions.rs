@@ -1,0 +1,149 @@
+//! The caption of a finite scenario: a sentence about the latest event that the picture shows.
+
+use faultline_model::history::{Command, Operation};
+use faultline_model::scenario::Action;
+use faultline_model::tick::Tick;
+
+use crate::lab_kit::cluster_page::LIMIT_REACHED;
+use crate::labs::multi_leader::run::comparison::{Comparison, Fate};
+use crate::labs::multi_leader::run::record::{RunRecord, Write};
+use crate::labs::multi_leader::settings::MultiConfig;
+use crate::labs::multi_leader::strings;
+use crate::labs::multi_leader::strings::{city, person};
+use crate::ui::format::join_words;
+use crate::viz::cluster::actions::{UserActionKind, describe_action};
+use crate::viz::cluster::instant::Instant;
+use crate::viz::names::Names;
+use crate::viz::wording::Wording;
+
+const START: &str = "Each data centre has a leader that accepts writes.";
+
+/// What a caption is about.
+enum Subject<'a> {
+    Fault(&'a Action),
+    /// A request that has not been answered yet.
+    Request(&'a Operation),
+    Answer(&'a Operation),
+    /// A write that has reached every leader.
+    Replicated(&'a Write),
+    Comparison(&'a Comparison),
+}
+
+/// Returns the caption.
+pub fn caption(config: &MultiConfig, record: &RunRecord, instant: &Instant) -> String {
+    let at = instant.at;
+    let is_at_end = instant.run.actions.last().is_none_or(|last| last.at <= at);
+    if config.has_cart() && is_at_end && !config.has_room_for_press(at) {
+        return LIMIT_REACHED.to_owned();
+    }
+    match subject(record, instant) {
+        None => START.to_owned(),
+        Some(Subject::Fault(action)) => fault(record, action, at),
+        Some(Subject::Request(request)) => {
+            let kind = if request.action.is_write() { "write" } else { "read" };
+            format!("{} sends a {kind} to {}.", person(request.client), city_of(record, request))
+        }
+        Some(Subject::Answer(request)) => answer(record, request, at),
+        Some(Subject::Replicated(write)) => format!("Every leader now has {}’s write.", writer(record, write)),
+        Some(Subject::Comparison(compared)) => comparison(record, compared, at),
+    }
+}
+
+/// Returns when a client last got an answer up to `at`, with a sentence about it.
+pub fn latest_answer(record: &RunRecord, at: Tick) -> Option<(Tick, String)> {
+    let (returned, request) = latest_answered(record, at)?;
+    Some((returned, answer(record, request, returned)))
+}
+
+fn latest_answered(record: &RunRecord, at: Tick) -> Option<(Tick, &Operation)> {
+    let answered = record.operations_until(at).iter().filter_map(|it| Some((it.returned?, it)));
+    answered.filter(|(returned, _)| *returned <= at).max_by_key(|(returned, _)| *returned)
+}
+
+/// Chooses the latest event. Of simultaneous ones, the last in the list below wins.
+fn subject<'a>(record: &'a RunRecord, instant: &Instant<'a>) -> Option<Subject<'a>> {
+    let at = instant.at;
+    let fault =
+        instant.run.actions.iter().rev().filter(|action| action.at <= at).find_map(|action| match &action.kind {
+            UserActionKind::Step(Action::Ask(_)) | UserActionKind::Set(..) => None,
+            UserActionKind::Step(step) => Some((action.at, Subject::Fault(step))),
+        });
+    let request = record.operations_until(at).last().map(|it| (it.invoked, Subject::Request(it)));
+    let answer = latest_answered(record, at).map(|(returned, it)| (returned, Subject::Answer(it)));
+    let replicated = record.writes_until(at).last().and_then(|write| {
+        let time = record.replicated_at(write).filter(|time| *time <= at)?;
+        Some((time, Subject::Replicated(write)))
+    });
+    let comparison = record.comparison(at).filter(|_| !instant.is_asking()).map(|it| (it.at, Subject::Comparison(it)));
+    // The caption stays with a comparison for as long as the picture does.
+    let replicated = replicated.filter(|_| comparison.is_none());
+    let candidates = [answer, fault, request, replicated, comparison].into_iter().flatten();
+    candidates.max_by_key(|(time, _)| *time).map(|(_, subject)| subject)
+}
+
+fn city_of(record: &RunRecord, request: &Operation) -> &'static str {
+    city(record.protocol().site_of(request.replica))
+}
+
+fn writer(record: &RunRecord, write: &Write) -> String {
+    person(record.facts.operation(write.version.op).client)
+}
+
+fn fault(record: &RunRecord, action: &Action, at: Tick) -> String {
+    match action {
+        Action::Partition(_) => "The network is partitioned. The leaders still accept writes.".to_owned(),
+        Action::Heal(_) if !record.undelivered(at).is_empty() => {
+            "The link works again, so the leaders resend what was not delivered.".to_owned()
+        }
+        other => describe_action(other),
+    }
+}
+
+fn answer(record: &RunRecord, request: &Operation, at: Tick) -> String {
+    if let Some(anomaly) = record.facts.anomaly_of(request.id, at) {
+        return Wording { facts: &record.facts, names: Names::LETTERS, is_live: false }.statement(anomaly);
+    }
+    let client = person(request.client);
+    let city = city_of(record, request);
+    if request.action == Command::Read {
+        let mut values: Vec<String> = request.outcome.seen().iter().map(|seen| strings::value(&seen.value)).collect();
+        values.dedup();
+        let seen = if values.is_empty() { "nothing".to_owned() } else { join_words(&values, "and") };
+        return format!("{client} read {} in {city}, and got {seen}.", request.key);
+    }
+    match request.outcome.is_done() {
+        true => format!("{city} has saved {client}’s write, without waiting for another leader."),
+        false => format!("{city} declined {client}’s withdrawal, because the balance is too low."),
+    }
+}
+
+fn comparison(record: &RunRecord, comparison: &Comparison, at: Tick) -> String {
+    let Some(winner) = comparison.winner() else {
+        return match comparison.fate(0) {
+            Fate::Merged => merge(record, comparison, at),
+            _ => "The versions are concurrent, so the leaders keep both as [siblings](term:sibling).".to_owned(),
+        };
+    };
+    let (winning_site, kept) = &comparison.sides[winner];
+    let (losing_site, dropped) = &comparison.sides[1 - winner];
+    let [winning, losing] = [*winning_site, *losing_site].map(city);
+    if !comparison.is_conflict() {
+        return format!("{winning}’s version builds on {losing}’s, and replaces it.");
+    }
+    let cause = match kept.stamp.clock == dropped.stamp.clock {
+        true => format!("The timestamps tie, and {winning}’s leader has the higher ID"),
+        false => format!("{winning}’s timestamp is later"),
+    };
+    let loser = person(record.facts.operation(dropped.op).client);
+    let term = if record.recent_losses(at).is_empty() { "" } else { ": a [lost write](term:lost-write)" };
+    format!("{cause}, so {loser}’s version is discarded{term}.")
+}
+
+fn merge(record: &RunRecord, comparison: &Comparison, at: Tick) -> String {
+    let leaders = comparison.sides.iter().map(|(site, _)| record.leader(*site));
+    let mut stored = leaders.flat_map(|leader| record.values_of(leader, comparison.key, at));
+    match stored.find_map(|stored| record.undone_removals(stored).pop()) {
+        Some((removal, item)) => format!("The merge brings back the {item} that {} removed.", writer(record, removal)),
+        None => "The versions are concurrent, so the leaders [merge](term:merge) them.".to_owned(),
+    }
+}

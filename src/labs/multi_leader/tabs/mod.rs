@@ -1,0 +1,110 @@
+//! Lazy-loaded chunk of the multi-leader lab: the verdicts, the action menu and the tabs.
+
+mod panels;
+mod theory;
+mod version_vectors;
+
+use std::rc::Rc;
+
+use faultline_model::history::{Command, Value};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use self::panels::{conflicts, single_leader_comparison, topologies};
+use self::theory::theory;
+use self::version_vectors::comparison_panel;
+use super::run::challenge::measures;
+use super::run::{MultiLeaderRun, search_spec};
+use super::settings::MultiConfig;
+use super::settings::Workload;
+use super::strings;
+use super::view::controls::{more, network};
+use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
+use crate::lab_kit::frame::tabs::{TabSet, goal_section, section};
+use crate::lab_kit::layout::Tab;
+use crate::lab_kit::sections::last_result::LastResult;
+use crate::lab_kit::sections::theory::MAIN_IDEA;
+use crate::lab_kit::sim::counterexample::goal::shorter_run;
+use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
+use crate::lab_kit::sim::page::SimPage;
+use crate::platform::query_values::parse_builtin;
+use crate::ui::lazy::lazy_view;
+use crate::ui::widgets::{client_only, placeholder};
+use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
+
+thread_local! {
+    static LAST_RUN: LastResult<MultiConfig, MultiLeaderRun> = const { LastResult::new() };
+}
+
+/// Returns the fully analysed run, cached by scenario.
+fn full_run(page: &SimPage<MultiConfig>) -> Rc<MultiLeaderRun> {
+    LAST_RUN.with(|cache| cache.get_or_compute(&page.config().run_key(), MultiLeaderRun::compute))
+}
+
+lazy_view! { static SEARCH: SearchRequest<MultiConfig> = multi_leader_search::multi_leader_search(find_counterexample); }
+
+/// Renders the verdict summary, with a counterexample search for each guarantee.
+pub fn guarantees(page: &SimPage<MultiConfig>) -> Html {
+    searchable_verdicts(page, &SEARCH)
+}
+
+/// Searches for a counterexample to a guarantee.
+fn find_counterexample(request: &SearchRequest<MultiConfig>) -> Html {
+    search(request, search_spec(request.page.config(), request.property))
+}
+
+static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
+    sections: &[
+        section(Tab::Theory, MAIN_IDEA, |page| theory(page.config().conflicts, page.layout.viewport.is_narrow)),
+        section(Tab::Run, "Guarantees", guarantees),
+        goal_section(|page| shorter_run(page, &SEARCH)),
+        section(Tab::Run, strings::CONFLICTS_PANEL, conflicts_tab),
+        section(Tab::Theory, "Version vectors", |page| comparison_panel(&page.session)),
+        section(Tab::Theory, "Topologies", |page: &SimPage<MultiConfig>| client_only(|| topologies(page.config())))
+            .finite_only(),
+        section(
+            Tab::Settings,
+            "Example · Network",
+            |page| html! { <div class="panels">{ more(&page.session) }{ network(&page.session) }</div> },
+        ),
+        section(Tab::Settings, ADVANCED, |page| advanced(&page.session)),
+    ],
+    condition: |page, name, value| measures().evaluate(name, value, page.config(), &full_run(page)),
+    vocabulary: || measures().vocabulary,
+    report: |page| strings::report(page.config(), &full_run(page)),
+};
+
+pub fn render_tabs(page: &SimPage<MultiConfig>) -> Html {
+    page.tabs(page.clone(), &TABS)
+}
+
+fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {
+    let (config, run) = (page.config(), full_run(page));
+    html! { <div class="panels">{ conflicts(config, &run) }{ client_only(|| single_leader_comparison(config, &run)) }</div> }
+}
+
+/// Renders the menu of actions at the playhead.
+pub fn action_menu(page: &SimPage<MultiConfig>) -> Html {
+    let operations = client_operations(page.config().workload);
+    page.action_menu(
+        &MenuOptions { operations: &operations, slow: Tick(40_000), skew_us: Some(5_000_000) },
+        placeholder(),
+    )
+}
+
+/// Returns the client operations that the user can trigger for a workload.
+fn client_operations(workload: Workload) -> Vec<ClientOpButton> {
+    let button = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
+    let (label, key) = strings::read(workload);
+    let read = button(label, key, Some(Command::Read));
+    let rename = |label, title| button(label, key, Some(Command::Write(Value::Word(parse_builtin(title)))));
+    match workload {
+        Workload::Register => vec![button(strings::WRITE, key, None), read],
+        Workload::Cart => {
+            let add = |label, item| button(label, key, Some(Command::Add(parse_builtin(item))));
+            vec![add(strings::ADD_BREAD, "bread"), add(strings::ADD_MILK, "milk"), add(strings::ADD_EGGS, "eggs"), read]
+        }
+        Workload::Likes => vec![button(strings::LIKE, key, Some(Command::Increment(1))), read],
+        Workload::Text => vec![rename(strings::CALL_NOON, "noon"), rename(strings::CALL_NIGHT, "night"), read],
+    }
+}

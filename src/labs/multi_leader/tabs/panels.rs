@@ -1,0 +1,114 @@
+//! Tab contents of the multi-leader lab: write conflicts, the latency cost of a single remote leader, and replication
+//! topologies.
+
+use faultline_model::checks::Property;
+use faultline_model::protocols::multi_leader::{Conflicts, Topology};
+use yew::prelude::*;
+
+use crate::lab_kit::sim::client_stats::ClientStats;
+use crate::lab_kit::sim::strings as labels;
+use crate::labs::multi_leader::run;
+use crate::labs::multi_leader::run::{MultiLeaderRun, PropagationStats, closed_form_latency, write_latencies};
+use crate::labs::multi_leader::settings::{MultiConfig, TOPOLOGIES};
+use crate::labs::multi_leader::strings;
+use crate::ui::table::{Row, head, row, table, text};
+use crate::ui::widgets::{hint, panel, paragraph};
+use crate::viz::names::Names;
+
+/// Renders the conflicting writes with their version vectors, and the writes that were lost.
+pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
+    let (stats, names) = (&run.stats, Names::of(&*run.stats.experiment.recording));
+    let item = |(at, conflict): (usize, &crate::lab_kit::sim::conflicts::Conflict)| {
+        html! {
+            <li key={at}>
+                { labels::conflict_with(conflict, stats.operations(), labels::named_request) }{ ". " }
+                <code>{ names.replace_ids(&strings::vectors(conflict, run).unwrap_or_default()) }</code>
+            </li>
+        }
+    };
+    let mut children = vec![match stats.conflicts.is_empty() {
+        true => paragraph(labels::NO_CONFLICT),
+        false => html! { <ul>{ for stats.conflicts.iter().enumerate().map(item) }</ul> },
+    }];
+    if config.conflicts == Conflicts::LastWriteWins {
+        let lost = run.lost_writes();
+        let sentence = |lost| names.replace_ids(&strings::lost(lost, stats.operations(), labels::named_request));
+        let line = |(at, lost)| html! { <li key={at}>{ sentence(lost) }</li> };
+        children.push(html! { <h3>{ strings::LOST }</h3> });
+        children.push(match lost.is_empty() {
+            true => paragraph(strings::NOTHING_LOST),
+            false => html! { <ul>{ for lost.iter().enumerate().map(line) }</ul> },
+        });
+    }
+    children.push(hint(strings::CONFLICTS_HINT));
+    panel("conflicts-of-leaders", strings::CONFLICTS_PANEL, children)
+}
+
+/// Renders write latency with a leader in each data centre and with a single leader in the first.
+pub fn single_leader_comparison(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
+    let (multi, single) = (&run.stats, &run::single_leader_stats(config));
+    let site_row = |site: u8| {
+        let times = |stats: &ClientStats| strings::latencies(write_latencies(stats, config, site));
+        let cell = |stats: &ClientStats, closed_form| {
+            let closed_form: Option<_> = closed_form;
+            html! { <>{ times(stats) }<small>{ closed_form.map(strings::closed_form).unwrap_or_default() }</small></> }
+        };
+        let closed_form = closed_form_latency(config, site);
+        let cells = vec![
+            cell(multi, closed_form.map(|closed_form| closed_form.0)),
+            cell(single, closed_form.map(|closed_form| closed_form.1)),
+        ];
+        Row { class: "", name: text(strings::city(site).to_owned()), cells }
+    };
+    let count = |name, metric: fn(&ClientStats) -> usize| {
+        row(name, vec![metric(multi).to_string(), metric(single).to_string()])
+    };
+    let mut rows: Vec<Row> = (0..config.sites).map(site_row).collect();
+    rows.push(count(strings::NO_ANSWER, ClientStats::n_refused));
+    rows.push(count(strings::LOST_WRITES, |stats| stats.n_violations(Property::NoAckedWriteLost)));
+    rows.push(count(strings::N_CONFLICTS, |stats| stats.conflicts.len()));
+    panel(
+        "far",
+        strings::REMOTE_LEADER,
+        vec![
+            table(strings::REMOTE_LEADER, &head(&strings::REMOTE_LEADER_COLUMNS), rows),
+            hint(strings::REMOTE_LEADER_HINT),
+        ],
+    )
+}
+
+/// Renders a small diagram of a topology, with arrows for the ring.
+fn topology_icon(topology: Topology, sites: u8) -> Html {
+    let lines = match (sites, topology) {
+        (2, _) => "M6 20H38",
+        (_, Topology::AllToAll) => "M22 7L38 33H6z",
+        (_, Topology::Ring) => "M22 7L38 33H6zM27 23L30 20L31 25M25 30L21 33L25 36M12 17L14 20L18 19",
+        (_, Topology::Star) => "M38 33L22 7L6 33",
+    };
+    let leaders = if sites == 2 { &[(6, 20), (38, 20)][..] } else { &[(22, 7), (38, 33), (6, 33)] };
+    let leader = |(x, y): &(i32, i32)| html! { <circle key={*x} cx={x.to_string()} cy={y.to_string()} r="5" /> };
+    html! {
+        <svg class="topology-icon" viewBox="0 0 44 40" width="44" height="40" aria-hidden="true">
+            <path d={lines} />
+            { for leaders.iter().map(leader) }
+        </svg>
+    }
+}
+
+/// Renders how the same updates propagate under each topology.
+pub fn topologies(config: &MultiConfig) -> Html {
+    let line = |((_, topology), propagation): (&(&str, Topology), &PropagationStats)| Row {
+        class: if *topology == config.topology { "own" } else { "" },
+        name: html! {
+            <span class="way">{ topology_icon(*topology, config.sites) }{ strings::topology(*topology) }</span>
+        },
+        cells: strings::propagation_cells(propagation).into_iter().map(text).collect(),
+    };
+    let rows = TOPOLOGIES.iter().zip(&run::topologies(config)).map(line).collect();
+    let mut children = vec![table(strings::TOPOLOGIES, &head(&strings::TOPOLOGY_COLUMNS), rows)];
+    if config.sites == 2 {
+        children.push(paragraph(strings::TWO_LEADERS_NOTE));
+    }
+    children.push(hint(strings::TOPOLOGIES_HINT));
+    panel("topologies", strings::TOPOLOGIES, children)
+}

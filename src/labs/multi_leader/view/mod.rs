@@ -1,0 +1,25 @@
+//! The parts of the multi-leader lab's page.
+
+pub mod controls;
+
+use self::controls::main_controls;
+use super::run::finite::finite_run;
+use super::settings::MultiConfig;
+use super::tabs;
+use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use crate::lab_kit::rest::lazy_rest;
+use crate::lab_kit::why::render_why;
+
+pub static PAGE: ClusterSpec<MultiConfig> =
+    ClusterSpec { class: "simulated leaders", controls: main_controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<MultiConfig> = multi_leader_rest(ClusterRest {
+        controls: main_controls,
+        finite: finite_run,
+        action_menu: tabs::action_menu,
+        tabs: tabs::render_tabs,
+        why: Some(render_why),
+        shared: SharedRest::NEW,
+    });
+}

@@ -1,0 +1,140 @@
+//! Renders the comparison of strategies as SVG: one lane per node, with key marks and load bars.
+
+use yew::prelude::*;
+
+use super::view_model::{self, ColumnVm, Lanes, Layout, format_tenths};
+use crate::labs::placement::run::{Measure, PlacementRun, StrategyOutcome};
+use crate::labs::placement::strings;
+use crate::ui::viewport::Viewport;
+use faultline_model::placement::ring::node_label;
+
+/// Load above which a node is highlighted as hot, in thousandths of its fair share.
+const HOT: u32 = 1_500;
+/// Line height of the fan-out labels.
+const LINE: i32 = 150;
+/// Height of a strategy's title in the static visualisation.
+const TITLE: i32 = 180;
+
+/// Renders the column headings.
+pub fn headings(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html {
+    html! {
+        <svg class="lanes heads" aria-hidden="true" viewBox={format!("0 0 {} 17", format_tenths(layout.width))}>
+            { heading_texts(run, measures, layout) }
+        </svg>
+    }
+}
+
+fn heading_texts(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html {
+    let (first, _, step) = layout.bars;
+    let column = |(at, measure): (i32, &Measure)| {
+        html! { <text key={at} x={format_tenths(first + at * step)} y="12">{ strings::measure(*measure) }</text> }
+    };
+    html! {
+        <g class="head">
+            <text x={format_tenths(layout.map.0)} y="12">{ strings::keys_in_order(run) }</text>
+            { for (0..).zip(measures).map(column) }
+            { for layout.fan_out_x.map(|x| html! { <text x={format_tenths(x)} y="12">{ strings::FAN_OUT_HEADING }</text> }) }
+        </g>
+    }
+}
+
+/// Renders one strategy's lanes as a separate SVG.
+pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
+    let (height, inner) = lane_contents(run, outcome, measures, layout);
+    html! {
+        <svg class="lanes" role="img" aria-label={strings::outcome_sentence(run, outcome)}
+            viewBox={format!("0 0 {} {}", format_tenths(layout.width), format_tenths(height))}>
+            { inner }
+        </svg>
+    }
+}
+
+/// Renders all strategies in one static SVG. A narrow viewport shows only the most skewed measure.
+pub fn render_static(run: &PlacementRun, viewport: Viewport) -> Html {
+    let layout = if viewport.is_narrow { Layout::NARROW } else { Layout::WIDE };
+    let skew = |measure: &Measure| {
+        let max = run.outcomes.iter().flat_map(|outcome| run.shares(outcome, *measure)).max();
+        max.unwrap_or_default()
+    };
+    let measures = match viewport.is_narrow {
+        true => Measure::ALL.into_iter().max_by_key(skew).into_iter().collect(),
+        false => Measure::ALL.to_vec(),
+    };
+    let mut top = 170;
+    let mut rows = Vec::new();
+    for outcome in &run.outcomes {
+        let (height, inner) = lane_contents(run, outcome, &measures, &layout);
+        rows.push(html! {
+            <g key={rows.len()} transform={format!("translate(0 {})", format_tenths(top))}>
+                <text class="title" x="0" y="13">{ strings::strategy(outcome.strategy) }</text>
+                <g transform={format!("translate(0 {})", format_tenths(TITLE))}>{ inner }</g>
+            </g>
+        });
+        top += TITLE + height;
+    }
+    let outcomes: Vec<String> = run.outcomes.iter().map(|outcome| strings::outcome_sentence(run, outcome)).collect();
+    html! {
+        <svg class="lanes" role="img" aria-label={format!("{}. {}", strings::STRATEGIES_LABEL, outcomes.join(" "))}
+            viewBox={format!("0 0 {} {}", format_tenths(layout.width), format_tenths(top))}>
+            { heading_texts(run, &measures, &layout) }
+            { for rows }
+        </svg>
+    }
+}
+
+/// Returns the height and contents of a strategy's lanes.
+fn lane_contents(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> (i32, Html) {
+    let shares: Vec<Vec<u32>> = measures.iter().map(|measure| run.shares(outcome, *measure)).collect();
+    let loads: Vec<&[u32]> = shares.iter().map(Vec::as_slice).collect();
+    let lanes =
+        Lanes { cells: &outcome.cells, fair: &run.fair, loads: &loads, scale: view_model::scale(run.max_share) };
+    let vm = view_model::lanes(&lanes, layout);
+    let name = |(node, y): &(usize, i32)| {
+        let (x, name) = (format_tenths(layout.map.0 - 40), node_label(*node as u16));
+        html! { <text key={*node} class="node" {x} y={format_tenths(*y)}>{ name }</text> }
+    };
+    let columns = vm.columns.iter().enumerate().map(|(at, vm)| {
+        let hottest = view_model::busiest(&shares[at], &run.fair);
+        column(
+            at,
+            vm,
+            strings::busiest_label(run, outcome, measures[at]),
+            run.times_fair(shares[at][hottest], hottest) > HOT,
+        )
+    });
+    let inner = html! {
+        <g>
+            <path class="stripes" d={vm.stripes.clone()} />
+            <path class="marks" d={vm.marks.clone()} />
+            { for vm.names.iter().map(name) }
+            { for columns }
+            { for layout.fan_out_x.map(|x| fan_out_labels(run, outcome, x)) }
+        </g>
+    };
+    (vm.height, inner)
+}
+
+fn column(at: usize, vm: &ColumnVm, busiest: String, is_hot: bool) -> Html {
+    html! {
+        <g key={at} class={classes!("bars", is_hot.then_some("hot"))}>
+            <path class="bar" d={vm.bars.clone()} />
+            <path class="bar busiest" d={vm.busiest.clone()} />
+            <path class="fair" d={vm.fair.clone()} />
+            <text class="times" x={format_tenths(vm.x)} y="11">{ busiest }</text>
+        </g>
+    }
+}
+
+/// Renders the number of nodes that each kind of request queries.
+fn fan_out_labels(run: &PlacementRun, outcome: &StrategyOutcome, x: i32) -> Html {
+    let line = |(at, (n, request)): (i32, (String, &'static str))| {
+        let y = format_tenths(view_model::HEADER + 90 + at * LINE);
+        html! {
+            <g key={at}>
+                <text class="n-asked" x={format_tenths(x + 130)} {y}>{ n }</text>
+                <text x={format_tenths(x + 190)} y={format_tenths(view_model::HEADER + 90 + at * LINE)}>{ request }</text>
+            </g>
+        }
+    };
+    html! { <g class="asks">{ for (0..).zip(strings::fan_out_labels(run, outcome)).map(line) }</g> }
+}

@@ -1,0 +1,129 @@
+//! The lab's page: the picture of the example or of a large run, the story and controls beside it, and the tabs.
+
+pub mod controls;
+pub mod example_controls;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use self::controls::settings;
+use super::picture::caption::caption;
+use super::picture::example::stage::use_example;
+use super::picture::server_load::render_servers;
+use super::run::{self, Measure, PlacementResult, PlacementRun, StrategyOutcome};
+use super::settings::PlacementConfig;
+use super::strings;
+use super::tabs::key_import::{is_missing, missing_notice};
+use super::tabs::{self, PlacementTabProps};
+use crate::lab_kit::frame::{self, PageSlots};
+use crate::lab_kit::layout::{LabLayout, use_layout};
+use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
+use crate::platform::jobs::{self, use_job};
+use crate::ui::lazy::RenderFn;
+use crate::ui::memo::Identity;
+use crate::ui::widgets::placeholder;
+
+const PROGRESS_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
+    running: strings::RUNNING,
+    stopped: strings::STOPPED,
+    stop: strings::STOP,
+    resume: strings::RESUME,
+};
+
+/// State shared by the page's views.
+#[derive(Clone)]
+pub struct PlacementState {
+    pub session: Session<PlacementConfig>,
+    /// The run of the current settings, or of the previous ones while the job is in progress.
+    pub run: Rc<PlacementRun>,
+}
+
+impl PlacementState {
+    /// Returns the fingerprint of the run in the picture.
+    pub fn fingerprint(&self) -> String {
+        let example = &self.config().example;
+        if example.is_shown { example.fingerprint() } else { self.run.fingerprint() }
+    }
+
+    pub fn config(&self) -> &PlacementConfig {
+        &self.session.config
+    }
+
+    /// Returns the selected strategy's outcome.
+    pub fn selected(&self) -> &StrategyOutcome {
+        self.run.outcome(self.config().strategy)
+    }
+}
+
+lazy_rest! { static REST: RenderFn<PlacementTabProps> = placement_rest(tabs::render_tabs); }
+
+/// The lab's root component.
+#[component]
+pub fn PlacementLab() -> Html {
+    let session = use_session::<PlacementConfig>();
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
+    let job = use_job(session.config.placement_key(), || Some(run::placement_job(&session.config)));
+    // Node changes apply immediately, even while a placement job is still running.
+    let run = use_nodes(&session.config, job.output.clone());
+    let state = run.map(|run| PlacementState { session: session.clone(), run });
+    let active_measure =
+        session.config.measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
+    let render_tabs = |state: PlacementState| {
+        rest.render(&PlacementTabProps {
+            state,
+            measure: active_measure,
+            layout: layout.clone(),
+            is_settled: job.is_settled,
+            offload: job.offload.clone(),
+        })
+    };
+    let is_large = !session.config.example.is_shown;
+    let example = use_example(&session, layout.viewport.is_narrow);
+    let (picture, caption) = match is_large {
+        true => state.as_ref().map(|state| large_run(state, active_measure, &layout)).unwrap_or_default(),
+        false => example,
+    };
+    let page = PageSlots {
+        class: "placement",
+        aria_labels: [strings::VISUALISATION, strings::SETTINGS],
+        fingerprint: Some(&|| state.as_ref().map(PlacementState::fingerprint).unwrap_or_default()),
+        is_stale: state.is_none() || is_large && (!job.is_settled || is_missing(&session.config)),
+        notice: state.as_ref().filter(|_| is_large).map_or_else(placeholder, missing_notice),
+        picture,
+        caption: frame::caption(&caption),
+        progress: if is_large { jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) } else { placeholder() },
+        controls: settings(&session, active_measure),
+        tabs: state.clone().map_or_else(placeholder, render_tabs),
+        ..PageSlots::default()
+    };
+    layout.view(&session, page)
+}
+
+/// Returns the picture of a large run, and its caption.
+fn large_run(state: &PlacementState, measure: Measure, layout: &LabLayout) -> (Html, String) {
+    let (config, run, is_asking) = (state.config(), &state.run, layout.is_asking());
+    let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, run, measure) };
+    let servers = render_servers(config, run, measure, layout.viewport.is_narrow, is_asking);
+    (html! { <div class="squared large-run">{ servers }</div> }, caption)
+}
+
+/// Returns the more skewed of reads and writes under the selected strategy. With salting it is always writes, which
+/// salting is meant to spread.
+fn default_measure(state: &PlacementState) -> Measure {
+    let max_share = |measure| state.run.shares(state.selected(), measure).into_iter().max();
+    match state.config().n_hot == 0 && max_share(Measure::Reads) > max_share(Measure::Writes) {
+        true => Measure::Reads,
+        false => Measure::Writes,
+    }
+}
+
+/// Maps the placed shards to the current nodes, memoised.
+#[hook]
+fn use_nodes(config: &PlacementConfig, placed: Option<Rc<PlacementResult>>) -> Option<Rc<PlacementRun>> {
+    let config = config.clone();
+    let key = (placed.as_ref().map(Identity::of), config.n_nodes, config.weights.clone());
+    (*use_memo(key, move |_| placed.map(|placed| Rc::new(PlacementRun::from_placed(&config, placed))))).clone()
+}

@@ -1,0 +1,368 @@
+//! Exam problems about a quorum system: the smallest read quorum, a minimal write quorum, the crashes that writes
+//! survive, and their availability.
+
+use std::rc::Rc;
+
+use faultline_model::maths::probability::Probability;
+use faultline_model::maths::quorum::availability;
+use faultline_model::prng::{SimRng, between, pick};
+use faultline_model::quorum_system::{Family, first, letters, members};
+use faultline_model::scenario::{Action, Step};
+use yew::prelude::*;
+
+use super::run::analysis::{Analysis, summands};
+use super::run::report;
+use super::run::{ClosedForm, node_availability};
+use super::settings::counting::{Counting, SetsSetting};
+use super::settings::{OpenPanel, QuorumConfig};
+use super::strings::{GRID_NOTATION, NUMBERED_SETS};
+use super::view::play::scenes::with_crashed;
+use crate::lab_kit::problem::equation::Equation;
+use crate::lab_kit::problem::tiles::{self, Tile};
+use crate::lab_kit::problem::{self, Expected, Figure, Part, Posed, Problem, ProblemSource, SetQuestion, names};
+use crate::lab_kit::settings::setting::{Config, SettingValue};
+use crate::lab_kit::sim::live_params::config_at;
+use crate::ui::format::{self, pluralise, with_percent_sign};
+use crate::ui::lazy::lazy_view;
+
+/// The most minimal quorums that the working lists.
+const LISTED_MAX: usize = 10;
+
+pub const SOURCE: ProblemSource<QuorumConfig> = ProblemSource { numbered, ask };
+
+lazy_view! { pub static PAGE: AttrValue = quorum_problem::quorum_problem(page); }
+lazy_view! { pub static FOR_EXAMS: u32 => Option<Problem> = quorum_problem::quorum_for_exams(for_exams); }
+
+fn page(query: &AttrValue) -> Html {
+    problem::page(&SOURCE, query)
+}
+
+fn for_exams(number: &u32) -> Option<Problem> {
+    numbered(*number).1.ok()
+}
+
+fn numbered(number: u32) -> (QuorumConfig, Posed) {
+    problem::generated(number, generate, ask)
+}
+
+/// Draws weighted votes for odd numbers, and otherwise equal replicas and a grid in turn.
+fn generate(number: u32, rng: &mut SimRng) -> String {
+    let node = pick(rng, &[80, 90, 95]);
+    let sizes = |rng: &mut SimRng, total: u32| {
+        let w = total / 2 + pick(rng, &[1, 1, 2]);
+        format!("w={w}&r={}", total + 1 - w)
+    };
+    let quorums = match number % 4 {
+        0 => format!("reads={}", pick(rng, &["AB | CD", "ABC | DEF", "AB | CD | EF", "AB | CDE", "A | BC | DE"])),
+        2 => {
+            let n = between(rng, 4, 7);
+            format!("n={n}&{}", sizes(rng, n))
+        }
+        _ => {
+            let mut votes: Vec<u32> =
+                (0..between(rng, 2, 4)).map(|_| pick(rng, &[1, 1, 2, 2, 3])).chain([3 + number / 2 % 2, 1]).collect();
+            votes.sort_unstable_by(|a, b| b.cmp(a));
+            let listed: Vec<String> = votes.iter().map(u32::to_string).collect();
+            format!("votes={}&{}", listed.join(" "), sizes(rng, votes.iter().sum()))
+        }
+    };
+    format!("live=on&{quorums}&node={node}")
+}
+
+fn ask(config: &QuorumConfig) -> Posed {
+    // In a live run, the sliders' moves are timed changes.
+    let now = config.scenario.at.or(config.scenario.live.until).unwrap_or_default();
+    let config = &config_at(config, now);
+    if config.spares > 0 {
+        return Err("A sloppy quorum has no fixed replicas. Set the spares to 0 under Settings.".to_owned());
+    }
+    if config.is_sloppy() {
+        return Err("A sloppy quorum has no fixed replicas. Switch hinted handoff off under Settings.".to_owned());
+    }
+    let (config, analysis) = (Rc::new(config.clone()), Analysis::of(config));
+    let writes = &analysis.writes;
+    let mut parts: Vec<Part> = smallest_read_quorum(&config).into_iter().collect();
+    parts.push(minimal_write_quorum(&config, writes));
+    let (crashes_part, blocking) = (parts.len(), writes.smallest_blocking().unwrap_or(0));
+    parts.push(crashes_survived(&config, writes, blocking));
+    let available = Some(ClosedForm::new(&config).availability.1).filter(|it| problem::is_markable(*it));
+    parts.extend(available.map(|right| write_availability(&config, writes, right)));
+    let is_fault = |step: &Step| matches!(step.deed, Action::Crash(_) | Action::Partition(_));
+    let (drawn, run) = (config.clone(), config.clone());
+    Ok(Problem {
+        statement: statement(&config),
+        remark: if config.scenario.steps.iter().any(is_fault) { "The faults of the run are left out." } else { "" },
+        parts,
+        picture: Box::new(move |figure| {
+            picture(&drawn, figure, if figure.is_done && figure.part == Some(crashes_part) { blocking } else { 0 })
+        }),
+        run: Box::new(move |quorum| {
+            let scene = with_crashed(&run, first(run.n) & !quorum);
+            QuorumConfig { open_panel: OpenPanel::MinimalSets, ..scene }.to_query()
+        }),
+    })
+}
+
+/// Returns what R and W count.
+fn unit(config: &QuorumConfig) -> &'static str {
+    if config.counts_replicas() { "replica" } else { "vote" }
+}
+
+fn replica_names(config: &QuorumConfig) -> Vec<String> {
+    (0..config.n).map(|replica| letters(1 << replica)).collect()
+}
+
+/// Returns the replicas or the votes in a set.
+fn weight(config: &QuorumConfig, set: u32) -> usize {
+    config.quorums().write.votes_of(set).unwrap_or(set.count_ones()) as usize
+}
+
+/// Quotes sets as they were typed, and explains their notation.
+fn with_notation(sets: &str) -> String {
+    let notation = if ["grid", "row", "column", "cover"].iter().any(|word| sets.contains(word)) {
+        GRID_NOTATION
+    } else if sets.contains(|symbol: char| symbol.is_ascii_digit()) && sets.contains('{') {
+        NUMBERED_SETS
+    } else {
+        "Adjacent letters and `>` mean “and”, and `|` means “or”."
+    };
+    format!("`{sets}`. {notation}")
+}
+
+fn statement(config: &QuorumConfig) -> String {
+    let quorum = match &config.counting {
+        Counting::Sets([_, Some(_)]) => format!("A write needs {}", with_notation(&SetsSetting(1).write(config))),
+        Counting::Sets(_) => {
+            let reads: Vec<String> = Analysis::of(config).reads.minimal().iter().map(|set| letters(*set)).collect();
+            let needs = match reads.len() {
+                ..=LISTED_MAX => format!("{}.", format::join_words(&reads, "or")),
+                _ => with_notation(&SetsSetting(0).write(config)),
+            };
+            format!("A read needs {needs} A write quorum must overlap every read quorum.")
+        }
+        _ => format!("A write needs W = {}.", pluralise(config.w.into(), unit(config))),
+    };
+    format!(
+        "A file has {}{}. {quorum} Each replica is up {} of the time, independently of the others.",
+        pluralise(config.n.into(), "replica"),
+        if config.votes().is_empty() { "" } else { ", with the votes shown" },
+        with_percent_sign(config.node)
+    )
+}
+
+fn smallest_read_quorum(config: &QuorumConfig) -> Option<Part> {
+    let (total, w, n) = (u32::from(config.total()?), u32::from(config.w), f64::from(config.n));
+    let right = total + 1 - w;
+    let mistakes = vec![
+        (f64::from(total - w), format!("That makes R + W equal to {total}. The sum must be greater than the total.")),
+        (n + 1.0 - f64::from(w), "You counted replicas, but these quorums count votes.".to_owned()),
+        (f64::from(total / 2 + 1), "That is a majority, but R depends on W.".to_owned()),
+    ];
+    let title = format!("R + W must exceed the total of {}", pluralise(total as usize, unit(config)));
+    Some(Part::new(
+        "By the quorum rule, what is the smallest R for which every read overlaps every write?",
+        Expected::Count { right, unit: if config.counts_replicas() { "replicas" } else { "votes" }, mistakes },
+        vec![Equation::new(title, format!("R = {total} − {w} + 1"), right.to_string())],
+    ))
+}
+
+fn minimal_write_quorum(config: &Rc<QuorumConfig>, writes: &Family) -> Part {
+    // With the heaviest replica, a quorum is too easy to find.
+    let without_a = writes.minimal().iter().find(|set| !config.votes().is_empty() && *set & 1 == 0).copied();
+    let (own, quorum) = (config.clone(), config.quorums().write);
+    let judge = move |set: u32| match members(set).find(|replica| quorum.is_met(set ^ 1 << replica)) {
+        _ if without_a.is_some() && set & 1 == 1 => Some("Your set includes A.".to_owned()),
+        Some(spare) => {
+            Some(format!("That is a quorum, but it is not minimal: it is still one without {}.", letters(1 << spare)))
+        }
+        None if quorum.is_met(set) => None,
+        None if own.total().is_none() => Some("Those replicas are not enough for a write.".to_owned()),
+        None => {
+            Some(format!("That is only {}, but a write needs {}.", pluralise(weight(&own, set), unit(&own)), own.w))
+        }
+    };
+    let mut listed: Vec<String> = writes.minimal().iter().take(LISTED_MAX).map(|set| letters(*set)).collect();
+    listed.extend((writes.minimal().len() > LISTED_MAX).then(|| "…".to_owned()));
+    let example = without_a.or(writes.minimal().first().copied()).unwrap_or(0);
+    Part::new(
+        format!("Select a minimal write quorum{}.", if without_a.is_some() { " that does not include A" } else { "" }),
+        Expected::Set(SetQuestion {
+            options: replica_names(config),
+            example,
+            is_only: false,
+            may_be_empty: false,
+            judge: Rc::new(judge),
+        }),
+        vec![Equation::new(
+            "The sets that can write, with no replica to spare".to_owned(),
+            String::new(),
+            listed.join(", "),
+        )],
+    )
+}
+
+fn crashes_survived(config: &QuorumConfig, writes: &Family, blocking: u32) -> Part {
+    let right = u32::from(writes.n_crashes_survived());
+    let smallest = writes.minimal().first().map_or(0, |set| set.count_ones());
+    let mut mistakes = vec![
+        (
+            f64::from(u32::from(config.n) - smallest),
+            "That is the best case. Crash the most important replicas first.".to_owned(),
+        ),
+        (f64::from(right + 1), "That many crashes can already stop writes.".to_owned()),
+    ];
+    let left = match config.total() {
+        Some(total) => {
+            let votes = "That is how many votes can be lost, but one crash can take several votes.";
+            mistakes.push((f64::from(total - config.w), votes.to_owned()));
+            format!("{}, fewer than {}", pluralise(weight(config, first(config.n) & !blocking), unit(config)), config.w)
+        }
+        None => "no write quorum".to_owned(),
+    };
+    let lost = names(&replica_names(config), blocking);
+    let survived = if right == 0 { "no crash".to_owned() } else { format!("any {}", report::crashes(right as u8)) };
+    Part {
+        question: "How many crashes can writes survive, whichever replicas crash?".to_owned(),
+        expected: Expected::Count { right, unit: "crashes", mistakes },
+        answer: right.to_string(),
+        working: vec![Equation::new(
+            format!("The worst case: losing {lost} leaves {left}"),
+            String::new(),
+            format!("Writes survive {survived}"),
+        )],
+    }
+}
+
+fn write_availability(config: &QuorumConfig, writes: &Family, right: Probability) -> Part {
+    let (node, n) = (node_availability(config), config.n);
+    let all_of = |size: u8| availability(size, size, node).up;
+    let smallest = writes.minimal().first().map_or(n, |set| set.count_ones() as u8);
+    let mistakes = [
+        (right.down, "That is the probability that writes are blocked."),
+        (all_of(n), "You required every replica, but a quorum is enough."),
+        (all_of(smallest), "You counted one quorum, but any quorum will do."),
+        (
+            availability(n, n / 2 + 1, node).up,
+            "You counted a majority of the replicas, but that is not the write quorum here.",
+        ),
+    ];
+    let (counts, formulas): (Vec<String>, Vec<String>) = summands(config, writes)
+        .into_iter()
+        .map(|it| (format!("{} with {} up", it.n_quorums, it.n_up), it.formula))
+        .unzip();
+    let title = format!("Count the sets that can write: {}", counts.join(", "));
+    Part::new(
+        "What is the probability that a write quorum is up?",
+        Expected::Probability(right, mistakes.map(|(value, text)| (value, text.to_owned())).into()),
+        vec![Equation::new(title, formulas.join(" + "), format::probability(right))],
+    )
+}
+
+/// Draws the replicas in one or two rows. Those in `down` have crashed.
+fn picture(config: &QuorumConfig, figure: &Figure, down: u32) -> Html {
+    let (n, [width, _]) = (i32::from(config.n), tiles::size(figure));
+    let columns = if n > 6 { (n + 1) / 2 } else { n };
+    let (dx, dy) = (((width - 12) / columns).min(140), if figure.is_narrow { 76 } else { 110 });
+    let height = (n + columns - 1) / columns * dy + dy / 3;
+    let votes = |nth: usize| config.votes().get(nth).map(|votes| pluralise((*votes).into(), "vote"));
+    let names = replica_names(config);
+    let tile = |(nth, name): (usize, &String)| {
+        let (row, column) = (nth as i32 / columns, nth as i32 % columns);
+        let middle = [width / 2 + (2 * column + 1 - columns) * dx / 2, dy / 6 + row * dy + dy / 2];
+        let (note, is_down) = (votes(nth).unwrap_or_default(), down >> nth & 1 == 1);
+        Tile { nth, middle, size: [dx * 5 / 6, dy * 3 / 4], name: name.clone(), note, is_down }.view(figure)
+    };
+    let described =
+        |(nth, name): (usize, &String)| votes(nth).map_or(name.clone(), |votes| format!("{name} with {votes}"));
+    let description = format!("Replicas {}", names.iter().enumerate().map(described).collect::<Vec<_>>().join(", "));
+    tiles::picture([width, height], description, names.iter().enumerate().map(tile).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::expect;
+
+    use super::*;
+    use crate::lab_kit::live::live_report;
+    use crate::lab_kit::page_state::scene;
+    use crate::lab_kit::problem::testing::{check_answers, check_generated, mistake, report};
+
+    #[test]
+    fn a_number_keeps_its_problem() {
+        expect![[r#"
+            Problem: A file has 6 replicas, with the votes shown. A write needs W = 7 votes. Each replica is up 90 % of the time, independently of the others.
+            Question a: By the quorum rule, what is the smallest R for which every read overlaps every write?
+            Answer a: 6
+            Question b: Select a minimal write quorum that does not include A.
+            Answer b: B, C and D
+            Question c: How many crashes can writes survive, whichever replicas crash?
+            Answer c: 1
+            Question d: What is the probability that a write quorum is up?
+            Answer d: 98.196 %
+            Problem: A file has 7 replicas. A write needs W = 4 replicas. Each replica is up 95 % of the time, independently of the others.
+            Question a: By the quorum rule, what is the smallest R for which every read overlaps every write?
+            Answer a: 4
+            Question b: Select a minimal write quorum.
+            Answer b: A, B, C and D
+            Question c: How many crashes can writes survive, whichever replicas crash?
+            Answer c: 3
+            Question d: What is the probability that a write quorum is up?
+            Answer d: 99.98064 %
+            Problem: A file has 5 replicas. A read needs AB or CDE. A write quorum must overlap every read quorum. Each replica is up 80 % of the time, independently of the others.
+            Question a: Select a minimal write quorum.
+            Answer a: A and C
+            Question b: How many crashes can writes survive, whichever replicas crash?
+            Answer b: 1
+            Question c: What is the probability that a write quorum is up?
+            Answer c: 95.232 %
+        "#]].assert_eq(&[1, 2, 4].map(|number| report(&SOURCE, &format!("exam={number}"))).concat());
+    }
+
+    #[test]
+    fn a_teachers_own_scene_gets_the_textbook_answers() {
+        let query = "exam=this&votes=2 1 1&r=2&w=3&node=99";
+        let text = report(&SOURCE, query);
+        for line in ["Answer a: 2", "Answer b: A and B", "Answer c: 0", "Answer d: 98.99 %"] {
+            assert!(text.contains(line), "{line} in {text}");
+        }
+        assert!(mistake(&SOURCE, query, 3, "0.999702").is_some_and(|it| it.contains("majority of the replicas")));
+    }
+
+    #[test]
+    fn a_live_scene_is_asked_about_as_the_sliders_show_it() {
+        let text = report(&SOURCE, "exam=this&live=165.3ms&r=1&do=&set=162.2ms n=5;165.3ms w=4");
+        assert!(text.contains("has 5 replicas. A write needs W = 4"), "{text}");
+    }
+
+    #[test]
+    fn exactly_the_minimal_quorums_are_accepted_and_running_one_saves_a_write() {
+        check_generated(&SOURCE, 40, |config, problem| {
+            let Some(Expected::Set(set)) =
+                problem.parts.iter().map(|it| &it.expected).find(|it| matches!(it, Expected::Set(_)))
+            else {
+                panic!("no set");
+            };
+            let accepted: Vec<u32> = (1..=first(config.n)).filter(|it| (set.judge)(*it).is_none()).collect();
+            let minimal = Analysis::of(config).writes.minimal().to_vec();
+            assert!(accepted.iter().all(|it| minimal.contains(it)));
+            assert!(minimal.iter().all(|it| accepted.contains(it) || it & 1 == 1));
+            let report = live_report(&QuorumConfig::from_query(&(problem.run)(set.example)).0).expect("a live run");
+            assert!(report.contains("it is saved"), "{report}");
+        });
+    }
+
+    #[test]
+    fn any_quorum_system_can_be_asked_about() {
+        for query in [
+            "n=1",
+            "n=12&w=1",
+            "n=12&w=12&node=100",
+            "votes=0 9&w=1",
+            "r=2 of (A | B | C | D | E | F)",
+            "w=A > (B | C)",
+        ] {
+            check_answers::<QuorumConfig>(&ask(&scene::parse(query)).expect(query), query);
+        }
+        assert!(ask(&scene::parse("spares=1")).is_err());
+    }
+}

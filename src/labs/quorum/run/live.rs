@@ -1,0 +1,452 @@
+//! Live mode of the quorum lab: Ana writes 1, 2, 3 and so on, and Ben reads after each write.
+
+use std::rc::Rc;
+
+use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing, play_timed};
+use faultline_model::explain::{Elections, RunFacts};
+use faultline_model::history::Value;
+use faultline_model::ids::{Endpoint, OpId};
+use faultline_model::maths::latency::Latency;
+use faultline_model::protocols::leaderless::{Conflicts, Message, Repair, Version, WithOptions};
+use faultline_model::scenario::ms;
+use faultline_model::tick::Tick;
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::world::Setup;
+
+use super::ClosedForm;
+use super::catch_up::CatchUp;
+use super::coordinators::{Coordinators, SERVERS_MAX};
+use super::goals::COUNTERS;
+use super::report;
+use super::rounds::{Coordinator, QuorumTrace, marks};
+use crate::lab_kit::live::{
+    ClientHistory, CompletedOp, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MONOTONIC_READS, MessageGlyph,
+    MessageHop, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle,
+    client_history, explain_from_facts, lost_at, participant_name, trace_fingerprint, with_clients,
+};
+use crate::lab_kit::sim::live_params::config_at;
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::labs::quorum::strings;
+use crate::platform::query_values::parse_builtin;
+use crate::ui::format::pluralise;
+use crate::viz::cluster::view_model::{AnyTrace, LabData, TextCard};
+use crate::viz::time_order::sort_by_time;
+
+const DISJOINT_WRITES: &str = "Both writes are saved, but their quorums do not [overlap](term:quorum-overlap). \
+                               Ben’s write succeeded without any replica that had confirmed Ana’s.";
+
+/// The strings of a run in which Ben writes too.
+const TWO_WRITERS: &LiveStrings = &LiveStrings {
+    rows: &["Ana saved", "Ben saved", "You"],
+    label: "Ana and Ben take turns to write to the replicas",
+    ..*<QuorumConfig as LiveWords>::STRINGS
+};
+
+/// A run with a longer round trip plays faster, or a request would take many seconds on screen.
+const NEAR_MAX: Tick = Tick(30_000);
+const FAR: &LiveStrings = &LiveStrings { time_scale: 5, ..*<QuorumConfig as LiveWords>::STRINGS };
+const TWO_WRITERS_FAR: &LiveStrings = &LiveStrings { time_scale: FAR.time_scale, ..*TWO_WRITERS };
+
+/// With more replicas, a note stands inside its server, where there is room for only one.
+const TWO_NOTES_N_MAX: u8 = 4;
+
+/// The time that a server spends on a message. One that missed a write has less to do, so it replies first.
+const WORK: Tick = Tick(1_200);
+
+impl LiveRun for QuorumConfig {
+    const COUNTERS: &'static [Counter] = COUNTERS;
+
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
+        let (config, coordinators) = (&phases[0].1, Coordinators::new(phases));
+        let configs = phases;
+        let phase = |(from, config): &(Tick, Self)| Phase {
+            from: *from,
+            protocol: config.live_protocol(coordinators),
+            round: workload(coordinators, config),
+        };
+        let phases: Vec<Phase<WithOptions>> = phases.iter().map(phase).collect();
+        let mut catch_up = CatchUp::default();
+        let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); SERVERS_MAX.into()];
+        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, server_view(&[], true, coordinators)));
+        let mut timing = Timing::default();
+        timing.stream_id = coordinators.stream_ids(config.n);
+        timing.work_max = config.work_max();
+        let run = play_timed(&config.live_setup(coordinators), &phases, until, timing, &mut |snapshot| {
+            let participant = coordinators.participant(snapshot.replica);
+            catch_up.observe(snapshot.at, participant, snapshot.state);
+            if let Participant::Server(server) = participant {
+                let versions = snapshot.state.stored().next().map_or(&[][..], |(_, versions)| versions);
+                servers[usize::from(server)].push(snapshot.at, server_view(versions, snapshot.is_up, coordinators));
+            }
+        });
+        catch_up.add_transfers(&run.trace);
+        if configs.iter().any(|(_, config)| config.has_notes()) {
+            servers = (0..).zip(&servers).map(|(server, views)| with_notes(server, views, configs)).collect();
+        }
+        let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
+        let trace = Rc::new(run.trace);
+        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
+        let mut model = view_model(trace, facts, servers, catch_up, &quorums, coordinators);
+        model.panels[0].time_scale = config.strings().time_scale;
+        model
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        trace_fingerprint::<WithOptions>(&*traces[0])
+    }
+}
+
+impl LiveWords for QuorumConfig {
+    const STRINGS: &'static LiveStrings = &LiveStrings {
+        rows: &["Ana saved", "Ben got", "You"],
+        label: "Ana writes to the replicas, and Ben reads from them",
+        hint: "Press a server to crash it, or a link to cut it.",
+        guarantees: &[READ_WRITE_GUARANTEES[0], MONOTONIC_READS, READ_WRITE_GUARANTEES[2]],
+        has_wide_marks: false,
+        explains_every_result: false,
+        time_scale: 1,
+    };
+
+    fn strings(&self) -> &'static LiveStrings {
+        match (self.ben_writes, self.round_trips.slowest() > NEAR_MAX) {
+            (false, false) => Self::STRINGS,
+            (false, true) => FAR,
+            (true, false) => TWO_WRITERS,
+            (true, true) => TWO_WRITERS_FAR,
+        }
+    }
+
+    fn play_prompt(&self) -> Option<&'static str> {
+        self.ben_writes.then_some("Ana and Ben take turns to write. Press a server to crash it, or a link to cut it.")
+    }
+
+    fn explain_settings(&self) -> String {
+        match self.r + self.w > self.n {
+            true if self.is_sloppy() => strings::SLOPPY_OVERLAP.to_owned(),
+            true => "Every read [overlaps](term:quorum-overlap) every completed write.".to_owned(),
+            false if !self.has_head_start() || self.scenario.live.until.is_none() => {
+                "A read need not overlap the last write, so it can be [stale](term:stale-read).".to_owned()
+            }
+            false => format!("A read can be [stale](term:stale-read). {}", strings::WORST_CASE),
+        }
+    }
+
+    fn describe_change(key: &str, value: &str) -> (String, String) {
+        let s = if value == "1" { "" } else { "s" };
+        let (sentence, name) = match key {
+            "r" => (format!("A read now needs {value} repl{}.", if value == "1" { "y" } else { "ies" }), "R"),
+            "w" => (format!("A write now needs {value} confirmation{s}."), "W"),
+            _ => (format!("Writes now go to {value} replica{s}."), "N"),
+        };
+        (sentence, format!("{name} = {value}"))
+    }
+
+    fn report_details(&self, _: &LiveViewModel, now: Tick) -> String {
+        let last = config_at(self, now);
+        report::quorum_report(&last, &ClosedForm::new(&last)) + "\n"
+    }
+}
+
+/// Returns the view of a replica. Before its first write, it has the 0 that a read returns. Siblings name their writers.
+fn server_view(versions: &[Version], is_up: bool, coordinators: Coordinators) -> ServerView {
+    let mut view = ServerView { is_down: !is_up, ..ServerView::default() };
+    let sibling = |version: &Version| TextCard {
+        caption: participant_name(coordinators.participant(version.stamp.replica)).to_owned(),
+        ..TextCard::new(&version.value, ValueStyle::Latest)
+    };
+    match versions {
+        [] | [_] => view.cards.push(Some(ValueCard { value: number(versions), style: ValueStyle::Latest })),
+        _ => view.values = versions.iter().map(sibling).collect(),
+    }
+    view
+}
+
+/// Adds the notes that the settings give a server at each time. A spare serves none of the data that it once had.
+fn with_notes(server: u8, views: &TimeSeries<ServerView>, phases: &[(Tick, QuorumConfig)]) -> TimeSeries<ServerView> {
+    let mut times: Vec<Tick> = views.times().chain(phases.iter().map(|(from, _)| *from)).collect();
+    sort_by_time(&mut times, |at| *at);
+    let mut noted = TimeSeries::default();
+    for at in times {
+        let (_, config) = phases.iter().rfind(|(from, _)| *from <= at).unwrap_or(&phases[0]);
+        let mut view = views.at(at).cloned().unwrap_or_default();
+        if server >= config.n {
+            view = ServerView { is_down: view.is_down, ..ServerView::default() };
+        }
+        noted.push(at, ServerView { notes: config.server_notes(server), ..view });
+    }
+    noted
+}
+
+/// Returns the workload: Ana writes, then Ben reads or writes as soon as she has her response.
+fn workload(coordinators: Coordinators, config: &QuorumConfig) -> Round {
+    let key = parse_builtin("x");
+    let time_scale = config.strings().time_scale;
+    let round_request = |client: u8, request, after, pause| RoundRequest {
+        client,
+        whom: RequestTarget::Replica(coordinators.0 + client),
+        key,
+        request,
+        after,
+        pause,
+    };
+    Round {
+        turns: vec![
+            round_request(0, Request::Count, None, Tick::ZERO),
+            round_request(1, if config.ben_writes { Request::Count } else { Request::Read }, Some(0), Tick(2_000)),
+        ],
+        pause: Tick(4_000 * time_scale),
+        period: Tick(30_000 * time_scale),
+        work: if config.has_head_start() { WORK } else { Tick::ZERO },
+        n_workers: coordinators.0,
+    }
+}
+
+impl QuorumConfig {
+    /// Returns whether a replica that has missed a write replies sooner. Given round trips stay exact.
+    fn has_head_start(&self) -> bool {
+        !self.is_race_fair && !self.has_round_trips()
+    }
+
+    fn has_notes(&self) -> bool {
+        self.n_active_spares() > 0 || !self.votes().is_empty() || self.has_round_trips()
+    }
+
+    /// Returns what the picture says beside a server: its votes or that it is a spare, and its round trip.
+    pub fn server_notes(&self, server: u8) -> Vec<String> {
+        let mut notes = match self.votes().get(usize::from(server)) {
+            Some(votes) => vec![pluralise((*votes).into(), "vote")],
+            None if server >= self.n => vec!["spare".to_owned()],
+            None => Vec::new(),
+        };
+        let has_room = notes.is_empty() || server < self.n && self.n <= TWO_NOTES_N_MAX;
+        if self.has_round_trips() && has_room {
+            notes.push(format!("{} ms", ms(self.round_trips.of(server))));
+        }
+        notes
+    }
+
+    fn live_protocol(&self, coordinators: Coordinators) -> WithOptions {
+        let mut protocol = self.protocol();
+        protocol.inner.spares = self.n_active_spares();
+        protocol.inner.timeout = self.live_timeout();
+        protocol.options.first_client = Some(coordinators.0);
+        protocol
+    }
+
+    /// Returns how long a client waits in all. The timeout starts again when it turns to stand-ins, because a live
+    /// run's is too short for a second round trip.
+    fn live_timeout(&self) -> Tick {
+        if self.is_sloppy() { self.protocol().inner.hint_after + self.timeout } else { self.timeout }
+    }
+
+    fn live_setup(&self, coordinators: Coordinators) -> Setup {
+        let keeps_siblings = self.conflicts != Conflicts::LastWriteWins;
+        Setup {
+            n_replicas: coordinators.n_replicas(),
+            steps: self.scenario.steps.iter().map(|step| coordinators.redirect(step, keeps_siblings)).collect(),
+            ..with_clients(self.setup(), 2, Tick::ZERO, self.live_timeout() + Tick(2_000))
+        }
+    }
+
+    /// Returns the most that [`WORK`] may delay a reply. It only decides who replies first, so repairs and duplicates
+    /// must not add up to a timeout.
+    fn work_max(&self) -> Tick {
+        let share = |n_trips: u64| Tick((self.timeout.0 - 1) / n_trips);
+        let spare_time = match self.latency {
+            Latency::Constant(max) | Latency::Uniform { max, .. } => {
+                let n_trips = if self.repair == Repair::WriteBack && share(2) > max + max { 2 } else { 1 };
+                Tick(share(n_trips).0.saturating_sub(2 * max.0))
+            }
+            _ => share(4),
+        };
+        spare_time.max(WORK + WORK)
+    }
+}
+
+/// Builds the view model. `phases` lists the settings with the time from which they apply.
+fn view_model(
+    trace: Rc<Trace<WithOptions>>,
+    facts: Rc<RunFacts>,
+    servers: Vec<TimeSeries<ServerView>>,
+    catch_up: CatchUp,
+    phases: &[(Tick, &WithOptions)],
+    coordinators: Coordinators,
+) -> LiveViewModel {
+    let ClientHistory { ops, results, requests, speech, newest } =
+        client_history(&facts, 0, 2, |client| client, REFUSED);
+    let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, facts: &facts }.rounds();
+    let (quorums, overlaps) = marks(&rounds);
+    let tells_times = !phases[0].1.options.round_trips.is_empty();
+    LiveViewModel {
+        panels: vec![Panel {
+            hops: hops(&trace, coordinators),
+            servers,
+            requests,
+            speech,
+            newest,
+            quorums,
+            labels: catch_up.labels(&overlaps),
+            facts: Some(facts.clone()),
+            lab_data: LabData::new(catch_up),
+            ..Panel::default()
+        }],
+        results,
+        bands: Vec::new(),
+        explain: explain_from_facts(facts, ops, move |&CompletedOp { op, client, .. }| {
+            let round = &rounds[op];
+            if client == 1 && rounds[..op].last().is_some_and(|previous| round.is_disjoint_write(previous)) {
+                return Some(DISJOINT_WRITES.to_owned());
+            }
+            let took = round.operation.returned.filter(|_| tells_times).map(|end| end - round.operation.invoked);
+            let took = took.map(|time| format!(" It took {}\u{a0}ms.", ms(time))).unwrap_or_default();
+            round.coordinator().is_none().then(|| round.success() + &took)
+        }),
+        traces: vec![trace],
+    }
+}
+
+/// Returns the messages among the clients' coordinators and the servers.
+fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators) -> Vec<MessageHop> {
+    let hop = |(record, payload): (&MessageRecord, &Payload<Message>)| {
+        let Payload::Peer(message) = payload else { return None };
+        let ((from, to), (glyph, is_write, task)) = (participants(record, coordinators)?, message_glyph(message)?);
+        // A reply that arrives after the read has returned is not used.
+        let read = task.filter(|_| !is_write).and_then(|task| trace.operations.get(task.0 as usize));
+        let is_used = record.fate == DeliveryStatus::Delivered
+            && read.is_some_and(|read| read.returned.is_none_or(|returned| record.due <= returned));
+        let lost = lost_at(record, &trace.steps);
+        Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used })
+    };
+    trace.messages().filter_map(hop).collect()
+}
+
+/// Returns a message's glyph, whether it belongs to a write, and the operation that it replies to.
+fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool, Option<OpId>)> {
+    let card =
+        |versions: &[Version]| MessageGlyph::Value(ValueCard { value: number(versions), style: ValueStyle::Latest });
+    Some(match message {
+        Message::Store { versions, .. }
+        | Message::Keep { versions, .. }
+        | Message::Repair { versions, .. }
+        | Message::HandOff { versions, .. } => (card(versions), true, None),
+        Message::Stored { task, .. } | Message::Kept { task, .. } => (MessageGlyph::Ack, true, Some(*task)),
+        Message::Sync { versions, .. } if !versions.is_empty() => (card(versions), true, None),
+        Message::Fetch { .. } => (MessageGlyph::Request, false, None),
+        Message::Fetched { task, versions, .. } => (card(versions), false, Some(*task)),
+        _ => return None,
+    })
+}
+
+fn number(versions: &[Version]) -> i64 {
+    versions.iter().map(|version| Value::number(Some(&version.value))).max().unwrap_or_default()
+}
+
+/// Returns a message's sender and receiver as drawn, or `None` if it is between a client and its own coordinator.
+fn participants(record: &MessageRecord, coordinators: Coordinators) -> Option<(Participant, Participant)> {
+    let (Endpoint::Replica(from), Endpoint::Replica(to)) = (record.from, record.to) else { return None };
+    Some((coordinators.participant(from), coordinators.participant(to)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::live::OpStatus;
+    use crate::lab_kit::live::testing::check_run_cache;
+    use crate::lab_kit::settings::setting::Config;
+    use crate::viz::cluster::view_model::Quorums;
+
+    #[test]
+    fn a_read_after_a_write_that_timed_out_is_not_called_the_latest_value() {
+        let query = "live=400ms&r=1&lat=6ms..7ms&timeout=24ms\
+            &do=165.7 crash r0;174.6 crash r1;241.1 restart r0;248.5 restart r1";
+        let report =
+            crate::lab_kit::live::live_report::<QuorumConfig>(&crate::lab_kit::page_state::scene::parse(query));
+        let report = report.expect("the run is live");
+        assert!(
+            report.contains("C replied first, with 6. The last write is unconfirmed, so reads may or may not")
+                && report.contains("Ben got 5, a non-monotonic read: 6 had already been read."),
+            "{report}"
+        );
+    }
+
+    #[test]
+    fn reads_are_stale_only_without_overlap_and_tags_match_the_quorum_sizes() {
+        for (r, w) in [(1, 1), (1, 2), (2, 1), (2, 2), (3, 1), (3, 2)] {
+            let query = format!("live=1s&r={r}&w={w}&lat=6ms..7ms&timeout=24ms&do=0+partition+c0+|+r2");
+            let config = QuorumConfig::from_query(&query).0;
+            let model = QuorumConfig::simulate(&[(Tick::ZERO, config)], Tick(2_000_000));
+            let has_stale_read = model.results.iter().any(|result| result.status == OpStatus::Anomaly);
+            assert!(!has_stale_read || r + w <= 3, "{query}");
+            assert!(has_stale_read || r > 1, "{query}");
+            for read in model.results.iter().filter(|result| result.is_read) {
+                let Quorums { write, read: answered, .. } =
+                    model.panels[0].quorums.at(read.returned).expect("a quorum");
+                assert_eq!((write.len(), answered.len()), (w, r), "{query}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_coordinator_that_detects_failures_refuses_and_stores_nothing() {
+        let config = QuorumConfig::from_query("live=1s&detect=on&do=0+crash+r0;0+crash+r1").0;
+        let (model, end) = (QuorumConfig::simulate(&[(Tick::ZERO, config)], Tick(50_000)), Tick(50_000));
+        assert!(model.explain_at(0, end).contains("Ana’s write was [refused]"));
+        assert_eq!(model.panels[0].speech[0].at(end).map(|speech| speech.text), Some("Refused"));
+        let initial = [Some(ValueCard { value: 0, style: ValueStyle::Latest })];
+        assert!(model.panels[0].servers[2].at(end).is_some_and(|server| server.cards == initial));
+        let counters: String = crate::viz::cluster::clients::summarise_ops(&model.results, end)
+            .into_iter()
+            .map(|(text, _)| text)
+            .collect();
+        assert_eq!(counters, "4 requests · [4 refusals](term:refused-request)");
+    }
+
+    #[test]
+    fn results_are_explained_by_votes_and_by_sets() {
+        for (query, sentence) in [
+            ("votes=2 1 1&w=3&do=0 crash r1", "A and C (3 votes) confirmed the 1. That meets W = 3, so it is saved."),
+            (
+                "votes=2 1 1&w=3&do=0 crash r0",
+                "Only B and C (2 votes) confirmed the 1, but W = 3, so Ana’s write timed",
+            ),
+            ("w=AB | CL&do=0 crash r0", "confirmed the 1. That is a write quorum, so it is saved."),
+            ("w=AB&do=0 crash r0", "Only B confirmed the 1, which is not a write quorum, so Ana’s write timed out."),
+            ("r=1&w=3&repair=write-back&do=0 crash r0", "a second round trip did not finish in time"),
+        ] {
+            let query = format!("live=100ms&lat=2ms&timeout=24ms&{query}");
+            let report =
+                crate::lab_kit::live::live_report::<QuorumConfig>(&crate::lab_kit::page_state::scene::parse(&query));
+            assert!(report.as_ref().is_some_and(|report| report.contains(sentence)), "{query}: {report:?}");
+        }
+    }
+
+    #[test]
+    fn live_view_matches_a_replay_of_its_url() {
+        check_run_cache::<QuorumConfig>();
+    }
+
+    #[test]
+    fn a_sloppy_quorum_promises_no_overlap() {
+        let warns = |query: &str| {
+            QuorumConfig::from_query(&format!("{query}&r=2&w=2")).0.explain_settings() == strings::SLOPPY_OVERLAP
+        };
+        assert_eq!(["hints=on&spares=2", "hints=on&sloppy=on", "live=1s&hints=on&spares=1"].map(warns), [true; 3]);
+        assert_eq!(["hints=on", "spares=2", "live=1s&hints=on"].map(warns), [false; 3]);
+    }
+
+    #[test]
+    fn changing_n_leaves_the_past_alone() {
+        let past = |first: u8, later: u8| {
+            let faults = "do=166.4+crash+r0;175.3+crash+r1;220+restart+r0;229+restart+r1";
+            let query = format!("live=400ms&n={first}&r=1&lat=6ms..7ms&timeout=24ms&{faults}&set=290ms+n={later}");
+            let phases = crate::lab_kit::sim::live_params::phases(&QuorumConfig::from_query(&query).0);
+            assert_eq!(phases.last().map(|(_, config)| config.n), Some(later));
+            let model = QuorumConfig::simulate(&phases, Tick(400_000));
+            let earlier = model.results.iter().filter(|result| result.returned < Tick(290_000));
+            earlier.map(|result| (result.returned, result.status)).collect::<Vec<_>>()
+        };
+        for (first, later) in [(3, 9), (3, 12), (9, 10), (12, 3)] {
+            assert_eq!(past(first, later), past(first, first), "from {first} to {later}");
+        }
+    }
+}

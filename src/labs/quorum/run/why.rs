@@ -1,0 +1,192 @@
+//! The changes that "Why?" tries in the quorum lab, and the theorems behind its guarantees.
+
+use std::rc::Rc;
+
+use faultline_model::explain::{AnomalyKind, Fact, Reason, RunFacts, Shortfall};
+use faultline_model::history::Command;
+use faultline_model::protocols::leaderless::Repair;
+use faultline_model::scenario::Action;
+use faultline_model::tick::Tick;
+
+use crate::lab_kit::live::live_facts;
+use crate::lab_kit::sim::live_params::phases;
+use crate::lab_kit::why::{Case, Explained, Remedy, Rerun};
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::labs::quorum::strings;
+use crate::ui::format::pluralise;
+
+const NO_OVERLAP: &str = "R\u{a0}+\u{a0}W\u{a0}≤\u{a0}N, so a read can miss every replica that confirmed a write.";
+const INCOMPLETE_WRITE: &str =
+    "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N covers only completed writes. One that timed out can come and go.";
+const UNFINISHED_WRITE: &str =
+    "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N covers only completed writes. One in progress can come and go.";
+const SLOPPY: &str = "A [sloppy quorum](term:sloppy-quorum) counts stand-ins, so R\u{a0}+\u{a0}W\u{a0}>\u{a0}N does not guarantee an overlap.";
+const LAST_WRITE_WINS: &str = "Last write wins keeps one of two concurrent writes and discards the other.";
+
+impl Explained for QuorumConfig {
+    fn facts(&self) -> Vec<Rc<RunFacts>> {
+        live_facts(self).unwrap_or_else(|| vec![Rc::new(RunFacts::from_scenario(&self.protocol(), &self.setup()))])
+    }
+
+    fn horizon(&self) -> Tick {
+        Tick(4 * self.timeout.0).max(Tick(100_000))
+    }
+
+    fn remedies(&self, case: &Case) -> Vec<Remedy> {
+        let now = self.in_force(case.operation().invoked);
+        let mut remedies = match case.anomaly.kind {
+            AnomalyKind::StaleRead if now.is_sloppy() => {
+                vec![Remedy::new("hints", "off", "A strict quorum", "no server stands in")]
+            }
+            AnomalyKind::StaleRead if has_overwrite(case) => vec![siblings()],
+            AnomalyKind::StaleRead => now.larger_quorums(),
+            AnomalyKind::NonMonotonicRead => {
+                let write_back = Remedy::new("repair", "write-back", "Write-back on reads", "the timeout must double");
+                let write_back = write_back.and("timeout", (now.timeout + now.timeout).compact());
+                [Some(write_back), now.total().map(|total| now.size("r", total)), Some(read_repair())]
+                    .into_iter()
+                    .flatten()
+                    .collect()
+            }
+            AnomalyKind::LostWrite => {
+                let majority = now.total().map(|total| now.size("w", (total / 2 + 1).max(now.w + 1)));
+                [has_overwrite(case).then(siblings), majority].into_iter().flatten().collect()
+            }
+            AnomalyKind::Conflict => {
+                vec![Remedy::new("conflicts", "lww", "Last write wins", "one of the writes is discarded")]
+            }
+            _ => now.against_failure(case),
+        };
+        // A size from time zero on must fit the N of that time.
+        if phases(self).iter().any(|(_, phase)| phase.n != now.n) {
+            for remedy in remedies.iter_mut().filter(|remedy| matches!(remedy.settings[0].0, "r" | "w")) {
+                remedy.settings.insert(0, ("n", now.n.to_string()));
+            }
+        }
+        remedies
+    }
+
+    fn theorem(&self, case: &Case) -> Option<String> {
+        let (r, w, total) = self.overlap_throughout(case)?;
+        match case.anomaly.kind {
+            AnomalyKind::StaleRead => Some(format!(
+                "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N ({r}\u{a0}+\u{a0}{w}\u{a0}>\u{a0}{total}), so every read overlaps every completed write."
+            )),
+            AnomalyKind::NonMonotonicRead if self.repair == Repair::WriteBack => Some(
+                "A read returns a value only once a write quorum has it. That can take a second round trip.".to_owned(),
+            ),
+            AnomalyKind::NonMonotonicRead if r == total => Some("Every read hears from every replica.".to_owned()),
+            _ => None,
+        }
+    }
+
+    fn rule(&self, case: &Case) -> Option<&'static str> {
+        let has_overlap = self.total().map(|total| self.r + self.w > total);
+        let has_stand_in = case.fact_list().any(|fact| match fact {
+            Fact::Acknowledged(replies) | Fact::Answered { replies, .. } => {
+                replies.is_padded || !replies.stand_ins.is_empty() || replies.servers >> self.n != 0
+            }
+            _ => false,
+        });
+        let has_failure = case.fact_list().any(|fact| matches!(fact, Fact::Failed { .. }));
+        match case.anomaly.kind {
+            AnomalyKind::LostWrite | AnomalyKind::StaleRead if has_overwrite(case) => Some(LAST_WRITE_WINS),
+            AnomalyKind::StaleRead if has_stand_in => Some(SLOPPY),
+            AnomalyKind::StaleRead if has_overlap == Some(false) => Some(NO_OVERLAP),
+            AnomalyKind::NonMonotonicRead if has_overlap == Some(true) => {
+                Some(if has_failure { INCOMPLETE_WRITE } else { UNFINISHED_WRITE })
+            }
+            _ => None,
+        }
+    }
+
+    fn remark(&self, case: &Case) -> Option<&'static str> {
+        let has_head_start = self.is_live() && !self.is_race_fair && case.anomaly.kind == AnomalyKind::StaleRead;
+        has_head_start.then_some(strings::WORST_CASE)
+    }
+}
+
+impl QuorumConfig {
+    /// Returns the remedy that sets R or W.
+    fn size(&self, key: &'static str, size: u8) -> Remedy {
+        let (request, reply) = if key == "r" { ("read", "reply") } else { ("write", "confirmation") };
+        let (current, other) = if key == "r" { (self.r, self.w) } else { (self.w, self.r) };
+        let awaited = match (self.counts_replicas(), size) {
+            (false, _) => pluralise(size.into(), "vote"),
+            (true, 2..) if key == "r" => format!("{size} replies"),
+            (true, _) => pluralise(size.into(), reply),
+        };
+        let cost = match self.total() {
+            _ if size >= current => format!("every {request} waits for {awaited}"),
+            Some(total) if size > total.saturating_sub(other) => "the quorums overlap less".to_owned(),
+            _ => "in general stale reads become more likely".to_owned(),
+        };
+        Remedy::new(key, size, format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase()), cost)
+    }
+
+    /// Proposes the smallest R and the smallest W that overlap, and something cheaper.
+    fn larger_quorums(&self) -> Vec<Remedy> {
+        let Some(total) = self.total() else { return vec![read_repair()] };
+        let r = (total + 1 - self.w).max(self.r);
+        let w = (total + 1 - self.r).max(self.w);
+        let cheaper = if self.r + 1 == r { read_repair() } else { self.size("r", self.r + 1) };
+        vec![self.size("r", r), self.size("w", w), cheaper, read_repair()]
+    }
+
+    fn against_failure(&self, case: &Case) -> Vec<Remedy> {
+        let mut remedies = Vec::new();
+        for fact in case.fact_list() {
+            let is_only_late = match fact {
+                Fact::Missed(misses) => misses.iter().all(|miss| miss.reason == Reason::Late),
+                Fact::Failed { replies, shortfall, .. } => {
+                    let n_replies = replies.n_votes.unwrap_or(replies.servers.count_ones()) as u8;
+                    if *shortfall == Shortfall::TooFewReplies && n_replies > 0 && self.total().is_some() {
+                        remedies.insert(
+                            0,
+                            self.size(if case.operation().action.is_write() { "w" } else { "r" }, n_replies),
+                        );
+                    }
+                    *shortfall == Shortfall::FurtherRound
+                }
+                _ => false,
+            };
+            if is_only_late {
+                let timeout = Tick(4 * self.timeout.0);
+                remedies.push(Remedy::new(
+                    "timeout",
+                    timeout.compact(),
+                    format!("A timeout of {timeout}"),
+                    "a real failure takes longer to notice",
+                ));
+            }
+        }
+        remedies
+    }
+
+    /// Returns the run's smallest R, smallest W and their total, if they overlap and nothing else can make a read stale.
+    fn overlap_throughout(&self, case: &Case) -> Option<(u8, u8, u8)> {
+        let phases = phases(self);
+        let r = phases.iter().map(|(_, phase)| phase.r).min()?;
+        let w = phases.iter().map(|(_, phase)| phase.w).min()?;
+        let total = self.total()?;
+        let is_constant = phases.iter().all(|(_, phase)| phase.n == self.n);
+        let has_skew = self.scenario.steps.iter().any(|step| matches!(step.deed, Action::Skew(..)));
+        // Two additions to one set can each miss the other, however large the quorums are.
+        let is_register =
+            case.facts.operations().iter().all(|it| matches!(it.action, Command::Read | Command::Write(_)));
+        let is_strict = !self.is_sloppy() && self.version_vector_limit().is_none();
+        (r + w > total && is_constant && is_strict && is_register && !has_skew).then_some((r, w, total))
+    }
+}
+
+fn read_repair() -> Remedy {
+    Remedy::new("repair", "async", "Background read repair", "more messages are sent")
+}
+
+fn siblings() -> Remedy {
+    Remedy::new("conflicts", "siblings", "Keep siblings", "clients must resolve conflicts")
+}
+
+fn has_overwrite(case: &Case) -> bool {
+    case.fact_list().any(|fact| matches!(fact, Fact::Overwritten { .. }))
+}

@@ -1,0 +1,372 @@
+//! The quorum lab's Theory tab: why quorums overlap, how often a read is stale, and what a larger quorum costs.
+
+use faultline_model::maths::latency::Latency;
+use faultline_model::maths::wars::{Evaluated, Samples};
+use yew::prelude::*;
+
+use crate::lab_kit::layout::Tab;
+use crate::lab_kit::sections::last_result::LastResult;
+use crate::lab_kit::sections::theory::{Chapter, bar, chapters, drawing, figure_width, main_idea};
+use crate::lab_kit::sim::page::SimPage;
+use crate::labs::quorum::run::report;
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::labs::quorum::{run, strings};
+use crate::ui::format::{format_thousands, latency, percent, pluralise};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::viz::cluster::draw::card;
+use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
+use crate::viz::shapes::{coord, text};
+
+/// A latency, a number of trials and their seed.
+type Sample = (Latency, u32, u64);
+
+/// The sample, unless the lab samples the same latencies itself.
+const OWN_SAMPLE: Sample = (HARD_DISKS.latency, 20_000, 1);
+
+/// Servers with measured latencies. The chapters use these, because a constant latency would give no curve.
+struct Hardware {
+    latency: Latency,
+    name: &'static str,
+    /// The middle of the curve's time axis.
+    later_ms: u8,
+    /// The distance between the curve's grid lines, as a share of reads.
+    grid_step: f64,
+    cost_note: &'static str,
+}
+
+const HARD_DISKS: Hardware = Hardware {
+    latency: Latency::LnkdDisk,
+    name: "hard disks",
+    later_ms: 10,
+    grid_step: 0.2,
+    cost_note: "Writes are slower here because they wait for a hard disk.",
+};
+const SSDS: Hardware = Hardware {
+    latency: Latency::LnkdSsd,
+    name: "SSDs",
+    later_ms: 2,
+    grid_step: 0.01,
+    cost_note: "On SSDs, a replica takes as long for a write as for a read.",
+};
+
+fn hardware(config: &QuorumConfig) -> Hardware {
+    if config.latency == SSDS.latency { SSDS } else { HARD_DISKS }
+}
+
+/// The samples for one N.
+struct Trials {
+    samples: Samples,
+    /// The results for W = R = 1, 2 and so on.
+    equal_quorums: Vec<Evaluated>,
+}
+
+thread_local! {
+    static TRIALS: LastResult<(u8, Sample), Trials> = const { LastResult::new() };
+}
+
+impl Trials {
+    fn new((n, (latency, n_trials, seed)): &(u8, Sample)) -> Trials {
+        let mut samples = Samples::new(*latency, *seed);
+        samples.grow(*n, *n_trials, u32::MAX);
+        Trials { equal_quorums: (1..=*n).filter_map(|size| samples.evaluate(*n, size, size)).collect(), samples }
+    }
+}
+
+/// Returns what to sample. With the lab's own, the chapters agree with its tables and goals.
+fn sample(config: &QuorumConfig) -> Sample {
+    if config.latency == hardware(config).latency {
+        (config.latency, run::N_TRIALS, config.scenario.seed)
+    } else {
+        OWN_SAMPLE
+    }
+}
+
+/// Renders the chapters. Sampling takes a few frames, so a closed tab has none.
+pub fn theory(page: &SimPage<QuorumConfig>) -> Html {
+    if !page.layout.is_open(Tab::Theory) {
+        return placeholder();
+    }
+    let (config, is_narrow) = (page.config(), page.layout.viewport.is_narrow);
+    let trials = TRIALS.with(|cache| cache.get_or_compute(&(config.n, sample(config)), Trials::new));
+    let Some(own) = trials.samples.evaluate(config.n, config.r, config.w) else { return placeholder() };
+    let all = [
+        overlap(config, is_narrow),
+        staleness(config, &own, &trials.equal_quorums[0], is_narrow),
+        cost(config, &trials.equal_quorums),
+    ];
+    chapters(all)
+}
+
+/// Renders the one chapter for votes and sets, to which the estimates of the others do not apply.
+pub fn voting_rules(figure: Html) -> Html {
+    let paragraphs = [
+        "Every read quorum must [overlap](term:quorum-overlap) every write quorum, so that a read finds the latest write. \
+         Any two write quorums must overlap too, so that writes can be ordered.",
+        "With [weighted voting](term:weighted-voting) and V votes in all, *R\u{a0}+\u{a0}W\u{a0}>\u{a0}V* and \
+         *2W\u{a0}>\u{a0}V* guarantee both. Dynamo-style stores drop the second rule, and resolve conflicts afterwards.",
+    ];
+    main_idea(Chapter {
+        part: "",
+        title: "The two rules of quorums",
+        paragraphs: paragraphs.map(str::to_owned).into(),
+        figure,
+        note: dynamic_text("Gifford, 1979. Staleness and latency are estimated only for quorums that count replicas."),
+    })
+}
+
+fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let missed = if n > w { format!("at most {}", n - w) } else { "none".to_owned() };
+    let holders = if n == 1 { "your only replica".to_owned() } else { format!("at least {w} of your {n} replicas") };
+    let worst_case = match r + w > n {
+        true => format!("With R\u{a0}=\u{a0}{r}, even his unluckiest read includes the write. The"),
+        false => format!("With R\u{a0}=\u{a0}{r}, he may hear only old values. *Raise R to {}* and the", n - w + 1),
+    };
+    Chapter {
+        part: "",
+        title: "Why R + W > N works",
+        paragraphs: vec![
+            format!(
+                "A saved write is on {holders}, so {missed} can have missed it. \
+                 Ben must hear from more replicas than can have missed it: R\u{a0}>\u{a0}N\u{a0}−\u{a0}W."
+            ),
+            format!("{worst_case} [quorums overlap](term:quorum-overlap)."),
+        ],
+        figure: overlap_figure(config, figure_width(is_narrow), if is_narrow { 15.0 } else { 18.0 }),
+        note: with_terms(
+            "Overlap covers completed writes on the same N replicas. It does not give [linearizability](term:linearizable).",
+        ),
+    }
+}
+
+/// Draws the worst case: the write is on the first W replicas, and the read hears from the last R.
+fn overlap_figure(config: &QuorumConfig, width: f64, font_size: f64) -> Html {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let (n_shared, step) = ((r + w).saturating_sub(n), ((width - 10.0) / f64::from(n)).min(130.0));
+    let x = |boundary: u8| width / 2.0 + (f64::from(boundary) - f64::from(n) / 2.0) * step;
+    let middle = |from: u8, to: u8| f64::midpoint(x(from), x(to)).clamp(90.0, width - 90.0);
+    let gap = (step / 6.0).min(11.0);
+    let replica = |nth: u8| {
+        let (value, style) = if nth < w { (2, ValueStyle::Latest) } else { (1, ValueStyle::Stale) };
+        html! {
+            <>
+                <rect class="replica" x={coord(x(nth) + gap)} y="59" width={coord(step - 2.0 * gap)} height="58" />
+                { card((x(nth) + step / 2.0, 88.0), ValueCard { value, style }, (step / 2.0).min(34.0)) }
+            </>
+        }
+    };
+    let (class, verdict) = match n_shared {
+        0 => ("wrong", format!("{r} + {w} ≤ {n}: Ben can miss the write")),
+        _ => ("lit", format!("{r} + {w} > {n}: at least {} in both", pluralise(n_shared.into(), "replica"))),
+    };
+    let content = html! {
+        <>
+            <rect class="shared" x={coord(x(n - r))} y="46" width={coord(f64::from(n_shared) * step)} height="84" rx="3" />
+            <g>{ for (0..n).map(replica) }</g>
+            <path class="brace own" d={format!("M{} 42v-9H{}v9", coord(x(0) + gap), coord(x(w) - gap))} />
+            <path class="brace" d={format!("M{} 134v9H{}v-9", coord(x(n - r) + gap), coord(x(n) - gap))} />
+            { text("own", (middle(0, w), 22.0), font_size, format!("Ana’s write: W = {w}")) }
+            { text("", (middle(n - r, n), 165.0), font_size, format!("Ben’s read: R = {r}")) }
+            { text(class, (width / 2.0, 202.0), font_size + 4.0, verdict.clone()) }
+        </>
+    };
+    drawing((width, 214.0), format!("The worst case for a read. {verdict}."), content)
+}
+
+fn stale_share(trials: &Evaluated, after_ms: f64) -> f64 {
+    trials.consistent_at(after_ms).value().down
+}
+
+fn rough_percent(share: f64) -> String {
+    match share {
+        0.0 | 0.05.. => percent(share, 0),
+        0.005.. => percent(share, 1),
+        _ => "under 1\u{a0}%".to_owned(),
+    }
+}
+
+fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_narrow: bool) -> Chapter {
+    let Hardware { latency, name, later_ms, .. } = hardware(config);
+    let stale = |trials, after_ms| rough_percent(stale_share(trials, after_ms));
+    let paragraphs = match config.r + config.w > config.n {
+        true => [
+            match config.is_sloppy() {
+                true => format!("Never, in these trials. {}", strings::SLOPPY_OVERLAP),
+                false => "Never, with your settings: the quorums overlap, however soon Ben reads.".to_owned(),
+            },
+            match config.n {
+                1 => String::new(),
+                _ => format!("With W\u{a0}=\u{a0}R\u{a0}=\u{a0}1, {} of immediate reads would be stale.", stale(fastest, 0.0)),
+            },
+        ],
+        false => [
+            format!(
+                "With your N, W and R on servers with {name}, *{}* of reads straight after a write are stale. After {later_ms}\u{a0}ms, *{}* are.",
+                stale(own, 0.0),
+                stale(own, later_ms.into())
+            ),
+            "The chance falls because the write keeps spreading. That is [eventual consistency](term:eventual-consistency)."
+                .to_owned(),
+        ],
+    };
+    Chapter {
+        part: "staleness",
+        title: "How often is a read stale?",
+        paragraphs: paragraphs.into(),
+        figure: staleness_figure(config, own, fastest, figure_width(is_narrow)),
+        note: dynamic_text(format!(
+            "{} simulated requests with no faults. {} the picture above, they have the latencies of LinkedIn’s \
+             servers with {name} (Bailis et al., 2012).",
+            format_thousands(sample(config).1.into()),
+            if config.latency == latency { "Like" } else { "Unlike" }
+        )),
+    }
+}
+
+fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, width: f64) -> Html {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let Hardware { later_ms, grid_step, .. } = hardware(config);
+    let (end_ms, marked) = (f64::from(2 * later_ms), [0.0, later_ms.into()]);
+    let n_steps = ((stale_share(fastest, 0.0) / grid_step) as u8 + 1).max(3);
+    let x = |ms: f64| 50.0 + ms / end_ms * (width - 76.0);
+    let y = |share: f64| 196.0 - share / grid_step / f64::from(n_steps) * 160.0;
+    let curve = |trials: &Evaluated| {
+        let point = |nth: u8| f64::from(nth) * end_ms / 40.0;
+        let points = (0..=40).map(point).map(|ms| format!("{} {}", coord(x(ms)), coord(y(stale_share(trials, ms)))));
+        format!("M{}", points.collect::<Vec<_>>().join("L"))
+    };
+    let grid_line = |nth: u8| {
+        let share = f64::from(nth) * grid_step;
+        let y = y(share);
+        html! {
+            <>
+                <path class="grid" d={format!("M50 {}H{}", coord(y), coord(x(end_ms)))} />
+                { text("end soft", (42.0, y + 5.0), 14.0, percent(share, 0)) }
+            </>
+        }
+    };
+    let tick = |ms: u8| text("soft", (x(ms.into()), 216.0), 14.0, format!("{ms}\u{a0}ms"));
+    let (line, text_class) =
+        if r + w > n { ("curve own", "start halo own") } else { ("curve wrong", "start halo wrong") };
+    let mark = |ms: f64| {
+        let (share, x) = (stale_share(own, ms), x(ms));
+        html! {
+            <>
+                <circle class={line} cx={coord(x)} cy={coord(y(share))} r="4" />
+                { text(text_class, (x + 8.0, y(share) - 8.0), 16.0, rough_percent(share)) }
+            </>
+        }
+    };
+    let legend = |top: u8| format!("M{} {top}h26", coord(width - 190.0));
+    let comparison = html! {
+        <>
+            <path class="curve other" d={curve(fastest) + &legend(78)} />
+            { text("start halo soft", (width - 156.0, 83.0), 15.0, "Fastest: W = R = 1") }
+        </>
+    };
+    let content = html! {
+        <>
+            { text("start", (4.0, 18.0), 16.0, "Chance of a stale read") }
+            <g>{ for (0..=n_steps).map(grid_line) }{ for (0..=4).map(|nth| tick(nth * later_ms / 2)) }</g>
+            { text("soft", (width / 2.0, 238.0), 14.0, "Time since the write was saved") }
+            <g>{ for (r + w > 2).then_some(comparison) }</g>
+            <path class={line} d={curve(own) + &legend(54)} />
+            { text(text_class, (width - 156.0, 59.0), 15.0, format!("Yours: W = {w}, R = {r}")) }
+            { for marked.map(mark) }
+        </>
+    };
+    let [at_once, later] = marked.map(|ms| rough_percent(stale_share(own, ms)));
+    drawing(
+        (width, 246.0),
+        format!("The chance of a stale read: {at_once} at once, and {later} after {later_ms} ms."),
+        content,
+    )
+}
+
+fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let writes: Vec<f64> = equal_quorums.iter().map(|trials| trials.write_ms(990).value_ms).collect();
+    let reads: Vec<f64> = equal_quorums.iter().map(|trials| trials.read_ms(990).value_ms).collect();
+    let longest = writes.iter().chain(&reads).copied().fold(0.0, f64::max);
+    let bars = |title: &'static str, letter: &'static str, times: &[f64], own: u8| {
+        let row = |(size, ms): (u8, &f64)| {
+            let value = latency(*ms) + if size == own { " (yours)" } else { "" };
+            html! {
+                <li class={classes!((size == own).then_some("own"))}>
+                    <span>{ format!("{letter} = {size}") }</span>{ " " }{ bar(ms / longest, value) }
+                </li>
+            }
+        };
+        html! { <div><h3>{ title }</h3><ul class="bar-rows">{ for (1..).zip(times).map(row) }</ul></div> }
+    };
+    Chapter {
+        part: "latencies",
+        title: "What a larger quorum costs",
+        paragraphs: vec![
+            format!(
+                "A request waits for the slowest member of its quorum. 99\u{a0}% of your writes finish within *{}*, \
+                 and 99\u{a0}% of your reads within *{}*.",
+                latency(writes[usize::from(w - 1)]),
+                latency(reads[usize::from(r - 1)])
+            ),
+            format!(
+                "Writes survive {} (N\u{a0}−\u{a0}W), and reads survive {} ({}).",
+                report::crashes(n - w),
+                report::crashes(n - config.replicas_per_read()),
+                if config.replicas_per_read() > r { "a write-back needs W too" } else { "N\u{a0}−\u{a0}R" }
+            ),
+        ],
+        figure: html! {
+            <div class="pair">
+                { bars("Write latency, 99th percentile", "W", &writes, w) }
+                { bars("Read latency, 99th percentile", "R", &reads, r) }
+            </div>
+        },
+        note: dynamic_text(match config.has_round_trips() {
+            true => "These figures are for LinkedIn’s servers. Working has those for your replicas’ own latencies.",
+            false => hardware(config).cost_note,
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::settings::setting::Config;
+
+    #[test]
+    fn a_scene_with_hard_disks_has_the_same_percentiles_as_its_goal() {
+        let config: QuorumConfig = crate::lab_kit::page_state::scene::parse("n=5&r=2&w=3&lat=lnkd-disk");
+        run::sample_more(&config, u32::MAX);
+        let (goal, trials) = (run::sampled(&config).expect("sampled"), Trials::new(&(5, sample(&config))));
+        assert_eq!(trials.equal_quorums[2].write_ms(990).value_ms, goal.write_ms(990).value_ms);
+        assert_eq!(trials.equal_quorums[1].read_ms(990).value_ms, goal.read_ms(990).value_ms);
+    }
+
+    #[test]
+    fn the_curve_starts_at_the_published_share_and_is_zero_only_with_overlap() {
+        let trials = Trials::new(&(3, OWN_SAMPLE));
+        // Bailis et al. give 43.9 % fresh reads for N = 3 and W = R = 1.
+        assert!((stale_share(&trials.equal_quorums[0], 0.0) - 0.561).abs() < 0.01);
+        for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
+            let own = trials.samples.evaluate(3, r, w).expect("it has been sampled");
+            assert_eq!(stale_share(&own, 0.0) == 0.0, r + w > 3, "R = {r}, W = {w}");
+        }
+    }
+
+    #[test]
+    fn a_sloppy_quorum_is_not_promised_fresh_reads() {
+        let config = QuorumConfig::from_query("n=3&r=2&w=2&hints=on&spares=2").0;
+        let trials = Trials::new(&(3, OWN_SAMPLE)).equal_quorums;
+        assert!(staleness(&config, &trials[1], &trials[0], false).paragraphs[0].ends_with(strings::SLOPPY_OVERLAP));
+    }
+
+    #[test]
+    fn a_scene_with_ssds_gets_their_curve() {
+        let config = QuorumConfig::from_query("r=1&w=1&lat=lnkd-ssd").0;
+        let own = &Trials::new(&(3, sample(&config))).equal_quorums[0];
+        let text = &staleness(&config, own, own, false).paragraphs[0];
+        assert!(text.contains("SSDs, *2.6\u{a0}%* of reads") && text.contains("2\u{a0}ms, *under 1"), "{text}");
+    }
+}

@@ -1,0 +1,98 @@
+//! The quorum lab's groups of controls: quorum sizes, replication and the network.
+
+use yew::prelude::*;
+
+use crate::content::ViewOption;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::controls::lockable::lockable;
+use crate::lab_kit::live::LiveWords;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::page_state::{Mode, Phase};
+use crate::lab_kit::settings::setting::Config;
+use crate::labs::quorum::picture::overlap::overlap;
+use crate::labs::quorum::run::report;
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::labs::quorum::settings::counting::Counting;
+use crate::labs::quorum::strings;
+use crate::ui::term::with_terms;
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
+use crate::viz::description::{headline, overlap_sentence};
+
+type QuorumSession = Session<QuorumConfig>;
+
+/// Returns the N, W and R sliders with their rule. [`super::play::controls`] adds votes, sets and their analysis.
+pub fn sizes(session: &QuorumSession) -> Controls {
+    let config = &session.config;
+    let mut controls = match config.counting {
+        Counting::Replicas => Controls::default().basic_fields(session, &["n", "w", "r"]),
+        Counting::Votes(_) => Controls::default().basic_fields(&rerunning(session), &["w", "r"]),
+        Counting::Sets(_) => Controls::default(),
+    }
+    .with_n_main(3);
+    // The story lets the student find the rule first, even one who has taken over.
+    let is_early = matches!(session.mode(), Mode::Story { step, phase: Phase::TakenOver, .. }
+        if step.has_view(ViewOption::NoRule) && step.outcomes.iter().all(|outcome| outcome.shown.has_view(ViewOption::NoRule)));
+    if config.counts_replicas() && !is_early && !session.mode().has_view(ViewOption::NoRule) {
+        controls.figure = Some(overlap(config));
+        controls.result = Some(rule(config));
+    }
+    controls
+}
+
+/// Renders R + W > N with the values filled in.
+fn rule(config: &QuorumConfig) -> Html {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let sign = if r + w > n { ">" } else { "≤" };
+    let formula = html! { <>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</> };
+    html! {
+        <p class={classes!("working", (r + w > n && !config.is_sloppy()).then_some("lit"))} >
+            { headline(formula, overlap_sentence(("R plus W", (r + w).into()), ("N", n.into()))) }
+            <span>{ with_terms(&config.explain_settings()) }</span>
+        </p>
+    }
+}
+
+/// Changes the quorums for the whole run, instead of from the playhead on. A live run keeps the faults of the replicas
+/// that remain.
+pub fn change_quorums(session: &QuorumSession, is_gesture: bool, change: impl FnOnce(&mut QuorumConfig) + 'static) {
+    let current = session.config.clone();
+    session.change(is_gesture, move |config| {
+        *config = QuorumConfig { scenario: config.scenario.clone(), ..current };
+        change(config);
+        let (n, scenario) = (config.n, &mut config.scenario);
+        if scenario.live.until.is_some() {
+            scenario.live.changes.clear();
+            scenario.steps.retain(|step| step.unknown_replica(n).is_none());
+        }
+    });
+}
+
+/// Returns the session in which the quorums' controls go through [`change_quorums`].
+pub fn rerunning(session: &QuorumSession) -> QuorumSession {
+    let own = session.clone();
+    let on_set = Callback::from(move |(key, input): (&'static str, InputValue)| {
+        let Some(setting) = QuorumConfig::SETTINGS.iter().find(|setting| setting.key == key) else { return };
+        // The control has already validated the text.
+        change_quorums(&own, input.is_gesture, move |config| drop(setting.value.read(config, &input.text)));
+    });
+    session.at_playhead(session.config.clone(), &["votes", "reads", "writes", "w", "r"], on_set)
+}
+
+/// Renders the settings for repair, conflict resolution and the timeout.
+pub fn replication(session: &QuorumSession) -> Html {
+    let keys = ["repair", "conflicts", "hints", "spares", "sync", "timeout", "ben"];
+    // In a finite scenario, the steps say what Ben does.
+    let offers_ben = session.config.scenario.live.until.is_some() || session.access.locks("ben");
+    let keys = if offers_ben { &keys[..] } else { &keys[..keys.len() - 1] };
+    let limit = session.config.version_vector_limit().map_or_else(placeholder, hint);
+    let stand_ins = report::stand_in_rule(&session.config).map_or_else(placeholder, hint);
+    panel("replication", strings::REPLICATION, vec![fields(session, "", keys), stand_ins, limit])
+}
+
+/// Renders the network's latency and the replicas' own. A lock on the former disables both.
+pub fn network(session: &QuorumSession) -> Html {
+    let round_trips = lockable("lat", fields(session, "", &["rtt"]));
+    panel("network", strings::NETWORK, vec![fields(session, "", &["lat"]), round_trips])
+}

@@ -1,0 +1,50 @@
+//! The working of the latency: the replicas' answers in the order of their arrival.
+
+use faultline_model::quorum_system::letters;
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use crate::labs::quorum::run::latency::{Waits, arrivals, in_ms, read_latency};
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::labs::quorum::tabs::metrics::strict_note;
+use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{dynamic_text, hint, paragraph, placeholder};
+
+const TITLE: &str = "Latency";
+const RULE: &str = "A request goes to every replica at once, and ends when those that have answered form a quorum.";
+const NO_FAULTS: &str = "These times assume that nothing fails.";
+const THROUGH_A_SERVER: &str = "In this scenario, a server coordinates. A request takes these times through the \
+                                nearest replica, and can take longer through another.";
+
+/// Renders the answers in the order of their arrival, and the time of each request.
+pub fn working(config: &QuorumConfig) -> Html {
+    let Some(waits) = Waits::of(config) else { return placeholder() };
+    let mut times = arrivals(config);
+    times.dedup();
+    let arrival = |time: Tick| {
+        let answered = config.round_trips.answered_by(time, config.n);
+        let completes = match (time == waits.write, time == waits.read) {
+            (true, true) => "a write and a read",
+            (true, false) => "a write",
+            (false, true) => "a read",
+            (false, false) => "",
+        };
+        row(in_ms(time), vec![letters(answered), answered.count_ones().to_string(), completes.to_owned()])
+    };
+    let columns = head(&["After", "Answered", "Replies", "Completes"]);
+    let is_live = config.scenario.live.until.is_some();
+    html! {
+        <section class="quorum-panel" aria-label={TITLE}>
+            <h2>{ TITLE }</h2>
+            { strict_note(config) }
+            { paragraph(RULE) }
+            { table(TITLE, &columns, times.into_iter().map(arrival).collect()) }
+            <div class="quorum-result">
+                <p><b>{ dynamic_text(format!("Write latency: {}", in_ms(waits.write))) }</b></p>
+                <p><b>{ dynamic_text(format!("Read latency: {}", read_latency(config, &waits))) }</b></p>
+            </div>
+            { hint(NO_FAULTS) }
+            { if is_live { placeholder() } else { hint(THROUGH_A_SERVER) } }
+        </section>
+    }
+}

@@ -1,0 +1,91 @@
+//! The panel "Minimal sets": the minimal write and read quorums, the fewest crashes that stop each, and their load.
+
+use faultline_model::quorum_system::{Family, first, letters};
+use faultline_model::scenario::Action;
+use yew::prelude::*;
+
+use super::{QuorumSession, scenes};
+use crate::labs::quorum::run::analysis::Analysis;
+use crate::labs::quorum::run::load::Figures;
+use crate::labs::quorum::run::report;
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::labs::quorum::strings;
+use crate::labs::quorum::tabs::metrics::strict_note;
+use crate::ui::format::pluralise;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{dynamic_text, hint, paragraph};
+
+/// The number of quorums that are listed until the user asks for all.
+const SHOWN_MAX: usize = 8;
+
+const LOAD: &str = "The load is the busiest replica’s share of the requests, if each request goes only to one quorum and \
+                    the quorums are chosen in the best way. In the picture, a request goes to every replica.";
+
+pub fn panel(session: &QuorumSession) -> Html {
+    html! {
+        <>
+            { strict_note(&session.config) }
+            { paragraph("Press a quorum to crash every other replica.") }
+            <Quorums session={session.clone()} is_write=true />
+            <Quorums session={session.clone()} is_write=false />
+            { hint(LOAD) }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct QuorumsProps {
+    session: QuorumSession,
+    is_write: bool,
+}
+
+#[component]
+fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
+    let (analysis, all) = (Analysis::of(&session.config), first(session.config.n));
+    let (family, completed, kind, requests): (&Family, &Family, _, _) = match is_write {
+        true => (&analysis.writes, &analysis.writes, "write", strings::WRITES),
+        false => (&analysis.reads, &analysis.completed_reads, "read", strings::READS),
+    };
+    // Asking for all holds only for this number of quorums, so that a drag never renders hundreds of buttons.
+    let (expanded, n) = (use_state(|| 0), family.minimal().len());
+    let n_shown = if *expanded == n { n } else { SHOWN_MAX };
+    let chip = |set: &u32| crash_button(session, letters(*set), *set, all & !set);
+    let onclick = Callback::from(move |_| expanded.set(if n_shown == n { 0 } else { n }));
+    let requests = if session.config.is_sloppy() { format!("Without stand-ins, {kind}s") } else { requests.to_owned() };
+    let survives = match completed.n_crashes_survived() {
+        0 => format!("{requests} can stop after 1 crash."),
+        n => format!("{requests} survive any {}, but {} can stop them.", report::crashes(n), n + 1),
+    };
+    let blocking =
+        completed.smallest_blocking().map(|down| crash_button(session, format!("Crash {}", letters(down)), down, down));
+    let figures = Figures::new(family);
+    let title = pluralise(n, &format!("minimal {kind} quorum"));
+    html! {
+        <div role="group" aria-label={format!("Minimal {kind} quorums")}>
+            <h2>{ with_terms(&format!("[{title}](term:minimal-quorum)")) }</h2>
+            <div class="quorum-chips">
+                { family.minimal().iter().take(n_shown).map(chip).collect::<Html>() }
+                <button type="button" class="plain" hidden={n <= SHOWN_MAX} {onclick}>
+                    { dynamic_text(if n_shown == n { "Show fewer" } else { "Show all" }) }
+                </button>
+            </div>
+            <p class="quorum-chips">{ dynamic_text(survives) }{ for blocking }</p>
+            <div class="quorum-result">
+                <b>{ dynamic_text(format!("Size: {}. Load: {}", figures.size(), figures.percent())) }</b>
+                { paragraph(figures.working()) }
+            </div>
+        </div>
+    }
+}
+
+/// Renders a button that crashes exactly the replicas in `down`. A second press restarts them.
+fn crash_button(session: &QuorumSession, name: String, lit: u32, down: u32) -> Html {
+    let crashed = session.config.scenario.steps.iter().fold(0_u32, |crashed, step| match step.deed {
+        Action::Crash(replica) => crashed | 1 << replica,
+        Action::Restart(replica) => crashed & !(1 << replica),
+        _ => crashed,
+    });
+    let is_pressed = crashed == down && down != 0;
+    let scene = move |config: &QuorumConfig| scenes::with_crashed(config, if is_pressed { 0 } else { down });
+    scenes::play_button(session, name, lit, Some(is_pressed), scene)
+}

@@ -1,0 +1,134 @@
+//! What Play adds to the controls: the choice of what a quorum counts, examples, three panels and the two rules.
+//!
+//! It loads with the tabs.
+
+mod bar;
+mod latency;
+mod minimal_sets;
+mod pairs;
+mod rules;
+pub mod scenes;
+mod working;
+
+use yew::prelude::*;
+
+use super::controls::rerunning;
+use super::controls::sizes;
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::lockable::lockable;
+use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::page_state::Mode;
+use crate::lab_kit::page_state::session::Session;
+use crate::labs::quorum::settings::counting::Counting;
+use crate::labs::quorum::settings::panel_name;
+use crate::labs::quorum::settings::{OpenPanel, QuorumConfig};
+use crate::labs::quorum::strings::{GRID_NOTATION, NUMBERED_SETS, SETS_HINT};
+use crate::ui::icon::{self, icon};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{hint, placeholder};
+
+type QuorumSession = Session<QuorumConfig>;
+
+/// Renders the fields of the sets. A lock on W or R disables them too.
+fn sets_editor(session: &QuorumSession) -> Html {
+    let side = |(size, sets): (&'static str, &str)| lockable(size, field(session, sets));
+    html! { <div class="fields quorum-notation">{ for [("w", "writes"), ("r", "reads")].map(side) }</div> }
+}
+
+/// Returns the sliders, with the notation for votes or sets, and with what Play adds.
+pub fn controls(session: &QuorumSession) -> Controls {
+    let part = |part: Part| html! { <PlayPart session={session.clone()} {part} /> };
+
+    let mut controls = match session.config.counting {
+        Counting::Replicas => sizes(session),
+        Counting::Votes(_) => sizes(session).with_first("votes", part(Part::Notation)),
+        Counting::Sets(_) => sizes(session).with("writes reads", part(Part::Notation)),
+    };
+
+    if *session.mode() == Mode::Play {
+        controls.result = Some(part(Part::Rules));
+        controls.settings = part(Part::Systems);
+        controls.working = Some(part(Part::Analysis));
+        controls.opens_working = session.config.open_panel != OpenPanel::None;
+    }
+    controls
+}
+
+/// A part of the panel that only Play has.
+#[derive(Clone, Copy)]
+enum Part {
+    /// The votes or the sets, as text.
+    Notation,
+    Rules,
+    /// What a quorum counts, and the examples.
+    Systems,
+    Analysis,
+}
+
+#[derive(Properties)]
+struct PlayPartProps {
+    session: QuorumSession,
+    part: Part,
+}
+
+/// Never equal, because the page memoises its controls.
+impl PartialEq for PlayPartProps {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+/// A component, so that a part in a closed tab is not worked out.
+#[component]
+fn PlayPart(PlayPartProps { session, part }: &PlayPartProps) -> Html {
+    let config = &session.config;
+    let example = bar::current_example(config);
+    match part {
+        Part::Notation if matches!(config.counting, Counting::Sets(_)) => sets_editor(&rerunning(session)),
+        Part::Notation => fields(&rerunning(session), "quorum-notation", &["votes"]),
+        Part::Rules => {
+            // A drag can pass through the common examples, and a further rule would then move the slider.
+            let asks_about_writes = example.is_some() && 2 * config.w <= config.n;
+            let is_analysed = config.open_panel != OpenPanel::None;
+            rules::rules(session, is_analysed || asks_about_writes || !config.counts_replicas() || config.ben_writes)
+        }
+        Part::Systems => {
+            let text =
+                example.map(|example| html! { <section aria-label="Example">{ with_terms(example.prompt) }</section> });
+            // The main controls have no room for their hints.
+            let has_sets = matches!(config.counting, Counting::Sets(_));
+            let notation = has_sets.then(|| hint([SETS_HINT, NUMBERED_SETS, GRID_NOTATION].join(" ")));
+            html! { <>{ bar::bar(session, example) }<div>{ for text }</div><div>{ for notation }</div></> }
+        }
+        Part::Analysis => {
+            html! { <>{ openers(session) }<div>{ analysis(session) }</div><div>{ latency::working(config) }</div></> }
+        }
+    }
+}
+
+fn analysis(session: &QuorumSession) -> Html {
+    let content = match session.config.open_panel {
+        OpenPanel::None => return placeholder(),
+        OpenPanel::Pairs => pairs::panel(session),
+        OpenPanel::MinimalSets => minimal_sets::panel(session),
+        OpenPanel::Availability => working::panel(session),
+    };
+    let name = panel_name(session.config.open_panel);
+    html! { <section key={name} class="quorum-panel open" aria-label={name}>{ content }</section> }
+}
+
+/// Renders a button for each panel. At most one is open.
+fn openers(session: &QuorumSession) -> Html {
+    let opener = |panel: OpenPanel| {
+        let (session, is_open) = (session.clone(), session.config.open_panel == panel);
+        let next = if is_open { OpenPanel::None } else { panel };
+        let onclick = Callback::from(move |_| session.update_view_state(move |config| config.open_panel = next));
+        html! {
+            <button type="button" aria-expanded={is_open.to_string()} {onclick}>
+                { panel_name(panel) }{ icon(if is_open { icon::UP } else { icon::DOWN }) }
+            </button>
+        }
+    };
+    let all = [OpenPanel::Pairs, OpenPanel::MinimalSets, OpenPanel::Availability];
+    html! { <div class="quorum-openers" role="group" aria-label="Analysis">{ for all.map(opener) }</div> }
+}

@@ -1,0 +1,97 @@
+//! The live runs that Play's buttons open: one that keeps only some replicas, and one with two disjoint quorums.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::quorum_system::{first, letters, members};
+use faultline_model::scenario::{Action, Links, Step};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::QuorumSession;
+use crate::lab_kit::live::{LiveRun, OpStatus};
+use crate::lab_kit::page_state::session::reveal_picture;
+use crate::lab_kit::sim::live_params::{initial_config, phases};
+use crate::lab_kit::sim::scenario::Scenario;
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::platform::browser;
+
+/// Returns a live run of these settings without any fault, in which Ben reads.
+pub fn from_start(config: &QuorumConfig) -> QuorumConfig {
+    let initial: QuorumConfig = initial_config();
+    let timing = if config.scenario.live.until.is_some() || config.has_round_trips() { config } else { &initial };
+    let (latency, timeout) = (timing.latency, timing.timeout);
+    let scenario = Scenario { seed: config.scenario.seed, ..initial.scenario };
+    QuorumConfig { latency, timeout, ben_writes: false, scenario, ..config.clone() }
+}
+
+/// Returns a live run in which the replicas in `down` have crashed.
+pub fn with_crashed(config: &QuorumConfig, down: u32) -> QuorumConfig {
+    let mut scene = from_start(config);
+    scene.scenario.steps = members(down).map(|replica| Step::once(Tick::ZERO, Action::Crash(replica))).collect();
+    scene
+}
+
+/// Returns a live run in which Ana reaches only the first quorum, and Ben only the second.
+pub fn with_disjoint(config: &QuorumConfig, quorums: (u32, u32), ben_writes: bool) -> QuorumConfig {
+    let cut = |client: u8, quorum: u32| {
+        let outside = members(first(config.n) & !quorum).map(Endpoint::Replica).collect();
+        Step::once(Tick::ZERO, Action::Partition(Links::Between(vec![vec![Endpoint::Client(client)], outside])))
+    };
+    let mut scene = QuorumConfig { ben_writes, ..from_start(config) };
+    scene.scenario.steps = vec![cut(0, quorums.0), cut(1, quorums.1)];
+    scene
+}
+
+/// Returns when the latest stale read of a live scene returned, if it has had one.
+fn last_anomaly(scene: &QuorumConfig) -> Option<Tick> {
+    let until = scene.scenario.live.until?;
+    let model = QuorumConfig::simulate(&phases(scene), until);
+    let so_far = &model.results[..model.n_results(until)];
+    so_far.iter().rfind(|result| result.status == OpStatus::Anomaly).map(|result| result.returned)
+}
+
+/// Renders a button that plays a scene, and highlights the replicas in `lit` while it is pointed at.
+pub fn play_button(
+    session: &QuorumSession,
+    name: String,
+    lit: u32,
+    is_pressed: Option<bool>,
+    scene: impl Fn(&QuorumConfig) -> QuorumConfig + 'static,
+) -> Html {
+    let disabled = !session.access.can_inject_faults;
+    let (session, key) = (session.clone(), name.clone());
+    let onclick = Callback::from(move |_| {
+        let mut scene = scene(&session.config);
+        // Without motion, the run stays paused, so it opens after its first rounds, on a stale read if it has one.
+        let until = if browser::prefers_reduced_motion() { last_anomaly(&scene) } else { Some(Tick::ZERO) };
+        scene.scenario.live.until = until.or(scene.scenario.live.until);
+        session.restart(scene);
+        reveal_picture();
+    });
+    html! {
+        <button {key} type="button" data-lit={letters(lit)} aria-pressed={is_pressed.map(|it| it.to_string())}
+            {disabled} {onclick}>{ name }</button>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::live::live_report;
+    use crate::lab_kit::page_state::scene::parse;
+    use crate::labs::quorum::run::analysis::Analysis;
+
+    #[test]
+    fn disjoint_quorums_give_a_stale_read_or_two_independent_writes() {
+        for query in ["n=12&r=6&w=6", "votes=3 2 1 1 0&r=2&w=3", "r=AB | CD&w=AB | CD"] {
+            let config: QuorumConfig = parse(query);
+            let Analysis { reads, writes, .. } = &*Analysis::of(&config);
+            for (other, ben_writes, expected) in
+                [(reads, false, "a stale read"), (writes, true, "Both writes are saved")]
+            {
+                let scene = with_disjoint(&config, writes.first_disjoint(other).expect(query), ben_writes);
+                let report = live_report(&scene).expect("a live run");
+                assert!(report.contains(expected) && !report.contains("timed out"), "{query}: {report}");
+            }
+        }
+    }
+}

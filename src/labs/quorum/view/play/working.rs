@@ -1,0 +1,92 @@
+//! The panel "Availability": the probability that a quorum is up, as a sum over the number of replicas that are up.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::QuorumSession;
+use crate::lab_kit::controls::lockable::Lockable;
+use crate::lab_kit::editing::editor_controls::switch;
+use crate::lab_kit::problem::equation::math;
+use crate::labs::quorum::run::ClosedForm;
+use crate::labs::quorum::run::analysis::{Analysis, Summand, summands};
+use crate::labs::quorum::strings;
+use crate::labs::quorum::tabs::metrics::strict_note;
+use crate::platform::number::Quantity;
+use crate::platform::query_values::parse_percent;
+use crate::ui::format::{self, fixed, significant};
+use crate::ui::text_field::{TextField, Validator, error_sentence};
+use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
+
+pub fn panel(session: &QuorumSession) -> Html {
+    html! { <Working session={session.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct WorkingProps {
+    session: QuorumSession,
+}
+
+#[component]
+fn Working(WorkingProps { session }: &WorkingProps) -> Html {
+    let (config, chosen) = (&session.config, use_state(|| 0_usize));
+    let (analysis, exact) = (Analysis::of(config), ClosedForm::new(config));
+    let (family, availability, kind) = match *chosen {
+        0 => (&analysis.writes, exact.availability.1, "Write"),
+        _ => (&analysis.completed_reads, exact.availability.0, "Read"),
+    };
+    let row = |Summand { n_up, n_quorums, formula, value }: Summand| {
+        html! {
+            <tr key={format!("{n_up} {formula}")}>
+                <th scope="row">{ n_up.to_string() }</th>
+                <td>{ n_quorums.to_string() }</td>
+                <td>{ math(&formula) }</td>
+                <td>{ if value < 1e-4 { small(value) } else { dynamic_text(fixed(value, 6)) } }</td>
+            </tr>
+        }
+    };
+    let write_back = match *chosen == 1 && analysis.completed_reads != analysis.reads {
+        true => paragraph("With write-back, a read needs a write quorum too."),
+        false => placeholder(),
+    };
+    let (setter, own) = (chosen.setter(), session.clone());
+    let on_choose = Callback::from(move |nth| setter.set(nth));
+    let on_input = Callback::from(move |input| own.set("node", input));
+    let validate: Validator = Rc::new(|text| parse_percent(text).map(|node| node.to_string()).map_err(error_sentence));
+    html! {
+        <>
+            { strict_note(config) }
+            <div class="quorum-inputs">
+                { switch("Operation", &[strings::WRITES, strings::READS], Some(*chosen), Some(on_choose)) }
+                <span data-setting="node">
+                    { "Each replica: " }
+                    <Lockable setting="node">
+                        <TextField id="replica-availability" label={strings::NODE_LABEL} value={config.node.to_string()} {validate}
+                            {on_input} quantity={Quantity::Availability} is_inline=true />
+                    </Lockable>
+                    { " %" }
+                </span>
+            </div>
+            <table class="quorum-sums" aria-label="Working">
+                <caption>{ "Add up the quorums with each number of replicas up:" }</caption>
+                <thead><tr><th scope="col">{ "Up" }</th><th scope="col">{ "Quorums" }</th><th scope="col" colspan="2">{ "Probability" }</th></tr></thead>
+                <tbody>{ for summands(config, family).into_iter().map(row) }</tbody>
+            </table>
+            <div class="quorum-result" data-announce="">
+                <b>{ dynamic_text(format!("{kind} availability: {}", format::probability(availability))) }</b>
+                <p>{ "Probability of blocking: " }{ small(availability.down) }</p>
+                { write_back }
+            </div>
+        </>
+    }
+}
+
+/// Renders a small probability to four significant digits, with any power of ten as a superscript.
+fn small(probability: f64) -> Html {
+    let text = significant(probability);
+    math(
+        &text
+            .split_once('^')
+            .map_or(text.clone(), |(base, exponent)| format!("{base}^({})", exponent.replace('-', "−"))),
+    )
+}

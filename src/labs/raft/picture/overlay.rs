@@ -1,0 +1,236 @@
+//! What the Raft lab adds to the cluster picture: each server's term and election timer, and the table of logs.
+//!
+//! The number in an entry is its term. An entry is filled once that server knows it to be committed.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::layout::{HEADER, TableArea};
+use crate::lab_kit::live::Rect;
+use crate::labs::raft::run::history::{ClusterHistory, Overwritten, ServerState, Status};
+use crate::labs::raft::run::narration::name;
+use crate::ui::memo::memo;
+use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::shapes::{Point, coord, rect, text};
+
+/// How many of the latest overwritten entries can be on screen.
+const OVERWRITTEN_MAX: usize = 40;
+
+/// Everything that the table shows at one time.
+#[derive(PartialEq)]
+struct LogTable {
+    area: TableArea,
+    boxes: Vec<Rect>,
+    /// The index in the first column.
+    first: u32,
+    n_slots: u32,
+    servers: Vec<Rc<ServerState>>,
+    /// For each server and column, what the entry there does.
+    texts: Vec<Vec<String>>,
+    overwritten: Vec<Overwritten>,
+    /// The labels of each server's other faults, such as `slow`, for which its box has no room.
+    faults: Vec<String>,
+}
+
+pub fn overlay(&OverlayContext { run, layout, snapshot, at, .. }: &OverlayContext) -> Html {
+    let Some(history) = ClusterHistory::of(&run.model) else {
+        return Html::default();
+    };
+    let servers: Vec<_> = (0..history.n_servers()).filter_map(|server| history.state(server, at).cloned()).collect();
+    let n_slots = history.n_slots as u32;
+    let first = servers.iter().map(|state| state.log_len + 1).max().unwrap_or_default().saturating_sub(n_slots).max(1);
+    let texts = |state: &Rc<ServerState>| {
+        let text = |index| Some(history.appended.get(&state.entry(index)?.1)?.text.clone());
+        (first..first + n_slots).map(|index| text(index).unwrap_or_default()).collect()
+    };
+    let past = &history.overwritten[..history.overwritten.partition_point(|entry| entry.at <= at)];
+    let overwritten = past[past.len().saturating_sub(OVERWRITTEN_MAX)..].to_vec();
+    let (area, boxes, texts) = (TableArea::of(layout), layout.servers.clone(), servers.iter().map(texts).collect());
+    let faults = snapshot.servers.iter().map(|server| server.notes.join(", ")).collect();
+    let timer = |(server, rect): (u8, &Rect)| {
+        let Some(left) = history.timer_left(server, at) else { return html! { <g></g> } };
+        let radius = if layout.is_narrow { 6.0 } else { 8.0 };
+        html! {
+            <g class="election-timer" transform={format!("translate({} {}) rotate(-90)", coord(rect.left()), coord(rect.top()))}>
+                <circle r={coord(radius + 3.0)} />
+                <circle class="left" r={coord(radius)} pathLength="100" stroke-dasharray={format!("{} 101", coord(left * 100.0))} />
+            </g>
+        }
+    };
+    html! {
+        <>
+            <g>{ for (0..).zip(&layout.servers).map(timer) }</g>
+            { memo(LogTable { area, boxes, first, n_slots, servers, texts, overwritten, faults }, LogTable::view) }
+        </>
+    }
+}
+
+impl LogTable {
+    fn view(&self) -> Html {
+        let TableArea { left, right, top, row_height, entries_left, is_narrow } = self.area;
+        let bottom = top + row_height * self.servers.len() as f64;
+        let small = self.area.small_font();
+        let index = |index: u32| text("soft", (self.x(index), top - 6.0), small, index.to_string());
+        let (card_top, card_bottom) =
+            if is_narrow { (top - HEADER, bottom + 2.0) } else { (top - 56.0, bottom + 34.0) };
+        let title = (!is_narrow).then(|| {
+            html! {
+                <>
+                    { text("start", (left + 12.0, top - 32.0), 18.0, "Logs".to_owned()) }
+                    { text("start soft", (left + 60.0, top - 32.0), small, "Each entry shows its term.".to_owned()) }
+                    { legend((left + 12.0, bottom + 17.0), small) }
+                </>
+            }
+        });
+        let corner = if is_narrow { "Term at index" } else { "Index" };
+        html! {
+            <g class="log-table">
+                <g aria-hidden="true">
+                    { rect("card", (left, card_top), (right - left, card_bottom - card_top)) }
+                    <g>{ for title }</g>
+                    { text("end soft", (entries_left - 4.0, top - 6.0), small, corner.to_owned()) }
+                    <g>{ for self.indexes().map(index) }</g>
+                </g>
+                <g>{ for (0..).zip(&self.servers).map(|(server, state)| self.row(server, state)) }</g>
+            </g>
+        }
+    }
+
+    fn indexes(&self) -> std::ops::Range<u32> {
+        self.first..self.first + self.n_slots
+    }
+
+    fn pitch(&self) -> f64 {
+        (self.area.right - 6.0 - self.area.entries_left) / f64::from(self.n_slots)
+    }
+
+    /// Returns the x of the centre of an index's column.
+    fn x(&self, index: u32) -> f64 {
+        self.area.entries_left + self.pitch() * (f64::from(index) - f64::from(self.first) + 0.5)
+    }
+
+    fn row(&self, server: u8, state: &ServerState) -> Html {
+        let TableArea { left, right, top, row_height, is_narrow, .. } = self.area;
+        let y = top + row_height * (f64::from(server) + 0.5);
+        let small = self.area.small_font();
+        let (class, role) = match state.status {
+            Status::Down => ("down", "down".to_owned()),
+            Status::Follower { voted_for: Some(other) } if other != server => {
+                ("", format!("voted for {}", name(other)))
+            }
+            Status::Follower { .. } => ("", "follower".to_owned()),
+            Status::PreCandidate => ("candidate", "pre-vote".to_owned()),
+            Status::Candidate { n_votes } => ("candidate", format!("{n_votes} of {} votes", self.servers.len())),
+            Status::Leader => ("leader", "leader".to_owned()),
+        };
+        let role = match (state.status, self.faults.get(usize::from(server)).filter(|faults| !faults.is_empty())) {
+            (Status::Leader, Some(faults)) if faults == "slow" => "slow leader".to_owned(),
+            (Status::Follower { .. }, Some(faults)) => faults.clone(),
+            _ => role,
+        };
+        let terms: Vec<String> = self.indexes().filter_map(|index| Some(state.entry(index)?.0.to_string())).collect();
+        let log = match state.log_len {
+            0 => "none".to_owned(),
+            last if terms.is_empty() => format!("none, as its log ends at index {last}"),
+            _ => terms.join(" "),
+        };
+        let label = format!(
+            "{}: {role}, term {}, commit index {}. Terms from index {}: {log}",
+            name(server),
+            state.term,
+            state.commit_index,
+            self.first
+        );
+        let height = (row_height - if is_narrow { 3.0 } else { 12.0 }).min(42.0);
+        let marker = match state.commit_index + 1 >= self.first && state.commit_index > 0 {
+            true => commit_marker((self.x(state.commit_index) + self.pitch() / 2.0, y), height + 2.0),
+            false => String::new(),
+        };
+        let overwritten =
+            self.overwritten.iter().filter(|entry| entry.server == server && self.indexes().contains(&entry.index));
+        let own_box = self.boxes.get(usize::from(server)).filter(|_| state.status != Status::Down);
+        let term = own_box.map(|own| {
+            text(
+                "current-term",
+                (own.centre.0, own.bottom() - if is_narrow { 5.0 } else { 9.0 }),
+                if is_narrow { 13.0 } else { 16.0 },
+                format!("term {}", state.term),
+            )
+        });
+        // Otherwise a log that has scrolled out of view would look wiped.
+        let earlier = (1..self.first).contains(&state.log_len).then(|| {
+            text(
+                "start soft",
+                (self.area.entries_left + 6.0, y + 5.0),
+                small,
+                format!("… ends at index {}", state.log_len),
+            )
+        });
+        let n_shown = if earlier.is_some() { 0 } else { self.n_slots as usize };
+        let entries = self.indexes().zip(&self.texts[usize::from(server)]).take(n_shown);
+        html! {
+            <g class={classes!("log-row", class)} role="img" aria-label={label}>
+                { rect("band", (left + 3.0, y - row_height / 2.0 + 1.0), (right - left - 6.0, row_height - 2.0)) }
+                { text("", (left + 16.0, y + 6.0), if is_narrow { 16.0 } else { 19.0 }, name(server).to_owned()) }
+                { text("start role", (left + 30.0, y + 5.0), small, role) }
+                <g>{ for entries.map(|(index, what)| self.entry(state, index, what, y, height)) }</g>
+                <g>{ for earlier }</g>
+                <path class="commit-marker" d={marker} />
+                <g>{ for overwritten.map(|entry| overwritten_mark(entry, small, (self.x(entry.index) + self.pitch() / 2.0 - 3.0, y - height / 2.0 - 2.0))) }</g>
+                <g>{ for term }</g>
+            </g>
+        }
+    }
+
+    fn entry(&self, state: &ServerState, index: u32, what: &str, y: f64, height: f64) -> Html {
+        let (x, width) = (self.x(index), self.pitch() - 4.0);
+        let (class, term) = match state.entry(index) {
+            Some((term, _)) if index <= state.commit_index => ("log-entry committed", term.to_string()),
+            Some((term, _)) => ("log-entry", term.to_string()),
+            None => ("log-entry free", String::new()),
+        };
+        // Without its key if the whole command is too long.
+        let what = if what.len() > 4 { what.rsplit(['=', ' ']).next().unwrap_or(what) } else { what };
+        let what: String = what.chars().take(if height > 30.0 && width > 28.0 { 4 } else { 0 }).collect();
+        let small = self.area.small_font();
+        let room = (width * 0.9).min(if what.is_empty() { height * 0.8 } else { height * 0.52 });
+        // `clamp` would link float formatting, for its panic message.
+        let size = room.max(small).min(19.0);
+        let term_y = if what.is_empty() { y + size * 0.35 } else { y - 0.5 };
+        html! {
+            <g {class}>
+                { rect("", (x - width / 2.0, y - height / 2.0), (width, height)) }
+                { text("", (x, term_y), size, term) }
+                { text("command", (x, y + height / 2.0 - 4.0), small, what) }
+            </g>
+        }
+    }
+}
+
+/// Renders the term of an overwritten entry, struck out.
+fn overwritten_mark(entry: &Overwritten, font_size: f64, (x, y): Point) -> Html {
+    html! {
+        <g class={classes!("overwritten", entry.was_acknowledged.then_some("lost"))}>
+            { rect("", (x - 8.0, y - 8.0), (16.0, 16.0)) }
+            { text("", (x, y + font_size * 0.35), font_size, entry.term.to_string()) }
+            <path d={format!("M{} {}l16-16", coord(x - 8.0), coord(y + 8.0))} />
+        </g>
+    }
+}
+
+fn commit_marker((x, y): Point, height: f64) -> String {
+    format!("M{} {}v{}l-3 4h6l-3-4", coord(x), coord(y - height / 2.0), coord(height - 2.0))
+}
+
+fn legend((x, y): Point, font_size: f64) -> Html {
+    let key = |class: &'static str, x: f64| html! { <g {class}>{ rect("", (x, y - 8.0), (15.0, 15.0)) }</g> };
+    let label = |x: f64, label: &str| text("start soft", (x, y + 4.0), font_size, label.to_owned());
+    html! {
+        <g>
+            { key("log-entry committed", x) }{ label(x + 20.0, "known committed") }
+            { key("log-entry", x + 158.0) }{ label(x + 178.0, "stored") }
+            <path class="commit-marker" d={commit_marker((x + 246.0, y - 1.0), 16.0)} />{ label(x + 253.0, "commit index") }
+        </g>
+    }
+}

@@ -1,0 +1,62 @@
+//! A finite Raft scenario in the shared renderer, with the same layout and log table as a live run.
+
+use std::rc::Rc;
+
+use faultline_model::world::World;
+
+use super::history::ClusterHistory;
+use super::narration;
+use crate::lab_kit::clip::RunClip;
+use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::sim::finite::FiniteRun;
+use crate::lab_kit::sim::message_styles::RAFT;
+use crate::lab_kit::sim::stored_at;
+use crate::lab_kit::sim::system::System;
+use crate::lab_kit::why::Explained;
+use crate::labs::raft::picture::layout::cluster_layout;
+use crate::labs::raft::picture::overlay::overlay;
+use crate::labs::raft::run;
+use crate::labs::raft::settings::RaftConfig;
+use crate::ui::lazy::lazy_view;
+use crate::viz::cluster::view_model::LabData;
+
+/// Runs a finite scenario.
+pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
+    let experiment = run::experiment(config);
+    let (protocol, setup) = (config.protocol_with_logs(), config.setup());
+    // A trace does not record the servers' states, so replay the run and observe them after each event.
+    let (mut history, mut world) = (ClusterHistory::new(&protocol, &setup), World::new(&protocol, &setup));
+    for events in experiment.recording.events().chunk_by(|one, other| one.at == other.at) {
+        world.advance(events[0].at);
+        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
+            history.observe(&protocol.raft, events[0].at, server, replica, is_up);
+        }
+    }
+    history.add_notes(&world.finish().trace);
+    let mut routes: Vec<(u8, u8)> =
+        experiment.recording.operations().iter().map(|op| (op.client, op.replica)).collect();
+    routes.sort_unstable();
+    routes.dedup();
+    let layout = cluster_layout(config.servers, setup.n_clients, &routes, is_narrow);
+    let mut system = System::new(
+        crate::labs::raft::LAB.title,
+        experiment,
+        RAFT,
+        Rc::new(move |at| stored_at(&protocol, &setup, at)),
+    );
+    system.facts = config.facts().pop();
+    let mut finite = FiniteRun::new(vec![system], is_narrow);
+    let panel = finite.panel_mut(0);
+    (panel.servers, panel.labels) = (history.server_views(), narration::labels(&history));
+    panel.lab_data = LabData::new(Rc::new(history));
+    FiniteRun { layouts: vec![Rc::new(layout)], ..finite }
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = raft_static::raft_clip(clip); }
+
+/// Runs a scenario for a card to play.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = RaftConfig::from_query(&props.query).0;
+    finite_run(&config, true).clip(overlay, crate::labs::raft::picture::description::system)
+}

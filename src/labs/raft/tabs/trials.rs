@@ -1,0 +1,96 @@
+//! The panel of 1,000 fault-injection trials: a dot for each run, or a stroke if it lost an acknowledged write.
+
+use std::fmt::Write;
+use std::rc::Rc;
+
+use faultline_jobs::tasks::RaftRuns;
+use faultline_model::maths::confidence::Share;
+use faultline_model::protocols::raft::trials::{N_RUNS, Trials, steps};
+use yew::prelude::*;
+
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::labs::raft::settings::RaftConfig;
+use crate::labs::raft::strings;
+use crate::platform::jobs::{self, use_job_if};
+use crate::ui::widgets::{button, dynamic_text, hint};
+
+/// Marks per row. `STEP` is the distance between marks.
+const COLUMNS: u32 = 100;
+const STEP: u32 = 8;
+
+#[derive(Properties)]
+pub struct TrialsPanelProps {
+    pub session: Session<RaftConfig>,
+    /// Whether the panel's tab is open. The trials take seconds, so they wait for that.
+    pub is_open: bool,
+}
+
+/// The trials depend on no part of the session but its configuration.
+impl PartialEq for TrialsPanelProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.session.config == other.session.config && self.is_open == other.is_open
+    }
+}
+
+/// Runs the trials for the current settings, ignoring the scenario's steps. A button opens a run that lost a write.
+#[component]
+pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> Html {
+    let config = &session.config.for_trials();
+    let (protocol, setup) = (config.protocol(), config.trials_setup());
+    let job = use_job_if(*is_open, (protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
+    job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
+    let lost = job.output.clone().unwrap_or_default();
+    let verdict = match &job.output {
+        Some(lost) if job.is_settled => strings::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
+        _ => strings::TRIALS_RUNNING.to_owned(),
+    };
+    let next = next_losing_seed(&lost, config);
+    let onclick = {
+        let (session, base) = (session.clone(), config.clone());
+        Callback::from(move |_: MouseEvent| {
+            let Some(seed) = next else { return };
+            let mut config = base.clone();
+            let (steps, scenario) = (steps(seed, config.servers), config.scenario_mut());
+            (scenario.seed, scenario.steps, scenario.at, scenario.trace) = (seed.into(), steps, None, None);
+            session.edit(config);
+        })
+    };
+    html! {
+        <section class="panel trials" aria-label={strings::TRIALS}>
+            <h2>{ strings::TRIALS }</h2>
+            <p class={classes!("trials-said", (!lost.is_empty()).then_some("lost"))}>
+                <strong data-announce="">{ dynamic_text(verdict) }</strong>
+                if next.is_some() { { button(strings::OPEN_LOST, onclick) } }
+            </p>
+            { marks(&lost) }
+            { hint(strings::TRIALS_HINT) }
+            { jobs::progress_bar(&job.progress, &strings::PROGRESS) }
+        </section>
+    }
+}
+
+/// Returns the seed of the next losing run after the one shown, wrapping around.
+fn next_losing_seed(lost: &Rc<Vec<u32>>, config: &RaftConfig) -> Option<u32> {
+    let current = config.scenario().seed;
+    let is_shown = u32::try_from(current).is_ok_and(|seed| steps(seed, config.servers) == config.scenario().steps);
+    let later = lost.iter().find(|seed| is_shown && u64::from(**seed) > current);
+    later.or(lost.first()).copied()
+}
+
+fn marks(lost: &[u32]) -> Html {
+    let (mut dots, mut strokes) = (String::new(), String::new());
+    for seed in 0..N_RUNS {
+        let (x, y) = (seed % COLUMNS * STEP + STEP / 2, seed / COLUMNS * STEP + STEP / 2);
+        let _ = match lost.binary_search(&seed) {
+            Ok(_) => write!(strokes, "M{} {}l-3 6", x + 1, y - 3),
+            Err(_) => write!(dots, "M{x} {y}h.1"),
+        };
+    }
+    html! {
+        <svg viewBox={format!("0 0 {} {}", COLUMNS * STEP, N_RUNS / COLUMNS * STEP)} aria-hidden="true">
+            <path class="dots" d={dots} />
+            <path class="strokes" d={strokes} />
+        </svg>
+    }
+}

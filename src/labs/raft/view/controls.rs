@@ -1,0 +1,72 @@
+//! The controls beside the Raft picture: the safety rules, or the log editor while it is open.
+
+use faultline_model::protocols::raft::InitialLogs;
+use yew::prelude::*;
+
+use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::basic_fields;
+use crate::lab_kit::page_state::Mode;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::settings::setting::Config;
+use crate::labs::raft::settings::{EXAMPLES, RULES, RaftConfig};
+use crate::labs::raft::strings;
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::{button, placeholder, select};
+
+/// [`RULES`], as the keys of one control.
+const RULE_KEYS: &str = "majority newest own first match log vote";
+
+/// Returns the controls. While the logs are set up, [`super::log_editor::controls`] fills in the editor.
+pub fn controls(session: &Session<RaftConfig>) -> Controls {
+    let mut controls = Controls::default();
+    if session.config.is_setting_up() {
+        controls.editor = Some(placeholder());
+        return controls;
+    }
+    let switches = html! { <div class="whole-row" role="group" aria-label={strings::RULES}>{ basic_fields(session, "rules", RULES) }</div> };
+    // The list changes all rules at once, so a lock on one of them needs the switches.
+    if !session.access.can_replace_scene || RULES.iter().any(|key| session.is_fixed(key)) {
+        return controls.with(RULE_KEYS, switches);
+    }
+    controls.settings = html! { <section class="panel rules"><h2>{ strings::RULES }</h2>{ switches }</section> };
+    if !RULES.iter().any(|key| session.is_brought(key)) {
+        controls = controls.with(RULE_KEYS, rule_list(session));
+    }
+    if *session.mode() == Mode::Play {
+        let session = session.clone();
+        controls = controls.with("logs", button(strings::SET_UP, Callback::from(move |_| open_editor(&session))));
+    }
+    controls
+}
+
+/// Renders the list that switches one rule off and all others on.
+fn rule_list(session: &Session<RaftConfig>) -> Html {
+    let rows = RULES.iter().filter_map(|key| RaftConfig::SETTINGS.iter().find(|row| row.key == *key));
+    let off: Vec<&str> =
+        rows.clone().filter(|row| row.value.write(&session.config) == "off").map(|row| row.key).collect();
+    let selected = off.join(" ");
+    let mut options = vec![(String::new(), "None".to_owned())];
+    options.extend(rows.map(|row| (row.key.to_owned(), row.label.to_owned())));
+    if off.len() > 1 {
+        options.push((selected.clone(), format!("{} rules: see Settings", off.len())));
+    }
+    let class = classes!("setting", "rules", RULES.iter().any(|key| session.is_highlighted(key)).then_some("marked"));
+    let session = session.clone();
+    let on_select = Callback::from(move |chosen: String| {
+        let changed = RULES.iter().filter(|key| off.contains(key) != (**key == chosen));
+        for (nth, key) in changed.enumerate() {
+            let text = if *key == chosen { "off" } else { "on" }.to_owned();
+            // All changes are one undo step.
+            session.set(key, InputValue { text, is_gesture: nth > 0 });
+        }
+    });
+    html! { <div {class} data-setting={RULE_KEYS}>{ select("Rule to switch off", options, &selected, on_select) }</div> }
+}
+
+/// Opens the editor with the logs from which the run started, or with the first example.
+fn open_editor(session: &Session<RaftConfig>) {
+    let given = session.config.logs.clone().filter(|logs: &InitialLogs| logs.highest_term() > 0);
+    let mut config = RaftConfig { rules: session.config.rules, ..RaftConfig::default() };
+    config.set_logs(given.or_else(|| EXAMPLES[0].0.parse().ok()));
+    session.edit(config);
+}

@@ -1,0 +1,25 @@
+//! The parts of the Raft lab's page.
+
+mod controls;
+mod log_editor;
+
+use super::run::finite;
+use super::settings::RaftConfig;
+use super::tabs;
+use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use crate::lab_kit::rest::lazy_rest;
+use crate::lab_kit::why::render_why;
+
+pub static PAGE: ClusterSpec<RaftConfig> =
+    ClusterSpec { class: "simulated raft", controls: controls::controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<RaftConfig> = raft_rest(ClusterRest {
+        controls: log_editor::controls,
+        finite: finite::finite_run,
+        action_menu: tabs::action_menu,
+        tabs: tabs::render_tabs,
+        why: Some(render_why),
+        shared: SharedRest::NEW,
+    });
+}

@@ -1,0 +1,142 @@
+//! Pointer and keyboard input in the picture of the photos: moving server E, adding it, and selecting a photo.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::view_model::ViewModel;
+use super::{Frame, Handlers, photo_at, picture, ring_geometry};
+use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
+use crate::lab_kit::page_state::session::Session;
+use crate::labs::rebalancing::settings::RebalancingConfig;
+use crate::labs::rebalancing::settings::photos;
+use crate::labs::rebalancing::settings::photos::JOIN;
+use crate::viz::hash_ring::is_near;
+use crate::viz::shapes::arrow_step;
+
+type RebalancingSession = Session<RebalancingConfig>;
+
+/// A pointer that travels further does not press anything.
+const SLOP: i32 = 12;
+/// A press at most this far from the ring moves E there, for those who cannot drag.
+const TRACK: i32 = 10;
+
+/// What the pointer holds.
+#[derive(Clone, Copy)]
+enum Grip {
+    /// One of E's tokens, by its index.
+    Token {
+        index: usize,
+        has_moved: bool,
+    },
+    JoinButton,
+    /// Any other point.
+    Point([i32; 2]),
+}
+
+/// The state that outlives a render.
+pub struct Interaction {
+    surface: DragSurface,
+    grip: Rc<Cell<Option<Grip>>>,
+}
+
+#[hook]
+pub fn use_interaction() -> Interaction {
+    Interaction { surface: use_drag_surface(), grip: use_memo((), |()| Cell::new(None)) }
+}
+
+impl Interaction {
+    /// Renders the picture with its listeners. One of generated keys has nothing to press.
+    pub fn view(&self, session: &RebalancingSession, vm: &Rc<ViewModel>, frame: Frame) -> Html {
+        let handlers = vm.has_photos().then(|| {
+            let [joining, selecting] = [session.clone(), session.clone()];
+            Handlers {
+                on_join: Callback::from(move |()| join(&joining)),
+                on_select: Callback::from(move |photo| select(&selecting, photo)),
+            }
+        });
+        let on_pointer = {
+            let (session, vm, grip) = (session.clone(), vm.clone(), self.grip.clone());
+            Callback::from(move |pointer| grip.set(follow(&session, &vm, &frame, grip.get(), &pointer)))
+        };
+        let session = session.clone();
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if let Some((index, step)) = index_in(&event, "data-handle").zip(arrow_step(&event)) {
+                event.prevent_default();
+                session.change(event.repeat(), move |config| {
+                    config.positions[index] = photos::next_free(config, config.positions[index], step > 0);
+                });
+            }
+        });
+        self.surface.view(picture(vm, &frame, handlers.as_ref()), frame.size(), on_pointer, onkeydown)
+    }
+}
+
+/// Acts on a pointer event, and returns what the pointer holds afterwards.
+fn follow(
+    session: &RebalancingSession,
+    vm: &ViewModel,
+    frame: &Frame,
+    grip: Option<Grip>,
+    pointer: &Pointer,
+) -> Option<Grip> {
+    match (pointer.phase, grip) {
+        (Phase::Down, _) => Some(match index_in(&pointer.event, "data-handle") {
+            Some(index) => Grip::Token { index, has_moved: false },
+            None if index_in(&pointer.event, "data-join").is_some() => Grip::JoinButton,
+            None => Grip::Point(pointer.at),
+        }),
+        (Phase::Move, Some(Grip::Token { index, has_moved })) => {
+            let position = ring_geometry(vm, frame)?.position_at(pointer.at) as u16;
+            Some(Grip::Token { index, has_moved: move_token(session, index, position, has_moved) || has_moved })
+        }
+        (Phase::Move, grip) => grip,
+        (Phase::Up, Some(Grip::JoinButton)) => {
+            join(session);
+            None
+        }
+        (Phase::Up, Some(Grip::Point(at))) if is_near(at, pointer.at, SLOP) => {
+            press(session, vm, frame, at);
+            None
+        }
+        (Phase::Up | Phase::Cancel, _) => None,
+    }
+}
+
+/// Moves E's nearest token to a pressed point on the ring, or else selects the nearest photo.
+fn press(session: &RebalancingSession, vm: &ViewModel, frame: &Frame, at: [i32; 2]) {
+    let config = &session.config;
+    let track = ring_geometry(vm, frame).filter(|ring| {
+        let is_on_track =
+            is_near(at, ring.centre, ring.radius + TRACK) && !is_near(at, ring.centre, ring.radius - TRACK);
+        is_on_track && config.has_newcomer() && !vm.is_hidden()
+    });
+    if let Some(ring) = track {
+        let position = ring.position_at(at) as u16;
+        let gap = |index: &usize| {
+            let gap = config.positions[*index].abs_diff(position);
+            gap.min(photos::N_POSITIONS - gap)
+        };
+        move_token(session, (0..config.vnodes.into()).min_by_key(gap).unwrap_or_default(), position, false);
+    } else if let Some(photo) = photo_at(vm, frame, at) {
+        select(session, photo);
+    }
+}
+
+/// Moves one of E's tokens. Returns whether the position was free.
+fn move_token(session: &RebalancingSession, index: usize, position: u16, is_gesture: bool) -> bool {
+    let is_free = photos::is_free(&session.config, position);
+    if is_free {
+        session.change(is_gesture, move |config| config.positions[index] = position);
+    }
+    is_free
+}
+
+fn join(session: &RebalancingSession) {
+    session.change(false, |config| config.set_changes(vec![JOIN]));
+}
+
+fn select(session: &RebalancingSession, photo: usize) {
+    session.update_view_state(move |config| config.photo = photo);
+}

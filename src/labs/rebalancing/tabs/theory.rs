@@ -1,0 +1,53 @@
+//! The opening of the Theory tab: which of Ana's photos each scheme moves when a server joins.
+
+use yew::prelude::*;
+
+use crate::lab_kit::sections::theory::{self, Chapter};
+use crate::labs::rebalancing::picture::view_model::{Photo, ViewModel};
+use crate::labs::rebalancing::run::RebalancingRun;
+use crate::labs::rebalancing::settings::{KeySet, RebalancingConfig, SchemeKind};
+use crate::labs::rebalancing::strings;
+use crate::viz::shapes::{self, Tone, chip, text};
+
+const TITLE: &str = "A new server should move only its own share";
+const PARAGRAPHS: [&str; 3] = [
+    "When a server joins N others, its fair share is *1/(N + 1)* of the keys. No other key needs to move.",
+    "[Hash mod N](term:hash-mod-n) moves *N/(N + 1)* of the keys, because every key’s server depends on N.",
+    "[Consistent hashing](term:consistent-hashing) and fixed [shards](term:shard) give each key a place that does \
+     not depend on N: a point on a ring, or a shard. Only the places that the new server takes over change owner.",
+];
+const NOTE: &str = "A fixed example: server E joins four others, so its fair share is 4 of Ana’s 20 photos. Each box shows a photo’s \
+    hash, and a filled box moves. The hashes and ring positions are not random.";
+const ROW_HEIGHT: i32 = 64;
+
+pub fn main_idea(is_narrow: bool) -> Html {
+    let config = RebalancingConfig::default().with_keys(KeySet::Photos);
+    let run = RebalancingRun::compute(&config);
+    let view_model = |kind: SchemeKind| ViewModel::new(&RebalancingConfig { kind, ..config.clone() }, &run, false);
+    let schemes: Vec<ViewModel> = config.kinds().into_iter().map(view_model).collect();
+    let heading = |vm: &ViewModel| format!("{}: {}", strings::scheme(vm.kind), strings::picture::speech(vm));
+    let (width, font_size) = if is_narrow { (320, 13) } else { (600, 15) };
+    let row = |(nth, vm): (i32, &ViewModel)| {
+        let (top, pitch) = (nth * ROW_HEIGHT, width / vm.photos.len() as i32);
+        let photo = |(column, photo): (i32, &Photo)| {
+            let tone = if photo.is_moved() { Tone::Pen } else { Tone::Plain };
+            chip(
+                [column * pitch + pitch / 2, top + 38],
+                [pitch * 9 / 10 + 1, 24],
+                tone,
+                font_size - 1,
+                &photo.hash.to_string(),
+            )
+        };
+        html! { <g>{ text("start", [1, top + 17], font_size + 2, heading(vm)) }{ for (0..).zip(&vm.photos).map(photo) }</g> }
+    };
+    let description = schemes.iter().map(heading).collect::<Vec<_>>().join(". ");
+    let size = [width, ROW_HEIGHT * schemes.len() as i32 - 8];
+    theory::main_idea(Chapter {
+        part: "",
+        title: TITLE,
+        paragraphs: PARAGRAPHS.map(str::to_owned).to_vec(),
+        figure: shapes::picture(size, description, false, (0..).zip(&schemes).map(row).collect()),
+        note: html! { NOTE },
+    })
+}

@@ -1,0 +1,7 @@
+//! A run of the store, and what is worked out from it: its instants, its drills and its report.
+
+pub mod brief;
+pub mod frame;
+pub mod playable;
+pub mod report;
+mod why;

@@ -1,0 +1,198 @@
+//! Lazy-loaded chunk of the lab: the tabs, and the open brief.
+
+mod history;
+pub mod levels;
+pub mod ring_form;
+mod theory;
+pub mod working;
+
+use std::rc::Rc;
+
+use faultline_model::maths::store::PartAvailability;
+use faultline_model::store::{Epoch, Placement};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use self::history::history;
+use self::ring_form::RingForm;
+use super::run::brief::{condition, measures};
+use super::run::playable::Playable;
+use super::run::report;
+use super::settings::StoreConfig;
+use super::view::brief_view::open_brief;
+use super::view::exhibit::Testing;
+use super::{LAB, strings};
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::frame::tabs::{TabSet, dynamic_section, section};
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::layout::Tab;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::sections::history_link;
+use crate::lab_kit::sections::theory::MAIN_IDEA;
+use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::why::Why;
+use crate::ui::format::capitalised;
+use crate::ui::format::time_in_ms;
+use crate::ui::memo::MemoKey;
+use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
+use crate::viz::playback::Playhead;
+
+pub const LOG: &str = "Log";
+pub const RATES: &str = "Failure rates and latency";
+const DATA: &str = "Data on each node";
+const UNTESTED: &str = "The results appear once you press “Test my design”.";
+/// The number of lines that the log keeps.
+const LOG_LINES: usize = 10;
+
+#[derive(Clone)]
+pub struct StoreTabProps {
+    pub session: Session<StoreConfig>,
+    /// The session as the controls see it, at the playhead.
+    pub current: Session<StoreConfig>,
+    pub layout: LabLayout,
+    /// The run in the picture, which may be a drill.
+    pub playable: Rc<Playable>,
+    pub playhead: Playhead,
+    pub testing: Testing,
+    pub why: Why,
+}
+
+impl StoreTabProps {
+    pub fn epoch(&self) -> &Epoch {
+        self.playable.epoch(self.playhead.at)
+    }
+
+    /// Returns the configuration that shows this moment.
+    fn moment(&self) -> StoreConfig {
+        let at = Some(self.playhead.at).filter(|_| self.testing.exhibit().is_none());
+        StoreConfig { at: at.filter(|at| *at > Tick::ZERO), ..self.session.config.clone() }
+    }
+
+    fn awaits_test(&self) -> bool {
+        self.session.config.awaits_test(self.session.mode())
+    }
+
+    /// Renders a section that judges the design, or only its title while a brief's design is untested.
+    fn once_tested(&self, title: &'static str, view: fn(&Epoch, PartAvailability) -> Html) -> Html {
+        match self.awaits_test() {
+            true => panel("untested", title, vec![hint(UNTESTED)]),
+            false => view(self.epoch(), self.session.config.parts),
+        }
+    }
+
+    /// Returns the latest state in which a node was joining, or else the current one.
+    fn latest_join(&self) -> &Epoch {
+        let mut epochs = self.playable.epochs_until(self.playhead.at).iter();
+        epochs.rfind(|epoch| epoch.cluster.topology().joiner().is_some()).unwrap_or(self.epoch())
+    }
+}
+
+static TABS: TabSet<StoreTabProps> = TabSet {
+    sections: &[
+        section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.epoch(), props.layout.viewport.is_narrow)),
+        section(Tab::Theory, theory::LEVELS, |props| {
+            theory::levels(props.epoch(), props.session.config.parts, props.awaits_test())
+        }),
+        section(Tab::Theory, "", |props| props.once_tested(theory::AVAILABILITY, theory::availability)),
+        dynamic_section(Tab::Run, LOG, log),
+        section(Tab::Run, levels::TITLE, |props| props.once_tested(levels::TITLE, |epoch, _| levels::view(epoch))),
+        section(Tab::Run, DATA, |props| props.once_tested(DATA, |epoch, _| data(epoch))),
+        section(Tab::Settings, ring_form::TITLE, own_ring),
+        section(Tab::Settings, RATES, rates),
+        section(Tab::Working, "", ring_working),
+    ],
+    condition: |props, name, value| condition(name, value, &props.moment()),
+    vocabulary: || measures().vocabulary,
+    report: |props| if props.awaits_test() { UNTESTED.to_owned() } else { report::report(&props.moment()) },
+};
+
+pub fn render_tabs(props: &StoreTabProps) -> Html {
+    let layout = props.layout.with_own_goal(open_brief(&props.session, &props.layout, &props.testing));
+    let n_epochs = props.playable.epochs_until(props.playhead.at).len();
+    layout.render_tabs(props, &TABS, &MemoKey::new((props.session.memo_key(), n_epochs, props.epoch().key)), |props| {
+        props.moment().to_permalink_query(&props.session.config.run_fingerprint())
+    })
+}
+
+fn log(props: &StoreTabProps) -> Html {
+    let lines = report::log(&props.playable, props.playhead.at);
+    let line = |(at, text): &(Tick, String)| {
+        html! { <li><span class="time">{ dynamic_text(time_in_ms(*at)) }</span>{ dynamic_text(text.clone()) }</li> }
+    };
+    let list = match lines.is_empty() {
+        true => hint("No request has ended yet."),
+        false => {
+            html! { <ol class="live-log">{ for lines[lines.len().saturating_sub(LOG_LINES)..].iter().map(line) }</ol> }
+        }
+    };
+    let omitted = html! { <p class="hint" hidden={lines.len() <= LOG_LINES}>{ "Earlier events are left out." }</p> };
+    let chart = props.layout.is_open(Tab::Run).then(|| history(&props.playable, &props.playhead, &props.why));
+    panel(
+        "log-panel",
+        LOG,
+        vec![
+            chart.unwrap_or_else(placeholder),
+            omitted,
+            list,
+            history_link::links(LAB.id, &[("", props.playable.run.operations())], props.playhead.at),
+        ],
+    )
+}
+
+fn data(Epoch { cluster, .. }: &Epoch) -> Html {
+    let n_positions = cluster.topology().positions().count();
+    let rows = cluster.topology().nodes().iter().map(|node| {
+        let tokens: Vec<String> = node.tokens.iter().map(|token| strings::position(*token)).collect();
+        let n_stored = cluster.n_stored(node.id);
+        let share = format!("{} ({n_stored} of {n_positions} positions)", strings::share(n_stored, n_positions));
+        row(
+            node.name().to_owned(),
+            vec![capitalised(strings::part(node.parts()[1], cluster.topology())), tokens.join(", "), share],
+        )
+    });
+    let (replication, n_zones) = (cluster.replication(), cluster.topology().n_zones());
+    let note = match replication.placement == Placement::Zone && replication.n == n_zones {
+        true => {
+            "With one replica in each zone, the nodes of a zone share one full copy. They share it evenly only if \
+                 that zone’s own tokens are evenly spaced round the ring."
+        }
+        false => "Each replica of a key counts, so a region’s shares add up to 100 % for each replica.",
+    };
+    panel(
+        "held",
+        DATA,
+        vec![
+            table(DATA, &head(&["Node", "Zone", "Tokens (ring positions)", "Share of the keys"]), rows.collect()),
+            hint(note),
+        ],
+    )
+}
+
+fn own_ring(props: &StoreTabProps) -> Html {
+    let form = match props.session.mode().goal() {
+        Some(_) => hint("A brief spaces the tokens evenly. To enter your own ring, open Play."),
+        None => html! { <RingForm session={props.session.clone()} /> },
+    };
+    // The working would answer an open question.
+    let working =
+        (!props.layout.is_asking()).then(|| working::view(&props.latest_join().cluster, &props.session.config));
+    panel("own-ring", ring_form::TITLE, vec![form, html! { <div>{ for working }</div> }])
+}
+
+/// Repeats the tables under the ring's form while Working is open, because students look for them there too.
+fn ring_working(props: &StoreTabProps) -> Html {
+    if !props.layout.is_open(Tab::Working) || props.layout.is_asking() {
+        return placeholder();
+    }
+    let tables = working::view(&props.latest_join().cluster, &props.session.config);
+    panel("own-ring", "The ring", vec![tables, hint("To enter a ring from an exercise, open Settings.")])
+}
+
+fn rates(props: &StoreTabProps) -> Html {
+    let content = match props.session.mode().goal() {
+        Some(_) => hint("A brief has fixed failure rates and latencies. To change them, open Play."),
+        None => fields(&props.current, "inline", &["node", "zone", "region", "rtt"]),
+    };
+    panel("failure-rates", RATES, vec![content])
+}

@@ -1,0 +1,218 @@
+//! The lab's page: the picture with its caption, scorecard and player, the guide and the controls, and the tabs.
+
+pub mod brief_view;
+mod controls;
+pub mod exhibit;
+mod playback;
+
+use std::rc::Rc;
+
+use faultline_model::store::{Change, Client};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use self::controls::controls;
+use self::exhibit::{Exhibit, RunDrills, use_testing};
+use self::playback::use_playback;
+use super::picture::caption::{caption, restart, situation, tally};
+use super::picture::description::describe;
+use super::picture::scorecard::{Reveal, scorecard};
+use super::picture::{Input, Picture};
+use super::run::brief::run_drills;
+use super::run::frame::Frame;
+use super::run::playable::Playable;
+use super::settings::{SIZES, StoreConfig};
+use super::tabs::{self, StoreTabProps};
+use crate::lab_kit::cluster_page::dispatch::next_tenth;
+use crate::lab_kit::frame::{PageSlots, caption_of};
+use crate::lab_kit::layout::use_layout;
+use crate::lab_kit::page_state::session::{Session, use_session};
+use crate::lab_kit::page_state::{Cause, Mode, Move};
+use crate::lab_kit::rest::{lazy_rest, use_rest};
+use crate::lab_kit::why::{RenderWhy, RunOnScreen, render_why, use_why};
+use crate::ui::memo::{memo, use_stable_callback};
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::description::description;
+use crate::viz::playback::transport::{Progress, transport};
+use crate::viz::playback::{Playhead, animated};
+
+pub const CONTROLS: &str = "Guide and controls";
+/// The keys of the settings whose controls start a new run from the state at the playhead.
+const DESIGN_KEYS: &[&str] =
+    &[SIZES[0], SIZES[1], SIZES[2], SIZES[3], "place", "w", "r", "node", "zone", "region", "rtt"];
+
+/// What the lab's first screen does without.
+struct StoreRest {
+    tabs: fn(&StoreTabProps) -> Html,
+    run_drills: RunDrills,
+    why: RenderWhy<StoreConfig>,
+}
+
+lazy_rest! { static REST: StoreRest = store_rest(StoreRest { tabs: tabs::render_tabs, run_drills, why: render_why }); }
+
+/// The page's state, as of the current render.
+#[derive(Clone)]
+struct Page {
+    session: Session<StoreConfig>,
+    playhead: Playhead,
+    exhibit: Option<Rc<Exhibit>>,
+}
+
+/// The lab's root component.
+#[component]
+pub fn StoreLab() -> Html {
+    let session = use_session::<StoreConfig>();
+    let layout = use_layout(&session);
+    let rest = use_rest(&REST, &layout);
+    let testing = use_testing(&session, rest.get().map(|rest| rest.run_drills));
+    let exhibit = testing.exhibit();
+    let (playable, playhead) = use_playback(&session, &exhibit);
+    let run = RunOnScreen {
+        systems: vec![playable.run.facts().clone()],
+        titles: Vec::new(),
+        names: super::strings::names(&session.config.scenario.final_topology()),
+        is_live: true,
+        moves: session.config.scenario.events.iter().map(|(at, _)| *at).collect(),
+        reached: playhead.at,
+        on_hold: Callback::noop(),
+    };
+    // Only Play pauses at an anomaly.
+    let loaded = if layout.mode == Mode::Play { rest.require() } else { rest.get() };
+    let why = use_why(loaded.map(|rest| rest.why), &session, &layout, &playhead, run);
+    let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
+    let (on_press, on_set) =
+        (use_stable_callback(page.handler(Page::press)), use_stable_callback(page.handler(Page::set)));
+    let (mode, epoch) = (session.mode(), playable.epoch(playhead.at));
+    let mut current = session.config.clone();
+    current.scenario.topology = epoch.cluster.topology().clone();
+    let current = session.at_playhead(current, DESIGN_KEYS, on_set);
+    let is_narrow = layout.viewport.is_narrow;
+    let picture = Picture {
+        is_narrow,
+        keys: page.scenario_keys(),
+        is_asking: mode.is_asking(),
+        data_gb: page.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),
+        spotlight: why.spotlight.as_ref().map(|lighting| lighting.spotlight().clone()),
+        input: (session.access.can_inject_faults && why.held_at.is_none()).then(|| Input {
+            on_press,
+            suggested: page.suggestion().map(|(_, it)| it),
+            can_join: mode.goal().is_none() && !session.access.locks("join"),
+            can_follow: !session.access.locks("key"),
+        }),
+    };
+    let description = description(describe(&picture, &playable, playhead.at));
+    let reveal = Reveal::new(mode, session.config.awaits_test(mode));
+    let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, reveal), scorecard);
+    let counted = playable.clone();
+    let tally = animated(&playhead, move |at| {
+        memo(tally(&counted, at), |text| html! { <p class="felt">{ dynamic_text(text.clone()) }</p> })
+    });
+    let player = transport(&playhead, Progress::Tally(tally), Callback::noop());
+    let controls = use_memo(current.memo_key(), |memo_key| controls(&current).memoised(memo_key));
+    let props = StoreTabProps {
+        session: session.clone(),
+        current: current.clone(),
+        layout: layout.clone(),
+        playable: playable.clone(),
+        playhead: playhead.clone(),
+        testing,
+        why: why.clone(),
+    };
+    let slots = PageSlots {
+        class: "simulated store",
+        aria_labels: ["The system", CONTROLS],
+        fingerprint: Some(&|| session.config.run_fingerprint()),
+        caption: why.caption().unwrap_or_else(|| page.caption(playable.clone())),
+        picture: html! { <>{ description }{ page.picture(playable, picture) }</> },
+        strip: Some(score),
+        clock: Some(player),
+        playhead: Some(playhead),
+        controls: (*controls).clone(),
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
+        ..PageSlots::default()
+    };
+    layout.view(&session, why.fill(slots))
+}
+
+impl Page {
+    fn handler<T: 'static>(&self, handle: fn(&Page, T)) -> Callback<T> {
+        let page = self.clone();
+        Callback::from(move |value| handle(&page, value))
+    }
+
+    fn scenario_keys(&self) -> Rc<[faultline_model::store::Key]> {
+        self.exhibit.as_ref().map_or(&self.session.config.scenario, |exhibit| &exhibit.scenario).keys.as_slice().into()
+    }
+
+    /// Returns the story's next step, if a press in the picture opens it, and that press.
+    fn suggestion(&self) -> Option<(usize, Change)> {
+        let (index, next) = self.session.state.next_step()?;
+        Some((index, next.opened_by.parse().ok()?))
+    }
+
+    /// Records the playhead, so that Undo returns to it and a new run starts from there. A drill has its own time.
+    fn record_time(&self) -> Tick {
+        let at = self.playhead.now();
+        if self.exhibit.is_none() {
+            self.session.update_view_state(move |config| config.at = Some(at));
+        }
+        at
+    }
+
+    /// Applies a press in the picture. In a drill, the student takes its run over.
+    fn press(&self, change: Change) {
+        if let Some((next, _)) = self.suggestion().filter(|(_, suggested)| *suggested == change) {
+            return self.session.go(Move::OpenStep(next));
+        }
+        let (at, drill) = (next_tenth(self.record_time()), self.exhibit.clone());
+        self.session.change(false, move |config| {
+            if let Some(drill) = drill {
+                config.scenario = drill.scenario.clone();
+                config.scenario.delayed = 0;
+            }
+            config.add_event(at, change);
+        });
+    }
+
+    fn set(&self, (key, input): (&'static str, InputValue)) {
+        self.record_time();
+        self.session.set(key, input);
+    }
+
+    fn picture(&self, playable: Rc<Playable>, picture: Picture) -> Html {
+        let svg = animated(&self.playhead, move |at| picture.view(&playable, Rc::new(Frame::at(&playable, at)), at));
+        html! { <div class="living"><div class="pictures"><div class="scene">{ svg }</div></div></div> }
+    }
+
+    fn caption(&self, playable: Rc<Playable>) -> Html {
+        let is_asking = self.session.mode().is_asking();
+        let (mode, exhibit): (&Mode, _) = (self.session.mode(), self.exhibit.clone());
+        let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
+        let tells_all = !self.playhead.is_playing || mode.is_scripted();
+        let has_restarted = *mode == Mode::Play
+            && self.session.state.cause == Cause::Edit
+            && self.session.config.scenario.events.is_empty();
+        let first_read = playable.next_result(Client::Reader, Tick::ZERO);
+        animated(&self.playhead, move |at| {
+            let frame = Frame::at(&playable, at);
+            let text = match (&exhibit, &scripted) {
+                (Some(exhibit), _) if exhibit.witness.is_none() => exhibit.note.clone(),
+                (Some(exhibit), _) => {
+                    let latest =
+                        frame.bubbles.iter().flatten().max_by_key(|it| it.request).filter(|it| it.result.is_some());
+                    format!(
+                        "{} {}",
+                        exhibit.note,
+                        latest.map(|it| super::strings::result(&playable, it.request)).unwrap_or_default()
+                    )
+                }
+                (None, Some(text)) => text.clone(),
+                (None, None) if is_asking => situation(&frame.epoch),
+                (None, None) if has_restarted && at < first_read => restart(&frame.epoch),
+                (None, None) => caption(&playable, &frame, at, tells_all),
+            };
+            caption_of(dynamic_text(text))
+        })
+    }
+}

@@ -1,0 +1,62 @@
+//! Runs the scene of the lab's page, and moves the playhead through it.
+
+use std::rc::Rc;
+
+use faultline_model::store::{Client, Scenario};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::exhibit::Exhibit;
+use crate::lab_kit::page_state::autoplay::use_autoplay;
+use crate::lab_kit::page_state::cues::use_has_moved;
+use crate::lab_kit::page_state::session::Session;
+use crate::lab_kit::page_state::{Mode, scene};
+use crate::labs::store::run::playable::Playable;
+use crate::labs::store::settings::StoreConfig;
+use crate::labs::store::settings::query::TIME_MAX;
+use crate::viz::playback::{PlaySegment, Playhead, use_timeline};
+
+/// Returns the time at which the text stops the run, if it does.
+fn scripted_end(session: &Session<StoreConfig>) -> Option<Tick> {
+    match session.mode() {
+        mode if mode.is_scripted() => scene::end_time(&mode.shown()?.scene),
+        mode => mode.is_asking().then(|| session.config.last_event()),
+    }
+}
+
+fn first_result(scenario: &Scenario, client: Client) -> Tick {
+    Playable::new(scenario, Tick::SECOND).next_result(client, Tick::ZERO)
+}
+
+/// Returns the run of the exhibit or else of the scene, and the playhead.
+#[hook]
+pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>>) -> (Rc<Playable>, Playhead) {
+    let config = &session.config;
+    let scenario = exhibit.as_ref().map_or(&config.scenario, |exhibit| &exhibit.scenario);
+    let summarised = matches!(session.mode(), Mode::Summary).then(|| scenario.clone());
+    let stop = *use_memo((exhibit.clone(), summarised, scripted_end(session)), |stops| match stops {
+        (Some(exhibit), ..) => Some(exhibit.witness.map_or(Tick::ZERO, |client| first_result(scenario, client))),
+        (_, Some(scenario), _) => Some(first_result(scenario, Client::Reader).max(config.now())),
+        (.., end) => *end,
+    });
+    // Undo, navigation and every press move the run to the time in its configuration.
+    let has_moved = use_has_moved(session, (scenario.clone(), config.at, stop));
+    let previous = use_mut_ref(|| None::<Playhead>);
+    let reached = previous.borrow().as_ref().filter(|_| !has_moved).map_or(config.now(), Playhead::now);
+    let end = stop.unwrap_or(Tick((reached.0 / Tick::SECOND.0 + 2) * Tick::SECOND.0).min(TIME_MAX));
+    let playable = use_memo((scenario.clone(), end), |(scenario, end)| Playable::new(scenario, *end));
+    let on_rest = {
+        let session = stop.is_none().then(|| session.clone());
+        Callback::from(move |at| session.iter().for_each(|it| it.update_view_state(move |config| config.at = Some(at))))
+    };
+    let at = stop.unwrap_or(config.now());
+    let playhead = use_timeline(playable.clone(), at, &on_rest);
+    let playhead = match exhibit {
+        _ if !has_moved => playhead,
+        Some(_) => playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None }),
+        None => playhead.jumped(at, stop.is_none() && config.at.is_none()),
+    };
+    let playhead = use_autoplay(session, playhead);
+    previous.replace(Some(playhead.clone()));
+    (playable, playhead)
+}

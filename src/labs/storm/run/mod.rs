@@ -1,0 +1,250 @@
+//! Runs the retry storm model and builds the playback index. The last run is cached, because it is rendered at many
+//! playhead positions.
+
+pub mod challenge;
+pub mod mitigations;
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use faultline_model::job::{self, Job};
+use faultline_model::maths::storm::{self, ClosedForm};
+use faultline_model::retry_storm::breaker::{Defaults, State};
+use faultline_model::retry_storm::{
+    Event, EventKind, Incident, Options, Outage, Record, RecordingJob, Recovery, SLOT, ServiceOutcome, Settings,
+};
+use faultline_model::tick::Tick;
+
+use super::settings::StormConfig;
+use super::settings::presses::{NEVER, fallback_spans, outages};
+use crate::lab_kit::sections::last_result::LastResult;
+use crate::viz::playback::trace_index::TraceIndex;
+use crate::viz::playback::{Timeline, event_list};
+
+thread_local! {
+    static LAST_RESULT: LastResult<Inputs, Run> = const { LastResult::new() };
+}
+
+/// Returns whether a run has so few requests that each one is drawn.
+pub fn is_small(settings: &Settings) -> bool {
+    settings.asked_per_s < 10
+}
+
+/// The model's inputs for a configuration. The incident of the settings is the run's last outage.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Inputs {
+    pub settings: Settings,
+    pub options: Options,
+}
+
+impl Inputs {
+    pub fn new(config: &StormConfig) -> Inputs {
+        let mut settings = config.run;
+        let mut options = Options::default();
+        options.breaker = config.breaker_rules;
+        options.fallback = fallback_spans(&config.presses);
+        options.records_requests = is_small(&settings);
+        if config.presses.iter().any(|timed| timed.press.is_on_server()) {
+            options.earlier_outages = outages(&settings, &config.presses);
+            options.earlier_outages.retain(|outage| outage.span.start < settings.end);
+            settings.trouble_for = Tick::ZERO;
+            if let Some(Outage { incident, span, .. }) = options.earlier_outages.pop() {
+                settings.trouble = incident;
+                settings.trouble_at = span.start;
+                settings.trouble_for = span.end - span.start;
+            }
+        }
+        Inputs { settings, options }
+    }
+
+    /// Returns whether a press has stalled the server, and none resumes it.
+    pub fn stays_stalled(&self) -> bool {
+        self.settings.incident_end() == NEVER
+    }
+
+    /// Predicts the recovery. The formula covers a single outage of a known length.
+    pub fn closed_form(&self) -> Option<ClosedForm> {
+        let applies = self.options.earlier_outages.is_empty() && !self.stays_stalled();
+        storm::closed_form(&self.settings).filter(|_| applies)
+    }
+}
+
+/// A finished run.
+pub struct Run {
+    pub inputs: Inputs,
+    pub outcome: ServiceOutcome,
+    pub record: Record,
+    pub outages: Vec<Outage>,
+    /// The circuit breaker's states from the start of the run to its end. Empty if there is no breaker.
+    pub breaker_states: Vec<(State, Range<Tick>)>,
+}
+
+/// Runs the model, or returns the cached result if the inputs are unchanged.
+pub fn simulate(config: &StormConfig) -> Rc<Run> {
+    LAST_RESULT.with(|cache| cache.get_or_compute(&Inputs::new(config), |inputs| job::run(RunJob::new(inputs))))
+}
+
+/// Resumable job that computes a [`Run`].
+pub struct RunJob {
+    inputs: Inputs,
+    model: RecordingJob,
+}
+
+impl RunJob {
+    pub fn new(inputs: &Inputs) -> RunJob {
+        RunJob { inputs: inputs.clone(), model: RecordingJob::new(&inputs.settings, &inputs.options) }
+    }
+}
+
+impl Job for RunJob {
+    type Output = Run;
+
+    fn advance(&mut self, units: u32) -> Option<Run> {
+        let (outcome, record) = self.model.advance(units)?;
+        let Inputs { settings, options } = &self.inputs;
+        let outages = options.outages(settings);
+        let breaker_states = breaker_states(settings, &outcome.events);
+        Some(Run { inputs: self.inputs.clone(), outcome, record, outages, breaker_states })
+    }
+
+    fn done_permille(&self) -> u16 {
+        self.model.done_permille()
+    }
+}
+
+fn breaker_states(settings: &Settings, events: &[Event]) -> Vec<(State, Range<Tick>)> {
+    let mut states = Vec::new();
+    let (mut state, mut since) = (State::Closed, Tick::ZERO);
+    for event in events {
+        let next = match event.what {
+            EventKind::Opened => State::Open,
+            EventKind::HalfOpen => State::HalfOpen,
+            EventKind::Closed => State::Closed,
+            _ => continue,
+        };
+        states.push((state, since..event.at));
+        (state, since) = (next, event.at);
+    }
+    states.extend(settings.breaker.map(|_| (state, since..settings.end)));
+    states
+}
+
+impl Run {
+    pub fn settings(&self) -> &Settings {
+        &self.inputs.settings
+    }
+
+    pub fn breaker_rules(&self) -> Option<Defaults> {
+        self.inputs.options.breaker_rules(self.settings())
+    }
+
+    /// Returns the incident in progress at a time, if any.
+    pub fn incident_at(&self, at: Tick) -> Option<Incident> {
+        self.outages.iter().find(|outage| outage.span.contains(&at)).map(|outage| outage.incident)
+    }
+
+    /// Returns when the first outage begins.
+    pub fn healthy_until(&self) -> Tick {
+        self.outages.first().map_or(self.settings().trouble_at, |outage| outage.span.start)
+    }
+
+    /// Returns when goodput came back after the last outage.
+    pub fn goodput_recovery(&self) -> Recovery {
+        self.outcome.goodput_recovery(self.settings())
+    }
+
+    /// Returns whether clients retry at all.
+    pub fn sends_retries(&self) -> bool {
+        self.settings().n_tries > 1 && self.settings().budget_percent != Some(0)
+    }
+
+    /// Returns whether more than a tenth of the requests before any outage were rejected, although the load fits.
+    pub fn sheds_when_healthy(&self) -> bool {
+        let before = self.outcome.slots.iter().take((self.healthy_until().0 / SLOT.0) as usize);
+        let n_refused: u32 = before.clone().map(|slot| slot.n_refused).sum();
+        let n_sent: u32 = before.map(|slot| slot.n_sent).sum();
+        self.has_capacity() && n_refused > n_sent / 10
+    }
+
+    /// Returns whether more than a tenth of the clients gave up before any outage, although the load fits and the queue
+    /// has room.
+    pub fn times_out_when_healthy(&self) -> bool {
+        // Later requests may have been caught by the outage.
+        let until = self.healthy_until().0.saturating_sub(self.settings().timeout.0);
+        let before = self.outcome.slots.iter().take((until / SLOT.0) as usize);
+        let n_failed: u32 = before.clone().map(|slot| slot.n_failed).sum();
+        let n_asked: u32 = before.map(|slot| slot.n_asked).sum();
+        self.has_capacity() && n_failed > n_asked / 10 && !self.sheds_when_healthy()
+    }
+
+    /// Returns whether the load without retries fits the capacity.
+    pub fn has_capacity(&self) -> bool {
+        self.settings().asked_per_s <= self.settings().capacity_per_s
+    }
+
+    /// Returns whether the run's recovery is only a lull in timeouts that began before the incident.
+    pub fn recovers_by_chance(&self) -> bool {
+        matches!(self.outcome.recovery, Recovery::After(_)) && self.times_out_when_healthy()
+    }
+
+    /// Returns the events, without a recovery by chance.
+    pub fn events(&self) -> impl Iterator<Item = &Event> {
+        let is_chance = self.recovers_by_chance();
+        self.outcome.events.iter().filter(move |event| !is_chance || event.what != EventKind::Recovered)
+    }
+
+    /// Builds the playback index. It has a stop for each event, and one every half second because the state changes
+    /// continuously.
+    pub fn trace_index(&self) -> Rc<TraceIndex> {
+        const STOP: u64 = Tick::SECOND.0 / 2;
+        let end = self.settings().end;
+        let mut stops: Vec<(Tick, String)> = (1..=end.0 / STOP).map(|nth| (Tick(nth * STOP), String::new())).collect();
+        let events = self.events().map(|event| (event.at, log_line(event.what)));
+        let fallback =
+            self.inputs.options.fallback.iter().flat_map(|span| {
+                [(span.start, "the fallback is switched on"), (span.end, "the fallback is switched off")]
+            });
+        let fallback = fallback.filter(|(at, _)| *at <= end).map(|(at, text)| (at, text.to_owned()));
+        for (at, text) in events.chain(fallback) {
+            let index = stops.partition_point(|(other, _)| *other <= at);
+            stops.insert(index, (at, text));
+        }
+        event_list::index_from_events(stops, self.outcome.fingerprint(), end)
+    }
+
+    /// Returns the timeline on which the run's playback index is played.
+    pub fn timeline(&self, index: Rc<TraceIndex>) -> Rc<dyn Timeline> {
+        if is_small(self.settings()) { Rc::new(RealTime(index)) } else { Rc::new(vec![index]) }
+    }
+}
+
+/// A timeline that plays one second per second, so that single requests can be followed.
+struct RealTime(Rc<TraceIndex>);
+
+impl Timeline for RealTime {
+    fn end(&self) -> Tick {
+        self.0.end()
+    }
+
+    fn stop_after(&self, at: Tick) -> Option<Tick> {
+        self.0.stop_after(at)
+    }
+
+    fn stop_before(&self, at: Tick) -> Option<Tick> {
+        self.0.stop_before(at)
+    }
+
+    fn speed(&self) -> u64 {
+        Tick::SECOND.0
+    }
+}
+
+/// Words an event for the log. The model's wording is part of the fingerprint, and would claim goodput too early.
+fn log_line(event: EventKind) -> String {
+    match event {
+        EventKind::TroubleOver => "the fault is over".to_owned(),
+        EventKind::FirstFailure => "for the first time, a client gives up".to_owned(),
+        EventKind::Recovered => "nearly all requests from now on succeed, at least on a retry".to_owned(),
+        other => other.to_string(),
+    }
+}

@@ -54,6 +54,8 @@ pub struct Weights {
     tables: Vec<[[u64; 256]; size_of::<Block>()]>,
     /// The weight of the offline cache, which requests every file.
     cache: u64,
+    /// The chunks whose requests count for more than their bytes, and the weight that each adds to a request.
+    request_averse: (Vec<usize>, u64),
 }
 
 impl Weights {
@@ -64,7 +66,12 @@ impl Weights {
         };
         let first_bytes = (0..chunks.len().div_ceil(8)).step_by(size_of::<Block>());
         let tables = first_bytes.map(|first| from_fn(|byte| from_fn(|bits| weight_of_byte(first + byte, bits))));
-        Weights { tables: tables.collect(), cache }
+        Weights { tables: tables.collect(), cache, request_averse: (Vec::new(), 0) }
+    }
+
+    /// Adds `weight` to every request of each of these chunks.
+    pub fn with_dearer_requests(self, chunks: &ChunkSet, weight: u64) -> Weights {
+        Weights { request_averse: (chunks.ones().collect(), weight), ..self }
     }
 
     /// Returns the cost of a file that the union of `sets` loads. A file that no chunk loads does not exist.
@@ -74,7 +81,14 @@ impl Weights {
             let block = sets.iter().fold(0, |block, set| block | set.as_slice().get(index).unwrap_or(&0));
             weight += (0..tables.len()).map(|byte| tables[byte][block >> (8 * byte) & 0xff]).sum::<u64>();
         }
-        if weight == 0 { 0 } else { weight * (REQUEST_COST + bytes) + self.cache * REQUEST_COST }
+        if weight == 0 {
+            return 0;
+        }
+
+        let (averse, added_weight) = &self.request_averse;
+        let n_averse = averse.iter().filter(|chunk| sets.iter().any(|set| set.contains(**chunk))).count();
+        let request_weight = weight + self.cache + added_weight * n_averse as u64;
+        weight * bytes + request_weight * REQUEST_COST
     }
 }
 
@@ -184,6 +198,16 @@ mod tests {
         check(&large, &[&["a"], &["b"], &["c"]]);
         // Chunks that share nothing never load each other's code.
         check(&[module("a", 0b01, 1), module("b", 0b10, 1)], &[&["a"], &["b"]]);
+    }
+
+    #[test]
+    fn dearer_requests_merge_the_files_of_their_chunk() {
+        let modules = [module("a", 0b01, 20_000), module("b", 0b11, 20_000)];
+        let weights = || Weights::new(&[1, 1], 0);
+        assert_eq!(names(&group(&modules, &weights())), [["a"], ["b"]]);
+
+        let first_chunk = ChunkSet::with_capacity_and_blocks(3, [0b01]);
+        assert_eq!(names(&group(&modules, &weights().with_dearer_requests(&first_chunk, 9))), [["a", "b"]]);
     }
 
     #[test]

@@ -9,6 +9,7 @@
 
 mod grouping;
 mod loads;
+mod null_elements;
 mod pack;
 mod plan;
 
@@ -87,7 +88,8 @@ pub fn merge(dir: &Path) -> Result<String> {
 /// Replaces the main module with its packed form, and returns its new size.
 fn pack_main_module(dir: &Path, packer: &mut Packer) -> Result<u64> {
     let [plain, packed, glue, loader] = [MAIN_MODULE, PACKED_MAIN_MODULE, GLUE, CHUNK_LOADER].map(file_name);
-    let bytes = packer.pack(&files::read(&dir.join(plain))?)?;
+    let module = null_elements::remove(&files::read(&dir.join(plain))?)?;
+    let bytes = packer.pack(&module)?;
     files::write(&dir.join(packed), &bytes)?;
     files::remove(&dir.join(plain))?;
     // `static/boot.js` gets the decoder from the glue.

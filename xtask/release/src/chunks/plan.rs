@@ -24,14 +24,18 @@ const READING_RESERVE: u64 = 108_000;
 const PAGE_RESERVE: u64 = 72_000;
 /// The chunks whose pages have the same ceiling as the labs.
 const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "quiz"];
+/// The chunks that nearly every visitor loads just after a first screen.
+const CORE_RESTS: [&str; 3] = ["availability_rest", "cap_rest", "quorum_rest"];
 const MAX_ROUNDS: usize = 25;
 /// A round raises the weight of a chunk whose excess is at least this percentage of the largest. Weights are relative, so
 /// raising them all would only push unneeded bytes onto the remaining pages.
 const WORST_PERCENT: u64 = 85;
-/// The initial weight of a chunk that blocks a page's first load.
+/// The initial weight of a chunk that blocks a page's first load, and that of the rest of a core lab.
 const BLOCKING_WEIGHT: u64 = 10_000;
 /// The weight of a chunk that loads after its page is interactive.
 const NON_BLOCKING_WEIGHT: u64 = 150;
+/// What each request weighs besides for the rest of a core lab, which would otherwise come in some seventy files.
+const CORE_REQUEST_WEIGHT: u64 = 400_000;
 /// The weight of the service worker, which eventually fetches every file.
 const CACHE_WEIGHT: u64 = 2_000;
 /// The size of merged and packed modules, as a percentage of the estimate for their concatenation.
@@ -68,7 +72,8 @@ pub fn plan(
         gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100 + FILE_OVERHEAD
     };
     let precached = (0..names.len()).filter(|bit| !chunk_table::is_deferred(names[*bit])).collect();
-    let groups = fit_to_allowances(&modules, &allowances, &precached, compressed_size);
+    let core_rests = (0..names.len()).filter(|bit| CORE_RESTS.contains(&names[*bit])).collect();
+    let groups = fit_to_allowances(&modules, &allowances, &precached, &core_rests, compressed_size);
     Ok((names, groups))
 }
 
@@ -109,17 +114,21 @@ fn fit_to_allowances<'a>(
     modules: &[Module<'a>],
     allowances: &[Option<u64>],
     precached: &ChunkSet,
+    core_rests: &ChunkSet,
     compressed_size: impl Fn(&ModuleGroup) -> u64,
 ) -> Vec<ModuleGroup<'a>> {
     let (eager, deferred): (Vec<_>, Vec<_>) =
         modules.iter().cloned().partition(|module| !module.chunks.is_disjoint(precached));
     let mut weights: Vec<u64> =
         allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| BLOCKING_WEIGHT)).collect();
+    for chunk in core_rests.ones() {
+        weights[chunk] = BLOCKING_WEIGHT;
+    }
 
     let mut best = Vec::new();
     let mut least_excess = u64::MAX;
     for _ in 0..MAX_ROUNDS {
-        let table = Weights::new(&weights, CACHE_WEIGHT);
+        let table = Weights::new(&weights, CACHE_WEIGHT).with_dearer_requests(core_rests, CORE_REQUEST_WEIGHT);
         let groups = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
         let files = groups.into_iter().map(|group| File { size: compressed_size(&group), group }).collect();
         let mut loads = Loads { files, allowances, precached };
@@ -172,7 +181,7 @@ mod tests {
             [("a", 0b001, 400_000), ("b", 0b010, 50_000), ("c", 0b011, 1_000), ("d", 0b111, 2_500), ("e", 0b100, 900)]
                 .map(|(name, bits, bytes)| Module { name, chunks: set(bits), bytes });
         let allowances = [Some(403_500), Some(500_000), Some(500_000)];
-        let merged = fit_to_allowances(&modules, &allowances, &set(0b111), |group| group.bytes);
+        let merged = fit_to_allowances(&modules, &allowances, &set(0b111), &set(0), |group| group.bytes);
         let loaded: u64 = merged.iter().filter(|group| group.chunks.contains(0)).map(|group| group.bytes).sum();
         assert_eq!(loaded, 403_500, "{merged:?}");
         assert!(merged.len() < modules.len(), "chunks with bytes to spare save requests: {merged:?}");

@@ -119,8 +119,19 @@
   }
 
   // A lab fetches more than its first screen only for a reader who turns to it.
-  for (const type of ["pointerover", "focusin", "keydown", "click"]) {
-    addEventListener(type, () => raiseFlag("restWanted"), { capture: true, once: true });
+  const untouched = new AbortController();
+  for (const type of ["pointermove", "pointerdown", "focusin", "keydown", "click"]) {
+    addEventListener(type, wantRest, { capture: true, signal: untouched.signal });
+  }
+
+  /** @param {Event} event */
+  function wantRest(event) {
+    // A frame that loads or scrolls under a resting pointer may get a move of no distance.
+    const isMove = event instanceof PointerEvent && event.type === "pointermove";
+    if (isMove && !event.movementX && !event.movementY) return;
+
+    untouched.abort();
+    raiseFlag("restWanted");
   }
 
   // ---- The address ----

@@ -231,10 +231,10 @@ async function call() {
   console.log(`${name} ${Math.min(...times)}`);
 }
 
-/** Opens the tab and the folded tables that hold an element, unless it is visible already. What is in a closed tab renders late. */
-async function reveal(page, locator) {
-  const id = await locator.first().evaluate((element) => element.closest(".drawer:not(.open)")?.id);
-  if (id) await page.click(`[data-drawer=${id}]`);
+/** Opens a tab, and the folded tables that hold one of its elements. */
+async function reveal(page, tab, locator) {
+  await page.click(`[data-drawer=tab-${tab}]`);
+  await locator.first().waitFor({ state: "attached" });
   const summary = page.locator(".fold:not([open])", { has: locator }).locator("> summary");
   if (await summary.count()) await summary.click();
 }
@@ -245,7 +245,7 @@ async function quorumLab(address) {
   await page.goto(address);
   await page.waitForFunction(() => document.documentElement.dataset.app === "ready");
   const given = Number(await page.inputValue("#n"));
-  await reveal(page, page.locator(".staleness"));
+  await reveal(page, "theory", page.locator(".staleness"));
   await slide(page, "n", [9]);
   await page.waitForFunction(() => document.body.textContent.includes("100,000 trials"));
   await page.click("[data-drawer=tab-guide]");
@@ -316,7 +316,7 @@ async function slides() {
 
 async function timeouts() {
   const page = await settled(target);
-  await reveal(page, page.locator("#timeout-ms"));
+  await reveal(page, "theory", page.locator("#timeout-ms"));
   for (const slowdown of SLOWDOWNS) {
     await slow(page, slowdown);
     const given = Number(await page.inputValue("#timeout-ms"));

@@ -141,6 +141,8 @@ export function labPage(page, id) {
 
     /** Waits until the lazily loaded parts have arrived and the first run has replaced any placeholder. */
     async waitUntilLoaded() {
+      // An embed fetches them only for a reader who turns to it.
+      await page.locator("html[data-app=ready]").dispatchEvent("pointermove", { movementX: 1 });
       await page.locator(".drawers").first().waitFor({ state: "attached" });
       await expect(page.locator("#picture .unfinished")).toHaveCount(0, { timeout: 20_000 });
     },
@@ -323,6 +325,11 @@ const TAB_IDS = { Theory: "tab-theory", "This run": "tab-run", Settings: "tab-se
 
 function tabs(page) {
   const tab = (name) => page.getByRole("tab", { name });
+  const renderAll = () =>
+    page.locator("html").evaluate((root) => {
+      root.toggleAttribute("data-all-tabs", true);
+      document.dispatchEvent(new Event("faultline-flags"));
+    });
   return {
     /** `name` is "Guide", "Settings", "This run", "Theory" or "Working". */
     tab,
@@ -337,12 +344,15 @@ function tabs(page) {
       await tab(name).click();
       await expect(tab(name)).toHaveAttribute("aria-selected", "true");
     },
+    /** Renders the closed tabs without showing them, as for printing, until the next page load. */
+    renderAll,
     /**
      * Shows every tab's panel and opens everything that is folded, until `showOne` or the next page load. The sections
      * about a live run are rendered only after `open("This run")`, and the `chapters` only after `open("Theory")`.
      */
-    showAll: () =>
-      page.evaluate(() => {
+    async showAll() {
+      await renderAll();
+      await page.evaluate(() => {
         globalThis.showOneTab?.();
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(".drawer:not([hidden]) { display: block !important; } .controls { position: static; }");
@@ -358,7 +368,9 @@ function tabs(page) {
           sheet.replaceSync("");
           observer.disconnect();
         };
-      }),
+      });
+    },
+    /** Hides the closed tabs again. They stay rendered. */
     showOne: () => page.evaluate(() => globalThis.showOneTab()),
   };
 }
@@ -466,7 +478,10 @@ function embed(page) {
     /** A setting that is edited inside a sentence. */
     inlineSetting: (key) => page.locator(`.blanks [data-locked=${key}] input`),
     /** Checks that the settings are marked as locked and that their controls are disabled, even in a closed tab. */
-    expectLocked: (...labels) => expectNoProblems(page, unlockedSettings, labels),
+    async expectLocked(...labels) {
+      await tabs(page).renderAll();
+      await expectNoProblems(page, unlockedSettings, labels);
+    },
   };
 }
 

@@ -70,7 +70,7 @@ export async function makeQuorumStory(page, title = "Week 6: quorums") {
 
 /** Plays that story to its end in a page or a frame, with a wrong choice and a correct number. */
 export async function playQuorumStory(frame, byline = "Written by the sender") {
-  const { story, sliderOf, stage } = labPage(frame, "quorum");
+  const { story, sliderOf, stage, tabs } = labPage(frame, "quorum");
   await expect(frame.getByText(byline)).toBeVisible();
   await expect(story.caption).toHaveText("Each replica has the 1.");
   await expect(frame.getByRole("button", { name: "Step 3" }), "it could answer step 2").toBeDisabled();
@@ -85,6 +85,7 @@ export async function playQuorumStory(frame, byline = "Written by the sender") {
   await expect(story.verdict).toHaveText("You predicted it: 3.");
   await story.follow("Continue");
   await expect(frame.locator(".story .checks")).toContainText("To do: Reads survive 2 crashes");
+  await tabs.renderAll();
   await expect(sliderOf("w")).toBeDisabled();
   await sliderOf("r").press("ArrowLeft");
   await expect(story.verdict).toHaveText("Goal reached.");

@@ -124,6 +124,8 @@ function navigate(url) {
  */
 function hasSettled({ start, quietMs }) {
   if (document.querySelector("#panic, html[data-app=failed]")) return true;
+  // An embed fetches its tabs only for a reader who turns to it.
+  dispatchEvent(new PointerEvent("pointermove", { movementX: 1 }));
   const isLoaded = document.querySelector("html[data-app=ready]:not([data-fonts]) .drawers") && document.fonts.status === "loaded";
   const isBusy = document.querySelector("#picture .unfinished, #main progress");
   const changed = performance.getEntriesByName("changed").at(-1)?.startTime ?? 0;

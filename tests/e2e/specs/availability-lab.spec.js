@@ -479,6 +479,7 @@ test("Back and Forward restore the edited diagram", async ({ page }) => {
   await page.goBack();
   await expect(page.getByRole("heading", { level: 1, name: "Reliability and availability" })).toBeVisible();
   await page.goForward();
+  await tabs.open("Settings");
   await expect(text).toHaveValue("x 99%");
 });
 

@@ -7,6 +7,7 @@ test.use({ ...STILL, ...WARM });
 test("the story and the settings drive the picture and the tables", async ({ page }) => {
   const lab = await openLab(page, "balancing");
   const rule = lab.controls.getByRole("combobox", { name: "Algorithm" });
+  await lab.tabs.renderAll();
   await lab.story.follow("Let the servers take turns", "Compare two servers each time");
   await expect(lab.setting("Algorithm").first()).toHaveValue("two");
   await expect(lab.picture).toContainText("? ms");

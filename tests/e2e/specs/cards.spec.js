@@ -50,6 +50,7 @@ test("a card without choices is revealed and rated, and links to its evidence", 
 
   await test.step("the evidence of a card opens the lab at the state that proves it", async () => {
     await follow(page, card(page).getByRole("link", { name: "Open this run in the lab" }), /labs/);
+    await lab(page).tabs.open("Settings");
     await expect(lab(page).text).toHaveValue("db down 2h/month");
     await lab(page).tabs.open("This run");
     await expect(lab(page).result).toContainText("99.7262 %");

@@ -273,6 +273,7 @@ async function checkEmbed(lab) {
   // The locks remove the predictions, and disable the parts that appear on demand: the fault menu and a block's editor.
   await lab.open("embed=1&seed=1");
   await lab.waitUntilLoaded();
+  await lab.tabs.renderAll();
   await lab.challenges.open();
   await expect(lab.challenges.predictions.first()).toBeAttached();
   for (const name of ["predictions", "challenges"]) await expect(lab.embed.part(name), name).toBeAttached();
@@ -286,6 +287,7 @@ async function checkEmbed(lab) {
 
   if (inline.length === 0) return;
   await lab.open(`embed=1&lock=${inline}&${labChecks(id).inlineSettings}`);
+  await lab.tabs.renderAll();
   for (const key of inline) await expect(lab.embed.inlineSetting(key), key).toBeDisabled();
 }
 

@@ -26,6 +26,7 @@ test("a panic shows what happened, the link and the ways on, and keeps the page'
   await panel.getByRole("link", { name: "Reload this page" }).click();
   await ready(page);
   await expect(panel).toBeHidden();
+  await page.getByRole("tab", { name: "Settings" }).click();
   await expect(page.getByLabel("The same diagram as text")).toHaveValue("a 99% | b 99%");
   expect(await page.evaluate(() => localStorage.getItem("faultline.progress"))).toBe("faultline-progress,1");
 });

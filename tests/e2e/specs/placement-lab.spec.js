@@ -54,6 +54,7 @@ test("dragging a boundary and across keys follows the story, and a drag is one u
   await expect(lab.story.currentStep).toHaveText("4");
   await lab.story.follow("Query a range of names");
   await expect(lab.picture).toHaveAccessibleName(/Once you have answered/);
+  await lab.tabs.renderAll();
   await expect(lab.button("Key range", { exact: true, includeHidden: true })).toBeDisabled();
   await lab.story.follow("All four");
   await key(lab, "ben").click();

@@ -183,6 +183,7 @@ test("on a small screen the picture comes first, is legible, and fits with the f
 
 test("the sliders wait while the story asks what Ben gets", async ({ page }) => {
   const lab = await openLab(page, "quorum", "step=3");
+  await lab.tabs.renderAll();
   await expect(lab.sliderOf("r")).toBeDisabled();
   await page.getByRole("button", { name: "The old 1" }).click();
   await expect(page.getByRole("slider", { name: /Read quorum/ })).toBeEnabled();

@@ -12,8 +12,10 @@ test("the story can be followed in the picture and with the switches", async ({ 
   await button(lab.stage, "Insert with NOW()").click();
   await expect(lab.story.currentStep).toHaveText("2");
   await expect(lab.stage).not.toContainText("12:00:05");
-  const format = page.locator("[data-setting=log] select");
-  await expect(format).toBeDisabled();
+  const formats = page.locator("[data-setting=log] select");
+  const format = lab.controls.locator(formats);
+  await lab.tabs.renderAll();
+  await expect(formats).toBeDisabled();
   await lab.story.choices.filter({ hasText: "12:00:05" }).click();
   await expect(lab.stage).toContainText("reran it at 12:00:05");
 

@@ -1,7 +1,7 @@
 //! What the page's scripts ask of the app.
 //!
-//! A script sets an attribute of the root element, and then sends [`CHANGED`] to the document. The attribute keeps a
-//! request that is made before the app has started.
+//! A script sets an attribute of the root element, and then sends `faultline-flags` to the document. The attribute
+//! keeps a request that is made before the app has started.
 
 use gloo::events::EventListener;
 use yew::prelude::*;

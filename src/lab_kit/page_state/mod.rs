@@ -105,7 +105,7 @@ pub struct PageState<C> {
     pub warnings: Vec<QueryWarning>,
     pub cause: Cause,
     /// Counts the changes after which playback starts afresh.
-    pub(in crate::lab_kit) n_cues: u32,
+    pub(super) n_cues: u32,
     /// The cue of the latest press in the picture, and the part of the run that shows its effect.
     press_effect: Option<(u32, Range<Tick>)>,
     revealed: Vec<&'static str>,

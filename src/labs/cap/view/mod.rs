@@ -15,11 +15,11 @@ use crate::lab_kit::why::render_why;
 use crate::ui::lazy::lazy_view;
 
 pub static PAGE: ClusterSpec<CapConfig> =
-    ClusterSpec { class: "simulated core cap side-by-side", controls: controls, rest: &REST };
+    ClusterSpec { class: "simulated core cap side-by-side", controls, rest: &REST };
 
 lazy_rest! {
     static REST: ClusterRest<CapConfig> = cap_rest(ClusterRest {
-        controls: controls,
+        controls,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,

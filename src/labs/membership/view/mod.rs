@@ -9,8 +9,7 @@ use super::tabs;
 use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
 use crate::lab_kit::rest::lazy_rest;
 
-pub static PAGE: ClusterSpec<MembershipConfig> =
-    ClusterSpec { class: "simulated membership", controls: controls, rest: &REST };
+pub static PAGE: ClusterSpec<MembershipConfig> = ClusterSpec { class: "simulated membership", controls, rest: &REST };
 
 lazy_rest! {
     static REST: ClusterRest<MembershipConfig> = membership_rest(ClusterRest {

@@ -15,7 +15,8 @@ const LAB_ENV: &str = "FAULTLINE_LAB";
 
 fn main() -> ExitCode {
     let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo sets it"));
-    let (root, out_dir) = (folder("CARGO_MANIFEST_DIR"), folder("OUT_DIR"));
+    let root = folder("CARGO_MANIFEST_DIR");
+    let out_dir = folder("OUT_DIR");
     if cfg!(feature = "split") && is_wasm() {
         // The wasm splitter builds its reference graph from the linker's relocations.
         println!("cargo::rustc-link-arg-bins=--emit-relocs");

@@ -32,7 +32,8 @@ impl Blob {
         if let Some(part) = self.parts.get(content) {
             return *part;
         }
-        let (start, is_entry) = (self.bytes.len(), content.starts_with(ZIP_ENTRY));
+        let start = self.bytes.len();
+        let is_entry = content.starts_with(ZIP_ENTRY);
         if is_entry {
             self.bytes.extend(content);
             if let Some((offset, file)) = unzip_entry(content) {
@@ -53,7 +54,8 @@ pub fn write(site: Option<&Path>, out_dir: &Path) -> io::Result<()> {
     site.map_or(Ok(()), |site| list(site, "", &mut paths))?;
     // Archives come first, so that the other files can point into them.
     paths.sort_by_cached_key(|(path, _)| (!path.ends_with(".zip"), path.clone()));
-    let (mut blob, mut index) = (Blob::default(), String::from("&[\n"));
+    let mut blob = Blob::default();
+    let mut index = String::from("&[\n");
     for (path, file) in paths {
         let bytes = fs::read(file)?;
         let contents = if path.ends_with(".zip") { split_archive(&bytes) } else { vec![&bytes[..]] };

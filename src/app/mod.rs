@@ -72,7 +72,8 @@ type Shared = Option<(u32, ShareRequest)>;
 #[hook]
 fn use_share_dialog(shared: &UseStateHandle<Shared>, navigation_id: u32) -> Option<Html> {
     let request = shared.as_ref().filter(|(id, _)| *id == navigation_id);
-    let (dialog, setter) = (use_lazy_if(&SHARE, request.is_some()), shared.setter());
+    let dialog = use_lazy_if(&SHARE, request.is_some());
+    let setter = shared.setter();
     request.map(|(_, request)| dialog.render(&(request.clone(), Callback::from(move |()| setter.set(None)))))
 }
 
@@ -120,11 +121,14 @@ fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
     let counters = use_memo((), |()| NavigationCounters::default());
     let root = props.root.clone();
     let navigate = {
-        let (setter, counters) = (state.setter(), counters.clone());
+        let setter = state.setter();
+        let counters = counters.clone();
         move |location: Location, kind: NavigationKind| navigate_to(&setter, &counters, location, kind)
     };
     let push_with = |kind: NavigationKind| {
-        let (navigate, counters, root) = (navigate.clone(), counters.clone(), root.clone());
+        let navigate = navigate.clone();
+        let counters = counters.clone();
+        let root = root.clone();
         move |location: Location| {
             let url = embed::with_options(root.url(&location.route, &location.query));
             if browser::path_and_query().is_none_or(|(path, query)| format!("{path}{query}") != url) {
@@ -136,7 +140,8 @@ fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
             navigate(location, kind);
         }
     };
-    let (on_link, on_in_page) = (push_with(NavigationKind::Link), push_with(NavigationKind::InPage));
+    let on_link = push_with(NavigationKind::Link);
+    let on_in_page = push_with(NavigationKind::InPage);
     let push = use_memo((), move |()| Callback::from(on_link));
     let push_in_page = use_memo((), move |()| Callback::from(on_in_page));
     let share = use_memo((), |()| {
@@ -144,9 +149,12 @@ fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
         Callback::from(move |request| shared.set(Some((counters.committed.get(), request))))
     });
     let replace_query = {
-        let (setter, counters, root) = (state.setter(), counters.clone(), root.clone());
+        let setter = state.setter();
+        let counters = counters.clone();
+        let root = root.clone();
         use_memo((state.location.route.clone(), state.navigation_id), move |(route, navigation_id)| {
-            let (route, navigation_id) = (route.clone(), *navigation_id);
+            let route = route.clone();
+            let navigation_id = *navigation_id;
             Callback::from(move |query: String| {
                 // After a later navigation, pending or committed, the URL no longer belongs to this callback's page.
                 if counters.requested.get() != navigation_id {
@@ -192,7 +200,8 @@ fn navigate_to(
     counters.requested.set(navigation_id);
     let deps = RouteDeps::for_route(&location.route);
     let commit = {
-        let (state, counters) = (state.clone(), counters.clone());
+        let state = state.clone();
+        let counters = counters.clone();
         move || {
             if counters.requested.get() == navigation_id && counters.committed.replace(navigation_id) != navigation_id {
                 browser::set_root_attribute(NAVIGATING_ATTR, None);
@@ -219,7 +228,8 @@ fn use_history(
     counters: &Rc<NavigationCounters>,
     navigate: impl Fn(Location, NavigationKind) + 'static,
 ) {
-    let (root, counters) = (root.clone(), counters.clone());
+    let root = root.clone();
+    let counters = counters.clone();
     use_effect_with((), move |()| {
         let window = web_sys::window().expect("effects run in a browser");
         let back = EventListener::new(&window, "popstate", move |_| {

@@ -49,7 +49,8 @@ impl Script {
         &self,
         job: impl FnOnce(Compiled) -> Result<T, String> + Send + 'static,
     ) -> Result<T, String> {
-        let (program, challenge) = (self.program.clone(), self.challenge);
+        let program = self.program.clone();
+        let challenge = self.challenge;
         if program.language == Language::Legacy {
             eprintln!("note: running this program in the legacy language; pass --js to run it as JavaScript");
         }
@@ -125,7 +126,8 @@ fn report<P: Checkable>(challenge: &Challenge, servers: &P, steps: &str, seed: u
     let steps = Setup::from_steps(servers, steps).map_err(|error| error.to_string())?.steps;
     let scenario = Scenario { steps, seed: seed.into() };
     let checked = challenge.run_scenario(servers, &scenario);
-    let (run, mut text) = (&checked.run, checked.run.trace.story());
+    let run = &checked.run;
+    let mut text = checked.run.trace.story();
     if let Some(failure @ (Failure::Program(_) | Failure::Storm)) = &checked.trouble {
         return Ok(format!("{text}\nThe run was cut short, so there are no verdicts. {failure}"));
     }

@@ -80,7 +80,8 @@ pub fn use_fetch<K: Clone + PartialEq + 'static>(
         let failure = failure.setter();
         use_effect_with((key, *attempt), move |(key, _)| {
             if !is_loaded {
-                let (key, fetched) = (key.clone(), fetch());
+                let key = key.clone();
+                let fetched = fetch();
                 spawn_local(async move {
                     let fetched = fetched.await;
                     if fetched.is_err() && is_release_outdated().await {

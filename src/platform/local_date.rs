@@ -66,9 +66,11 @@ impl Day {
     pub fn parse(text: &str) -> Option<Day> {
         let mut numbers = text.splitn(3, '-').map(|part| part.parse::<i16>().ok());
         let [year, month, day] = [(); 3].map(|()| numbers.next().flatten().map(i64::from));
-        let (month, day) = (month?, day?);
+        let month = month?;
+        let day = day?;
         let (year, from_march) = if month > 2 { (year?, month - 3) } else { (year? - 1, month + 9) };
-        let (era, year_of_era) = (year.div_euclid(400), year.rem_euclid(400));
+        let era = year.div_euclid(400);
+        let year_of_era = year.rem_euclid(400);
         let day_of_year = (153 * from_march + 2) / 5 + day - 1;
         let day_of_era = 365 * year_of_era + year_of_era / 4 - year_of_era / 100 + day_of_year;
         // Invalid dates, such as 30 February, do not round-trip.
@@ -95,7 +97,8 @@ impl Day {
     /// "chrono-compatible low-level date algorithms").
     pub fn date(self) -> Date {
         let z = self.0 + 719_468;
-        let (era, day_of_era) = (z.div_euclid(146_097), z.rem_euclid(146_097));
+        let era = z.div_euclid(146_097);
+        let day_of_era = z.rem_euclid(146_097);
         let year_of_era = (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
         let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
         let from_march = (5 * day_of_year + 2) / 153;

@@ -146,7 +146,8 @@ impl QueryParams {
             return params;
         }
         for (key, value) in Query(query).entries() {
-            let (key, value) = (decode(key), decode(value));
+            let key = decode(key);
+            let value = decode(value);
             if is_tracking(&key) {
                 continue;
             }

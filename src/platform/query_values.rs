@@ -95,7 +95,8 @@ pub fn parse_duration_in(text: &str, min: Tick, max: Tick) -> Result<Tick, Strin
     match parse_duration(&normalised) {
         Ok(duration) if (min..=max).contains(&duration) => Ok(duration),
         Ok(_) => {
-            let (range, in_seconds) = (format!("{} to {}", min.compact(), max.compact()), format!("{}s", text.trim()));
+            let range = format!("{} to {}", min.compact(), max.compact());
+            let in_seconds = format!("{}s", text.trim());
             let lacks_unit = text.trim().ends_with(|c: char| c.is_ascii_digit())
                 && parse_duration(&in_seconds).is_ok_and(|duration| (min..=max).contains(&duration));
             Err(match lacks_unit {

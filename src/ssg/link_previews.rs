@@ -34,7 +34,8 @@ pub fn image_name(route: &Route) -> String {
 /// Returns a page's Open Graph and oEmbed tags. `site` is the absolute URL of the site root, if known.
 pub fn head_tags(route: &Route, site: Option<&str>, has_image: bool) -> String {
     let url = |path: &str| format!("{}{path}", site.unwrap_or("./"));
-    let (title, description) = (route.title(), route.description());
+    let title = route.title();
+    let description = route.description();
     let mut properties = vec![
         ("og:site_name", "Faultline".to_owned()),
         ("og:type", "website".to_owned()),

@@ -276,7 +276,8 @@ impl Template {
         let root = base_path.map_or(BaseUrl::Relative(relative), |base| BaseUrl::Absolute(base.to_owned()));
         let location = Location { route: route.clone(), query: String::new() };
         let body = render::<App>(AppProps { root, location });
-        let (title, description) = (route.document_title(), route.description());
+        let title = route.document_title();
+        let description = route.description();
         self.fill(&escape(&title), &escape(&description), &self.preloads(route), base_path.unwrap_or(relative))
             .replace("<div id=\"app\"></div>", &format!("<div id=\"app\">{body}</div>"))
     }

@@ -81,7 +81,8 @@ impl Round {
         for at in &positions {
             self.answers[*at] = None;
         }
-        (self.retried, self.is_finished) = (positions, false);
+        self.retried = positions;
+        self.is_finished = false;
     }
 
     /// Returns the number, from 1, of a card that is being retried, and how many are.
@@ -115,12 +116,15 @@ impl Round {
     /// Parses [`Round::to_text`]. Returns `None` for any other text.
     pub fn parse(text: &str) -> Option<Round> {
         let mut lines = text.lines();
-        let (key, mut words) = (lines.next()?.to_owned(), lines.next()?.split(' '));
-        let (seed, is_finished) = (words.next()?.parse().ok()?, words.next()? == "finished");
+        let key = lines.next()?.to_owned();
+        let mut words = lines.next()?.split(' ');
+        let seed = words.next()?.parse().ok()?;
+        let is_finished = words.next()? == "finished";
         let retried = words.map(|at| at.parse().ok()).collect::<Option<_>>()?;
         let card = |line: &str| {
             let mut cells = line.split('\t');
-            let (card, review) = (cells.next().unwrap_or_default(), cells.next().and_then(Review::parse));
+            let card = cells.next().unwrap_or_default();
+            let review = cells.next().and_then(Review::parse);
             (card.to_owned(), review.map(|review| Answer { response: cells.next().and_then(Response::parse), review }))
         };
         let (cards, answers) = lines.map(card).unzip();

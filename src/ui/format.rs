@@ -34,7 +34,8 @@ fn with_decimal_point(scaled: u64, decimals: u32) -> String {
 
 /// Formats millionths as a decimal: `0.05`, `-2`, `1500`.
 pub fn from_millionths(millionths: i64) -> String {
-    let (sign, size) = (if millionths < 0 { "-" } else { "" }, millionths.unsigned_abs());
+    let sign = if millionths < 0 { "-" } else { "" };
+    let size = millionths.unsigned_abs();
     let text = format!("{sign}{}.{:06}", size / 1_000_000, size % 1_000_000);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
@@ -48,7 +49,8 @@ pub fn rounded(number: f64, decimals: u32) -> f64 {
 /// Formats a number that a verdict compares with `limit`. It adds decimals, up to 6, while rounding would hide on which
 /// side of the limit the number lies: `99.96` instead of `100`.
 pub fn fixed_against(number: f64, limit: f64, decimals: u32) -> String {
-    let (side, limit) = (rounded(number, 6).partial_cmp(&rounded(limit, 6)), rounded(limit, 6));
+    let side = rounded(number, 6).partial_cmp(&rounded(limit, 6));
+    let limit = rounded(limit, 6);
     let is_faithful = |decimals: &u32| rounded(number, *decimals).partial_cmp(&limit) == side;
     fixed(number, (decimals..6).find(is_faithful).unwrap_or(6))
 }
@@ -107,7 +109,8 @@ pub fn two_unit_duration(span: Tick) -> String {
         None => span.to_string(),
         Some(3) => format!("{} s", fixed(span.0 as f64 / 1e6, 1)),
         Some(at) => {
-            let ((large, name), (small, rest)) = (units[at], units[at + 1]);
+            let (large, name) = units[at];
+            let (small, rest) = units[at + 1];
             // Round to the smaller unit first, so that the remainder is never 60.
             let n = (span.0 + small.0 / 2) / small.0;
             let each = large.0 / small.0;
@@ -317,7 +320,8 @@ pub fn significant(number: f64) -> String {
     if number <= 0.0 {
         return "0".to_owned();
     }
-    let (mut mantissa, mut exponent) = (number, 0_i32);
+    let mut mantissa = number;
+    let mut exponent = 0_i32;
     while mantissa < 999.95 && exponent > -300 {
         mantissa *= 10.0;
         exponent -= 1;

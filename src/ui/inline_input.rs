@@ -79,7 +79,8 @@ impl Format {
     fn expected(self, text: &str) -> String {
         let unit = 10_u32.pow(self.decimals);
         let write = |n: u32| if n.is_multiple_of(unit) { format_thousands((n / unit).into()) } else { self.write(n) };
-        let (min, max) = (write(self.range[0]), write(self.range[1]));
+        let min = write(self.range[0]);
+        let max = write(self.range[1]);
         let is_too_fine = self.decimal(text).is_some_and(|number| u32::from(number.scale()) > self.decimals);
         match self.decimals {
             0 => format!("Write a whole number from {min} to {max}."),

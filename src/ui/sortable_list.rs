@@ -29,8 +29,10 @@ pub fn sortable_list(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Htm
                 </button>
             }
         };
-        let (up, down) = (position.checked_sub(1), Some(position + 1).filter(|to| *to < steps.len()));
-        let (by_up, by_down) = (mover(up, "up"), mover(down, "down"));
+        let up = position.checked_sub(1);
+        let down = Some(position + 1).filter(|to| *to < steps.len());
+        let by_up = mover(up, "up");
+        let by_down = mover(down, "down");
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             match (event.alt_key(), event.key().as_str()) {
                 (true, "ArrowUp") => by_up(),

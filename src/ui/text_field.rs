@@ -153,12 +153,15 @@ impl Draft {
 #[component]
 pub fn TextField(props: &TextFieldProps) -> Html {
     let state = use_mut_ref(|| Draft { text: props.value.to_string(), value: props.value.clone(), ..Draft::default() });
-    let (update, input) = (use_force_update(), use_node_ref());
+    let update = use_force_update();
+    let input = use_node_ref();
     let props = Rc::new(props.clone());
     // Sync during render, because an effect could run after the next keystroke and overwrite it.
     state.borrow_mut().sync(&props);
     let edit = {
-        let (state, props, update) = (state.clone(), props.clone(), update.clone());
+        let state = state.clone();
+        let props = props.clone();
+        let update = update.clone();
         move |event: &Event, applies: bool| {
             state.borrow_mut().text = text_of(event);
             let action = if applies { state.borrow_mut().apply(&props) } else { None };
@@ -171,15 +174,18 @@ pub fn TextField(props: &TextFieldProps) -> Html {
         }
     };
     let end_edit = {
-        let (state, props) = (state.clone(), props.clone());
+        let state = state.clone();
+        let props = props.clone();
         move || state.borrow_mut().end_edit(&props)
     };
     let oninput = {
-        let (edit, is_live) = (edit.clone(), props.is_live);
+        let edit = edit.clone();
+        let is_live = props.is_live;
         Callback::from(move |event: InputEvent| edit(&event, is_live))
     };
     let onchange = {
-        let (end_edit, value) = (end_edit.clone(), props.value.clone());
+        let end_edit = end_edit.clone();
+        let value = props.value.clone();
         Callback::from(move |event: Event| {
             edit(&event, text_of(&event) != value.as_str());
             end_edit();
@@ -219,12 +225,14 @@ pub fn TextField(props: &TextFieldProps) -> Html {
         html! { <button type="button" class="restore" hidden={!is_rejected} {onclick}>{ dynamic_text(name) }</button> }
     });
 
-    let (hint_id, status_id) = (format!("{}-hint", props.id), format!("{}-fault", props.id));
+    let hint_id = format!("{}-hint", props.id);
+    let status_id = format!("{}-fault", props.id);
     let described_by =
         if status.is_some() { Some(status_id.clone()) } else { (!props.is_inline).then(|| hint_id.clone()) };
     let status_class = if is_invalid || status.is_none() { "fault" } else { "fault read-as" };
     let status = status.unwrap_or_default();
-    let (id, aria_invalid) = (props.id.clone(), is_invalid.to_string());
+    let id = props.id.clone();
+    let aria_invalid = is_invalid.to_string();
     // The prerendered page has no listeners, so typed text would be lost.
     let readonly = !IS_BROWSER;
     let control = if props.is_multiline {
@@ -280,7 +288,8 @@ fn reading(typed: &str, canonical: &str, quantity: Quantity) -> Option<String> {
         let chars = text.trim_end_matches(['.', ',']).chars().filter(|c| *c != ' ');
         chars.map(|c| if c == ',' { '.' } else { c }).collect()
     };
-    let (typed, with_unit) = (squash(typed), format!("{canonical}{unit}"));
+    let typed = squash(typed);
+    let with_unit = format!("{canonical}{unit}");
     let is_obvious = canonical.is_empty() || typed == squash(canonical) || typed == squash(&with_unit);
     (!is_obvious).then(|| format!("Read as {with_unit}"))
 }

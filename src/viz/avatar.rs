@@ -71,14 +71,16 @@ pub fn speech_bubble(
     size: i32,
     [first, second]: [AttrValue; 2],
 ) -> Html {
-    let (left, top) = (x - width / 2, y - height / 2);
+    let left = x - width / 2;
+    let top = y - height / 2;
     let tail = match speaker {
         SpeakerSide::Below => format!("M{} {}l10 15l10-15", x - 10, top + height - 1),
         SpeakerSide::Left => format!("M{} {}l-15 9l15 9", left + 1, y - 9),
         SpeakerSide::Right => format!("M{} {}l15 9l-15 9", left + width - 1, y - 9),
     };
     let class = classes!("bubble", expression.class());
-    let (line, middle) = (if expression == Expression::Bad { "second" } else { "" }, y + size * 7 / 20);
+    let line = if expression == Expression::Bad { "second" } else { "" };
+    let middle = y + size * 7 / 20;
     let apart = if second.is_empty() { 0 } else { size * 5 / 8 };
     html! {
         <g {class}>
@@ -100,8 +102,8 @@ pub fn ana(is_narrow: bool, expression: Expression, [first, second]: [AttrValue;
         (false, true) => 52,
         (false, false) => 70,
     };
-    let (middle, line) =
-        (x + width / 2, if second.is_empty() { y + height / 2 + size / 3 } else { y + height * 2 / 5 });
+    let middle = x + width / 2;
+    let line = if second.is_empty() { y + height / 2 + size / 3 } else { y + height * 2 / 5 };
     let tail = match is_narrow {
         true => format!("M{x} {}l-12 8l12 6", y + height / 2 - 8),
         false => format!("M{} {}l10 14l10-14", middle - 10, y + height),

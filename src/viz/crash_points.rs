@@ -95,8 +95,10 @@ impl CrashPoints {
     }
 
     fn point(&self, index: usize, on_choose: Option<&Callback<usize>>) -> Html {
-        let (point, is_chosen) = (&self.points[index], self.chosen == Some(index));
-        let ([x, y], dot) = (self.verdict_position(index), disc(point.at, 4, Tone::Plain));
+        let point = &self.points[index];
+        let is_chosen = self.chosen == Some(index);
+        let [x, y] = self.verdict_position(index);
+        let dot = disc(point.at, 4, Tone::Plain);
         let outline = is_chosen.then(|| rounded_rect(Tone::Solid, [x - 30, y - 19], [60, 38], 5));
         // The space keeps the words of two lines apart for assistive technology.
         let label = point.label.replace('\n', " \n");

@@ -39,17 +39,20 @@ struct VisibleLines {
 pub fn event_log(id: &'static str, system: &str, index: &Rc<TraceIndex>, playhead: &Playhead) -> Html {
     let n_past = index.n_lines_until(playhead.at);
     let around = if playhead.is_playing { CONTEXT_LINES_PLAYING } else { CONTEXT_LINES };
-    let (first, last) = (n_past.saturating_sub(around), (n_past + around).min(index.n_lines()));
+    let first = n_past.saturating_sub(around);
+    let last = (n_past + around).min(index.n_lines());
     let lines = VisibleLines { first, last, current: n_past.checked_sub(1) };
     let region = NodeRef::default();
     {
-        let (region, is_playing) = (region.clone(), playhead.is_playing);
+        let region = region.clone();
+        let is_playing = playhead.is_playing;
         playhead.after_paint(move || scroll_to_current(&region, lines.current, is_playing));
     }
     let memo_key = MemoKey::new((Identity::of(index), first, n_past, last));
     let deferred = Deferred { selector: LOG_SELECTOR, is_playing: playhead.is_playing };
     let view = {
-        let (index, playhead) = (index.clone(), playhead.clone());
+        let index = index.clone();
+        let playhead = playhead.clone();
         Callback::from(move |()| view(lines, &index, &playhead))
     };
     html! {
@@ -74,7 +77,8 @@ fn view(lines: VisibleLines, index: &TraceIndex, playhead: &Playhead) -> Html {
 fn line(at: usize, index: &TraceIndex, playhead: &Playhead, current: Option<usize>) -> Html {
     let Some(event) = index.line(at) else { return Html::default() };
     let onclick = {
-        let (playhead, at) = (playhead.clone(), event.at);
+        let playhead = playhead.clone();
+        let at = event.at;
         Callback::from(move |_| playhead.seek(at))
     };
     let is_current = (current == Some(at)).then_some("true");

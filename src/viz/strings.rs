@@ -159,7 +159,8 @@ pub fn playhead_position(at: Tick, end: Tick) -> String {
         }
     };
     let format = |tick: Tick| {
-        let (scaled, divisor) = (tick.0 / unit, 10_u64.pow(places));
+        let scaled = tick.0 / unit;
+        let divisor = 10_u64.pow(places);
         format!("{}.{:0width$}", scaled / divisor, scaled % divisor, width = places as usize)
     };
     format!("{} of {} {name}", format(at), format(end))
@@ -236,7 +237,8 @@ pub fn summary(index: &TraceIndex, state: &ClusterState, now: Tick) -> String {
         list(matching.map(|(replica, _)| Endpoint::Replica(replica).to_string()))
     };
     let mut text = format!("At {}: ", format_time(now));
-    let (up, down) = (replicas(true), replicas(false));
+    let up = replicas(true);
+    let down = replicas(false);
     match (up.is_empty(), down.is_empty()) {
         (false, true) => text.push_str("all replicas are up"),
         (false, false) => text.push_str(&format!("{up} up; {down} down")),
@@ -389,7 +391,8 @@ pub fn more_errors(n: usize) -> String {
 
 /// Returns the text alternative of a space-time diagram. The event log has the details.
 pub fn space_time(index: &TraceIndex, layout: &SpaceTimeLayout) -> String {
-    let (window, recording) = (layout.window, index.recording());
+    let window = layout.window;
+    let recording = index.recording();
     let n_lost = layout.arrows.iter().filter(|arrow| arrow.end == ArrowEnd::Lost).count();
     format!(
         "From {} to {}: {}, {}, {}, {}, {n_lost} of them lost. The event log \

@@ -58,7 +58,9 @@ impl TestTrace {
         let end = |text: &str| text.parse::<Endpoint>().expect("an endpoint");
         let id = MessageId(self.journeys.len() as u32);
         let was_held = ended.is_none_or(|ended| ended > due);
-        let (sent, due, ended) = (ms(sent), ms(due), ended.map(ms));
+        let sent = ms(sent);
+        let due = ms(due);
+        let ended = ended.map(ms);
         self.journeys.push(MessageRecord { from: end(from), to: end(to), sent, due, ended, fate: status, was_held });
         self.labels.push(label.to_owned());
         self.push_event(sent, EventKind::Sent(id));

@@ -242,7 +242,8 @@ fn template(mode: Mode) -> Result<String> {
         |line: &str| line.contains("data-trunk") || mode.is_split() && line.contains(styles::COMBINED_SHEET);
     let lines = page.split_inclusive('\n').filter(|line| !is_dropped(line));
     let page = lines.collect::<String>().replace("=\"/", "=\"./");
-    let (glue, main) = (wasm::GLUE, if mode.is_split() { wasm::PACKED_MAIN_MODULE } else { wasm::MAIN_MODULE });
+    let glue = wasm::GLUE;
+    let main = if mode.is_split() { wasm::PACKED_MAIN_MODULE } else { wasm::MAIN_MODULE };
     // The glue imports the chunk loader. Preloading both saves a round trip.
     let scripts = [glue].into_iter().chain(mode.is_split().then_some(wasm::CHUNK_LOADER));
     let preloads: String = scripts.map(|path| format!("<link rel=\"modulepreload\" href=\"./{path}\">")).collect();
@@ -257,7 +258,8 @@ fn template(mode: Mode) -> Result<String> {
 
 /// Copies `static/`, and adds the labs' style sheets, the combined licence file and the vendored npm modules.
 pub fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
-    let (from, to) = (crate::root().join("static"), sources.join("static"));
+    let from = crate::root().join("static");
+    let to = sources.join("static");
     let is_copied =
         |path: &String| !path.starts_with(licences::FONT_LICENCE_PREFIX) && !path.starts_with(editor::EDITOR_SOURCES);
     for path in files::list(&from)?.into_iter().filter(is_copied) {
@@ -274,7 +276,8 @@ pub fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
 /// Writes every page and the content files to the staging directory.
 pub fn prerender(template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {
     shell::progress("Prerendering pages");
-    let (template_file, chunk_list_file) = (work.join("template.html"), work.chunk_list());
+    let template_file = work.join("template.html");
+    let chunk_list_file = work.chunk_list();
     files::write(&template_file, template)?;
     files::write(&chunk_list_file, chunk_list)?;
     let mut command = native_tools::command(native_tools::PRERENDERER);

@@ -23,7 +23,8 @@ pub fn path(tool: &str) -> Result<PathBuf> {
         hash_input.extend(path.as_bytes());
         hash_input.extend(files::read(&package_dir.join(&path))?);
     }
-    let (os, arch) = (env::consts::OS, env::consts::ARCH);
+    let os = env::consts::OS;
+    let arch = env::consts::ARCH;
     Ok(cache_dir().join(format!("{tool}-{os}-{arch}-{}", short_hash(&hash_input))))
 }
 

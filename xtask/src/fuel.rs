@@ -31,7 +31,9 @@ struct Indices {
 /// # Errors
 /// Fails if the module is malformed, imports globals, or lacks the import or globals of its own.
 pub fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
-    let (mut module, mut indices, mut code) = (Module::new(), Indices::default(), CodeSection::new());
+    let mut module = Module::new();
+    let mut indices = Indices::default();
+    let mut code = CodeSection::new();
     let mut function_count = 0;
     for payload in Parser::new(0).parse_all(wasm) {
         let payload = payload?;

@@ -70,7 +70,8 @@ pub fn run(port: u16, lab: Option<String>) -> Result<()> {
     let first_id = SystemTime::UNIX_EPOCH.elapsed().map_or(0, |time| time.as_secs());
     reload.update(|status| status.id = first_id);
     let mut snapshot = Snapshot::take();
-    let (dir, shared_reload) = (site.dir.clone(), reload.clone());
+    let dir = site.dir.clone();
+    let shared_reload = reload.clone();
     thread::spawn(move || {
         faultline_static_server::serve(&listener, move |request| handle(request, &dir, &shared_reload));
     });

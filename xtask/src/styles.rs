@@ -17,10 +17,12 @@ const BASE_SHEET: &str = "pages.css";
 pub fn gather(root: &Path, out_dir: &Path) -> Result<()> {
     files::recreate_dir(out_dir)?;
     files::copy_dir(&root.join(DIR), out_dir)?;
-    let (labs_dir, chunks_dir) = (root.join("src/labs"), out_dir.join(CHUNKS_DIR));
+    let labs_dir = root.join("src/labs");
+    let chunks_dir = out_dir.join(CHUNKS_DIR);
     let paths = files::list(&labs_dir)?;
     for lab in paths.iter().filter_map(|path| path.strip_suffix("/mod.rs")).filter(|dir| !dir.contains('/')) {
-        let (source, target) = (labs_dir.join(lab).join("style.css"), chunks_dir.join(format!("{lab}.css")));
+        let source = labs_dir.join(lab).join("style.css");
+        let target = chunks_dir.join(format!("{lab}.css"));
         ensure!(!target.exists(), "{DIR}/{CHUNKS_DIR}/{lab}.css has the name of a lab; rename one of them");
         let sheet = if source.exists() { files::read_to_string(&source)? } else { String::new() };
         files::write(&target, sheet.replace(&format!("../../../{DIR}/"), "../"))?;

@@ -52,7 +52,8 @@ const RELEASE_PROFILE: &str = "wasm-release";
 
 /// Clears the work directory's sources and builds the bundle there. With a `lab`, it has no other lab or page.
 pub fn build(work: &WorkDir, mode: Mode, lab: Option<&str>) -> Result<()> {
-    let (dev, split) = (mode.is_dev(), mode.is_split());
+    let dev = mode.is_dev();
+    let split = mode.is_split();
     shell::progress(format!("Compiling the wasm bundle ({})", if dev { "development" } else { "release" }));
     // Separate cargo invocations would resolve different features and compile the model several times.
     let mut args = vec!["--package", SCRIPT_WORKER_PACKAGE, "--package", JOBS_WORKER_PACKAGE, "--no-default-features"];

@@ -35,7 +35,8 @@ pub fn bundles(catalog: &Catalog) -> Vec<(String, Texts)> {
     ];
     let global = global.map(|(name, texts)| (name.to_owned(), texts));
     let per_topic = catalog.topics.iter().flat_map(|topic| {
-        let (concept, cards) = (concept_bundle(topic, catalog), topic_cards_bundle(topic, catalog));
+        let concept = concept_bundle(topic, catalog);
+        let cards = topic_cards_bundle(topic, catalog);
         [(format!("concept-{}", topic.id), concept), (format!("cards-{}", topic.id), cards)]
     });
     global.into_iter().chain(per_topic).collect()

@@ -118,7 +118,8 @@ fn parse_values(name: &str, values: &Value) -> Result<Vec<String>, String> {
 
 fn parse_range(range: &str) -> Option<Vec<String>> {
     let (first, last) = range.split_once("..")?;
-    let (first, last): (u32, u32) = (first.parse().ok()?, last.parse().ok()?);
+    let first: u32 = first.parse().ok()?;
+    let last: u32 = last.parse().ok()?;
     Some((first..=last).take(VALUES_MAX + 1).map(|value| value.to_string()).collect())
 }
 

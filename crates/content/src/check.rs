@@ -105,7 +105,8 @@ impl<'a> Checker<'a, '_> {
         }
         let mut found = BTreeSet::new();
         for entry in &content.keywords {
-            let (at, id) = (SourceSpan::new("finds.toml", &entry.id), entry.id.get_ref().as_str());
+            let at = SourceSpan::new("finds.toml", &entry.id);
+            let id = entry.id.get_ref().as_str();
             if !ids.contains(id) {
                 let message = match self.known.labs.contains(id) {
                     true => "is a lab; put its keywords in `finds` in its row of labs.toml".to_owned(),
@@ -266,7 +267,8 @@ impl<'a> Checker<'a, '_> {
 
     /// Checks the outcomes of a step that has some.
     fn outcomes(&mut self, at: &SourceSpan, nth: usize, story: &Story) {
-        let (step, outcomes) = (&story.steps[nth - 1], complete_outcomes(&story.steps[nth - 1]));
+        let step = &story.steps[nth - 1];
+        let outcomes = complete_outcomes(&story.steps[nth - 1]);
         if let Some(needs) = missing_from_outcomes(step) {
             self.error(at, format!("has outcomes in step {nth} that need {needs}"));
         }
@@ -358,7 +360,8 @@ impl<'a> Checker<'a, '_> {
     }
 
     fn picture(&mut self, at: &SourceSpan, card: &Card) {
-        let (picture, has_run) = (&card.picture, card.evidence.is_some() || card.predict.is_some());
+        let picture = &card.picture;
+        let has_run = card.evidence.is_some() || card.predict.is_some();
         let is_drawn = picture.is_shown_first() || picture.until_ms.is_some();
         if is_drawn && (picture.hidden || !has_run) {
             self.error(at, "says how to draw its run in `picture`, but has no run or hides it");

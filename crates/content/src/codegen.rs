@@ -52,7 +52,8 @@ pub fn generate_index(content: &Content) -> String {
 /// Generates a constant for each lab.
 fn lab_rows(labs: &[Lab]) -> String {
     let row = |Lab { id, title, question, .. }: &Lab| {
-        let (name, id) = (id.get_ref().to_uppercase(), id.get_ref());
+        let name = id.get_ref().to_uppercase();
+        let id = id.get_ref();
         format!("pub const {name}: Lab = Lab {{ id: {id:?}, title: {title:?}, question: {question:?} }};\n")
     };
     let rows: String = labs.iter().map(row).collect();

@@ -8,7 +8,8 @@ use crate::view_option::ViewOption;
 
 /// Returns a lab's exercises.
 pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
-    let (mut goals, mut predictions) = (Vec::new(), Vec::new());
+    let mut goals = Vec::new();
+    let mut predictions = Vec::new();
     for entry in &content.topics {
         let challenges = entry.challenges.iter().filter(|challenge| lab_or_first(&challenge.lab, entry) == lab);
         goals.extend(challenges.map(goal));

@@ -29,7 +29,8 @@ pub(crate) fn parse(target: &str, details: &str, caption: Vec<Inline>) -> Result
     let Ok(Target::Lab(lab, query)) = parse_target(target) else {
         return Err(format!("an image must link to a lab run, {EXAMPLE}"));
     };
-    let (shows, shows_with) = (Vec::new(), Vec::new());
+    let shows = Vec::new();
+    let shows_with = Vec::new();
     let mut figure = Figure { lab, query, from_ms: None, control: None, caption, shows, shows_with };
     for detail in details.split(';').map(str::trim).filter(|detail| !detail.is_empty()) {
         if let Some(line) = detail.strip_prefix("shows ") {

@@ -179,7 +179,8 @@ pub(crate) fn convert_card(card: &Card) -> types::Card {
 
 /// Fills in a prediction card. The first choice is the answer, and its report line is the evidence.
 fn convert_prediction(predict: &Predict, card: &mut types::Card) {
-    let (lab, scenario) = (predict.lab.clone(), predict.scenario.clone());
+    let lab = predict.lab.clone();
+    let scenario = predict.scenario.clone();
     let lines: Vec<String> = predict.choices.iter().map(|choice| choice.shows.clone()).collect();
     let mut choices = predict.choices.iter();
     card.answer = choices.next().map(|choice| text(&choice.text)).unwrap_or_default();
@@ -271,7 +272,11 @@ impl Loader<'_> {
 
     fn topic(&mut self, topic: Topic) -> TopicContent {
         if topic.state == TopicState::Planned {
-            let (concept, cards, presets, challenges, stories) = (vec![], vec![], vec![], vec![], vec![]);
+            let concept = vec![];
+            let cards = vec![];
+            let presets = vec![];
+            let challenges = vec![];
+            let stories = vec![];
             return TopicContent { topic, concept, cards, presets, challenges, stories };
         }
         let folder = PathBuf::from(topic.id.get_ref());

@@ -198,7 +198,9 @@ impl<'a> Reader<'a> {
     }
 
     fn table(&mut self, at: usize) -> Block {
-        let (mut head, mut rows, mut row) = (Vec::new(), Vec::new(), Vec::new());
+        let mut head = Vec::new();
+        let mut rows = Vec::new();
+        let mut row = Vec::new();
         while let Some((event, at)) = self.next() {
             match event {
                 Event::Start(Tag::TableHead | Tag::TableRow) => row = Vec::new(),

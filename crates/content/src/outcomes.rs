@@ -44,7 +44,8 @@ fn changes(outcome: &StepOutcome) -> Vec<String> {
 }
 
 fn complete(step: &StoryStep, own: &StepOutcome, change: String) -> StepOutcome {
-    let (common, (key, value)) = (&step.common, change.split_once('=').unwrap_or_default());
+    let common = &step.common;
+    let (key, value) = change.split_once('=').unwrap_or_default();
     let inherit = |field: fn(&StepOutcome) -> &Option<String>, of_step: &str| {
         field(own).as_deref().or(field(common).as_deref()).unwrap_or(of_step).to_owned()
     };

@@ -29,6 +29,7 @@ pub fn strip_terms(text: &str) -> String {
 /// Splits at the first link into the text before it, its words, its term's id and the text after it.
 fn first_link(text: &str) -> Option<(&str, &str, &str, &str)> {
     let (left, right) = text.split_once("](term:")?;
-    let ((before, words), (id, after)) = (left.rsplit_once('[')?, right.split_once(')')?);
+    let (before, words) = left.rsplit_once('[')?;
+    let (id, after) = right.split_once(')')?;
     Some((before, words, id, after))
 }

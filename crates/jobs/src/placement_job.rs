@@ -125,7 +125,8 @@ impl Job for PlacementJob {
                 self.phase = Some(self.start_traffic(keys));
             }
             Phase::Traffic(keys, traffic_job) => {
-                let (keys, traffic) = (keys.clone(), traffic_job.advance(units)?);
+                let keys = keys.clone();
+                let traffic = traffic_job.advance(units)?;
                 self.phase = Some(self.start_placement(keys, traffic));
             }
             Phase::Place(load_job, data, placer) => {
@@ -225,7 +226,9 @@ impl PlacementResult {
     fn new(data: &Data, placer: Rc<Placer>, loads: Vec<ShardLoads>, n_displayed: usize) -> PlacementResult {
         let pick = |at: u32| {
             let Traffic { reads, writes } = &*data.traffic;
-            let (key, reads, writes) = (data.keys.get(at as usize).to_vec(), reads[at as usize], writes[at as usize]);
+            let key = data.keys.get(at as usize).to_vec();
+            let reads = reads[at as usize];
+            let writes = writes[at as usize];
             SampledKey { at, key, reads, writes }
         };
         PlacementResult {
@@ -284,11 +287,15 @@ fn group_query(result: &PlacementResult) -> Request {
 
 /// Estimates the user with the most posts, as the one with the longest run among the displayed keys.
 fn busiest_poster(result: &PlacementResult) -> u32 {
-    let (mut best, mut best_run, mut run, mut last) = (0, 0, 0, u32::MAX);
+    let mut best = 0;
+    let mut best_run = 0;
+    let mut run = 0;
+    let mut last = u32::MAX;
     for user in result.displayed.iter().map(|sample| poster(&sample.key)) {
         run = if user == last { run + 1 } else { 1 };
         if run > best_run {
-            (best, best_run) = (user, run);
+            best = user;
+            best_run = run;
         }
         last = user;
     }
@@ -307,7 +314,8 @@ fn cached_keys(dataset: Dataset) -> Option<Rc<Keys>> {
 
 /// Picks keys to display, evenly spaced in key order: samples by index, sorts the sample, and takes every nth key.
 fn sample_keys(keys: &Keys, n_displayed: usize) -> Vec<u32> {
-    let (n, n_picked) = (keys.len(), keys.len().min(SAMPLE_SIZE));
+    let n = keys.len();
+    let n_picked = keys.len().min(SAMPLE_SIZE);
     let mut sample: Vec<u32> = Vec::with_capacity(n_picked);
     for at in (0..n_picked).map(|nth| nth * n / n_picked) {
         let key = keys.get(at);

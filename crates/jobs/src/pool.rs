@@ -103,7 +103,10 @@ impl<L: WorkerPort> Pool<L> {
 
     /// Returns a batch's status.
     pub fn status(&self, batch: &Batch) -> JobStatus<'_> {
-        let (mut n_tasks, mut sum, mut has_started, mut results) = (0, 0, false, Vec::new());
+        let mut n_tasks = 0;
+        let mut sum = 0;
+        let mut has_started = false;
+        let mut results = Vec::new();
         for task in self.tasks.iter().filter(|task| batch.contains(&task.id)) {
             n_tasks += 1;
             sum += match &task.state {
@@ -164,7 +167,8 @@ impl<L: WorkerPort> Pool<L> {
         match Report::from_text(report) {
             Report::Running(done_permille) => task.state = TaskState::Running(done_permille),
             Report::Done(result) => {
-                (task.state, worker.task) = (TaskState::Done(result.to_owned()), None);
+                task.state = TaskState::Done(result.to_owned());
+                worker.task = None;
                 self.dispatch();
             }
             Report::Refused => self.fail(),
@@ -197,7 +201,8 @@ impl<L: WorkerPort> Pool<L> {
             match (self.workers.iter_mut().find(|worker| worker.is_ready && worker.task.is_none()), &task.state) {
                 (Some(worker), TaskState::Waiting(request)) => {
                     worker.port.post(&format!("{}\n{request}", task.id));
-                    (worker.task, task.state) = (Some(task.id), TaskState::Sent);
+                    worker.task = Some(task.id);
+                    task.state = TaskState::Sent;
                 }
                 _ => n_wanted += 1,
             }

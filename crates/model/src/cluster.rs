@@ -120,7 +120,8 @@ impl Setup {
 impl<C: Cluster> Run<C> {
     /// Checks the run against every guarantee. `cluster` must be the one that produced the run.
     pub fn check(&self, cluster: &C) -> Vec<Verdict> {
-        let (origins, awaited) = (self.origins(cluster), cluster.awaited(&self.replicas));
+        let origins = self.origins(cluster);
+        let awaited = cluster.awaited(&self.replicas);
         check_with_awaited(&self.trace, &origins, &self.stored_values(cluster), &awaited, cluster.n_homes().into())
     }
 }

@@ -186,7 +186,8 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
         }
         "last-write-wins" => run(&Leaderless { repair: Repair::Async, ..leaderless }, &setup).trace.fingerprint(),
         "siblings" => {
-            let (repair, conflicts) = (Repair::WriteBack, Conflicts::Siblings);
+            let repair = Repair::WriteBack;
+            let conflicts = Conflicts::Siblings;
             run(&Leaderless { repair, conflicts, ..leaderless }, &setup).trace.fingerprint()
         }
         "all-to-all" => multi_leader_fingerprint(Topology::AllToAll, Conflicts::LastWriteWins, setup),

@@ -34,8 +34,9 @@ impl Decimal {
 
     /// Returns `digits` · 10^−`scale`, or `None` if that needs more than [`DIGITS_MAX`] digits.
     pub fn new(digits: u64, scale: u8) -> Option<Decimal> {
-        let (mut digits, mut scale) = (digits, scale);
-        while scale > 0 && digits % 10 == 0 {
+        let mut digits = digits;
+        let mut scale = scale;
+        while scale > 0 && digits.is_multiple_of(10) {
             digits /= 10;
             scale -= 1;
         }

@@ -96,13 +96,15 @@ impl EventQueue {
         let Some(last) = heap.pop().filter(|_| !heap.is_empty()) else { return };
         let heap = heap.as_mut_slice();
         // Sift the hole all the way down first, because the last entry usually belongs near the bottom.
-        let (mut hole, mut child) = (0, 1);
+        let mut hole = 0;
+        let mut child = 1;
         while child < heap.len() {
             if child + 1 < heap.len() {
                 child += usize::from(heap[child + 1].key < heap[child].key);
             }
             heap[hole] = heap[child];
-            (hole, child) = (child, 2 * child + 1);
+            hole = child;
+            child = 2 * child + 1;
         }
         sift_up(heap, hole, last);
     }

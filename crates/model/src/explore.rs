@@ -241,7 +241,8 @@ impl<P: Explorable> State<P> {
 
     /// Returns the transitions that led to this state, one line each, such as `r0 → r1 Copy x=1`.
     pub fn path(&self) -> Vec<String> {
-        let (mut path, mut node) = (Vec::new(), self.path.as_deref());
+        let mut path = Vec::new();
+        let mut node = self.path.as_deref();
         while let Some(PathNode { parent, transition }) = node {
             path.push(self.describe(transition));
             node = parent.as_deref();
@@ -375,7 +376,10 @@ impl<P: Explorable> State<P> {
         self.n_issued[number] += 1;
         let op = OpId(self.history().len() as u32);
         let action = queued.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
-        let (client, key, context, now) = (number as u8, queued.key, self.contexts.0[number], self.now());
+        let client = number as u8;
+        let key = queued.key;
+        let context = self.contexts.0[number];
+        let now = self.now();
         let replica = queued.replica.unwrap_or(client) % scope.n_replicas;
         let is_own_write =
             |earlier: &Operation| (earlier.client, earlier.key) == (client, key) && earlier.action.is_write();
@@ -406,8 +410,10 @@ impl<P: Explorable> State<P> {
 
     fn handle(&mut self, id: u8, call: impl FnOnce(&mut P::Replica, &mut Outbox<P>)) {
         // A fixed RNG and a logical clock, so that otherwise equal states are deduplicated.
-        let (mut rng, mut effects) = (stream(0, "explore", ""), Vec::new());
-        let (clock, n_replicas) = (self.now(), self.replicas.len() as u8);
+        let mut rng = stream(0, "explore", "");
+        let mut effects = Vec::new();
+        let clock = self.now();
+        let n_replicas = self.replicas.len() as u8;
         let mut out = Outbox { me: id, n_replicas, clock, rng: &mut rng, effects: &mut effects };
         self.replicas[usize::from(id)].change(|replica| call(replica, &mut out));
         for effect in effects {
@@ -428,7 +434,8 @@ impl<P: Explorable> State<P> {
         self.contexts.change(|contexts| contexts[usize::from(client)].join(&context));
         self.history.change(|history| {
             let operation = &mut history[op.0 as usize];
-            (operation.returned, operation.outcome) = (Some(now), outcome);
+            operation.returned = Some(now);
+            operation.outcome = outcome;
         });
         self.record(Transition::Returned(op));
     }

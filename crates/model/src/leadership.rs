@@ -67,7 +67,8 @@ pub fn leadership_intervals_in(recording: &(impl Recording + ?Sized)) -> Vec<Lea
 
 /// Returns the total time with no leader, up to the end of the run.
 pub fn without_leader(recording: &dyn Recording) -> Tick {
-    let (mut led_until, mut leaderless) = (Tick::ZERO, Tick::ZERO);
+    let mut led_until = Tick::ZERO;
+    let mut leaderless = Tick::ZERO;
     for interval in leadership_intervals(recording) {
         leaderless = leaderless + Tick(interval.from.0.saturating_sub(led_until.0));
         led_until = led_until.max(interval.to.unwrap_or(recording.end()));
@@ -81,7 +82,8 @@ pub fn without_leader(recording: &dyn Recording) -> Tick {
 /// Crashes and partitions count; delayed and randomly lost messages do not.
 pub fn without_able_leader(recording: &dyn Recording, n_needed: u8, until: Tick) -> Tick {
     let mut cluster = Connectivity::healthy(recording.n_replicas().into());
-    let (mut since, mut leaderless) = (Tick::ZERO, Tick::ZERO);
+    let mut since = Tick::ZERO;
+    let mut leaderless = Tick::ZERO;
     for event in recording.events() {
         if !matches!(event.what, EventKind::Leads { .. } | EventKind::Follows { .. } | EventKind::Step(_)) {
             continue;

@@ -150,7 +150,9 @@ impl Network {
         let (Endpoint::Replica(sender), Endpoint::Replica(receiver)) = (from, to) else {
             return Transmission { delay: self.setup.client_delay + extra_delay, is_lost: false, duplicate: None };
         };
-        let (setup, seed, is_remote) = (&self.setup, self.seed, sender != receiver);
+        let setup = &self.setup;
+        let seed = self.seed;
+        let is_remote = sender != receiver;
         let link = &mut self.links[usize::from(sender) * self.n_replicas + usize::from(receiver)];
         let Link { latency, loss, duplication, last_arrival } = &mut **link.get_or_insert_with(|| {
             let new_rng = |purpose| node_rng(seed, purpose, (self.stream_id)(sender), Some((self.stream_id)(receiver)));

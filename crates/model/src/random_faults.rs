@@ -53,7 +53,8 @@ struct Fault {
 
 /// Samples one replica's faults, which do not overlap.
 fn sample_replica_faults(replica: u8, rng: &mut SimRng) -> Vec<Fault> {
-    let (mut faults, mut at) = (Vec::new(), Tick::ZERO);
+    let mut faults = Vec::new();
+    let mut at = Tick::ZERO;
     loop {
         let from = at + sample_between(UPTIME, rng);
         if from >= END {

@@ -168,14 +168,19 @@ impl RecordedRun {
         }
         for (record, message) in self.message_records.iter().zip(&self.messages) {
             let MessageRecord { from, to, sent, due, ended, fate, was_held } = record;
-            let (ended, fate) = (ended.map_or("-".into(), |ended| ended.0.to_string()), *fate as u8);
-            let (sent, due, MessageLabel { label, is_routine }) = (sent.0, due.0, message);
+            let ended = ended.map_or("-".into(), |ended| ended.0.to_string());
+            let fate = *fate as u8;
+            let sent = sent.0;
+            let due = due.0;
+            let MessageLabel { label, is_routine } = message;
             let _ = writeln!(text, "m {from} {to} {sent} {due} {ended} {fate} {was_held} {is_routine} {label}");
         }
         for operation in &self.operations {
             let Operation { client, replica, key, action, invoked, received, returned, outcome, .. } = operation;
             let [received, returned] = [received, returned].map(|at| at.map_or("-".into(), |at| at.0.to_string()));
-            let (invoked, outcome, command) = (invoked.0, outcome_text(outcome), action.describe(*key));
+            let invoked = invoked.0;
+            let outcome = outcome_text(outcome);
+            let command = action.describe(*key);
             let _ = writeln!(text, "o {client} {replica} {invoked} {received} {returned} {outcome} {command}");
         }
         for note in &self.notes {
@@ -215,8 +220,10 @@ impl RecordedRun {
     }
 
     fn parse_header<'a>(fields: &mut impl Iterator<Item = &'a str>) -> Option<RecordedRun> {
-        let (n_replicas, n_clients) = (parse_field(fields.next())?, parse_field(fields.next())?);
-        let (end, is_truncated) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
+        let n_replicas = parse_field(fields.next())?;
+        let n_clients = parse_field(fields.next())?;
+        let end = Tick(parse_field(fields.next())?);
+        let is_truncated = parse_field(fields.next())?;
         let is_valid = n_replicas > 0 && n_replicas <= REPLICAS_MAX && n_clients <= CLIENTS_MAX;
         is_valid.then_some(RecordedRun { n_replicas, n_clients, end, is_truncated, ..RecordedRun::default() })
     }
@@ -234,24 +241,33 @@ impl RecordedRun {
             }
             "m" => {
                 let mut fields = rest.splitn(9, ' ');
-                let (from, to) = (parse_field::<Endpoint>(fields.next())?, parse_field::<Endpoint>(fields.next())?);
-                let (sent, due) = (Tick(parse_field(fields.next())?), Tick(parse_field(fields.next())?));
-                let (ended, fate, was_held) =
-                    (parse_optional_time(fields.next())?, parse_status(fields.next()?)?, parse_field(fields.next())?);
-                let (is_routine, label) = (parse_field(fields.next())?, fields.next()?.to_string());
+                let from = parse_field::<Endpoint>(fields.next())?;
+                let to = parse_field::<Endpoint>(fields.next())?;
+                let sent = Tick(parse_field(fields.next())?);
+                let due = Tick(parse_field(fields.next())?);
+                let ended = parse_optional_time(fields.next())?;
+                let fate = parse_status(fields.next()?)?;
+                let was_held = parse_field(fields.next())?;
+                let is_routine = parse_field(fields.next())?;
+                let label = fields.next()?.to_string();
                 (self.has_endpoint(from) && self.has_endpoint(to)).then_some(())?;
                 self.message_records.push(MessageRecord { from, to, sent, due, ended, fate, was_held });
                 self.messages.push(MessageLabel { label, is_routine });
             }
             "o" => {
                 let mut fields = rest.splitn(7, ' ');
-                let (client, replica) = (parse_field(fields.next())?, parse_field(fields.next())?);
-                let (invoked, received) = (Tick(parse_field(fields.next())?), parse_optional_time(fields.next())?);
-                let (returned, outcome) = (parse_optional_time(fields.next())?, parse_outcome(fields.next()?)?);
+                let client = parse_field(fields.next())?;
+                let replica = parse_field(fields.next())?;
+                let invoked = Tick(parse_field(fields.next())?);
+                let received = parse_optional_time(fields.next())?;
+                let returned = parse_optional_time(fields.next())?;
+                let outcome = parse_outcome(fields.next()?)?;
                 let Action::Ask(request) = fields.next()?.parse().ok()? else { return None };
                 (client < self.n_clients && replica < self.n_replicas).then_some(())?;
                 let id = OpId(self.operations.len() as u32);
-                let (key, action, after) = (request.key, request.action?, Vec::new());
+                let key = request.key;
+                let action = request.action?;
+                let after = Vec::new();
                 self.operations.push(Operation {
                     id,
                     client,
@@ -268,7 +284,8 @@ impl RecordedRun {
             "n" => self.notes.push(rest.into()),
             "h" => {
                 let mut fields = rest.splitn(3, ' ');
-                let (at, replica) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
+                let at = Tick(parse_field(fields.next())?);
+                let replica = parse_field(fields.next())?;
                 let values = fields.next()?.split('\t').filter(|line| !line.is_empty()).map(String::from).collect();
                 self.stored.push((at, replica, values));
             }
@@ -344,7 +361,9 @@ fn parse_event(field: &str) -> Option<EventKind> {
     let (kind, rest) = field.split_at_checked(1)?;
     let (first, second) = rest.split_once('.').unwrap_or((rest, "0"));
     let number: u32 = first.parse().ok()?;
-    let (message, op, replica) = (MessageId(number), OpId(number), u8::try_from(number).unwrap_or(u8::MAX));
+    let message = MessageId(number);
+    let op = OpId(number);
+    let replica = u8::try_from(number).unwrap_or(u8::MAX);
     Some(match kind {
         "s" => EventKind::Step(first.parse().ok()?),
         "i" => EventKind::Invoked(op),

@@ -198,7 +198,8 @@ impl Step {
 /// Parses steps separated by newlines or semicolons. Returns the valid steps and the invalid lines; blank lines are
 /// ignored.
 pub fn parse_steps(text: &str) -> (Vec<Step>, Vec<BadStep>) {
-    let (mut steps, mut errors) = (Vec::new(), Vec::new());
+    let mut steps = Vec::new();
+    let mut errors = Vec::new();
     for (i, line) in text.split(['\n', ';']).enumerate() {
         let line = line.trim();
         if line.is_empty() {
@@ -239,7 +240,9 @@ impl FromStr for Step {
 fn parse_time(text: &str) -> Result<(Tick, Option<Repeat>), StepError> {
     let Some((from, rest)) = split_at_dots(text) else { return Ok((parse_ms(text)?, None)) };
     let (until, every) = rest.split_once('/').ok_or_else(|| StepError::Time(text.into()))?;
-    let (at, until, every) = (parse_ms(from)?, parse_ms(until)?, parse_ms(every)?);
+    let at = parse_ms(from)?;
+    let until = parse_ms(until)?;
+    let every = parse_ms(every)?;
     if every == Tick::ZERO || until < at {
         return Err(StepError::Time(text.into()));
     }
@@ -358,7 +361,8 @@ fn parse_request(name: &str, text: &str) -> Result<ClientRequest, StepError> {
     if operand.is_empty() {
         return Err(StepError::Shape(example));
     }
-    let (mut client, mut replica) = (None, None);
+    let mut client = None;
+    let mut replica = None;
     for word in endpoints.split_whitespace() {
         match parse_endpoint(word)? {
             Endpoint::Client(c) if client.is_none() && replica.is_none() => client = Some(c),

@@ -77,8 +77,10 @@ impl Tick {
         if us < Tick::SECOND.0 {
             return format!("{}ms", format_fixed(us, 3));
         }
-        let (hours, rest) = (us / Tick::HOUR.0, us % Tick::HOUR.0);
-        let (minutes, rest) = (rest / Tick::MINUTE.0, rest % Tick::MINUTE.0);
+        let hours = us / Tick::HOUR.0;
+        let rest = us % Tick::HOUR.0;
+        let minutes = rest / Tick::MINUTE.0;
+        let rest = rest % Tick::MINUTE.0;
         let part = |n: u64, unit: &str| if n == 0 { String::new() } else { format!("{n}{unit}") };
         let seconds = if rest == 0 { String::new() } else { format!("{}s", format_fixed(rest, 6)) };
         [part(hours, "h"), part(minutes, "m"), seconds].concat()
@@ -213,9 +215,11 @@ impl fmt::Display for Tick {
             f.write_str(&split_into_units(round_to(us, Tick::MINUTE.0), &list).join(" "))
         } else {
             // Rounded to a day within the year, so that 11 years less a second reads as 11 years.
-            let (mut years, mut days) = (us / Tick::YEAR.0, round_to(us % Tick::YEAR.0, Tick::DAY.0) / Tick::DAY.0);
+            let mut years = us / Tick::YEAR.0;
+            let mut days = round_to(us % Tick::YEAR.0, Tick::DAY.0) / Tick::DAY.0;
             if days == 365 {
-                (years, days) = (years + 1, 0);
+                years += 1;
+                days = 0;
             }
             match days {
                 0 => write!(f, "{years} y"),

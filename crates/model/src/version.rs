@@ -69,7 +69,8 @@ impl VersionVector {
     /// Returns whether this vector is before, after, equal to or concurrent with `other`.
     pub fn compare(&self, other: &VersionVector) -> CausalOrder {
         let pairs = || self.0.iter().zip(&other.0).map(|(mine, theirs)| mine.cmp(theirs));
-        let (is_less, is_more) = (pairs().any(Ordering::is_lt), pairs().any(Ordering::is_gt));
+        let is_less = pairs().any(Ordering::is_lt);
+        let is_more = pairs().any(Ordering::is_gt);
         match (is_less, is_more) {
             (false, false) => CausalOrder::Equal,
             (true, false) => CausalOrder::Before,

@@ -269,7 +269,8 @@ impl<'a, P: Protocol> World<'a, P> {
             while touched != 0 {
                 let replica = touched.trailing_zeros() as u8;
                 touched &= touched - 1;
-                let (node, (state, _)) = (self.nodes[usize::from(replica)], &self.states[usize::from(replica)]);
+                let node = self.nodes[usize::from(replica)];
+                let (state, _) = &self.states[usize::from(replica)];
                 watch(&ReplicaSnapshot { at: self.now, replica, is_up: node.is_up, state });
             }
         }
@@ -391,7 +392,8 @@ impl<'a, P: Protocol> World<'a, P> {
     fn handle(&mut self, replica: u8, call: impl FnOnce(&P, &mut P::Replica, &mut Outbox<P>)) {
         self.touched |= 1 << replica;
         let clock = Tick(self.now.0.saturating_add_signed(self.nodes[usize::from(replica)].skew_us));
-        let (protocol, n_replicas) = (self.protocol, self.setup.n_replicas);
+        let protocol = self.protocol;
+        let n_replicas = self.setup.n_replicas;
         // Move the states out while the handler borrows one, because its effects mutate the rest of the world.
         let mut states = std::mem::take(&mut self.states);
         let (state, rng) = nth(&mut states, replica.into());
@@ -425,7 +427,8 @@ impl<P: Protocol> EffectSink<P> for World<'_, P> {
     }
 
     fn is_reachable(&self, replica: u8, peer: u8) -> bool {
-        let (here, there) = (Endpoint::Replica(replica), Endpoint::Replica(peer));
+        let here = Endpoint::Replica(replica);
+        let there = Endpoint::Replica(peer);
         self.nodes.get(usize::from(peer)).is_some_and(|node| node.is_up)
             && !self.network.is_partitioned(here, there)
             && !self.network.is_partitioned(there, here)
@@ -480,7 +483,8 @@ impl<P: Protocol> World<'_, P> {
 
     fn finish_message(&mut self, message: MessageId, status: DeliveryStatus) {
         let record = nth(&mut self.trace.journeys, message.0);
-        (record.ended, record.fate) = (Some(self.now), status);
+        record.ended = Some(self.now);
+        record.fate = status;
         self.record_event(if status == DeliveryStatus::Delivered {
             EventKind::Delivered(message)
         } else {
@@ -595,7 +599,8 @@ impl<P: Protocol> World<'_, P> {
         session.pending = Some(op);
         let key_context = session.key_context(client_request.key);
         let action = client_request.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
-        let (context, has_written) = (key_context.context, key_context.has_written);
+        let context = key_context.context;
+        let has_written = key_context.has_written;
         let after = if action.is_write() { key_context.writes.clone() } else { Vec::new() };
         key_context.has_written |= action.is_write();
         let replica = client_request.replica.unwrap_or_else(|| self.route(client_request.client));
@@ -622,7 +627,8 @@ impl<P: Protocol> World<'_, P> {
         self.queue.n_alive += 1;
         self.n_pending += 1;
         self.record_event(EventKind::Invoked(op));
-        let (from, to) = (Endpoint::Client(client_request.client), Endpoint::Replica(replica));
+        let from = Endpoint::Client(client_request.client);
+        let to = Endpoint::Replica(replica);
         self.send(from, to, Leg::Read, Payload::Request(request.into()));
         self.queue.push(self.now + self.setup.patience, Scheduled::ClientTimeout(op));
     }
@@ -639,7 +645,8 @@ impl<P: Protocol> World<'_, P> {
 
     fn complete(&mut self, op: OpId, outcome: Outcome, context: Option<VersionVector>) {
         let operation = &mut self.trace.operations[op.0 as usize];
-        (operation.returned, operation.outcome) = (Some(self.now), outcome);
+        operation.returned = Some(self.now);
+        operation.outcome = outcome;
         let session = &mut self.sessions[usize::from(operation.client)];
         let key_context = session.key_context(operation.key);
         if let Some(context) = context {
@@ -727,13 +734,15 @@ impl<P: Protocol> World<'_, P> {
     fn route(&mut self, client: u8) -> u8 {
         let session = &mut self.sessions[usize::from(client)];
         let suspects_replica = std::mem::take(&mut session.suspects_replica);
-        let (at, n) = (session.replica, self.setup.n_replicas);
+        let at = session.replica;
+        let n = self.setup.n_replicas;
         let round_robin = |first: u8| (first..n).chain(0..first);
         let is_up = |replica: &u8| self.nodes[usize::from(*replica)].is_up;
         let next_up = |first: u8| round_robin(first).find(is_up).unwrap_or(at);
         // A client that fails over takes the first reachable replica, which may be the same one again.
         let is_reachable = |replica: &u8| {
-            let (client, replica) = (Endpoint::Client(client), Endpoint::Replica(*replica));
+            let client = Endpoint::Client(client);
+            let replica = Endpoint::Replica(*replica);
             !self.network.is_partitioned(client, replica) && !self.network.is_partitioned(replica, client)
         };
         let next_reachable =

@@ -31,7 +31,9 @@ fn run(arguments: &[String]) -> Result<usize, String> {
         let at = arguments.iter().position(|argument| argument == name).ok_or(format!("{name} is missing"))?;
         arguments.get(at + 1).map(PathBuf::from).ok_or(format!("{name} needs a folder"))
     };
-    let (styles, pages, out) = (folder("--styles")?, folder("--pages")?, folder("--out")?);
+    let styles = folder("--styles")?;
+    let pages = folder("--pages")?;
+    let out = folder("--out")?;
     // The global style sheet goes first, so that a lab's own rules override it.
     let mut paths = list_files(&styles, "css")?;
     paths.sort_by_key(|path| (path.file_name() != Some("app.css".as_ref()), path.clone()));
@@ -68,7 +70,9 @@ fn read(path: &Path) -> Result<String, String> {
 /// Parses a file written by the prerenderer.
 fn parse_page(text: &str) -> Option<Page<'_>> {
     let mut parts = text.splitn(4, '\n');
-    let (title, description, class) = (parts.next()?, parts.next()?, parts.next()?);
+    let title = parts.next()?;
+    let description = parts.next()?;
+    let class = parts.next()?;
     let svg = parts.next().unwrap_or_default();
     Some(Page { title, description, lab_svg: (!svg.is_empty()).then_some((class, svg)) })
 }

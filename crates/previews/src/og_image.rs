@@ -105,7 +105,8 @@ impl<'a> Painter<'a> {
 
     /// Draws the logo: rock strata with a fault line.
     fn logo(&self, x: f32, y: f32, scale: f32, opacity: f32) -> String {
-        let (layers, fault) = (self.styles.root("--ink"), self.styles.root("--bad"));
+        let layers = self.styles.root("--ink");
+        let fault = self.styles.root("--bad");
         format!(
             "<g transform=\"translate({x} {y}) scale({scale})\" opacity=\"{opacity}\" stroke-width=\"2.6\" stroke-linecap=\"round\">\
              <path stroke=\"{layers}\" d=\"M3 9H10.5M3 16H9M3 23H7.5M21 7H27M19.5 14H27M18 21H27\"/>\
@@ -115,9 +116,11 @@ impl<'a> Painter<'a> {
 
     /// Draws the site name, the page title and the description.
     fn text(&self, page: &Page, layout: &Layout) -> String {
-        let (ink, soft) = (self.styles.root("--ink"), self.styles.root("--soft"));
+        let ink = self.styles.root("--ink");
+        let soft = self.styles.root("--soft");
         let [x, mut y, width] = layout.text;
-        let (title_px, body_px) = (layout.title_px, layout.body_px);
+        let title_px = layout.title_px;
+        let body_px = layout.body_px;
         let mut text = self.line("Faultline", MARGIN + 50.0, MARGIN + 22.0, 26.0, "700", &ink);
         for line in self.wrap(page.title, width, title_px, "700") {
             text.push_str(&self.line(&line, x, y, title_px, "700", &ink));
@@ -166,9 +169,12 @@ impl<'a> Painter<'a> {
         let layout = Layout::best_for([view_width, view_height]);
         let scale = layout.scale([view_width, view_height]);
         let [x, y, width, height] = layout.card;
-        let (drawn_width, drawn_height) = (view_width * scale, view_height * scale);
-        let (drawn_x, drawn_y) = (x + (width - drawn_width) / 2.0, y + (height - drawn_height) / 2.0);
-        let (sheet, line) = (self.styles.root("--sheet"), self.styles.root("--line"));
+        let drawn_width = view_width * scale;
+        let drawn_height = view_height * scale;
+        let drawn_x = x + (width - drawn_width) / 2.0;
+        let drawn_y = y + (height - drawn_height) / 2.0;
+        let sheet = self.styles.root("--sheet");
+        let line = self.styles.root("--line");
         let card = format!(
             "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"12\" fill=\"{sheet}\" stroke=\"{line}\" \
              stroke-width=\"1.5\"/>\

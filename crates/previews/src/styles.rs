@@ -59,7 +59,8 @@ pub struct Styles<'a> {
 impl<'a> Styles<'a> {
     /// Parses style sheets; later ones take precedence. Rules with unsupported selectors are skipped.
     pub fn parse(sheets: &'a [String]) -> Styles<'a> {
-        let (mut rules, mut root) = (Vec::new(), Scope::new());
+        let mut rules = Vec::new();
+        let mut root = Scope::new();
         for (selectors, body) in sheets.iter().flat_map(|sheet| blocks(sheet)) {
             let declarations = declarations(body);
             for selector in selectors.split(',').map(str::trim) {
@@ -125,7 +126,8 @@ impl<'a> Styles<'a> {
 
     /// Computes an element's custom properties and style.
     fn computed(&self, node: Node, outer: &Scope) -> (Scope, Scope) {
-        let (mut scope, mut style) = (outer.clone(), Scope::new());
+        let mut scope = outer.clone();
+        let mut style = Scope::new();
         let matching = self.rules.iter().filter(|(selector, _)| selector.matches(&Styled(node)));
         let declarations: Vec<&Declaration> = matching.flat_map(|(_, declarations)| declarations).collect();
         for (name, value) in declarations.iter().filter(|(name, _)| name.starts_with("--")) {

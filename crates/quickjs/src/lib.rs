@@ -114,7 +114,8 @@ fn describe(exception: Value) -> String {
 /// QuickJS cannot be interrupted inside most built-in functions, such as `indexOf` on a huge string.
 pub fn with_watchdog<T: Send + 'static>(limit: Duration, job: impl FnOnce(QuickJs) -> T + Send + 'static) -> Option<T> {
     let progress = Arc::new(AtomicU64::new(0));
-    let (engine_progress, (sender, receiver)) = (progress.clone(), mpsc::channel());
+    let engine_progress = progress.clone();
+    let (sender, receiver) = mpsc::channel();
     thread::spawn(move || {
         let mut engine = QuickJs::new();
         engine.progress = engine_progress;

@@ -13,7 +13,8 @@ pub fn explain(error: ScriptError, source: &str) -> ScriptError {
 }
 
 fn describe_first(line: &str) -> Option<String> {
-    let (mut open_quote, mut previous) = (None, ' ');
+    let mut open_quote = None;
+    let mut previous = ' ';
     // A curly quote inside a string is a mistake only if the string is never closed.
     let mut in_open_string = None;
     for (column, character) in (1..).zip(line.chars()) {

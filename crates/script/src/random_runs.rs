@@ -117,7 +117,9 @@ impl RunBuilder<'_> {
 
     /// Returns the steps of an action that starts at `at` and, if it is a fault, ends at `until`.
     fn steps(&mut self, action: RandomAction, at: u64, until: u64) -> Vec<Step> {
-        let (server, coordinator, client) = (self.server(), self.coordinator(), self.draw(N_CLIENTS.into()) as u8);
+        let server = self.server();
+        let coordinator = self.coordinator();
+        let client = self.draw(N_CLIENTS.into()) as u8;
         let step = |at: u64, action: Action| Step::once(Tick(at * 1_000), action);
         let interval = |start: Action, end: Action| vec![step(at, start), step(until, end)];
         match action {

@@ -101,7 +101,8 @@ fn decode_request(text: &str) -> Option<(Challenge, Program, Request)> {
     let mut parts = text.splitn(4, '\n');
     let (name, guarantee) = parts.next()?.split_once(' ')?;
     let (_, guarantee, _) = GUARANTEES.iter().find(|(word, ..)| *word == guarantee)?;
-    let (challenge, request) = (by_name(name)?.with_guarantee(*guarantee), parts.next()?);
+    let challenge = by_name(name)?.with_guarantee(*guarantee);
+    let request = parts.next()?;
     let program = Program { language: Language::from_marker(parts.next()?)?, source: parts.next()?.to_owned() };
     let request = match request.strip_prefix("play ") {
         Some(scenario) => {
@@ -154,7 +155,8 @@ impl Response {
         };
         let mut lines = result.lines();
         let mut fields = lines.next()?.split(' ');
-        let (n_runs, n_steps) = (fields.next()?.parse().ok()?, fields.next()?.parse().ok()?);
+        let n_runs = fields.next()?.parse().ok()?;
+        let n_steps = fields.next()?.parse().ok()?;
         let Some(method) = fields.next() else {
             return Some(Response::SearchDone(SearchResult { found: None, n_runs, n_steps }));
         };

@@ -74,7 +74,8 @@ impl<P: Checkable> CounterexampleSearch<P> {
     /// Creates a search.
     pub fn new(challenge: &Challenge, servers: P) -> CounterexampleSearch<P> {
         let prepared = [&[challenge.breaking_steps()], challenge.must_answer, challenge.prepared].concat().into_iter();
-        let (challenge, initial_steps) = (*challenge, Vec::new());
+        let challenge = *challenge;
+        let initial_steps = Vec::new();
         CounterexampleSearch { challenge, servers, initial_steps, prepared, n_runs: 0, n_random: 0, work: 0 }
     }
 
@@ -84,7 +85,8 @@ impl<P: Checkable> CounterexampleSearch<P> {
     }
 
     fn try_next(&mut self) -> Option<Counterexample> {
-        let (challenge, servers) = (&self.challenge, &self.servers);
+        let challenge = &self.challenge;
+        let servers = &self.servers;
         self.n_runs += 1;
         let (scenario, how) = if self.n_runs == 1 {
             (challenge.happy_path(), SearchMethod::Shortest)

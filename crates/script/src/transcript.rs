@@ -146,10 +146,12 @@ impl Transcript {
             "x" => self.is_aborted = true,
             "k" => {
                 let mut fields = rest.splitn(3, ' ');
-                let (at, server) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
+                let at = Tick(parse_field(fields.next())?);
+                let server = parse_field(fields.next())?;
                 let mut parts = fields.next()?.split('\t');
                 let card = parts.next()?.split('\r').filter(|line| !line.is_empty()).map(String::from).collect();
-                let (disk, memory) = (parts.next()?.into(), parts.next()?.into());
+                let disk = parts.next()?.into();
+                let memory = parts.next()?.into();
                 self.states.push((at, server, ServerState { card, disk, memory }));
             }
             "!" => {
@@ -168,7 +170,8 @@ impl Transcript {
 fn record_states<P: Checkable>(servers: &P, setup: &Setup, events: &[Event]) -> Vec<(Tick, u8, ServerState)> {
     let mut times: Vec<Tick> = [Tick::ZERO].into_iter().chain(events.iter().map(|event| event.at)).collect();
     times.dedup();
-    let (mut world, mut states) = (World::new(servers, setup), Vec::new());
+    let mut world = World::new(servers, setup);
+    let mut states = Vec::new();
     let mut last = vec![None; usize::from(setup.n_replicas)];
     for at in times.into_iter().take(MOMENTS_MAX) {
         world.advance(at);

@@ -64,7 +64,8 @@ pub fn live_actions<C: SimConfig>(
             scenario.steps.retain(|step| step.at < at);
             scenario.live.changes.retain(|change| change.at < at);
         }
-        (scenario.live.until, scenario.at) = (Some(at), None);
+        scenario.live.until = Some(at);
+        scenario.at = None;
         match kind {
             UserActionKind::Step(action) => add_step(config, at, action),
             UserActionKind::Set(key, value) => add_change(config, at, key, &value, is_gesture),
@@ -90,7 +91,8 @@ pub fn record_pause<C: SimConfig>(config: &mut C, at: Tick, may_grow: bool) {
 pub fn record_progress<C: SimConfig>(config: &mut C, at: Tick, is_playing: bool) {
     let scenario = config.scenario_mut();
     if scenario.live.until.is_some_and(|until| at > until) {
-        (scenario.live.until, scenario.at) = (Some(at), (!is_playing).then_some(at));
+        scenario.live.until = Some(at);
+        scenario.at = (!is_playing).then_some(at);
         config.clear_fingerprint();
     }
 }
@@ -107,7 +109,8 @@ fn add_change<C: SimConfig>(config: &mut C, at: Tick, key: &'static str, value: 
     let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) else { return };
     let changes = &mut config.scenario_mut().live.changes;
     changes.pop_if(|last| is_gesture && last.key == key);
-    let (index, has_room) = (changes.partition_point(|change| change.at <= at), changes.len() < CHANGES_MAX);
+    let index = changes.partition_point(|change| change.at <= at);
+    let has_room = changes.len() < CHANGES_MAX;
     let mut next = config_at(config, at);
     if has_room && setting.value.read(&mut next, value).is_ok() {
         config.scenario_mut().live.changes.insert(index, SettingChange { at, key, value: setting.value.write(&next) });

@@ -21,7 +21,8 @@ pub fn live_events<C: LiveLab>(config: &C, run: &ClusterRun, since: Tick) -> Liv
             UserActionKind::Step(step) => name_action(run.model.server_names(), step),
             UserActionKind::Set(key, value) => name_change::<C>(key, value),
         };
-        let (config, removed) = (config.clone(), action.clone());
+        let config = config.clone();
+        let removed = action.clone();
         LiveAction { at: action.at, name, without: Rc::new(move || without(config.clone(), &removed).to_query()) }
     };
     let is_request = |action: &UserAction| matches!(action.kind, UserActionKind::Step(Action::Ask(_)));

@@ -17,8 +17,11 @@ pub type StripProps = (Rc<Stage>, Tick);
 
 /// Renders the chart. Selecting a mark asks why it happened, or else replays its request.
 pub fn history_strip(&(ref stage, at): &StripProps) -> Html {
-    let (run, Rewind { from, selected }) = (&stage.canvas.run, stage.rewind.get());
-    let (playhead, rewind, model) = (stage.playhead.clone(), stage.rewind.clone(), run.model.clone());
+    let run = &stage.canvas.run;
+    let Rewind { from, selected } = stage.rewind.get();
+    let playhead = stage.playhead.clone();
+    let rewind = stage.rewind.clone();
+    let model = run.model.clone();
     let from = stage.why.held_at.unwrap_or(from);
     let replay_max = (REPLAY_MAX_US * stage.time_scale) as u64;
     let on_ask = stage.why.on_ask.clone();

@@ -68,7 +68,9 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         }
     };
     let outage = |server: u8, [start, end]: [Tick; 2]| {
-        let (left, right, y) = (x(start), x(end).max(x(start) + 6.0), y(Participant::Server(server))?);
+        let left = x(start);
+        let right = x(end).max(x(start) + 6.0);
+        let y = y(Participant::Server(server))?;
         Some(html! {
             <g class="outage">
                 <path d={format!("M{} {}H{}v16H{}z", coord(left), coord(y - 8.0), coord(right), coord(left))} />
@@ -80,12 +82,14 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         downtimes(views, [from, view.at]).into_iter().filter_map(move |span| outage(server, span))
     });
     let arrow = |(_, hop): (usize, &MessageHop)| {
-        let (ends, start) = (hop.lost.unwrap_or(hop.due).min(view.at), y(hop.from)?);
+        let ends = hop.lost.unwrap_or(hop.due).min(view.at);
+        let start = y(hop.from)?;
         let progress = ends.0.checked_sub(hop.sent.0)? as f64 / (hop.due.0 - hop.sent.0).max(1) as f64;
         let rise = y(hop.to)? - start;
         // A loss is marked just before its receiver's lane, where it cannot seem to happen at a third participant.
         let risen = if hop.lost == Some(ends) { rise - (LANE / 2.0).copysign(rise) } else { rise * progress.min(1.0) };
-        let (end_x, end_y) = (coord(x(ends)), coord(start + risen));
+        let end_x = coord(x(ends));
+        let end_y = coord(start + risen);
         let tip = match hop.lost == Some(ends) {
             true => "m-5-5l10 10m0-10-10 10".to_owned(),
             false => arrowhead(x(hop.due.max(from)) - x(hop.sent), rise),
@@ -137,7 +141,8 @@ fn new_words(speech: &TimeSeries<Speech>, [from, until]: [Tick; 2]) -> impl Iter
 
 /// Returns the intervals between two times in which a server is down.
 fn downtimes(views: &TimeSeries<ServerView>, [from, until]: [Tick; 2]) -> Vec<[Tick; 2]> {
-    let (mut spans, mut since) = (Vec::new(), None);
+    let mut spans = Vec::new();
+    let mut since = None;
     for at in std::iter::once(from).chain(views.times().filter(|at| from < *at && *at <= until)) {
         match views.at(at).is_some_and(|server| server.is_down) {
             true => since = since.or(Some(at)),

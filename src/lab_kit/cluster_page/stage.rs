@@ -119,14 +119,17 @@ impl Stage {
     }
 
     fn caption(&self, at: Tick) -> Html {
-        let (Rewind { from, selected }, model) = (self.rewind.get(), &self.canvas.run.model);
+        let Rewind { from, selected } = self.rewind.get();
+        let model = &self.canvas.run.model;
         let text = match selected.filter(|selected| at < from && *selected < model.results.len()) {
             Some(selected) => model.explain_with(selected, from, self.why.narrate),
             None => (self.caption)(&self.canvas.instant(at)),
         };
-        let (playhead, rewind) = (self.playhead.clone(), self.rewind.clone());
+        let playhead = self.playhead.clone();
+        let rewind = self.rewind.clone();
         memo((text, at < from), move |(text, is_past)| {
-            let (playhead, rewind) = (playhead.clone(), rewind.clone());
+            let playhead = playhead.clone();
+            let rewind = rewind.clone();
             let onclick = Callback::from(move |_: MouseEvent| {
                 playhead.jump(rewind.take().from, false);
                 // The pressed button is about to be hidden.
@@ -142,7 +145,9 @@ impl Stage {
     }
 
     fn tally(&self) -> Html {
-        let (canvas, rewind, summarise) = (self.canvas.clone(), self.rewind.clone(), self.summarise);
+        let canvas = self.canvas.clone();
+        let rewind = self.rewind.clone();
+        let summarise = self.summarise;
         animated(&self.playhead, move |at| {
             let now = canvas.instant(at.max(rewind.get().from));
             memo(summarise(now.results(), now.at), |parts| {

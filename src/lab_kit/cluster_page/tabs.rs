@@ -46,7 +46,9 @@ impl<C: LiveLab> SimPage<C> {
 
     /// Like [`Self::tabs`], for tabs that depend on more than the settings. `memo_key` must cover all their inputs.
     pub fn tabs_with_key<V>(&self, props: V, tab_set: &TabSet<V>, memo_key: &MemoKey) -> Html {
-        let (page, props, report) = (Rc::new(self.clone()), Rc::new(props), tab_set.report);
+        let page = Rc::new(self.clone());
+        let props = Rc::new(props);
+        let report = tab_set.report;
         let is_live = self.live().is_some();
         let own = tab_set.sections.iter().filter(|section| !is_live || section.is_also_live);
         let own = self.layout.render_sections(&props, own, memo_key);
@@ -100,10 +102,12 @@ impl<C: LiveLab> SimPage<C> {
 
     /// Returns the configuration that replays the live run so far, or `None` in a finite scenario.
     fn live_config(&self) -> Option<C> {
-        let (LivePart { config, rewound_from, .. }, at) = (self.live()?, self.playhead.now());
+        let LivePart { config, rewound_from, .. } = self.live()?;
+        let at = self.playhead.now();
         let mut config = config.clone();
         let scenario = config.scenario_mut();
-        (scenario.live.until, scenario.at) = (Some(at.max(*rewound_from)), (at < *rewound_from).then_some(at));
+        scenario.live.until = Some(at.max(*rewound_from));
+        scenario.at = (at < *rewound_from).then_some(at);
         Some(config)
     }
 
@@ -119,7 +123,8 @@ impl<C: LiveLab> SimPage<C> {
     /// Renders a section about the live run. It follows the playhead, so it is rendered only while its tab is open.
     fn live_section(&self, view: fn(&live_sections::LiveRunView) -> Html) -> Html {
         let Some(live) = self.live().filter(|_| self.layout.is_open(Tab::Run)) else { return placeholder() };
-        let (run, at) = (&live.run, self.playhead.at);
+        let run = &live.run;
+        let at = self.playhead.at;
         let layouts =
             (0..run.model.panels.len()).map(|panel| self.config().layout(&run.model, panel, at, false)).collect();
         view(&live_sections::LiveRunView {
@@ -205,7 +210,8 @@ impl<C: SimConfig> SimPage<C> {
     fn logs(&self) -> Html {
         let log = |system: &System, id| {
             let name = if self.systems().len() > 1 { system.name } else { "" };
-            let (index, playhead) = (&system.index, &self.playhead);
+            let index = &system.index;
+            let playhead = &self.playhead;
             html! { <><p class="summary">{ summary_at(index, playhead.at) }</p>{ event_log(id, name, index, playhead) }</> }
         };
         panel(

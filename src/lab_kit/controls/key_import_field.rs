@@ -84,7 +84,8 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
     let importer =
         Importer { generation, state: state.setter(), text_max: props.text_max, on_import: props.on_import.clone() };
     let on_paste = {
-        let (importer, field) = (importer.clone(), field.clone());
+        let importer = importer.clone();
+        let field = field.clone();
         Callback::from(move |_: MouseEvent| {
             let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
             importer.start(browser::text_blob(&text), ImportOptions::default());
@@ -147,7 +148,8 @@ fn progress(state: &ImportState, importer: Importer) -> Html {
             let (question, labels) = cleanup.prompt(&import.imported);
             let choice = |(label, at)| (label, ImportOptions { encoding: None, selection: Some(at) });
             let ambiguity = Ambiguity { question, candidates: labels.into_iter().zip(0..).map(choice).collect() };
-            let (import, cleanup) = (import.clone(), cleanup.clone());
+            let import = import.clone();
+            let cleanup = cleanup.clone();
             let on_choose = Callback::from(move |options: ImportOptions| {
                 let import = match options.selection {
                     Some(0) => importer.corrected(&import, &cleanup),
@@ -160,7 +162,8 @@ fn progress(state: &ImportState, importer: Importer) -> Html {
         ImportState::Rejected(imported) => (key_strings::ALL_BAD, bad_rows(imported)),
         ImportState::Reading { n_bytes, n_read } => {
             let onclick = Callback::from(move |_: MouseEvent| importer.cancel());
-            let (max, value) = (n_bytes.to_string(), n_read.to_string());
+            let max = n_bytes.to_string();
+            let value = n_read.to_string();
             let bar = html! {
                 <span class="work">
                     <progress {max} {value} aria-label={key_strings::READING} />
@@ -237,8 +240,11 @@ impl Importer {
         // One byte over the limit, so that the parser notices the excess.
         let n_bytes = (blob.size() as usize).min(BYTES_MAX + 1);
         let mut whole = Vec::new();
-        let (mut reader, mut decoder, mut is_plain) = (Reader::new(n_bytes), None, true);
-        let (mut n_read, mut reported_ms) = (0, browser::clock_ms());
+        let mut reader = Reader::new(n_bytes);
+        let mut decoder = None;
+        let mut is_plain = true;
+        let mut n_read = 0;
+        let mut reported_ms = browser::clock_ms();
         while n_read < n_bytes {
             let end = (n_read + PIECE_BYTES).min(n_bytes);
             let piece =
@@ -263,7 +269,8 @@ impl Importer {
                 match plan {
                     Ok(plan) if plan.encoding == UTF_8 => {}
                     Ok(plan) => {
-                        (options.encoding, n_read) = (Some(plan.encoding), 0);
+                        options.encoding = Some(plan.encoding);
+                        n_read = 0;
                         continue;
                     }
                     Err(ImportBlocked::Ambiguous(mut ambiguity)) => {

@@ -79,7 +79,8 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
             lockable(LOAD, arrival_inputs(arrivals, on_change))
         }
         SentencePart::Input(NumberInput { key, range, get, set }) => {
-            let (number, session) = (get(&session.config), session.clone());
+            let number = get(&session.config);
+            let session = session.clone();
             let on_change = Callback::from(move |(number, is_gesture): (u32, bool)| {
                 session.change(is_gesture, move |config| set(config, number));
             });
@@ -92,7 +93,8 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
             lockable(key, html! { <InlineInput name={name(key)} {unit} range={*range} {number} {on_change} /> })
         }
         SentencePart::Duration { key, range_ms, lens } => {
-            let (us, session) = ((lens.get)(&session.config).0 as u32, session.clone());
+            let us = (lens.get)(&session.config).0 as u32;
+            let session = session.clone();
             let on_change = Callback::from(move |(us, is_gesture): (u32, bool)| {
                 session.change(is_gesture, move |config| (lens.set)(config, Tick(us.into())));
             });

@@ -27,7 +27,8 @@ pub fn setting_switch<C: Config>(
 ) -> Html {
     let (values, names): (Vec<String>, Vec<&str>) =
         options.iter().map(|(value, name)| ((*value).to_owned(), *name)).unzip();
-    let (current, class) = (values.iter().position(|value| value == current), wrapper_classes(session, key));
+    let current = values.iter().position(|value| value == current);
+    let class = wrapper_classes(session, key);
     let session = session.clone();
     let on_choose =
         Callback::from(move |nth: usize| session.set(key, InputValue { text: values[nth].clone(), is_gesture: false }));

@@ -16,9 +16,11 @@ pub fn use_crash_drag(picture: Html, points: &CrashPoints, on_move: Option<Callb
     let surface = use_drag_surface();
     // During a drag, whether it has moved the crash yet.
     let drag = use_mut_ref(|| None::<bool>);
-    let (chosen, axis) = (points.chosen.unwrap_or_default(), usize::from(points.is_upright));
+    let chosen = points.chosen.unwrap_or_default();
+    let axis = usize::from(points.is_upright);
     let stops: Vec<i32> = points.points.iter().map(|point| point.at[axis]).collect();
-    let (last, on_move) = (stops.len() - 1, on_move.unwrap_or_default());
+    let last = stops.len() - 1;
+    let on_move = on_move.unwrap_or_default();
     let on_pointer = {
         let on_move = on_move.clone();
         Callback::from(move |Pointer { phase, at, event }| {

@@ -98,7 +98,8 @@ impl DragSurface {
         onkeydown: Callback<KeyboardEvent>,
     ) -> Html {
         let listener = |phase: Phase| {
-            let (node, on_pointer) = (self.node.clone(), on_pointer.clone());
+            let node = self.node.clone();
+            let on_pointer = on_pointer.clone();
             Callback::from(move |event: PointerEvent| {
                 let Some(wrapper) = node.cast::<Element>().filter(|_| event.is_primary()) else { return };
                 match phase {
@@ -125,7 +126,8 @@ impl DragSurface {
 
 /// Converts a pointer's position to the units of an SVG, which is scaled to fit its box and centred in it.
 fn position(svg: &Element, size: [i32; 2], event: &PointerEvent) -> [i32; 2] {
-    let (area, [width, height]) = (svg.get_bounding_client_rect(), size.map(f64::from));
+    let area = svg.get_bounding_client_rect();
+    let [width, height] = size.map(f64::from);
     let scale = (area.width() / width).min(area.height() / height);
     let x = (f64::from(event.client_x()) - area.left() - area.width() / 2.0) / scale + width / 2.0;
     let y = (f64::from(event.client_y()) - area.top() - area.height() / 2.0) / scale + height / 2.0;

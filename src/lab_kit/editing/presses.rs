@@ -43,7 +43,8 @@ impl<P: Clone + 'static> Presses<P> {
             return Presses(None);
         }
         let on_press = {
-            let (session, playhead) = (session.clone(), playhead.cloned());
+            let session = session.clone();
+            let playhead = playhead.cloned();
             Callback::from(move |press: P| {
                 let at = playhead.as_ref().map_or(Tick::ZERO, Playhead::now);
                 session.dispatch(Action::Press { at, change: Box::new(move |config, at| config.press(&press, at)) });

@@ -51,7 +51,8 @@ pub fn share_button(run: &RunHandle) -> Html {
 
 /// Returns the query of the page's mode and its run, with the run's fingerprint.
 fn query(RunHandle { layout, shared, .. }: &RunHandle) -> String {
-    let (mode, scene) = (&layout.mode_query, (shared.permalink)());
+    let mode = &layout.mode_query;
+    let scene = (shared.permalink)();
     if mode.is_empty() { scene } else { format!("{mode}&{scene}") }
 }
 

@@ -124,7 +124,8 @@ impl<V> Section<V> {
 impl<V> TabSet<V> {
     /// Returns the judge of the finished run in `props`, which `memo_key` identifies.
     pub fn judge(&self, props: &Rc<V>, memo_key: &MemoKey) -> Judge {
-        let (props, condition) = (props.clone(), self.condition);
+        let props = props.clone();
+        let condition = self.condition;
         Judge::Finished {
             memo_key: memo_key.clone(),
             condition: Rc::new(move |name, value| condition(&props, name, value)),
@@ -160,8 +161,10 @@ impl LabLayout {
         memo_key: &MemoKey,
         permalink: fn(&V) -> String,
     ) -> Html {
-        let (props, report) = (Rc::new(props.clone()), tab_set.report);
-        let (sections, link_props) = (self.render_sections(&props, tab_set.sections, memo_key), props.clone());
+        let props = Rc::new(props.clone());
+        let report = tab_set.report;
+        let sections = self.render_sections(&props, tab_set.sections, memo_key);
+        let link_props = props.clone();
         let judge = tab_set.judge(&props, memo_key);
         self.tab_bar(sections, Shared::new(move || permalink(&link_props), move || report(&props)), judge)
     }

@@ -58,7 +58,8 @@ fn is_second_click(event: &MouseEvent) -> bool {
 
 /// Returns the key handler with which a digit selects a choice.
 pub fn choice_keys(question: &Exercise, on_move: &Callback<Move>) -> Callback<KeyboardEvent> {
-    let (on_move, order) = (on_move.clone(), choice_order(question));
+    let on_move = on_move.clone();
+    let order = choice_order(question);
     Callback::from(move |event: KeyboardEvent| {
         if let Some(nth) = chosen_position(&event)
             && let Some(choice) = order.get(nth)
@@ -70,7 +71,8 @@ pub fn choice_keys(question: &Exercise, on_move: &Callback<Move>) -> Callback<Ke
 
 /// Renders what the student said and, once the run has shown it, whether that was right.
 pub fn verdict(question: &Exercise, choice: usize, has_played: bool) -> Html {
-    let (said, correct) = (&question.choices()[choice], &question.choices()[question.correct().unwrap_or_default()]);
+    let said = &question.choices()[choice];
+    let correct = &question.choices()[question.correct().unwrap_or_default()];
     match () {
         () if !has_played => verdict_line(None, format!("You said “{said}”.")),
         () if said == correct => verdict_line(Some(true), format!("You predicted it: “{correct}”.")),

@@ -69,7 +69,8 @@ impl StepView<'_> {
 
     /// Renders a step's sentence. Its result follows once the run has played, or once the student has done what it asks.
     fn plain_text(&self) -> Html {
-        let (step, has_played) = (self.step, has_played(self.step, self.playhead));
+        let step = self.step;
+        let has_played = has_played(self.step, self.playhead);
         let question = self.index.checked_sub(1).map(|before| &self.layout.exercises.story[before]);
         let (above, is_shown) = match self.phase {
             Phase::Attempt { is_reached, .. } => (is_reached.then(goal_reached), is_reached),

@@ -179,7 +179,8 @@ fn use_panel_effects(room: &Room, mode: &Mode, cause: Cause, n_cues: u32) {
 fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     const MAIN_BUTTON: &str = ".beside .guide .moves > :not([hidden])";
     let is_unanswered = mode.awaits_answer() && mode.outcome().is_none();
-    let (is_summary, is_play) = (*mode == Mode::Summary, *mode == Mode::Play);
+    let is_summary = *mode == Mode::Summary;
+    let is_play = *mode == Mode::Play;
     use_effect_with((n_cues, mode.is_story() && mode.is_goal_reached()), move |_| match () {
         () if !has_moved => {}
         // Not one of the choices, or a second press of Enter would answer.

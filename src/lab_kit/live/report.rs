@@ -30,10 +30,12 @@ pub fn live_report<C: LiveLab>(config: &C) -> Option<String> {
 
 /// Renders one instant of a live run, or of the finite scenario that `finite` runs.
 pub fn static_picture<C: LiveLab>(config: &C, viewport: Viewport, finite: fn(&C, bool) -> FiniteRun) -> Html {
-    let (scenario, is_narrow) = (config.scenario(), viewport.is_narrow);
+    let scenario = config.scenario();
+    let is_narrow = viewport.is_narrow;
     let Some(until) = scenario.live.until else {
         let run = finite(config, is_narrow);
-        let (canvas, at) = (run.canvas(C::overlay), config.initial_playhead(run.timeline.end()));
+        let canvas = run.canvas(C::overlay);
+        let at = config.initial_playhead(run.timeline.end());
         return canvas.static_view(at, config.describe(&canvas, at));
     };
     let at = scenario.at.unwrap_or(until).min(until);

@@ -47,7 +47,8 @@ impl<C: LiveLab> RunCache<C> {
     fn update(&mut self, simulate: Simulate<C>, config: &C, now: Tick, allow_stale: bool) -> ClusterRun {
         let config = cache_key(config);
         if config != self.config {
-            (self.actions, self.config) = (Rc::new(user_actions(&config)), config);
+            self.actions = Rc::new(user_actions(&config));
+            self.config = config;
         }
         let stale_from = diverges_at(&self.computed, &self.config);
         let is_far_enough = self.until >= now + Tick(LOOKAHEAD_MIN.0 * self.config.strings().time_scale);
@@ -132,7 +133,8 @@ fn diverges_at<C: SimConfig>(one: &C, other: &C) -> Option<Tick> {
         rest
     };
     let is_rest_same = rest(one) == rest(other);
-    let (one, other) = (one.scenario(), other.scenario());
+    let one = one.scenario();
+    let other = other.scenario();
     let steps = first_difference(&one.steps, &other.steps, |step| step.at);
     let changes = first_difference(&one.live.changes, &other.live.changes, |change| change.at);
     is_rest_same.then_some(steps.min(changes))

@@ -14,7 +14,8 @@ const HORIZON: Tick = Tick(3_000_000);
 pub fn unaided_counts<C: LiveLab>(config: &C) -> Counts {
     let since = config.scenario().live.until.unwrap_or_default();
     let until = since + Tick(HORIZON.0 * config.strings().time_scale);
-    let (model, actions) = (C::simulate(&phases(config), until), user_actions(config));
+    let model = C::simulate(&phases(config), until);
+    let actions = user_actions(config);
     // A streak can end again, so the counters are read after each result.
     let times = || model.results.iter().map(|result| result.returned).filter(|at| *at > since).chain([until]);
     let highest = |count: fn(&GoalContext) -> u32| {

@@ -41,18 +41,21 @@ pub(crate) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Call
     let known = use_mut_ref(|| Some(site.location.query.clone()));
     {
         // Re-read the URL only on navigation. Our own debounced writes may be older than the latest edit.
-        let (known, query) = (known.clone(), site.location.query.clone());
+        let known = known.clone();
+        let query = site.location.query.clone();
         use_effect_with(site.navigation_id, move |_| {
             if known.take().as_ref() != Some(&query) {
                 on_open.emit(query);
             }
         });
     }
-    let (previous, state) = (use_mut_ref(|| state.clone()), state.clone());
+    let previous = use_mut_ref(|| state.clone());
+    let state = state.clone();
     use_effect_with((Identity::of(&state), site.navigation_id), move |_| {
         let before = previous.replace(state.clone());
         remember_latest(&state);
-        let (url_query, replace) = (site.location.query.clone(), site.replace_query.clone());
+        let url_query = site.location.query.clone();
+        let replace = site.replace_query.clone();
         let next_query = |state: &PageState<C>| carried_over(&site.location.query, state.to_query());
         // An equivalent URL stays as it is, such as an empty query for the first step.
         let write = move |state: &PageState<C>| {

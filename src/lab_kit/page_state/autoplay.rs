@@ -52,7 +52,8 @@ pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Play
 /// Returns the part of the run that a mode plays. A finite step lasts as long as its caption takes to read, and a live
 /// run has its own pace.
 pub fn segment(story: &[Exercise], mode: &Mode) -> Option<PlaySegment> {
-    let (exercise, (_, phase)) = (mode.shown()?, mode.exercise()?);
+    let exercise = mode.shown()?;
+    let (_, phase) = mode.exercise()?;
     let lasts_ms = match (mode, phase) {
         _ if mode.free_goal().is_some() => return None,
         (&Mode::Story { index, step, .. }, _) => {

@@ -226,7 +226,8 @@ impl<C: Config> PageState<C> {
             Action::Press { at, change } => next.press(at, change),
             Action::Restart(scene) => {
                 next.edit(scene, false);
-                (next.cause, next.n_cues) = (Cause::Move, self.n_cues + 1);
+                next.cause = Cause::Move;
+                next.n_cues = self.n_cues + 1;
             }
             Action::OpenInPlay(scene) => next.open_in_play(scene, Cause::Move),
             Action::UpdateView(change) => next.update_view(change),
@@ -368,7 +369,8 @@ impl<C: Config> PageState<C> {
     /// Restores the settings that the embed's host has locked. Rejects the change if the result would be invalid.
     fn enforce_locks(mut self, before: &PageState<C>) -> PageState<C> {
         let Some(keys) = &self.host.locked_keys else { return self };
-        let (old, next) = (before.scene(), self.scene().to_query());
+        let old = before.scene();
+        let next = self.scene().to_query();
         let locked = || C::SETTINGS.iter().filter(|row| keys.split(',').any(|key| key == row.key));
         let mut kept = old.to_query();
         let (mut scene, mut warnings) = C::from_query(&embed::apply_locks(keys, &next, &kept));

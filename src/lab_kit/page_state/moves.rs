@@ -205,7 +205,8 @@ impl<C: Config> PageState<C> {
             stack.retain(|screen| screen.mode.own_prompt().is_none());
         }
         self.parked_play = self.parked_play.take().filter(|_| self.mode() != &Mode::Play);
-        (self.is_presented, self.cause) = (false, Cause::Move);
+        self.is_presented = false;
+        self.cause = Cause::Move;
     }
 
     fn set_phase(&mut self, phase: Phase) {

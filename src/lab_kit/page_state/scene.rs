@@ -57,7 +57,8 @@ pub fn is_prefix_of<C: Config>(config: &C, whole: &C) -> bool {
 
 /// Returns whether `whole` is the run of `config`, or that run with further presses.
 pub fn leads_to<C: Config>(config: &C, whole: &C) -> bool {
-    let (made, all) = (value(config, FAULTS_KEY), value(whole, FAULTS_KEY));
+    let made = value(config, FAULTS_KEY);
+    let all = value(whole, FAULTS_KEY);
     let is_prefix = all.strip_prefix(&made).is_some_and(|rest| rest.is_empty() || rest.starts_with(';'));
     (is_prefix || made.is_empty()) && differs_only_in(config, whole, FAULTS_KEY)
 }

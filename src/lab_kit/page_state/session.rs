@@ -237,10 +237,12 @@ pub fn reveal_picture() {
 /// Creates the session for the lab on this page.
 #[hook]
 pub fn use_session<C: Config>() -> Session<C> {
-    let (site, guest) = (use_site(), use_context::<Guest>());
+    let site = use_site();
+    let guest = use_context::<Guest>();
     let drag = use_memo((), |()| Cell::new(false));
     let store = use_reducer_eq(|| Store(Rc::new(PageState::<C>::new(&site.location.query, host_options(guest)))));
-    let (state, dispatcher) = (store.0.clone(), store.dispatcher());
+    let state = store.0.clone();
+    let dispatcher = store.dispatcher();
     use_address_bar(&state, Callback::from(move |query| dispatcher.dispatch(Action::Open(query))));
     use_saved_progress(C::LAB, &state);
     let step = match *state.mode() {

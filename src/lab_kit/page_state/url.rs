@@ -180,8 +180,10 @@ impl<C: Config> PageState<C> {
             }
             _ => self.enter(Screen { scene, mode }),
         }
-        (self.play_start, self.offers_story) = (opened.play_start, opened.offers_story);
-        (self.is_presented, self.warnings) = (opened.is_presented, opened.warnings);
+        self.play_start = opened.play_start;
+        self.offers_story = opened.offers_story;
+        self.is_presented = opened.is_presented;
+        self.warnings = opened.warnings;
         self.revealed = opened.revealed;
         (self.cause, self.n_cues) = (Cause::Link, self.n_cues + 1);
     }

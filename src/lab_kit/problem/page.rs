@@ -27,7 +27,8 @@ use crate::ui::widgets::{dynamic_text, hint, message, status};
 pub fn page<C: Config>(source: &ProblemSource<C>, query: &str) -> Html {
     let Some(link) = source.parse(query) else { return Html::default() };
     let mut params = QueryParams::parse(query);
-    let (answers, back) = (params.take_text(ANSWERS_KEY).unwrap_or_default(), params.take_text(BACK_KEY));
+    let answers = params.take_text(ANSWERS_KEY).unwrap_or_default();
+    let back = params.take_text(BACK_KEY);
     let scene = problem_link::scene_query(&link.scene);
     let back = back.or_else(|| link.number.is_none().then(|| scene.clone()));
     let links = Links { lab: C::LAB, number: link.number, own: link.to_query(), back, scene };
@@ -94,8 +95,11 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     let attempts = use_state(|| answers::replay(&problem.parts, answers));
     // The number of parts stands for the summary.
     let current = use_state(|| attempts.iter().take_while(|attempt| attempt.is_done).count());
-    let (site, field, is_narrow) = (use_site(), use_node_ref(), use_viewport().is_narrow);
-    let (at, copied) = (*current, use_state(|| ""));
+    let site = use_site();
+    let field = use_node_ref();
+    let is_narrow = use_viewport().is_narrow;
+    let at = *current;
+    let copied = use_state(|| "");
     let is_done = attempts.get(at).is_none_or(|attempt| attempt.is_done);
     let is_untouched = at == 0 && !is_done;
     use_effect_with((at, is_done), move |_| match () {
@@ -105,7 +109,8 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
         () => browser::focus(".problem .reply input, .problem .guide:not(:has(input)) .say"),
     });
     let on_press = {
-        let (attempts, problem) = (attempts.clone(), problem.clone());
+        let attempts = attempts.clone();
+        let problem = problem.clone();
         let own = if links.number.is_some() { links.keeping_back(links.own.clone()) } else { links.own.clone() };
         let replace_query = site.replace_query.clone();
         let kind = links.number.and_then(|number| ProblemKind::of_number(links.lab, number));
@@ -286,9 +291,11 @@ fn solution(parts: &[Part], attempts: &[Attempt], at: usize) -> Html {
 /// Renders the problem's link, for a teacher to hand out.
 fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>) -> Html {
     let url = browser::absolute_url(&site.href(&Route::lab(links.lab), &links.own));
-    let (text, setter) = (url.clone(), copied.setter());
+    let text = url.clone();
+    let setter = copied.setter();
     let onclick = Callback::from(move |_| {
-        let (text, setter) = (text.clone(), setter.clone());
+        let text = text.clone();
+        let setter = setter.clone();
         spawn_local(async move {
             setter.set(
                 browser::copy(&text)

@@ -30,7 +30,8 @@ pub struct Question<'a> {
 impl Question<'_> {
     /// Returns the form's handler, which hands in what has been typed or picked.
     pub fn on_submit(&self) -> Callback<SubmitEvent> {
-        let (field, picked) = (self.field.clone(), self.attempt.picked);
+        let field = self.field.clone();
+        let picked = self.attempt.picked;
         self.on_press.reform(move |event: SubmitEvent| {
             event.prevent_default();
             let typed = field.cast::<HtmlInputElement>().map(|input| Response::Text(input.value()));
@@ -64,8 +65,8 @@ impl Question<'_> {
 
     fn toggles(&self, set: &SetQuestion) -> Html {
         let toggle = |(nth, name): (usize, &String)| {
-            let (is_picked, onclick) =
-                (self.attempt.picked >> nth & 1 == 1, self.on_press.reform(move |_| Press::Toggle(nth)));
+            let is_picked = self.attempt.picked >> nth & 1 == 1;
+            let onclick = self.on_press.reform(move |_| Press::Toggle(nth));
             html! { <button type="button" aria-pressed={is_picked.to_string()} {onclick}>{ name }</button> }
         };
         html! {

@@ -31,8 +31,10 @@ pub struct Tile {
 
 impl Tile {
     pub fn view(self, figure: &Figure) -> Html {
-        let (Tile { nth, middle: [x, y], size, name, is_down, .. }, height) = (&self, self.size[1]);
-        let (nth, note) = (*nth, if *is_down { "down" } else { &self.note });
+        let Tile { nth, middle: [x, y], size, name, is_down, .. } = &self;
+        let height = self.size[1];
+        let nth = *nth;
+        let note = if *is_down { "down" } else { &self.note };
         let is_picked = figure.picked >> nth & 1 == 1;
         let class = classes!(
             "server",

@@ -129,9 +129,11 @@ fn seconds(at: Tick) -> String {
 }
 
 fn picture(replay: &Rc<Replay>, playhead: &Playhead) -> Html {
-    let (run, layouts) = (replay.run.run.clone(), replay.run.layouts.clone());
+    let run = replay.run.run.clone();
+    let layouts = replay.run.layouts.clone();
     let canvas = Canvas::new(run, layouts, "", |_| Html::default());
-    let (replay, is_still) = (replay.clone(), browser::prefers_reduced_motion());
+    let replay = replay.clone();
+    let is_still = browser::prefers_reduced_motion();
     animated(playhead, move |at| {
         let index = replay.step_at(at);
         let description =
@@ -142,7 +144,8 @@ fn picture(replay: &Rc<Replay>, playhead: &Playhead) -> Html {
 
 /// Renders the playback buttons. From `opening`, the step that is shown first, playback starts at the beginning.
 fn controls(replay: &Replay, playhead: &Playhead, opening: Tick) -> Html {
-    let (current, last) = (replay.step_at(playhead.at), replay.steps.len() - 1);
+    let current = replay.step_at(playhead.at);
+    let last = replay.steps.len() - 1;
     let restarts = [opening, replay.end()].contains(&playhead.at) && !playhead.is_playing;
     let (name, path) = match playhead.is_playing {
         true => ("Pause", icon::PAUSE),
@@ -171,7 +174,8 @@ fn controls(replay: &Replay, playhead: &Playhead, opening: Tick) -> Html {
 }
 
 fn comparison(exhibit: &Exhibit, history_link: Html) -> Html {
-    let (to, query) = (Route::lab(exhibit.scenario.lab), query::encode_query(&exhibit.scenario.full_query()));
+    let to = Route::lab(exhibit.scenario.lab);
+    let query = query::encode_query(&exhibit.scenario.full_query());
     // A link within a lab does not scroll.
     let onclick = Callback::from(|_: MouseEvent| browser::scroll_to(STAGE_ID));
     html! {

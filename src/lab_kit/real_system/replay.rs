@@ -71,7 +71,8 @@ struct RealTrace {
 
 impl Replay {
     pub fn new(real: &RealRun<'static>, is_narrow: bool, lay_out: LayOut) -> Replay {
-        let (mut trace, mut steps) = (RealTrace::default(), Vec::new());
+        let mut trace = RealTrace::default();
+        let mut steps = Vec::new();
         if real.has_leader() {
             // Not every product has terms, so the picture shows none.
             trace.add_event(Tick::ZERO, EventKind::Leads { replica: 0, term: 0 });
@@ -232,7 +233,8 @@ impl RealTrace {
     }
 
     fn add_request(&mut self, at: Tick, real: &RealOperation) -> String {
-        let (id, key) = (OpId(self.operations.len() as u32), parse_builtin("x"));
+        let id = OpId(self.operations.len() as u32);
+        let key = parse_builtin("x");
         let action = real.value.filter(|_| real.is_write).map_or(Command::Read, |it| Command::Write(Value::Number(it)));
         let label = action.describe(key);
         self.operations.push(Operation {
@@ -254,7 +256,8 @@ impl RealTrace {
 
     /// Adds a response. It shares its request's step if nothing has happened in between.
     fn add_response(&mut self, steps: &mut Vec<ReplayStep>, op: OpId, real: &RealOperation<'static>) {
-        let (client, server) = (Endpoint::Client(real.client), Endpoint::Replica(real.server));
+        let client = Endpoint::Client(real.client);
+        let server = Endpoint::Replica(real.server);
         let invoked = self.operations[op.0 as usize].invoked;
         let request = steps.pop_if(|last| last.settled == invoked);
         let sent = if request.is_some() { invoked + HOP } else { start(steps.len()) };
@@ -279,7 +282,8 @@ impl RealTrace {
             self.add_message(server, client, sent, label);
         }
         let operation = &mut self.operations[op.0 as usize];
-        (operation.returned, operation.outcome) = (Some(sent + HOP), outcome);
+        operation.returned = Some(sent + HOP);
+        operation.outcome = outcome;
         self.add_event(sent + HOP, EventKind::Returned(op));
         // The simulator's sentence for a refusal would count replicas. The other results are captioned later.
         let caption = match real.outcome {
@@ -291,7 +295,8 @@ impl RealTrace {
     }
 
     fn add_message(&mut self, from: Endpoint, to: Endpoint, sent: Tick, label: String) {
-        let (id, due) = (MessageId(self.messages.len() as u32), sent + HOP);
+        let id = MessageId(self.messages.len() as u32);
+        let due = sent + HOP;
         let fate = DeliveryStatus::Delivered;
         self.messages.push(MessageRecord { from, to, sent, due, ended: Some(due), fate, was_held: false });
         self.labels.push(label);

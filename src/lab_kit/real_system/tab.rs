@@ -53,7 +53,8 @@ pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
 
 /// Offers the lab's first recording, which must be that of a lost write, once the run has lost a write.
 pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
-    let (layout, at) = (&page.layout, page.playhead.at);
+    let layout = &page.layout;
+    let at = page.playhead.at;
     let has_lost_write = match page.live() {
         Some(live) => live.run.model.results.iter().any(|result| result.lost_at.is_some_and(|lost| lost <= at)),
         // Waiting for the last response keeps a prediction's answer secret.

@@ -95,7 +95,8 @@ pub fn use_paced_timeline_page<C: Config>(
     let playhead = use_timeline(timeline, (spec.at.get)(&session.config), &on_stop);
     let playhead = use_autoplay(session, playhead);
     let permalink = {
-        let (mut config, trace_index) = (session.config.clone(), trace_index.clone());
+        let mut config = session.config.clone();
+        let trace_index = trace_index.clone();
         (spec.at.set)(&mut config, playhead.at);
         Rc::new(move || config.to_permalink_query(&trace_index.recording().fingerprint()))
     };
@@ -143,7 +144,8 @@ impl TimelinePage {
         let lines =
             (0..self.trace_index.n_lines().min(EVENTS_MAX)).filter_map(|nth| self.trace_index.line(nth)).enumerate();
         let items = lines.map(|(nth, event)| {
-            let (playhead, at) = (self.playhead.clone(), event.at);
+            let playhead = self.playhead.clone();
+            let at = event.at;
             let onclick = Callback::from(move |_: MouseEvent| playhead.seek(at));
             html! {
                 <li key={nth}>

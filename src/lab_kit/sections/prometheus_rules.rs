@@ -68,12 +68,14 @@ pub fn long_window(window: Tick) -> &'static str {
 
 /// Explains how the rule's threshold follows from its burn rate.
 pub fn explain_burn_rate(settings: &Settings, rule: &AlertRule) -> String {
-    let (limit, allowed) = (percent(threshold_ppm(settings, rule)), percent(settings.allowed_ppm));
+    let limit = percent(threshold_ppm(settings, rule));
+    let allowed = percent(settings.allowed_ppm);
     let explanation = match rule.rate_tenths {
         10 => format!("{limit} % is all that is allowed"),
         rate => format!("{limit} % is {} times the allowed {allowed} %", from_millionths(i64::from(rate) * 100_000)),
     };
-    let (spent, window) = (budget_spent_percent(rule), long_window(rule.long));
+    let spent = budget_spent_percent(rule);
+    let window = long_window(rule.long);
     format!("The threshold of {explanation}. At this pace, {spent} % of a month’s allowed errors are gone in {window}.")
 }
 
@@ -124,7 +126,8 @@ pub fn describe(settings: &Settings, timeout: Tick) -> Vec<String> {
             .to_owned(),
     );
     sentences.extend(enabled_rules(settings).filter(|rule| !rule.is_page).map(|rule| {
-        let (condition, quiet) = (describe_condition(settings, rule), window_text(reset_window(settings, rule)));
+        let condition = describe_condition(settings, rule);
+        let quiet = window_text(reset_window(settings, rule));
         format!("Open a ticket when failures exceed {condition}, unless there was a page in the last {quiet}.")
     }));
     sentences.push(format!(
@@ -205,15 +208,16 @@ const SERVERS_DOWN_RECORDS: &str = "      - record: job:http_requests:present
 
 /// Returns a rule's condition as PromQL, with a comment that explains its threshold.
 fn condition(settings: &Settings, rule: &AlertRule) -> String {
-    let (rate, allowed) =
-        (from_millionths(i64::from(rule.rate_tenths) * 100_000), from_millionths(settings.allowed_ppm.into()));
+    let rate = from_millionths(i64::from(rule.rate_tenths) * 100_000);
+    let allowed = from_millionths(settings.allowed_ppm.into());
     let ratio = |window: Tick| format!("job:http_request_errors:ratio_rate{}", window.compact());
     let burns = |window: Tick| format!("{} > {rate} * {allowed}", ratio(window));
     let mut parts = vec![burns(rule.long)];
     parts.extend(settings.has_short.then(|| burns(rule.short)));
     // The counter is scraped at intervals, so an increase of two may be measured as slightly less.
     parts.extend((settings.n_failed_min > 1).then(|| {
-        let (long, least) = (rule.long.compact(), settings.n_failed_min - 1);
+        let long = rule.long.compact();
+        let least = settings.n_failed_min - 1;
         format!("{} * sum by (job) (increase(http_requests_total[{long}])) > {least}.5", ratio(rule.long))
     }));
     format!(

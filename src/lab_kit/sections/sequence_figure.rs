@@ -40,7 +40,8 @@ pub struct Sequence {
 
 impl Sequence {
     pub fn view(self, is_narrow: bool) -> Html {
-        let (width, left) = (if is_narrow { 350 } else { 640 }, 96);
+        let width = if is_narrow { 350 } else { 640 };
+        let left = 96;
         let bottom = TOP + LANE_PITCH * (self.lanes.len() as i32 - 1) + 24;
         let point = |(lane, time): (i32, i32)| [left + (width - 6 - left) * time / 100, TOP + LANE_PITCH * lane];
         let lane = |(nth, name): (i32, &String)| {
@@ -48,7 +49,8 @@ impl Sequence {
             html! { <>{ stroke("", format!("M{left} {y}H{width}"), Tone::Ink) }{ lines("end", [left - 6, y], FONT_SIZE, name) }</> }
         };
         let message = |sent: &Sent| {
-            let (from, to) = (point(sent.from), point(sent.to));
+            let from = point(sent.from);
+            let to = point(sent.to);
             let middle = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
             match sent.is_lost {
                 true => {

@@ -34,7 +34,8 @@ pub struct PressListSetting<C, P> {
 impl<C, P> PressListSetting<C, P> {
     /// Returns the valid presses in order of time, and what is wrong with the others.
     pub fn parse_list(&self, text: &str) -> (Vec<TimedPress<P>>, Vec<String>) {
-        let (mut presses, mut errors) = (Vec::new(), Vec::new());
+        let mut presses = Vec::new();
+        let mut errors = Vec::new();
         for item in text.split(';').map(str::trim).filter(|item| !item.is_empty()) {
             if presses.len() == PRESSES_MAX {
                 let first = truncate(item);

@@ -94,7 +94,8 @@ pub fn servers_text(servers: u32) -> String {
 /// Describes whether the servers keep up, and how many can fail. It says nothing about response times, which the lab
 /// shows.
 pub fn headroom(fleet: &Fleet) -> String {
-    let (servers, minimum) = (fleet.service.servers, fleet.servers_min());
+    let servers = fleet.service.servers;
+    let minimum = fleet.servers_min();
     match servers.checked_sub(minimum) {
         None => format!("{} cannot keep up. You need at least {minimum}.", servers_text(servers)),
         Some(0) => "You cannot lose a server and still keep up.".to_owned(),

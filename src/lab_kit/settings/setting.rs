@@ -249,7 +249,8 @@ pub const FINGERPRINT_KEY: &str = "trace";
 
 /// Counts the lockable settings.
 pub const fn n_lockable<C>(settings: &[Setting<C>]) -> usize {
-    let (mut n, mut at) = (0, 0);
+    let mut n = 0;
+    let mut at = 0;
     while at < settings.len() {
         n += !settings[at].label.is_empty() as usize;
         at += 1;
@@ -261,7 +262,8 @@ pub const fn n_lockable<C>(settings: &[Setting<C>]) -> usize {
 /// links in only their names, not their code.
 pub const fn lockable<C, const N: usize>(settings: &[Setting<C>]) -> [EmbedOption; N] {
     let mut options = [("", ""); N];
-    let (mut n, mut at) = (0, 0);
+    let mut n = 0;
+    let mut at = 0;
     while at < settings.len() {
         if !settings[at].label.is_empty() {
             options[n] = (settings[at].key, settings[at].label);

@@ -64,7 +64,8 @@ impl ClientStats {
     /// Computes the statistics apart from the conflicts.
     pub fn without_conflicts(experiment: Experiment) -> ClientStats {
         let recording = &*experiment.recording;
-        let (counts, latency) = (request_counts(recording), Latencies::from_operations(recording.operations()));
+        let counts = request_counts(recording);
+        let latency = Latencies::from_operations(recording.operations());
         ClientStats { conflicts: Rc::from([]), counts, latency, experiment }
     }
 

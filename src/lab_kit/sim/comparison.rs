@@ -30,7 +30,8 @@ pub fn results_table(systems: &[NamedStats], playhead: &Playhead) -> Html {
 
 /// Renders a request as a button that moves the playhead to it.
 fn request_button(operation: &Operation, playhead: &Playhead) -> Html {
-    let (playhead, at) = (playhead.clone(), operation.invoked);
+    let playhead = playhead.clone();
+    let at = operation.invoked;
     let onclick = Callback::from(move |_| playhead.seek(at));
     html! { <button type="button" {onclick}>{ strings::request(operation) }</button> }
 }

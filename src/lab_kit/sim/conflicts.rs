@@ -204,7 +204,8 @@ fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> V
     for event in &trace.events {
         let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { continue };
         let is_sent = matches!(event.what, EventKind::Sent(_));
-        let (at, record) = (message.0 as usize, &trace.journeys[message.0 as usize]);
+        let at = message.0 as usize;
+        let record = &trace.journeys[message.0 as usize];
         let Endpoint::Replica(replica) = (if is_sent { record.from } else { record.to }) else { continue };
         let replica_past = &mut at_replica[usize::from(replica)];
         let original = original(trace, at);
@@ -245,7 +246,8 @@ fn rivals(write: &Operation, writes: &[&Operation]) -> WriteSet {
 
 /// Returns the writes that a write's client had already seen, together with their causal pasts.
 fn client_past(write: usize, writes: &[&Operation], pasts: &[WriteSet]) -> WriteSet {
-    let (after, is_overwrite) = (&writes[write].after, matches!(writes[write].action, Command::Write(_)));
+    let after = &writes[write].after;
+    let is_overwrite = matches!(writes[write].action, Command::Write(_));
     let is_seen = |(_, other): &(usize, &&Operation)| is_overwrite && after.contains(&other.id);
     let seen = writes.iter().enumerate().filter(is_seen);
     seen.fold(0, |bits, (at, _)| bits | 1 << at | pasts[at])

@@ -85,7 +85,8 @@ impl FiniteRun {
     }
 
     fn build(systems: Vec<System>, is_narrow: bool, lay_out: Option<LayOut>) -> FiniteRun {
-        let (indexes, systems) = (trace_indexes(&systems), Rc::new(systems));
+        let indexes = trace_indexes(&systems);
+        let systems = Rc::new(systems);
         let clusters: Vec<RecordedCluster> = systems.iter().map(recorded_cluster).collect();
         let is_comparison = systems.len() > 1;
         let titles: Vec<&'static str> =
@@ -165,7 +166,9 @@ impl FiniteRun {
     pub fn clip(self, overlay: Overlay, describe_system: DescribeSystem) -> RunClip {
         let run = Rc::new(self);
         let stops = run.stops();
-        let (caption, captioned, drawn) = (run.caption.clone(), run.run.clone(), run.canvas(overlay));
+        let caption = run.caption.clone();
+        let captioned = run.run.clone();
+        let drawn = run.canvas(overlay);
         let result = move |at| run.latest_results(at);
         RunClip {
             stops,
@@ -242,10 +245,12 @@ fn is_item_lost(facts: &RunFacts, write: OpId, at: Tick) -> bool {
 
 fn recorded_cluster(system: &System) -> RecordedCluster {
     let System { experiment, index, styles, stored_at, explanations, facts, .. } = system.clone();
-    let (has_values, n_replicas) = (!experiment.recording.operations().is_empty(), experiment.recording.n_replicas());
+    let has_values = !experiment.recording.operations().is_empty();
+    let n_replicas = experiment.recording.n_replicas();
     experiment.verdicts();
     // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
-    let (is_merging, stored_at) = (experiment.merges, move |at| if has_values { stored_at(at) } else { Vec::new() });
+    let is_merging = experiment.merges;
+    let stored_at = move |at| if has_values { stored_at(at) } else { Vec::new() };
     let names = Names::of(index.recording());
     let holdings_at = Rc::new(move |at| {
         let mut replicas = stored_at(at);

@@ -108,7 +108,8 @@ impl Experiment {
     /// Wraps a finished run.
     pub fn from_run<P: NarratedProtocol>(protocol: &P, finished: Run<P>, n_homes: u8) -> Experiment {
         let replicas = finished.stored_values(protocol);
-        let (origins, awaited) = (finished.origins(protocol), protocol.awaited(&finished.replicas));
+        let origins = finished.origins(protocol);
+        let awaited = protocol.awaited(&finished.replicas);
         let check_inputs = Rc::new(CheckInputs { origins, awaited, n_homes: n_homes.into() });
         let recording: Rc<dyn Recording> =
             Rc::new(Narrated { trace: Rc::new(finished.trace), names: Names::LETTERS, timed_out_reads: Rc::default() });

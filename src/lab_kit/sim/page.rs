@@ -87,7 +87,9 @@ impl<C: SimConfig> SimPage<C> {
     /// Returns the selection controls for a system. With several systems, selecting a message selects its link instead,
     /// because a message belongs to only one run.
     pub fn controls(&self, system: &System) -> ClusterControls {
-        let (setter, index, n_systems) = (self.selection.setter(), system.index.clone(), self.systems().len());
+        let setter = self.selection.setter();
+        let index = system.index.clone();
+        let n_systems = self.systems().len();
         let shared = move |selected: Selection| match selected {
             Selection::Message(message) if n_systems > 1 => {
                 let journey = index.recording().journeys().get(message.0 as usize)?;
@@ -104,7 +106,8 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Returns a callback that forks the finite scenario with an action at the playhead.
     pub fn on_action(&self) -> Callback<Action> {
-        let (session, playhead) = (self.session.clone(), self.playhead.clone());
+        let session = self.session.clone();
+        let playhead = self.playhead.clone();
         Callback::from(move |action| fork_at_playhead(&session, &playhead, action))
     }
 

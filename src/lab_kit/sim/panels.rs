@@ -44,7 +44,8 @@ fn verdict_status(experiment: &Experiment, verdict: &Verdict) -> VerdictStatus {
 }
 
 fn verdict_line(experiment: &Experiment, verdict: &Verdict, caveats: &[(Property, String)]) -> VerdictLine {
-    let (first, status) = (verdict.violations.first(), verdict_status(experiment, verdict));
+    let first = verdict.violations.first();
+    let status = verdict_status(experiment, verdict);
     let sentence = match first {
         Some(first) => {
             let others = strings::and_others(verdict.violations.len() - 1);

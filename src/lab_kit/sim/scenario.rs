@@ -44,7 +44,8 @@ pub trait SimConfig: Config + Default {
     /// Returns a copy without the playhead and fingerprint, which do not affect the run.
     fn without_playhead(&self) -> Self {
         let mut config = self.clone();
-        (config.scenario_mut().at, config.scenario_mut().trace) = (None, None);
+        config.scenario_mut().at = None;
+        config.scenario_mut().trace = None;
         config
     }
 }

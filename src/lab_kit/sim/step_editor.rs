@@ -65,11 +65,13 @@ pub fn steps_editor(steps: &[Step], playhead: &Playhead, validate: StepValidator
 
 fn step_line(index: usize, step: &Step, steps: &[Step], playhead: &Playhead, on_steps: &OnSteps) -> Html {
     let go = {
-        let (playhead, at) = (playhead.clone(), step.at);
+        let playhead = playhead.clone();
+        let at = step.at;
         Callback::from(move |_| playhead.seek(at))
     };
     let remove = {
-        let (on_steps, steps) = (on_steps.clone(), steps.to_vec());
+        let on_steps = on_steps.clone();
+        let steps = steps.to_vec();
         Callback::from(move |_| {
             let mut remaining = steps.clone();
             remaining.remove(index);

@@ -96,7 +96,8 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
 
 /// Returns caveats that prevent a verdict from being read as more than it says. `name` names a request.
 pub fn caveats(experiment: &Experiment, name: fn(&Operation) -> String) -> Vec<(Property, String)> {
-    let (operations, mut caveats) = (experiment.recording.operations(), Vec::new());
+    let operations = experiment.recording.operations();
+    let mut caveats = Vec::new();
     let unreachable = experiment.unreachable_writes();
     if !unreachable.is_empty() {
         let named: Vec<String> =
@@ -319,10 +320,8 @@ fn siblings(both: &[OpId; 2], operations: &[Operation]) -> String {
 
 /// Returns the CSS class and text for the result that a client saw.
 pub fn client_result(stats: &ClientStats, operation: &Operation) -> (&'static str, String) {
-    let (is_stale, is_lost) = (
-        stats.is_violating(operation, Property::NoStaleRead),
-        stats.is_violating(operation, Property::NoAckedWriteLost),
-    );
+    let is_stale = stats.is_violating(operation, Property::NoStaleRead);
+    let is_lost = stats.is_violating(operation, Property::NoAckedWriteLost);
     let after = match operation.returned {
         Some(end) => format!(" · {}", duration(end - operation.invoked)),
         None => String::new(),

@@ -31,7 +31,8 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
     };
     let detection = metrics.detection_time.filter(|after| from + *after <= at);
     if let (Some(after), Some(reset)) = (detection, metrics.reset_time.filter(|_| until <= at)) {
-        let (after, (also_fired, window)) = (short_duration(after), last_window(settings, outcome, until + reset));
+        let after = short_duration(after);
+        let (also_fired, window) = last_window(settings, outcome, until + reset);
         return match at < until + reset || metrics.is_reset_pending {
             true => format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing."),
             false => format!(

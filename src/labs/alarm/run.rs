@@ -49,7 +49,8 @@ pub struct AlertMetrics {
 
 /// Computes the summary metrics of a run.
 pub fn metrics(settings: &Settings, outcome: &AlertOutcome) -> AlertMetrics {
-    let (incident, end) = (settings.incident_span(), settings.end);
+    let incident = settings.incident_span();
+    let end = settings.end;
     let pages: Vec<[Tick; 2]> = outcome.pages().into_iter().map(|page| page.map(|at| at.min(end))).collect();
     let detection_time = incident.and_then(|[from, _]| first_after(&pages, from));
     let has_ended = incident.is_some_and(|[_, until]| until < end);
@@ -76,7 +77,8 @@ pub fn metrics(settings: &Settings, outcome: &AlertOutcome) -> AlertMetrics {
 
 /// Returns the thousandths of the error budget that `n_failed` requests use: rounded down, and rounded to the nearest.
 pub fn budget_used_permille(settings: &Settings, n_failed: u64) -> [u64; 2] {
-    let (used, budget) = (n_failed * 1_000_000_000, settings.budget_millionths().max(1));
+    let used = n_failed * 1_000_000_000;
+    let budget = settings.budget_millionths().max(1);
     [used / budget, (used + budget / 2) / budget]
 }
 

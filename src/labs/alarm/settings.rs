@@ -71,7 +71,8 @@ impl AlarmConfig {
     }
 
     fn set_per_s(&mut self, per_s: u32) {
-        (self.run.per_hour, self.is_per_second) = (per_s * HOUR_S, true);
+        self.run.per_hour = per_s * HOUR_S;
+        self.is_per_second = true;
     }
 }
 

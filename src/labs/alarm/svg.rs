@@ -98,7 +98,9 @@ impl AlertRenderer {
     fn budget_jar(&self, snapshot: &Snapshot) -> Html {
         let [x, y, width, height] = self.layout.jar;
         let spent = height * (1_000 - snapshot.left_permille as i32) / 1_000;
-        let (level, bottom, middle) = (y + spent, y + height, x + width / 2);
+        let level = y + spent;
+        let bottom = y + height;
+        let middle = x + width / 2;
         let is_empty = snapshot.left_permille == 0;
         html! {
             <g class={if is_empty { "jar empty" } else { "jar" }}>
@@ -116,7 +118,8 @@ impl AlertRenderer {
     /// Renders a rule's condition, and a gauge that is full when its long window reaches the threshold.
     fn rule_status(&self, nth: i32, status: &RuleStatus, is_charted: bool) -> Html {
         let Layout { rules: [x, y], pitch, width, is_narrow, .. } = *self.layout;
-        let (gauge, y) = (if is_narrow { 44 } else { 100 }, y + pitch * nth);
+        let gauge = if is_narrow { 44 } else { 100 };
+        let y = y + pitch * nth;
         let [condition, state] = status.label.clone();
         let filled = gauge * status.fill_permille.min(1_000) as i32 / 1_000;
         html! {
@@ -140,7 +143,8 @@ impl AlertRenderer {
         };
         let x = |at| x_of(at, self.settings.end, [left, right]);
         let bracket = |window: Tick, y: i32| {
-            let (from, to) = (x(at - window), x(at));
+            let from = x(at - window);
+            let to = x(at);
             let start = if at < window {
                 format!("M{} {}l-5 4 5 4m-5-4", from + 1, y - 4)
             } else {

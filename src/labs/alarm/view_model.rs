@@ -165,7 +165,8 @@ pub fn edit_curve(settings: &Settings, layout: &Layout, x_fractions: [f64; 2], y
     let failing_ppm = SNAP_RATES.into_iter().min_by_key(|ppm| (y_of(*ppm, layout) - y).abs()).unwrap_or_default();
     let [one, other] = x_fractions.map(|x| ((x * N_COLUMNS as f64) as u64).min(N_COLUMNS - 1));
     let width = settings.end.0 / N_COLUMNS;
-    let (from, until) = (Tick(one.min(other) * width), Tick((one.max(other) + 1) * width));
+    let from = Tick(one.min(other) * width);
+    let until = Tick((one.max(other) + 1) * width);
     let mut curve: Vec<ErrorSegment> =
         settings.curve.iter().copied().filter(|segment| segment.from < from || segment.from > until).collect();
     curve.push(ErrorSegment { from, failing_ppm });

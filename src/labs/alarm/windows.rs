@@ -44,7 +44,8 @@ pub fn rule_statuses(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> V
         let rule = &RULES[nth];
         let is_firing = outcome.rings[nth].iter().any(|[from, until]| (*from..*until).contains(&at));
         let [n_failed, _] = outcome.counts.within(at, rule.long);
-        let ([floor, rounded], limit) = (budget_used_permille(settings, n_failed), budget_spent_percent(rule) * 10);
+        let [floor, rounded] = budget_used_permille(settings, n_failed);
+        let limit = budget_spent_percent(rule) * 10;
         // Rounding must not reach the rule's limit before the errors do.
         let used_permille = if rounded == limit { floor } else { rounded };
         let is_over = |window| mean_ppm(outcome, at, window) > threshold_ppm(settings, rule);

@@ -248,7 +248,8 @@ pub fn agreement(exact: Probability, simulation: &Simulation) -> &'static str {
 
 /// Formats the replica calculator's answer.
 pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &AvailabilityConfig) -> String {
-    let (target, name) = (config.target_or_default(), component_label(name));
+    let target = config.target_or_default();
+    let name = component_label(name);
     match needed {
         ReplicasNeeded::Enough(n) if n == k => {
             format!("The {name} stage alone reaches {target}\u{a0}% without redundancy: {k} of {n}.")
@@ -499,7 +500,8 @@ fn standby_state(config: &AvailabilityConfig, crashed: &str) -> Option<String> {
 /// Returns the caption of a mission, which compares the system with one component where their curves cross.
 pub fn mission_caption(config: &AvailabilityConfig, mission: &MissionRun, selected: Option<&Block>) -> String {
     let name = reference_component(config, selected);
-    let (one, name) = (config.life(&name), component_label(&name));
+    let one = config.life(&name);
+    let name = component_label(&name);
     let is_ahead = mission.reliability.down < one.reliability(mission.hours).down;
     match mission.model.crossover(one) {
         _ if !config.depends_on_time() => format!(

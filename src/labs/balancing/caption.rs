@@ -40,7 +40,8 @@ fn health_cause(result: &PolicyResult) -> Option<&'static str> {
 fn cause(workload: &Workload) -> &'static str {
     let setup = &workload.setup;
     let is_herding = setup.news.0 * 1_000 >= HERD_MIN * workload.gap_ns();
-    let (is_slow, is_stale) = (setup.slowness > 1, setup.news > Tick::ZERO);
+    let is_slow = setup.slowness > 1;
+    let is_stale = setup.news > Tick::ZERO;
     match setup.rule {
         Random | Turns | Weighted if setup.is_failing => {
             "This algorithm ignores the servers’ state, so the failing server still gets its share."

@@ -54,7 +54,8 @@ impl LabSpec for BalancingConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        let (run, is_narrow) = (BalancingRun::compute(self), props.viewport.is_narrow);
+        let run = BalancingRun::compute(self);
+        let is_narrow = props.viewport.is_narrow;
         svg::render(&svg::Scene {
             result: run.result(self.rule),
             at: self.at,

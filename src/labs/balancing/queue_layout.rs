@@ -163,11 +163,13 @@ impl Lane {
         let QueueGeometry { left, right, cell, .. } = self.layout;
         let cell = cell.min(self.height);
         // Two columns stay free for the overflow count, so that a longer queue never looks shorter.
-        let (n_columns, rows_max) = (((right - left) / cell) as usize - 2, (self.height / cell) as usize);
+        let n_columns = ((right - left) / cell) as usize - 2;
+        let rows_max = (self.height / cell) as usize;
         let n_rows = waiting.len().div_ceil(n_columns).clamp(1, rows_max.max(1));
         let n_drawn = waiting.len().min(n_columns * n_rows);
         for (at, request) in waiting.iter().take(n_drawn).enumerate() {
-            let (column, row) = ((at / n_rows) as f64, (at % n_rows) as f64);
+            let column = (at / n_rows) as f64;
+            let row = (at % n_rows) as f64;
             let x = right - (column + 0.5) * cell;
             let y = self.middle + (row - (n_rows as f64 - 1.0) / 2.0) * cell;
             cards.push(self.card(request, x, y, cell - GAP));
@@ -182,8 +184,10 @@ impl Lane {
         let n_rows = (1..=n).find(|rows| f64::from(*rows) * f64::from(*rows) * width >= f64::from(n) * self.height);
         let n_rows = n_rows.unwrap_or(n);
         let n_columns = n.div_ceil(n_rows);
-        let (width, height) = (width / f64::from(n_columns), (self.height / f64::from(n_rows)).min(130.0));
-        let (column, row) = (f64::from(at / n_rows), f64::from(at % n_rows));
+        let width = width / f64::from(n_columns);
+        let height = (self.height / f64::from(n_rows)).min(130.0);
+        let column = f64::from(at / n_rows);
+        let row = f64::from(at % n_rows);
         let gap = (height * 0.16).min(10.0);
         Server {
             x: left + column * width,

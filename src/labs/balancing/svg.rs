@@ -104,7 +104,8 @@ fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) 
         return "A load balancer and its servers, before any request is shown.".to_owned();
     }
     let outcome = strings::outcome(scene.result);
-    let (n_served, n_waiting) = (queues.n_served, queues.n_waiting);
+    let n_served = queues.n_served;
+    let n_waiting = queues.n_waiting;
     format!(
         "Load balancer: {} Requests in service: {n_served}. Waiting: {n_waiting}. {outcome}",
         balancer.reason.join(" ").trim_end()
@@ -117,7 +118,8 @@ impl Geometry {
         let [left, top, right, bottom] = self.balancer;
         let loads_x = right - 6 - LOAD_SIZE[0] / 2;
         let lanes: Vec<i32> = queues.lanes.iter().map(|y| y.round() as i32).collect();
-        let (start, end) = (self.port[0] + 6, loads_x - LOAD_SIZE[0] / 2 - 1);
+        let start = self.port[0] + 6;
+        let end = loads_x - LOAD_SIZE[0] / 2 - 1;
         let branch = |y: i32| [self.port, [(start + end) / 2, self.port[1]], [start + 8, y], [end, y]];
         let earlier = view.earlier.iter().map(|queue| curve_path(branch(lanes[usize::from(*queue)])));
         let links = lanes.iter().map(|y| format!("M{right} {y}H{}", queues.layout.link_span().1));
@@ -184,7 +186,8 @@ fn servers(scene: &Scene, queues: &QueueViewModel) -> Html {
     };
     // The outlines of many workers would merge into one grid, so their server gets a single box.
     let whole = |workers: &[Server]| {
-        let (first, last) = (workers[0], workers[workers.len() - 1]);
+        let first = workers[0];
+        let last = workers[workers.len() - 1];
         let bottom = workers.iter().map(|it| it.y + it.height).fold(0.0, f64::max);
         slot(&Server {
             y: first.y + 1.0,

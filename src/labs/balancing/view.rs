@@ -45,7 +45,8 @@ pub fn BalancingLab() -> Html {
     });
     let clip = use_player(played, config.playback_start()..at, &page.session.drag);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
-    let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
+    let result = run.result(rule);
+    let is_narrow = page.layout.viewport.is_narrow;
     let is_asking = page.layout.is_asking();
     let draw = {
         let run = run.clone();

@@ -50,7 +50,8 @@ pub fn next_decision(result: &PolicyResult, at: Tick) -> Option<Tick> {
 
 impl BalancerView {
     pub fn new(result: &PolicyResult, at: Tick) -> BalancerView {
-        let (setup, decided) = (&result.setup, &result.decisions[..n_decided(result, at)]);
+        let setup = &result.setup;
+        let decided = &result.decisions[..n_decided(result, at)];
         let latest = decided.last();
         let time_shown = latest.filter(|it| !it.scores.is_empty()).map_or(at, |it| it.at - result.outcome.counted_from);
         let in_service = result.in_service(at);

@@ -377,7 +377,8 @@ fn workload_line(config: &CacheConfig) -> String {
             format!("{} of {} requests are a scan", format_thousands(SCAN.into()), format_thousands(PERIOD.into()))
         }
     };
-    let (keys, zipf) = (format_thousands(config.n_keys.into()), format_zipf(&config.zipf));
+    let keys = format_thousands(config.n_keys.into());
+    let zipf = format_zipf(&config.zipf);
     format!("Requests: {keys} photos, Zipf exponent {zipf}, {pattern}, seed {}", config.seed)
 }
 
@@ -527,7 +528,8 @@ fn report_recovers(run: &ColdStartOutcome) -> String {
 }
 
 fn report_cold_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
-    let (all, capacity) = (format_thousands(run.rate.into()), format_thousands(config.capacity.into()));
+    let all = format_thousands(run.rate.into());
+    let capacity = format_thousands(config.capacity.into());
     match run.rate <= config.capacity {
         true if run.rate == 1 => {
             "The database can answer one reader a second. So an empty cache is harmless.".to_owned()

@@ -163,9 +163,11 @@ fn animated_slots(
     };
     // A question about typed requests is about all of them.
     let is_rewound = is_typed && options.is_asking;
-    let (rule, is_playing) = (config.rule, playhead.is_playing);
+    let rule = config.rule;
+    let is_playing = playhead.is_playing;
     let follow = |view: fn(Moment, &slots::Options) -> Html| {
-        let (finished, options) = (finished.clone(), options.clone());
+        let finished = finished.clone();
+        let options = options.clone();
         animated(playhead, move |at| {
             let CacheRun::Slots(run) = &finished.run else { return Html::default() };
             view(Moment::new(run, rule, if is_rewound { Tick::ZERO } else { at }, is_playing), &options)
@@ -205,7 +207,8 @@ fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Option<Html> {
         return None;
     };
     let is_locked = session.access.locks("traffic") || session.access.locks("busy");
-    let (note, session) = (strings::traffic_follows(&session.config, rate), session.clone());
+    let note = strings::traffic_follows(&session.config, rate);
+    let session = session.clone();
     let on_hold = Callback::from(move |_| session.change(false, move |config| config.traffic = Some(rate)));
     Some(html! {
         <div class="working"><p class="hint">{ note }</p><div hidden={is_locked}>{ button(strings::HOLD_TRAFFIC, on_hold) }</div></div>
@@ -223,7 +226,8 @@ pub fn zipf_slider(session: &CacheSession) -> Html {
             });
         })
     };
-    let (value, value_text) = ((zipf / ZIPF_STEP).to_string(), format_zipf(&zipf));
+    let value = (zipf / ZIPF_STEP).to_string();
+    let value_text = format_zipf(&zipf);
     let max = (ZIPF_MAX / ZIPF_STEP).into();
     let control =
         slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, value_text }, &session.drag, on_slide);

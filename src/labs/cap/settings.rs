@@ -146,7 +146,8 @@ impl Story {
     /// Returns a story's default steps as text: an initial write, a partition that cuts off some servers, requests on
     /// both sides, the heal, and a read on each side.
     pub fn steps(self, nodes: u8) -> String {
-        let (split, has_client_each) = (first_side_size(nodes), nodes <= CLIENT_EACH_MAX);
+        let split = first_side_size(nodes);
+        let has_client_each = nodes <= CLIENT_EACH_MAX;
         let group = |ends: std::ops::Range<u8>| {
             let clients = ends.clone().filter(|_| has_client_each).map(|end| format!("c{end}"));
             ends.map(|end| format!("r{end}")).chain(clients).collect::<Vec<_>>().join(" ")
@@ -172,7 +173,8 @@ impl Story {
 
 impl Default for CapConfig {
     fn default() -> Self {
-        let (nodes, story) = (LIVE_NODES, Story::Register);
+        let nodes = LIVE_NODES;
+        let story = Story::Register;
         CapConfig {
             show: Show::Both,
             nodes,

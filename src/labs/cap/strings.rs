@@ -301,7 +301,8 @@ pub fn ca(run: &SideRun) -> String {
 
 /// Describes the timeout's effect on a network without partitions.
 pub fn delay(config: &CapConfig, all: &AllRuns) -> String {
-    let (cp, timeout) = (&all.fault_free.0, duration(config.timeout));
+    let cp = &all.fault_free.0;
+    let timeout = duration(config.timeout);
     match cp.stats.n_refused() {
         0 => format!(
             "CP answers {}. The slowest answer took {}, and the timeout is {timeout}.",

@@ -47,7 +47,9 @@ pub fn results(session: &Session<ClocksConfig>, scene: &Scene, can_edit: bool) -
         _ if !scene.shows_results => Vec::new(),
         (Some(run), _) => deliveries(scene, run),
         (None, View::Cut) => {
-            let (session, cut, has_markers) = (session.clone(), scene.cut.clone(), scene.config.has_markers);
+            let session = session.clone();
+            let cut = scene.cut.clone();
+            let has_markers = scene.config.has_markers;
             let toggle = Callback::from(move |()| {
                 let cut = cut.clone();
                 session.change(false, move |config| (config.cut, config.has_markers) = (cut, !has_markers));
@@ -80,7 +82,9 @@ fn deliveries(scene: &Scene, run: &BroadcastRun) -> Vec<Html> {
 }
 
 fn skew(session: &Session<ClocksConfig>, scene: &Scene, process: usize, can_edit: bool) -> Html {
-    let (session, selected, skew_ms) = (session.clone(), scene.selected, scene.diagram.processes()[process].skew_ms);
+    let session = session.clone();
+    let selected = scene.selected;
+    let skew_ms = scene.diagram.processes()[process].skew_ms;
     let oninput = Callback::from(move |event: InputEvent| {
         let skew_ms = event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or_default();
         if let Ok(diagram) = session.config.diagram().with_skew(process, skew_ms) {
@@ -129,7 +133,8 @@ pub struct ToolsProps {
 #[component]
 pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
     let route = use_state(|| [0_usize, 1]);
-    let (diagram, is_broadcast) = (session.config.diagram(), session.config.view == View::Broadcast);
+    let diagram = session.config.diagram();
+    let is_broadcast = session.config.view == View::Broadcast;
     let n_processes = diagram.processes().len();
     let from = route[0] % n_processes;
     let to = Some(route[1]).filter(|to| *to != from && *to < n_processes).unwrap_or((from + 1) % n_processes);

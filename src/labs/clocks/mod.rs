@@ -66,7 +66,8 @@ impl LabSpec for ClocksConfig {
 
 /// Returns a short hash of the diagram and of what the model computes for it.
 fn fingerprint(config: &ClocksConfig) -> String {
-    let (scene, mut hash) = (Scene::new(config, true), Fnv1a::default());
+    let scene = Scene::new(config, true);
+    let mut hash = Fnv1a::default();
     hash.bytes(scene.diagram.to_text(";").as_bytes());
     hash.word(config.exam.into());
     hash.bytes(&scene.cut);

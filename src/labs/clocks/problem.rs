@@ -70,7 +70,8 @@ struct Pair {
 impl Pair {
     fn draw(rng: &mut SimRng) -> Option<Pair> {
         let diagram = random_diagram(rng, false);
-        let (all, stamps): (Vec<usize>, _) = ((0..diagram.events().len()).collect(), diagram.timestamps());
+        let all: Vec<usize> = (0..diagram.events().len()).collect();
+        let stamps = diagram.timestamps();
         let events = [pick(rng, &all), pick(rng, &all)];
         let [a, b] = events.map(|event| &diagram.events()[event]);
         let is_clear = a.process != b.process && a.tick.abs_diff(b.tick) > 2;
@@ -105,8 +106,10 @@ impl Pair {
 }
 
 fn relation(rng: &mut SimRng, answer: usize) -> Draft {
-    let (pair, correct) = (Pair::draw(rng)?, answer % 3);
-    let ([a, b], [first, second]) = (&pair.names, pair.stamps.each_ref().map(|it| strings::vector(&it.vector)));
+    let pair = Pair::draw(rng)?;
+    let correct = answer % 3;
+    let [a, b] = &pair.names;
+    let [first, second] = pair.stamps.each_ref().map(|it| strings::vector(&it.vector));
     let path = match correct {
         0 => format!("Lines and messages lead from {a} to {b}."),
         1 => format!("Lines and messages lead from {b} to {a}."),
@@ -124,11 +127,14 @@ fn relation(rng: &mut SimRng, answer: usize) -> Draft {
 
 /// Derives an event's Lamport timestamp from the last receive at which its process's counter jumps.
 fn lamport_working(diagram: &Diagram, event: usize) -> Option<String> {
-    let (stamps, first) = (diagram.timestamps(), diagram.lane(diagram.events()[event].process).start);
+    let stamps = diagram.timestamps();
+    let first = diagram.lane(diagram.events()[event].process).start;
     let before = |event: usize| if event == first { 0 } else { stamps[event - 1].lamport };
     let jump = (first..=event).rfind(|it| stamps[*it].lamport > before(*it) + 1)?;
-    let (name, message, own, result) =
-        (diagram.name(jump), &diagram.events()[jump].message, before(jump), stamps[jump].lamport);
+    let name = diagram.name(jump);
+    let message = &diagram.events()[jump].message;
+    let own = before(jump);
+    let result = stamps[jump].lamport;
     let rest = match jump == event {
         true => String::new(),
         false if diagram.events()[jump + 1..=event].iter().any(|it| it.kind == EventKind::Receive) => format!(
@@ -142,8 +148,10 @@ fn lamport_working(diagram: &Diagram, event: usize) -> Option<String> {
 }
 
 fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
-    let (pair, correct) = (Pair::draw(rng)?, answer % 4);
-    let (name, Timestamp { lamport, vector, .. }) = (&pair.names[0], &pair.stamps[0]);
+    let pair = Pair::draw(rng)?;
+    let correct = answer % 4;
+    let name = &pair.names[0];
+    let Timestamp { lamport, vector, .. } = &pair.stamps[0];
     // Counting the events of its own process must not be enough.
     if *lamport <= 3 || *lamport == vector[pair.diagram.events()[pair.events[0]].process] {
         return None;
@@ -162,8 +170,10 @@ fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
 }
 
 fn vector(rng: &mut SimRng, answer: usize) -> Draft {
-    let (pair, correct) = (Pair::draw(rng).filter(|pair| !pair.stamps[0].vector.contains(&0))?, answer % 4);
-    let (name, exact) = (&pair.names[0], between(rng, 0, 2) as usize);
+    let pair = Pair::draw(rng).filter(|pair| !pair.stamps[0].vector.contains(&0))?;
+    let correct = answer % 4;
+    let name = &pair.names[0];
+    let exact = between(rng, 0, 2) as usize;
     // The choices have one of two neighbouring values in each of two entries.
     let choice = |nth: usize| {
         let mut vector = pair.stamps[0].vector.clone();
@@ -180,8 +190,10 @@ fn vector(rng: &mut SimRng, answer: usize) -> Draft {
 }
 
 fn inference(rng: &mut SimRng, answer: usize) -> Draft {
-    let (pair, is_tie) = (Pair::draw(rng)?, answer % 2 == 1);
-    let ([a, b], [first, second]) = (&pair.names, pair.stamps.each_ref().map(|it| it.lamport));
+    let pair = Pair::draw(rng)?;
+    let is_tie = answer % 2 == 1;
+    let [a, b] = &pair.names;
+    let [first, second] = pair.stamps.each_ref().map(|it| it.lamport);
     let words = [
         format!(
             "All you know is that two events on different processes have the Lamport timestamps L({a}) = {first} and L({b}) = {second}. What is the most that you can conclude?"
@@ -206,7 +218,8 @@ fn inference(rng: &mut SimRng, answer: usize) -> Draft {
 }
 
 fn cut(rng: &mut SimRng, answer: usize) -> Draft {
-    let (diagram, correct) = (random_diagram(rng, false), answer % 2);
+    let diagram = random_diagram(rng, false);
+    let correct = answer % 2;
     let cut: Vec<u8> = (0..3).map(|_| between(rng, 3, 12) as u8).collect();
     let crossings = diagram.crossings(&cut);
     let fits = if correct == 0 {
@@ -225,12 +238,15 @@ fn cut(rng: &mut SimRng, answer: usize) -> Draft {
 }
 
 fn delivery_order(rng: &mut SimRng, answer: usize) -> Draft {
-    let (diagram, correct, process) = (random_diagram(rng, true), answer % 3, between(rng, 0, 2) as usize);
+    let diagram = random_diagram(rng, true);
+    let correct = answer % 3;
+    let process = between(rng, 0, 2) as usize;
     let (order, name) = pick(
         rng,
         &[(DeliveryOrder::Fifo, "FIFO"), (DeliveryOrder::Causal, "causal"), (DeliveryOrder::Causal, "causal")],
     );
-    let (deliveries, who) = (&diagram.deliver(order).deliveries[process], diagram.processes()[process].name);
+    let deliveries = &diagram.deliver(order).deliveries[process];
+    let who = diagram.processes()[process].name;
     let message = |event: usize| diagram.events()[event].message.as_str();
     let choices = ["m1, m2, m3", "m1, m3, m2", "m2, m1, m3"];
     let why = match deliveries.iter().find(|it| it.awaited.is_some()) {

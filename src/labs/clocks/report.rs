@@ -21,7 +21,8 @@ fn results(config: &ClocksConfig) -> String {
     let diagram = scene.diagram;
     let mut lines = vec![format!("Diagram: {}", diagram.to_text(" ; "))];
     lines.extend(scene.stamps.iter().enumerate().map(|(event, stamp)| {
-        let (name, vector) = (diagram.name(event), strings::vector(&stamp.vector));
+        let name = diagram.name(event);
+        let vector = strings::vector(&stamp.vector);
         format!("{name}: Lamport {}, vector {vector}, wall clock {} ms", stamp.lamport, stamp.wall_ms)
     }));
     for (name, relation) in

@@ -56,7 +56,8 @@ struct Editor {
 pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let SheetProps { session, is_asking, is_narrow } = props;
     let config = &session.config;
-    let (drag, surface) = (use_mut_ref(|| None), use_drag_surface());
+    let drag = use_mut_ref(|| None);
+    let surface = use_drag_surface();
     let scene = Scene::new(config, config.shows_results && !is_asking);
     let geometry = Geometry::new(&scene, *is_narrow);
     let [can_edit, can_cut] = [config.diagram_key(), "cut"].map(|key| !is_asking && !session.access.locks(key));
@@ -137,11 +138,13 @@ impl Editor {
     }
 
     fn on_pointer(&self, Pointer { phase, at, event }: Pointer) {
-        let (slot, diagram) = (self.geometry.slot_at(at), self.session.config.diagram());
+        let slot = self.geometry.slot_at(at);
+        let diagram = self.session.config.diagram();
         let is_broadcast = self.session.config.view == View::Broadcast;
         let drag = match (phase, self.drag.take()) {
             (Phase::Down, _) => {
-                let (pressed, line) = (index_in(&event, EVENT), index_in(&event, LINE));
+                let pressed = index_in(&event, EVENT);
+                let line = index_in(&event, LINE);
                 if pressed.is_some() || line.is_none() {
                     self.select(pressed);
                 }
@@ -176,7 +179,8 @@ impl Editor {
     }
 
     fn on_key(&self, event: &KeyboardEvent) {
-        let (key, diagram) = (event.key(), self.session.config.diagram());
+        let key = event.key();
+        let diagram = self.session.config.diagram();
         if event.alt_key() || event.ctrl_key() || event.meta_key() {
             return;
         }

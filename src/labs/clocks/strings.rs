@@ -198,7 +198,8 @@ fn broadcast_caption(scene: &Scene, run: &BroadcastRun) -> Caption {
         return plain("Press a line to broadcast from it.");
     }
     if let Some(inversion) = run.against_fifo.or(run.against_causal) {
-        let (early, late) = (scene.message(inversion.early), scene.message(inversion.late));
+        let early = scene.message(inversion.early);
+        let late = scene.message(inversion.late);
         let [who, sender] =
             [inversion.process, scene.diagram.events()[inversion.early].process].map(|it| scene.process_name(it));
         let (verdict, cause) = match run.against_fifo {
@@ -222,8 +223,8 @@ fn broadcast_caption(scene: &Scene, run: &BroadcastRun) -> Caption {
         });
     plain(match run.against_total {
         Some(it) => {
-            let ([first, other], [late, early]) =
-                ([0, it.process].map(|it| scene.process_name(it)), [it.late, it.early].map(|it| scene.message(it)));
+            let [first, other] = [0, it.process].map(|it| scene.process_name(it));
+            let [late, early] = [it.late, it.early].map(|it| scene.message(it));
             format!("{waiting} {first} and {other} deliver {late} and {early} in opposite orders.")
         }
         None if scene.config.order == DeliveryOrder::Total => {
@@ -242,7 +243,8 @@ fn cut_caption(scene: &Scene) -> Caption {
     if let Some([send, receive]) =
         diagram.arrows().into_iter().find(|[_, receive]| scene.crossings.orphans.contains(receive))
     {
-        let (message, [send, receive]) = (scene.message(send), [send, receive].map(|event| diagram.name(event)));
+        let message = scene.message(send);
+        let [send, receive] = [send, receive].map(|event| diagram.name(event));
         let reason = format!(
             "{message} is received inside the cut ({receive}) but sent outside it ({send}): an effect without its cause."
         );
@@ -266,16 +268,19 @@ fn cut_caption(scene: &Scene) -> Caption {
 
 /// Returns whether there are messages, and no receiver's clock leads its sender's by more than the delay.
 fn has_small_skews(scene: &Scene) -> bool {
-    let (diagram, arrows) = (scene.diagram, scene.diagram.arrows());
+    let diagram = scene.diagram;
+    let arrows = scene.diagram.arrows();
     let skew = |event: usize| diagram.processes()[diagram.events()[event].process].skew_ms;
     let time = |event: usize| scene.stamps[event].wall_ms - skew(event);
     !arrows.is_empty() && arrows.iter().all(|&[send, receive]| skew(receive) - skew(send) <= time(receive) - time(send))
 }
 
 fn causality_caption(scene: &Scene) -> Caption {
-    let (diagram, stamps) = (scene.diagram, &scene.stamps);
+    let diagram = scene.diagram;
+    let stamps = &scene.stamps;
     if let Some([send, receive]) = diagram.arrows().into_iter().find(|arrow| scene.is_backwards(*arrow)) {
-        let (message, [sent, received]) = (scene.message(send), [send, receive].map(|event| stamps[event].wall_ms));
+        let message = scene.message(send);
+        let [sent, received] = [send, receive].map(|event| stamps[event].wall_ms);
         let reason = format!(
             "{message} is sent at {sent} ms and received at {received} ms. If these were writes, last write wins would keep the older one."
         );
@@ -297,7 +302,9 @@ fn causality_caption(scene: &Scene) -> Caption {
             _ => "Select an event to shade its causal past and future.",
         });
     };
-    let (others, name, own) = (scene.related(Relation::Concurrent), diagram.name(centre), &stamps[centre]);
+    let others = scene.related(Relation::Concurrent);
+    let name = diagram.name(centre);
+    let own = &stamps[centre];
     let Some(&first) = others.first() else {
         return plain(format!("Nothing is concurrent with {name}: every other event is in its past or its future."));
     };
@@ -315,7 +322,9 @@ fn causality_caption(scene: &Scene) -> Caption {
         Stamp::Vector => {
             let [ahead, behind] = [own.entry_ahead_of(&stamps[first]), stamps[first].entry_ahead_of(own)]
                 .map(|it| scene.process_name(it.unwrap_or_default()));
-            let (ours, other, theirs) = (vector(&own.vector), diagram.name(first), vector(&stamps[first].vector));
+            let ours = vector(&own.vector);
+            let other = diagram.name(first);
+            let theirs = vector(&stamps[first].vector);
             format!("Its {ours} is ahead of {other}’s {theirs} in {ahead}’s entry and behind in {behind}’s.")
         }
         Stamp::None | Stamp::Wall => "No chain of messages leads from one to the other.".to_owned(),

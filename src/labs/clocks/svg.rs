@@ -67,7 +67,8 @@ fn describe_events(scene: &Scene) -> String {
 
 /// Draws an arrow that stays `gap` away from both ends, with its name at `percent` of the way.
 fn arrow(class: &'static str, [from, to]: [[i32; 2]; 2], gap: i32, name: &str, percent: i32) -> Html {
-    let (dx, dy) = (to[0] - from[0], to[1] - from[1]);
+    let dx = to[0] - from[0];
+    let dy = to[1] - from[1];
     let length = (dx * dx + dy * dy).isqrt().max(1);
     let at = |along: i32, side: i32| {
         [from[0] + (dx * along - dy * side) / length, from[1] + (dy * along + dx * side) / length]
@@ -111,7 +112,9 @@ impl Picture<'_> {
 
     /// Shades the inside of the cut, or the past and the future of the selected event.
     fn regions(&self) -> Vec<Html> {
-        let (scene, geometry, width) = (self.scene, self.geometry, self.geometry.size[0]);
+        let scene = self.scene;
+        let geometry = self.geometry;
+        let width = self.geometry.size[0];
         let region = |class, side: i32, xs: &[i32]| path(class, format!("M{side} 0L{}H{side}z", self.outline(xs)));
         if !scene.cut.is_empty() {
             let xs: Vec<i32> = scene.cut.iter().map(|tick| geometry.x_after(*tick)).collect();
@@ -158,7 +161,8 @@ impl Picture<'_> {
     /// Writes a process's name left of its line. On a phone, a long name is turned on its side and cut to fit.
     fn process_name(&self, process: usize) -> Html {
         let Geometry { left, pitch, is_narrow, .. } = self.geometry;
-        let (name, y) = (self.scene.process_name(process), self.geometry.y(process));
+        let name = self.scene.process_name(process);
+        let y = self.geometry.y(process);
         match (name.chars().count(), is_narrow) {
             (1, _) => text("", [left / 2 + 2, y + 6], if is_narrow { 15 } else { 20 }, name.to_owned()),
             (_, false) => text("end", [left - 2, y + 5], 16, name.to_owned()),
@@ -174,7 +178,8 @@ impl Picture<'_> {
     }
 
     fn arrows(&self) -> Vec<Html> {
-        let (scene, geometry) = (self.scene, self.geometry);
+        let scene = self.scene;
+        let geometry = self.geometry;
         let message = |ends: [usize; 2]| {
             let class = match scene.crossings.in_transit.contains(&ends[1]) {
                 _ if self.is_wrong(ends) => "at-fault",
@@ -209,8 +214,11 @@ impl Picture<'_> {
 
     /// Draws a tag for each delivery, and a band for the time that the message was held back.
     fn deliveries(&self, run: &BroadcastRun) -> Vec<Html> {
-        let (scene, geometry, mut parts) = (self.scene, self.geometry, Vec::new());
-        let (half, breach) = (if geometry.is_narrow { 12 } else { 16 }, run.against_fifo.or(run.against_causal));
+        let scene = self.scene;
+        let geometry = self.geometry;
+        let mut parts = Vec::new();
+        let half = if geometry.is_narrow { 12 } else { 16 };
+        let breach = run.against_fifo.or(run.against_causal);
         for (process, deliveries) in run.deliveries.iter().enumerate() {
             // The right end of each row of tags.
             let mut ends: Vec<i32> = Vec::new();
@@ -253,13 +261,17 @@ impl Picture<'_> {
 
     /// Writes each timestamp on the side of its line where it does not run into the previous one.
     fn timestamps(&self) -> Vec<Html> {
-        let (scene, Geometry { radius, is_narrow, size, .. }) = (self.scene, self.geometry);
-        let (events, arrows, mut is_flipped) = (scene.diagram.events(), scene.diagram.arrows(), false);
+        let scene = self.scene;
+        let Geometry { radius, is_narrow, size, .. } = self.geometry;
+        let events = scene.diagram.events();
+        let arrows = scene.diagram.arrows();
+        let mut is_flipped = false;
         let timestamp = |event: usize| {
             let format = if is_narrow { strings::short_timestamp } else { strings::timestamp };
             let words = format(&scene.stamps[event], scene.stamp);
             let [x, y] = self.at(event);
-            let (process, width) = (events[event].process, words.len() as i32 * if is_narrow { 6 } else { 7 });
+            let process = events[event].process;
+            let width = words.len() as i32 * if is_narrow { 6 } else { 7 };
             is_flipped =
                 !is_flipped && event > scene.diagram.lane(process).start && x - self.at(event - 1)[0] < width + 4;
             let is_above = (process + 1 < scene.diagram.processes().len()) != is_flipped;
@@ -276,8 +288,11 @@ impl Picture<'_> {
     }
 
     fn event(&self, index: usize) -> Html {
-        let (scene, radius, [x, y]) = (self.scene, self.geometry.radius, self.at(index));
-        let (event, is_selected) = (&scene.diagram.events()[index], scene.selected == Some(index));
+        let scene = self.scene;
+        let radius = self.geometry.radius;
+        let [x, y] = self.at(index);
+        let event = &scene.diagram.events()[index];
+        let is_selected = scene.selected == Some(index);
         let is_wrong = scene.diagram.origin(&event.message).is_some_and(|send| self.is_wrong([send, index]));
         let state = match scene.relation(index) {
             _ if is_selected || scene.marked.contains(&index) => "chosen",
@@ -307,12 +322,15 @@ impl Picture<'_> {
     }
 
     fn handle(&self, process: usize) -> Html {
-        let (scene, geometry, tick) = (self.scene, self.geometry, self.scene.cut[process]);
+        let scene = self.scene;
+        let geometry = self.geometry;
+        let tick = self.scene.cut[process];
         let lane = &scene.diagram.events()[scene.diagram.lane(process)];
         let inside =
             format!("{} of {} events inside", lane.iter().filter(|event| event.tick <= tick).count(), lane.len());
         // On a phone the events are too close for a handle between them.
-        let (x, y) = (geometry.x_after(tick), geometry.y(process) - if geometry.is_narrow { 25 } else { 0 });
+        let x = geometry.x_after(tick);
+        let y = geometry.y(process) - if geometry.is_narrow { 25 } else { 0 };
         html! {
             <g class="cut-handle draggable" data-handle={process.to_string()} tabindex="0" role="slider"
                 aria-label={format!("Cut on {}", scene.process_name(process))} aria-valuemin="0"
@@ -325,7 +343,8 @@ impl Picture<'_> {
     }
 
     fn notes(&self) -> Vec<Html> {
-        let (config, [width, height]) = (self.scene.config, self.geometry.size);
+        let config = self.scene.config;
+        let [width, height] = self.geometry.size;
         let key = match config.view {
             View::Cut if !self.scene.shows_results && config.has_markers => "",
             View::Cut => "inside the cut",

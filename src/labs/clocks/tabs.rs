@@ -101,7 +101,8 @@ pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
 
 /// Renders the diagram as editable text.
 pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
-    let (text, session) = (session.config.diagram().to_text("\n"), session.clone());
+    let text = session.config.diagram().to_text("\n");
+    let session = session.clone();
     let key = session.config.diagram_key();
     let label = if session.config.view == View::Broadcast { strings::BROADCASTS_LABEL } else { strings::DIAGRAM_LABEL };
     let on_input = Callback::from(move |InputValue { text, is_gesture }| {

@@ -38,7 +38,8 @@ pub fn theory(config: &ClocksConfig) -> Html {
 /// Returns a row for an ordered and for a concurrent pair of events on different processes, whose Lamport times look
 /// alike. Returns `None` if the diagram lacks either.
 fn example_pairs(diagram: &Diagram) -> Option<[[String; 3]; 2]> {
-    let (stamps, events) = (diagram.timestamps(), diagram.events());
+    let stamps = diagram.timestamps();
+    let events = diagram.events();
     let pair = |relation: Relation, words: &str, sign: &str| {
         let mut pairs = (0..stamps.len()).flat_map(|a| (0..stamps.len()).map(move |b| (a, b)));
         let (a, b) = pairs.find(|&(a, b)| {

@@ -29,10 +29,12 @@ pub struct Scene<'a> {
 
 impl<'a> Scene<'a> {
     pub fn new(config: &'a ClocksConfig, shows_results: bool) -> Scene<'a> {
-        let (diagram, view) = (&**config.diagram(), config.view);
+        let diagram = &**config.diagram();
+        let view = config.view;
         let has_stamps = shows_results && view != View::Broadcast;
         let mut cut = if view == View::Cut { config.padded_cut() } else { Vec::new() };
-        let (mut markers, mut overtaking) = (Vec::new(), None);
+        let mut markers = Vec::new();
+        let mut overtaking = None;
         match cut.first().filter(|_| config.has_markers).map(|start| diagram.snapshot(0, *start)) {
             // The cut that the markers find is a result.
             Some(Ok(_)) if !shows_results => cut.clear(),

@@ -71,7 +71,8 @@ impl Frame {
     }
 
     fn line(self, class: &'static str, [from, to]: [i32; 2], lane: i32, tone: Tone) -> Html {
-        let ([x0, y0], [x1, y1]) = (self.at(from, lane), self.at(to, lane));
+        let [x0, y0] = self.at(from, lane);
+        let [x1, y1] = self.at(to, lane);
         stroke(class, format!("M{x0} {y0}L{x1} {y1}"), tone)
     }
 }
@@ -171,7 +172,8 @@ impl Diagram<'_> {
 
     /// Renders the coordinator's lifeline, and in dashes the steps that the crash has prevented.
     fn coordinator(&self) -> Html {
-        let (frame, crash) = (self.frame, self.run.crash());
+        let frame = self.frame;
+        let crash = self.run.crash();
         let down_from = crash.map_or(END, |_| time_of(crash));
         let prevented = |step: &Step| match *step {
             Step::Ask(bank) => Route::prepare(bank, frame).arrow(frame, "dashed thin unsent", Tone::Ghost),
@@ -231,10 +233,12 @@ impl Diagram<'_> {
         if !self.events().contains(&CommitEvent::Vote { from: bank, is_yes: true }) {
             return html! { <g>{ lifeline }</g> };
         }
-        let (frame, from) = (self.frame, PREPARED[bank as usize]);
+        let frame = self.frame;
+        let from = PREPARED[bank as usize];
         let last_shown = if self.reveal == Reveal::Everything { END - 6 } else { time_of(self.run.crash()) };
         let until = self.settlement(bank).map_or(last_shown, |(time, _)| time);
-        let ([x, y], [side_x, side_y]) = (frame.at(from, lane(bank)), self.beside(from, bank));
+        let [x, y] = frame.at(from, lane(bank));
+        let [side_x, side_y] = self.beside(from, bank);
         let note = match frame.is_upright {
             true => html! {
                 <g transform={format!("translate({} {}) rotate(90)", side_x - 4, side_y + 16)}>
@@ -297,7 +301,8 @@ impl Diagram<'_> {
     }
 
     fn vote(&self, from: Participant, is_yes: bool, on_press: Option<&Callback<()>>) -> Html {
-        let (route, name) = (Route::vote(from, self.frame), if is_yes { "YES" } else { "NO" });
+        let route = Route::vote(from, self.frame);
+        let name = if is_yes { "YES" } else { "NO" };
         let Some(on_press) = on_press else { return self.message(route, 30, name) };
         let at = route.along(self.frame, 30);
         let label = html! { <>{ circle("touch-target", at, 16) }{ pill(at, Tone::Ink, name) }</> };

@@ -84,7 +84,8 @@ impl CommitConfig {
 
     /// Moves the crash, and turns crashes on.
     pub fn set_point(&mut self, point: Option<usize>) {
-        (self.point, self.has_crash) = (point, true);
+        self.point = point;
+        self.has_crash = true;
     }
 
     fn recovery(&self) -> Recovery {

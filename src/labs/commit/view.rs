@@ -56,7 +56,8 @@ fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html
     let is_open = vm.reveal == Reveal::Everything;
     let is_movable =
         is_open && !session.access.locks("point") && (session.config.has_crash || !session.access.locks("crash"));
-    let (for_crash, for_vote) = (session.clone(), session.clone());
+    let for_crash = session.clone();
+    let for_vote = session.clone();
     let move_crash = move |(index, is_gesture): (usize, bool)| {
         for_crash.change(is_gesture, move |config| config.set_point(CRASH_POINTS[index].1));
     };
@@ -74,7 +75,9 @@ fn controls(session: &CommitSession) -> Controls {
         let on_choose = on_choose.reform(|index: usize| index == 1);
         switch_field(label, &[name(false), name(true)], Some(value.into()), on_choose)
     };
-    let (config, for_vote, for_view) = (&session.config, session.clone(), session.clone());
+    let config = &session.config;
+    let for_vote = session.clone();
+    let for_view = session.clone();
     let on_vote = Callback::from(move |is_no| for_vote.change(false, move |config| config.plan.has_refusal = is_no));
     let on_view = Callback::from(move |is_b| for_view.update_view_state(move |config| config.is_view_of_b = is_b));
     Controls::default()

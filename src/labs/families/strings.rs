@@ -211,8 +211,11 @@ pub fn reads(config: &FamiliesConfig) -> String {
 
 /// Describes how a request ended, as far as is known at `at`.
 pub fn result_sentence(request: &Request, at: Tick) -> String {
-    let (client, operation) = (Client::at(request, at, false), &request.operation);
-    let (who, what, wait) = (client_name(operation.client), written(operation), wait(client.waited));
+    let client = Client::at(request, at, false);
+    let operation = &request.operation;
+    let who = client_name(operation.client);
+    let what = written(operation);
+    let wait = wait(client.waited);
     let noun = if operation.action.is_write() { "write" } else { "read" };
     match client.status {
         Status::Lost(_) => format!("{who}’s write of {what} was acknowledged after {wait}, and is lost."),

@@ -35,7 +35,8 @@ pub fn Bits(props: &BitsProps) -> Html {
     let bit = |number: u32| {
         let is_flipped = session.config.flips & mask(number) != 0;
         let onclick = {
-            let (session, focused) = (session.clone(), focused.clone());
+            let session = session.clone();
+            let focused = focused.clone();
             Callback::from(move |_: MouseEvent| {
                 focused.set(number);
                 session.change(false, move |config| config.flips ^= mask(number));

@@ -51,7 +51,8 @@ impl BitGrid {
     fn bits(&self, class: &'static str, from: u32, to: u32) -> Html {
         let [width, height] = self.pitch;
         let row = |row: u32| {
-            let (start, end) = (from.max(row * ROW), to.min((row + 1) * ROW));
+            let start = from.max(row * ROW);
+            let end = to.min((row + 1) * ROW);
             let x = self.left + width * (start % ROW) as i32;
             format!("M{x} {}h{}", self.y(row), width * (end - start) as i32)
         };

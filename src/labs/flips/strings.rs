@@ -202,7 +202,8 @@ fn names(codes: &[Code]) -> String {
 
 /// Returns a bit's accessible name: `Bit 4 of character 6, “1”`.
 pub fn bit(message: u64, number: u32) -> String {
-    let (at, bit) = (number / 8, number % 8);
+    let at = number / 8;
+    let bit = number % 8;
     let character = character(message.to_be_bytes()[at as usize]);
     format!("Bit {} of character {}, “{character}”", bit + 1, at + 1)
 }

@@ -85,7 +85,8 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_
 
 impl Geometry {
     fn headings(&self) -> Html {
-        let (above_bits, above_table) = (self.bits[1] - 7, self.table[2] - 7);
+        let above_bits = self.bits[1] - 7;
+        let above_table = self.table[2] - 7;
         html! {
             <>
                 { text("soft", [self.headings_x[0], above_bits], SMALL, strings::SENT) }
@@ -167,7 +168,8 @@ impl Geometry {
         let arrived = (config.lost == 0 && !is_asking).then(|| config.arriving());
         let [left, right] = self.totals_x;
         let line = |name: &'static str, y: i32, total: fn(u64) -> u32| {
-            let (sent, arrived) = (total(config.message), arrived.map(total));
+            let sent = total(config.message);
+            let arrived = arrived.map(total);
             let class = if arrived.is_some_and(|arrived| arrived != sent) { "red" } else { "" };
             html! {
                 <>
@@ -193,8 +195,10 @@ impl Geometry {
 
     /// Renders a code's check bits as sent and as recomputed, and what the bank concludes.
     fn code_row(&self, result: &CodeResult, row: i32, is_asking: bool) -> Html {
-        let ([left, right, first], [sent_x, recomputed_x, verdict_x]) = (self.table, self.columns);
-        let (top, code) = (first + self.row_height * row, result.code);
+        let [left, right, first] = self.table;
+        let [sent_x, recomputed_x, verdict_x] = self.columns;
+        let top = first + self.row_height * row;
+        let code = result.code;
         let y = top + self.row_height / 2;
         let (tone, sign, recomputed) = match result.recomputed_check {
             _ if is_asking => (Tone::Ghost, "", "?".to_owned()),

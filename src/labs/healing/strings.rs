@@ -119,7 +119,8 @@ fn after(after_s: Option<u32>) -> String {
 /// Names the component that resolved the incident.
 fn recovered_by(run: &Run) -> &'static str {
     const DEPLOYMENT: &str = "the Deployment, which made new pods";
-    let (settings, outcome) = (&run.settings, run.outcome());
+    let settings = &run.settings;
+    let outcome = run.outcome();
     if run.result.errors_end_after_s().is_none() || run.result.converged_after_s().is_none() {
         return "nobody: not within the run";
     }
@@ -181,7 +182,8 @@ pub fn no_recovery_reason(run: &Run) -> &'static str {
 
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(run: &Run) -> Vec<VerdictLine> {
-    let (downtime_ms, restored) = (run.outcome().equivalent_downtime_ms(), run.result.converged_after_s());
+    let downtime_ms = run.outcome().equivalent_downtime_ms();
+    let restored = run.result.converged_after_s();
     let disturbed_s = run.result.disturbed_s;
     let line = |name: &str, holds: bool, sentence: String| VerdictLine {
         name: name.to_owned(),
@@ -222,7 +224,8 @@ pub fn verdicts(run: &Run) -> Vec<VerdictLine> {
 
 /// Returns the rows of the results table: name, simulated value and closed form (empty if there is none).
 pub fn results(run: &Run) -> Vec<[String; 3]> {
-    let (settings, outcome) = (&run.settings, run.outcome());
+    let settings = &run.settings;
+    let outcome = run.outcome();
     let range = |[min, max]: [u32; 2]| {
         if min == max { format!("{max}\u{a0}s") } else { format!("{min} to {max}\u{a0}s") }
     };

@@ -36,7 +36,8 @@ fn inserted(mut history: History, op: Op) -> Edited {
 /// Gives an operation to `client`, and shifts its start and its end by these numbers of ticks.
 pub fn shifted(history: &History, index: usize, client: usize, [start, end]: [i32; 2]) -> Option<Edited> {
     let old = history.ops.get(index)?;
-    let (start, end) = (old.start.checked_add_signed(start)?, old.end.checked_add_signed(end)?);
+    let start = old.start.checked_add_signed(start)?;
+    let end = old.end.checked_add_signed(end)?;
     let op = Op { client, start, end, ..old.clone() };
     let is_long_enough = end >= start + SHORTEST.min(old.end - old.start);
     (op != *old && is_long_enough && fits(history, &op, Some(index)))

@@ -50,16 +50,22 @@ fn FilePanel(FilePanelProps { session, file }: &FilePanelProps) -> Html {
     // The file that is shown. A slow search must not bring back one that has been replaced since.
     let current = use_mut_ref(|| None::<Rc<OpenedFile>>);
     use_effect_with(Identity::of(file), {
-        let (current, file) = (current.clone(), file.clone());
+        let current = current.clone();
+        let file = file.clone();
         move |_| {
             current.replace(Some(file));
             move || drop(current.take())
         }
     });
     let on_change = {
-        let (session, file, error) = (session.clone(), file.clone(), error.setter());
+        let session = session.clone();
+        let file = file.clone();
+        let error = error.setter();
         Callback::from(move |change: Change| {
-            let (session, file, error, current) = (session.clone(), file.clone(), error.clone(), current.clone());
+            let session = session.clone();
+            let file = file.clone();
+            let error = error.clone();
+            let current = current.clone();
             let mut choices = file.choices.clone();
             choices.apply(change);
             spawn_local(async move {

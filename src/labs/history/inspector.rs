@@ -44,7 +44,8 @@ pub fn inspector(history: &Rc<History>, selected: Option<usize>, on_edit: Option
 fn controls(history: &Rc<History>, index: usize, on_edit: &OnEdit) -> Vec<Html> {
     let op = &history.ops[index];
     let text_switch = |label: &'static str, options: Vec<&str>, current: &str, field: fn(&mut Op) -> &mut String| {
-        let (history, owned) = (history.clone(), options.iter().map(|it| (*it).to_owned()).collect::<Vec<_>>());
+        let history = history.clone();
+        let owned = options.iter().map(|it| (*it).to_owned()).collect::<Vec<_>>();
         let on_choose = on_edit.reform(move |nth: usize| {
             (edit::changed(&history, index, |op| field(op).clone_from(&owned[nth])).0, Some(index))
         });
@@ -62,8 +63,8 @@ fn controls(history: &Rc<History>, index: usize, on_edit: &OnEdit) -> Vec<Html> 
     parts.push(text_switch(["Returns", "Value", "To"][op.kind as usize], values, &op.value, |op| &mut op.value));
     if op.kind != OpKind::Read {
         const COMPLETIONS: [Completion; 3] = [Completion::Ok, Completion::TimedOut, Completion::Failed];
-        let (names, edited) =
-            (&["OK", "Timed out", "Failed"][..if op.kind == OpKind::Cas { 3 } else { 2 }], history.clone());
+        let names = &["OK", "Timed out", "Failed"][..if op.kind == OpKind::Cas { 3 } else { 2 }];
+        let edited = history.clone();
         let on_choose = on_edit.reform(move |nth: usize| {
             let change = |op: &mut Op| (op.completion, op.end) = (COMPLETIONS[nth], op.end.max(op.start + 1));
             (edit::changed(&edited, index, change).0, Some(index))

@@ -64,7 +64,8 @@ impl LabSpec for HistoryConfig {
         let history = view_model::drawn(&self.history);
         let assessment =
             self.shows_verdicts.then(|| assess(view_model::judged(&self.history, &history), self.model, QUICK_BUDGET));
-        let (assessment, is_narrow) = (assessment.as_ref(), props.viewport.is_narrow);
+        let assessment = assessment.as_ref();
+        let is_narrow = props.viewport.is_narrow;
         let window = Window::initial(&history, assessment, is_narrow);
         svg::render(&Scene::new(&history, assessment, window, is_narrow, false), &svg::Interaction::default())
     }

@@ -85,9 +85,11 @@ async fn open(file: &File) -> Result<HistoryConfig, String> {
 fn Opener(OpenerProps { dropped, on_close }: &OpenerProps) -> Html {
     let error = use_state(String::new);
     let on_file = {
-        let (on_close, error) = (on_close.clone(), error.setter());
+        let on_close = on_close.clone();
+        let error = error.setter();
         Callback::from(move |file: File| {
-            let (on_close, error) = (on_close.clone(), error.clone());
+            let on_close = on_close.clone();
+            let error = error.clone();
             spawn_local(async move {
                 match open(&file).await {
                     Ok(config) => on_close.emit(Some(config)),

@@ -89,7 +89,8 @@ fn asking(
 fn strongest_model(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
     let correct = between(rng, 0, 4) as usize;
     let history = loop {
-        let (clients, keys) = (pick(rng, &PROGRAMS), pick(rng, &[&["x"][..], &["x"], &["x", "y"]]));
+        let clients = pick(rng, &PROGRAMS);
+        let keys = pick(rng, &[&["x"][..], &["x"], &["x", "y"]]);
         let history = short_history(rng, &Recipe { clients, keys, has_cas: false, noise_percent: 90 });
         if history.ops.len() >= 5 && count(&history, Op::reads) >= 2 && level(&history) == correct {
             break history;
@@ -122,7 +123,8 @@ fn is_linearizable(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
 }
 
 fn possible_values(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
-    let (model, correct) = (pick(rng, &Model::ALL[..3]), between(rng, 0, 5) as usize);
+    let model = pick(rng, &Model::ALL[..3]);
+    let correct = between(rng, 0, 5) as usize;
     let (history, blank) = loop {
         let clients = [0; 3].map(|_| pick(rng, &["?", "??", "???"]));
         let mut history =

@@ -21,7 +21,8 @@ const DEFAULT_HISTORY: &str = "Ana: W(x)1@1..8 ; Ben: R(x)0@2..6 ; Cleo: R(x)1@7
 const UNLINKABLE: &str = "file";
 
 const MODELS: Choices<Model> = &{
-    let (mut choices, mut nth) = ([("", Model::Linearizable); Model::ALL.len()], 0);
+    let mut choices = [("", Model::Linearizable); Model::ALL.len()];
+    let mut nth = 0;
     while nth < choices.len() {
         choices[nth] = (Model::ALL[nth].id(), Model::ALL[nth]);
         nth += 1;
@@ -64,13 +65,17 @@ impl Default for HistoryConfig {
 
 impl HistoryConfig {
     pub fn of(history: History, model: Model) -> HistoryConfig {
-        let (history, from) = (history.into(), String::new());
+        let history = history.into();
+        let from = String::new();
         HistoryConfig { history, model, shows_verdicts: true, exam: 0, from, origin: None, file: None, trace: None }
     }
 
     /// Replaces the history with one that is no longer that of a file or a run.
     pub fn set_history(&mut self, history: Rc<History>) {
-        (self.history, self.origin, self.file, self.from) = (history, None, None, String::new());
+        self.history = history;
+        self.origin = None;
+        self.file = None;
+        self.from = String::new();
     }
 
     /// Replaces the history with that of a file.

@@ -75,14 +75,17 @@ struct Editor {
 #[hook]
 pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let SheetProps { session, history, is_asking, is_narrow, .. } = props;
-    let (state, drag, surface) = (use_state(ViewState::default), use_mut_ref(|| None), use_drag_surface());
+    let state = use_state(ViewState::default);
+    let drag = use_mut_ref(|| None);
+    let surface = use_drag_surface();
     let is_current = state.of.as_ref() == Some(&session.config.history) && !is_asking;
     let ViewState { selected, window, .. } = if is_current { (*state).clone() } else { ViewState::default() };
     let assessment = props.assessment.as_deref();
     let window = window.unwrap_or_else(|| Window::initial(history, assessment, *is_narrow));
     let scene = Scene::new(history, assessment, window, *is_narrow, true);
     let can_edit = edit::is_editable(history) && !is_asking && !session.access.locks("h");
-    let (geometry, state) = (scene.geometry, state.setter());
+    let geometry = scene.geometry;
+    let state = state.setter();
     let editor = Rc::new(Editor {
         session: session.clone(),
         history: history.clone(),
@@ -175,15 +178,18 @@ impl Editor {
     fn on_pointer(&self, Pointer { phase, at: [x, y], event }: Pointer) {
         match (phase, self.drag.take()) {
             (Phase::Down, _) => {
-                let (pressed, grip) = (index_in(&event, OP), index_in(&event, GRIP));
-                let (history, was_selected) = (self.history.clone(), pressed == self.selected);
+                let pressed = index_in(&event, OP);
+                let grip = index_in(&event, GRIP);
+                let history = self.history.clone();
+                let was_selected = pressed == self.selected;
                 let drag = pressed.map(|index| Drag { history, index, grip, x, was_selected, has_moved: false });
                 self.drag.replace(drag.filter(|_| self.can_edit));
                 self.show(pressed, Some(self.geometry.window));
                 pressed.into_iter().for_each(|index| self.surface.focus(OP, index));
             }
             (Phase::Move, Some(drag)) => {
-                let (by, own) = (self.geometry.ticks(x - drag.x), drag.history.ops[drag.index].client);
+                let by = self.geometry.ticks(x - drag.x);
+                let own = drag.history.ops[drag.index].client;
                 let client =
                     if drag.grip.is_some() { own } else { self.geometry.row_at(y).min(drag.history.clients.len() - 1) };
                 let shifts = [0, 1].map(|end| if drag.grip.is_none_or(|grip| grip == end) { by } else { 0 });
@@ -191,7 +197,8 @@ impl Editor {
                     .into_iter()
                     .find_map(|client| edit::dragged(&drag.history, drag.index, client, shifts));
                 let back = || drag.has_moved.then(|| (History::clone(&drag.history), drag.index));
-                let (edited, is_gesture) = (moved.or_else(back).filter(|(it, _)| *it != *self.history), drag.has_moved);
+                let edited = moved.or_else(back).filter(|(it, _)| *it != *self.history);
+                let is_gesture = drag.has_moved;
                 self.drag.replace(Some(Drag { has_moved: is_gesture || edited.is_some(), ..drag }));
                 edited.into_iter().for_each(|edited| self.edit(edited, is_gesture));
             }

@@ -74,16 +74,19 @@ fn describe_operations(scene: &Scene, interaction: &Interaction) -> String {
 fn gap(scene: &Scene) -> Option<Html> {
     let is_timed = scene.history.is_timed && scene.assessment?.model == Model::Linearizable;
     let [a, b] = scene.conflict().filter(|_| is_timed)?.ops[..] else { return None };
-    let (a, b, geometry) = (&scene.history.ops[a], &scene.history.ops[b], &scene.geometry);
+    let a = &scene.history.ops[a];
+    let b = &scene.history.ops[b];
+    let geometry = &scene.geometry;
     let (first, second) = if a.start < b.start { (a, b) } else { (b, a) };
-    let ([from, to], top) =
-        ([first.end, second.start].map(|tick| geometry.x(tick)), geometry.y(0) - geometry.pitch / 2);
+    let [from, to] = [first.end, second.start].map(|tick| geometry.x(tick));
+    let top = geometry.y(0) - geometry.pitch / 2;
     (from < to && !first.is_timed_out())
         .then(|| rect("time-gap", [from, top], [to - from, geometry.strip() + 16 - top]))
 }
 
 fn lanes(scene: &Scene) -> Vec<Html> {
-    let (geometry, x) = (&scene.geometry, if scene.is_narrow { 3 } else { 14 });
+    let geometry = &scene.geometry;
+    let x = if scene.is_narrow { 3 } else { 14 };
     let mut parts = Vec::new();
     for (row, client) in scene.rows.iter().enumerate() {
         let y = geometry.y(row);
@@ -105,7 +108,8 @@ fn lanes(scene: &Scene) -> Vec<Html> {
     for &(op, row) in
         scene.shown.iter().filter(|(op, row)| scene.history.ops[*op].is_timed_out() && scene.rows[*row].is_some())
     {
-        let (x, y) = (geometry.x(scene.history.ops[op].end), geometry.y(row) - geometry.bar / 2);
+        let x = geometry.x(scene.history.ops[op].end);
+        let y = geometry.y(row) - geometry.bar / 2;
         parts.push(path("open-end", format!("M{x} {y}H{}", geometry.size[0])));
     }
     parts
@@ -122,7 +126,9 @@ fn visible_points(scene: &Scene) -> Vec<(usize, usize, i32)> {
 
 /// Draws what a single copy would hold, with a thread down from each linearization point.
 fn value_strip(scene: &Scene) -> Vec<Html> {
-    let (history, geometry, top) = (scene.history, &scene.geometry, scene.geometry.strip());
+    let history = scene.history;
+    let geometry = &scene.geometry;
+    let top = scene.geometry.strip();
     // The keys of a long history have separate orders, so the strip shows the first key in view.
     let Some(points) = scene.points.iter().find(|points| points.iter().any(|(op, _)| scene.y(*op).is_some())) else {
         return Vec::new();
@@ -136,7 +142,8 @@ fn value_strip(scene: &Scene) -> Vec<Html> {
     let mut parts = vec![text("start soft", [if scene.is_narrow { 3 } else { 14 }, top + 16], 15, "Value")];
     let writes =
         points.iter().filter(|(op, _)| history.ops[*op].writes()).map(|(op, at)| (Some(*op), geometry.x_of_point(*at)));
-    let (mut from, mut is_odd) = (geometry.left, false);
+    let mut from = geometry.left;
+    let mut is_odd = false;
     for (write, to) in writes.chain([(None, geometry.right)]) {
         if to > from {
             let long = held.iter().map(|(key, value)| format!("{key} = {value}")).collect::<Vec<_>>().join(", ");
@@ -144,7 +151,8 @@ fn value_strip(scene: &Scene) -> Vec<Html> {
             let words = [long, short].into_iter().find(|words| words.len() as i32 * 7 < to - from).unwrap_or_default();
             parts.push(rect(if is_odd { "odd" } else { "even" }, [from, top], [to - from, 22]));
             parts.push(text("", [(from + to) / 2, top + 16], 15, words));
-            (from, is_odd) = (to, !is_odd);
+            from = to;
+            is_odd = !is_odd;
         }
         if let Some(write) = write.map(|write| &history.ops[write]) {
             held.iter_mut().filter(|(key, _)| *key == write.key).for_each(|(_, value)| *value = &write.value);
@@ -161,9 +169,14 @@ fn op_name(scene: &Scene, interaction: &Interaction, index: usize) -> String {
 }
 
 fn bar(scene: &Scene, interaction: &Interaction, index: usize, row: usize) -> Html {
-    let (op, geometry, is_blank) = (&scene.history.ops[index], &scene.geometry, interaction.blank == Some(index));
-    let (x, y, height) = (geometry.x(op.start), geometry.y(row), geometry.bar);
-    let (width, top) = ((geometry.x(op.end) - x).max(6), y - height / 2);
+    let op = &scene.history.ops[index];
+    let geometry = &scene.geometry;
+    let is_blank = interaction.blank == Some(index);
+    let x = geometry.x(op.start);
+    let y = geometry.y(row);
+    let height = geometry.bar;
+    let width = (geometry.x(op.end) - x).max(6);
+    let top = y - height / 2;
     let name = op_name(scene, interaction, index);
     let role = scene.conflict().map_or("", |conflict| {
         match (conflict.ops.contains(&index), conflict.sources.contains(&index)) {
@@ -252,16 +265,19 @@ fn arrows(scene: &Scene) -> Vec<Html> {
 /// Routes an arrow along the gutter beside the write, and then across the lanes where no other bar is in the way.
 /// If a bar shields the whole read, the arrow passes to its left and enters from the side.
 fn arrow(scene: &Scene, write: usize, read: usize, class: &'static str) -> Option<Html> {
-    let (geometry, ops) = (&scene.geometry, &scene.history.ops);
-    let (from_y, to_y) = (scene.y(write)?, scene.y(read)?);
-    let (down, extent) =
-        ((to_y - from_y).signum(), |op: usize| [ops[op].start, ops[op].end].map(|tick| geometry.x(tick)));
+    let geometry = &scene.geometry;
+    let ops = &scene.history.ops;
+    let from_y = scene.y(write)?;
+    let to_y = scene.y(read)?;
+    let down = (to_y - from_y).signum();
+    let extent = |op: usize| [ops[op].start, ops[op].end].map(|tick| geometry.x(tick));
     let is_clear = |x: &i32| {
         let mut between =
             scene.shown.iter().filter(|(_, row)| (geometry.y(*row) - from_y) * (to_y - geometry.y(*row)) > 0);
         between.all(|(op, _)| *x < extent(*op)[0] - 8 || *x > extent(*op)[1] + 8)
     };
-    let ([read_start, read_end], [write_start, write_end]) = (extent(read), extent(write));
+    let [read_start, read_end] = extent(read);
+    let [write_start, write_end] = extent(write);
     let direct = (read_start + 14..read_end - 8).step_by(4).find(is_clear);
     let is_free = |x: &i32| {
         let mut beside = scene.shown.iter().filter(|(_, row)| geometry.y(*row) == to_y);
@@ -270,7 +286,8 @@ fn arrow(scene: &Scene, write: usize, read: usize, class: &'static str) -> Optio
     let side = [12 + write as i32 % 2 * 6, 12].map(|gap| read_start - gap).into_iter().find(is_free);
     let to_x = direct.or(side).unwrap_or((read_start + 14).min(read_end));
     let from_x = to_x.min(write_end - 10).max(write_start + 3);
-    let (start, tip) = (from_y + down * geometry.bar / 2, to_y - down * (geometry.bar / 2 + 2));
+    let start = from_y + down * geometry.bar / 2;
+    let tip = to_y - down * (geometry.bar / 2 + 2);
     let gutter = start + down * (geometry.pitch - geometry.bar) * (3 + write as i32 % 2 * 2) / 14;
     let (last_leg, head) = match (direct, side) {
         (None, Some(_)) => (format!("V{to_y}H{}", read_start - 7), format!("M{} {to_y}l-8-4.5v9z", read_start - 1)),
@@ -288,7 +305,8 @@ fn arrow(scene: &Scene, write: usize, read: usize, class: &'static str) -> Optio
 
 /// Draws the linearization points, or the positions in a sequential order.
 fn numbers(scene: &Scene) -> Vec<Html> {
-    let (geometry, is_long) = (&scene.geometry, scene.history.is_long());
+    let geometry = &scene.geometry;
+    let is_long = scene.history.is_long();
     let marks = match scene.assessment.map(|it| (it.model, &it.evidence)) {
         Some((Model::Sequential, Evidence::Order(order))) => {
             order.iter().enumerate().map(|(nth, op)| (*op, nth, geometry.x(scene.history.ops[*op].start) + 2)).collect()
@@ -309,7 +327,9 @@ fn numbers(scene: &Scene) -> Vec<Html> {
 
 /// Draws the footer, and in a figure the verdict.
 fn notes(scene: &Scene) -> Vec<Html> {
-    let (history, [width, height], x) = (scene.history, scene.geometry.size, if scene.is_narrow { 3 } else { 14 });
+    let history = scene.history;
+    let [width, height] = scene.geometry.size;
+    let x = if scene.is_narrow { 3 } else { 14 };
     let n_pending = history.ops.iter().filter(|op| op.is_timed_out() && op.end < scene.geometry.window.from).count();
     let key = match n_pending {
         0 if history.is_long() && history.ops.iter().any(|op| op.is_timed_out()) => {

@@ -100,7 +100,8 @@ fn operations(config: &HistoryConfig) -> Html {
 
 fn random_history() -> History {
     let rng = &mut prng::stream(browser::new_seed().unwrap_or_default(), "history", "");
-    let (clients, keys) = ([0; 3].map(|_| pick(rng, &["??", "???"])), pick(rng, &[&["x"][..], &["x"], &["x", "y"]]));
+    let clients = [0; 3].map(|_| pick(rng, &["??", "???"]));
+    let keys = pick(rng, &[&["x"][..], &["x"], &["x", "y"]]);
     short_history(rng, &Recipe { clients: &clients, keys, has_cas: false, noise_percent: 50 })
 }
 

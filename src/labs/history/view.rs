@@ -45,7 +45,8 @@ lazy_rest! {
 /// The lab's root component.
 #[component]
 pub fn HistoryLab() -> Html {
-    let (session, site) = (use_session::<HistoryConfig>(), use_site());
+    let session = use_session::<HistoryConfig>();
+    let site = use_site();
     let layout = use_layout(&session);
     let config = &session.config;
     let is_asking = layout.is_asking();
@@ -67,7 +68,8 @@ pub fn HistoryLab() -> Html {
         Callback::from(move |file: Option<File>| opening.set(Some(file)))
     });
     let on_close = {
-        let (session, opening) = (session.clone(), opening.setter());
+        let session = session.clone();
+        let opening = opening.setter();
         Callback::from(move |opened: Option<HistoryConfig>| {
             opening.set(None);
             browser::focus(".open-history");

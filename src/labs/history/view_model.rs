@@ -21,13 +21,15 @@ pub fn last_tick(history: &History) -> u32 {
 
 /// Returns the history with the times at which it is drawn.
 pub fn drawn(original: &Rc<History>) -> Rc<History> {
-    let (mut history, n) = (History::clone(original), original.ops.len());
+    let mut history = History::clone(original);
+    let n = original.ops.len();
     if !history.is_timed {
         for op in 0..n {
             let previous =
                 op.checked_sub(1).map(|op| &history.ops[op]).filter(|it| it.client == history.ops[op].client);
             let start = previous.map_or(0, |previous| previous.end + 1);
-            (history.ops[op].start, history.ops[op].end) = (start, start + 3);
+            history.ops[op].start = start;
+            history.ops[op].end = start + 3;
         }
     } else if history.has_instantaneous_ops() {
         history.spread();
@@ -170,7 +172,8 @@ impl<'a> Scene<'a> {
         };
         let in_view: Vec<usize> = (0..history.ops.len()).filter(is_in_view).collect();
         let (rows, shown) = assign_rows(history, &in_view, assessment.and_then(Assessment::conflict));
-        let (n_rows, header) = (rows.len().max(2) as i32, if is_interactive { 6 } else { 34 });
+        let n_rows = rows.len().max(2) as i32;
+        let header = if is_interactive { 6 } else { 34 };
         let height = match (is_narrow, is_interactive) {
             (false, true) => (n_rows * 18 + FOOTER + header).max(320),
             (true, _) => n_rows * if history.is_long() { 30 } else { 48 } + FOOTER + header,

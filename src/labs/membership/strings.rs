@@ -173,7 +173,8 @@ pub fn verdicts(views: &MembershipViews) -> Vec<VerdictLine> {
     let wrong = first.map_or_else(
         || "No running server was declared dead.".to_owned(),
         |false_positive| {
-            let (by, about) = (node_name(false_positive.by.into()), node_name(false_positive.about.into()));
+            let by = node_name(false_positive.by.into());
+            let about = node_name(false_positive.about.into());
             let others = match views.alarms.len() {
                 1 => String::new(),
                 n => format!(" False positives about other servers: {}.", n - 1),
@@ -219,7 +220,8 @@ pub fn report(config: &MembershipConfig, run: &MembershipRun) -> String {
         "Living servers suspected: {}",
         format::pluralise_large(views.n_false_suspicions as u64, "time")
     ));
-    let (probes, sent) = (run.per_second(*n_probes), run.per_second(*n_sent));
+    let probes = run.per_second(*n_probes);
+    let sent = run.per_second(*n_sent);
     lines.push(format!("Questions and heartbeats: {probes} a second; messages in all: {sent} a second"));
     lines.extend(sample_means(config).map(|means| large_cluster(config.large_cluster_size, &means)));
     if config.detector == DetectorKind::Swim {

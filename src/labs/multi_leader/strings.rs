@@ -196,7 +196,8 @@ pub fn lost(lost: &LostWrite, operations: &[Operation], request: fn(&Operation) 
 fn clock_skews(write: &[&AcceptedWrite]) -> String {
     let mut sentence = String::new();
     for write in write.iter().filter(|write| write.skew_us() != 0) {
-        let (skew, leader) = (write.skew_us(), write.version.dot.replica);
+        let skew = write.skew_us();
+        let leader = write.version.dot.replica;
         let direction = if skew < 0 { "behind" } else { "ahead" };
         let comma = if sentence.is_empty() { "" } else { "," };
         sentence += &format!("{comma} the clock of r{leader} is {} {direction}", duration(Tick(skew.unsigned_abs())));
@@ -258,7 +259,8 @@ pub fn propagation_cells(stats: &PropagationStats) -> Vec<String> {
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
-    let (stats, single) = (&run.stats, &single_leader_stats(config));
+    let stats = &run.stats;
+    let single = &single_leader_stats(config);
     let mut lines = vec![
         format!("Data centres: {}, followers in each: {}", config.sites, config.followers),
         format!("Topology: {}", topology(config.topology)),

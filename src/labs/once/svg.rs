@@ -43,7 +43,8 @@ const UPRIGHT: Frame = Frame { is_upright: true, queue: 35, consumers: [114, 204
 
 /// Renders the picture. With `on_point`, its crash points are controls.
 pub fn render(vm: &PictureVm, is_narrow: bool, on_point: Option<&Callback<usize>>) -> Html {
-    let (frame, points) = (if is_narrow { &UPRIGHT } else { &WIDE }, crash_points(vm, is_narrow));
+    let frame = if is_narrow { &UPRIGHT } else { &WIDE };
+    let points = crash_points(vm, is_narrow);
     let content = html! {
         <>
             { points.pointer() }
@@ -124,7 +125,8 @@ impl Frame {
     }
 
     fn line(&self, class: &'static str, from: [i32; 2], to: [i32; 2], tone: Tone) -> Html {
-        let ([x0, y0], [x1, y1]) = (self.at(from[0], from[1]), self.at(to[0], to[1]));
+        let [x0, y0] = self.at(from[0], from[1]);
+        let [x1, y1] = self.at(to[0], to[1]);
         stroke(class, format!("M{x0} {y0}L{x1} {y1}"), tone)
     }
 
@@ -160,7 +162,8 @@ impl Frame {
     fn message(&self, vm: &PictureVm) -> Html {
         let from = START + DELIVERED;
         let until = removal_time(vm).unwrap_or(REDELIVERY - 24);
-        let ([x, y], [_, outer_y]) = (self.at(from, self.queue), self.at(from, self.queue - 22));
+        let [x, y] = self.at(from, self.queue);
+        let [_, outer_y] = self.at(from, self.queue - 22);
         let note = match self.is_upright {
             true => html! {
                 <g transform={format!("translate({} {}) rotate(90)", x - 24, y + 16)}>
@@ -203,10 +206,12 @@ impl Frame {
 
     /// Renders one delivery: the consumer's box with its steps, and its messages to the queue and the database.
     fn consumer(&self, vm: &PictureVm, consumer: &ConsumerVm) -> Html {
-        let ([near, far], start) = (self.consumers, start_of(consumer));
-        let ([left, top], [right, bottom]) =
-            (self.at(start, near), self.at(gap_time(consumer, consumer.steps.len()), far));
-        let (centre, size) = ([left.midpoint(right), top.midpoint(bottom)], [right - left, bottom - top]);
+        let [near, far] = self.consumers;
+        let start = start_of(consumer);
+        let [left, top] = self.at(start, near);
+        let [right, bottom] = self.at(gap_time(consumer, consumer.steps.len()), far);
+        let centre = [left.midpoint(right), top.midpoint(bottom)];
+        let size = [right - left, bottom - top];
         let is_first = consumer.index == 0;
         let (name, gap) = if is_first { ("deliver", self.pick(10, 14)) } else { ("redeliver", self.pick(17, 30)) };
         let name_at = self.at(start + DELIVERED + self.pick(1, 3), self.middle());
@@ -254,7 +259,8 @@ impl Frame {
 
     /// Renders a step, and its effect on the queue or the database.
     fn step(&self, consumer: &ConsumerVm, step: Step, status: StepStatus) -> Html {
-        let (name, time) = (strings::step_name(step), step_time(consumer, step).unwrap_or_default());
+        let name = strings::step_name(step);
+        let time = step_time(consumer, step).unwrap_or_default();
         // An upright step has one line, which fits only the last word of its name beside a remark.
         let last_word = name.rsplit(' ').next().unwrap_or(name);
         let with_remark = |remark| self.pick(format!("{name}\n{remark}"), format!("{last_word} {remark}"));
@@ -285,7 +291,8 @@ impl Frame {
     }
 
     fn ack(&self, time: i32, consumer: &ConsumerVm) -> Html {
-        let (from, to) = (self.consumers[0] - 3, self.queue + 12);
+        let from = self.consumers[0] - 3;
+        let to = self.queue + 12;
         if !consumer.is_ack_late {
             return self.labelled_arrow(time, [from, to], Tone::Grey, "ack");
         }

@@ -84,7 +84,8 @@ fn guarantees_tab(props: &OnceTabProps) -> Html {
 
 /// Renders a button for each run, and the event log of the selected one.
 fn event_log_tab(props: &OnceTabProps) -> Html {
-    let (plan, runs) = (&props.session.config.plan, &props.runs);
+    let plan = &props.session.config.plan;
+    let runs = &props.runs;
     let selected = props.session.config.selected_run(runs);
     let button = |(at, run): (usize, &DeliveryRun)| {
         let session = props.session.clone();

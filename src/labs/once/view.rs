@@ -33,10 +33,12 @@ pub fn OnceLab() -> Html {
         true => (Reveal::UpToCrash, strings::ASKING.to_owned()),
         false => (Reveal::Everything, caption(&config.plan, &runs, config.selected_run(&runs))),
     };
-    let (vm, is_narrow) = (PictureVm::new(config, &runs, reveal), layout.viewport.is_narrow);
+    let vm = PictureVm::new(config, &runs, reveal);
+    let is_narrow = layout.viewport.is_narrow;
     let is_locked = session.access.locks("row") || config.plan.crashes == 0 && session.access.locks("crashes");
     let on_move = (reveal == Reveal::Everything && !is_locked).then(|| {
-        let (session, rows): (_, Vec<u8>) = (session.clone(), vm.points.iter().map(|point| point.row).collect());
+        let session = session.clone();
+        let rows: Vec<u8> = vm.points.iter().map(|point| point.row).collect();
         Callback::from(move |(index, is_gesture): (usize, bool)| {
             let row = rows[index];
             session.change(is_gesture, move |config| config.select(row));

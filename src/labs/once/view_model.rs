@@ -100,7 +100,9 @@ pub struct PictureVm {
 impl PictureVm {
     /// Builds the picture of the selected one of `runs`, which are the plan's table.
     pub fn new(config: &OnceConfig, runs: &[DeliveryRun], reveal: Reveal) -> PictureVm {
-        let (plan, run, is_open) = (&config.plan, config.selected_run(runs), reveal == Reveal::Everything);
+        let plan = &config.plan;
+        let run = config.selected_run(runs);
+        let is_open = reveal == Reveal::Everything;
         let n_shown = match reveal {
             Reveal::Everything => run.events.len(),
             Reveal::UpToCrash => {

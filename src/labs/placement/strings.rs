@@ -105,7 +105,8 @@ fn reported_strategy(which: Strategy) -> &'static str {
 
 /// Says which run the comparison of strategies is about.
 pub fn compared_run(config: &PlacementConfig, run: &PlacementRun) -> String {
-    let (n, keys) = (format_thousands(run.placed.n_keys as u64), key_noun(run, config));
+    let n = format_thousands(run.placed.n_keys as u64);
+    let keys = key_noun(run, config);
     format!("The same large run under each strategy, with {}. Its keys are {n} {keys}.", cluster_line(run))
 }
 
@@ -246,7 +247,8 @@ pub fn load_description(which: Measure, thousandths: &[u32]) -> String {
 
 /// Returns the heading of the key marks.
 pub fn keys_in_order(run: &PlacementRun) -> String {
-    let (n_displayed, n) = (run.placed.displayed.len(), run.placed.n_keys);
+    let n_displayed = run.placed.displayed.len();
+    let n = run.placed.n_keys;
     match n_displayed == n {
         true => format!("{} in order", pluralise_large(n as u64, "key")),
         false => format!("{n_displayed} of {} keys, in order", format_thousands(n as u64)),
@@ -317,10 +319,8 @@ pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let fuller = |best: usize, at: usize| if shards[at].bytes > shards[best].bytes { at } else { best };
     let fullest = (1..shards.len()).fold(0, fuller);
     let n_empty = shards.iter().filter(|shard| shard.keys == 0).count();
-    let (share, mean) = (
-        format::percent_of(shards[fullest].bytes, run.total(Measure::Data)),
-        format::percent_of(1, shards.len() as u64),
-    );
+    let share = format::percent_of(shards[fullest].bytes, run.total(Measure::Data));
+    let mean = format::percent_of(1, shards.len() as u64);
     let empty =
         if n_empty == 0 { String::new() } else { format!(" Empty shards: {}.", format_thousands(n_empty as u64)) };
     format!(
@@ -421,7 +421,8 @@ fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) 
 
 /// Describes the shards and nodes, with the weights if they differ.
 fn cluster_line(run: &PlacementRun) -> String {
-    let (n_shards, weights) = (run.placed.placer.n_shards(), run.nodes.weights());
+    let n_shards = run.placed.placer.n_shards();
+    let weights = run.nodes.weights();
     let mut text =
         format!("{} on {}", pluralise_large(n_shards.into(), "shard"), pluralise_large(weights.len() as u64, "server"));
     if weights.iter().any(|weight| *weight != weights[0]) {
@@ -580,7 +581,8 @@ pub fn goal_max_load(which: Measure, limit: u32, now: u32) -> ConditionText {
 
 /// Describes the challenge goal for fan-out, with the selected strategy's current value.
 pub fn goal_fan_out(run: &PlacementRun, kind: QueryKind, limit: u32, now: u32) -> ConditionText {
-    let (request, nodes) = (request_name(run, kind).to_lowercase(), pluralise_large(limit.into(), "server"));
+    let request = request_name(run, kind).to_lowercase();
+    let nodes = pluralise_large(limit.into(), "server");
     ConditionText::now(format!("A query for {request} needs at most {nodes}"), now)
 }
 
@@ -696,7 +698,8 @@ pub mod routing {
 
     /// Returns the report's line for one routing approach.
     pub fn line(run: &RoutingRun) -> String {
-        let (before, moving) = (run.before_moves(), run.during_moves());
+        let before = run.before_moves();
+        let moving = run.during_moves();
         let predicted = stale(run).map(|stale| format!(" (formula {stale})")).unwrap_or_default();
         let total = run.outcome.total;
         format!(

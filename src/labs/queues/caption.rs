@@ -13,7 +13,9 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
     if !run.is_stable() {
         return format!("{} So the queue grows without bound.", strings::stability_sentence(run));
     }
-    let (setup, mean, p99) = (&run.setup, run.mean.value, format::response_time(run.p99().0 as f64));
+    let setup = &run.setup;
+    let mean = run.mean.value;
+    let p99 = format::response_time(run.p99().0 as f64);
     let has_waits = run.outcome.n_waited > 0;
     let is_wait_tiny = run.mean_wait.0 < setup.service.0 / 100;
     let parts = match setup.slowness {
@@ -48,15 +50,14 @@ pub fn working(run: &QueuesRun) -> Vec<String> {
     if !run.is_stable() || setup.slowness > 1 {
         return Vec::new();
     }
-    let (n, service) = (setup.n_queues * setup.n_servers, setup.service.0 as f64);
+    let n = setup.n_queues * setup.n_servers;
+    let service = setup.service.0 as f64;
     let rho = run.workload().busy_permille() as f64 / 1_000.0;
     let rate = 1e9 / run.workload().gap_ns() as f64;
     let response = run.closed_form.as_ref().map_or(run.mean.value, |closed| closed.mean_us());
-    let (lambda, s, r) = (
-        decimal(rate, if rate < 1.0 { 4 } else { 2 }),
-        format::response_time(service),
-        format::response_time(response),
-    );
+    let lambda = decimal(rate, if rate < 1.0 { 4 } else { 2 });
+    let s = format::response_time(service);
+    let r = format::response_time(response);
     let first = match (n, setup.work) {
         (1, ServiceTimeDist::Random) => format!("M/M/1: R = {s} / (1 − {}) = {r}", decimal(rho, 3)),
         _ => format!("Utilisation: {lambda}/s × {s} / {n} = {}\u{a0}%", utilisation(run)),

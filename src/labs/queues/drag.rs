@@ -49,7 +49,8 @@ impl ArrivalDrag {
     }
 
     fn on_pointer(&self, mover: Mover, layout: Layout) -> Callback<Pointer> {
-        let (surface, grip) = (self.surface.clone(), self.grip.clone());
+        let surface = self.surface.clone();
+        let grip = self.grip.clone();
         Callback::from(move |Pointer { phase, at: [x, y], event }| {
             let before = *grip.borrow();
             let after = match (phase, before) {

@@ -212,7 +212,8 @@ impl Strip<'_> {
 
     fn title(&self) -> Html {
         let Geometry { right, title_size, .. } = *self.geometry;
-        let (run, y) = (self.run, self.title_baseline());
+        let run = self.run;
+        let y = self.title_baseline();
         let is_bad = !run.is_stable() || run.mean_wait > wait_limit(run.setup.service);
         let (class, wait, response) = match self.is_finished() {
             true => (if is_bad { "end red" } else { "end" }, strings::mean_wait(run), strings::response_times(run)),
@@ -238,7 +239,8 @@ impl Strip<'_> {
             let slot = &mut longest[((self.x(request.arrived) - left) / BAR_WIDTH) as usize];
             *slot = (*slot).max(Some(request.wait()));
         }
-        let (mut short, mut long) = (String::new(), String::new());
+        let mut short = String::new();
+        let mut long = String::new();
         for (slot, wait) in (0..).zip(longest).filter_map(|(slot, wait)| Some((slot, wait?))) {
             let height = (wait.0 / us_per_unit).max(1);
             let bars = if wait > wait_limit(self.run.setup.service) { &mut long } else { &mut short };
@@ -267,7 +269,9 @@ impl Strip<'_> {
     fn lanes(&self) -> Html {
         let Geometry { left, right, .. } = *self.geometry;
         let height = self.lane_height() - 2;
-        let (mut wells, mut busy, mut queued) = (String::new(), String::new(), String::new());
+        let mut wells = String::new();
+        let mut busy = String::new();
+        let mut queued = String::new();
         for lane in 0..self.n_lanes() {
             let top = self.base() + 3 + i32::from(lane) * self.lane_height();
             // There is either one queue, or one server for each queue.
@@ -302,7 +306,8 @@ impl Strip<'_> {
 
     /// Names the lanes. A slow server has the first.
     fn lane_labels(&self) -> Html {
-        let (slowness, n) = (self.run.setup.slowness, n_servers(self.run));
+        let slowness = self.run.setup.slowness;
+        let n = n_servers(self.run);
         let mut labels = Vec::new();
         if slowness > 1 {
             labels.push(("end red", format!("{slowness}× slow")));
@@ -322,7 +327,8 @@ impl Strip<'_> {
     /// Renders the ends of the window, with the legend between them.
     fn time_axis(&self) -> Html {
         let Geometry { left, right, .. } = *self.geometry;
-        let (setup, y) = (&self.run.setup, self.bottom + 13);
+        let setup = &self.run.setup;
+        let y = self.bottom + 13;
         let mut entries = vec![(Tone::Red, format!("wait over {}", short_time(wait_limit(setup.service))))];
         entries.push((Tone::Pen, "busy".to_owned()));
         entries.extend((setup.n_queues > 1).then(|| (Tone::Wait, "has a queue".to_owned())));

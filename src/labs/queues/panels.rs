@@ -47,7 +47,8 @@ pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: b
     if !run.is_stable() {
         return panel("times", strings::TIMES, vec![paragraph(strings::TIMES_UNBOUNDED)]);
     }
-    let (times, closed) = (&run.outcome.times, run.closed_form.as_ref().ok());
+    let times = &run.outcome.times;
+    let closed = run.closed_form.as_ref().ok();
     let line = |(ppm, name): (u32, &'static str)| {
         let exact = closed.and_then(|closed| closed.quantile(ppm));
         row(name, vec![time_in_ms(times.quantile(ppm)), exact.map_or_else(strings::no_formula, time_in_ms)])
@@ -123,7 +124,8 @@ pub fn scalability(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
     let work = |coherency: Decimal| -> Vec<(f64, f64)> {
         (1..=u32::from(SERVERS_MAX)).map(|n| (f64::from(n), scaled(n, config.serial, coherency))).collect()
     };
-    let (with, without) = (work(config.coherency), work(Decimal::ZERO));
+    let with = work(config.coherency);
+    let without = work(Decimal::ZERO);
     let y_max = without.iter().map(|(_, work)| *work).fold(1.0, f64::max);
     let spec = Chart {
         description: strings::scalability_summary(config),

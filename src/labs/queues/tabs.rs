@@ -70,6 +70,7 @@ fn requests_tab(props: &QueuesTabProps) -> Html {
 
 fn latency_tab(props: &QueuesTabProps) -> Html {
     let Some(run) = props.run.as_deref() else { return Html::default() };
-    let (config, is_narrow) = (&props.session.config, props.layout.viewport.is_narrow);
+    let config = &props.session.config;
+    let is_narrow = props.layout.viewport.is_narrow;
     html! { <div class="panels">{ latency_distribution(config, run, is_narrow) }{ queue_length(run, is_narrow) }</div> }
 }

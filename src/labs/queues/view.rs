@@ -129,7 +129,8 @@ impl Stage<'_> {
 
     fn long_run(&self, run: Rc<QueuesRun>, sweep: Option<Rc<LoadSweep>>) -> Parts {
         let Stage { session, playhead, is_narrow } = *self;
-        let (config, mode) = (&session.config, session.mode());
+        let config = &session.config;
+        let mode = session.mode();
         let concealed = match mode.is_asking() {
             false => Concealed::Nothing,
             true if mode.is_story() => Concealed::Run,

@@ -83,12 +83,14 @@ fn ask(config: &QuorumConfig) -> Posed {
     let writes = &analysis.writes;
     let mut parts: Vec<Part> = smallest_read_quorum(&config).into_iter().collect();
     parts.push(minimal_write_quorum(&config, writes));
-    let (crashes_part, blocking) = (parts.len(), writes.smallest_blocking().unwrap_or(0));
+    let crashes_part = parts.len();
+    let blocking = writes.smallest_blocking().unwrap_or(0);
     parts.push(crashes_survived(&config, writes, blocking));
     let available = Some(ClosedForm::new(&config).availability.1).filter(|it| problem::is_markable(*it));
     parts.extend(available.map(|right| write_availability(&config, writes, right)));
     let is_fault = |step: &Step| matches!(step.deed, Action::Crash(_) | Action::Partition(_));
-    let (drawn, run) = (config.clone(), config.clone());
+    let drawn = config.clone();
+    let run = config.clone();
     Ok(Problem {
         statement: statement(&config),
         remark: if config.scenario.steps.iter().any(is_fault) { "The faults of the run are left out." } else { "" },
@@ -151,7 +153,9 @@ fn statement(config: &QuorumConfig) -> String {
 }
 
 fn smallest_read_quorum(config: &QuorumConfig) -> Option<Part> {
-    let (total, w, n) = (u32::from(config.total()?), u32::from(config.w), f64::from(config.n));
+    let total = u32::from(config.total()?);
+    let w = u32::from(config.w);
+    let n = f64::from(config.n);
     let right = total + 1 - w;
     let mistakes = vec![
         (f64::from(total - w), format!("That makes R + W equal to {total}. The sum must be greater than the total.")),
@@ -169,7 +173,8 @@ fn smallest_read_quorum(config: &QuorumConfig) -> Option<Part> {
 fn minimal_write_quorum(config: &Rc<QuorumConfig>, writes: &Family) -> Part {
     // With the heaviest replica, a quorum is too easy to find.
     let without_a = writes.minimal().iter().find(|set| !config.votes().is_empty() && *set & 1 == 0).copied();
-    let (own, quorum) = (config.clone(), config.quorums().write);
+    let own = config.clone();
+    let quorum = config.quorums().write;
     let judge = move |set: u32| match members(set).find(|replica| quorum.is_met(set ^ 1 << replica)) {
         _ if without_a.is_some() && set & 1 == 1 => Some("Your set includes A.".to_owned()),
         Some(spare) => {
@@ -234,7 +239,8 @@ fn crashes_survived(config: &QuorumConfig, writes: &Family, blocking: u32) -> Pa
 }
 
 fn write_availability(config: &QuorumConfig, writes: &Family, right: Probability) -> Part {
-    let (node, n) = (node_availability(config), config.n);
+    let node = node_availability(config);
+    let n = config.n;
     let all_of = |size: u8| availability(size, size, node).up;
     let smallest = writes.minimal().first().map_or(n, |set| set.count_ones() as u8);
     let mistakes = [
@@ -260,16 +266,20 @@ fn write_availability(config: &QuorumConfig, writes: &Family, right: Probability
 
 /// Draws the replicas in one or two rows. Those in `down` have crashed.
 fn picture(config: &QuorumConfig, figure: &Figure, down: u32) -> Html {
-    let (n, [width, _]) = (i32::from(config.n), tiles::size(figure));
+    let n = i32::from(config.n);
+    let [width, _] = tiles::size(figure);
     let columns = if n > 6 { (n + 1) / 2 } else { n };
-    let (dx, dy) = (((width - 12) / columns).min(140), if figure.is_narrow { 76 } else { 110 });
+    let dx = ((width - 12) / columns).min(140);
+    let dy = if figure.is_narrow { 76 } else { 110 };
     let height = (n + columns - 1) / columns * dy + dy / 3;
     let votes = |nth: usize| config.votes().get(nth).map(|votes| pluralise((*votes).into(), "vote"));
     let names = replica_names(config);
     let tile = |(nth, name): (usize, &String)| {
-        let (row, column) = (nth as i32 / columns, nth as i32 % columns);
+        let row = nth as i32 / columns;
+        let column = nth as i32 % columns;
         let middle = [width / 2 + (2 * column + 1 - columns) * dx / 2, dy / 6 + row * dy + dy / 2];
-        let (note, is_down) = (votes(nth).unwrap_or_default(), down >> nth & 1 == 1);
+        let note = votes(nth).unwrap_or_default();
+        let is_down = down >> nth & 1 == 1;
         Tile { nth, middle, size: [dx * 5 / 6, dy * 3 / 4], name: name.clone(), note, is_down }.view(figure)
     };
     let described =

@@ -18,7 +18,8 @@ pub fn caption(config: &LogConfig, run: &Replication) -> String {
 fn explanation(config: &LogConfig, run: &Replication) -> String {
     let shown = &run.entries[shown_entries(run)];
     let Some(last) = shown.last() else { return strings::EMPTY.to_owned() };
-    let (n_differing, n_changed) = (n_differing_rows(&run.outcome, 1), n_changed_rows(run, &last.leader));
+    let n_differing = n_differing_rows(&run.outcome, 1);
+    let n_changed = n_changed_rows(run, &last.leader);
     let is_bulk = n_changed >= 10 && divergences(last).is_empty();
     let cause = shown.iter().rev().find_map(|entry| divergences(entry).first().copied());
     match cause {

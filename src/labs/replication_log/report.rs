@@ -44,9 +44,11 @@ pub fn differences(outcome: &ReplayOutcome, format_cell: fn(Cell, Column) -> Str
 fn difference(difference: &Difference, format_cell: fn(Cell, Column) -> String) -> String {
     let &Difference { replica, row, column, .. } = difference;
     let value = |cell: Option<Cell>| cell.map_or_else(|| "no such row".to_owned(), |cell| format_cell(cell, column));
-    let (actual, leader) = (value(difference.follower), value(difference.leader));
+    let actual = value(difference.follower);
+    let leader = value(difference.leader);
     let causes: Vec<&str> = difference.causes.iter().map(|cause| describe_cause(*cause)).collect();
-    let (follower, column) = (strings::follower(replica), column.name());
+    let follower = strings::follower(replica);
+    let column = column.name();
     format!("{follower}, row {row}, {column}: {actual} instead of {leader}, because {}", causes.join(" and "))
 }
 

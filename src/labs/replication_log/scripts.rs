@@ -63,7 +63,8 @@ impl Example {
 
     /// Replaces the script and the older rows.
     pub fn load(&self, config: &mut LogConfig) {
-        (config.statements, config.n_older_rows) = (parse_builtin(self.script), self.n_older_rows);
+        config.statements = parse_builtin(self.script);
+        config.n_older_rows = self.n_older_rows;
     }
 
     pub fn is_loaded(&self, config: &LogConfig) -> bool {

@@ -150,7 +150,8 @@ impl Geometry {
     }
 
     fn server(&self, side: usize, server: &Server) -> Html {
-        let (x, [width, height]) = (self.servers[side], self.server_size);
+        let x = self.servers[side];
+        let [width, height] = self.server_size;
         let (status, mark) = &server.status;
         let head = |(column, x): (Column, i32)| text("soft", [x, self.server_top + 52], SMALL, column.name());
         let centre = [x + width / 2, self.server_top + height / 2];
@@ -187,7 +188,8 @@ impl Geometry {
 
     /// Renders the arrows from the leader to an entry, and from there to the follower.
     fn arrows(&self, y: i32, (verb, mark): (&'static str, Mark)) -> Html {
-        let ([left, right], below) = ([self.tape[0] - 1, self.tape[0] + TAPE_WIDTH + 1], self.tape[1] - 4);
+        let [left, right] = [self.tape[0] - 1, self.tape[0] + TAPE_WIDTH + 1];
+        let below = self.tape[1] - 4;
         let [into, out] = match self.is_narrow {
             true => [[[20, below], [20, y], [20, y], [left, y]], [[right, y], [340, y], [340, y], [340, below]]],
             false => [
@@ -208,7 +210,9 @@ impl Geometry {
     }
 
     fn effect(&self, slot: usize, side: usize, effect: &Effect) -> Html {
-        let (left, width, y) = (self.servers[side], self.server_size[0], self.rows[slot]);
+        let left = self.servers[side];
+        let width = self.server_size[0];
+        let y = self.rows[slot];
         let rule = format!("M{} {}h{}", left + 5, y - if self.is_narrow { NARROW_ROW / 2 } else { 23 }, width - 10);
         let content = match effect {
             Effect::Message(message, mark) => text(text_class(*mark), [left + width / 2, y + 5], 14, message.clone()),
@@ -232,7 +236,8 @@ impl Geometry {
 
     /// Renders a note below the cell that it is about, or else below the middle of its row.
     fn note(&self, side: usize, y: i32, cells: &[(String, Mark); 4], note: &Note) -> Html {
-        let (left, width) = (self.servers[side], self.server_size[0]);
+        let left = self.servers[side];
+        let width = self.server_size[0];
         let about = cells.iter().position(|(_, mark)| *mark == note.mark && *mark != Mark::Plain);
         let margin = (text_fit::width(&note.text, SMALL) / 2 + 6).min(width / 2);
         let x =
@@ -243,7 +248,8 @@ impl Geometry {
     /// Renders the empty entries. They are keyed by position, so that the focus stays in the picture after a press.
     fn offers(&self, first_slot: usize, offers: &Offers) -> Html {
         let offer = |(nth, (slot, (write, name))): (usize, (usize, &(Write, String)))| {
-            let (write, [x, y]) = (*write, self.slot(slot));
+            let write = *write;
+            let [x, y] = self.slot(slot);
             let face = html! {
                 <>
                     { rect(Tone::Ghost, [x - ENTRY_SIZE[0] / 2, y - ENTRY_SIZE[1] / 2], ENTRY_SIZE) }
@@ -328,7 +334,8 @@ fn cell([x, y]: [i32; 2], value: &str, mark: Mark) -> Html {
 pub fn entry([x, y]: [i32; 2], line: &Line) -> Html {
     let Some(lines) = &line.entry else { return text("soft", [x, y + 4], 13, "no row changed: nothing to log") };
     let [width, height] = ENTRY_SIZE;
-    let (left, top) = (x - width / 2, y - height / 2);
+    let left = x - width / 2;
+    let top = y - height / 2;
     let fitted = fit_entry(lines, &line.size);
     let baselines = [y - 4, y + 12];
     let sheets: &[i32] = if line.is_stack { &[4, 2, 0] } else { &[0] };

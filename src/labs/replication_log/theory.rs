@@ -48,7 +48,8 @@ fn figure(is_narrow: bool) -> Html {
 /// Returns the description and the drawing of one format: its entry, and the result on either kind of follower.
 fn lane(format: LogFormat, name: &'static str, top: i32, is_narrow: bool) -> (String, Html) {
     let runs = [false, true].map(|is_upgraded| {
-        let (statements, n_older_rows) = (parse_builtin("update at=NOW()"), N_BULK_ROWS);
+        let statements = parse_builtin("update at=NOW()");
+        let n_older_rows = N_BULK_ROWS;
         run::replication(&LogConfig { format, is_upgraded, statements, n_older_rows, lag_s: 3, ..LogConfig::default() })
     });
     let results = runs.each_ref().map(|run| match run::n_differing_rows(&run.outcome, 1) {
@@ -57,7 +58,8 @@ fn lane(format: LogFormat, name: &'static str, top: i32, is_narrow: bool) -> (St
         n_rows => (strings::verdict(n_rows), Tone::Bad),
     });
     let line = Line::new(format, &runs[0], &runs[0].entries[0]);
-    let ([left, y], entry_end) = (if is_narrow { [4, top + 102] } else { [274, top + 42] }, ENTRY_SIZE[0] + 10);
+    let [left, y] = if is_narrow { [4, top + 102] } else { [274, top + 42] };
+    let entry_end = ENTRY_SIZE[0] + 10;
     let result = |(nth, (verdict, tone)): (usize, &(String, Tone))| {
         let x = left + RESULT_WIDTH / 2 + nth as i32 * (RESULT_WIDTH + 10);
         html! { <>{ text("soft", [x, y - 19], 13, VERSIONS[nth]) }{ chip([x, y], [RESULT_WIDTH, 26], *tone, 14, verdict) }</> }

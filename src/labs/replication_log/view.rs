@@ -29,7 +29,9 @@ pub fn ReplicationLogLab() -> Html {
     let session = use_session::<LogConfig>();
     let layout = use_layout(&session);
     let rest = use_rest(&REST, &layout);
-    let (config, is_asking, is_user_edit) = (&session.config, layout.is_asking(), session.is_user_edit);
+    let config = &session.config;
+    let is_asking = layout.is_asking();
+    let is_user_edit = session.is_user_edit;
     use_effect_with(config.statements.clone(), move |_| {
         if is_user_edit {
             browser::focus_if_lost(NEXT_FOCUS);

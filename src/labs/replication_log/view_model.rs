@@ -119,7 +119,8 @@ pub fn n_changed_rows(run: &Replication, applied: &Applied) -> u64 {
 impl LogPicture {
     pub fn new(config: &LogConfig, run: &Replication, concealed: Concealed) -> LogPicture {
         let shown = shown_entries(run);
-        let (last, is_asking) = (run.entries[shown.clone()].last(), concealed != Concealed::Nothing);
+        let last = run.entries[shown.clone()].last();
+        let is_asking = concealed != Concealed::Nothing;
         let hides_entries = concealed == Concealed::AllEntries && !config.format.has_statements();
         let is_hidden = |index: usize| concealed == Concealed::AllEntries || is_asking && index + 1 == shown.end;
         let line = |index: usize| {
@@ -154,7 +155,8 @@ impl LogPicture {
             let entry = line.entry.as_ref().map_or_else(|| "nothing".to_owned(), |entry| entry.join(" "));
             format!(" A: {leader}. Logged: {entry}. B: {follower}.")
         };
-        let (lines, verdict) = (self.lines.iter().map(line).collect::<String>(), &self.verdict);
+        let lines = self.lines.iter().map(line).collect::<String>();
+        let verdict = &self.verdict;
         format!("Leader A, its replication log ({}) and follower B.{lines} Result: {verdict}", self.size)
     }
 }
@@ -183,7 +185,8 @@ impl Server {
 
     fn follower(config: &LogConfig, entries: &[Entry], is_asking: bool) -> Server {
         let last_logged = entries.iter().rfind(|entry| !is_asking && !entry.records.is_empty());
-        let (last, applied) = (entries.last(), last_logged.and_then(|entry| entry.follower.as_ref()));
+        let last = entries.last();
+        let applied = last_logged.and_then(|entry| entry.follower.as_ref());
         let prefix = match config.format.has_statements() {
             // A skewed clock may be behind A's, although B applies the entry later.
             _ if config.lag_s == 0 => "its clock:",
@@ -231,9 +234,12 @@ impl Line {
     }
 
     fn concealed(mut self, hides_entry: bool) -> Line {
-        (self.transfer, self.effects[1]) = ((UNKNOWN, Mark::Plain), Effect::Message(UNKNOWN.to_owned(), Mark::Plain));
+        self.transfer = (UNKNOWN, Mark::Plain);
+        self.effects[1] = Effect::Message(UNKNOWN.to_owned(), Mark::Plain);
         if hides_entry {
-            (self.entry, self.size, self.is_stack) = (Some([UNKNOWN.to_owned(), String::new()]), String::new(), false);
+            self.entry = Some([UNKNOWN.to_owned(), String::new()]);
+            self.size = String::new();
+            self.is_stack = false;
         }
         self
     }

@@ -84,7 +84,8 @@ impl Geometry {
 
     /// Returns the columns of the log and then those of the pages.
     pub fn columns(&self, n_pages: u8) -> Vec<Column> {
-        let ([left, right], n) = (self.blocks, i32::from(n_pages));
+        let [left, right] = self.blocks;
+        let n = i32::from(n_pages);
         let room = right - left - FILE_GAP;
         let commit_pitch = (room / (2 * n + 1)).clamp(COMMIT_PITCH_MIN, BLOCK_PITCH_MAX);
         let pitch = ((room - commit_pitch) / (2 * n)).min(BLOCK_PITCH_MAX);

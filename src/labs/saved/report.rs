@@ -86,6 +86,7 @@ fn outcome(results: &mut dyn Iterator<Item = RecoveryResult>) -> String {
 fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
     let disks = all_disks(cuts);
     let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
-    let (n_half, n_lost) = (n_with(RecoveryResult::Half), n_with(RecoveryResult::Lost));
+    let n_half = n_with(RecoveryResult::Half);
+    let n_lost = n_with(RecoveryResult::Lost);
     format!("Different disks: {}. Half changed: {n_half}. Saved, but gone: {n_lost}", disks.len())
 }

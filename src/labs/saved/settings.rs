@@ -95,19 +95,22 @@ impl SavedConfig {
 
     /// Shows another moment, and lets the power fail if that moment needs it.
     pub fn set_moment(&mut self, moment: Moment) {
-        (self.moment, self.has_cut) = (moment, true);
+        self.moment = moment;
+        self.has_cut = true;
     }
 
     /// Moves the power cut, which opens on its worst outcome.
     pub fn move_cut(&mut self, after: usize) {
-        (self.cut_after, self.arrived) = (Some(after as u8), None);
+        self.cut_after = Some(after as u8);
+        self.arrived = None;
     }
 
     /// Replaces the order of the steps. The power cut stays among them, and opens on its worst outcome.
     pub fn reorder(&mut self, order: StepOrder) {
         if order != self.order {
             self.cut_after = self.cut_after.map(|after| after.min(order.steps.len() as u8 - 1));
-            (self.order, self.arrived) = (order, None);
+            self.order = order;
+            self.arrived = None;
         }
     }
 }

@@ -25,7 +25,8 @@ struct Drag {
 /// Renders the picture. It takes no input while a question is open.
 #[hook]
 pub fn use_stage(session: &Session<SavedConfig>, snapshot: &Snapshot, is_narrow: bool) -> Html {
-    let (surface, drag) = (use_drag_surface(), use_mut_ref(|| None::<Drag>));
+    let surface = use_drag_surface();
+    let drag = use_mut_ref(|| None::<Drag>);
     let is_asking = session.mode().is_asking();
     let on_pointer = {
         let session = session.clone();
@@ -67,7 +68,8 @@ fn follow(session: &Session<SavedConfig>, geometry: &Geometry, held: Option<Drag
         Phase::Move => held?,
         Phase::Up | Phase::Cancel => return None,
     };
-    let (handle, x) = (drag.handle, pointer.at[0]);
+    let handle = drag.handle;
+    let x = pointer.at[0];
     let to = if handle < STEPS.len() { geometry.step_at(x) } else { geometry.cut_at(x) };
     if to.min(session.config.order.steps.len() - 1) == position(&session.config, handle) {
         return Some(drag);

@@ -45,7 +45,8 @@ impl StepOrder {
     /// # Errors
     /// Returns a message if a step is unknown or repeated, or if no step is executed.
     pub fn parse(text: &str) -> Result<StepOrder, String> {
-        let (mut steps, mut n_done) = (Vec::new(), None);
+        let mut steps = Vec::new();
+        let mut n_done = None;
         for name in text.split('-').map(str::trim) {
             match parse_choice(name, STEPS) {
                 Ok(step) if !steps.contains(&step) => steps.push(step),

@@ -64,14 +64,16 @@ impl Picture<'_> {
 
     /// Renders a block in memory, its way down, and the block on the disk.
     fn column(&self, column: &Column) -> Html {
-        let (block, flush) = (column.block, self.snapshot.flush(column.block));
+        let block = column.block;
+        let flush = self.snapshot.flush(column.block);
         let fall = html! { <>{ for flush.map(|flush| self.fall(column, flush)) }</> };
         let fall = match (&self.on_toggle, flush) {
             (Some(on_toggle), Some(flush @ (Flush::Arrived | Flush::Pending))) => {
                 let label =
                     format!("{}: {}", strings::block(self.snapshot, block), strings::flush(flush, self.moment()));
                 // A press anywhere from the tag to the foot of the block counts.
-                let (left, bottom) = (column.x - column.width / 2, self.geometry.stored_y() + BLOCK_HEIGHT / 2);
+                let left = column.x - column.width / 2;
+                let bottom = self.geometry.stored_y() + BLOCK_HEIGHT / 2;
                 let reach = format!("M{left} {}h{}V{bottom}H{left}Z", column.tag_y, column.width);
                 let content = html! { <><path class="reach" d={reach} />{ fall }</> };
                 pressable(label, None, on_toggle.reform(move |()| block), content)
@@ -87,7 +89,8 @@ impl Picture<'_> {
         if cached.is_none() && column.block.is_log() {
             return Html::default();
         }
-        let (is_new, y) = (cached == Some(true), self.geometry.cached_y());
+        let is_new = cached == Some(true);
+        let y = self.geometry.cached_y();
         let tone = if self.moment() == Moment::Before { tone(column.block, is_new) } else { Tone::Ghost };
         let class = (self.moment() != Moment::Before).then_some("wiped");
         html! { <g {class}>{ block_chip(column, y, tone, &self.label(column, is_new)) }</g> }
@@ -116,7 +119,8 @@ impl Picture<'_> {
 
     /// Renders a block on the disk.
     fn stored(&self, column: &Column) -> Html {
-        let (block, y) = (column.block, self.geometry.stored_y());
+        let block = column.block;
+        let y = self.geometry.stored_y();
         let is_new = self.snapshot.disk.has(block);
         match block.page() {
             _ if self.is_asking && self.snapshot.flush(block).is_some() => block_chip(column, y, Tone::Ghost, "?"),
@@ -131,7 +135,8 @@ impl Picture<'_> {
 
     /// Renders a data page after recovery. If the redo has changed its balance, the old one is struck out.
     fn recovered_page(&self, column: &Column, page: u8) -> Html {
-        let (contents, y) = (self.snapshot.pages()[usize::from(page)], self.geometry.stored_y());
+        let contents = self.snapshot.pages()[usize::from(page)];
+        let y = self.geometry.stored_y();
         let tone = match contents {
             Page::New => Tone::Pen,
             _ if is_violation(self.snapshot.result()) => Tone::Bad,
@@ -141,7 +146,8 @@ impl Picture<'_> {
         let (&[account], true) = (&accounts(self.snapshot.plan.n_pages, page)[..], is_repaired) else {
             return block_chip(column, y, tone, &self.page_label(page, contents));
         };
-        let (size, x) = (font_size(column), column.x);
+        let size = font_size(column);
+        let x = column.x;
         let [offset, baseline] = [size * 2 / 3, y + size * 17 / 20 + 1];
         html! {
             <g class={tone.class()}>
@@ -178,7 +184,8 @@ impl Picture<'_> {
     /// Renders what recovery does: an arrow from each log record to its page, or the reason why it does nothing.
     fn recovery(&self, log: &[Column], pages: &[Column]) -> Html {
         let Snapshot { plan, disk, .. } = self.snapshot;
-        let (y, is_redone) = (self.geometry.stored_y() + 21, disk.is_redone(plan));
+        let y = self.geometry.stored_y() + 21;
+        let is_redone = disk.is_redone(plan);
         let redo = |(record, page): (&Column, &Column)| {
             let curve = [[record.x, y], [record.x + 10, y + 31], [page.x - 10, y + 31], [page.x, y]];
             arrow("", curve, if disk.has(record.block) { Tone::Pen } else { Tone::Bad })

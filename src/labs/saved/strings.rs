@@ -227,7 +227,8 @@ pub fn guarantees(plan: &Plan, cuts: &[CrashPoint]) -> [(&'static str, Option<St
 pub fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
     let disks = all_disks(cuts);
     let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
-    let (n_half, n_lost) = (n_with(RecoveryResult::Half), n_with(RecoveryResult::Lost));
+    let n_half = n_with(RecoveryResult::Half);
+    let n_lost = n_with(RecoveryResult::Lost);
     format!(
         "Disk states over all power cuts, each counted once: {}. Torn: {n_half}. Acknowledged but lost: {n_lost}.",
         disks.len()

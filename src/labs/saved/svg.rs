@@ -49,7 +49,8 @@ impl Picture<'_> {
 
     /// Makes `content` a slider along the steps, if the picture has controls.
     fn handle(&self, index: usize, label: String, (position, value_text): (usize, String), content: Html) -> Html {
-        let (range, value) = (1..=self.snapshot.plan.steps.len() as i32, position as i32 + 1);
+        let range = 1..=self.snapshot.plan.steps.len() as i32;
+        let value = position as i32 + 1;
         match self.has_controls() {
             true => draggable(Handle { index, label, range, value, value_text, at: [0, 0] }, content),
             false => content,
@@ -58,11 +59,13 @@ impl Picture<'_> {
 
     /// Renders the steps. Their elements keep one order, so that a moved step keeps the focus.
     fn steps(&self) -> Html {
-        let (steps, Geometry { step_pitch, is_narrow, .. }) = (&self.snapshot.plan.steps, &self.geometry);
+        let steps = &self.snapshot.plan.steps;
+        let Geometry { step_pitch, is_narrow, .. } = &self.geometry;
         let card = |(index, &(key, step)): (usize, &(&'static str, Step))| {
             let position = steps.iter().position(|other| *other == step)?;
             let tone = if position <= self.snapshot.at { Tone::Wash } else { Tone::Ghost };
-            let (name, width) = (strings::step_card(step), step_pitch - if *is_narrow { 4 } else { 10 });
+            let name = strings::step_card(step);
+            let width = step_pitch - if *is_narrow { 4 } else { 10 };
             let label = if *is_narrow { name.replace(' ', "\n") } else { name.to_owned() };
             let content = html! {
                 <>
@@ -84,8 +87,8 @@ impl Picture<'_> {
         let Snapshot { plan, cuts, at, has_cut, .. } = self.snapshot;
         let line_to = |step| format!("M{} {TRACK_Y}H{}", LEFT + 2, self.geometry.cut_x(step));
         let stop = |(step, cut): (usize, &CrashPoint)| {
-            let (x, verdict) =
-                (self.geometry.cut_x(step), if self.is_asking { "?" } else { strings::verdict(plan, cut) });
+            let x = self.geometry.cut_x(step);
+            let verdict = if self.is_asking { "?" } else { strings::verdict(plan, cut) };
             let is_harmful = *has_cut && !self.is_asking && verdict != strings::SAFE;
             let (tone, class) = if is_harmful { (Tone::Bad, "red") } else { (Tone::Plain, "soft") };
             html! {

@@ -91,7 +91,8 @@ fn moment_switch(session: &Session<SavedConfig>) -> Html {
 
 /// Renders the button that shows the next disk state that this power cut can leave.
 fn outcome_button(session: &Session<SavedConfig>, snapshot: &Snapshot) -> Html {
-    let (session, n) = (session.clone(), snapshot.disks().len());
+    let session = session.clone();
+    let n = snapshot.disks().len();
     let onclick = (n > 1).then(|| {
         Callback::from(move |_: MouseEvent| {
             session.change(false, |config| config.arrived = Some(Snapshot::new(config).arrived_in_next_outcome()));

@@ -133,7 +133,10 @@ fn opening_disk(plan: &Plan, cut: &CrashPoint) -> Disk {
 
 /// Counts recovery results as `[all, new, torn, lost]`.
 pub fn tally(results: &mut dyn Iterator<Item = RecoveryResult>) -> [usize; 4] {
-    let (mut n, mut n_new, mut n_half, mut n_lost) = (0, 0, 0, 0);
+    let mut n = 0;
+    let mut n_new = 0;
+    let mut n_half = 0;
+    let mut n_lost = 0;
     for result in results {
         n += 1;
         match result {

@@ -119,7 +119,8 @@ pub fn fencing(is_on: bool) -> &'static str {
 
 /// Describes what an acknowledgement guarantees under the current settings.
 pub fn ack_guarantee(config: &LeaderConfig) -> String {
-    let (acks, n) = (config.acks, config.followers);
+    let acks = config.acks;
+    let n = config.followers;
     let (name, guarantee) = match acks {
         _ if config.kafka == Some(ProducerAcks::All) => ("Kafka’s acks=all", "every in-sync replica has it".to_owned()),
         _ if config.kafka.is_some() => ("Kafka’s acks=1", "the leader has it".to_owned()),

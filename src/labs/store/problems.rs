@@ -40,10 +40,13 @@ fn generate(number: u32, rng: &mut SimRng) -> String {
     // Each token has a stretch of the ring to itself, so that all are distinct.
     let token = |rng: &mut SimRng, stretch: u32, width: u32| (stretch * width + between(rng, 1, width - 3)).to_string();
     if number % 2 == 1 {
-        let (n_nodes, n, gap) = (between(rng, 4, 6), between(rng, 2, 3), between(rng, 0, 3));
+        let n_nodes = between(rng, 4, 6);
+        let n = between(rng, 2, 3);
+        let gap = between(rng, 0, 3);
         let width = 100 / n_nodes;
         let tokens: Vec<String> = (0..n_nodes).map(|nth| token(rng, nth, width)).collect();
-        let (key, join) = ((gap + 1) * width - 2 - pick(rng, &[0, 0, width]).min(gap * width), (gap + 1) * width - 1);
+        let key = (gap + 1) * width - 2 - pick(rng, &[0, 0, width]).min(gap * width);
+        let join = (gap + 1) * width - 1;
         return format!("ring=100&tokens={}&n={n}&keys=cart:{key}&join=eu:{join}", tokens.join(","));
     }
     let mut region = |offset: u32| {
@@ -56,21 +59,23 @@ fn generate(number: u32, rng: &mut SimRng) -> String {
         };
         (0..5).map(node).collect::<Vec<_>>().join(",")
     };
-    let (tokens, key) = (format!("{};{}", region(0), region(1)), between(rng, 0, 99));
-    let (w, r) = (
-        pick(rng, &["local_quorum", "quorum", "each_quorum"]),
-        pick(rng, &["one", "local_quorum", "local_quorum", "quorum"]),
-    );
+    let tokens = format!("{};{}", region(0), region(1));
+    let key = between(rng, 0, 99);
+    let w = pick(rng, &["local_quorum", "quorum", "each_quorum"]);
+    let r = pick(rng, &["one", "local_quorum", "local_quorum", "quorum"]);
     format!("ring=100&tokens={tokens}&keys=cart:{key}&w={w}&r={r}")
 }
 
 fn ask(config: &StoreConfig) -> Posed {
     let mut scene = config.resumed();
     let has_faults = std::mem::take(&mut scene.scenario.faults) != Faults::default();
-    (scene.at, scene.trace, scene.scenario.delayed) = (Some(Tick::ZERO), None, 0);
+    scene.at = Some(Tick::ZERO);
+    scene.trace = None;
+    scene.scenario.delayed = 0;
     // The text and the options call the nodes by their letters.
     scene.scenario.topology = scene.scenario.topology.with_letters();
-    let (cluster, key) = (scene.scenario.cluster(), scene.scenario.selected_key());
+    let cluster = scene.scenario.cluster();
+    let key = scene.scenario.selected_key();
     let third = cluster.topology().joiner().map(|joiner| positions_taken(&cluster, joiner));
     let fourth = third.is_none().then(|| stale_reads(&cluster));
     // A hint is enough for ANY, so it waits for no fixed number of replicas.
@@ -103,8 +108,10 @@ fn before_join(cluster: &Cluster) -> String {
 }
 
 fn statement(cluster: &Cluster, key: Key) -> String {
-    let (topology, replication) = (cluster.topology(), cluster.replication());
-    let (ring, has_zones) = (topology.positions(), topology.n_zones() > 1 && replication.placement == Placement::Zone);
+    let topology = cluster.topology();
+    let replication = cluster.replication();
+    let ring = topology.positions();
+    let has_zones = topology.n_zones() > 1 && replication.placement == Placement::Zone;
     let node = |node: &Node| {
         let zone = if has_zones { format!(" in zone {}", node.zone + 1) } else { String::new() };
         format!("{} at {}{zone}", node_name(node.id), tokens(node))
@@ -133,8 +140,10 @@ fn statement(cluster: &Cluster, key: Key) -> String {
 
 fn replicas(cluster: &Cluster, key: Key) -> Part {
     let nodes = cluster.topology().nodes().iter().filter(|node| node.region == 0);
-    let (right, n) = (set_of(cluster.replicas_in(0, key.position).iter().copied()), cluster.replication().n);
-    let (walk, first) = (cluster.walk(0, key.position), cluster.replicas_in(0, key.position)[0]);
+    let right = set_of(cluster.replicas_in(0, key.position).iter().copied());
+    let n = cluster.replication().n;
+    let walk = cluster.walk(0, key.position);
+    let first = cluster.replicas_in(0, key.position)[0];
     let skipped = set_of(walk.iter().map(|step| step.node)) & !right;
     let judge = move |set: u32| match members(set & skipped).next() {
         _ if set == right => None,
@@ -173,7 +182,8 @@ fn sum(widths: impl Iterator<Item = u32>) -> (String, u32) {
 }
 
 fn load(cluster: &Cluster, key: Key) -> Part {
-    let (node, ring) = (cluster.replicas_in(0, key.position)[0], cluster.topology().positions());
+    let node = cluster.replicas_in(0, key.position)[0];
+    let ring = cluster.topology().positions();
     // Each stretch of positions that the node stores, as the position before it and its width.
     let mut stretches: Vec<(i32, u32)> = Vec::new();
     for range in cluster.ranges().iter().filter(|range| range.replicas.contains(&node)) {
@@ -209,7 +219,8 @@ fn load(cluster: &Cluster, key: Key) -> Part {
 }
 
 fn positions_taken(cluster: &Cluster, joiner: &Node) -> Part {
-    let (name, handovers) = (node_name(joiner.id), cluster.primary_handovers());
+    let name = node_name(joiner.id);
+    let handovers = cluster.primary_handovers();
     let ranges: Vec<String> =
         handovers.iter().map(|it| format!("{} from {}", working::range(it), node_name(it.from))).collect();
     let (formula, right) = sum(handovers.iter().map(|it| it.width));
@@ -233,8 +244,10 @@ fn positions_taken(cluster: &Cluster, joiner: &Node) -> Part {
 }
 
 fn confirmations(cluster: &Cluster, key: Key) -> Part {
-    let (plan, overlap) = (cluster.plan(Client::Writer, key.position, &Default::default()), cluster.overlap());
-    let (level, right) = (cluster.level(Client::Writer).name(), u32::from(plan.n_needed()));
+    let plan = cluster.plan(Client::Writer, key.position, &Default::default());
+    let overlap = cluster.overlap();
+    let level = cluster.level(Client::Writer).name();
+    let right = u32::from(plan.n_needed());
     let is_raised = plan.n_needed() > overlap.w;
     let mistakes = vec![
         (overlap.w.into(), "The joining node will store this key, so the write needs one more.".to_owned()),
@@ -270,11 +283,16 @@ fn confirmations(cluster: &Cluster, key: Key) -> Part {
 
 fn stale_reads(cluster: &Cluster) -> Part {
     let overlap = cluster.overlap();
-    let (n, w, r, is_fresh) = (overlap.n, overlap.w, overlap.r, overlap.is_guaranteed());
+    let n = overlap.n;
+    let w = overlap.w;
+    let r = overlap.r;
+    let is_fresh = overlap.is_guaranteed();
     let reason = match overlap.shared_region {
         Some(region) => {
-            let (place, n_there) = (strings::region(region), cluster.replication().n);
-            let (r_there, w_there) = (overlap.shared_r, overlap.shared_w);
+            let place = strings::region(region);
+            let n_there = cluster.replication().n;
+            let r_there = overlap.shared_r;
+            let w_there = overlap.shared_w;
             format!(
                 "R + W = {} is not more than N = {n}, but in {place}, {r_there} + {w_there} is more than {n_there}",
                 r + w

@@ -157,7 +157,9 @@ pub fn faults(faults: &Faults, topology: &Topology) -> String {
 
 /// Says where the selected key is stored.
 pub fn key_placement(Epoch { cluster, key, .. }: &Epoch) -> String {
-    let (name, at, ids) = (key.name, position(key.position), &cluster.range(key.position).replicas);
+    let name = key.name;
+    let at = position(key.position);
+    let ids = &cluster.range(key.position).replicas;
     let on = if ids.len() > 9 { pluralise(ids.len(), "node") } else { named(cluster.topology(), ids.iter().copied()) };
     format!("“{name}” hashes to {at}, so it is stored on {on}.")
 }
@@ -193,7 +195,8 @@ pub fn change(before: &Epoch, epoch: &Epoch) -> Option<String> {
         Some(_) => key_placement(epoch),
         None => {
             let joined = before.cluster.topology().joiner().filter(|_| topology.joiner().is_none())?;
-            let (name, sources) = (opening(subject(joined.name())), named(topology, members(before.cluster.sources())));
+            let name = opening(subject(joined.name()));
+            let sources = named(topology, members(before.cluster.sources()));
             format!("{name} has joined. It now serves the ranges that it took over from {sources}.")
         }
     })
@@ -202,7 +205,8 @@ pub fn change(before: &Epoch, epoch: &Epoch) -> Option<String> {
 /// Describes a request that has been sent and has no result yet.
 pub fn pending(playable: &Playable, request: &RequestRecord) -> String {
     let topology = playable.epoch(request.invoked).cluster.topology();
-    let (asked, n_needed) = (replicas(topology, request.plan.contacts), request.plan.n_needed().into());
+    let asked = replicas(topology, request.plan.contacts);
+    let n_needed = request.plan.n_needed().into();
     match request.client == Client::Writer {
         true if request.plan.contacts == 0 && n_needed == 0 => "Ana’s coordinator can reach no replica.".to_owned(),
         true if n_needed == 0 => {
@@ -222,7 +226,8 @@ pub fn result(playable: &Playable, index: usize) -> String {
     let request = &playable.run.requests()[index];
     let Some((returned, status)) = request.result else { return pending(playable, request) };
     let RequestRecord { value, key, plan, .. } = request;
-    let (is_write, took) = (request.client == Client::Writer, ms(returned - request.invoked));
+    let is_write = request.client == Client::Writer;
+    let took = ms(returned - request.invoked);
     let subject = format!("{}’s {}", client(request.client), operation(request.client));
     let topology = playable.epoch(returned).cluster.topology();
     let by = replicas(topology, set_of(request.counted.iter().map(|(_, node)| *node)));

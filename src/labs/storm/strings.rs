@@ -369,8 +369,10 @@ pub fn timeout_too_short(settings: &Settings) -> String {
 
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(run: &Run) -> Vec<VerdictLine> {
-    let (settings, outcome) = (run.settings(), &run.outcome);
-    let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
+    let settings = run.settings();
+    let outcome = &run.outcome;
+    let wasted = outcome.wasted_permille();
+    let load = outcome.load_permille();
     let is_chance = run.recovers_by_chance();
     let has_recovered = match run.goodput_recovery() {
         _ if is_chance => false,
@@ -444,7 +446,8 @@ fn blocked_permille(run: &Run) -> u32 {
 
 /// Returns the rows of the results table as (name, value).
 pub fn results(run: &Run) -> Vec<[String; 2]> {
-    let (settings, outcome) = (run.settings(), &run.outcome);
+    let settings = run.settings();
+    let outcome = &run.outcome;
     let [asked, answered, failed, rest @ .., by_formula, shortest] =
         measures(run).map(|(name, _, value)| [name.to_owned(), value]);
     let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
@@ -458,7 +461,8 @@ pub fn results(run: &Run) -> Vec<[String; 2]> {
 
 /// Returns the measures of a run as (name on the page, name in the report, value).
 fn measures(run: &Run) -> [(&'static str, &'static str, String); 12] {
-    let (settings, outcome) = (run.settings(), &run.outcome);
+    let settings = run.settings();
+    let outcome = &run.outcome;
     let longest_queue = outcome.slots.iter().map(|slot| slot.n_waiting).max().unwrap_or_default();
     let sum = |count| format_thousands(outcome.sum(count));
     let mut opened = outcome.events.iter().filter(|event| event.what == EventKind::Opened);
@@ -527,7 +531,8 @@ pub fn report(run: &Run) -> String {
 /// closed form.
 pub fn trial_result(trial: &TrialResult) -> [String; 2] {
     let observed = Tick(trial.settings.end.0.saturating_sub(trial.settings.incident_end().0));
-    let (formula, n_recovered) = (trial.formula, trial.n_recovered);
+    let formula = trial.formula;
+    let n_recovered = trial.n_recovered;
     let [headline, margin] = match trial.recovery_time {
         _ if n_recovered == 0 && formula == Some(ClosedForm::Never) => ["never".to_owned(), String::new()],
         _ if n_recovered == 0 => [format!("not within {}", short_seconds(observed)), String::new()],

@@ -11,7 +11,8 @@ use crate::study::progress::activity::Activity;
 
 /// Renders a link to a lab, with its picture, question, key terms and progress. It opens the saved step of the story.
 pub fn lab_tile(lab: &'static Lab, activity: &Activity, is_current: bool) -> Html {
-    let (summary, progress) = (lab.summary(), activity.lab(lab));
+    let summary = lab.summary();
+    let progress = activity.lab(lab);
     html! {
         <Link to={Route::Lab(lab)} query={progress.query()} class={if is_current { "tile current" } else { "tile" }}>
             { thumbnail(lab) }

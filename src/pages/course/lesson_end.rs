@@ -20,7 +20,9 @@ pub struct LessonEndProps {
 pub fn LessonEnd(LessonEndProps { topic }: &LessonEndProps) -> Html {
     let marker = use_node_ref();
     use_effect_with((topic.id, marker.clone()), |(topic, marker)| {
-        let (topic, marker, recorded) = (*topic, marker.clone(), Cell::new(None));
+        let topic = *topic;
+        let marker = marker.clone();
+        let recorded = Cell::new(None);
         let window = web_sys::window().expect("effects run in a browser");
         let listener = EventListener::new(&window.clone(), "scroll", move |_| {
             let reached = reading_state(&window, &marker);

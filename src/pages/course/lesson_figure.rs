@@ -54,7 +54,8 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     };
     let from = figure.from_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
     let on_choose = {
-        let (selected, time) = (selected.clone(), time.clone());
+        let selected = selected.clone();
+        let time = time.clone();
         Callback::from(move |value: String| {
             selected.set(value);
             if let Some(from) = from {
@@ -123,7 +124,8 @@ fn setting(id: &str, figure: &Figure, chosen: &str, on_choose: &Callback<String>
     let lab_label = keys.iter().find(|(key, _)| *key == control.key).map_or(control.key.as_str(), |(_, label)| label);
     let label = if control.label.is_empty() { lab_label } else { control.label.as_str() };
     let choice = |(value, text): &(String, String)| {
-        let (on_choose, selected) = (on_choose.clone(), value.clone());
+        let on_choose = on_choose.clone();
+        let selected = value.clone();
         let onchange = Callback::from(move |_: Event| on_choose.emit(selected.clone()));
         html! {
             <label key={value.clone()}>

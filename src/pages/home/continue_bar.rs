@@ -15,7 +15,8 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 pub fn continue_bar(activity: &Activity, progress: &Progress, thumbnail: fn(&'static Lab) -> Html) -> Html {
     let Some(point) = activity.resume_point(progress) else { return placeholder() };
     let cards = progress.count(content::TOPICS.iter().flat_map(content::essential_cards).copied());
-    let (n_finished, n_labs) = (activity.n_labs_finished(), LABS.len());
+    let n_finished = activity.n_labs_finished();
+    let n_labs = LABS.len();
     let totals = format!(
         "{n_finished} of {n_labs} labs finished · {} of {} essential cards known",
         cards.n_known, cards.n_cards

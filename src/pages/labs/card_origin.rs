@@ -23,7 +23,8 @@ thread_local! {
 
 /// Remembers that the next navigation opens `lab` from a card on the current page.
 pub fn remember(site: &Site, lab: &'static Lab, question: &str) {
-    let (navigation_id, cards) = (site.navigation_id + 1, site.location.clone());
+    let navigation_id = site.navigation_id + 1;
+    let cards = site.location.clone();
     ORIGIN.set(Some(Origin { navigation_id, lab, cards, question: question.to_owned() }));
 }
 

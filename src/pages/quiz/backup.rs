@@ -20,7 +20,8 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
     let message = use_state(String::new);
     let is_confirming = use_state(|| false);
     let export = {
-        let (handle, message) = (handle.clone(), message.clone());
+        let handle = handle.clone();
+        let message = message.clone();
         Callback::from(move |_| {
             message.set(match backup::download(&handle) {
                 Ok(()) => {
@@ -33,11 +34,15 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
     };
     let import = {
         let on_import = on_import.clone();
-        let (handle, decks, message) = (handle.clone(), decks.clone(), message.clone());
+        let handle = handle.clone();
+        let decks = decks.clone();
+        let message = message.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
-            let (handle, decks, message) = (handle.clone(), decks.clone(), message.clone());
+            let handle = handle.clone();
+            let decks = decks.clone();
+            let message = message.clone();
             let on_import = on_import.clone();
             spawn_local(async move {
                 message.set(match read_backup(&file).await {
@@ -51,7 +56,9 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
         })
     };
     let delete_all = {
-        let (handle, message, is_confirming) = (handle.clone(), message.clone(), is_confirming.clone());
+        let handle = handle.clone();
+        let message = message.clone();
+        let is_confirming = is_confirming.clone();
         Callback::from(move |()| {
             if *is_confirming {
                 handle.delete_all();

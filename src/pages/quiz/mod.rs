@@ -57,7 +57,8 @@ pub fn QuizPage() -> Html {
 
 #[component]
 fn Overview() -> Html {
-    let (handle, scope) = (use_progress(), use_study_scope());
+    let handle = use_progress();
+    let scope = use_study_scope();
     let now =
         *use_memo((scope.is_loaded, handle.progress.clone()), |(is_loaded, _)| is_loaded.then(browser::local_time));
     // An empty selection cannot be saved, and is only a step towards another one.
@@ -68,8 +69,10 @@ fn Overview() -> Html {
     });
     let selected = if *is_cleared { Vec::new() } else { scope.active.clone() };
     let on_change = {
-        let (handle, all, selected, is_cleared) =
-            (handle.clone(), scope.all_topics.clone(), selected.clone(), is_cleared.setter());
+        let handle = handle.clone();
+        let all = scope.all_topics.clone();
+        let selected = selected.clone();
+        let is_cleared = is_cleared.setter();
         Callback::from(move |change| {
             let selected = toggled(&all, &selected, &change);
             is_cleared.set(selected.is_empty());

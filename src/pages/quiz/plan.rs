@@ -31,7 +31,8 @@ pub struct RevisionPlanProps {
 /// The countdown to the exam, with the button that opens the dialog.
 #[component]
 pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Html {
-    let (site, progress) = (use_site(), use_progress().progress);
+    let site = use_site();
+    let progress = use_progress().progress;
     let is_open = use_state(|| Query::new(&site.location.query).pairs().any(|pair| pair == OPEN_QUERY));
     let upcoming = progress.settings.exam.zip(*now).filter(|(exam, now)| *exam > now.day());
     let status = upcoming.map(|(exam, now)| {
@@ -70,7 +71,8 @@ struct PlanFormProps {
 
 #[component]
 fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
-    let (handle, today) = (use_progress(), now.day());
+    let handle = use_progress();
+    let today = now.day();
     let typed = use_state(|| {
         handle.progress.settings.exam.filter(|exam| *exam > today).map_or_else(String::new, |exam| exam.to_string())
     });
@@ -80,7 +82,8 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
         workload += " Tonight, until 04:00, counts as a study day.";
     }
     let onsubmit = {
-        let (exam, selected) = (Day::parse(&typed), selected.clone());
+        let exam = Day::parse(&typed);
+        let selected = selected.clone();
         Callback::from(move |_: SubmitEvent| {
             update_settings(&handle, |settings| settings.exam = exam);
             select_topics(&handle, &selected);

@@ -110,7 +110,8 @@ impl PracticeParams {
 
 #[component]
 pub fn PracticePage() -> Html {
-    let (site, scope) = (use_site(), use_study_scope());
+    let site = use_site();
+    let scope = use_study_scope();
     let (mut params, has_seed, warnings) = PracticeParams::from_query(&site.location.query, &scope.all_topics);
     // The cards of all topics are too many to prerender.
     let is_ready = scope.is_loaded && !content::is_prerendering();
@@ -136,7 +137,8 @@ pub fn PracticePage() -> Html {
     let key = format!("practice/?{}", PracticeParams { at: Some(0), ..params.clone() }.query());
     let draw = || Some(params.cards().filter(|_| is_ready)?.iter().map(|card| card.id.clone()).collect());
     let handle = use_round(key, true, draw);
-    let (title, notices) = (Route::Practice.title(), query_warnings(if is_ready { &warnings } else { &[] }));
+    let title = Route::Practice.title();
+    let notices = query_warnings(if is_ready { &warnings } else { &[] });
     let Some(handle) = handle.clone().filter(|handle| !handle.round.cards.is_empty()) else {
         let none = html! {
             <p>{ "These topics have no calculations. " }<Link to={Route::Quiz}>{ "Choose other topics" }</Link></p>
@@ -161,7 +163,8 @@ pub fn PracticePage() -> Html {
     };
     let ending =
         Ending { next: Some(button("primary", "Ten more problems", params.next_round())), ..Ending::default() };
-    let (kind, at) = (RoundKind::Problems(params.from), params.at);
+    let kind = RoundKind::Problems(params.from);
+    let at = params.at;
     let on_move = navigate.reform(move |at| PracticeParams { at, ..params.clone() });
     html! { <RoundPlayer {title} {kind} {handle} {at} {on_move} {tools} {notices} {ending} /> }
 }

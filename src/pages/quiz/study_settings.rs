@@ -61,7 +61,8 @@ pub fn select_topics(handle: &ProgressHandle, topics: &[&'static Topic]) {
 fn exam_plan(schedule: &Schedule) -> Option<String> {
     let exam = schedule.settings.exam?;
     let days = exam.since(browser::local_time().calendar_day());
-    let (when, n_new) = (format_interval(days), schedule.new_today);
+    let when = format_interval(days);
+    let n_new = schedule.new_today;
     let left = match schedule.n_started() {
         0 => String::new(),
         n_started => format!(" ({} still to answer)", n_new.saturating_sub(n_started)),

@@ -55,7 +55,8 @@ pub fn render(props: &TodayProps) -> Html {
 
 #[component]
 fn Today(TodayProps { scope, now, exam }: &TodayProps) -> Html {
-    let (progress, activity) = (use_progress().progress, use_activity());
+    let progress = use_progress().progress;
+    let activity = use_activity();
     let seed = *use_state(|| browser::new_seed().unwrap_or_default());
     let attempts = use_state(stored_attempts);
     let mut tasks = vec![Task::Cards { n: scope.plan(&progress, *now).queue.len() }];

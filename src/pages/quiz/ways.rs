@@ -93,9 +93,11 @@ pub struct WaysProps {
 
 #[component]
 pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
-    let (progress, activity) = (use_progress().progress, use_activity());
-    let (chosen_cards, chosen_problems, chosen_exam) =
-        (use_state(String::new), use_state(String::new), use_state(String::new));
+    let progress = use_progress().progress;
+    let activity = use_activity();
+    let chosen_cards = use_state(String::new);
+    let chosen_problems = use_state(String::new);
+    let chosen_exam = use_state(String::new);
     let saved = use_state(saved_exams);
     let custom = use_mut_ref(ExamConfig::default);
     let rerender = use_force_update();
@@ -145,7 +147,8 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
 /// Returns the chosen offer, which is the first by default, and the menu of all of them.
 fn menu<'a>(label: &'static str, offers: &'a [Offer], chosen: &UseStateHandle<String>) -> (&'a Offer, Html) {
     let offer = offers.iter().find(|offer| offer.name == **chosen).unwrap_or(&offers[0]);
-    let (options, chosen) = (offers.iter().map(|offer| (offer.name.clone(), offer.name.clone())), chosen.setter());
+    let options = offers.iter().map(|offer| (offer.name.clone(), offer.name.clone()));
+    let chosen = chosen.setter();
     (offer, select(label, options.collect(), &offer.name, Callback::from(move |name| chosen.set(name))))
 }
 
@@ -241,7 +244,8 @@ fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) 
     let daily = |set: DailySet, name, about: &str| Offer::new(name, about, Route::Study, set.query(None));
     let count = |set: DailySet, unknown: usize| now.map_or(unknown, |now| set.cards(scope, progress, now).len());
     let plan = now.map(|now| scope.plan(progress, now)).unwrap_or_default();
-    let (n_new, n_missed) = (count(DailySet::New, ROUND_LENGTH).min(ROUND_LENGTH), count(DailySet::Mistakes, 0));
+    let n_new = count(DailySet::New, ROUND_LENGTH).min(ROUND_LENGTH);
+    let n_missed = count(DailySet::Mistakes, 0);
     let upcoming = progress.settings.exam.zip(now).filter(|(exam, now)| *exam > now.day());
     let days_left = upcoming.map(|(exam, now)| exam.since(now.calendar_day()));
     let exam_note = days_left.map(|days| format!("Exam {}. ", format_interval(days))).unwrap_or_default();
@@ -287,7 +291,8 @@ fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) 
 fn queue_summary(progress: &Progress, plan: &DailyPlan) -> String {
     let masteries = progress.masteries(&plan.queue);
     let count = |wanted: Mastery| masteries.iter().filter(|mastery| **mastery == wanted).count();
-    let (n_missed, n_new) = (count(Mastery::Missed), count(Mastery::New));
+    let n_missed = count(Mastery::Missed);
+    let n_new = count(Mastery::New);
     let parts = [(plan.queue.len() - n_missed - n_new, "to review"), (n_missed, "missed last time"), (n_new, "new")];
     let parts: Vec<String> = parts.iter().filter(|(n, _)| *n > 0).map(|(n, name)| format!("{n} {name}")).collect();
     let rest = match plan.n_postponed {

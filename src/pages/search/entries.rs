@@ -53,7 +53,8 @@ pub struct Entry {
 
 impl Entry {
     fn new(kind: Kind, title: &str, text: &str, route: Route) -> Entry {
-        let (title, text) = (title.to_owned(), text.to_owned());
+        let title = title.to_owned();
+        let text = text.to_owned();
         Entry {
             kind,
             title,

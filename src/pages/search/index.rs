@@ -151,7 +151,8 @@ impl Index {
         let matched: Vec<Vec<Match>> = self.entries.iter().map(|(_, stems)| matched(stems)).collect();
         let max_matches = matched.iter().map(Vec::len).max().unwrap_or_default();
         let is_found = |matched: &Vec<Match>| matched.len() == max_matches && max_matches > 0;
-        let (words, is_asking) = (tokenise(typed), is_question(typed));
+        let words = tokenise(typed);
+        let is_asking = is_question(typed);
         let words: Vec<String> =
             words.iter().filter(|word| is_significant(word)).map(|word| stem(word).to_owned()).collect();
         let mut ranked = Vec::new();
@@ -182,7 +183,8 @@ impl Index {
     fn parse_query(&self, typed: &str) -> (Vec<String>, Vec<(String, String)>) {
         let words = tokenise(typed);
         let significant: Vec<String> = words.iter().filter(|word| is_significant(word)).cloned().collect();
-        let (mut query_stems, mut corrections) = (Vec::new(), Vec::new());
+        let mut query_stems = Vec::new();
+        let mut corrections = Vec::new();
         for word in self.join_compounds(if significant.is_empty() { words } else { significant }) {
             let word_stem = stem(&word).to_owned();
             if self.entries.iter().any(|(_, stems)| stems.best_match(&word_stem).is_some()) {
@@ -236,7 +238,8 @@ impl Index {
                 {
                     let n = edit_distance(word, &known);
                     if n < min_distance {
-                        (min_distance, nearest) = (n, Some(known));
+                        min_distance = n;
+                        nearest = Some(known);
                     }
                 }
             }

@@ -63,7 +63,8 @@ fn strip_any_suffix<'a>(word: &'a str, suffixes: &[&str]) -> &'a str {
 /// Computes the restricted Damerau–Levenshtein distance: insertions, deletions, substitutions and adjacent
 /// transpositions.
 pub fn edit_distance(a: &str, b: &str) -> usize {
-    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
+    let a: Vec<char> = a.chars().collect();
+    let b: Vec<char> = b.chars().collect();
     let mut rows = vec![(0..=b.len()).collect::<Vec<usize>>()];
     for i in 1..=a.len() {
         let mut row = vec![i];

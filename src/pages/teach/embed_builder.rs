@@ -15,7 +15,8 @@ lazy_view! { static DIALOG: () = teaching_own::load_embed_dialog(render_dialog);
 
 #[component]
 pub fn EmbedBuilder() -> Html {
-    let (dialog, is_mounted) = (use_lazy(&DIALOG), use_is_mounted());
+    let dialog = use_lazy(&DIALOG);
+    let is_mounted = use_is_mounted();
     html! { <><TeachersPage /><>{ for is_mounted.then(|| dialog.render(&())) }</></> }
 }
 

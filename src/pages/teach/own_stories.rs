@@ -23,7 +23,8 @@ lazy_view! { static SAVED: () = teaching_own::load_saved_stories(render_saved); 
 
 #[component]
 pub fn OwnStories() -> Html {
-    let (lab, saved) = (use_state_eq(|| rows::QUORUM.id.to_owned()), use_lazy(&SAVED));
+    let lab = use_state_eq(|| rows::QUORUM.id.to_owned());
+    let saved = use_lazy(&SAVED);
     let labs =
         course_path::topics().flat_map(course_path::labs_of).map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
     let Location { route, query } = edit_location(&lab, attachment::NEW_DRAFT);
@@ -47,7 +48,9 @@ fn SavedStories() -> Html {
     let site = use_site();
     let decks = use_decks();
     let n_opened = use_state_eq(|| None::<usize>);
-    let (drafts, deleted, error) = (use_state_eq(Vec::new), use_state_eq(|| None::<Draft>), use_state_eq(|| None));
+    let drafts = use_state_eq(Vec::new);
+    let deleted = use_state_eq(|| None::<Draft>);
+    let error = use_state_eq(|| None);
     let reload = {
         let drafts = drafts.setter();
         move || drafts.set(DraftStorage::list(Kind::Story))
@@ -80,9 +83,13 @@ fn SavedStories() -> Html {
     };
     let item = |draft: &Draft| {
         let story = Story::parse(&draft.text).ok()?;
-        let (title, lab) = (with_note(story_file::name(&story), &draft.note), content::lab(story.lab.get_ref())?);
+        let title = with_note(story_file::name(&story), &draft.note);
+        let lab = content::lab(story.lab.get_ref())?;
         let Location { route, query } = edit_location(lab.id, &draft.id);
-        let (key, draft, deleted, reload) = (draft.id.clone(), draft.clone(), deleted.setter(), reload.clone());
+        let key = draft.id.clone();
+        let draft = draft.clone();
+        let deleted = deleted.setter();
+        let reload = reload.clone();
         let on_delete = Callback::from(move |_| {
             let _ = DraftStorage.remove(&Kind::Story.key(&draft.id));
             deleted.set(Some(draft.clone()));
@@ -97,7 +104,8 @@ fn SavedStories() -> Html {
         })
     };
     let undo = (*deleted).clone().map(|draft| {
-        let (deleted, reload) = (deleted.setter(), reload.clone());
+        let deleted = deleted.setter();
+        let reload = reload.clone();
         let onclick = Callback::from(move |_| {
             // If storage refuses it, it lasts until the page is closed.
             let _ = Kind::Story.add(&DraftStorage, draft.clone(), "restored");

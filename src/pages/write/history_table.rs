@@ -86,7 +86,8 @@ fn button(cell: &HistoryCell, playhead: &Playhead) -> Html {
     };
     let is_current = (playhead.at == *at).then_some("true");
     let onclick = {
-        let (playhead, at) = (playhead.clone(), *at);
+        let playhead = playhead.clone();
+        let at = *at;
         Callback::from(move |_: MouseEvent| playhead.seek(at))
     };
     // Start with the visible text, because voice control users say what they see.
@@ -107,7 +108,8 @@ fn history_cells(transcript: &Transcript, now: Tick) -> Vec<HistoryCell> {
         operation_cell(operation, anomaly.is_some_and(|(_, at)| (*at).min(end) <= now), end)
     });
     let faults = transcript.steps().iter().filter_map(|step| {
-        let (label, sentence) = (fault_label(&step.deed)?, action_caption(&step.deed, Names::LETTERS) + ".");
+        let label = fault_label(&step.deed)?;
+        let sentence = action_caption(&step.deed, Names::LETTERS) + ".";
         let at = step.at.min(end);
         Some(HistoryCell { at, row: N_CLIENTS, status: OpStatus::Ok, value: String::new(), label, sentence })
     });

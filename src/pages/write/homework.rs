@@ -58,18 +58,21 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
         move |next: HomeworkOptions| options.set(next)
     };
     let on_question = {
-        let (options, set) = (options.clone(), set.clone());
+        let options = options.clone();
+        let set = set.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlTextAreaElement = event.target_unchecked_into();
             set(HomeworkOptions { question: Some(field.value()), ..(*options).clone() });
         })
     };
     let on_guarantee = {
-        let (options, set) = (options.clone(), set.clone());
+        let options = options.clone();
+        let set = set.clone();
         Callback::from(move |guarantee: String| set(HomeworkOptions { guarantee, ..(*options).clone() }))
     };
     let on_program = {
-        let (options, set) = (options.clone(), set.clone());
+        let options = options.clone();
+        let set = set.clone();
         move |has_program: bool| set(HomeworkOptions { has_program, ..(*options).clone() })
     };
     let on_run = {

@@ -41,14 +41,17 @@ pub fn use_url_sync(params: &UseStateHandle<EditorParams>, site: &Site, is_from_
 }
 
 pub fn copy_link_button(params: &EditorParams, site: &Site, copy_status: &UseStateHandle<&'static str>) -> Html {
-    let (params, site, copy_status) = (params.clone(), site.clone(), copy_status.setter());
+    let params = params.clone();
+    let site = site.clone();
+    let copy_status = copy_status.setter();
     let onclick = Callback::from(move |_: MouseEvent| {
         let query = params.to_query();
         if query.len() > QUERY_MAX {
             return copy_status.set(strings::TOO_LONG);
         }
         let url = site.href(&Route::ProtocolEditor, &query);
-        let (url, copy_status) = (browser::absolute_url(&url), copy_status.clone());
+        let url = browser::absolute_url(&url);
+        let copy_status = copy_status.clone();
         spawn_local(async move {
             copy_status.set(if browser::copy(&url).await.is_ok() { strings::COPIED } else { strings::NOT_COPIED });
         });

@@ -188,7 +188,8 @@ fn read_task(query_params: &mut QueryParams) -> Task {
                     .filter(|(_, guarantee, _)| is_supported(*guarantee))
                     .map(|(slug, ..)| *slug)
                     .collect();
-                let (slug, known) = (truncate(&slug), known.join(", "));
+                let slug = truncate(&slug);
+                let known = known.join(", ");
                 query_params
                     .warn("promise", format!("this challenge cannot be judged by `{slug}`; it can be by {known}"));
             }

@@ -75,9 +75,11 @@ impl RunView<'_> {
         };
         let cluster = RecordedCluster::new(trace_index.clone(), Rc::new(holdings_at), &transcript.violations);
         let cluster = RecordedCluster { styles: KINDS, ..cluster };
-        let (controls, on_action) = (self.controls(), self.on_action());
+        let controls = self.controls();
+        let on_action = self.on_action();
         let on_press = {
-            let (controls, on_action) = (controls.clone(), on_action.clone());
+            let controls = controls.clone();
+            let on_action = on_action.clone();
             Callback::from(move |press| match press {
                 Press::Act(action) => on_action.emit(action),
                 Press::Menu(Participant::Server(server)) => controls.select(Selection::Replica(server)),
@@ -122,7 +124,8 @@ impl RunView<'_> {
 
     /// Returns a callback that applies an action at the playhead, forking the run there.
     fn on_action(&self) -> Callback<Action> {
-        let (playhead, on_steps) = (self.playhead.clone(), self.on_steps.clone());
+        let playhead = self.playhead.clone();
+        let on_steps = self.on_steps.clone();
         let steps = self.steps.to_vec();
         Callback::from(move |action: Action| on_steps.emit(forked(&steps, playhead.now(), action)))
     }

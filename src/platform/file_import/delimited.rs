@@ -59,7 +59,8 @@ impl<'a> Rows<'a> {
     }
 
     fn row(&mut self) -> Result<Row, ImportError> {
-        let (start, first_line) = (self.rest, self.line);
+        let start = self.rest;
+        let first_line = self.line;
         let mut cursor = Cursor { rest: start, position: Position { line: first_line, column: 1 } };
         let dialect = CsvDialect { separator: self.separator as u8, is_spaced: true };
         let mut row = Vec::new();
@@ -79,7 +80,8 @@ impl<'a> Rows<'a> {
             }
         }
         cursor.end_line();
-        (self.rest, self.line) = (cursor.rest, cursor.position.line);
+        self.rest = cursor.rest;
+        self.line = cursor.position.line;
         Ok(row)
     }
 }

@@ -211,7 +211,9 @@ fn classify(ch: char) -> CharClass {
 /// Counts character sequences that are implausible in any language.
 fn count_anomalies(text: &str) -> usize {
     let mut n_anomalies = 0;
-    let (mut before, mut n_accents, mut is_after_final_sigma) = (CharClass::Other, 0, false);
+    let mut before = CharClass::Other;
+    let mut n_accents = 0;
+    let mut is_after_final_sigma = false;
     for ch in text.chars() {
         let class = classify(ch);
         n_accents = if matches!(class, CharClass::Lower(0) | CharClass::Upper(0)) && !ch.is_ascii() {
@@ -232,7 +234,8 @@ fn count_anomalies(text: &str) -> usize {
         // A Greek final sigma occurs only at the end of a word.
         n_anomalies +=
             usize::from(is_anomaly || n_accents > 2 || is_after_final_sigma && matches!(class, CharClass::Lower(_)));
-        (before, is_after_final_sigma) = (class, ch == 'ς');
+        before = class;
+        is_after_final_sigma = ch == 'ς';
     }
     n_anomalies
 }

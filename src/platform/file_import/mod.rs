@@ -86,7 +86,8 @@ impl Ambiguity {
     /// Renders the question with a button for each interpretation.
     pub fn view(&self, on_choose: &Callback<ImportOptions>) -> Html {
         let button = |(preview, options): &(String, ImportOptions)| {
-            let (on_choose, options) = (on_choose.clone(), *options);
+            let on_choose = on_choose.clone();
+            let options = *options;
             let onclick = Callback::from(move |_: MouseEvent| on_choose.emit(options));
             html! { <li><button type="button" {onclick}>{ preview }</button></li> }
         };

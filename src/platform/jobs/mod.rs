@@ -234,10 +234,12 @@ fn use_runner(is_wanted: bool, key: Key, make: JobFactory<'_>) -> DynJobState {
         schedule_tick(&runner, rerender.setter());
     }
     let on_toggle = {
-        let (runner, rerender) = (Rc::downgrade(&runner), rerender.setter());
+        let runner = Rc::downgrade(&runner);
+        let rerender = rerender.setter();
         Callback::from(move |_| toggle(&runner, rerender.clone()))
     };
-    let (weak, runner) = (Rc::downgrade(&runner), runner.borrow());
+    let weak = Rc::downgrade(&runner);
+    let runner = runner.borrow();
     let done_permille = match &runner.job {
         Some(job) => runner.remote_permille.unwrap_or_else(|| job.done_permille()).min(999),
         None => {
@@ -350,7 +352,10 @@ impl Runner {
     }
 
     fn finish(&mut self, output: Rc<dyn Any>) {
-        (self.output, self.is_settled, self.job, self.remote) = (Some(output), true, None, None);
+        self.output = Some(output);
+        self.is_settled = true;
+        self.job = None;
+        self.remote = None;
     }
 
     /// Runs the job until it finishes or `limit_ms` has passed. A clock that jumps backwards also ends the slice.

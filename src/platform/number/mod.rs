@@ -150,7 +150,8 @@ fn is_unit_of(label: &str, unit: &str) -> bool {
 }
 
 fn durations(text: &str) -> Result<String, NumberError> {
-    let (mut plain, mut rest) = (String::new(), text);
+    let mut plain = String::new();
+    let mut rest = text;
     while let Some(first) = rest.chars().next() {
         // `.5s` is a number, but the second point of `2ms..8ms` does not start one.
         let starts_number = first.is_ascii_digit() || first != ' ' && (plain.is_empty() || plain.ends_with(' '));

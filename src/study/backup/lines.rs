@@ -49,8 +49,10 @@ pub fn to_lines(texts: &StoredTexts) -> String {
 
 /// Splits a backup into its lines of progress and its stored texts.
 pub fn split(backup: &str) -> (String, Work) {
-    let (mut progress, mut texts) = (String::new(), StoredTexts::new());
-    let (mut n_lines, mut n_used) = (0, 0);
+    let mut progress = String::new();
+    let mut texts = StoredTexts::new();
+    let mut n_lines = 0;
+    let mut n_used = 0;
     // The key of the text being read, the number of its parts so far, and their bytes.
     let mut open: (&str, usize, Vec<u8>) = Default::default();
     for line in backup.split_inclusive('\n') {
@@ -80,7 +82,9 @@ pub fn split(backup: &str) -> (String, Work) {
 
 fn parse_cells(cells: &str) -> Option<(&str, usize, usize, &str)> {
     let mut cells = cells.trim_end().split(',');
-    let (key, number, n_parts) = (cells.next()?, cells.next()?.parse().ok()?, cells.next()?.parse().ok()?);
+    let key = cells.next()?;
+    let number = cells.next()?.parse().ok()?;
+    let n_parts = cells.next()?.parse().ok()?;
     Some((key, number, n_parts, cells.next()?.strip_prefix('[')?.strip_suffix(']')?))
 }
 

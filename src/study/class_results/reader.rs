@@ -176,7 +176,8 @@ fn verdict(text: &str) -> Option<(&str, bool)> {
 fn parse_header(line: &str) -> Option<Submission> {
     let (score, time) = line.strip_prefix(HEADER_PREFIX)?.split_once(" right in ")?;
     let (n_right, n) = score.split_once(" of ")?;
-    let (n_right, n) = (n_right.parse().ok()?, n.parse().ok()?);
+    let n_right = n_right.parse().ok()?;
+    let n = n.parse().ok()?;
     Some(Submission { n_right, n, time: time.to_owned(), ..Submission::default() })
 }
 
@@ -244,7 +245,8 @@ fn parse_answer_line(answer: &mut ReportedAnswer, line: &str) {
     } else if let Some(misconception) = line.strip_prefix(MISCONCEPTION) {
         answer.misconception = misconception.to_owned();
     } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
-        let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
+        let lab = lab.to_owned();
+        let scenario = scenario.to_owned();
         answer.run = Some(Evidence { lab, scenario, shows: Vec::new(), never_shows: Vec::new() });
     }
 }

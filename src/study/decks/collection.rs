@@ -49,7 +49,8 @@ impl DeckCollection {
             Some(version) if version > VERSION => return Err(CollectionError::TooNew(version)),
             Some(_) => {}
         }
-        let (mut collection, mut corrupt) = (DeckCollection::default(), String::new());
+        let mut collection = DeckCollection::default();
+        let mut corrupt = String::new();
         for section in deck_sections(rest).filter(|section| !section.trim().is_empty()) {
             let parsed = parse_deck(section);
             if parsed.as_ref().is_none_or(|(_, n_errors)| *n_errors > 0) {

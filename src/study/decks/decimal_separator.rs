@@ -24,7 +24,8 @@ const NUMERIC_FIELDS: [&str; 2] = ["answer", "tolerance"];
 impl DecimalSeparator {
     /// Infers the separator from the numbers in `rows`.
     pub fn detect<'a>(rows: impl Iterator<Item = &'a Vec<Field>>, separator: char) -> DecimalSeparator {
-        let (mut has_point, mut has_comma) = (false, false);
+        let mut has_point = false;
+        let mut has_comma = false;
         for field in rows.filter(|row| has_unit(row)).flatten().filter(|field| NUMERIC_FIELDS.contains(&field.name)) {
             for number in field.text.split(is_number_boundary) {
                 has_point |= decimal_mark(number) == Some('.');
@@ -56,7 +57,8 @@ impl DecimalSeparator {
                 DecimalSeparator::Point => number.contains('.'),
                 DecimalSeparator::Comma => number.contains(','),
                 DecimalSeparator::AssumedPoint | DecimalSeparator::Ambiguous => {
-                    let (quoted, fraction) = (truncate(&number), thousandths.trim_end_matches('0'));
+                    let quoted = truncate(&number);
+                    let fraction = thousandths.trim_end_matches('0');
                     let fraction = if fraction.is_empty() { "0" } else { fraction };
                     let message =
                         format!("`{quoted}` can be {whole}.{fraction} or {whole}{thousandths}; write the one you mean");
@@ -82,7 +84,8 @@ fn is_number_boundary(c: char) -> bool {
 fn decimal_mark(number: &str) -> Option<char> {
     let number = number.trim_end_matches(['.', ',']);
     let last = number.rfind(['.', ','])?;
-    let (whole, mark) = (&number[..last], if number[last..].starts_with('.') { '.' } else { ',' });
+    let whole = &number[..last];
+    let mark = if number[last..].starts_with('.') { '.' } else { ',' };
     let other = if mark == '.' { ',' } else { '.' };
     match () {
         () if is_ambiguous(number) => None,

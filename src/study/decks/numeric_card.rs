@@ -15,7 +15,8 @@ const TOLERANCE_RANGE_PPM: std::ops::RangeInclusive<u32> = 100..=500_000;
 pub fn normalise_unit(fields: &mut [Field]) {
     let at = |name| fields.iter().position(|field| field.name == name);
     let (Some(answer), Some(unit)) = (at("answer"), at("unit")) else { return };
-    let (number, name) = (&fields[answer].text, fields[unit].text.to_ascii_lowercase());
+    let number = &fields[answer].text;
+    let name = fields[unit].text.to_ascii_lowercase();
     let with_unit = if number.ends_with(&name) { number.clone() } else { format!("{number} {name}") };
     let is_known = Unit::ALL.iter().any(|(known, _)| *known == name);
     let parses = |(_, unit): &&(&str, Unit)| answer::parse(&with_unit, *unit).is_ok();

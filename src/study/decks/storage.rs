@@ -83,7 +83,8 @@ impl DecksHandle {
     /// has removed the deck. The deck's topic reflects the edit after a [`refresh`](Self::refresh).
     pub fn edit(&self, rendered: &UserDeck, edit: Edit) -> EditResult {
         request_persistence();
-        let (rendered, result) = (rendered.clone(), Rc::new(RefCell::new(Ok(""))));
+        let rendered = rendered.clone();
+        let result = Rc::new(RefCell::new(Ok("")));
         let outcome = result.clone();
         self.change(move |collection| {
             let mut deck = collection.deck(&rendered.id).unwrap_or(&rendered).clone();
@@ -229,8 +230,10 @@ impl DecksState {
             Ok(_) if skip_write || collection == stored && !report.needs_cleanup() => Ok(()),
             Ok(_) => DECKS.save(storage, &report, &collection.to_text()),
         };
-        let (status, texts) = (report.status(written), DECKS.read_all(storage).unwrap_or_default());
-        let (topics, topics_source) = (self.topics.clone(), self.topics_source.clone());
+        let status = report.status(written);
+        let texts = DECKS.read_all(storage).unwrap_or_default();
+        let topics = self.topics.clone();
+        let topics_source = self.topics_source.clone();
         let next = DecksState { collection: Rc::new(collection), status, topics, topics_source, texts };
         if is_change { next } else { next.with_current_topics() }
     }

@@ -31,7 +31,8 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
     if let DraftKind::Choice(wrong) = &draft.kind {
         for (at, DraftDistractor { text, misconception: belief, because }) in wrong.iter().enumerate() {
             let misconception = format!("{id}-w{}", at + 1);
-            let (name, explanation) = (printable(belief), inline_markdown::parse(because));
+            let name = printable(belief);
+            let explanation = inline_markdown::parse(because);
             misconceptions.push(Misconception { id: misconception.clone(), name, explanation });
             distractors.push(Distractor {
                 text: inline_markdown::parse(text),
@@ -61,7 +62,8 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
         }
     };
     let evidence = draft.lab.as_ref().map(to_evidence);
-    let (term, picture) = (String::new(), content::Picture::default());
+    let term = String::new();
+    let picture = content::Picture::default();
     Card {
         id,
         syllabus: Vec::new(),

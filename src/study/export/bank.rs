@@ -54,7 +54,8 @@ fn n_decimals_needed(number: &str, tolerance: &str) -> usize {
 pub fn questions(export: &Export) -> Vec<BankQuestion> {
     let mut questions = Vec::new();
     for &(topic, card) in &export.cards {
-        let (name, variants) = (name(card), variants(card));
+        let name = name(card);
+        let variants = variants(card);
         let mut category = format!("top/{COLLECTION}/{}", topic.title.replace('/', "//"));
         if variants.is_empty() {
             questions.push(BankQuestion { topic, category, id: card.id.clone(), name, card, number: None });

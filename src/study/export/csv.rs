@@ -12,7 +12,8 @@ pub const COLUMNS: [&str; 5] = ["id", "topic", "question", "answer", "why"];
 pub fn write(export: &Export) -> String {
     let max_count =
         |count: fn(&Card) -> usize| export.cards.iter().map(|(_, card)| count(card)).max().unwrap_or_default();
-    let (n_wrong, n_steps) = (max_count(|card| card.distractors.len()), max_count(|card| steps(card).len()));
+    let n_wrong = max_count(|card| card.distractors.len());
+    let n_steps = max_count(|card| steps(card).len());
     let pairs = (1..=n_wrong).flat_map(|at| [format!("wrong {at}"), format!("why wrong {at}")]);
     let steps = (1..=n_steps).map(|at| format!("step {at}"));
     let mut header: Vec<String> = COLUMNS.map(str::to_owned).into_iter().chain(pairs).chain(steps).collect();
@@ -24,7 +25,8 @@ pub fn write(export: &Export) -> String {
 }
 
 fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize, n_steps: usize) -> Vec<String> {
-    let (id, title) = (card.id.clone(), topic.title.to_owned());
+    let id = card.id.clone();
+    let title = topic.title.to_owned();
     let mut row = vec![id, title, plain(&card.prompt), plain(&card.answer), plain(&card.why)];
     for choice in choices(card).iter().filter(|choice| !choice.is_right) {
         row.push(plain(choice.text));

@@ -18,7 +18,8 @@ use super::{Choice, Export, choices, html, steps};
 use crate::content::Inline;
 
 pub fn write(export: &Export) -> String {
-    let (mut text, mut category) = (String::new(), String::new());
+    let mut text = String::new();
+    let mut category = String::new();
     for entry in bank::questions(export) {
         if category != entry.category {
             category.clone_from(&entry.category);
@@ -47,7 +48,8 @@ fn question(export: &Export, entry: &BankQuestion) -> String {
         false => explanation,
     };
     let feedback = if explanation.is_empty() { String::new() } else { format!("  ####{}\n", escape(&explanation)) };
-    let (name, prompt) = (escape(&entry.name), escape(&(html::html(&card.prompt, &export.root) + &entry.unit_note())));
+    let name = escape(&entry.name);
+    let prompt = escape(&(html::html(&card.prompt, &export.root) + &entry.unit_note()));
     format!("// [id:{id}]\n::{name}::[html]<p>{prompt}</p> {{\n{answers}{feedback}}}\n\n")
 }
 

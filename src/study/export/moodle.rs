@@ -25,7 +25,9 @@ pub fn write(export: &Export) -> String {
 
 fn question(export: &Export, entry: &BankQuestion) -> String {
     let BankQuestion { topic, card, .. } = *entry;
-    let (choices, steps, unit) = (choices(card), steps(card), entry.unit_note());
+    let choices = choices(card);
+    let steps = steps(card);
+    let unit = entry.unit_note();
     let (kind, answers) = match &entry.number {
         Some((number, tolerance, _)) => ("numerical", numerical(number, tolerance)),
         None if !steps.is_empty() => ("matching", matching(export, &steps)),
@@ -79,7 +81,8 @@ fn multiple_choice(export: &Export, card: &Card, choices: &[Choice]) -> String {
         let fraction = if choice.is_right { 100 } else { 0 };
         let feedback_html = choice.feedback(&export.root).map_or_else(String::new, |text| format!("<p>{text}</p>"));
         let text = html::html(choice.text, &export.root);
-        let (text, feedback) = (text_element(&text), html_element("feedback", &feedback_html));
+        let text = text_element(&text);
+        let feedback = html_element("feedback", &feedback_html);
         format!("<answer fraction=\"{fraction}\" format=\"html\">\n{text}{feedback}</answer>\n")
     };
     settings + &choices.iter().map(answer).collect::<String>()

@@ -129,7 +129,8 @@ impl<T: Document> DraftTab<T> {
 
     pub fn undo(&mut self, storage: &dyn Storage, now: u64) {
         if let Some(before) = self.past.pop() {
-            (self.value, self.field) = (before, String::new());
+            self.value = before;
+            self.field = String::new();
             self.save(storage, now);
         }
     }
@@ -140,7 +141,9 @@ impl<T: Document> DraftTab<T> {
         let _ = storage.remove(&T::KIND.key(&self.id));
         let before = std::mem::replace(&mut self.value, blank);
         self.remember(before);
-        (self.seen, self.status, self.field) = (None, SaveStatus::Blank, String::new());
+        self.seen = None;
+        self.status = SaveStatus::Blank;
+        self.field = String::new();
     }
 
     /// Follows what another tab has saved. Returns whether the draft has changed.
@@ -150,7 +153,9 @@ impl<T: Document> DraftTab<T> {
         let Some((value, text)) = theirs else { return false };
         let before = std::mem::replace(&mut self.value, value);
         self.remember(before);
-        (self.seen, self.status, self.field) = (Some(text), SaveStatus::FromOtherTab, String::new());
+        self.seen = Some(text);
+        self.status = SaveStatus::FromOtherTab;
+        self.field = String::new();
         true
     }
 

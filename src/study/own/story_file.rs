@@ -104,7 +104,8 @@ pub fn name(story: &Story) -> &str {
 pub fn finished(draft: &Story) -> Story {
     let mut story = draft.clone();
     story.learned.retain(|sentence| !sentence.trim().is_empty());
-    let (n_steps, last_button) = (story.steps.len(), if story.learned.is_empty() { "Finish" } else { "Sum it up" });
+    let n_steps = story.steps.len();
+    let last_button = if story.learned.is_empty() { "Finish" } else { "Sum it up" };
     for (nth, step) in (1..).zip(&mut story.steps) {
         step.proposed.clear();
         if story_step::kind(step) == StepKind::Choices {

@@ -133,8 +133,8 @@ pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit:
             right: nth == proposal.correct,
             ..StepOutcome::default()
         };
-        (step.answer, step.outcomes) =
-            (Some(AnswerKind::Prediction), proposal.choices.iter().enumerate().map(choice).collect());
+        step.answer = Some(AnswerKind::Prediction);
+        step.outcomes = proposal.choices.iter().enumerate().map(choice).collect();
     }
     step
 }
@@ -158,7 +158,8 @@ pub fn set_run(step: &mut StoryStep, run: &StepRun) {
     step.from_ms = run.from_ms;
     if kind(step).is_question() {
         step.scenario = Some(run.question_scene.clone());
-        (step.common.scenario, step.common.from_ms) = (Some(run.scene.clone()), Some(run.question_ms));
+        step.common.scenario = Some(run.scene.clone());
+        step.common.from_ms = Some(run.question_ms);
     } else {
         step.scenario = Some(run.scene.clone());
     }

@@ -133,7 +133,8 @@ fn count(n: f64) -> Option<Value> {
 }
 
 fn availability_of_downtime(args: &Args) -> Option<Value> {
-    let (down, period) = (args.time("downtime")?, args.period()?.length());
+    let down = args.time("downtime")?;
+    let period = args.period()?.length();
     share(Probability::from_parts(period.0.checked_sub(down.0)?.into(), down.0.into()))
 }
 
@@ -165,7 +166,8 @@ fn failures_allowed(args: &Args) -> Option<Value> {
 }
 
 fn crashes_survived(args: &Args) -> Option<Value> {
-    let (n, quorum) = (args.replicas("n")?, args.replicas("quorum")?);
+    let n = args.replicas("n")?;
+    let quorum = args.replicas("quorum")?;
     (quorum <= n).then(|| quorum::n_crashes_survived(n as u8, quorum as u8)).and_then(|n| whole(n.into()))
 }
 
@@ -175,7 +177,8 @@ fn overlap(args: &Args) -> Option<Value> {
 }
 
 fn smallest_quorum(args: &Args) -> Option<Value> {
-    let (n, other) = (args.replicas("n")?, args.replicas("other")?);
+    let n = args.replicas("n")?;
+    let other = args.replicas("other")?;
     (other <= n).then(|| n - other + 1).and_then(whole)
 }
 
@@ -193,7 +196,8 @@ fn mod_moved(args: &Args) -> Option<Value> {
 
 fn ring_moved(args: &Args) -> Option<Value> {
     let (before, after) = args.sizes()?;
-    let (less, more) = (before.min(after), before.max(after));
+    let less = before.min(after);
+    let more = before.max(after);
     share(Probability::from_parts((more - less).into(), less.into()))
 }
 
@@ -287,13 +291,16 @@ impl Args {
 
     /// Returns N, R and W, if R and W are at most N.
     fn quorums(&self) -> Option<(u8, u8, u8)> {
-        let (n, r, w) = (self.replicas("n")?, self.replicas("r")?, self.replicas("w")?);
+        let n = self.replicas("n")?;
+        let r = self.replicas("r")?;
+        let w = self.replicas("w")?;
         (r <= n && w <= n).then_some((n as u8, r as u8, w as u8))
     }
 
     /// Returns the cluster sizes before and after a resize, if they differ.
     fn sizes(&self) -> Option<(u32, u32)> {
-        let (before, after) = (self.n("before")?, self.n("after")?);
+        let before = self.n("before")?;
+        let after = self.n("after")?;
         (before != after && before.min(after) > 0 && before.max(after) <= 1_000).then_some((before, after))
     }
 }

@@ -174,7 +174,8 @@ fn format_value(value: Value, unit: Unit, is_in_hours: bool) -> String {
 /// Returns the last of a card's `seeds`, or a replacement if an earlier one has already asked for the same answer.
 pub fn unrepeated_seed(card: &'static Card, seeds: impl Iterator<Item = u64>) -> u64 {
     let answer = |seed: u64| NumericQuestion::from_card(card, seed).map(|question| question.answer);
-    let (mut asked, mut latest) = (Vec::new(), 0);
+    let mut asked = Vec::new();
+    let mut latest = 0;
     for seed in seeds {
         let mut candidates = (0..32_u64).map(|attempt| seed.wrapping_add(attempt << 32));
         latest = candidates.find(|seed| !asked.contains(&answer(*seed))).unwrap_or(seed);

@@ -112,7 +112,8 @@ impl Attempt {
         match judge(expected, response) {
             Verdict::Right => {
                 self.log.push(Some(response.clone()));
-                (self.is_solved, self.is_done) = (true, true);
+                self.is_solved = true;
+                self.is_done = true;
             }
             Verdict::Unmarked(notice) => self.notice = Some(notice),
             // A double press must not use up both tries.
@@ -136,7 +137,8 @@ impl Attempt {
     }
 
     fn give_up(&mut self, expected: &Expected) {
-        (self.is_done, self.notice) = (true, None);
+        self.is_done = true;
+        self.notice = None;
         if let Expected::Set(question) = expected {
             self.picked = question.example;
         }

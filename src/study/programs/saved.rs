@@ -82,7 +82,8 @@ pub fn restore(storage: &dyn Storage, key: &str, text: &str) -> Result<Option<bo
     let Some(name) = key.strip_prefix(KEY_PREFIX).filter(|_| !is_newer(text)) else { return Ok(None) };
     let name = name.strip_suffix(&format!(".v{VERSION}")).unwrap_or(name);
     let (id, suffix) = name.split_at(name.find(OTHER_INFIX).or(name.find(PREVIOUS_SUFFIX)).unwrap_or(name.len()));
-    let (mut saved, (program, is_solved)) = (SavedProgram::read(storage, id), parse(text));
+    let mut saved = SavedProgram::read(storage, id);
+    let (program, is_solved) = parse(text);
     let is_known = |new: &Program| saved.program.iter().chain(&saved.previous).chain(&saved.others).any(|it| it == new);
     // An empty editor takes the backup's current program, even if that is also an earlier version here.
     let is_vacant = suffix.is_empty() && saved.program.is_none();

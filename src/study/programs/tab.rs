@@ -104,7 +104,8 @@ impl ProgramTab {
     fn refresh(&mut self, storage: &dyn Storage) {
         let stored = SavedProgram::read(storage, &self.id);
         if stored != self.seen {
-            (self.saved, self.seen) = (stored.clone(), stored);
+            self.saved = stored.clone();
+            self.seen = stored;
         }
     }
 

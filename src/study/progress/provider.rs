@@ -171,7 +171,8 @@ impl Reducible for State {
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         // An action dispatched on one page may be reduced after navigation, when the shared state is newer.
         let mut next = LAST_STATE.take().unwrap_or_else(|| (*self).clone());
-        let (mut added, mut corrupt) = (Progress::default(), String::new());
+        let mut added = Progress::default();
+        let mut corrupt = String::new();
         match action {
             Action::Refresh => {
                 if let Some(selected_ids) = selected_topics::load(&LocalStorage)

@@ -87,7 +87,8 @@ impl Progress {
         if let Some(version) = version.filter(|version| *version > VERSION) {
             return Err(ProgressError::TooNew(version));
         }
-        let (mut progress, mut corrupt) = (Progress::default(), String::new());
+        let mut progress = Progress::default();
+        let mut corrupt = String::new();
         for line in text.lines().filter(|line| !is_header(line)) {
             if let Some(review) = Review::parse(line).or_else(|| Review::parse_version_1(line)) {
                 progress.add(&review);

@@ -18,7 +18,8 @@ const N_DAYS: u32 = 3;
 /// Returns the day on which the student came back from the latest break, given the review days in order. If there has
 /// been no review since the break, that is `today`.
 pub fn return_day(days: impl Iterator<Item = Day>, today: Day) -> Option<Day> {
-    let (mut last, mut returned_on) = (None::<Day>, None);
+    let mut last = None::<Day>;
+    let mut returned_on = None;
     for day in days.filter(|day| *day <= today).chain([today]) {
         if last.is_some_and(|last| day.since(last) > BREAK_DAYS) {
             returned_on = Some(day);

@@ -55,7 +55,8 @@ impl Schedule<'_> {
             let cards = self.cards.iter().filter(move |(id, _)| self.backlog.contains(id) == in_backlog);
             cards.filter_map(|(_, memory)| *memory).collect::<Vec<CardMemory>>()
         };
-        let (mut memories, mut backlog) = (memories_where(false), memories_where(true));
+        let mut memories = memories_where(false);
+        let mut backlog = memories_where(true);
         let mut n_unseen = self.cards.len() - memories.len() - backlog.len();
         let day = |ahead: u32| {
             let day = self.today.plus(ahead);

@@ -45,7 +45,8 @@ impl Scheduler {
 
     /// Replays a card's reviews, in time order, into its memory state. Returns `None` if there are none.
     pub fn replay(&self, steps: &[ReviewStep]) -> Option<CardMemory> {
-        let (first, last) = (steps.first()?, steps.last()?);
+        let first = steps.first()?;
+        let last = steps.last()?;
         let mut day = first.day;
         let review = |step: &ReviewStep| {
             // Days never run backwards, despite clock changes and travel between time zones.

@@ -50,7 +50,9 @@ impl<'a> Schedule<'a> {
 
     /// Like [`Self::new`], and also reviews the `seen` cards of other topics, which do not use up the quota.
     pub fn with_reviews(mut ids: Vec<&'a str>, seen: &[&'a str], progress: &Progress, now: LocalTime) -> Schedule<'a> {
-        let (settings, today, n_planned) = (progress.settings, now.day(), ids.len());
+        let settings = progress.settings;
+        let today = now.day();
+        let n_planned = ids.len();
         let scheduler = Scheduler::new(settings.retention_percent);
         ids.extend(seen);
         let mut histories: Vec<Vec<ReviewStep>> = ids.iter().map(|_| Vec::new()).collect();
@@ -66,7 +68,9 @@ impl<'a> Schedule<'a> {
         let overdue =
             returned_on.map_or_else(Vec::new, |returned_on| overdue_cards(&scheduler, &ids, &histories, returned_on));
         let cards = ids.into_iter().zip(histories).map(|(id, steps)| (id, scheduler.replay(&steps))).collect();
-        let (backlog, n_backlog_today, new_today) = (Vec::new(), 0, 0);
+        let backlog = Vec::new();
+        let n_backlog_today = 0;
+        let new_today = 0;
         let mut schedule = Schedule {
             scheduler,
             settings,
@@ -97,7 +101,8 @@ impl<'a> Schedule<'a> {
             self.n_backlog_today = backlog::daily_share(backlog.len() + n_done, self.today.since(returned_on))
                 .saturating_sub(n_done)
                 .min(backlog.len());
-            (self.backlog, self.returned_on) = (backlog, Some(returned_on));
+            self.backlog = backlog;
+            self.returned_on = Some(returned_on);
         }
     }
 
@@ -118,7 +123,9 @@ impl<'a> Schedule<'a> {
         let mut n_new_left = self.new_today.saturating_sub(n_started);
         let postponed = &self.backlog[self.n_backlog_today..];
         let mut plan = DailyPlan::default();
-        let (mut due, mut new, mut again) = (Vec::new(), Vec::new(), Vec::new());
+        let mut due = Vec::new();
+        let mut new = Vec::new();
+        let mut again = Vec::new();
         for (id, memory) in self.cards.iter().filter(|(id, _)| filter(id)) {
             match memory {
                 None if n_new_left > 0 => {
@@ -142,7 +149,8 @@ impl<'a> Schedule<'a> {
         } else if plan.n_unseen > 0 && new_card_quota(self.settings, self.today.plus(1), plan.n_unseen) > 0 {
             plan.next = Some(plan.next.filter(|(days, _)| *days == 1).unwrap_or((1, 0)));
         }
-        (plan.n_due, plan.n_new) = (due.len() + again.len(), new.len());
+        plan.n_due = due.len() + again.len();
+        plan.n_new = new.len();
         let ids = |ranked: Vec<(Day, &'a str)>| ranked.into_iter().map(|(_, id)| id);
         plan.queue = ids(due).chain(new).chain(again.into_iter().map(|(_, id)| id)).collect();
         plan

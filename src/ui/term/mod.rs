@@ -69,7 +69,8 @@ pub fn Definitions() -> Html {
     IS_OPEN.set(anchor.is_some());
     use_effect_with(anchor.clone(), |anchor| {
         let listen = |kind: &'static str| {
-            let (anchor, document) = (anchor.clone(), browser::document()?);
+            let anchor = anchor.clone();
+            let document = browser::document()?;
             let options = EventListenerOptions::enable_prevent_default();
             Some(EventListener::new_with_options(&document, kind, options, move |event| on_event(event, &anchor)))
         };

@@ -51,8 +51,9 @@ fn Popup(PopupProps { anchor }: &PopupProps) -> Html {
 /// Moves the pop-up below its anchor, or above it if the window has no room.
 fn place(popup: &HtmlElement, anchor: &Element) -> Option<()> {
     let root = browser::document()?.document_element()?;
-    let (page, term, own) =
-        (root.get_bounding_client_rect(), anchor.get_bounding_client_rect(), popup.get_bounding_client_rect());
+    let page = root.get_bounding_client_rect();
+    let term = anchor.get_bounding_client_rect();
+    let own = popup.get_bounding_client_rect();
     let centred = term.left() + (term.width() - own.width()) / 2.0;
     let left = centred.min(page.width() - own.width() - MARGIN).max(MARGIN);
     let above = term.top() - own.height() - MARGIN;

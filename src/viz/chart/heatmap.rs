@@ -31,7 +31,8 @@ pub fn days_of_weeks(n_weeks: usize, today: Day) -> usize {
 /// Renders the heatmap. `counts` has [`days_of_weeks`] entries, oldest first, ending today.
 pub fn heatmap(title: &'static str, counts: &[usize], today: Day) -> Html {
     let day = |at: usize| Day(today.0 - (counts.len() - 1 - at) as i64);
-    let (width, height) = (LEFT + counts.len().div_ceil(7) * STEP, TOP + 7 * STEP);
+    let width = LEFT + counts.len().div_ceil(7) * STEP;
+    let height = TOP + 7 * STEP;
     let level = |(at, path): (usize, String)| {
         html! { <path key={at} class={format!("level-{at}")} d={path} /> }
     };
@@ -71,7 +72,8 @@ fn squares(counts: &[usize]) -> [String; 5] {
         let level = LEVELS.iter().filter(|from| count >= from).count();
         let side = SIDES[level];
         let inset = (STEP - side) / 2;
-        let (x, y) = (LEFT + at / 7 * STEP + inset, TOP + at % 7 * STEP + inset);
+        let x = LEFT + at / 7 * STEP + inset;
+        let y = TOP + at % 7 * STEP + inset;
         paths[level] += &format!("M{x} {y}h{side}v{side}h-{side}z");
     }
     paths

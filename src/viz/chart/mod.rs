@@ -86,7 +86,8 @@ impl Axis {
 
     /// Returns about `count` ticks, in millionths.
     fn ticks(&self, count: u32) -> Vec<i64> {
-        let (from, to) = (millionths(self.from), millionths(self.to));
+        let from = millionths(self.from);
+        let to = millionths(self.to);
         if self.is_log { log_ticks(from, to, count) } else { ticks(from, to, count) }
     }
 }
@@ -156,8 +157,10 @@ pub fn chart(chart: &Chart) -> Html {
 /// Renders only the chart's SVG.
 pub fn chart_svg(chart: &Chart) -> Html {
     let plot = Plot::new(chart);
-    let (width, height) = (plot.width, plot.height);
-    let (plot_width, plot_height) = (width - LEFT - RIGHT + 8, height - TOP - BOTTOM + 8);
+    let width = plot.width;
+    let height = plot.height;
+    let plot_width = width - LEFT - RIGHT + 8;
+    let plot_height = height - TOP - BOTTOM + 8;
     // The nested SVG clips whatever lies outside the axes.
     html! {
         <svg class="chart-picture" role="img" aria-label={chart.description.clone()}
@@ -200,9 +203,11 @@ pub fn chart_image(chart: &Chart) -> Html {
 
 fn axes(plot: &Plot) -> Html {
     let Plot { chart, width, height } = *plot;
-    let (bottom, right) = (height - BOTTOM, width - RIGHT);
+    let bottom = height - BOTTOM;
+    let right = width - RIGHT;
     let (count_x, count_y) = if chart.is_narrow { (4, 4) } else { (8, 5) };
-    let (x_ticks, y_ticks) = (chart.x.ticks(count_x), chart.y.ticks(count_y));
+    let x_ticks = chart.x.ticks(count_x);
+    let y_ticks = chart.y.ticks(count_y);
     let mut grid = String::new();
     let mut labels = Vec::new();
     for tick in x_ticks {
@@ -214,7 +219,8 @@ fn axes(plot: &Plot) -> Html {
     for tick in y_ticks {
         let y = plot.y(tick as f64 / 1e6);
         grid.push_str(&format!("M{LEFT} {}H{right}", format_tenths(y)));
-        let (x, y) = ((LEFT - 7).to_string(), format_tenths(y + 40));
+        let x = (LEFT - 7).to_string();
+        let y = format_tenths(y + 40);
         labels.push(html! { <text key={format!("y{tick}")} class="y" {x} {y}>{ from_millionths(tick) }</text> });
     }
     html! {
@@ -263,7 +269,8 @@ fn cursor(plot: &Plot) -> Html {
 }
 
 fn reference_marker(plot: &Plot, at: usize, marker: &Marker) -> Html {
-    let (x, y) = (plot.x(marker.x), plot.y(marker.y));
+    let x = plot.x(marker.x);
+    let y = plot.y(marker.y);
     let is_right = x > plot.width * 6;
     let (shift, anchor) = if is_right { (-90, "end") } else { (90, "start") };
     html! {
@@ -322,7 +329,8 @@ fn data_table(chart: &Chart) -> Html {
         .map(nth)
         .map(|x| row(fixed(x, chart.x.decimals), chart.series.iter().map(|series| value(series, x)).collect()));
     let published = chart.markers.iter().map(|marker| {
-        let (x, y) = (fixed(marker.x, chart.x.decimals), fixed(marker.y, decimals));
+        let x = fixed(marker.x, chart.x.decimals);
+        let y = fixed(marker.y, decimals);
         row(x, vec![format!("{}: {y}", marker.name)])
     });
     let names = chart.series.iter().map(|series| series.name.clone());

@@ -43,7 +43,8 @@ pub fn arrange(markers: impl Iterator<Item = Marker>) -> Vec<Marker> {
         let marker = &mut row[nth];
         marker.left = marker.left.max(free_from);
         if !marker.label.is_empty() && marker.right() > limit {
-            (marker.label, marker.width) = (String::new(), 0.0);
+            marker.label = String::new();
+            marker.width = 0.0;
         }
         free_from = marker.right();
     }

@@ -163,7 +163,8 @@ pub fn name_action(server_names: &[&'static str], action: &Action) -> String {
 /// Returns the names of both ends, if `links` is one link.
 fn single_link(server_names: &[&'static str], links: &Links) -> Option<(&'static str, &'static str)> {
     let name = |endpoint| name_among(server_names, to_participant(endpoint));
-    let (mut ends, mut n_links) = (None, 0);
+    let mut ends = None;
+    let mut n_links = 0;
     for_each_link(links, &mut |from, to| {
         ends = ends.or(Some((name(from), name(to))));
         n_links += 1;

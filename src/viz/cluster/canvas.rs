@@ -205,11 +205,13 @@ impl Canvas {
     /// Renders all systems at `at` as one image, for lesson figures and previews.
     pub fn static_view(&self, at: Tick, description: String) -> Html {
         let above = if self.layouts.len() > 1 && !self.layouts[0].is_lane { TITLE_HEIGHT } else { 0.0 };
-        let (mut width, mut height) = (0.0, 0.0_f64);
+        let mut width = 0.0;
+        let mut height = 0.0_f64;
         let mut scenes = Vec::new();
         for (index, (layout, panel)) in self.layouts.iter().zip(&self.run.model.panels).enumerate() {
             let (x, y) = if self.is_stacked() { (0.0, height) } else { (width, 0.0) };
-            (width, height) = (x + layout.size.0, height.max(y + above + layout.size.1));
+            width = x + layout.size.0;
+            height = height.max(y + above + layout.size.1);
             scenes.push(html! {
                 <g key={index} transform={translate((x, y + above))}>
                     <text x={coord(layout.size.0 / 2.0)} y="-6" font-size="19">{ if above > 0.0 { panel.title } else { "" } }</text>
@@ -230,13 +232,16 @@ impl Canvas {
         let panel = &model.panels[index];
         let layout = panel.layouts.at(at).unwrap_or(&self.layouts[index]);
         let mut snapshot = ClusterSnapshot::at(panel, layout, actions, at, *stale_from);
-        let (mut replayed, mut annotations, mut messages) = (Vec::new(), None, None);
+        let mut replayed = Vec::new();
+        let mut annotations = None;
+        let mut messages = None;
         if let Some(frame) = panel.replay.as_ref().map(|replay| replay.0(panel, layout, &snapshot, at)) {
             if panel.servers.is_empty() {
                 snapshot.servers = frame.servers;
             }
             replayed = frame.utterances;
-            (annotations, messages) = (Some(frame.annotations), panel.hops.is_empty().then_some(frame.messages));
+            annotations = Some(frame.annotations);
+            messages = panel.hops.is_empty().then_some(frame.messages);
         }
         let mut utterances = self.instant(at).utterances(panel, replayed);
         if let Some(server) = self.staging.viewpoint() {
@@ -247,7 +252,8 @@ impl Canvas {
 
     /// Returns the layers of one system, and whether its partition line is in force.
     fn layers(&self, index: usize, at: Tick, is_interactive: bool) -> (Html, bool) {
-        let (panel, actions) = (&self.run.model.panels[index], &self.run.actions);
+        let panel = &self.run.model.panels[index];
+        let actions = &self.run.actions;
         let SystemFrame { layout, mut snapshot, mut utterances, annotations, messages } = self.frame(index, at);
         if panel.replay.is_some() && !layout.is_in_pixels() {
             keep_side_bubbles(&mut utterances, layout);
@@ -342,7 +348,8 @@ fn hit_layer(
     is_divided: bool,
     is_finite: bool,
 ) -> Html {
-    let (on_press, snapshot) = (input.on_press.clone(), snapshot.clone());
+    let on_press = input.on_press.clone();
+    let snapshot = snapshot.clone();
     // Of the snapshot, the targets depend only on its faults.
     let servers_down = snapshot.servers.iter().map(|server| server.is_down);
     let faults: Vec<bool> = servers_down.chain(snapshot.is_link_down.iter().copied()).collect();

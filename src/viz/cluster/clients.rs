@@ -69,7 +69,8 @@ impl CompletedOp {
 
     /// Explains a read that is not stale although a higher value had been saved, or returns `None` for any other result.
     pub fn explain_older_value(&self) -> Option<String> {
-        let (value, newest) = (self.value(), self.newest);
+        let value = self.value();
+        let newest = self.newest;
         (self.is_read && self.anomaly.is_none() && value < newest).then(|| {
             format!(
                 "The {value} was unconfirmed when the write of {newest} began, so either may count as the later one. \
@@ -193,7 +194,8 @@ pub fn marks_of_client(facts: &RunFacts, client: u8) -> Vec<ClientResult> {
 
 /// Returns the client's speech bubble for a response, and the caption of its mark in the history chart.
 fn describe_response(facts: &RunFacts, op: &CompletedOp) -> (Speech, String) {
-    let (who, value) = (participant_name(Participant::Client(op.client)), op.value());
+    let who = participant_name(Participant::Client(op.client));
+    let value = op.value();
     let card = |value| ValueCard { value, style: ValueStyle::Latest };
     let timed_out = Speech { term: Some(&labels::TIMEOUT), ..Speech::from_text("Timed out", Expression::Failed) };
     if let Some(Anomaly { kind: AnomalyKind::NonMonotonicRead, witness: Some(earlier), .. }) = op.anomaly {

@@ -187,9 +187,14 @@ impl HistoryChart<'_> {
             asks_why,
         });
         let marks = {
-            let (model, actions, on_select) = (self.model.clone(), self.actions.clone(), on_select.clone());
-            let (n_rows, describe_change, selected, now, is_wide) =
-                (self.rows.len(), self.describe_change, self.selected, self.now, self.has_wide_marks);
+            let model = self.model.clone();
+            let actions = self.actions.clone();
+            let on_select = on_select.clone();
+            let n_rows = self.rows.len();
+            let describe_change = self.describe_change;
+            let selected = self.selected;
+            let now = self.now;
+            let is_wide = self.has_wide_marks;
             let visible_range = (f64::from(bucket) * 60.0 - 90.0, f64::from(bucket) * 60.0 + geometry.width + 90.0);
             Callback::from(move |()| {
                 let inside = |at: Tick| (visible_range.0..visible_range.1).contains(&geometry.x(at));
@@ -260,7 +265,8 @@ fn render_band(key: usize, band: &Band, now: Tick, geometry: &ChartGeometry, scr
     if band.from > now {
         return None;
     }
-    let (from, to) = (geometry.x(band.from), geometry.x(band.to.unwrap_or(now).min(now)));
+    let from = geometry.x(band.from);
+    let to = geometry.x(band.to.unwrap_or(now).min(now));
     if to < scroll {
         return None;
     }
@@ -340,7 +346,8 @@ fn marks(
     let active = [focused_mark(), selected].into_iter().flatten().find(|at| visible.contains(at));
     let active = active.or(visible.last().copied());
     let onkeydown = {
-        let (model, on_select) = (model.clone(), selector.on_select.clone());
+        let model = model.clone();
+        let on_select = selector.on_select.clone();
         Callback::from(move |event: KeyboardEvent| on_key(&event, &model, now, &on_select))
     };
     // An early mark would be cut off by the row's label.
@@ -352,7 +359,9 @@ fn marks(
         let free_from = &mut free_from[usize::from(result.row)];
         let span = mark_span((result, next.map(|next| &model.results[next])), geometry, is_wide, *free_from);
         *free_from = span.0 + span.1 / 2.0 + 1.0;
-        let (model, geometry, selector) = (model.clone(), *geometry, selector.clone());
+        let model = model.clone();
+        let geometry = *geometry;
+        let selector = selector.clone();
         let view = memo((Identity::of(&model), span, flags, geometry, selector.asks_why), move |_| {
             mark(at, &model.results[at], span, now, &geometry, (active, selected), &selector)
         });

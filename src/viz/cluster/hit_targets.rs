@@ -101,7 +101,8 @@ pub fn hit_targets(
     let clients = (0..).zip(&layout.clients).filter(|_| has_client_menus);
     all.extend(clients.filter_map(|(client, slot)| {
         let participant = Participant::Client(client);
-        let (id, label) = (TargetId::Client(client), format!("Send a request as {}", layout.name(participant)));
+        let id = TargetId::Client(client);
+        let label = format!("Send a request as {}", layout.name(participant));
         Some(HitTarget { id, at: (*slot)?.at, label, is_broken: false, press: Press::Menu(participant) })
     }));
     all
@@ -201,8 +202,10 @@ fn event_target(event: &KeyboardEvent) -> Option<(Element, usize)> {
 fn nearest_in_direction(positions: &[Point], from: usize, (dx, dy): Point) -> Option<usize> {
     let (x, y) = *positions.get(from)?;
     let cost = |point: &Point| {
-        let (u, v) = (point.0 - x, point.1 - y);
-        let (ahead, aside) = (u * dx + v * dy, (u * dy).abs() + (v * dx).abs());
+        let u = point.0 - x;
+        let v = point.1 - y;
+        let ahead = u * dx + v * dy;
+        let aside = (u * dy).abs() + (v * dx).abs();
         (ahead > 4.0).then_some(ahead + 2.2 * aside)
     };
     let ahead = positions.iter().enumerate().filter_map(|(index, at)| Some((index, cost(at)?)));

@@ -21,7 +21,9 @@ pub fn message_hops<P: Protocol>(
             Payload::Peer(message) => glyph_of(message)?,
             other => client_glyph(other, &trace.operations)?,
         };
-        let (from, to, lost) = (to_participant(record.from), to_participant(record.to), lost_at(record, &trace.steps));
+        let from = to_participant(record.from);
+        let to = to_participant(record.to);
+        let lost = lost_at(record, &trace.steps);
         // A message that was held arrives late.
         let due = record.ended.filter(|_| record.fate == DeliveryStatus::Delivered).unwrap_or(record.due);
         Some(MessageHop { from, to, sent: record.sent, due, lost, glyph, is_write, is_used: false })

@@ -144,7 +144,8 @@ pub fn term_label(term: &Term, at: Point, font_size: f64, max_x: f64) -> Html {
 
 /// Like [`term_label`]. Unless `is_interactive`, it is plain text.
 pub fn pill(term: &Term, (x, y): Point, font_size: f64, max_x: f64, is_interactive: bool) -> Html {
-    let (text_width, height) = (term.text.chars().count() as f64 * font_size * 0.475, font_size * 1.75);
+    let text_width = term.text.chars().count() as f64 * font_size * 0.475;
+    let height = font_size * 1.75;
     let width = text_width + font_size * if is_interactive { 2.5 } else { 1.2 };
     let left = (x - width / 2.0).min(max_x - width - 3.0).max(3.0);
     let mark_x = coord(width - height / 2.0);

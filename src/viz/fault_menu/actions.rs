@@ -192,7 +192,8 @@ fn link_choices(from: Endpoint, to: Endpoint, state: &ClusterState, names: Names
 
 fn link_fields(index: &TraceIndex, from: Endpoint, to: Endpoint, controls: &ClusterControls) -> Html {
     let recording = index.recording();
-    let (n_replicas, n_clients) = (recording.n_replicas(), recording.n_clients());
+    let n_replicas = recording.n_replicas();
+    let n_clients = recording.n_clients();
     let ends = |other: Endpoint| {
         // Clients talk to replicas only.
         let is_valid = move |end: &Endpoint| {
@@ -260,8 +261,8 @@ fn global_actions(
 ) -> Html {
     let recording = index.recording();
     let draw = {
-        let (controls, partition) =
-            (controls.clone(), PartitionDraft::proposed(recording.n_replicas(), recording.n_clients()));
+        let controls = controls.clone();
+        let partition = PartitionDraft::proposed(recording.n_replicas(), recording.n_clients());
         Callback::from(move |_| controls.set_partition(Some(partition)))
     };
     let mut choices = Vec::new();

@@ -56,7 +56,8 @@ impl PartitionDraft {
     /// Returns the links that the partition cuts, or `None` if a side is empty.
     pub fn links(self, n_replicas: u8, n_clients: u8) -> Option<Links> {
         let of_side = |side| endpoints(n_replicas, n_clients).filter(move |it| self.side_of(*it) == Some(side));
-        let (a, b): (Vec<Endpoint>, Vec<Endpoint>) = (of_side(Side::A).collect(), of_side(Side::B).collect());
+        let a: Vec<Endpoint> = of_side(Side::A).collect();
+        let b: Vec<Endpoint> = of_side(Side::B).collect();
         match (a.is_empty() || b.is_empty(), self.is_one_way) {
             (true, _) => None,
             (_, true) => Some(Links::From(a, b)),
@@ -77,7 +78,9 @@ pub fn partition_editor(
     controls: &ClusterControls,
     on_action: &Callback<Action>,
 ) -> Html {
-    let (n_replicas, n_clients, names) = (recording.n_replicas(), recording.n_clients(), Names::of(recording));
+    let n_replicas = recording.n_replicas();
+    let n_clients = recording.n_clients();
+    let names = Names::of(recording);
     let sides = endpoints(n_replicas, n_clients).map(|endpoint| side_toggle(endpoint, names, partition, controls));
     let set = |next: Option<PartitionDraft>| {
         let controls = controls.clone();
@@ -88,7 +91,8 @@ pub fn partition_editor(
     let links = partition.links(n_replicas, n_clients);
     let is_disabled = links.is_none().to_string();
     let apply = {
-        let (controls, on_action) = (controls.clone(), on_action.clone());
+        let controls = controls.clone();
+        let on_action = on_action.clone();
         Callback::from(move |_| {
             if let Some(links) = links.clone() {
                 on_action.emit(Action::Partition(links));

@@ -39,7 +39,9 @@ impl RingGeometry {
 
     /// Returns the SVG path that follows the ring clockwise. From a position to itself, it is a whole turn.
     pub(super) fn arc(&self, [from, to]: [u64; 2]) -> String {
-        let (from, to, r) = (self.turn(from), self.turn(to), self.radius);
+        let from = self.turn(from);
+        let to = self.turn(to);
+        let r = self.radius;
         // A single SVG arc of a whole turn would not be drawn.
         let middle = from.wrapping_add(to.wrapping_sub(from).wrapping_sub(1) / 2);
         let [from, middle, to] = [from, middle, to].map(|turn| self.coordinates(turn, r));
@@ -78,7 +80,8 @@ impl RingGeometry {
     }
 
     fn exact_point(&self, turn: u64, radius: i32) -> [f64; 2] {
-        let ((sine, cosine), [x, y]) = (sine_and_cosine(turn), self.centre.map(f64::from));
+        let (sine, cosine) = sine_and_cosine(turn);
+        let [x, y] = self.centre.map(f64::from);
         [x + sine * f64::from(radius), y - cosine * f64::from(radius)]
     }
 }
@@ -93,7 +96,8 @@ pub fn is_near(one: [i32; 2], other: [i32; 2], distance: i32) -> bool {
 fn sine_and_cosine(turn: u64) -> (f64, f64) {
     const QUARTER: f64 = std::f64::consts::FRAC_PI_2;
     let within = ((turn << 2) >> 11) as f64 / (1_u64 << 53) as f64 * QUARTER;
-    let (s, c) = (sine(within), sine(QUARTER - within));
+    let s = sine(within);
+    let c = sine(QUARTER - within);
     match turn >> 62 {
         0 => (s, c),
         1 => (c, -s),

@@ -78,7 +78,8 @@ impl HashRing {
 
     /// Renders the selected key's name, with a hand that points at its position and an arrow that points clockwise.
     fn hub(&self) -> Html {
-        let (geometry, Walk { from, label: [name, detail], .. }) = (self.geometry, &self.walk);
+        let geometry = self.geometry;
+        let Walk { from, label: [name, detail], .. } = &self.walk;
         let [x, y] = geometry.centre;
         let clockwise = [(0, 10), (14, 11), (28, 11), (42, 10)];
         let clockwise = clockwise.map(|(degrees, gap)| geometry.point_ahead(*from, degrees, HUB + gap));
@@ -129,12 +130,14 @@ impl HashRing {
     }
 
     fn token(&self, Token { position, name, tone, handle }: &Token, radius: i32) -> Html {
-        let (at, half) = (self.geometry.point(*position, radius), self.token_diameter / 2);
+        let at = self.geometry.point(*position, radius);
+        let half = self.token_diameter / 2;
         let font_size = if half > 11 && name.len() == 1 { 16 } else { SMALL };
         let marker =
             html! { <g class={tone.class()}>{ disc(at, half, *tone) }{ lines("toned", at, font_size, name) }</g> };
         let Some((index, label)) = handle.clone() else { return marker };
-        let (range, value) = (0..=(self.geometry.n_positions - 1) as i32, *position as i32);
+        let range = 0..=(self.geometry.n_positions - 1) as i32;
+        let value = *position as i32;
         let grips = self.is_numbered.then(|| shapes::grips(at, half + 4, self.geometry.degrees(*position)));
         let handle = Handle { index, label, range, value, value_text: value.to_string(), at };
         draggable(handle, html! { <>{ marker }{ for grips }</> })

@@ -33,7 +33,8 @@ impl Component for Animated {
     type Properties = Props;
 
     fn create(context: &Context<Self>) -> Self {
-        let (link, playhead) = (context.link().clone(), &context.props().playhead);
+        let link = context.link().clone();
+        let playhead = &context.props().playhead;
         playhead.on_frame(move |at, _| link.send_message(at));
         Animated { drawn_at: playhead.now() }
     }

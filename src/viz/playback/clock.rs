@@ -129,7 +129,8 @@ impl PlaybackClock {
     /// Plays a segment, or jumps to its end under reduced motion.
     pub fn play_segment(self: &Rc<Self>, PlaySegment { from, until, lasts_ms }: PlaySegment) {
         self.pause();
-        let (at, end) = (self.at.get(), self.end());
+        let at = self.at.get();
+        let end = self.end();
         let ends = until.unwrap_or(end).min(end);
         let from = from.unwrap_or(if at < ends { at } else { Tick::ZERO });
         self.at.set(ends);
@@ -261,7 +262,8 @@ impl PlaybackClock {
 
     /// Reports the position to the caller, unless the playhead moves again soon.
     pub fn settle(&self) {
-        let (at, on_rest) = (self.at.get(), self.on_rest.borrow().clone());
+        let at = self.at.get();
+        let on_rest = self.on_rest.borrow().clone();
         if !IS_BROWSER || self.synced_at.get() == Some(at) {
             return;
         }
@@ -321,8 +323,8 @@ impl PlaybackClock {
         let before_ms = self.framed_ms.replace(now_ms);
         let is_waiting = before_ms.is_nan() || term::is_being_read(now_ms);
         let passed_ms = if is_waiting { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };
-        let (at, end) =
-            (self.at.get(), self.segment.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end())));
+        let at = self.at.get();
+        let end = self.segment.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end()));
         let next =
             if self.is_reduced_motion.get() { self.next_discrete(at, passed_ms) } else { self.next(at, passed_ms) }
                 .min(end);

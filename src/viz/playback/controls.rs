@@ -57,7 +57,8 @@ fn icon(path: &'static str) -> Html {
 
 /// Renders the time slider. The first run supplies its marks and text.
 pub fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
-    let (slider, output) = (NodeRef::default(), NodeRef::default());
+    let slider = NodeRef::default();
+    let output = NodeRef::default();
     follow_playhead(playhead, &slider, &output);
     let oninput = {
         let playhead = playhead.clone();
@@ -68,7 +69,8 @@ pub fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
             }
         })
     };
-    let (at, end) = (playhead.at, playhead.end);
+    let at = playhead.at;
+    let end = playhead.end;
     let value_text =
         indexes.first().map_or_else(|| strings::format_time(at), |index| strings::playhead_caption(index, at));
     let text = if IS_BROWSER {
@@ -92,7 +94,9 @@ pub fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
 /// Updates the scrubber and its text on each frame. Moving the thumb forces a layout, so it is skipped unless the
 /// change is visible.
 fn follow_playhead(playhead: &Playhead, slider: &NodeRef, output: &NodeRef) {
-    let (slider, output, end) = (slider.clone(), output.clone(), playhead.end);
+    let slider = slider.clone();
+    let output = output.clone();
+    let end = playhead.end;
     let seen = Cell::new(u64::MAX);
     playhead.on_frame(move |at, _| {
         let position = at.0.saturating_mul(THUMB_POSITIONS) / end.0.max(1);
@@ -126,7 +130,8 @@ fn slider_keys(playhead: &Playhead) -> Callback<KeyboardEvent> {
 
 /// Renders the steps along the scrubber: tall marks for faults, short ones for requests.
 fn marks(index: &TraceIndex, end: Tick) -> Html {
-    let (mut faults, mut requests) = (String::new(), String::new());
+    let mut faults = String::new();
+    let mut requests = String::new();
     for (at, step) in index.steps_until(end) {
         let x = at.0.saturating_mul(1_000) / end.0.max(1);
         match step.deed {

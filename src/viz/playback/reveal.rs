@@ -24,7 +24,8 @@ pub fn reveal(
 ) -> [Html; 2] {
     let [clip, line] = [(); 2].map(|()| NodeRef::default());
     if let Some(playhead) = playhead {
-        let (clip, line) = (clip.clone(), line.clone());
+        let clip = clip.clone();
+        let line = line.clone();
         playhead.on_frame(move |at, _| {
             let x = x_of(at, end, [left, right]);
             set_attribute(&clip, "width", &(x - left).max(1).to_string());
@@ -32,7 +33,8 @@ pub fn reveal(
         });
     }
     let x = x_of(at, end, [left, right]);
-    let (width, height) = ((x - left).max(1), bottom - top + 3 * MARGIN);
+    let width = (x - left).max(1);
+    let height = bottom - top + 3 * MARGIN;
     let view = format!("{left} {} {} {height}", top - MARGIN, right - left);
     [
         html! {

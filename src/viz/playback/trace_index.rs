@@ -58,7 +58,8 @@ impl TraceIndex {
 
     fn build(recording: Rc<dyn Recording>, shows_routine: bool) -> Rc<TraceIndex> {
         let mut stops: Vec<Tick> = Vec::new();
-        let (mut lines, mut steps) = (Vec::new(), Vec::new());
+        let mut lines = Vec::new();
+        let mut steps = Vec::new();
         let is_shown = |message: MessageId| shows_routine || !recording.is_routine(message);
         for (at, event) in (0..).zip(recording.events()) {
             if event.what.message().is_some_and(|message| !is_shown(message)) {

@@ -28,7 +28,8 @@ impl Rect {
 
     /// Returns where the line from the centre towards `target` leaves the rectangle.
     pub fn edge_towards(self, target: Point) -> Point {
-        let (dx, dy) = (target.0 - self.centre.0, target.1 - self.centre.1);
+        let dx = target.0 - self.centre.0;
+        let dy = target.1 - self.centre.1;
         let t = (self.size.0 / 2.0 / dx.abs().max(1e-6)).min(self.size.1 / 2.0 / dy.abs().max(1e-6));
         (self.centre.0 + dx * t, self.centre.1 + dy * t)
     }

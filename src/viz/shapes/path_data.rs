@@ -36,7 +36,8 @@ pub fn rounded_path(points: &[Point]) -> String {
 /// Returns the path of an arrowhead at the current point, for a line in the direction (`dx`, `dy`).
 pub fn arrowhead(dx: f64, dy: f64) -> String {
     let length = (dx * dx + dy * dy).sqrt().max(1.0);
-    let (dx, dy) = (dx / length * 8.0, dy / length * 8.0);
+    let dx = dx / length * 8.0;
+    let dy = dy / length * 8.0;
     let barb = |side: f64| (-dx + side * dy * 0.45, -dy - side * dx * 0.45);
     let [(x1, y1), (x2, y2)] = [barb(1.0), barb(-1.0)];
     format!("m{} {}l{} {}l{} {}", coord(x1), coord(y1), coord(-x1), coord(-y1), coord(x2), coord(y2))

@@ -60,7 +60,10 @@ pub fn server_box(middle: [i32; 2], size: [i32; 2]) -> Html {
 
 /// Like [`server_box`], with edges that extend `overshoot` units past the corners.
 pub fn server_box_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], overshoot: i32) -> Html {
-    let (left, right, top, bottom) = (x - width / 2, x + width / 2, y - height / 2, y + height / 2);
+    let left = x - width / 2;
+    let right = x + width / 2;
+    let top = y - height / 2;
+    let bottom = y + height / 2;
     let thin =
         format!("M{} {top}H{}M{left} {}V{}", left - overshoot, right + overshoot, top - overshoot, bottom + overshoot);
     let thick = format!(

@@ -103,7 +103,8 @@ impl Window {
             return Window::whole(index);
         }
         // Estimate the message rate from the interquartile range of send times, which ignores long idle periods.
-        let (first, last) = (records[records.len() / 4].sent, records[records.len() * 3 / 4].sent);
+        let first = records[records.len() / 4].sent;
+        let last = records[records.len() * 3 / 4].sent;
         let busy = (last.0 - first.0).max(1);
         let quarter = (busy * MESSAGES_EASY / (n_messages / 2) / 4).max(250);
         // Except at the ends of the run, the playhead stays in the middle two quarters of the window.
@@ -188,7 +189,8 @@ impl SpaceTimeLayout {
     }
 
     fn arrow(&self, message: MessageId, record: &MessageRecord) -> Option<Arrow> {
-        let (start, destination) = (self.lane(record.from), self.lane(record.to));
+        let start = self.lane(record.from);
+        let destination = self.lane(record.to);
         let lost = lost_from(record);
         let last = lost.or(record.ended).unwrap_or(self.window.to).max(record.sent);
         if last < self.window.from || record.sent > self.window.to {
@@ -196,7 +198,8 @@ impl SpaceTimeLayout {
         }
         let until = lost.unwrap_or(record.due).min(record.due);
         let share = |y: i32| {
-            let (done, whole) = (until.0 - record.sent.0, (record.due.0 - record.sent.0).max(1));
+            let done = until.0 - record.sent.0;
+            let whole = (record.due.0 - record.sent.0).max(1);
             start + i32::try_from(i128::from(y - start) * i128::from(done) / i128::from(whole)).unwrap_or_default()
         };
         let is_held = record.was_held && lost.is_none_or(|lost| lost > record.due);
@@ -249,7 +252,8 @@ impl SpaceTimeLayout {
         if to < self.window.from || span.from > self.window.to {
             return None;
         }
-        let (x, end) = (self.x(span.from.max(self.window.from)), self.x(to.min(self.window.to)));
+        let x = self.x(span.from.max(self.window.from));
+        let end = self.x(to.min(self.window.to));
         Some(FaultBand { fault: span.fault, x, width: (end - x).max(10) })
     }
 }

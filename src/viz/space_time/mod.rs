@@ -49,7 +49,8 @@ pub fn space_time(
     let memo_key = MemoKey::new((Identity::of(index), window.from, window.to, width));
     let layout = playhead.cached(memo_key.clone(), || SpaceTimeLayout::new(index, window, width));
     let onclick = {
-        let (playhead, layout) = (playhead.clone(), layout.clone());
+        let playhead = playhead.clone();
+        let layout = layout.clone();
         Callback::from(move |event: MouseEvent| {
             let target = event.target_dyn_into::<Element>();
             if let Some(svg) = target.and_then(|target| target.closest(".space-time").ok()?) {
@@ -81,7 +82,8 @@ pub fn space_time(
 fn playhead_overlay(layout: &Rc<SpaceTimeLayout>, playhead: &Playhead) -> Html {
     let line = NodeRef::default();
     {
-        let (line, layout) = (line.clone(), layout.clone());
+        let line = line.clone();
+        let layout = layout.clone();
         playhead.on_frame(move |at, _| {
             if let Some(line) = line.cast::<HtmlElement>() {
                 // In hundredths of a percent of the diagram's width.
@@ -145,7 +147,8 @@ fn lane_lines(layout: &SpaceTimeLayout, names: Names) -> Html {
     let lines: String = layout.lanes.iter().map(|(_, y)| format!("M{GUTTER} {y}H{}", layout.width)).collect();
     let name = |(endpoint, y): &(Endpoint, i32)| {
         let name = names.name(*endpoint);
-        let (x, y) = ((GUTTER - 4).to_string(), (y + 4).to_string());
+        let x = (GUTTER - 4).to_string();
+        let y = (y + 4).to_string();
         html! { <text key={endpoint.index()} class="lane" {x} {y}>{ name }</text> }
     };
     html! { <g class="lanes"><path d={lines} />{ for layout.lanes.iter().map(name) }</g> }
@@ -156,7 +159,9 @@ fn axis(layout: &SpaceTimeLayout) -> Html {
     let lines: String = layout.ticks.iter().map(|(_, x)| format!("M{} {y}v5", format_tenths(*x))).collect();
     let label = |(at, (tick, x)): (usize, &(faultline_model::tick::Tick, i32))| {
         let unit = if at + 1 == layout.ticks.len() { " ms" } else { "" };
-        let (x, y, text) = (format_tenths(*x), (y + 18).to_string(), format!("{}{unit}", ms(*tick)));
+        let x = format_tenths(*x);
+        let y = (y + 18).to_string();
+        let text = format!("{}{unit}", ms(*tick));
         html! { <text key={at} class="tick" {x} {y}>{ text }</text> }
     };
     html! {
@@ -176,7 +181,8 @@ fn fault_bands(layout: &SpaceTimeLayout) -> impl Iterator<Item = Html> {
 
 /// Renders a fault. A crash shades one lane, and a partition all of them.
 fn fault_band(at: usize, band: &FaultBand, layout: &SpaceTimeLayout) -> Html {
-    let (x, width) = (format_tenths(band.x), format_tenths(band.width));
+    let x = format_tenths(band.x);
+    let width = format_tenths(band.width);
     let half = layout.lane_height / 2;
     let lane_extent = |replica: u8| (layout.lane(Endpoint::Replica(replica)) - half + 1, 2 * half - 2);
     let (class, name, (y, height)) = match band.fault {
@@ -198,7 +204,8 @@ fn fault_band(at: usize, band: &FaultBand, layout: &SpaceTimeLayout) -> Html {
 /// Renders the arrows, with one path for the lines and one for the heads of each message type.
 fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLayout) -> Html {
     let mut by_style: Vec<(MessageStyle, String, String)> = Vec::new();
-    let (mut crosses, mut waits) = (String::new(), String::new());
+    let mut crosses = String::new();
+    let mut waits = String::new();
     for arrow in &layout.arrows {
         let style = style_of(index, styles, arrow.message);
         let known = by_style.iter().position(|(other, _, _)| *other == style).unwrap_or_else(|| {
@@ -208,7 +215,8 @@ fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLay
         let (_, lines, heads) = &mut by_style[known];
         lines.push_str(&line(arrow));
         if let Some(until) = arrow.waits_until {
-            let (x, y) = (format_tenths(arrow.to.0), arrow.to.1);
+            let x = format_tenths(arrow.to.0);
+            let y = arrow.to.1;
             waits.push_str(&format!("M{x} {y}H{}M{x} {}v10m4-10v10", format_tenths(until), y - 5));
         }
         match arrow.end {
@@ -238,14 +246,17 @@ fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLay
 }
 
 fn line(arrow: &Arrow) -> String {
-    let ((x0, y0), (x1, y1)) = (arrow.from, arrow.to);
+    let (x0, y0) = arrow.from;
+    let (x1, y1) = arrow.to;
     format!("M{} {y0}L{} {y1}", format_tenths(x0), format_tenths(x1))
 }
 
 /// Returns the arrowhead, aligned with the arrow.
 fn head(arrow: &Arrow) -> String {
-    let ((x0, y0), (x1, y1)) = (arrow.from, arrow.to);
-    let (x1, y1) = (arrow.waits_until.unwrap_or(x1), y1 * 10);
+    let (x0, y0) = arrow.from;
+    let (x1, y1) = arrow.to;
+    let x1 = arrow.waits_until.unwrap_or(x1);
+    let y1 = y1 * 10;
     let (dx, dy) = if arrow.waits_until.is_some() { (10, 0) } else { (x1 - x0, y1 - y0 * 10) };
     let length = i64::from(dx) * i64::from(dx) + i64::from(dy) * i64::from(dy);
     let length = i32::try_from(length.isqrt()).unwrap_or(i32::MAX).max(1);
@@ -253,7 +264,8 @@ fn head(arrow: &Arrow) -> String {
         let part = |d: i32| (i64::from(d) * i64::from(size) / i64::from(length)) as i32;
         (part(dx), part(dy))
     };
-    let ((ax, ay), (wx, wy)) = (along(80), along(32));
+    let (ax, ay) = along(80);
+    let (wx, wy) = along(32);
     let point = |x: i32, y: i32| format!("{} {}", format_tenths(x), format_tenths(y));
     format!("M{}L{}L{}z", point(x1, y1), point(x1 - ax - wy, y1 - ay + wx), point(x1 - ax + wy, y1 - ay - wx))
 }
@@ -313,7 +325,8 @@ fn notes(index: &TraceIndex, layout: &SpaceTimeLayout) -> Html {
     let note = |(line, (x, y)): &(usize, (i32, i32))| {
         let event = index.line(*line)?;
         let title = format!("{} ms: {}", ms(event.at), event_caption(index.recording(), event));
-        let (cx, cy) = (format_tenths(*x), y.to_string());
+        let cx = format_tenths(*x);
+        let cy = y.to_string();
         Some(html! { <circle key={*line} class="hit" {cx} {cy} r="6"><title>{ title }</title></circle> })
     };
     let is_sparse = layout.notes.len() <= HITS_MAX;

@@ -157,7 +157,8 @@ impl<'a> MergedModule<'a> {
         for import in self.tables.into_iter().chain(self.memories).chain(self.globals) {
             encoder.parse_import(&mut imports, import).expect("it was parsed from a valid module");
         }
-        let (mut elements, mut data) = (ElementSection::new(), DataSection::new());
+        let mut elements = ElementSection::new();
+        let mut data = DataSection::new();
         for (slot, functions) in coalesce(self.elements) {
             elements.active(None, &ConstExpr::i32_const(slot), Elements::Functions(functions.into()));
         }

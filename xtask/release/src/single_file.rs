@@ -197,8 +197,9 @@ fn page(inventory: &Inventory, script: &str, read: &dyn Fn(&str) -> Result<Vec<u
         page += &format!("<script type=\"text/plain\" data-file=\"{name}\">{bytes}</script>\n");
     }
     // `boot.js` reads these attributes from its script element.
-    let (glue, main_module, bytes) =
-        (file_name(&inventory.glue), file_name(&inventory.main_module), &inventory.main_module_size);
+    let glue = file_name(&inventory.glue);
+    let main_module = file_name(&inventory.main_module);
+    let bytes = &inventory.main_module_size;
     page += &format!(
         "<script data-js=\"{glue}\" data-wasm=\"{main_module}\" data-wasm-bytes=\"{bytes}\">{script}</script>\n</body>\n</html>\n"
     );

@@ -34,7 +34,8 @@ fn main() {
     let question = SearchSpec { scope, long: Some(DeepSearch::new(Tick::MILLISECOND)), ..question };
     let depth = usize::from(N_STEPS) + 1;
 
-    let (mut ours_ms, mut theirs_ms) = (f64::MAX, f64::MAX);
+    let mut ours_ms = f64::MAX;
+    let mut theirs_ms = f64::MAX;
     let mut turn = || {
         let answer = timed(&mut ours_ms, || job::run(Search::new(question.clone())));
         (answer, timed(&mut theirs_ms, || Transitions.checker().threads(1).target_max_depth(depth).spawn_bfs().join()))
@@ -44,7 +45,8 @@ fn main() {
     assert_eq!(answer.found, None);
     checker.assert_properties();
     // Both counts include the initial state.
-    let (ours, theirs) = (answer.n_runs as usize - 1, checker.state_count() - 1);
+    let ours = answer.n_runs as usize - 1;
+    let theirs = checker.state_count() - 1;
     assert_eq!(ours, theirs, "the two models differ");
     println!("transitions {ours}\nours-ms {ours_ms}\nstateright-ms {theirs_ms}");
 }

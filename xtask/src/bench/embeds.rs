@@ -21,7 +21,8 @@ fn to_rows(measurements: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
         for (metric, label, factor) in
             [("first", "first one interactive", 1.0), ("all", "all interactive, one after another", 6.0)]
         {
-            let (value, budget) = (measurement(&format!("frames-{metric}-{throttling}"))?, budget * factor);
+            let value = measurement(&format!("frames-{metric}-{throttling}"))?;
+            let budget = budget * factor;
             rows.push(Row {
                 label: format!("six embeds: {label}{condition}, median of 5"),
                 value: format!("{value:.0} ms"),
@@ -31,7 +32,9 @@ fn to_rows(measurements: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
         }
     }
     let [first, all, alone] = ["frames-first-bytes", "frames-bytes", "frames-alone-bytes"].map(measurement);
-    let (first, all, alone) = (first? as u64, all? as u64, alone? as u64);
+    let first = first? as u64;
+    let all = all? as u64;
+    let alone = alone? as u64;
     rows.push(bytes_row("six embeds: bytes before scrolling".into(), first, "all", all));
     rows.push(bytes_row("six embeds: total bytes".into(), all, "loaded separately", alone));
     Ok(rows)

@@ -65,7 +65,8 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
         }
     }
     for (label, lab, property, budget_s) in LONG_JOBS {
-        let (measure, url) = (property.map_or("trials", |_| "search"), format!("{site}labs/{lab}"));
+        let measure = property.map_or("trials", |_| "search");
+        let url = format!("{site}labs/{lab}");
         rows.push(long_job_row(
             label,
             budget_s,
@@ -76,7 +77,8 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
 }
 
 fn long_job_row(label: &str, budget_s: f64, measurements: &BTreeMap<String, f64>) -> Result<Row> {
-    let (seconds, frames) = (measurement(measurements, "long")? / 1_000.0, measurement(measurements, "long-frames")?);
+    let seconds = measurement(measurements, "long")? / 1_000.0;
+    let frames = measurement(measurements, "long-frames")?;
     Ok(Row {
         label: label.into(),
         value: format!("{seconds:.2} s, at {frames:.0} fps"),

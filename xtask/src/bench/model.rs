@@ -75,7 +75,8 @@ pub(super) fn compile_native(name: &str) -> Result<PathBuf> {
 
 /// Runs a release build of the benchmarks, and returns the target directory.
 fn cargo_build(args: &[&str]) -> Result<PathBuf> {
-    let (source, target) = (crate::root().join("xtask/model-bench"), crate::root().join("target"));
+    let source = crate::root().join("xtask/model-bench");
+    let target = crate::root().join("target");
     copy_lock_file(&source)?;
     let mut cargo = shell::cargo();
     cargo.current_dir(&source).args(["build", "--release"]).args(args).env("CARGO_TARGET_DIR", &target);
@@ -128,7 +129,8 @@ fn rate_row(label: String, per_s: f64, name: &str, baseline_per_s: f64) -> Row {
 
 /// Reports one evaluation of a diagram with 64 components.
 fn evaluation_rows(timing: &Timing) -> [Row; 3] {
-    let (native, wasm) = (timing.native_ms / timing.count, timing.wasm_ms / timing.count);
+    let native = timing.native_ms / timing.count;
+    let wasm = timing.wasm_ms / timing.count;
     let label = |condition: &str| format!("evaluation of 64 components, {condition}");
     [
         time_row(label("native"), native, "budget", BUDGET_MS),
@@ -138,7 +140,8 @@ fn evaluation_rows(timing: &Timing) -> [Row; 3] {
 }
 
 fn run_rows(timing: &Timing) -> [Row; 2] {
-    let (native, wasm) = (timing.native_ms / timing.count, timing.wasm_ms / timing.count);
+    let native = timing.native_ms / timing.count;
+    let wasm = timing.wasm_ms / timing.count;
     let label = |condition: &str| format!("default run of the quorum lab, {condition}");
     [
         time_row(label("native"), native, "budget", BUDGET_MS),
@@ -147,7 +150,8 @@ fn run_rows(timing: &Timing) -> [Row; 2] {
 }
 
 fn delivery_rows(protocol: &str, timing: &Timing) -> [Row; 3] {
-    let (native, wasm) = (timing.per_s(timing.native_ms), timing.per_s(timing.wasm_ms));
+    let native = timing.per_s(timing.native_ms);
+    let wasm = timing.per_s(timing.wasm_ms);
     let label = |condition: &str| {
         let count = timing.count;
         format!(
@@ -162,13 +166,15 @@ fn delivery_rows(protocol: &str, timing: &Timing) -> [Row; 3] {
 }
 
 fn replay_row(replicas: u8, timing: &Timing) -> Row {
-    let (ms, trials) = (timing.wasm_ms, timing.count);
+    let ms = timing.wasm_ms;
+    let trials = timing.count;
     let label = format!("WARS: {trials} trials re-evaluated, N={replicas}, wasm in Chromium, {ms:.1} ms");
     rate_row(label, timing.per_s(ms), "prototype", PROTOTYPE_REPLAYS_PER_S)
 }
 
 fn sampling_row(replicas: u8, timing: &Timing) -> Row {
-    let (ms, samples) = (timing.wasm_ms, timing.count);
+    let ms = timing.wasm_ms;
+    let samples = timing.count;
     let label = format!("WARS: {samples} latencies sampled, N={replicas}, wasm in Chromium, {ms:.1} ms");
     rate_row(label, timing.per_s(ms), "prototype", PROTOTYPE_SAMPLES_PER_S)
 }

@@ -24,7 +24,8 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
 fn to_rows(measurements: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let row = |(name, label, budget): &(&str, &str, f64)| {
         let value = *measurements.get(*name).with_context(|| format!("missing measurement {name}"))?;
-        let (label, baseline) = (format!("{label}, median of 5"), format!("budget {budget:.0} ms"));
+        let label = format!("{label}, median of 5");
+        let baseline = format!("budget {budget:.0} ms");
         Ok(Row { label, value: format!("{value:.0} ms"), baseline, ratio: value / budget })
     };
     NAVIGATIONS.iter().map(row).collect()

@@ -33,7 +33,8 @@ pub fn size_rows(dist: &Path) -> Result<Vec<Row>> {
 /// Measures first contentful paint and time to interactive.
 pub fn time_rows(dist: &Path) -> Result<Vec<Row>> {
     let loads = first_load::of_all_pages(dist, &first_load::file_sizes(dist)?)?;
-    let (site_url, baseline_url) = (serve::serve_dir(dist.to_path_buf())?, serve::serve_dir(build_empty_app()?)?);
+    let site_url = serve::serve_dir(dist.to_path_buf())?;
+    let baseline_url = serve::serve_dir(build_empty_app()?)?;
     let mut times = in_chromium(&["load", "empty", &baseline_url])?;
     let mut rows = Vec::new();
     for page in loads.iter().filter(|load| is_representative(load)) {
@@ -71,7 +72,8 @@ fn ceiling_row(load: &FirstLoad) -> Row {
 }
 
 fn baseline_rows(load: &FirstLoad, baseline: &FirstLoad) -> [Row; 3] {
-    let (total, baseline_total) = (load.total(), baseline.total());
+    let total = load.total();
+    let baseline_total = baseline.total();
     let label = |encoding: &str| format!("first load of {}, {encoding}", load.name());
     [
         bytes_row(label("gzip"), total.gzip, "empty app", baseline_total.gzip),

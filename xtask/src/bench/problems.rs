@@ -35,7 +35,8 @@ pub fn rows(dist: &Path) -> Result<Vec<Row>> {
 /// Compares the measurement `name`, a time from input to paint, with the budget for an edit.
 pub(super) fn edit_row(label: &str, name: &str, times: &BTreeMap<String, f64>) -> Result<Row> {
     let [median, worst] = ["", "-worst"].map(|metric| measurement(times, &format!("{name}-1x{metric}")));
-    let (median, worst) = (median?, worst?);
+    let median = median?;
+    let worst = worst?;
     Ok(Row {
         label: format!("{label}, input to paint, median of 24"),
         value: format!("{median:.1} ms (worst {worst:.1} ms)"),

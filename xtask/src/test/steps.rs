@@ -99,7 +99,8 @@ fn npm_run(script: &str) -> Result<()> {
 /// Checks and tests the golden rule files, which a native test keeps identical to what the site exports.
 fn prometheus_tests(_: &mut TestRun) -> Result<()> {
     let dir = crate::root().join("tests/native/prometheus");
-    let (promtool, paths) = (setup::promtool().context("cannot find promtool")?, files::list(&dir)?);
+    let promtool = setup::promtool().context("cannot find promtool")?;
+    let paths = files::list(&dir)?;
     for (action, suffix) in [("check", ".rules.yml"), ("test", ".test.yml")] {
         let inputs: Vec<&String> = paths.iter().filter(|path| path.ends_with(suffix)).collect();
         ensure!(!inputs.is_empty(), "{} has no *{suffix} file", dir.display());

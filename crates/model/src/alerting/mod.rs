@@ -128,7 +128,8 @@ impl Settings {
         if !is_constant {
             return None;
         }
-        let (tenths, failing) = (u128::from(rule.rate_tenths * self.allowed_ppm), 10 * u128::from(ppm));
+        let tenths = u128::from(rule.rate_tenths * self.allowed_ppm);
+        let failing = 10 * u128::from(ppm);
         let time_to_burn = u128::from(rule.long.0) * tenths / failing;
         let time_to_min_failures = u128::from(self.n_failed_min) * u128::from(Tick::HOUR.0) * 1_000_000
             / (u128::from(self.per_hour) * u128::from(ppm));

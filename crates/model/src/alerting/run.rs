@@ -165,7 +165,9 @@ impl AlertJob {
 
     /// Returns whether the rule with this index fires now.
     fn is_firing(&self, rule: usize) -> bool {
-        let (settings, counts, [long, short]) = (&self.settings, &self.outcome.counts, self.windows[rule]);
+        let settings = &self.settings;
+        let counts = &self.outcome.counts;
+        let [long, short] = self.windows[rule];
         let now = counts.failed.len() - 1;
         let limit = u64::from(RULES[rule].rate_tenths * settings.allowed_ppm);
         let is_burning = |window: usize, failed: u64| failed * 10_000_000 > limit * counts.requests_within(now, window);

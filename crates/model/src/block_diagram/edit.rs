@@ -211,7 +211,8 @@ pub(super) fn add_cold_spare(diagram: &Diagram, path: &BlockPath) -> Option<Edit
         Block::Component(name) => (name, 1),
         _ => diagram.as_standby(block).filter(|(_, n)| *n < STANDBY_UNITS_MAX)?,
     };
-    let (mut root, mut specs) = (Node::from_block(diagram.root().clone()), diagram.specs().clone());
+    let mut root = Node::from_block(diagram.root().clone());
+    let mut specs = diagram.specs().clone();
     replicate(root.at(path).ok()?, 1, n + 1).ok()?;
     specs.set_standby(name, true);
     finish(root, specs).ok()
@@ -222,7 +223,8 @@ pub(super) fn make_bridge(diagram: &Diagram, path: &BlockPath) -> Option<Edited>
     if diagram.enclosing_bridge(path).is_some() || diagram.standby_units(name).is_some() {
         return None;
     }
-    let (mut root, mut specs) = (Node::from_block(diagram.root().clone()), diagram.specs().clone());
+    let mut root = Node::from_block(diagram.root().clone());
+    let mut specs = diagram.specs().clone();
     let rating = diagram.rating(name)?;
     let members = std::array::from_fn(|i| {
         let member = if i == 0 { name.clone() } else { unused_name(&specs, name) };

@@ -22,7 +22,8 @@ pub struct MinimalSets {
 impl Structure {
     /// Returns the minimal sets, or `None` if there are more than [`ENUMERATED_MAX`] instances.
     pub fn minimal_sets(&self) -> Option<MinimalSets> {
-        let (table, n) = (self.truth_table()?, self.instances.len());
+        let table = self.truth_table()?;
+        let n = self.instances.len();
         let all = table.len() - 1;
         Some(MinimalSets { cuts: minimal(n, |down| !table[all ^ down]), paths: minimal(n, |up| table[up]) })
     }

@@ -293,7 +293,8 @@ impl Parser {
         if !self.peek().is_some_and(is_name_start) {
             return Err(self.expected_here(expected));
         }
-        let (start, word) = (self.pos, self.name_words());
+        let start = self.pos;
+        let word = self.name_words();
         let at = start..self.pos;
         let name: Name = word.parse().map_err(|error| error_at(at.clone(), NotationErrorKind::Name(error)))?;
         self.mentions.push((name.clone(), at));
@@ -316,7 +317,8 @@ impl Parser {
     /// Parses a rating, if one starts here.
     fn rating(&mut self) -> ParseResult<Option<Rating>> {
         self.skip_whitespace();
-        let (start, is_mtbf) = (self.pos, self.eat_word("mtbf"));
+        let start = self.pos;
+        let is_mtbf = self.eat_word("mtbf");
         let rating = if is_mtbf || self.eat_word("mttf") {
             let life = self.span()?;
             let mttr = self.eat_word("mttr").then(|| self.span()).transpose()?;
@@ -354,7 +356,8 @@ impl Parser {
         let expected = |expected, at: Range<usize>, found: &str| {
             error_at(at, NotationErrorKind::Expected { expected, found: Some(truncate(found.trim())) })
         };
-        let (mut outages, mut next_unit) = (Vec::new(), String::new());
+        let mut outages = Vec::new();
+        let mut next_unit = String::new();
         for item in split_outages(&text).iter().rev() {
             let units: Vec<&str> = item.split(|c: char| !c.is_alphabetic()).filter(|it| !it.is_empty()).collect();
             // `1h 2h` would add up to one outage.
@@ -379,7 +382,8 @@ impl Parser {
     fn failure_rate(&mut self) -> ParseResult<Rating> {
         const NUMBER: &str = "a failure rate of at least one in 100,000 years, such as `0.0002/h` or `2e-4/h`";
         const UNIT: &str = "a unit: `/h`, `/d` or `/year`";
-        let (invalid, start) = (self.expected_here(NUMBER), self.pos);
+        let invalid = self.expected_here(NUMBER);
+        let start = self.pos;
         self.pos = self.skip(start, is_rate_part);
         let failures = scientific(&self.chars[start..self.pos].iter().collect::<String>()).ok_or(invalid.clone())?;
         if !self.eat('/') {
@@ -500,7 +504,8 @@ impl Parser {
     /// Takes numbers that are each followed by a unit, allowing spaces between them. Returns their place and text.
     fn duration_text(&mut self) -> ParseResult<(Range<usize>, String)> {
         self.skip_whitespace();
-        let (start, mut end) = (self.pos, self.pos);
+        let start = self.pos;
+        let mut end = self.pos;
         while self.peek().is_some_and(|c| c.is_ascii_digit()) {
             self.take_while(is_number_part);
             end = self.pos;
@@ -592,7 +597,8 @@ impl Parser {
 
     fn take_while(&mut self, accepts: fn(char) -> bool) -> String {
         let taken = self.peek_while(accepts);
-        let (n, text) = (taken.len(), taken.iter().collect());
+        let n = taken.len();
+        let text = taken.iter().collect();
         self.pos += n;
         text
     }
@@ -648,7 +654,8 @@ fn is_rate_part(c: char) -> bool {
 /// Parses a decimal number with an optional negative exponent: `2.5e-4`.
 fn scientific(text: &str) -> Option<Decimal> {
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "-0"));
-    let (mantissa, places): (Decimal, u8) = (mantissa.parse().ok()?, exponent.strip_prefix('-')?.parse().ok()?);
+    let mantissa: Decimal = mantissa.parse().ok()?;
+    let places: u8 = exponent.strip_prefix('-')?.parse().ok()?;
     Decimal::new(mantissa.digits(), mantissa.scale().checked_add(places)?)
 }
 

@@ -131,7 +131,8 @@ impl fmt::Display for SpecError {
                 write!(f, "expected at most {NINES_MAX} nines, such as `3.5 nines`, not `{nines} nines`")
             }
             SpecError::DownBeyondPeriod(down, per) => {
-                let (down, word) = (down.compact(), per.word());
+                let down = down.compact();
+                let word = per.word();
                 write!(f, "expected at most a {word} of downtime in a {word}, such as `down 5m/{word}`, not `{down}`")
             }
             SpecError::MtbfZero => {

@@ -47,7 +47,8 @@ impl Diagram {
 
     /// Returns the instances of each standby group, as indices into this diagram's `structure`.
     pub(crate) fn standby_groups(&self, structure: &Structure) -> Vec<Range<usize>> {
-        let (mut groups, mut at) = (Vec::new(), 0);
+        let mut groups = Vec::new();
+        let mut at = 0;
         while let Some(instance) = structure.instances.get(at) {
             let n_units = self.standby_units(&instance.name).map(usize::from);
             groups.extend(n_units.map(|n| at..at + n));

@@ -127,7 +127,8 @@ pub(super) fn check(root: &Block) -> Result<(), DiagramError> {
     if let Some((_, name)) = first_shared(&mentions) {
         return Err(DiagramError::SharedWithReplicas(name));
     }
-    let (mut n_components, mut n_mentions) = (0u64, 0u64);
+    let mut n_components = 0u64;
+    let mut n_mentions = 0u64;
     for (i, mention) in mentions.iter().enumerate() {
         n_mentions = n_mentions.saturating_add(mention.scope.copies);
         if mention.first == i {

@@ -30,7 +30,8 @@ impl Belady {
             next.push(std::mem::replace(&mut last[*key as usize], at as u32));
         }
         next.reverse();
-        let (next_use, is_cached) = (vec![NEVER; n_keys as usize], vec![false; n_keys as usize]);
+        let next_use = vec![NEVER; n_keys as usize];
+        let is_cached = vec![false; n_keys as usize];
         Belady { capacity, len: 0, next, next_use, is_cached, heap: BinaryHeap::new(), now: 0 }
     }
 

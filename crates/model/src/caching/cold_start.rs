@@ -143,7 +143,8 @@ impl ColdStartJob {
         }
         self.n_warmed += 1;
         if self.n_warmed == N_WARM_UP {
-            let (counted, missed) = (u64::from(N_WARM_UP / 2), u64::from(self.n_missed.max(1)));
+            let counted = u64::from(N_WARM_UP / 2);
+            let missed = u64::from(self.n_missed.max(1));
             let rate = u64::from(self.config.capacity) * u64::from(self.config.busy_percent) * counted / (100 * missed);
             let rate = self.rate.map_or(rate, u64::from);
             self.outcome.rate = rate.clamp(1, RATE_MAX.into()) as u32;
@@ -154,7 +155,8 @@ impl ColdStartJob {
     /// Issues one client request. Returns whether it was the last of the run.
     fn request(&mut self) -> bool {
         let rate = u64::from(self.outcome.rate);
-        let (now_us, second) = (self.n_requests * 1_000_000 / rate, self.n_requests / rate);
+        let now_us = self.n_requests * 1_000_000 / rate;
+        let second = self.n_requests / rate;
         self.fill(now_us);
         if self.n_requests.is_multiple_of(rate) {
             self.begin_second(now_us, second as u32);

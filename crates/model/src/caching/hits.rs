@@ -105,7 +105,8 @@ impl Job for HitCountJob {
         if let Some((policy, capacity)) = self.caches.get(at).copied()
             && self.measure(policy, capacity, units)
         {
-            (self.current, self.at) = (None, 0);
+            self.current = None;
+            self.at = 0;
         }
         (self.current.is_none() && self.results.len() == self.caches.len()).then(|| std::mem::take(&mut self.results))
     }

@@ -51,14 +51,17 @@ impl KeyList {
     pub fn push(&mut self, key: u32) {
         let next = self.older[self.sentinel as usize];
         (self.older[key as usize], self.newer[key as usize]) = (next, self.sentinel);
-        (self.newer[next as usize], self.older[self.sentinel as usize]) = (key, key);
+        self.newer[next as usize] = key;
+        self.older[self.sentinel as usize] = key;
         self.len += 1;
     }
 
     /// Removes a key, which must be in the list.
     pub fn remove(&mut self, key: u32) {
-        let (newer, older) = (self.newer[key as usize], self.older[key as usize]);
-        (self.older[newer as usize], self.newer[older as usize]) = (older, newer);
+        let newer = self.newer[key as usize];
+        let older = self.older[key as usize];
+        self.older[newer as usize] = older;
+        self.newer[older as usize] = newer;
         self.newer[key as usize] = NONE;
         self.len -= 1;
     }

@@ -59,7 +59,8 @@ impl Requests {
             sum += u64::from(zipf::weight(rank, workload.zipf));
             sum
         });
-        let (sums, rng) = (sums.collect(), prng::stream(workload.seed, "cache", "requests"));
+        let sums = sums.collect();
+        let rng = prng::stream(workload.seed, "cache", "requests");
         Requests { workload, sums, keys: (0..n).collect(), rng, at: 0, scanned: 0 }
     }
 

@@ -186,7 +186,8 @@ impl<'a> RegisterSearch<'a> {
                 return None;
             }
             self.order.truncate(frame.n_ordered);
-            let (config, choice) = (frame.config, frame.choices.pop());
+            let config = frame.config;
+            let choice = frame.choices.pop();
             match choice {
                 None => drop(frames.pop()),
                 Some(choice) => {

@@ -178,7 +178,8 @@ where
         has_instant_replies: true,
         n_states_max: 600_000,
     };
-    let (mut n_lost, instrumented) = (0, Instrumented(protocol));
+    let mut n_lost = 0;
+    let instrumented = Instrumented(protocol);
     let Explored { n_states, is_complete } = explore(&instrumented, &scope, |state: &State<Instrumented<P>>| {
         if state.is_quiet() {
             let replicas: Vec<_> = state.replicas().collect();
@@ -308,7 +309,9 @@ fn consensus_loses_nothing_in_a_minority_crash() {
 fn scenario() -> impl Strategy<Value = String> {
     let step = (0u8..12, 0u8..3, 1u64..40).prop_map(|(kind, node, pause)| (kind, node, pause));
     prop::collection::vec(step, 4..20).prop_map(|steps| {
-        let (mut at, mut text, mut has_crashed) = (0, String::new(), false);
+        let mut at = 0;
+        let mut text = String::new();
+        let mut has_crashed = false;
         for (kind, node, pause) in steps {
             at += pause;
             let action = match kind {

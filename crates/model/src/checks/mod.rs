@@ -198,7 +198,9 @@ impl Violation {
     pub fn sentence(&self, operations: &[Operation]) -> String {
         let mut text = String::new();
         let mut witnesses = self.operations.iter().filter_map(|id| operations.get(id.0 as usize));
-        let (first, second, third) = (witnesses.next(), witnesses.next(), witnesses.next());
+        let first = witnesses.next();
+        let second = witnesses.next();
+        let third = witnesses.next();
         if let Some(first) = first {
             let _ = write!(text, "{first} at {}", ms(first.invoked));
         }
@@ -228,8 +230,10 @@ impl ViolationKind {
             ViolationKind::ReadYourWrites => write!(text, " saw {seen_text}, though its own {missed}"),
             ViolationKind::MonotonicReads => write!(text, " saw {seen_text}, though {earlier} {other}, which is newer"),
             ViolationKind::Diverged { key, left, right } => {
-                let (left_values, right_values) = (join_and(left.values.iter()), join_and(right.values.iter()));
-                let (left, right) = (left.replica, right.replica);
+                let left_values = join_and(left.values.iter());
+                let right_values = join_and(right.values.iter());
+                let left = left.replica;
+                let right = right.replica;
                 write!(text, "{key} is {left_values} at r{left}, and {right_values} at r{right}")
             }
             ViolationKind::Unanswered => {

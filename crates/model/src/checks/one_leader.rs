@@ -58,7 +58,8 @@ fn acks(recording: &(impl Recording + ?Sized)) -> Vec<Ack<'_>> {
     let mut acks = Vec::new();
     for pair in recording.events().windows(2) {
         let (EventKind::Delivered(message), EventKind::Returned(op)) = (pair[0].what, pair[1].what) else { continue };
-        let (record, write) = (recording.journey(message), &recording.operations()[op.0 as usize]);
+        let record = recording.journey(message);
+        let write = &recording.operations()[op.0 as usize];
         if let (Endpoint::Replica(replica), Endpoint::Client(_)) = (record.from, record.to)
             && write.action.is_write()
             && write.outcome.is_done()

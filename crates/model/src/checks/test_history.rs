@@ -33,7 +33,9 @@ pub(super) fn parse_history(text: &str) -> History {
 pub(super) fn parse_replicas(write_order: &WriteOrder<'_>, text: &str) -> Vec<(Vec<StoredValue>, bool)> {
     let replica = |text: &str| {
         let (text, is_up) = text.trim().strip_prefix("down").map_or((text, true), |text| (text, false));
-        let (mut stored, mut is_hint, mut key) = (Vec::new(), false, None);
+        let mut stored = Vec::new();
+        let mut is_hint = false;
+        let mut key = None;
         for word in text.split_whitespace().filter(|word| *word != "and") {
             let (name, value) = word.split_once('=').unwrap_or((key.unwrap_or_default(), word));
             if word == "hint" {

@@ -11,7 +11,8 @@ use super::{Conflict, History, Model, Op, OpKind, QUICK_BUDGET, assess_short, ex
 /// instant comes first.
 pub(super) fn crossings(History { ops, .. }: &History) -> Vec<Vec<usize>> {
     let is_turn = |&next: &usize| {
-        let (last, next) = (&ops[next - 1], &ops[next]);
+        let last = &ops[next - 1];
+        let next = &ops[next];
         last.end == next.start && last.client == next.client && last.key != next.key
     };
     let turns: Vec<usize> = (1..ops.len()).filter(is_turn).collect();
@@ -45,7 +46,8 @@ pub(super) fn conflict(history: &History, crossing: &[usize]) -> Option<Conflict
         true => ops[*op].clone(),
         false => Op { kind: OpKind::Write, ..ops[*op].clone() },
     };
-    let (clients, initial) = (history.clients.clone(), history.initial.clone());
+    let clients = history.clients.clone();
+    let initial = history.initial.clone();
     let window = History { clients, ops: needed.iter().map(unconditional).collect(), initial, is_timed: true };
     let assessment = (!window.is_long()).then(|| assess_short(&window, Model::Linearizable, QUICK_BUDGET))?;
     let found = assessment.conflict()?;

@@ -41,7 +41,8 @@ impl<'a> Explainer<'a> {
     }
 
     fn source(&self, read: usize) -> Source {
-        let (op, mut suppliers) = (&self.history.ops[read], self.suppliers(read));
+        let op = &self.history.ops[read];
+        let mut suppliers = self.suppliers(read);
         match (op.accepts(&self.history.initial), suppliers.next(), suppliers.next()) {
             _ if !op.reads() => Source::Unknown,
             (true, None, _) => Source::Initial,
@@ -94,8 +95,8 @@ impl<'a> Explainer<'a> {
                     );
                 }
             };
-            let (n, writes) =
-                (self.ops.len(), if self.sources.is_empty() { "" } else { " and the writes that they read" });
+            let n = self.ops.len();
+            let writes = if self.sources.is_empty() { "" } else { " and the writes that they read" };
             format!("No order of these {n} operations{writes} respects {rule} and explains every result.")
         })
     }
@@ -130,9 +131,12 @@ impl<'a> Explainer<'a> {
     }
 
     fn single(&self, read: usize) -> String {
-        let (op, finds) = (&self.history.ops[read], self.finds(read));
+        let op = &self.history.ops[read];
+        let finds = self.finds(read);
         if op.completion == Completion::Failed {
-            let (whose, key, expected) = (self.history.describe(read), &op.key, &op.expected);
+            let whose = self.history.describe(read);
+            let key = &op.key;
+            let expected = &op.expected;
             format!("{whose} fails, although {key} cannot hold anything but {expected} at that point.")
         } else if self.suppliers(read).next().is_none() {
             let advice = self
@@ -158,8 +162,10 @@ impl<'a> Explainer<'a> {
 
     /// Describes two operations on one key, of which `b` does not precede `a`.
     fn pair(&self, a: usize, b: usize) -> Option<String> {
-        let (first, second) = (&self.history.ops[a], &self.history.ops[b]);
-        let ([whose_a, whose_b], key) = ([a, b].map(|op| self.history.describe(op)), &first.key);
+        let first = &self.history.ops[a];
+        let second = &self.history.ops[b];
+        let [whose_a, whose_b] = [a, b].map(|op| self.history.describe(op));
+        let key = &first.key;
         let both_swap = [first, second].iter().all(|op| (op.kind, op.completion) == (OpKind::Cas, Completion::Ok));
         if both_swap && first.expected == second.expected {
             let equation = self.equation(a, &first.expected);
@@ -170,7 +176,8 @@ impl<'a> Explainer<'a> {
         if !self.precedes(a, b) || !second.reads() {
             return None;
         }
-        let (older, is_cas) = (self.seen(b), second.kind == OpKind::Cas);
+        let older = self.seen(b);
+        let is_cas = second.kind == OpKind::Cas;
         Some(match (first.completion, second.completion) {
             (Completion::Failed, Completion::Ok) if older == first.expected => format!(
                 "{whose_a} fails, so {key} is not {older}, yet {} afterwards and nothing can restore it in between.",
@@ -182,13 +189,14 @@ impl<'a> Explainer<'a> {
                 )
             }
             (Completion::Ok, Completion::Ok) if older != first.value && first.client == second.client => {
-                let (did, then) =
-                    (if first.writes() { "writes" } else { "reads" }, if is_cas { "finds" } else { "reads" });
+                let did = if first.writes() { "writes" } else { "reads" };
+                let then = if is_cas { "finds" } else { "reads" };
                 let equation = self.equation(a, &first.value);
                 format!("{} {did} {equation} and then {then} the older value {older}.", self.client(a))
             }
             (Completion::Ok, Completion::Ok) if older != first.value => {
-                let (client, kind) = (self.client(b), if is_cas { "CAS" } else { "read" });
+                let client = self.client(b);
+                let kind = if is_cas { "CAS" } else { "read" };
                 format!(
                     "{whose_a} finishes before {client}’s {kind} starts, yet {client} gets the older value {older}."
                 )
@@ -206,7 +214,9 @@ impl<'a> Explainer<'a> {
             _ => return None,
         };
         (first.client == last.client && first.value == last.value && self.source(a) != Source::Unknown).then(|| {
-            let (finds, other, value) = (self.finds(a), &between.value, &first.value);
+            let finds = self.finds(a);
+            let other = &between.value;
+            let value = &first.value;
             format!("{finds}, {step} {other}, then reads {value} again, although nobody writes it a second time.")
         })
     }
@@ -216,7 +226,8 @@ impl<'a> Explainer<'a> {
         if let Model::ReadYourWrites | Model::MonotonicReads = self.model {
             return None;
         }
-        let (history, is_causal) = (self.history, self.model != Model::Pram);
+        let history = self.history;
+        let is_causal = self.model != Model::Pram;
         let all = [&self.ops[..], &self.sources[..]].concat();
         let causes = self.causal_order(&all);
         if is_causal && all.iter().any(|op| causes(*op, *op)) {
@@ -271,7 +282,8 @@ impl<'a> Explainer<'a> {
         let ops = match self.ops[..] {
             // Each of two reads may follow the write that the other returns.
             [b, d] => {
-                let (a, c) = (self.source(d).write()?, self.source(b).write()?);
+                let a = self.source(d).write()?;
+                let c = self.source(b).write()?;
                 (self.history.in_program_order(a, b) && self.history.in_program_order(c, d)).then_some([a, b, c, d])?
             }
             [a, b, c, d] => [a, b, c, d],
@@ -282,9 +294,11 @@ impl<'a> Explainer<'a> {
         if p0.client != p1.client || q0.client != q1.client || p0.client == q0.client {
             return None;
         }
-        let (p, q) = (self.client(*a), self.client(*c));
+        let p = self.client(*a);
+        let q = self.client(*c);
         if [p1, q0, q1].iter().all(|op| op.key == p0.key) {
-            let (first, second) = (&p0.value, &p1.value);
+            let first = &p0.value;
+            let second = &p1.value;
             return (*first == q1.value && *second == q0.value).then(|| {
                 format!(
                     "{p} sees {first} and then {second}, while {q} sees {second} and then {first}. No single order of \

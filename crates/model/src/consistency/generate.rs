@@ -39,7 +39,8 @@ fn by_random_instant(rng: &mut SimRng, ops: &[Op]) -> Vec<usize> {
 /// Draws a history that ends by tick 16, and in which no value is written twice to a key. Operations for which there
 /// is no time left are dropped.
 pub fn short_history(rng: &mut SimRng, recipe: &Recipe) -> History {
-    let (mut ops, mut letters) = (Vec::new(), Vec::new());
+    let mut ops = Vec::new();
+    let mut letters = Vec::new();
     for (client, program) in recipe.clients.iter().enumerate() {
         let mut start = between(rng, 0, 3) + client as u32 % 3 * between(rng, 0, 2);
         for letter in program.chars() {
@@ -92,10 +93,12 @@ pub fn long_history(seed: u64, n_ops: usize, has_bad_read: bool) -> History {
     for index in 0..n_ops {
         let client = index * N_CLIENTS / n_ops;
         let start = ops.last().filter(|last| last.client == client).map_or(0, |last| last.end) + between(rng, 1, 30);
-        let (end, kind) = (start + between(rng, 8, 30), if chance(rng, 40) { OpKind::Write } else { OpKind::Read });
+        let end = start + between(rng, 8, 30);
+        let kind = if chance(rng, 40) { OpKind::Write } else { OpKind::Read };
         ops.push(Op { client, kind, key: "x".to_owned(), start, end, ..Op::default() });
     }
-    let (mut current, mut is_due) = (0, has_bad_read);
+    let mut current = 0;
+    let mut is_due = has_bad_read;
     for (nth, index) in by_random_instant(rng, &ops).into_iter().enumerate() {
         let op = &mut ops[index];
         current = if op.writes() { current % 9 + 1 } else { current };

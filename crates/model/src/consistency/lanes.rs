@@ -48,12 +48,14 @@ impl Lanes {
         let in_program_order = sorted_by(n, &|nth| (0, accesses[nth].op as u64));
         let (timed_out, answered): (Vec<usize>, Vec<usize>) =
             in_program_order.iter().partition(|nth| accesses[**nth].to == u64::MAX);
-        let (mut arranged, mut by_start) = (Vec::with_capacity(n), vec![0; n]);
+        let mut arranged = Vec::with_capacity(n);
+        let mut by_start = vec![0; n];
         for nth in answered.into_iter().chain(timed_out) {
             by_start[nth] = arranged.len();
             arranged.push(accesses[nth]);
         }
-        let (mut leaders, mut last) = (vec![None; n], None);
+        let mut leaders = vec![None; n];
+        let mut last = None;
         for index in in_program_order.into_iter().map(|nth| by_start[nth]) {
             let Access { client, from, to, .. } = arranged[index];
             leaders[index] = last.filter(|&last: &usize| (arranged[last].client, arranged[last].to) == (client, from));
@@ -75,7 +77,9 @@ impl Lanes {
 
     /// Opens the lane that starts at `first`, in bits that are not `taken`. Returns `None` if there are too few.
     pub fn open(&self, first: usize, taken: u64) -> Option<OpenLane> {
-        let (mut oldest, mut next, mut most) = (first, first + 1, 1);
+        let mut oldest = first;
+        let mut next = first + 1;
+        let mut most = 1;
         while self.leader(next) == Some(next - 1) && self.accesses[next].to != u64::MAX {
             while self.accesses[oldest].to < self.accesses[next].from {
                 oldest += 1;

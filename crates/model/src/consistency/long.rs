@@ -107,7 +107,8 @@ impl LongCheck {
         } else if let Some(obstacle) = self.obstacle {
             verdicts[0] = Verdict::Undecided(obstacle);
         } else {
-            (verdicts, evidence) = ([Verdict::Allowed; 6], Evidence::KeyOrders(std::mem::take(&mut self.orders)));
+            verdicts = [Verdict::Allowed; 6];
+            evidence = Evidence::KeyOrders(std::mem::take(&mut self.orders));
         }
         Assessment { verdicts, model, evidence }
     }
@@ -145,9 +146,11 @@ fn forbidden(conflict: Conflict) -> Assessment {
 
 fn accesses_by_key(history: &History) -> Vec<Vec<Access>> {
     let intervals = history.intervals();
-    let (mut key_ids, mut keys) = (Interner::default(), Vec::<(Interner, Vec<Access>)>::new());
+    let mut key_ids = Interner::default();
+    let mut keys = Vec::<(Interner, Vec<Access>)>::new();
     for index in sorted_by(intervals.len(), &|index| (0, intervals[index][0])) {
-        let (op, [from, to]) = (&history.ops[index], intervals[index]);
+        let op = &history.ops[index];
+        let [from, to] = intervals[index];
         let key = key_ids.id(&op.key);
         if key == keys.len() {
             let mut values = Interner::default();
@@ -162,7 +165,8 @@ fn accesses_by_key(history: &History) -> Vec<Vec<Access>> {
             (OpKind::Cas, _) => Test::Is(values.id(&op.expected) as u32),
         };
         let write = op.writes().then(|| values.id(&op.value) as u32);
-        let (client, is_optional) = (op.client as u32, op.is_timed_out());
+        let client = op.client as u32;
+        let is_optional = op.is_timed_out();
         let is_tied = index
             .checked_sub(1)
             .is_some_and(|last| history.ops[last].end == op.start && history.ops[last].client == op.client);

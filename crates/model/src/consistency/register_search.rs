@@ -159,7 +159,9 @@ impl RegisterSearch {
 
     fn list_responses(&mut self, until: u64) {
         let Lanes { accesses, by_start, .. } = &self.lanes;
-        let (mut in_progress, mut taken, mut n_started) = (Vec::<OpenLane>::new(), 0_u64, 0);
+        let mut in_progress = Vec::<OpenLane>::new();
+        let mut taken = 0_u64;
+        let mut n_started = 0;
         // The lanes that respond soonest most likely took effect first.
         let insert = |in_progress: &mut Vec<OpenLane>, lane: OpenLane| {
             let to = accesses[lane.first as usize].to;
@@ -216,7 +218,9 @@ impl RegisterSearch {
     }
 
     fn restart(&mut self, reuses_timeouts: bool) {
-        (self.reuses_timeouts, self.deepest, self.visited) = (reuses_timeouts, 0, Visited::default());
+        self.reuses_timeouts = reuses_timeouts;
+        self.deepest = 0;
+        self.visited = Visited::default();
         self.counts = vec![0; self.timeouts.len()];
         self.stack.clear();
         self.order.clear();
@@ -276,11 +280,13 @@ impl RegisterSearch {
         let Some(mut frame) = self.stack.pop() else { return };
         self.order.truncate(frame.n_ordered);
         let response = &self.responses[frame.state.response];
-        let (n_open, n_alike) = (response.open.len(), if response.has_tests { self.timeouts.len() } else { 0 });
+        let n_open = response.open.len();
+        let n_alike = if response.has_tests { self.timeouts.len() } else { 0 };
         // Without ties, only the operation that responds is ever skipped.
         let n_skips = if self.lanes.has_ties() { n_open } else { 1 };
         let n_moves = n_skips + n_open + n_alike * if self.is_awaited.is_empty() { 1 } else { 2 };
-        let (first, mut next) = (frame.n_tried, None);
+        let first = frame.n_tried;
+        let mut next = None;
         while next.is_none() && frame.n_tried < n_moves {
             next = match frame.n_tried.checked_sub(n_skips) {
                 None => self.skip(frame.state, frame.n_tried),
@@ -305,7 +311,8 @@ impl RegisterSearch {
     /// Lets the `nth` lane's next operation take effect, if it is a write that fits.
     fn apply_open(&mut self, state: State, nth: usize) -> Option<State> {
         let (access, done) = self.next_in_lane(state, nth)?;
-        let (value, op) = (access.write.filter(|_| fits(access.test, state))?, access.op);
+        let value = access.write.filter(|_| fits(access.test, state))?;
+        let op = access.op;
         // The operation that responds may be read by one that starts later.
         let is_unread = access.is_optional && nth > 0;
         if is_unread && (value == state.value || !self.is_wanted(state, value) && !is_marked(&self.is_awaited, value)) {
@@ -323,7 +330,8 @@ impl RegisterSearch {
         if value == state.value || !fits(test, state) || !is_useful() {
             return None;
         }
-        let (counts, mut used) = (state.used as usize, state.used);
+        let counts = state.used as usize;
+        let mut used = state.used;
         let index = *members.get(usize::from(self.counts[counts + nth]))?;
         let member = &self.lanes.accesses[index];
         let is_pending = |leader| self.open_lanes(state).iter().any(|lane| lane.pending(state.done).contains(&leader));
@@ -358,7 +366,8 @@ impl RegisterSearch {
                     if access.write.is_some() || !access.test.accepts(state.value) {
                         break;
                     }
-                    (state.done, state.is_unread) = (state.done + (1 << lane.shift), false);
+                    state.done += 1 << lane.shift;
+                    state.is_unread = false;
                     self.order.push(access.op);
                 }
             }
@@ -368,7 +377,9 @@ impl RegisterSearch {
             (state.response, state.done) = (state.response + 1, state.done - (1 << open[0].shift));
         }
         self.deepest = self.deepest.max(state.response);
-        let (counts, n, n_steps) = (&self.counts, self.timeouts.len(), &mut self.n_steps);
+        let counts = &self.counts;
+        let n = self.timeouts.len();
+        let n_steps = &mut self.n_steps;
         let covers = |other: u32| {
             *n_steps += (n / CHECKS_PER_STEP) as u64 + u64::from(other != state.used);
             counts[other as usize..][..n].iter().zip(&counts[state.used as usize..]).all(|(other, own)| other <= own)

@@ -30,7 +30,8 @@ impl Clock {
             self.now += u32::from(self.was_end);
             op.start = self.now;
         }
-        (op.end, self.was_end) = (self.now, is_end(event));
+        op.end = self.now;
+        self.was_end = is_end(event);
     }
 
     /// Gives one tick to events that are sorted by operation.
@@ -41,7 +42,8 @@ impl Clock {
         self.was_end = true;
         for &event in events {
             let op = &mut ops[event / 2];
-            (op.start, op.end) = (if is_end(event) { op.start } else { self.now }, self.now);
+            op.start = if is_end(event) { op.start } else { self.now };
+            op.end = self.now;
         }
     }
 }
@@ -86,7 +88,8 @@ impl History {
     /// Returns each event's turn within its instant, and whether it touches another operation of its client. An
     /// operation that touches its client's previous one starts a turn later.
     fn turns(&self, spans: &[[Time; 2]]) -> (Vec<u64>, Vec<bool>) {
-        let (mut turns, mut is_touching) = (vec![0; 2 * spans.len()], vec![false; 2 * spans.len()]);
+        let mut turns = vec![0; 2 * spans.len()];
+        let mut is_touching = vec![false; 2 * spans.len()];
         let mut last = None;
         for (index, (op, &[start, end])) in self.ops.iter().zip(spans).enumerate() {
             if let Some(last) =
@@ -94,7 +97,8 @@ impl History {
             {
                 turns[2 * index] = turns[2 * last + 1] + 1;
                 turns[2 * index + 1] = if start == end { turns[2 * index] } else { 0 };
-                (is_touching[2 * last + 1], is_touching[2 * index]) = (true, true);
+                is_touching[2 * last + 1] = true;
+                is_touching[2 * index] = true;
             }
             if !op.is_timed_out() {
                 last = Some(index);

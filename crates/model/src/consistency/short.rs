@@ -103,7 +103,8 @@ struct OrderSearch {
 
 impl<'a> Checker<'a> {
     fn new(history: &'a History) -> Checker<'a> {
-        let (ops, intervals) = (&history.ops, history.intervals());
+        let ops = &history.ops;
+        let intervals = history.intervals();
         let set = |is_in: &dyn Fn(usize) -> bool| (0..ops.len()).fold(0, |set, a| set | Set::from(is_in(a)) << a);
         let relation = |holds: &dyn Fn(usize, usize) -> bool| -> Relation {
             std::array::from_fn(|b| if b < ops.len() { set(&|a| holds(a, b)) } else { 0 })
@@ -134,7 +135,8 @@ impl<'a> Checker<'a> {
 
     /// Searches for a witness, with the operations outside `kept` relaxed. Returns `None` if there is none.
     fn witness(&mut self, model: Model, kept: Set) -> Result<Option<Evidence>, GaveUp> {
-        (self.reads, self.optional) = (0, !kept);
+        self.reads = 0;
+        self.optional = !kept;
         for (index, op) in self.history.ops.iter().enumerate() {
             self.reads |= Set::from(op.reads()) << index & kept;
             self.optional |= Set::from(op.is_timed_out()) << index;
@@ -145,7 +147,9 @@ impl<'a> Checker<'a> {
             let allowed = std::array::from_fn(|op| if has(self.reads, op) { self.candidates[op] } else { EVERYTHING });
             return Ok(self.find_order(all, predecessors, allowed, self.optional)?.map(Evidence::Order));
         }
-        let (mut views, mut sources, mut rest) = (Vec::new(), [0; SHORT_MAX], all);
+        let mut views = Vec::new();
+        let mut sources = [0; SHORT_MAX];
+        let mut rest = all;
         while let Some(first) = members(rest).next() {
             let part = if let Model::Causal | Model::Pram = model { rest } else { rest & self.same_key[first] };
             let Some(found) = self.choose_sources(model, part, &mut sources)? else { return Ok(None) };
@@ -164,7 +168,8 @@ impl<'a> Checker<'a> {
         skippable: Set,
     ) -> Result<Option<Vec<usize>>, GaveUp> {
         // Most searches are so short that growing an empty table would be a large part of their cost.
-        let (order, visited) = (Vec::new(), LookupSet::with_capacity(64));
+        let order = Vec::new();
+        let visited = LookupSet::with_capacity(64);
         let mut search = OrderSearch { ops, predecessors, latest_allowed, skippable, order, visited };
         Ok(self.extend(&mut search, ops, 0)?.then_some(search.order))
     }
@@ -183,7 +188,8 @@ impl<'a> Checker<'a> {
             if !has(left, op) || search.predecessors[op] & search.ops & left != 0 {
                 continue;
             }
-            let (rest, current) = (left & !(1 << op), latest & self.same_key[op]);
+            let rest = left & !(1 << op);
+            let current = latest & self.same_key[op];
             if has(search.skippable, op) && self.extend(search, rest, latest)? {
                 return Ok(true);
             }
@@ -265,7 +271,8 @@ impl<'a> Checker<'a> {
         let version_order = |(client, own): (usize, Set)| {
             let mut older = self.program_order;
             for read in members(own) {
-                let (source, earlier) = (sources[read], self.program_order[read]);
+                let source = sources[read];
+                let earlier = self.program_order[read];
                 for write in members(writes).filter(|write| *write == read || has(self.program_order[*write], read)) {
                     older[write] |= source;
                 }
@@ -279,7 +286,8 @@ impl<'a> Checker<'a> {
                     _ => older[source.trailing_zeros() as usize] |= seen & !source,
                 }
             }
-            let (mut order, mut left) = (Vec::new(), writes);
+            let mut order = Vec::new();
+            let mut left = writes;
             while left != 0 {
                 let oldest = *self.by_start.iter().find(|write| has(left, **write) && older[**write] & left == 0)?;
                 order.push(oldest);

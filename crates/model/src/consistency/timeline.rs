@@ -62,7 +62,8 @@ impl From<u32> for Time {
 pub(super) fn sorted_by(n: usize, key: &dyn Fn(usize) -> (i128, u64)) -> Vec<usize> {
     let mut keyed: Vec<_> = (0..n).map(|index| (key(index), index)).collect();
     // Responses are nearly in the order of their requests, so a few swaps for each usually sort them.
-    let (mut next, mut swaps_left) = (1, 3 * n);
+    let mut next = 1;
+    let mut swaps_left = 3 * n;
     while next < n && swaps_left > 0 {
         let mut at = next;
         while at > 0 && keyed[at] < keyed[at - 1] {
@@ -96,7 +97,8 @@ impl History {
     /// # Errors
     /// Fails if one client's operations overlap.
     pub fn from_records(first: &[&str], records: &[Record], initial: &str) -> Result<History, ParseError> {
-        let (mut ids, mut clients) = (Interner::default(), Vec::new());
+        let mut ids = Interner::default();
+        let mut clients = Vec::new();
         let names = first.iter().copied().chain(records.iter().map(|record| record.client.as_str()));
         let mut client_of = Vec::new();
         for name in names {
@@ -106,7 +108,8 @@ impl History {
         }
         let client_of = &client_of[first.len()..];
         let mut history = History { clients, ops: Vec::new(), initial: initial.to_owned(), is_timed: true };
-        let (mut spans, mut are_ticks) = (Vec::<[Time; 2]>::new(), true);
+        let mut spans = Vec::<[Time; 2]>::new();
+        let mut are_ticks = true;
         for index in sorted_by(records.len(), &|index| (0, client_of[index] as u64)) {
             let Record { client: name, op, start, end } = &records[index];
             let client = client_of[index];

@@ -41,8 +41,9 @@ pub fn is_violated_by_history(property: Property, operations: &[Operation]) -> b
 pub fn is_violated<P: Protocol>(property: Property, protocol: &P, run: &Run<P>, n_homes: u8) -> bool {
     let verdict: Verdict = match property {
         Property::NoAckedWriteLost => {
-            let (origins, stored, awaited) =
-                (run.origins(protocol), run.stored_values(protocol), protocol.awaited(&run.replicas));
+            let origins = run.origins(protocol);
+            let stored = run.stored_values(protocol);
+            let awaited = protocol.awaited(&run.replicas);
             let write_order = WriteOrder::new(&run.trace.operations);
             acked_write_lost::check_with_awaited(&write_order, &origins, &stored, &awaited, run.trace.end)
         }

@@ -132,7 +132,8 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
             (scope.n_late, scope.n_long) = (scope.n_steps - N_STEPS_SHORT + 1, scope.n_steps + n_more);
             scope.n_steps = N_STEPS_SHORT;
         }
-        let (visited, frontier) = (LookupSet::default(), BTreeMap::new());
+        let visited = LookupSet::default();
+        let frontier = BTreeMap::new();
         let mut search = Search { spec, visited, frontier, n_queued: 0, n_runs: 0, deep: None };
         search.push(Schedule::new(search.spec.scope));
         search
@@ -166,7 +167,8 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
     /// Runs a schedule. Returns a counterexample if it violates the property, and queues its successors otherwise.
     fn try_schedule(&mut self, schedule: &Schedule) -> Option<Counterexample> {
         self.n_runs += 1;
-        let (spec, is_prefix_checkable) = (&self.spec, check::is_prefix_checkable(self.spec.property));
+        let spec = &self.spec;
+        let is_prefix_checkable = check::is_prefix_checkable(self.spec.property);
         let setup = spec.setup_with(schedule.steps(spec.setup.n_replicas));
         let mut world = World::new(&spec.protocol, &setup);
         world.advance_until_quiescent();
@@ -241,7 +243,8 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
                 if self.n_queued > SCHEDULES_MAX {
                     // More would not fit in a phone's memory. Only the shorter schedules have then been fully covered.
                     self.spec.scope.n_steps = schedule.n_steps.saturating_sub(1);
-                    (self.frontier, self.n_queued) = (BTreeMap::new(), 0);
+                    self.frontier = BTreeMap::new();
+                    self.n_queued = 0;
                 }
                 continue;
             }

@@ -178,7 +178,8 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
 
     fn step(&self, state: &mut QuiescentState<P>, next_move: Move) {
         let QuiescentState { servers, env, .. } = state;
-        (env.now, env.revision) = (env.now + PAUSE, self.next_revision());
+        env.now = env.now + PAUSE;
+        env.revision = self.next_revision();
         env.touched |= next_move.touches();
         match next_move {
             Move::Write { client, replica, key } | Move::Read { client, replica, key } => {
@@ -240,8 +241,11 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
         id: u8,
         call: impl FnOnce(&P, &mut P::Replica, &mut Outbox<P>),
     ) {
-        let (n_replicas, server) = (servers.len() as u8, &mut servers[usize::from(id)]);
-        (server.revision, server.hash, server.stored_writes) = (env.revision, Cell::new(None), Cell::new(None));
+        let n_replicas = servers.len() as u8;
+        let server = &mut servers[usize::from(id)];
+        server.revision = env.revision;
+        server.hash = Cell::new(None);
+        server.stored_writes = Cell::new(None);
         let rng = &mut self.scratch.rng.clone();
         let mut out = Outbox { me: id, n_replicas, clock: env.now, rng, effects: env };
         call(&self.spec.protocol, &mut server.state, &mut out);
@@ -352,8 +356,9 @@ impl<P: Protocol<Timer: Clone>> QuiescentState<P> {
             if own.revision != theirs.revision {
                 own.state.clone_from(&theirs.state);
             }
-            (own.revision, own.hash, own.stored_writes) =
-                (theirs.revision, theirs.hash.clone(), theirs.stored_writes.clone());
+            own.revision = theirs.revision;
+            own.hash = theirs.hash.clone();
+            own.stored_writes = theirs.stored_writes.clone();
         }
         self.env.copy_from(&other.env);
     }
@@ -392,8 +397,12 @@ impl<P: Protocol> Environment<P> {
             self.operations.push(other.operations[at].clone());
             self.revisions.push(other.revisions[at]);
         }
-        (self.acked, self.touched, self.down) = (other.acked, other.touched, other.down);
-        (self.partition, self.leaders, self.now) = (other.partition, other.leaders, other.now);
+        self.acked = other.acked;
+        self.touched = other.touched;
+        self.down = other.down;
+        self.partition = other.partition;
+        self.leaders = other.leaders;
+        self.now = other.now;
     }
 
     /// Invokes an operation from a fresh client.
@@ -421,7 +430,8 @@ impl<P: Protocol> Environment<P> {
         if operation.returned.is_none() {
             self.revisions[op.0 as usize] = self.revision;
             self.acked |= u32::from(operation.action.is_write() && outcome.is_done()) << op.0;
-            (operation.returned, operation.outcome) = (Some(self.now), outcome);
+            operation.returned = Some(self.now);
+            operation.outcome = outcome;
         }
     }
 }

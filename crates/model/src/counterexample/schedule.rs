@@ -242,7 +242,9 @@ impl<P: Protocol> Successors<'_, P> {
                 continue;
             }
             let mut next = self.schedule.with_move(at, Move::Delay(message.0));
-            (next.n_late, next.delay_from, next.has_delayed) = (next.n_late + 1, message.0 + 1, true);
+            next.n_late += 1;
+            next.delay_from = message.0 + 1;
+            next.has_delayed = true;
             next.touched |= 1 << from | 1 << to;
             self.schedules.push(next);
         }
@@ -251,7 +253,8 @@ impl<P: Protocol> Successors<'_, P> {
     /// Adds the successors that start a new phase at one of `points`, each a time and the number of messages sent by
     /// then.
     pub fn add_phases(&mut self, points: &[(Tick, u32)]) {
-        let (scope, last) = (self.spec.scope, self.schedule.moves.last().copied());
+        let scope = self.spec.scope;
+        let last = self.schedule.moves.last().copied();
         // Message ids follow sending order, so a new step must not come before a delayed message was sent.
         let preserves_ids =
             |(_, n_messages): &&(Tick, u32)| self.schedule.n_late == 0 || self.schedule.delay_from <= *n_messages;

@@ -20,7 +20,8 @@ pub fn partition_sides(Setup { n_replicas: n, network, .. }: &Setup, touched: u3
         return (0..sites.n).map(of_site).collect();
     }
     // Every subset of the touched replicas, combined with any number of untouched ones.
-    let (mut sides, mut side) = (Vec::new(), touched);
+    let mut sides = Vec::new();
+    let mut side = touched;
     loop {
         sides.push(side);
         for untouched in (0..*n).filter(|replica| touched >> replica & 1 == 0) {

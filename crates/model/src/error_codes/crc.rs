@@ -81,7 +81,8 @@ impl RemainderTable {
             let (_, position) = self.sorted[self.sorted.binary_search_by_key(&wanted, |(it, _)| *it).ok()?];
             return (1..end).contains(&position).then(|| vec![position]);
         }
-        let (remainders, filter) = (&self.remainders[..end], &self.filter[..]);
+        let remainders = &self.remainders[..end];
+        let filter = &self.filter[..];
         for (last, remainder) in remainders.iter().enumerate() {
             let rest = wanted ^ remainder;
             if (n > 2 || filter[(rest >> 12) as usize])

@@ -17,7 +17,9 @@ const BLOCK_LEN: usize = N_CHARACTERS as usize + N_CHECK;
 
 /// Powers of 2 in GF(256).
 static POWERS: [u8; 255] = {
-    let (mut powers, mut at, mut power) = ([0; 255], 0, 1_u8);
+    let mut powers = [0; 255];
+    let mut at = 0;
+    let mut power = 1_u8;
     while at < 255 {
         powers[at] = power;
         power = power << 1 ^ if power >= 128 { 0x1d } else { 0 };
@@ -28,7 +30,8 @@ static POWERS: [u8; 255] = {
 
 /// Base-2 logarithms in GF(256). The entry for 0 is unused.
 static LOGARITHMS: [u8; 256] = {
-    let (mut logarithms, mut at) = ([0; 256], 0);
+    let mut logarithms = [0; 256];
+    let mut at = 0;
     while at < 255 {
         logarithms[POWERS[at] as usize] = at as u8;
         at += 1;
@@ -96,7 +99,8 @@ fn locate_errors(syndromes: Syndromes<N_CHECK>, possible: &[usize], n_max: usize
 
 /// Corrects the bytes at the given positions, of which there are at most `N`.
 fn repair<const N: usize>(block: &mut [u8], positions: &[usize]) {
-    let (n, syndromes) = (block.len(), Syndromes::<N>::new(block));
+    let n = block.len();
+    let syndromes = Syndromes::<N>::new(block);
     for position in positions {
         let locator = root(*position, n);
         let others = || positions.iter().filter(|other| *other != position).map(|other| root(*other, n));

@@ -20,10 +20,12 @@ pub fn replaced_s(settings: &Settings) -> [u32; 2] {
 /// pod's start-up time, rounded up to the sync period, plus one more period. If the CPU limit is more than twice the
 /// target, the autoscaler may be faster, since it also syncs within a round.
 pub fn scale_up_s(settings: &Settings) -> Option<u32> {
-    let (limit, start_s) = (u32::from(settings.limit), u32::from(settings.start_s));
+    let limit = u32::from(settings.limit);
+    let start_s = u32::from(settings.start_s);
     let round_s = start_s.next_multiple_of(SCALE_S) + SCALE_S;
     let load = settings.offered_load(INCIDENT_S);
-    let (mut n, mut at_s) = (u32::from(settings.n_pods), 0);
+    let mut n = u32::from(settings.n_pods);
+    let mut at_s = 0;
     while n * limit * PROCESSOR < load {
         if n >= PODS_MAX {
             return None;
@@ -46,7 +48,8 @@ pub fn rollout_limits(settings: &Settings, n_wanted: u32) -> [u32; 2] {
 /// Returns the minimum and maximum time from a node failure until no request fails, in seconds. If the other nodes can
 /// absorb the load, this is just the detection time.
 pub fn recovery_s(settings: &Settings) -> [u32; 2] {
-    let (n, n_nodes) = (u32::from(settings.n_pods), u32::from(settings.n_nodes));
+    let n = u32::from(settings.n_pods);
+    let n_nodes = u32::from(settings.n_nodes);
     // The last node has the fewest pods.
     let n_silent = n / n_nodes;
     let capacity = (n - n_silent) * u32::from(settings.limit) * PROCESSOR;

@@ -213,9 +213,11 @@ impl<'a> Cluster<'a> {
 
     /// Advances containers whose start-up or backoff has finished.
     fn start(&mut self) {
-        let (second, started_s) = (self.second, self.second + u32::from(self.settings.start_s));
+        let second = self.second;
+        let started_s = self.second + u32::from(self.settings.start_s);
         let has_bug = self.is_active(Incident::Bug);
-        let (mut n_working, mut crashed) = (0, Vec::new());
+        let mut n_working = 0;
+        let mut crashed = Vec::new();
         for at in 0..self.pods.len() {
             if self.is_unreachable(&self.pods[at]) {
                 continue;
@@ -248,7 +250,8 @@ impl<'a> Cluster<'a> {
         if !self.settings.asks_database || self.settings.trouble != Incident::Database {
             return;
         }
-        let (is_slow, period_s) = (self.is_database_slow(), u32::from(self.settings.probe_s));
+        let is_slow = self.is_database_slow();
+        let period_s = u32::from(self.settings.probe_s);
         let mut dead = Vec::new();
         for (at, pod) in self.pods.iter_mut().enumerate() {
             let is_due = (self.second + u32::from(pod.id)).is_multiple_of(period_s);
@@ -267,7 +270,8 @@ impl<'a> Cluster<'a> {
     /// Records that these containers exited, and schedules their restarts.
     fn end_containers(&mut self, ended: Vec<usize>, kind_of: fn(u8) -> EventKind) {
         self.record_if_any(ended.len(), kind_of);
-        let (second, start_s) = (self.second, u32::from(self.settings.start_s));
+        let second = self.second;
+        let start_s = u32::from(self.settings.start_s);
         let mut backoffs: Vec<(u16, u8)> = Vec::new();
         for at in ended {
             let pod = &mut self.pods[at];
@@ -355,7 +359,8 @@ impl<'a> Cluster<'a> {
     fn serve(&mut self) {
         let load = self.settings.offered_load(self.second);
         let n_ready = self.pods.iter().filter(|pod| self.is_ready(pod)).count() as u32;
-        let (mut answered, mut nth) = (0, 0);
+        let mut answered = 0;
+        let mut nth = 0;
         let pods = self.pods.iter().map(|pod| {
             let phase = match pod.state {
                 _ if self.is_unreachable(pod) => PodPhase::Unreachable,
@@ -363,7 +368,8 @@ impl<'a> Cluster<'a> {
                 State::Working(_) => PodPhase::Working,
                 State::BackingOff(_) => PodPhase::Paused,
             };
-            let (is_ready, capacity) = (self.is_ready(pod), self.capacity(pod));
+            let is_ready = self.is_ready(pod);
+            let capacity = self.capacity(pod);
             let mut share = 0;
             if is_ready {
                 // The first pods take the remainder.

@@ -72,7 +72,8 @@ struct Simulation {
 impl Diagram {
     /// Delivers the broadcasts, each as early as `order` allows.
     pub fn deliver(&self, order: DeliveryOrder) -> BroadcastRun {
-        let (queues, lists) = (vec![Vec::new(); self.processes.len()], vec![Vec::new(); self.events.len()]);
+        let queues = vec![Vec::new(); self.processes.len()];
+        let lists = vec![Vec::new(); self.events.len()];
         let mut run =
             Simulation { order, deliveries: queues.clone(), held: queues, earlier: lists.clone(), causes: lists };
         for tick in 1..=LAST_TICK + 1 {
@@ -109,7 +110,8 @@ impl Simulation {
                 causes.extend((!causes.contains(&cause)).then_some(cause));
             }
         }
-        (self.earlier[message], self.causes[message]) = (earlier, causes);
+        self.earlier[message] = earlier;
+        self.causes[message] = causes;
     }
 
     fn position(&self, process: usize, message: usize) -> Option<usize> {

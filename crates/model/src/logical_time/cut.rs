@@ -70,14 +70,17 @@ impl Diagram {
     /// # Errors
     /// Fails if a channel is not FIFO.
     pub fn snapshot(&self, initiator: usize, start: u8) -> Result<Snapshot, Overtaking> {
-        let (arrows, n) = (self.arrows(), self.processes.len());
+        let arrows = self.arrows();
+        let n = self.processes.len();
         let channel = |arrow: &[usize; 2]| arrow.map(|event| self.events[event].process);
         for (nth, fast) in arrows.iter().enumerate() {
             if let Some(slow) = arrows[nth..].iter().find(|slow| channel(slow) == channel(fast) && slow[0] < fast[0]) {
                 return Err(Overtaking { fast: fast[1], slow: slow[1] });
             }
         }
-        let (mut cut, mut waiting, mut markers) = (vec![u8::MAX; n], (0..n).collect::<Vec<_>>(), Vec::new());
+        let mut cut = vec![u8::MAX; n];
+        let mut waiting = (0..n).collect::<Vec<_>>();
+        let mut markers = Vec::new();
         cut[initiator] = start.min(LAST_TICK);
         while let Some(from) = waiting.iter().copied().min_by_key(|process| cut[*process]) {
             waiting.retain(|process| *process != from);

@@ -20,11 +20,15 @@ fn attempt(rng: &mut SimRng, is_broadcast: bool) -> Option<Diagram> {
     });
     let (kind, n_messages, delay_max) =
         if is_broadcast { (EventKind::Broadcast, 3, 10) } else { (EventKind::Send, 4, 4) };
-    let (mut events, mut tick) = (Vec::new(), draw(1, 2));
+    let mut events = Vec::new();
+    let mut tick = draw(1, 2);
     for nth in 1..=n_messages {
-        let (sender, message, only) = (usize::from(draw(0, 2)), format!("m{nth}"), usize::from(draw(1, 2)));
+        let sender = usize::from(draw(0, 2));
+        let message = format!("m{nth}");
+        let only = usize::from(draw(1, 2));
         for offset in (1..=2).filter(|offset| is_broadcast || *offset == only) {
-            let (process, tick) = ((sender + offset) % 3, tick + draw(2, delay_max));
+            let process = (sender + offset) % 3;
+            let tick = tick + draw(2, delay_max);
             events.push(Event { process, tick, kind: EventKind::Receive, message: message.clone() });
         }
         events.push(Event { process: sender, tick, kind, message });

@@ -121,14 +121,16 @@ impl Diagram {
         if let Some(at) = processes.iter().position(|it| it.skew_ms.unsigned_abs() > SKEW_MAX_MS as u32) {
             return Err(format!("{}’s clock can be off by at most {SKEW_MAX_MS} ms", names[at]));
         }
-        let (mut events, mut labels) = (Vec::<Event>::new(), Vec::new());
+        let mut events = Vec::<Event>::new();
+        let mut labels = Vec::new();
         for (nth, event) in unsorted.into_iter().enumerate() {
             if !(1..=LAST_TICK).contains(&event.tick) {
                 return Err(format!("times run from 1 to {LAST_TICK}"));
             }
             match events.binary_search_by_key(&(event.process, event.tick), |it| (it.process, it.tick)) {
                 Ok(_) => {
-                    let (name, tick) = (&names[event.process], event.tick);
+                    let name = &names[event.process];
+                    let tick = event.tick;
                     return Err(format!("{name} has two events at time {tick}; move one of them"));
                 }
                 Err(at) => {
@@ -153,7 +155,8 @@ impl Diagram {
         let Some(origin) = self.origin(message) else {
             return Err(format!("nobody sends {message}; add `send({message})` to another process"));
         };
-        let (sent, n_receipts) = (&self.events[origin], self.receipts(message).count());
+        let sent = &self.events[origin];
+        let n_receipts = self.receipts(message).count();
         let reaches = |other: usize| self.receipts(message).any(|receipt| self.events[receipt].process == other);
         let n_reached = (0..self.processes.len()).filter(|other| reaches(*other)).count();
         let problem = match kind {

@@ -37,7 +37,10 @@ impl FromStr for Diagram {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Diagram, String> {
-        let (mut names, mut skews, mut events, mut labels) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        let mut names = Vec::new();
+        let mut skews = Vec::new();
+        let mut events = Vec::new();
+        let mut labels = Vec::new();
         let is_timed = text.contains('@');
         for line in text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty()) {
             let Some((head, rest)) = line.split_once(':') else {

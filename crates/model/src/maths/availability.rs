@@ -137,7 +137,8 @@ pub fn requirement(
     name: &Name,
     target: Probability,
 ) -> Result<Requirement, EvaluateError> {
-    let (structure, mut bdd) = (diagram.structure(), Bdd::new());
+    let structure = diagram.structure();
+    let mut bdd = Bdd::new();
     let root = compile(&mut bdd, &structure, &Processes::new(diagram, &structure, common_cause), None)?;
     let system = |availability: Probability| {
         let processes = Processes::with_override(diagram, &structure, common_cause, Some((name, availability)));
@@ -352,7 +353,8 @@ fn rank(components: &mut [ComponentResult]) {
     let by_importance = rank_by(components, |result| result.importance);
     let by_gain = rank_by(components, |result| result.gain);
     for (i, component) in components.iter_mut().enumerate() {
-        (component.importance_rank, component.gain_rank) = (by_importance[i], by_gain[i]);
+        component.importance_rank = by_importance[i];
+        component.gain_rank = by_gain[i];
     }
 }
 

@@ -178,7 +178,8 @@ impl Bdd {
         let mut probabilities = vec![Probability::DOWN, Probability::UP];
         for node in &self.nodes[2..n] {
             let probability = variables[node.variable as usize];
-            let (low, high) = (probabilities[node.if_down.0 as usize], probabilities[node.if_up.0 as usize]);
+            let low = probabilities[node.if_down.0 as usize];
+            let high = probabilities[node.if_up.0 as usize];
             probabilities.push(Probability {
                 up: (probability.down * low.up + probability.up * high.up).min(1.0),
                 down: (probability.down * low.down + probability.up * high.down).min(1.0),

@@ -25,7 +25,8 @@ impl Binomial {
         let mode = (mode as u32).min(n);
         let odds = f64::from(ppm) / f64::from(1_000_000 - ppm);
         let mut weights = Vec::new();
-        let (mut weight, mut first) = (1.0, mode);
+        let mut weight = 1.0;
+        let mut first = mode;
         while first > 0 && weight > WEIGHT_MIN {
             weight *= f64::from(first) / f64::from(n - first + 1) / odds;
             weights.push(weight);
@@ -33,7 +34,8 @@ impl Binomial {
         }
         weights.reverse();
         weights.push(1.0);
-        let (mut weight, mut last) = (1.0, mode);
+        let mut weight = 1.0;
+        let mut last = mode;
         while last < n && weight > WEIGHT_MIN {
             weight *= f64::from(n - last) / f64::from(last + 1) * odds;
             weights.push(weight);

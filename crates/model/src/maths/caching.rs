@@ -62,7 +62,8 @@ pub fn hit_ratio(policy: EvictionPolicy, capacity: u32, n_keys: u32, zipf: u16) 
 /// ratio.
 pub fn capacity_for(hits_percent: u8, n_keys: u32, zipf: u16) -> u32 {
     let wanted = f64::from(hits_percent.min(100)) / 100.0;
-    let (mut low, mut high) = (0, n_keys.max(1));
+    let mut low = 0;
+    let mut high = n_keys.max(1);
     while high - low > 1 {
         let middle = low + (high - low) / 2;
         let is_enough = hit_ratio(EvictionPolicy::Lru, middle, n_keys, zipf).is_some_and(|ratio| ratio >= wanted);
@@ -87,7 +88,8 @@ pub fn ttl_hit_ratio(every: Tick, time_to_live: Tick) -> f64 {
 /// Estimates [`ttl_hit_ratio`] by simulating a hundred thousand reads.
 pub fn sample_ttl_hit_ratio(every: Tick, time_to_live: Tick, seed: u64) -> Mean {
     let mut rng = prng::stream(seed, "cache", "expiring");
-    let (mut now, mut fresh_until) = (0.0, 0.0);
+    let mut now = 0.0;
+    let mut fresh_until = 0.0;
     let mut batch = || {
         let mut n_hits = 0;
         for _ in 0..N_READS / N_BATCHES {

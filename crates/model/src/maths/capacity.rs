@@ -131,7 +131,8 @@ impl Service {
                 .responses()
                 .is_some_and(|all| all.slower(self.timeout).is_some_and(|s| s <= 0.01))
         };
-        let (mut low, mut high) = (self.servers_min() - 1, 2 * self.servers_recommended() + 10);
+        let mut low = self.servers_min() - 1;
+        let mut high = 2 * self.servers_recommended() + 10;
         if !is_in_time(high) {
             return None;
         }

@@ -41,7 +41,8 @@ pub fn sample(per_second: u32, span: Tick, n_crashes: u32, seed: u64) -> Sample 
     let mut gap = || exponential_f64(mean_gap, &mut starts);
     // Look back from the crash: transactions that started within the span are in doubt.
     let mut n_in_doubt = || {
-        let (mut before, mut n) = (gap(), 0_u32);
+        let mut before = gap();
+        let mut n = 0_u32;
         while before < span.0 as f64 {
             n += 1;
             before += gap();

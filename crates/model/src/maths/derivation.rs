@@ -184,7 +184,8 @@ impl Deriver<'_> {
                     let given = [given, &[(pivot.clone(), is_up)]].concat();
                     self.solve(&term.assuming(&pivot, is_up), path, &given)
                 };
-                let (if_up, if_down) = (case(true)?, case(false)?);
+                let if_up = case(true)?;
+                let if_down = case(false)?;
                 let weight = component(self.diagram, &pivot, self.mission);
                 let mix = |works: f64, failed: f64| (weight.up * works + weight.down * failed).min(1.0);
                 let value = Probability { up: mix(if_up.up, if_down.up), down: mix(if_up.down, if_down.down) };
@@ -220,7 +221,8 @@ impl Deriver<'_> {
 impl Term {
     /// Returns the component to split on: the middle of a bridge, or else the one with the most places.
     fn pivot(&self) -> Option<Name> {
-        let (mut shared, mut stack) = (Vec::new(), vec![self]);
+        let mut shared = Vec::new();
+        let mut stack = vec![self];
         while let Some(term) = stack.pop() {
             match term {
                 Term::Bridge(middle, _) => return Some(middle.clone()),

@@ -14,12 +14,14 @@ pub(super) fn four_digits(value: f64) -> (u64, i32) {
     let (mantissa, shift) = decompose(value);
     let limbs = to_limbs(mantissa, shift);
     // Rounding depends only on the top two limbs and on whether any non-zero digit follows.
-    let (first, second) = (limbs[limbs.len() - 1], limbs[limbs.len() - 2]);
+    let first = limbs[limbs.len() - 1];
+    let second = limbs[limbs.len() - 2];
     let n_first = first.to_string().len();
     let exponent = (n_first + 9 * (limbs.len() - 1)) as i32 - 1 - shift as i32;
     let unit = 10u64.pow(n_first as u32 + 5);
     let both = first * LIMB + second;
-    let (head, rest) = (both / unit, both % unit);
+    let head = both / unit;
+    let rest = both % unit;
     let has_more_digits = limbs[..limbs.len() - 2].iter().any(|&limb| limb > 0);
     let is_up = match rest.cmp(&(unit / 2)) {
         Ordering::Less => false,
@@ -36,7 +38,8 @@ pub(super) fn four_digits(value: f64) -> (u64, i32) {
 fn decompose(value: f64) -> (u64, u32) {
     const MANTISSA_BITS: u32 = 52;
     let bits = value.to_bits();
-    let (fraction, exponent) = (bits & ((1 << MANTISSA_BITS) - 1), (bits >> MANTISSA_BITS) as u32 & 0x7ff);
+    let fraction = bits & ((1 << MANTISSA_BITS) - 1);
+    let exponent = (bits >> MANTISSA_BITS) as u32 & 0x7ff;
     match exponent {
         0 => (fraction, 1074),
         _ => (fraction | 1 << MANTISSA_BITS, 1075u32.saturating_sub(exponent)),
@@ -54,7 +57,8 @@ fn to_limbs(m: u64, s: u32) -> Vec<u64> {
         let mut carried = 0;
         for limb in &mut limbs {
             let product = *limb * 5u64.pow(step) + carried;
-            (*limb, carried) = (product % LIMB, product / LIMB);
+            *limb = product % LIMB;
+            carried = product / LIMB;
         }
         limbs.extend((carried > 0).then_some(carried));
     }

@@ -42,7 +42,8 @@ pub fn sample_lost(per_second: u32, period: Tick, n_cuts: u32, seed: u64) -> Opt
     let lost = |cut: u32| {
         // Spread the cuts evenly over the period, so that only the arrivals are random.
         let since_fsync = period.0 as f64 * (f64::from(cut) + 0.5) / f64::from(n_cuts);
-        let (mut before, mut n) = (exponential_f64(gap, &mut rng), 0_u32);
+        let mut before = exponential_f64(gap, &mut rng);
+        let mut n = 0_u32;
         while before < since_fsync {
             n += 1;
             before += exponential_f64(gap, &mut rng);

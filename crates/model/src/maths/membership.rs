@@ -66,7 +66,8 @@ pub fn phi_quantile(phi: u8, intervals: Intervals) -> u64 {
         Intervals::Exponential => log,
         Intervals::Normal => {
             // The tail probability is monotonic, so use bisection.
-            let (mut low, mut high) = (0.0, 20.0);
+            let mut low = 0.0;
+            let mut high = 20.0;
             for _ in 0..50 {
                 let middle = (low + high) / 2.0;
                 let tail = libm::erfc(middle / core::f64::consts::SQRT_2) / 2.0;

@@ -100,7 +100,8 @@ impl Mission {
     /// # Errors
     /// Fails if the BDD exceeds its node limit.
     pub fn new(diagram: &Diagram) -> Result<Mission, EvaluateError> {
-        let (structure, mut bdd) = (diagram.structure(), Bdd::new());
+        let structure = diagram.structure();
+        let mut bdd = Bdd::new();
         let root = compile(&mut bdd, &structure, &Processes::new(diagram, &structure, CommonCause::NONE), None)?;
         let lives = structure.instances.iter().filter_map(|it| diagram.spec(&it.name)).map(Life::from_spec).collect();
         Ok(Mission { standby_groups: diagram.standby_groups(&structure), structure, bdd, root, lives })
@@ -125,7 +126,8 @@ impl Mission {
     /// none if no component has a failure rate.
     fn times(&self, log_step: f64) -> impl Iterator<Item = f64> {
         let mttfs = || self.lives.iter().filter_map(|life| life.mttf());
-        let (first, last) = (mttfs().fold(f64::INFINITY, f64::min) * 1e-13, mttfs().fold(0.0, f64::max) * HORIZON);
+        let first = mttfs().fold(f64::INFINITY, f64::min) * 1e-13;
+        let last = mttfs().fold(0.0, f64::max) * HORIZON;
         (0..).map(move |i| first * libm::exp(f64::from(i) * log_step)).take_while(move |t| *t < last)
     }
 
@@ -156,7 +158,8 @@ impl Mission {
         let beats = |a: Probability, b: Probability, margin: f64| a.up * b.down > b.up * a.down * (1.0 + margin);
         let mut ahead_at = None;
         for t in self.times(0.1) {
-            let (system, one) = (self.reliability(t), component.reliability(t));
+            let system = self.reliability(t);
+            let one = component.reliability(t);
             match ahead_at {
                 _ if one.up < 1e-12 => break,
                 _ if beats(system, one, 1e-9) => ahead_at = Some(t),

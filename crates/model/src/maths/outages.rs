@@ -254,7 +254,8 @@ impl EventSource {
             return self.probability.down <= 0.0;
         }
         let starts_up = self.uniform() > self.probability.down;
-        let (mut is_up, mut tick) = (starts_up, 0);
+        let mut is_up = starts_up;
+        let mut tick = 0;
         loop {
             tick += self.exponential(if is_up { self.mtbf } else { self.mttr });
             if tick >= Tick::YEAR.0 {
@@ -274,7 +275,8 @@ impl EventSource {
         let n_broken = self.choose(&weights);
         let mut units: Vec<_> = (0..self.n_units).map(|unit| (unit >= n_broken, Vec::new())).collect();
         let mut is_working: Vec<bool> = units.iter().map(|unit| unit.0).collect();
-        let (mut active, mut tick) = (None, 0);
+        let mut active = None;
+        let mut tick = 0;
         loop {
             active = active.filter(|unit| is_working[*unit]).or_else(|| is_working.iter().position(|works| *works));
             let rate = |unit: usize| match is_working[unit] {
@@ -295,7 +297,8 @@ impl EventSource {
 
     /// Samples an index in proportion to its weight.
     fn choose(&mut self, weights: &[f64]) -> usize {
-        let (point, mut sum) = (self.uniform() * weights.iter().sum::<f64>(), 0.0);
+        let point = self.uniform() * weights.iter().sum::<f64>();
+        let mut sum = 0.0;
         let is_reached = |weight: &f64| {
             sum += weight;
             sum >= point
@@ -349,7 +352,8 @@ impl Year {
             self.merged.clear();
             let mut start = 0;
             for pair in ends.chunks(2) {
-                let (middle, end) = (pair[0], pair[pair.len() - 1]);
+                let middle = pair[0];
+                let end = pair[pair.len() - 1];
                 merge(&self.events[start..middle], &self.events[middle..end], &mut self.merged);
                 start = end;
             }
@@ -362,7 +366,8 @@ impl Year {
 
 /// Merges two sorted runs, appending to `into`.
 fn merge(left: &[Event], right: &[Event], into: &mut Vec<Event>) {
-    let (mut i, mut j) = (0, 0);
+    let mut i = 0;
+    let mut j = 0;
     while i < left.len() && j < right.len() {
         // Branchless, because the comparison is unpredictable.
         let is_left = left[i] < right[j];
@@ -537,7 +542,8 @@ impl OutageTotals {
 fn instance_timelines(structure: &Structure, processes: &Processes, year: &Year) -> Vec<OutageTimeline> {
     let mut events = Vec::new();
     let row = |(i, instance): (usize, &Instance)| {
-        let (own, shared) = (processes.own[i], processes.shared[i]);
+        let own = processes.own[i];
+        let shared = processes.shared[i];
         let mut own_up = year.starts_up[own];
         let mut shared_up = shared.is_none_or(|shared| year.starts_up[shared]);
         events.clear();

@@ -70,7 +70,8 @@ impl PlacementSample {
 
 /// Returns √((N−1)/(NV+1)): the CV of the ring shares of `n` nodes with `v` tokens each.
 pub fn ring_cv(n: u32, v: u32) -> f64 {
-    let (n, v) = (f64::from(n.max(1)), f64::from(v));
+    let n = f64::from(n.max(1));
+    let v = f64::from(v);
     ((n - 1.0) / (n * v + 1.0)).sqrt()
 }
 
@@ -122,7 +123,8 @@ fn closed_form_moved(scheme: Scheme, before: &[Node], after: &[Node]) -> Option<
     let slots = |nodes: &[Node]| -> Vec<u16> {
         nodes.iter().flat_map(|node| std::iter::repeat_n(node.id, node.weight.into())).collect()
     };
-    let (less, more) = (units(before).min(units(after)), units(before).max(units(after)));
+    let less = units(before).min(units(after));
+    let more = units(before).max(units(after));
     match scheme {
         Scheme::ModN => Some(mod_moved(&slots(before), &slots(after))),
         Scheme::Ring { .. } | Scheme::Rendezvous | Scheme::Jump => Some(f64::from(more - less) / f64::from(more)),
@@ -136,7 +138,8 @@ fn closed_form_moved(scheme: Scheme, before: &[Node], after: &[Node]) -> Option<
 }
 
 fn closed_form_cv(scheme: Scheme, nodes: &[Node], n_keys: u32) -> Option<f64> {
-    let (n, keys) = (nodes.len() as u32, f64::from(n_keys.max(1)));
+    let n = nodes.len() as u32;
+    let keys = f64::from(n_keys.max(1));
     let is_equal = nodes.iter().all(|node| node.weight == nodes[0].weight);
     let key_cv = hash_cv(n, n_keys);
     match scheme {
@@ -148,7 +151,8 @@ fn closed_form_cv(scheme: Scheme, nodes: &[Node], n_keys: u32) -> Option<f64> {
         }
         // Each node has ⌊S/N⌋ shards, and S mod N nodes have one more.
         Scheme::Fixed { shards } => {
-            let (fair, rest) = (f64::from(shards) / f64::from(n), f64::from(shards % n) / f64::from(n));
+            let fair = f64::from(shards) / f64::from(n);
+            let rest = f64::from(shards % n) / f64::from(n);
             let shares = (rest * (1.0 - rest)).sqrt() / fair;
             Some((shares * shares * (1.0 - 1.0 / keys) + key_cv * key_cv).sqrt())
         }

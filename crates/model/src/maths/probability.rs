@@ -160,7 +160,8 @@ pub fn format_percent(probability: Probability) -> String {
     // digits · 10^(exponent − 3) as a fraction is digits · 10^−places in percent. Beyond four places, the gap between
     // the point and the digits is all nines or all zeros.
     let places = usize::try_from(1 - exponent).unwrap_or(0);
-    let (between, last) = (places.saturating_sub(4), places.min(4));
+    let between = places.saturating_sub(4);
+    let last = places.min(4);
     let unit = 10u64.pow(last as u32);
     let (value, filling) = if is_mostly_up { (100 * unit - digits, "9") } else { (digits, "0") };
     let text = format!("{}.{}{:0last$}", value / unit, filling.repeat(between), value % unit);

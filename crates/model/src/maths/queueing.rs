@@ -31,7 +31,9 @@ pub fn choices_response(busy: f64, choices: u32) -> f64 {
         return 1.0 / (1.0 - busy);
     }
     // Each exponent is d times the previous one, plus d.
-    let (d, mut exponent, mut sum) = (f64::from(choices), 0.0, 0.0);
+    let d = f64::from(choices);
+    let mut exponent = 0.0;
+    let mut sum = 0.0;
     loop {
         let term = libm::exp(exponent * libm::log(busy));
         sum += term;
@@ -126,8 +128,10 @@ pub fn closed_form_under(workload: &Workload) -> Result<ClosedForm, NoClosedForm
 /// Computes the M/M/c closed form for `load` requests a second with mean service time `service`. The queue must be
 /// stable.
 pub fn response(servers: u16, load: f64, service: Tick) -> ClosedForm {
-    let (rate, service) = (load / Tick::SECOND.0 as f64, service.0 as f64);
-    let (waits, free) = (erlang_c(servers, rate * service), f64::from(servers) - rate * service);
+    let rate = load / Tick::SECOND.0 as f64;
+    let service = service.0 as f64;
+    let waits = erlang_c(servers, rate * service);
+    let free = f64::from(servers) - rate * service;
     ClosedForm { queues: vec![(1.0, Queue::Erlang { service, waits, free })], rate }
 }
 
@@ -155,7 +159,8 @@ fn queue(setup: &Setup, rate: f64, service: f64) -> Result<Queue, NoClosedForm> 
 
 /// Solves σ = (1 + (1 − σ)/a)⁻ⁿ for the root below 1 by bisection, where a is the total offered load.
 pub(super) fn round_robin_wait_probability(n: f64, load: f64) -> f64 {
-    let (mut low, mut high) = (0.0, 1.0);
+    let mut low = 0.0;
+    let mut high = 1.0;
     for _ in 0..60 {
         let middle = (low + high) / 2.0;
         let next = libm::exp(-n * libm::log1p((1.0 - middle) / load));
@@ -182,7 +187,8 @@ impl Queue {
     fn tail_probability(self, us: f64) -> Option<f64> {
         match self {
             Queue::Erlang { service, waits, free } => {
-                let (t, more) = (us / service, free - 1.0);
+                let t = us / service;
+                let more = free - 1.0;
                 let unqueued = libm::exp(-t);
                 // With about one idle server the quotient is 0/0, so use its limit.
                 let queued = if more.abs() < 1e-6 { t * unqueued } else { (unqueued - libm::exp(-free * t)) / more };
@@ -232,9 +238,11 @@ impl ClosedForm {
     /// Returns a quantile of the response time, given in parts per million, or `None` if only the mean has a formula.
     pub fn quantile(&self, ppm: u32) -> Option<Tick> {
         let wanted = f64::from(1_000_000 - ppm.min(999_999)) / 1e6;
-        let (mut low, mut high) = (0, 1);
+        let mut low = 0;
+        let mut high = 1;
         while self.slower(Tick(high))? > wanted {
-            (low, high) = (high, high * 2);
+            low = high;
+            high *= 2;
         }
         while high - low > 1 {
             let middle = low + (high - low) / 2;

@@ -47,7 +47,9 @@ pub fn probability_of_sets(n_sets: u32, size: u8, n: u8, node: Probability) -> f
 /// [`Family::counts_by_size`](crate::quorum_system::Family::counts_by_size) returns them.
 pub fn availability_by_size(counts: &[u32], node: Probability) -> Probability {
     let n = counts.len().saturating_sub(1) as u8;
-    let (mut up, mut down, mut n_sets) = (0.0, 0.0, 1_u64);
+    let mut up = 0.0;
+    let mut down = 0.0;
+    let mut n_sets = 1_u64;
     for (size, n_quorums) in (0..).zip(counts) {
         up += probability_of_sets(*n_quorums, size, n, node);
         down += probability_of_sets((n_sets as u32).saturating_sub(*n_quorums), size, n, node);

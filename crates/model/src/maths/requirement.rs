@@ -22,7 +22,8 @@ pub struct Requirement {
 
 /// Solves `system(component) = target`.
 pub(super) fn solve(system: impl Fn(Probability) -> Probability, target: Probability) -> Requirement {
-    let (best, worst) = (system(Probability::UP), system(Probability::DOWN));
+    let best = system(Probability::UP);
+    let worst = system(Probability::DOWN);
     let from_log_odds = |z: f64| Probability { up: 1.0 / (1.0 + libm::exp(-z)), down: 1.0 / (1.0 + libm::exp(z)) };
     let needed = match () {
         () if worst.reaches(target) => Some(Probability::DOWN),

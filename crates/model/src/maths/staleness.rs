@@ -32,7 +32,8 @@ pub fn binomial(n: u8, k: u8) -> u128 {
 ///
 /// Requires 1 ≤ r, w ≤ n ≤ [`super::quorum::N_MAX`]. The result is 1 if the quorums always overlap.
 pub fn is_current(n: u8, r: u8, w: u8) -> Probability {
-    let (missing, all) = (binomial(n.saturating_sub(w), r), binomial(n, r));
+    let missing = binomial(n.saturating_sub(w), r);
+    let all = binomial(n, r);
     Probability::from_parts(all - missing, missing)
 }
 

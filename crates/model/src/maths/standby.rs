@@ -18,7 +18,8 @@ pub fn reliability(n: u8, x: f64) -> Probability {
     if x > 700.0 {
         return Probability::DOWN;
     }
-    let (mut terms, none_fails) = (poisson_terms(x), libm::exp(-x));
+    let mut terms = poisson_terms(x);
+    let none_fails = libm::exp(-x);
     let up = (none_fails * terms.by_ref().take(n.into()).sum::<f64>()).min(1.0);
     // While the group is likely to last, x is below n and the remaining terms fall quickly.
     let down = if up > 0.5 { none_fails * terms.take(40 + usize::from(n)).sum::<f64>() } else { 1.0 - up };

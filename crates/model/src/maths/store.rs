@@ -18,9 +18,12 @@ pub fn from_percent(percent: Decimal) -> Probability {
 
 /// Returns the distribution of the number of running nodes. `depth` is 2 for regions, 1 for zones and 0 for nodes.
 fn distribution(nodes: &[&Node], depth: usize, parts: PartAvailability) -> Vec<f64> {
-    let (part, mut total, mut rest) = (from_percent(parts[depth]), vec![1.0], nodes.to_vec());
+    let part = from_percent(parts[depth]);
+    let mut total = vec![1.0];
+    let mut rest = nodes.to_vec();
     while let Some(first) = rest.first() {
-        let (shared, group): (_, Vec<&Node>) = (first.parts()[depth], std::mem::take(&mut rest));
+        let shared = first.parts()[depth];
+        let group: Vec<&Node> = std::mem::take(&mut rest);
         let inside: Vec<&Node>;
         (inside, rest) = group.into_iter().partition(|node| node.parts()[depth] == shared);
         let mut counts = if depth == 0 { vec![0.0, 1.0] } else { distribution(&inside, depth - 1, parts) };
@@ -54,7 +57,8 @@ pub fn key_availability(cluster: &Cluster, client: Client, position: i32, parts:
 pub fn availability(cluster: &Cluster, client: Client, parts: PartAvailability) -> Probability {
     let n_positions = f64::from(cluster.topology().positions().count());
     cluster.ranges().iter().fold(Probability { up: 0.0, down: 0.0 }, |sum, range| {
-        let (own, share) = (key_availability(cluster, client, range.last, parts), f64::from(range.width) / n_positions);
+        let own = key_availability(cluster, client, range.last, parts);
+        let share = f64::from(range.width) / n_positions;
         Probability { up: (sum.up + share * own.up).min(1.0), down: sum.down + share * own.down }
     })
 }

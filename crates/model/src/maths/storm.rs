@@ -95,7 +95,8 @@ pub fn conclusive_end(settings: &Settings) -> Tick {
 
 /// Returns the number of retries sent during the outage.
 fn retries_in_outage(settings: &Settings) -> f64 {
-    let (mut after, mut retries) = (Tick::ZERO, 0.0);
+    let mut after = Tick::ZERO;
+    let mut retries = 0.0;
     for nth in 1..settings.n_tries {
         let delay = match settings.pause {
             RetryBackoff::None => 0,

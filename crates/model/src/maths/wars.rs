@@ -172,14 +172,16 @@ impl Samples {
             return None;
         }
         let n = n.clamp(1, N_MAX);
-        let (r, w) = (usize::from(r.clamp(1, n)), usize::from(w.clamp(1, n)));
+        let r = usize::from(r.clamp(1, n));
+        let w = usize::from(w.clamp(1, n));
         let mut replicas: [&[Legs]; N_MAX as usize] = [&[]; N_MAX as usize];
         let replicas = &mut replicas[..n.into()];
         for (trials, replica) in replicas.iter_mut().zip(&self.replicas) {
             *trials = &replica.trials[..n_trials];
         }
         let mut thresholds = Vec::new();
-        let (mut writes, mut reads) = (Vec::with_capacity(n_trials), Vec::with_capacity(n_trials));
+        let mut writes = Vec::with_capacity(n_trials);
+        let mut reads = Vec::with_capacity(n_trials);
         for trial in 0..n_trials {
             let (threshold, write, read) = evaluate_trial(replicas, trial, r, w);
             if threshold > 0.0 {
@@ -190,7 +192,9 @@ impl Samples {
         }
         let mut scratch = vec![OrderedF32::MIN; n_trials];
         let mut sorted = |all| SortedTimes::new(all, &mut scratch);
-        let (writes, reads, thresholds) = (sorted(writes), sorted(reads), sorted(thresholds));
+        let writes = sorted(writes);
+        let reads = sorted(reads);
+        let thresholds = sorted(thresholds);
         Some(Evaluated { n_trials: n_trials as u32, thresholds, writes, reads })
     }
 }
@@ -249,7 +253,8 @@ fn evaluate_trial(replicas: &[&[Legs]], trial: usize, r: usize, w: usize) -> (f3
         acknowledged.insert(trials[trial].acknowledged);
         replied.insert(trials[trial].replied);
     }
-    let (write, read) = (acknowledged.greatest(), replied.greatest());
+    let write = acknowledged.greatest();
+    let read = replied.greatest();
     let mut lead = OrderedF32::MAX;
     for trials in replicas {
         let legs = &trials[trial];
@@ -390,7 +395,8 @@ impl SortedTimes {
     /// approximation, the ranks 1.96 standard deviations either side, rounded outwards, give a 95 % interval.
     fn quantile(&self, n: u32, per_mille: u16) -> Quantile {
         let per_mille = u32::from(per_mille.clamp(1, 1000));
-        let (mean, q) = (f64::from(n) * f64::from(per_mille) / 1000.0, f64::from(per_mille) / 1000.0);
+        let mean = f64::from(n) * f64::from(per_mille) / 1000.0;
+        let q = f64::from(per_mille) / 1000.0;
         let half = 1.96 * (mean * (1.0 - q)).sqrt();
         // Ranks count from 1.
         let at = |rank: f64| match (rank.max(1.0) as usize).checked_sub(n as usize - self.0.len()) {

@@ -192,7 +192,8 @@ impl PostGenerator {
         let rank = self.activity.partition_point(|&sum| sum <= draw);
         // Each post has its own time interval, so timestamps are distinct.
         let interval_start = |at: u32| (u64::from(at) * u64::from(POSTS_SPAN_S) / u64::from(self.n)) as u32;
-        let (start, end) = (interval_start(at), interval_start(at + 1));
+        let start = interval_start(at);
+        let end = interval_start(at + 1);
         let second = start + random_below(&mut self.rng, u64::from(end - start)) as u32;
         let mut key = *b"user-0000/2026-00-00T00:00:00";
         write_digits(&mut key[5..9], self.order.at(rank as u32));
@@ -229,7 +230,8 @@ impl NameGenerator {
     fn push(&mut self, keys: &mut Keys) {
         let first = self.weighted(FIRST.into_iter());
         let vowel = self.weighted(VOWELS.into_iter().map(|(_, weight)| weight));
-        let (middle, ending) = (self.skewed(MIDDLES.len()), self.skewed(ENDINGS.len()));
+        let middle = self.skewed(MIDDLES.len());
+        let ending = self.skewed(ENDINGS.len());
         let surname = ((first * VOWELS.len() + vowel) * MIDDLES.len() + middle) * ENDINGS.len() + ending;
         let n_before = self.n_each[surname];
         self.n_each[surname] += 1;

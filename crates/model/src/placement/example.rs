@@ -266,7 +266,8 @@ pub fn place(keys: KeySet, ranges: Ranges, workload: Workload) -> ExampleOutcome
 
 /// Returns a key's record, or those of its sub-keys.
 fn records_of(keys: KeySet, key: usize, ranges: Ranges, workload: Workload) -> impl Iterator<Item = Record> {
-    let (text, clamped) = (keys.keys()[key].as_bytes(), |key: usize| key.min(N_KEYS - 1));
+    let text = keys.keys()[key].as_bytes();
+    let clamped = |key: usize| key.min(N_KEYS - 1);
     let (writes, n_parts) = match (workload, keys) {
         (Workload::HotKey { key: hot, n_sub_keys }, _) if clamped(hot) == key => {
             (HOT_WRITES, n_sub_keys.clamp(1, SUB_KEYS_MAX))

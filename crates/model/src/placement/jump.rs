@@ -10,7 +10,9 @@
 /// The paper uses floating-point division. This version uses exact 64-bit integer division; the float version can be
 /// off by one when the quotient is an integer (about one key in two billion).
 pub fn slot(hash: u64, n: u32) -> u32 {
-    let (mut state, mut slot, mut next) = (hash, 0u64, 0u64);
+    let mut state = hash;
+    let mut slot = 0u64;
+    let mut next = 0u64;
     while next < u64::from(n) {
         slot = next;
         state = state.wrapping_mul(2_862_933_555_777_941_757).wrapping_add(1);

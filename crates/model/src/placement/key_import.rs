@@ -209,9 +209,12 @@ impl Reader {
     }
 
     fn set_layout(&mut self, layout: Layout) {
-        (self.layout, self.imported.format) = (Some(layout), Some(layout.format));
+        self.layout = Some(layout);
+        self.imported.format = Some(layout.format);
         let [reads, writes, bytes] = layout.numbers.map(|column| column.map(|_| Vec::new()));
-        (self.imported.reads, self.imported.writes, self.imported.bytes) = (reads, writes, bytes);
+        self.imported.reads = reads;
+        self.imported.writes = writes;
+        self.imported.bytes = bytes;
     }
 
     /// Parses the next chunk of input.
@@ -326,7 +329,8 @@ impl Reader {
         if self.row.len() == ROW_BYTES_MAX {
             let row = std::mem::take(&mut self.row);
             self.record_error(self.row_line, &row, RowError::LongRow);
-            (self.is_skipping, self.state) = (true, CsvState::Start);
+            self.is_skipping = true;
+            self.state = CsvState::Start;
         }
     }
 

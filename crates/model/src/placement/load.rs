@@ -148,7 +148,8 @@ pub fn skew(loads: &[u64], nodes: &Nodes) -> Skew {
         let relative = u128::from(load) * u128::from(nodes.weight()) * 1000;
         let permille = relative.checked_div(total * u128::from(weight)).unwrap_or(0) as u64;
         if permille > skew.max_permille {
-            (skew.max_permille, skew.node) = (permille, node);
+            skew.max_permille = permille;
+            skew.node = node;
         }
     }
     skew
@@ -207,7 +208,8 @@ impl Data {
             Bytes::Each(bytes) => *bytes,
             Bytes::Of(each) => each[at],
         };
-        let (reads, writes) = (self.traffic.reads[at], self.traffic.writes[at]);
+        let reads = self.traffic.reads[at];
+        let writes = self.traffic.writes[at];
         Load { keys: 1, bytes: bytes.into(), reads: reads.into(), writes: writes.into() }
     }
 }

@@ -40,11 +40,13 @@ impl Rendezvous {
 
     /// Returns the node with the highest score for a key hash; the first one if there is a tie.
     pub fn owner(&self, hash: u64) -> u16 {
-        let (mut best, mut winner) = (score(hash, self.seeds[0]), 0);
+        let mut best = score(hash, self.seeds[0]);
+        let mut winner = 0;
         for (at, &seed) in self.seeds.iter().enumerate().skip(1) {
             let score = score(hash, seed);
             if score > best {
-                (best, winner) = (score, at);
+                best = score;
+                winner = at;
             }
         }
         self.nodes[winner]

@@ -120,17 +120,20 @@ impl Ring {
             starts[i] += starts[i - 1];
         }
         let mut next = starts.clone();
-        let (mut tokens, mut nodes) = (vec![u64::MAX; all.len() + 1], vec![0; all.len() + 1]);
+        let mut tokens = vec![u64::MAX; all.len() + 1];
+        let mut nodes = vec![0; all.len() + 1];
         for &(token, node) in all {
             let bucket = (token >> shift) as usize;
             let mut at = next[bucket] as usize;
             next[bucket] += 1;
             // Buckets are small, so use insertion sort within each.
             while at > starts[bucket] as usize && (tokens[at - 1], nodes[at - 1]) > (token, node) {
-                (tokens[at], nodes[at]) = (tokens[at - 1], nodes[at - 1]);
+                tokens[at] = tokens[at - 1];
+                nodes[at] = nodes[at - 1];
                 at -= 1;
             }
-            (tokens[at], nodes[at]) = (token, node);
+            tokens[at] = token;
+            nodes[at] = node;
         }
         nodes[all.len()] = nodes[0];
         Ring { tokens, nodes, starts, shift }
@@ -209,10 +212,13 @@ impl Ring {
 
     /// Returns at most `n_max` arcs whose owner is different on the `other` ring.
     pub fn handovers(&self, other: &Ring, n_max: usize) -> Vec<Handover> {
-        let (mut pieces, mut i, mut j) = (Vec::new(), 0, 0);
+        let mut pieces = Vec::new();
+        let mut i = 0;
+        let mut j = 0;
         while i < self.n_tokens() || j < other.n_tokens() {
             let end = self.tokens[i].min(other.tokens[j]);
-            let (from, to) = (self.nodes[i], other.nodes[j]);
+            let from = self.nodes[i];
+            let to = other.nodes[j];
             let label = if from == to { UNCHANGED } else { u32::from(from) << 16 | u32::from(to) };
             pieces.push(LabelledArc { end, label });
             i += usize::from(i < self.n_tokens() && self.tokens[i] == end);
@@ -220,7 +226,8 @@ impl Ring {
         }
         let segments = simplify(pieces, n_max).into_iter().filter(|(_, _, label, _)| *label != UNCHANGED);
         let handover = |(start, end, label, permille): Segment| {
-            let (from, to) = ((label >> 16) as u16, label as u16);
+            let from = (label >> 16) as u16;
+            let to = label as u16;
             Handover { start, end, from, to, permille }
         };
         segments.map(handover).collect()
@@ -283,10 +290,12 @@ fn simplify(pieces: Vec<LabelledArc>, n_max: usize) -> Vec<Segment> {
 /// Divides the ring into `n` equal sectors, omitting those with nothing to draw.
 fn sectors(pieces: &[LabelledArc], n: u64) -> Vec<Segment> {
     let bound = |i: u64| ((u128::from(i) << 64) / u128::from(n)) as u64;
-    let (mut segments, mut at) = (Vec::new(), 0);
+    let mut segments = Vec::new();
+    let mut at = 0;
     let mut widths = LabelWidths { all: Vec::new(), index_cache: vec![0; 1 << 16] };
     for i in 0..n {
-        let (start, end) = (bound(i), bound(i + 1).wrapping_sub(1));
+        let start = bound(i);
+        let end = bound(i + 1).wrapping_sub(1);
         widths.all.clear();
         let mut from = start;
         loop {

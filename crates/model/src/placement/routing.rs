@@ -300,7 +300,8 @@ impl<'a> World<'a> {
 
     /// Follows a shard from a former owner to the current one, and returns the extra hops.
     fn follow_moves(&mut self, caller: usize, shard: u16, from: u16) -> u32 {
-        let (mut at, mut n_hops) = (from, 0);
+        let mut at = from;
+        let mut n_hops = 0;
         while at != self.owners[usize::from(shard)] {
             at = self.handed_to[self.handover_index(at, shard)];
             n_hops += match self.settings.on_wrong_node {

@@ -268,7 +268,9 @@ impl SaltJob {
         if rank == COLD {
             return 1;
         }
-        let (key, load, m) = (self.data.keys.get(at as usize), self.data.load(at), self.salting.m);
+        let key = self.data.keys.get(at as usize);
+        let load = self.data.load(at);
+        let m = self.salting.m;
         let name = self.grouping.name(key);
         let hot = &mut self.hot[usize::from(rank)];
         if hot.load.keys == 0 {
@@ -299,7 +301,8 @@ impl SaltJob {
 
 /// Returns the load of one of a record's `m` parts: an even share of its bytes and writes, and all of its reads.
 fn split_load(load: Load, m: u16, number: u16) -> Load {
-    let (m, number) = (u64::from(m), u64::from(number));
+    let m = u64::from(m);
+    let number = u64::from(number);
     let share = |total: u64| total / m + u64::from(number < total % m);
     Load { keys: 1, bytes: share(load.bytes), reads: load.reads, writes: share(load.writes) }
 }

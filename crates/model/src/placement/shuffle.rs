@@ -40,7 +40,8 @@ impl Shuffle {
 
     fn feistel(&self, number: u32) -> u64 {
         let mask = (1u64 << self.half_bits) - 1;
-        let (mut left, mut right) = (u64::from(number) >> self.half_bits, u64::from(number) & mask);
+        let mut left = u64::from(number) >> self.half_bits;
+        let mut right = u64::from(number) & mask;
         for key in self.keys {
             let mixed = (right ^ key).wrapping_mul(0xbf58_476d_1ce4_e5b9);
             (left, right) = (right, left ^ (mixed >> 40 & mask));

@@ -140,7 +140,8 @@ impl Placer {
     /// Returns the key's shard under each of [`Strategy::ALL`], hashing it only once.
     pub fn shards_of(&self, at: u32, key: &[u8]) -> [u32; 5] {
         let (whole, first) = hashes(key);
-        let (fixed, adapted) = (self.fixed.shard_of(key), self.adapted.shard_of(key));
+        let fixed = self.fixed.shard_of(key);
+        let adapted = self.adapted.shard_of(key);
         [fixed, adapted, self.shard_of_hash(whole), self.random_shard(at), self.shard_of_hash(first)]
     }
 
@@ -156,7 +157,8 @@ impl Placer {
     /// Returns the shard whose range contains a hash: ⌊hash · S / 2^64⌋.
     fn shard_of_hash(&self, hash: u64) -> u32 {
         // Multiply in two halves, which is exact; 128-bit multiplication is slow in WebAssembly.
-        let (n, low) = (u64::from(self.n_shards), hash & u64::from(u32::MAX));
+        let n = u64::from(self.n_shards);
+        let low = hash & u64::from(u32::MAX);
         (((hash >> 32) * n + ((low * n) >> 32)) >> 32) as u32
     }
 

@@ -17,7 +17,8 @@ const MONTH_DAYS: [u32; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 /// Formats the seconds since the start of the year as a timestamp, clamped to the year's last second.
 pub fn text(second: u32) -> [u8; TEXT_BYTES] {
     let second = second.min(YEAR_S - 1);
-    let (mut day, mut month) = (second / DAY_S, 0);
+    let mut day = second / DAY_S;
+    let mut month = 0;
     while day >= MONTH_DAYS[month] {
         day -= MONTH_DAYS[month];
         month += 1;

@@ -219,7 +219,8 @@ impl Protocol for CasPaxos {
                 let Some(at) = replica.find_proposal(*key, *ballot, false) else { return };
                 let proposal = &mut replica.proposals[at];
                 if *accepted > proposal.highest_accepted {
-                    (proposal.highest_accepted, proposal.register) = (*accepted, register.clone());
+                    proposal.highest_accepted = *accepted;
+                    proposal.register = register.clone();
                 }
                 if proposal.add_vote(from) == majority(out) {
                     self.propose(replica, at, out);
@@ -314,7 +315,8 @@ impl CasPaxos {
         proposal.ballot = Ballot { round: promised.max(proposal.highest_nack).round + 1, replica: out.me };
         proposal.phase = Phase::Preparing;
         proposal.n_tries += 1;
-        (proposal.votes, proposal.is_preempted) = (0, false);
+        proposal.votes = 0;
+        proposal.is_preempted = false;
         (proposal.highest_accepted, proposal.register) = Default::default();
         let ballot = proposal.ballot;
         out.note(Note::Prepares { key, ballot });
@@ -324,7 +326,9 @@ impl CasPaxos {
     /// Starts phase 2 by applying the change to the value with the highest accepted ballot.
     fn propose(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
         let proposal = &mut replica.proposals[at];
-        let (key, client, op) = (proposal.request.key, proposal.request.client, proposal.request.op);
+        let key = proposal.request.key;
+        let client = proposal.request.client;
+        let op = proposal.request.op;
         if proposal.register.has_later_op(client, op) {
             out.note(Note::Drops { key });
             replica.proposals.remove(at);
@@ -356,7 +360,8 @@ impl CasPaxos {
     /// Responds to the client once the value is chosen.
     fn on_chosen(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
         let Proposal { request, phase, register, votes, .. } = replica.proposals.remove(at);
-        let (n_accepted, n_replicas) = (votes.count_ones() as u8, out.n_replicas);
+        let n_accepted = votes.count_ones() as u8;
+        let n_replicas = out.n_replicas;
         out.note(Note::Chosen { key: request.key, value: register.value(), n_accepted, n_replicas });
         if let Phase::Accepting(outcome) = phase {
             out.answer(request.client, Answer { op: request.op, outcome, context: VersionVector::default() });
@@ -366,7 +371,8 @@ impl CasPaxos {
 
     fn give_up(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
         let Proposal { request: Request { key, op, client, action, .. }, votes, .. } = replica.proposals.remove(at);
-        let (n_answers, n_needed) = (votes.count_ones() as u8, majority(out));
+        let n_answers = votes.count_ones() as u8;
+        let n_needed = majority(out);
         let may_have_effect = action.is_write() && replica.proposed[usize::from(client)] >= Some(op);
         let outcome = match may_have_effect {
             true => Outcome::Failed { n_answers, n_needed },
@@ -392,7 +398,8 @@ impl Replica {
         }
         acceptor.promised = ballot;
         if let Message::Accept { register, .. } = message {
-            (acceptor.accepted, acceptor.register) = (ballot, register.clone());
+            acceptor.accepted = ballot;
+            acceptor.register = register.clone();
             return Message::Accepted { key, ballot };
         }
         Message::Promise { key, ballot, accepted: acceptor.accepted, register: acceptor.register.clone() }
@@ -400,7 +407,8 @@ impl Replica {
 
     fn acceptor(&mut self, key: ShortStr) -> &mut Acceptor {
         let at = self.acceptors.binary_search_by_key(&key, |acceptor| acceptor.key).unwrap_or_else(|at| {
-            let (promised, accepted) = (Ballot::default(), Ballot::default());
+            let promised = Ballot::default();
+            let accepted = Ballot::default();
             self.acceptors.insert(at, Acceptor { key, promised, accepted, register: Rc::default() });
             at
         });

@@ -46,7 +46,8 @@ impl Histogram {
         for (bucket, count) in self.counts.iter().enumerate().filter(|(_, count)| **count > 0) {
             let up_to = below + u64::from(*count) * 1_000_000;
             if up_to >= wanted {
-                let (from, to) = (bucket_start(bucket), bucket_start(bucket + 1));
+                let from = bucket_start(bucket);
+                let to = bucket_start(bucket + 1);
                 let part = u128::from(to - from) * u128::from(wanted - below) / u128::from(up_to - below);
                 return Tick(from + part as u64);
             }

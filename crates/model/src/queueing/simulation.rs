@@ -279,7 +279,8 @@ impl Simulation {
 
     /// Records a request's statistics. It must not be in `in_flight` yet.
     fn record(&mut self, request: &Request) {
-        let (n_present, outcome) = (self.in_flight.len() as u32, &mut self.outcome);
+        let n_present = self.in_flight.len() as u32;
+        let outcome = &mut self.outcome;
         self.hash.word(request.arrived.0);
         self.hash.word(request.done.0);
         if u64::from(self.n_begun) * N_MOMENTS as u64 >= outcome.moments.len() as u64 * u64::from(self.setup.n_requests)

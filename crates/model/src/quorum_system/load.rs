@@ -19,7 +19,8 @@ pub struct Load {
 impl Load {
     /// Finds the load, or returns `None` if no set is a quorum or the empty set is one.
     pub fn new(family: &Family) -> Option<Load> {
-        let (quorums, n) = (family.minimal(), family.n_replicas());
+        let quorums = family.minimal();
+        let n = family.n_replicas();
         let size = quorums.first().map(|quorum| quorum.count_ones()).filter(|size| *size > 0)?;
         let smallest = quorums.iter().filter(|quorum| quorum.count_ones() == size);
         // The simplex method would find as good a strategy, but not the one that a person would write down.
@@ -126,8 +127,10 @@ impl Tableau {
         };
         let candidates = (0..column.len()).filter(|row| column[*row] > 0);
         let leaving = candidates.min_by(|a, b| times(*a, *b).cmp(times(*b, *a))).expect("every quorum has a replica");
-        let (pivot_row, pivot, cost, scale) =
-            (self.rows[leaving].clone(), column[leaving], self.cost(entering), self.scale);
+        let pivot_row = self.rows[leaving].clone();
+        let pivot = column[leaving];
+        let cost = self.cost(entering);
+        let scale = self.scale;
         let eliminate = |row: &mut [i64], factor: i64| {
             for (value, in_pivot_row) in row.iter_mut().zip(&pivot_row) {
                 *value = (*value * pivot - factor * in_pivot_row) / scale;

@@ -113,7 +113,8 @@ impl Quorum {
     /// this takes doubles with each replica outside `set`.
     pub fn n_missing(&self, set: u32) -> Option<u8> {
         let others = first(self.n_replicas()) & !set;
-        let (mut fewest, mut added) = (None, others);
+        let mut fewest = None;
+        let mut added = others;
         loop {
             let size = added.count_ones() as u8;
             if fewest.is_none_or(|fewest| size < fewest) && self.is_met(set | added) {

@@ -285,7 +285,8 @@ impl Parser {
             if set & replica != 0 {
                 return Err(self.error("a replica that is not yet in this set"));
             }
-            (set, self.at) = (set | replica, self.at + 1);
+            set |= replica;
+            self.at += 1;
         }
         Ok(Quorum::from_count(set.count_ones(), set))
     }

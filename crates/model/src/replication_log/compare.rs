@@ -114,10 +114,12 @@ fn find_mismatches(leader: &Table, follower: &Table) -> Vec<Mismatch> {
     let last = |table: &Table| table.rows().last().map_or(0, |row| row.id);
     let id_max = last(leader).max(last(follower));
     for row in OLDER_ID..=id_max {
-        let (left, right) = (leader.row(row), follower.row(row));
+        let left = leader.row(row);
+        let right = follower.row(row);
         let is_on_both = left.is_some() && right.is_some();
         for column in Column::ALL {
-            let (leader, follower) = (left.map(|row| row.cell(column)), right.map(|row| row.cell(column)));
+            let leader = left.map(|row| row.cell(column));
+            let follower = right.map(|row| row.cell(column));
             if leader != follower && (is_on_both || column == Column::Id) {
                 mismatches.push(Mismatch { row, column, leader, follower });
             }

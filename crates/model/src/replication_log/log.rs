@@ -101,7 +101,8 @@ pub(super) fn apply(execution: &Execution, setting: &Setting, replica: u8) -> Fo
             return Follower { table, applied: Vec::new() };
         }
         LogKind::WriteAhead => {
-            let (mut leader, mut follower) = (Pages::of(&table), Pages::of(&table));
+            let mut leader = Pages::of(&table);
+            let mut follower = Pages::of(&table);
             changes.for_each(|change| follower.apply(&leader.write(change)));
             table = follower.decode_into(table.emptied());
         }
@@ -227,7 +228,8 @@ impl Pages {
 impl WalRecord {
     fn text(&self, n_older_rows: u32) -> WalText {
         let address = self.slot + if self.slot > 0 { n_older_rows.saturating_sub(1) as usize } else { 0 };
-        let (page, slot) = (address / SLOTS, address % SLOTS);
+        let page = address / SLOTS;
+        let slot = address % SLOTS;
         let mut contents = String::new();
         if self.bytes.is_empty() {
             contents.push_str("free");

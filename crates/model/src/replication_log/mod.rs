@@ -142,7 +142,8 @@ pub fn run(script: &Script, setting: &Setting) -> ReplayOutcome {
 pub fn replicate(script: &Script, setting: &Setting, options: Options) -> Replication {
     let execution = leader::execute(script, setting.seed, options);
     let is_unreadable = setting.kind == LogKind::WriteAhead && setting.follower_version != STORAGE_VERSION;
-    let (mut followers, mut differences) = (Vec::new(), Vec::new());
+    let mut followers = Vec::new();
+    let mut differences = Vec::new();
     for replica in 1..=setting.n_followers.clamp(1, FOLLOWERS_MAX) {
         let follower = log::apply(&execution, setting, replica);
         differences.extend(compare::differences(&execution, &follower.table, setting, replica));

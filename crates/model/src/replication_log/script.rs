@@ -52,7 +52,9 @@ impl Script {
 
 /// Parses a script, skipping empty lines. Invalid lines are omitted and returned separately.
 pub fn parse_script(text: &str) -> (Script, Vec<BadLine>) {
-    let (mut lines, mut bad, mut open) = (Vec::new(), Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut bad = Vec::new();
+    let mut open = Vec::new();
     for (i, text) in text.split(['\n', ';']).enumerate() {
         let text = text.trim();
         if text.is_empty() {

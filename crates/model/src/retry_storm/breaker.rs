@@ -209,9 +209,12 @@ impl CircuitBreaker {
     }
 
     fn transition(&mut self, state: State, now: Tick) {
-        (self.state, self.since) = (state, now);
+        self.state = state;
+        self.since = now;
         self.generation += 1;
-        (self.n_tried, self.n_ended, self.n_failed) = (0, 0, 0);
+        self.n_tried = 0;
+        self.n_ended = 0;
+        self.n_failed = 0;
         self.calls.clear();
         self.buckets.clear();
     }

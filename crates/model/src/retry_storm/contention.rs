@@ -71,7 +71,8 @@ pub fn update(n_clients: u16, strategy: BackoffStrategy, seed: u64) -> Effort {
         last_backoff_us: BASE_US,
     };
     let mut clients: BinaryHeap<Reverse<Client>> = (0..n_clients).map(begin).map(Reverse).collect();
-    let (mut version, mut effort) = (0, Effort { n_writes: 0, until: Tick::ZERO });
+    let mut version = 0;
+    let mut effort = Effort { n_writes: 0, until: Tick::ZERO };
     while let Some(Reverse(client)) = clients.pop() {
         let answered = client.at + message_delay(&mut rng);
         let next = match client.read_version {

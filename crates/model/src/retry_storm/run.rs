@@ -178,10 +178,13 @@ impl ServiceJob {
 
     /// Records the queue length in every slot that ends by `next`.
     fn record_queue_until(&mut self, next: Tick) {
-        let (from, until) = ((self.now.0 / SLOT.0) as usize, (next.0 / SLOT.0) as usize);
-        let (n_waiting, n_alive) = (self.queue.len() as u32, self.n_alive);
+        let from = (self.now.0 / SLOT.0) as usize;
+        let until = (next.0 / SLOT.0) as usize;
+        let n_waiting = self.queue.len() as u32;
+        let n_alive = self.n_alive;
         for slot in self.outcome.slots.iter_mut().take(until).skip(from) {
-            (slot.n_waiting, slot.n_alive) = (n_waiting, n_alive);
+            slot.n_waiting = n_waiting;
+            slot.n_alive = n_alive;
         }
     }
 

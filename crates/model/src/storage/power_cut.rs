@@ -242,7 +242,8 @@ enum State {
 #[doc(alias = "crash_points")]
 pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
     let mut writes: Vec<Write> = Vec::new();
-    let (mut is_acked, mut will_fail) = (false, plan.force == FsyncMode::FailsOnce);
+    let mut is_acked = false;
+    let mut will_fail = plan.force == FsyncMode::FailsOnce;
     let crash_point = |step: &Step| {
         let pages = (0..PAGES_MAX).map(|page| 1 << page).filter(|bit| page_mask(plan) & bit != 0);
         let write = |is_log, is_set| move |bit| Write { is_log, bit, is_set, state: State::Dirty };

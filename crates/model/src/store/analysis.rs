@@ -55,7 +55,9 @@ impl Cluster {
 
     pub fn overlap(&self) -> Overlap {
         let [write, read] = Client::BOTH.map(|client| self.healthy_plan(client, 0));
-        let (n, w, r) = (self.n_replicas(), write.n_needed(), read.n_needed());
+        let n = self.n_replicas();
+        let w = write.n_needed();
+        let r = read.n_needed();
         let mut overlap = Overlap { n, w, r, shared_region: None, shared_w: 0, shared_r: 0 };
         for written in write.quotas.iter().filter(|quota| quota.region.is_some()) {
             let Some(asked) = read.quotas.iter().find(|quota| quota.region == written.region) else { continue };

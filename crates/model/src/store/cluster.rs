@@ -132,7 +132,8 @@ impl Cluster {
         if replication.read == Level::Any {
             replication.read = Level::One;
         }
-        let (positions, joined) = (topology.positions(), topology.joined());
+        let positions = topology.positions();
+        let joined = topology.joined();
         let rings: Vec<_> = (0..topology.n_regions()).map(|region| RegionRing::new(&topology, region)).collect();
         let grown = topology.joiner().map(|joiner| (joiner.region, RegionRing::new(&joined, joiner.region)));
         let mut ends = vec![positions.last()];
@@ -184,7 +185,8 @@ impl Cluster {
 
     /// Returns the tokens that a region's walk passes, from a position to its last replica.
     pub fn walk(&self, region: u8, position: i32) -> Vec<WalkStep> {
-        let (mut steps, positions) = (Vec::<WalkStep>::new(), self.topology.positions());
+        let mut steps = Vec::<WalkStep>::new();
+        let positions = self.topology.positions();
         for node in self.topology.nodes().iter().filter(|node| node.region == region) {
             for &token in &node.tokens {
                 let is_nearer =
@@ -225,7 +227,8 @@ impl Cluster {
 
     /// Returns the ranges of which the joining node becomes a replica, each with the replica that loses it.
     pub fn handovers(&self) -> Vec<Handover> {
-        let (positions, mut all) = (self.topology.positions(), Vec::<Handover>::new());
+        let positions = self.topology.positions();
+        let mut all = Vec::<Handover>::new();
         for &KeyRange { last, width, leaving, .. } in &self.ranges {
             let Some(from) = leaving else { continue };
             let after = positions.advance(last, positions.count() - width);

@@ -141,8 +141,10 @@ impl Cluster {
 
     /// Plans a request, given the sets of nodes that are reachable and that are pending.
     pub(super) fn plan_among(&self, client: Client, position: i32, reachable: u32, pending: u32) -> Plan {
-        let (topology, n_regions) = (self.topology(), self.topology().n_regions());
-        let (home, pending) = (client.home(n_regions), if client == Client::Writer { pending } else { 0 });
+        let topology = self.topology();
+        let n_regions = self.topology().n_regions();
+        let home = client.home(n_regions);
+        let pending = if client == Client::Writer { pending } else { 0 };
         let replicas = set_of(self.range(position).replicas.iter().copied()) | pending;
         let quota = |region: Option<u8>, needed: u8| {
             let among = replicas & region.map_or(u32::MAX, |region| topology.in_region(region));

@@ -114,7 +114,8 @@ fn split_labelled(text: &str) -> Result<Vec<NodeText<'_>>, StoreError> {
         return Err(expected("a name and a colon before each node’s tokens, such as `n1: 5`", text));
     }
     let mut pieces = text.split(':');
-    let (mut label, mut nodes) = (pieces.next().unwrap_or_default(), Vec::new());
+    let mut label = pieces.next().unwrap_or_default();
+    let mut nodes = Vec::new();
     let mut pieces = pieces.peekable();
     while let Some(piece) = pieces.next() {
         let name = parse_node_name(label)?;
@@ -159,7 +160,8 @@ impl Topology {
             }
         }
         let n_named = nodes.iter().filter_map(|(_, _, zone)| *zone).max().map_or(1, |last| last + 1);
-        let (n_regions, n_zones) = (regions.len() as u8, n_zones.unwrap_or(n_named).clamp(1, ZONES_MAX));
+        let n_regions = regions.len() as u8;
+        let n_zones = n_zones.unwrap_or(n_named).clamp(1, ZONES_MAX);
         let empty = Topology { positions, n_regions, n_zones, nodes: Vec::new(), joiner: None };
         nodes.into_iter().try_fold(empty, |topology, (node, (nth, n), zone)| {
             let zone = zone.unwrap_or((nth * usize::from(n_zones) / n) as u8);
@@ -231,7 +233,8 @@ impl FromStr for NewNode {
             None => (None, text),
         };
         let (region, tokens) = text.split_once(':').unwrap_or((REGION_IDS[0], text));
-        let (region, (tokens, zone)) = (parse_region(region)?, parse_tokens(tokens)?);
+        let region = parse_region(region)?;
+        let (tokens, zone) = parse_tokens(tokens)?;
         Ok(NewNode { region, zone: zone.unwrap_or(0), tokens, name })
     }
 }

@@ -227,7 +227,8 @@ impl Protocol for Store {
     }
 
     fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
-        let (&Request { op, key, .. }, addresses) = (request, self.addresses());
+        let &Request { op, key, .. } = request;
+        let addresses = self.addresses();
         let position = self.keys.iter().find(|it| it.name == key).map_or(0, |it| it.position);
         let (client, message) = match &request.action {
             Command::Write(value) => {
@@ -284,7 +285,8 @@ impl Protocol for Store {
             }
             Timer::Timeout(op) => {
                 if let Some(open) = replica.open.take_if(|open| open.request.op == op) {
-                    let (n_answers, n_needed) = (open.replied.count_ones() as u8, open.plan.n_needed());
+                    let n_answers = open.replied.count_ones() as u8;
+                    let n_needed = open.plan.n_needed();
                     let outcome =
                         if n_needed == 0 { Outcome::Done(Vec::new()) } else { Outcome::Failed { n_answers, n_needed } };
                     answer(&open.request, outcome, out);

@@ -49,7 +49,8 @@ impl Requirement {
         match self {
             Requirement::Regions(n) => fails_if(cluster.topology().n_regions() < n, None),
             Requirement::Fits(gb) => {
-                let (n_stored, n_positions) = (cluster.fullest_node().1, cluster.topology().positions().count());
+                let n_stored = cluster.fullest_node().1;
+                let n_positions = cluster.topology().positions().count();
                 let capacity = u64::from(NODE_CAPACITY_GB) * u64::from(n_positions);
                 fails_if(u64::from(gb) * u64::from(n_stored) > capacity, None)
             }

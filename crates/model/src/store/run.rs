@@ -95,7 +95,8 @@ fn number(value: Option<&ReadValue>) -> i64 {
 impl StoreRun {
     /// Simulates a scenario up to `until`. A longer run has the same beginning.
     pub fn new(scenario: &Scenario, until: Tick) -> StoreRun {
-        let (epochs, n_regions) = (scenario.epochs(), scenario.topology.n_regions());
+        let epochs = scenario.epochs();
+        let n_regions = scenario.topology.n_regions();
         let addresses = Addresses::new(n_regions);
         let cluster = &epochs[0].cluster;
         let between = Tick((cluster.replication().round_trip.0 - LOCAL_ROUND_TRIP.0) / 2);
@@ -131,7 +132,8 @@ impl StoreRun {
                 Note::Planned(op, plan) => self.requests.push(record(&operations[op.0 as usize], plan)),
                 Note::Counted(op, node) => self.requests[op.0 as usize].counted.push((event.at, *node)),
                 Note::Stored(key, value) => {
-                    let (node, value) = (addresses.node_at(replica), number(Some(value)));
+                    let node = addresses.node_at(replica);
+                    let value = number(Some(value));
                     self.stored.push(StoredWrite { at: event.at, node, key: *key, value });
                 }
             }
@@ -184,7 +186,8 @@ fn record(operation: &Operation, plan: &Plan) -> RequestRecord {
         Outcome::Refused { .. } => Status::Refused,
         _ => Status::TimedOut,
     };
-    let (&Operation { key, invoked, returned, .. }, plan) = (operation, plan.clone());
+    let &Operation { key, invoked, returned, .. } = operation;
+    let plan = plan.clone();
     RequestRecord { client, key, invoked, result: returned.map(|at| (at, status)), value, plan, counted: Vec::new() }
 }
 
@@ -198,7 +201,9 @@ fn hops(trace: &Trace<Store>, addresses: Addresses) -> Vec<Hop> {
             _ => return None,
         };
         let node = addresses.node_at(if is_reply { record.from } else { record.to }.replica()?);
-        let (sent, due, is_cut) = (record.sent, record.due, record.fate == DeliveryStatus::Cut);
+        let sent = record.sent;
+        let due = record.due;
+        let is_cut = record.fate == DeliveryStatus::Cut;
         Some(Hop { request: op.0 as usize, node, is_reply, value, sent, due, is_cut })
     };
     trace.journeys.iter().zip(&trace.parcels).filter_map(hop).collect()
@@ -206,7 +211,9 @@ fn hops(trace: &Trace<Store>, addresses: Addresses) -> Vec<Hop> {
 
 /// Expands the faults of zones and regions into the simulator's crashes and partitions.
 fn steps(epochs: &[Epoch], addresses: Addresses) -> Vec<Step> {
-    let (mut steps, mut down, mut cut) = (Vec::new(), 0_u32, [].as_slice());
+    let mut steps = Vec::new();
+    let mut down = 0_u32;
+    let mut cut = [].as_slice();
     for Epoch { from, cluster, faults, .. } in epochs {
         let mut push = |action| steps.push(Step::once(*from, action));
         for node in cluster.topology().all_nodes() {
@@ -244,8 +251,8 @@ fn batches(epochs: &[Epoch], keys: &[Key]) -> Vec<Batch> {
 
 fn phases(scenario: &Scenario, epochs: &[Epoch]) -> Vec<Phase<Store>> {
     let n_regions = scenario.topology.n_regions();
-    let (keys, batches): (Rc<[Key]>, Rc<[Batch]>) =
-        (scenario.keys.as_slice().into(), batches(epochs, &scenario.keys).into());
+    let keys: Rc<[Key]> = scenario.keys.as_slice().into();
+    let batches: Rc<[Batch]> = batches(epochs, &scenario.keys).into();
     let phase = |epoch: &Epoch| {
         let turn = |client: Client, request, after, pause| {
             let whom = RequestTarget::Replica(Addresses::new(n_regions).coordinator(client.home(n_regions)));
@@ -255,7 +262,9 @@ fn phases(scenario: &Scenario, epochs: &[Epoch]) -> Vec<Phase<Store>> {
             turn(Client::Writer, Request::Count, None, FIRST_WRITE),
             turn(Client::Reader, Request::Read, Some(0), READ_PAUSE),
         ];
-        let (cluster, keys, batches) = (epoch.cluster.clone(), keys.clone(), batches.clone());
+        let cluster = epoch.cluster.clone();
+        let keys = keys.clone();
+        let batches = batches.clone();
         let round = Round { turns, pause: WRITE_PAUSE - FIRST_WRITE, ..Round::default() };
         Phase { from: epoch.from, protocol: Store { cluster, keys, delayed: scenario.delayed, batches }, round }
     };

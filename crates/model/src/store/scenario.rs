@@ -99,7 +99,8 @@ impl Epoch {
 
     fn changed(&self, at: Tick, change: &Change, keys: &[Key]) -> Result<Epoch, StoreError> {
         let mut next = Epoch { from: at, change: Some(change.clone()), ..self.clone() };
-        let (topology, n_regions) = (self.cluster.topology(), self.cluster.topology().n_regions());
+        let topology = self.cluster.topology();
+        let n_regions = self.cluster.topology().n_regions();
         match *change {
             Change::Crash(part) | Change::Restart(part) if !topology.has(part) => {
                 return Err(StoreError::NoSuchPart(part));
@@ -152,7 +153,9 @@ impl Scenario {
 
     /// Returns the design alone: without faults, delays, events or a joining node.
     pub fn design(&self) -> Scenario {
-        let (replication, selected, keys) = (self.replication, self.selected, self.keys.clone());
+        let replication = self.replication;
+        let selected = self.selected;
+        let keys = self.keys.clone();
         Scenario { replication, keys, selected, ..Scenario::new(self.topology.without_joiner()) }
     }
 
@@ -189,13 +192,17 @@ impl Scenario {
     /// whole journey. The last one leaves after every write that began before the join has ended, so that it misses
     /// none of them.
     fn schedule(&self) -> (Vec<Epoch>, Option<StoreError>) {
-        let (cluster, key) = (Rc::new(self.cluster()), self.selected_key());
+        let cluster = Rc::new(self.cluster());
+        let key = self.selected_key();
         let round =
             Client::BOTH.iter().fold(READ_PAUSE + WRITE_PAUSE, |round, client| round + cluster.latency(*client));
         let interval = Tick(round.0 / 2);
         let mut now = Epoch { from: Tick::ZERO, cluster, faults: self.faults.clone(), key, n_batches: 0, change: None };
-        let (mut epochs, mut error, mut events) = (Vec::new(), None, self.events.iter().peekable());
-        let (mut arrival, mut is_lost) = (interval + LOCAL_DELAY, false);
+        let mut epochs = Vec::new();
+        let mut error = None;
+        let mut events = self.events.iter().peekable();
+        let mut arrival = interval + LOCAL_DELAY;
+        let mut is_lost = false;
         loop {
             let is_joining = now.cluster.topology().joiner().is_some();
             let is_blocked = now.stream_blocker().is_some();
@@ -208,14 +215,16 @@ impl Scenario {
                 Some((at, change)) => {
                     is_lost |= is_blocked && *at + LOCAL_DELAY > arrival;
                     if !is_joining {
-                        (arrival, is_lost) = (*at + interval + LOCAL_DELAY, false);
+                        arrival = *at + interval + LOCAL_DELAY;
+                        is_lost = false;
                     }
                     now.changed(*at, change, &self.keys).map_err(|invalid| error.get_or_insert(invalid).clone()).ok()
                 }
                 None if !is_joining || is_blocked && events.peek().is_none() => break,
                 None => {
                     let next = (!is_blocked && !is_lost).then(|| now.after_batch(arrival));
-                    (arrival, is_lost) = (arrival + interval, false);
+                    arrival = arrival + interval;
+                    is_lost = false;
                     next
                 }
             };

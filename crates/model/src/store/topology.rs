@@ -128,7 +128,8 @@ pub struct Topology {
 impl Topology {
     /// Spaces each region's nodes evenly. Neighbours on the ring share a zone. The sizes are clamped to their limits.
     pub fn even(n_regions: u8, n_zones: u8, n_per_region: u8) -> Topology {
-        let (n_regions, n_zones) = (n_regions.clamp(1, REGIONS_MAX), n_zones.clamp(1, ZONES_MAX));
+        let n_regions = n_regions.clamp(1, REGIONS_MAX);
+        let n_zones = n_zones.clamp(1, ZONES_MAX);
         let n = n_per_region.clamp(1, nodes_max(n_regions, n_zones));
         let n_zones = n_zones.min(n);
         let node = |region: u8, nth: u8| Node {
@@ -202,7 +203,8 @@ impl Topology {
             return Err(StoreError::AlreadyJoining);
         }
         let &NewNode { region, zone, ref tokens, .. } = new;
-        let (size, max) = (self.size_of(region), capacity(self.n_regions, self.n_zones));
+        let size = self.size_of(region);
+        let max = capacity(self.n_regions, self.n_zones);
         match () {
             () if region >= self.n_regions => return Err(StoreError::NoSuchPart(Part::Region(region))),
             () if zone >= self.n_zones => return Err(StoreError::NoSuchPart(Part::Zone(region, zone))),
@@ -245,7 +247,8 @@ impl Topology {
     /// Proposes a node for a region's emptiest zone, in the middle of its widest range. Of equally wide ranges, it takes
     /// the first after the position `near`. Returns `None` if no node can join there now.
     pub fn newcomer(&self, region: u8, near: i32) -> Option<NewNode> {
-        let (positions, nodes) = (self.positions, || self.nodes.iter().filter(|node| node.region == region));
+        let positions = self.positions;
+        let nodes = || self.nodes.iter().filter(|node| node.region == region);
         let tokens = || nodes().flat_map(|node| node.tokens.iter().copied());
         let middle_after = |token: i32| {
             let widths = tokens().filter(|next| *next != token).map(|next| positions.distance(token, next));

@@ -30,7 +30,9 @@ impl Copy {
 
     /// Converts the copy to the form that the checks read.
     pub fn holding(&self) -> StoredValue {
-        let (key, value, write) = (self.key, self.value.clone(), self.write);
+        let key = self.key;
+        let value = self.value.clone();
+        let write = self.write;
         StoredValue { key, value, write, about: format!("version {}", self.version), is_hint: false }
     }
 }

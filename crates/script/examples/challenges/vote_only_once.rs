@@ -104,7 +104,8 @@ impl Protocol for Mine {
     }
 
     fn on_crash(&self, server: &mut Server) {
-        (server.term, server.leads) = (0, None);
+        server.term = 0;
+        server.leads = None;
         server.waiting.clear();
     }
 

@@ -148,7 +148,8 @@ impl JsCluster {
         let number = |text: &str| text.parse::<u32>().unwrap_or(0);
         match name {
             "send" => {
-                let (mask, message) = (number(first), Message(second.into()));
+                let mask = number(first);
+                let message = Message(second.into());
                 (0..self.n_servers).filter(|to| mask >> to & 1 == 1).for_each(|to| out.send(to, message.clone()));
             }
             "answer" => {
@@ -274,7 +275,8 @@ impl Checkable for JsCluster {
         let output = self.call(&format!("inspect\t{}\t0", server.id)).unwrap_or_default();
         let state = output.lines().find_map(|line| line.strip_prefix("state\t")).unwrap_or_default();
         let mut fields = state.split('\t').map(str::to_owned);
-        let (disk, memory) = (fields.next().unwrap_or_default(), fields.next().unwrap_or_default());
+        let disk = fields.next().unwrap_or_default();
+        let memory = fields.next().unwrap_or_default();
         ServerState { card: fields.collect(), disk, memory }
     }
 }
@@ -282,7 +284,8 @@ impl Checkable for JsCluster {
 /// The first word is the message kind, from which the visualisation picks its style.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (kind, payload) = (split_field(&self.0).0, self.0.rsplit('\t').next().unwrap_or_default());
+        let kind = split_field(&self.0).0;
+        let payload = self.0.rsplit('\t').next().unwrap_or_default();
         write!(f, "{kind} {}", payload.replace("\":", ": ").replace(",\"", ", ").replace('"', ""))
     }
 }

@@ -30,7 +30,9 @@ pub struct FinalPhase {
 
 impl FinalPhase {
     pub fn new(challenge: &Challenge, steps: &[Step]) -> FinalPhase {
-        let (mut crashed, mut keys, mut repairs) = (Vec::new(), Vec::new(), Vec::new());
+        let mut crashed = Vec::new();
+        let mut keys = Vec::new();
+        let mut repairs = Vec::new();
         let mut in_order: Vec<&Step> = steps.iter().collect();
         in_order.sort_by_key(|step| last_time(step));
         for step in &in_order {
@@ -61,7 +63,8 @@ impl FinalPhase {
 
     /// Returns the steps to append to the scenario: the repairs, and `n_rounds` of reads.
     pub fn steps(&self, n_rounds: usize) -> Vec<Step> {
-        let (mut steps, mut at) = (Vec::new(), self.last_step);
+        let mut steps = Vec::new();
+        let mut at = self.last_step;
         if self.servers.is_empty() || self.keys.is_empty() {
             return steps;
         }

@@ -15,7 +15,8 @@ pub fn write_without_leader(run: &dyn Recording) -> Option<Violation> {
         let (EventKind::Delivered(message), EventKind::Returned(op)) = (pair[0].what, pair[1].what) else {
             return None;
         };
-        let (response, write) = (run.journey(message), &run.operations()[op.0 as usize]);
+        let response = run.journey(message);
+        let write = &run.operations()[op.0 as usize];
         let (Endpoint::Replica(server), Endpoint::Client(_)) = (response.from, response.to) else { return None };
         let is_leader = intervals.iter().any(|interval| interval.replica == server && interval.is_at(response.sent));
         (write.action.is_write() && write.outcome.is_done() && !is_leader).then(|| {
@@ -30,7 +31,8 @@ pub fn split_brain(run: &dyn Recording) -> Option<Violation> {
     let found = one_leader::check(run).violations.into_iter().next()?;
     let ViolationKind::TwoLeaders { left, right } = found.kind else { return None };
     let [first, second] = [0, 1].map(|index| &run.operations()[found.operations[index].0 as usize]);
-    let (one, other) = (describe(first), describe(second));
+    let one = describe(first);
+    let other = describe(second);
     let sentence = format!("r{left} acknowledged {one} and r{right} acknowledged {other} while both were leader");
     Some(Violation::of(first, sentence + ": split brain"))
 }
@@ -40,7 +42,9 @@ pub fn shared_term(run: &dyn Recording) -> Option<Violation> {
     let intervals = leadership_intervals(run);
     intervals.iter().find_map(|first| {
         let second = intervals.iter().find(|other| other.term == first.term && other.replica != first.replica)?;
-        let (left, right, term) = (first.replica, second.replica, first.term);
+        let left = first.replica;
+        let right = second.replica;
+        let term = first.term;
         let sentence = format!("r{left} and r{right} were both elected in term {term}, which violates election safety");
         Some(Violation { sentence, operation: None })
     })

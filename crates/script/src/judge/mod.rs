@@ -148,7 +148,8 @@ impl Challenge {
         // On a random network, lost or slow messages can make any read time out.
         let must_answer = scenario.seed == 0 && phase.crashed.len() <= n_crashed_max;
         phase.keys.iter().find_map(|key| {
-            let (history, reads) = (KeyHistory::new(operations, *key, self.has_likes()), phase.reads(operations, *key));
+            let history = KeyHistory::new(operations, *key, self.has_likes());
+            let reads = phase.reads(operations, *key);
             let has_answer = reads.iter().any(|read| read.outcome.is_done());
             let needs_all = self.final_reads != FinalReads::AfterElections;
             let silent = reads.iter().find(|read| must_answer && !read.outcome.is_done() && (needs_all || !has_answer));

@@ -84,10 +84,9 @@ impl<'a> KeyHistory<'a> {
             return None;
         };
         let witness = |index: usize| operations.get(found.operations.get(index)?.0 as usize);
-        let (read, is_inversion) = (
-            witness(0)?,
-            matches!(&found.kind, ViolationKind::NotLinearizable(why) if why.reason == Reason::OldAfterNew),
-        );
+        let read = witness(0)?;
+        let is_inversion =
+            matches!(&found.kind, ViolationKind::NotLinearizable(why) if why.reason == Reason::OldAfterNew);
         let explanation = match witness(1).filter(|_| is_inversion) {
             Some(earlier) => format!("although c{} had already read the newer {}", earlier.client, earlier.outcome),
             None => "which fits no single order of the operations".to_owned(),
@@ -119,7 +118,8 @@ impl<'a> KeyHistory<'a> {
         let agreed = format!("all servers return {}", first.outcome);
         match self.data_type {
             DataType::Counter => (count(first) < sum(required())).then(|| {
-                let (total, sum) = (count(first), sum(required()));
+                let total = count(first);
+                let sum = sum(required());
                 Violation::of(
                     first,
                     format!("All servers return {total}, but the acknowledged increments add up to {sum}"),

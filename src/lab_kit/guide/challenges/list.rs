@@ -48,7 +48,8 @@ impl<'a> ChallengeList<'a> {
 
     /// Renders how many have been solved.
     fn score(&self) -> Html {
-        let (n_solved, n) = (self.entries.iter().filter(|(_, is_solved)| *is_solved).count(), self.entries.len());
+        let n_solved = self.entries.iter().filter(|(_, is_solved)| *is_solved).count();
+        let n = self.entries.len();
         dynamic_text(format!("{n_solved} of {n} solved"))
     }
 

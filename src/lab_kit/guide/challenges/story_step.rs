@@ -30,13 +30,15 @@ struct Typed {
 /// Renders what the open story step needs besides its text.
 #[hook]
 pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending: bool) -> Html {
-    let (typed, field) = (use_state(Typed::default), use_node_ref());
+    let typed = use_state(Typed::default);
+    let field = use_node_ref();
     use_report_to_host(layout, &typed.text);
     let Mode::Story { index, step, phase } = layout.mode else { return placeholder() };
     match (&step.answer, phase) {
         (Answer::Number { answer, tolerance }, Phase::Open) => {
             let error = typed.error.clone().filter(|_| typed.step == index);
-            let (on_move, input) = (layout.on_move.clone(), field.clone());
+            let on_move = layout.on_move.clone();
+            let input = field.clone();
             let onsubmit = Callback::from(move |event: SubmitEvent| {
                 event.prevent_default();
                 let text = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
@@ -141,7 +143,8 @@ fn use_report_to_host(layout: &LabLayout, typed: &str) {
         Mode::Story { index, step, phase } if layout.own_story.is_some() => Some((index, step, phase)),
         _ => None,
     };
-    let (has_moved, typed) = (layout.has_moved, typed.to_owned());
+    let has_moved = layout.has_moved;
+    let typed = typed.to_owned();
     use_effect_with(place, move |place| match *place {
         Some((index, step, Phase::Answered(Some(choice)))) if has_moved => post_answer(index, step, choice, typed),
         Some((index, step, Phase::Attempt { is_reached: true, .. })) => {

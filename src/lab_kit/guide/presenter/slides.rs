@@ -110,7 +110,8 @@ impl Presentation {
 
     /// Builds the slide for a story step, or for the run that answers a prediction.
     fn run(&self, exercise: &Exercise, on_vote: &Callback<()>) -> SlideContent {
-        let (run, mode) = (self.run_state(), &self.layout.mode);
+        let run = self.run_state();
+        let mode = &self.layout.mode;
         let is_finished = run == RunState::Finished;
         let next = match (run, mode) {
             (_, &Mode::Story { index, step, .. }) if step.is_free_goal() => {
@@ -170,7 +171,8 @@ impl Presentation {
 
     /// Builds the slide for the lecturer's own run and question, or for a goal.
     fn custom(&self) -> SlideContent {
-        let (run, mode) = (self.run_state(), &self.layout.mode);
+        let run = self.run_state();
+        let mode = &self.layout.mode;
         let next = match self.playhead.clone() {
             _ if mode.is_asking() => Some((SHOW_IT, self.go(Move::Answer(None)))),
             // A live run has no end to skip to.
@@ -219,7 +221,8 @@ impl Presentation {
             }
             _ => self.prediction().map(|prediction| (prediction, Some(prediction.id.as_str()), 0))?,
         };
-        let (order, correct) = (choice_order(question), question.correct()?);
+        let order = choice_order(question);
+        let correct = question.correct()?;
         let ballot = Ballot {
             key: votes::storage_key(self.layout.lab, id, index),
             on_change: on_vote,
@@ -316,7 +319,8 @@ impl Presentation {
     /// Returns a callback that rewinds the run by one step, or `None` at its start.
     fn rewind(&self) -> Option<Callback<MouseEvent>> {
         let playhead = self.playhead.clone()?;
-        let (from, until) = (self.start_time(), self.end_time(&playhead));
+        let from = self.start_time();
+        let until = self.end_time(&playhead);
         let by = Tick(match self.is_endless() {
             true => LIVE_REWIND_S * playhead.normal_speed(),
             false => (until.0.saturating_sub(from.0) / N_REWIND_STEPS).max(1),

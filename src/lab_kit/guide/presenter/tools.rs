@@ -37,7 +37,8 @@ fn Tools(ToolsProps { on_move }: &ToolsProps) -> Html {
     });
     let on_fullscreen = Callback::from(|_: MouseEvent| browser::set_fullscreen(!browser::is_fullscreen()));
     let on_copy = {
-        let (site, copy_status) = (site.clone(), copy_status.setter());
+        let site = site.clone();
+        let copy_status = copy_status.setter();
         Callback::from(move |_: MouseEvent| {
             let url = browser::absolute_url(&site.href(&site.location.route, &site.location.query));
             let copy_status = copy_status.clone();

@@ -84,7 +84,8 @@ impl Ballot<'_> {
         let labels = choice_labels(&self.texts);
         let max_count = counts.iter().copied().max().unwrap_or_default().max(1);
         let choice = |index: usize| {
-            let (name, n) = (labels[index], counts[index]);
+            let name = labels[index];
+            let n = counts[index];
             let (class, sign) = match self.correct {
                 Some(right) if right == index => ("right", "✓"),
                 Some(_) => ("other", ""),
@@ -128,7 +129,9 @@ impl Ballot<'_> {
     /// Renders a count input with decrement and increment buttons.
     fn counter(&self, index: usize, name: char, n: u16) -> Html {
         let set = {
-            let (key, on_change, n_choices) = (self.key.clone(), self.on_change.clone(), self.texts.len());
+            let key = self.key.clone();
+            let on_change = self.on_change.clone();
+            let n_choices = self.texts.len();
             move |n: u16| {
                 let mut counts = load_counts(&key, n_choices);
                 counts[index] = n.min(VOTES_MAX);
@@ -140,7 +143,8 @@ impl Ballot<'_> {
             let set = set.clone();
             Callback::from(move |_: MouseEvent| set(n))
         };
-        let (less, more) = (set_to(n.saturating_sub(1)), set_to(n + 1));
+        let less = set_to(n.saturating_sub(1));
+        let more = set_to(n + 1);
         let validate: Validator = Rc::new(|text| {
             parse_count(text).map(format_count).ok_or_else(|| error_sentence("Write a whole number up to 9,999."))
         });

@@ -91,7 +91,9 @@ fn Searchable<C: SimConfig + 'static>(SearchableProps { page, search, view }: &S
         let matches = |it: &&ActiveSearch| (it.system, it.property, &it.settings) == (system, property, &settings);
         let current = active.as_ref().filter(matches);
         let wants_shorter = current.map_or(user_run.is_some(), |active| active.wants_shorter);
-        let (setter, settings, is_open) = (active.setter(), settings.clone(), current.is_some());
+        let setter = active.setter();
+        let settings = settings.clone();
+        let is_open = current.is_some();
         let onclick = Callback::from(move |_: MouseEvent| {
             let settings = settings.clone();
             setter.set((!is_open).then_some(ActiveSearch { system, property, settings, wants_shorter }));

@@ -26,14 +26,16 @@ where
     P: Searchable + Clone + PartialEq,
 {
     let SearchRequest { page, system, property } = request;
-    let (session, on_run) = (page.session.clone(), page.playhead.on_run());
+    let session = page.session.clone();
+    let on_run = page.playhead.on_run();
     // With several systems, the verdicts are below the visualisations.
     let needs_scroll = page.layout.viewport.is_narrow || page.systems().len() > 1;
     let on_found = Callback::from(move |found: Rc<Counterexample>| {
         on_run.emit(());
         session.change(false, move |config| {
             let scenario = config.scenario_mut();
-            (scenario.steps, scenario.at) = (found.steps.clone(), None);
+            scenario.steps = found.steps.clone();
+            scenario.at = None;
         });
         if needs_scroll {
             browser::scroll_to(STAGE_ID);
@@ -74,7 +76,8 @@ where
     let answer = search_job.output;
     let found = answer.as_ref().and_then(|answer| answer.found.clone()).map(Rc::new);
     use_effect_with(found.clone(), {
-        let (on_found, is_revealed) = (on_found.clone(), *is_revealed);
+        let on_found = on_found.clone();
+        let is_revealed = *is_revealed;
         move |found| {
             let Some(found) = found else { return };
             // The button that requested longer runs no longer exists.
@@ -96,7 +99,9 @@ where
     let more = match found {
         Some(found) => {
             let on_play = {
-                let (on_found, found, is_revealed) = (on_found.clone(), found.clone(), is_revealed.clone());
+                let on_found = on_found.clone();
+                let found = found.clone();
+                let is_revealed = is_revealed.clone();
                 Callback::from(move |_: MouseEvent| {
                     is_revealed.set(true);
                     on_found.emit(found.clone());

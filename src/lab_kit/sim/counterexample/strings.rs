@@ -62,7 +62,8 @@ pub fn own_run(length: (usize, usize)) -> String {
 
 /// Describes a counterexample. The deep search has no late messages, so it gets a caveat.
 pub fn found(target: Property, found: &Counterexample, SearchResult { scope, n_runs, .. }: &SearchResult) -> String {
-    let (steps, tried) = (length_text(found.length()), runs(*n_runs));
+    let steps = length_text(found.length());
+    let tried = runs(*n_runs);
     let on_time = if scope.n_long > 0 { " With late messages, fewer steps might be enough." } else { "" };
     format!("“{}” is violated in {steps}. We tried {tried}, the shortest first.{on_time}", property(target))
 }
@@ -127,7 +128,8 @@ pub fn describe(found: &Counterexample, names: Names) -> Vec<String> {
 
 /// Describes a run, one sentence per step. `late` has the sender and receiver of each delayed message.
 fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)], names: Names) -> Vec<String> {
-    let (mut operations, mut late) = (operations.iter(), late.iter());
+    let mut operations = operations.iter();
+    let mut late = late.iter();
     let sentence = |step: &Step| match &step.deed {
         Action::Ask(_) => operations.next().map(|operation| describe_operation(operation, names)),
         Action::Hold(HoldTarget::Message(_)) => late
@@ -152,7 +154,8 @@ fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, En
 
 /// Describes a client operation and its outcome.
 fn describe_operation(operation: &Operation, names: Names) -> String {
-    let (client, key) = (names.name(Endpoint::Client(operation.client)), operation.key);
+    let client = names.name(Endpoint::Client(operation.client));
+    let key = operation.key;
     let coordinator = names.server(operation.replica);
     match (&operation.action, &operation.outcome) {
         (Command::Read, Outcome::Done(seen)) => {

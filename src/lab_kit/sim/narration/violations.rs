@@ -15,8 +15,10 @@ pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, name
     let witness = |nth: usize, describe: fn(&Operation) -> String| {
         violation.operations.get(nth).and_then(|op| operations.get(op.0 as usize)).map(describe).unwrap_or_default()
     };
-    let (first, saw) = (witness(0, with_start), witness(0, seen));
-    let (second, second_saw) = (witness(1, with_start), witness(1, seen));
+    let first = witness(0, with_start);
+    let saw = witness(0, seen);
+    let second = witness(1, with_start);
+    let second_saw = witness(1, seen);
     let missed_write = || {
         let done = witness(1, |write| write.returned.map(ms).unwrap_or_default());
         format!("{first} saw {saw}, though {} was done at {done} ms", witness(1, request_name))
@@ -28,7 +30,8 @@ pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, name
         ViolationKind::StaleRead | ViolationKind::ReadYourWrites => missed_write(),
         ViolationKind::MonotonicReads => format!("{first} saw {saw}, though {second} saw {second_saw}, which is newer"),
         ViolationKind::Diverged { key, left, right } => {
-            let (one, other) = (names.server(left.replica), names.server(right.replica));
+            let one = names.server(left.replica);
+            let other = names.server(right.replica);
             format!("{key} is {} at {one}, and {} at {other}", all_of(&left.values), all_of(&right.values))
         }
         ViolationKind::Unanswered => {
@@ -41,7 +44,8 @@ pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, name
             format!("{first} saw {saw}, though {second} saw {second_saw}, which came after {cause}")
         }
         ViolationKind::TwoLeaders { left, right } => {
-            let (one, other) = (names.server(*left), names.server(*right));
+            let one = names.server(*left);
+            let other = names.server(*right);
             format!("{first} was acknowledged by {one}, and {second} by {other}, while both led")
         }
         ViolationKind::NotLinearizable(explanation) => match explanation.reason {

@@ -107,12 +107,16 @@ pub fn curve(props: &PlayProps) -> Html {
 }
 
 fn chart(props: &PlayProps, mission: &MissionRun) -> Html {
-    let (context, config) = (&props.context, &props.context.session.config);
+    let context = &props.context;
+    let config = &props.context.session.config;
     let (width, height, font_size) = if context.is_narrow { (390.0, 130.0, 13) } else { (856.0, 140.0, 15) };
     let plot = Plot { width, height, end: axis_end(props), font_size };
     let name = reference_component(config, context.selected().map(|(_, block)| block));
-    let (one, t, now) = (config.life(&name), mission.hours, mission.reliability);
-    let (system, floor) = (plot.line(|t| mission.model.reliability(t)), plot.y(0.0));
+    let one = config.life(&name);
+    let t = mission.hours;
+    let now = mission.reliability;
+    let system = plot.line(|t| mission.model.reliability(t));
+    let floor = plot.y(0.0);
     let mttf = mission.mttf.map(|mttf| {
         let marker = path("mean", format!("M{} {}l5 8h-10z", coord(plot.x(mttf)), coord(floor - 8.0)));
         html! { <>{ marker }{ plot.label("", (plot.x(mttf), floor - 11.0), "MTTF".to_owned()) }</> }
@@ -125,7 +129,8 @@ fn chart(props: &PlayProps, mission: &MissionRun) -> Html {
     let reading = format!("R({}) = {}", in_hours(t), precise(now));
     let label =
         format!("Reliability over time of the system and of one {}. {reading}", strings::component_label(&name));
-    let (on_step, drag) = (on_time_step(context, plot.end), context.session.drag.clone());
+    let on_step = on_time_step(context, plot.end);
+    let drag = context.session.drag.clone();
     let on_release = Callback::from(move |_: PointerEvent| drag.set(false));
     let drag = context.session.drag.clone();
     let on_pointer = Callback::from(move |event: PointerEvent| {

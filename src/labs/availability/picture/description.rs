@@ -89,7 +89,8 @@ impl<'a> Outline<'a> {
         }
         let members: Vec<String> =
             group.children().iter().enumerate().map(|(nth, member)| self.mention(path.child(nth), member)).collect();
-        let (n, members) = (members.len(), join_words(&members, "and"));
+        let n = members.len();
+        let members = join_words(&members, "and");
         match group {
             Block::Component(name) => format!("is one component, {}", self.component(name)),
             Block::Series(_) => format!("has {n} blocks in series: {members}"),

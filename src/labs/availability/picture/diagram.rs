@@ -26,7 +26,9 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext, shows_outcome: bool) 
     let first = || vm.blocks.iter().find(|block| block.is_component()).map(|block| block.path.clone());
     let tab_stop = context.selection.clone().or_else(first).unwrap_or_default();
     let onkeydown = {
-        let (blocks, context, tab_stop) = (vm.blocks.clone(), context.clone(), tab_stop.clone());
+        let blocks = vm.blocks.clone();
+        let context = context.clone();
+        let tab_stop = tab_stop.clone();
         Callback::from(move |event: KeyboardEvent| {
             let command = key_command(&blocks, &tab_stop, &event.key(), event.alt_key());
             let Some(command) = command.filter(|_| !event.ctrl_key() && !event.meta_key()) else {
@@ -93,7 +95,8 @@ fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<Mou
     let Block::Component(name) = context.session.config.diagram.block(&block.path)?.clone() else { return None };
     let (context, replica) = (context.clone(), replica_id(block, &context.session.config));
     Some(Callback::from(move |_| {
-        let (name, replica) = (name.clone(), replica.clone());
+        let name = name.clone();
+        let replica = replica.clone();
         context.change(false, move |config| match (panel, replica) {
             (Panel::Solve, _) => config.solve = Some(name),
             (_, Some(id)) if config.crashed.contains(&id) => config.crashed.retain(|other| *other != id),
@@ -105,7 +108,9 @@ fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<Mou
 
 /// Returns whether a block is highlighted, or is being solved for.
 fn is_lit(context: &EditorContext, block: &BlockBox) -> bool {
-    let (config, highlight, path) = (&context.session.config, context.highlights.current(), &block.path);
+    let config = &context.session.config;
+    let highlight = context.highlights.current();
+    let path = &block.path;
     let is_left_out =
         |ids: &[String]| replica_id(block, config).is_some_and(|id| !ids.is_empty() && !ids.contains(&id));
     match config.diagram.block(path) {
@@ -129,10 +134,12 @@ fn block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> Stri
 
 /// Renders the components as buttons, each of which is an attempt at a story's task: to crash that one.
 fn crash_buttons(vm: &ViewModel, context: &EditorContext) -> Html {
-    let (session, config) = (&context.session, &context.session.config);
+    let session = &context.session;
+    let config = &context.session.config;
     let button = |block: &BlockBox| {
         let component @ Block::Component(name) = config.diagram.block(&block.path)? else { return None };
-        let (attempt, on_move) = (session.mode().attempt("down", name.as_str())?, session.on_move());
+        let attempt = session.mode().attempt("down", name.as_str())?;
+        let on_move = session.on_move();
         let press = on_move.reform(move |()| attempt.clone());
         let onclick = press.reform(|_: MouseEvent| ());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -214,8 +221,10 @@ fn key_command(blocks: &[BlockBox], selection: &BlockPath, key: &str, is_alt: bo
 fn beside<'a>(blocks: &'a [BlockBox], here: &BlockBox, is_left: bool) -> Option<&'a BlockBox> {
     let (x, y) = here.centre();
     let distance = |block: &&BlockBox| {
-        let (dx, dy) = (block.centre().0 - x, block.centre().1 - y);
-        let (ahead, aside) = (if is_left { -dx } else { dx }, dy.abs());
+        let dx = block.centre().0 - x;
+        let dy = block.centre().1 - y;
+        let ahead = if is_left { -dx } else { dx };
+        let aside = dy.abs();
         (ahead > 0 && aside <= 2 * ahead).then_some(ahead + 2 * aside)
     };
     blocks.iter().filter(|block| block.is_component() && distance(block).is_some()).min_by_key(distance)

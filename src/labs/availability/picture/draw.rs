@@ -135,7 +135,8 @@ pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig
             }
         }
         Some(group) if vm.is_stack(group) => {
-            let (top, height) = (y + vm.metrics.header, height - vm.metrics.header);
+            let top = y + vm.metrics.header;
+            let height = height - vm.metrics.header;
             let copies = [8, 4, 0].map(|shift| rectangle([x + 6 + shift, top + shift, width - 12, height]));
             let is_pair = matches!(group, Block::Replicas { n: ..=2, .. });
             copies.into_iter().skip(is_pair.into()).map(|copy| path("copy", copy)).collect()

@@ -29,7 +29,8 @@ pub fn nines_scale(width: f64, marks: &[(&str, Probability)]) -> Html {
     let (font_size, margin) = if width < 400.0 { (13.0, 36.0) } else { (16.0, 70.0) };
     let x = |nines: f64| margin + (nines.clamp(0.7, 5.3) - 1.0) / 4.0 * (width - 2.0 * margin);
     let tick = |n: u32| {
-        let (availability, x) = (Probability::from_down(strings::ten_to_the_minus(n)), x(n.into()));
+        let availability = Probability::from_down(strings::ten_to_the_minus(n));
+        let x = x(n.into());
         let line = |nth: f64| (x, AXIS + 5.0 + nth * (font_size + 4.0));
         html! {
             <>
@@ -42,7 +43,8 @@ pub fn nines_scale(width: f64, marks: &[(&str, Probability)]) -> Html {
     };
     let name = |(name, availability): &(&str, Probability)| format!("{name}: {}", format::probability(*availability));
     let mark = |(nth, mark): (usize, &(&str, Probability))| {
-        let (class, x) = (if nth + 1 == marks.len() { "own" } else { "soft" }, x(mark.1.nines()));
+        let class = if nth + 1 == marks.len() { "own" } else { "soft" };
+        let x = x(mark.1.nines());
         let reach = (name(mark).chars().count() as f64 * (font_size + 2.0) * 0.25).min(width / 2.0);
         html! {
             <>

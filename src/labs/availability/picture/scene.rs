@@ -81,14 +81,16 @@ impl Scene {
     /// Renders the picture. `system` is the exact result, or `None` if it is hidden or unknown. While the year
     /// plays, the downtime `so_far` takes the place of the working.
     pub fn view(&self, context: &EditorContext, system: Option<Probability>, so_far: Option<String>) -> Html {
-        let (config, [left, top, width, height]) = (&context.session.config, self.view);
+        let config = &context.session.config;
+        let [left, top, width, height] = self.view;
         let (steps, dependence) = match &self.vm.causes[..] {
             [] => (steps(config), dependence(config)),
             causes => (causes::steps(config, causes, digits(config)), None),
         };
         let is_dependent = dependence.is_some() || !self.vm.causes.is_empty();
         let inner_steps = steps.iter().filter(|step| dependence.is_none() && step.path.depth() > 0);
-        let (mut beside, mut listed) = (Vec::new(), Vec::new());
+        let mut beside = Vec::new();
+        let mut listed = Vec::new();
         for step in inner_steps {
             self.place_step(step, config, &mut beside, &mut listed);
         }
@@ -180,13 +182,15 @@ impl Scene {
 
     /// Labels each redundant group, and each single point of failure.
     fn labels(&self, config: &AvailabilityConfig, shows_outcome: bool) -> Vec<Html> {
-        let (diagram, mut labels) = (&config.diagram, Vec::new());
+        let diagram = &config.diagram;
+        let mut labels = Vec::new();
         // Neighbours' labels would overlap, except in the largest size. On a phone, Ana's bubble is above the first.
         let is_tight = self.vm.metrics == Metrics::TIGHT;
         let alternates = self.vm.metrics != Metrics::WIDE;
         let mut is_below = alternates && self.is_narrow;
         for block in &self.vm.blocks {
-            let (x, y) = (block.centre().0, block.y + 12);
+            let x = block.centre().0;
+            let y = block.y + 12;
             match diagram.block(&block.path) {
                 Some(Block::Component(name)) => {
                     if shows_outcome && self.has_room_above(block) && is_single_point_of_failure(diagram, name) {
@@ -231,7 +235,8 @@ impl Scene {
 
     /// Renders the bracket under the stages of the whole system.
     fn bracket(&self) -> Html {
-        let (width, inset) = (self.vm.width, self.vm.metrics.lead * 3 / 4);
+        let width = self.vm.width;
+        let inset = self.vm.metrics.lead * 3 / 4;
         html! { <>{ path("brace", format!("M{inset} 3v12H{}v-12", width - inset)) }{ self.label(&SERIES, (width / 2, 15)) }</> }
     }
 

@@ -108,7 +108,8 @@ impl Sheet {
     }
 
     fn caption(&self, drawn: &EditorContext, is_playing: bool) -> String {
-        let (config, mode) = (&drawn.session.config, drawn.session.mode());
+        let config = &drawn.session.config;
+        let mode = drawn.session.mode();
         let year: Option<&Simulation> =
             self.run.first_year.as_ref().ok().filter(|_| mode.has_view(ViewOption::PlayYear));
         let scripted = mode.shown().map(|shown| &shown.caption).filter(|text| !text.is_empty());

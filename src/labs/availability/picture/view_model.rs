@@ -125,9 +125,11 @@ pub fn view_model(diagram: &Diagram, metrics: Metrics, replicas: Replicas, cause
         folds: Vec::new(),
         replicas: if is_nested { Replicas::Stacked } else { replicas },
     };
-    let (root, path) = (diagram.root(), BlockPath::default());
+    let root = diagram.root();
+    let path = BlockPath::default();
     let extent = vm.extent(root, 0);
-    let (axis, end) = (MARGIN + extent.before, MARGIN + 2 * metrics.lead + extent.main);
+    let axis = MARGIN + extent.before;
+    let end = MARGIN + 2 * metrics.lead + extent.main;
     vm.wire(&path, &[(MARGIN, axis), (MARGIN + metrics.lead, axis)]);
     vm.wire(&path, &[(end - metrics.lead, axis), (end, axis)]);
     vm.place(root, path, (MARGIN + metrics.lead, axis), (1, 1));
@@ -234,7 +236,8 @@ impl ViewModel {
         (start, axis): (i32, i32),
         (position, n_siblings): (usize, usize),
     ) {
-        let (depth, members) = (path.depth(), block.children());
+        let depth = path.depth();
+        let members = block.children();
         let extent = self.own_extent(block, depth);
         if let Some(availability) = self.cause_of(block) {
             let left = start + extent.main + FORK;
@@ -271,7 +274,8 @@ impl ViewModel {
             return self.place_bridge(names.map(Block::Component), &path, [start, join], axis);
         }
         for (i, (offset, member)) in self.branches(block, depth).into_iter().enumerate() {
-            let (main, cross) = ((start + join - member.main) / 2, axis + offset);
+            let main = (start + join - member.main) / 2;
+            let cross = axis + offset;
             let nth = i % members.len();
             self.wire(&path.child(nth), &[(start, axis), (start, cross), (main, cross)]);
             self.wire(&path.child(nth), &[(main + member.main, cross), (join, cross), (join, axis)]);
@@ -312,7 +316,8 @@ impl ViewModel {
     /// Places a bridge's two lines on either side of the axis, and its middle component on the link between them.
     fn place_bridge(&mut self, members: [Block; 5], path: &BlockPath, [start, join]: [i32; 2], axis: i32) {
         let [length, thickness] = self.metrics.component;
-        let (middle, offset) = ((start + join) / 2, thickness + CROSS_GAP);
+        let middle = (start + join) / 2;
+        let offset = thickness + CROSS_GAP;
         for (i, (member, steps)) in members.iter().zip(MEMBER_STEPS).enumerate() {
             let path = BlockPath([&path.0[..], &steps].concat());
             let line = if i % 2 == 0 { axis - offset } else { axis + offset };

@@ -47,7 +47,8 @@ impl YearPlayback {
     /// Returns the time of year at a screen time, or `None` once the year is over.
     pub fn time_of_year(&self, at: Tick) -> Option<Tick> {
         let next = self.moments.partition_point(|(screen, _)| *screen <= at);
-        let ((start, from), (end, to)) = (*self.moments.get(next.checked_sub(1)?)?, *self.moments.get(next)?);
+        let (start, from) = *self.moments.get(next.checked_sub(1)?)?;
+        let (end, to) = *self.moments.get(next)?;
         Some(from + Tick((to.0 - from.0) / (end.0 - start.0) * (at.0 - start.0)))
     }
 }

@@ -23,7 +23,8 @@ const HEADER: i32 = 20;
 
 /// Renders the strip . While the year is being played, it shows the part up to `playing_at`.
 pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Option<Tick>) -> Html {
-    let (session, mode) = (&context.session, context.session.mode());
+    let session = &context.session;
+    let mode = context.session.mode();
     let hides_outcome = mode.is_asking();
     let chart = match &run.first_year {
         _ if mode.has_view(ViewOption::Nines) => story_scale(run, context.is_narrow),
@@ -94,12 +95,14 @@ fn chart(rows: &[Row], label: String, playing_at: Option<Tick>, is_narrow: bool)
     let mut data = [format!("M{left} 0V{height}"), String::new(), String::new(), String::new()];
     let mut labels = Vec::new();
     for (nth, (name, lanes)) in rows.iter().enumerate() {
-        let (top, layer) = (HEADER + row_height * nth as i32, if nth + 1 < rows.len() { 1 } else { 2 });
+        let top = HEADER + row_height * nth as i32;
+        let layer = if nth + 1 < rows.len() { 1 } else { 2 };
         data[0] += &format!("M0 {top}H{width}");
         labels.push(spaced_text("", (size - 5, top + (row_height + size - 5) / 2), size, strings::shorten(name, 13)));
         let n_lanes = lanes.len() as i32;
         for (lane, timeline) in (0..).zip(lanes) {
-            let (y, tall) = (top + 2 + (row_height - 4) * lane / n_lanes, ((row_height - 4) / n_lanes).max(1));
+            let y = top + 2 + (row_height - 4) * lane / n_lanes;
+            let tall = ((row_height - 4) / n_lanes).max(1);
             let bar = |from: i32, to: i32| format!("M{from} {y}H{}v{tall}H{from}z", to.max(from + 2));
             if timeline.n_not_kept() == 0 {
                 let so_far = timeline.down.iter().filter(|(from, _)| *from < until);

@@ -58,7 +58,8 @@ fn generate(number: u32, rng: &mut SimRng) -> String {
         1 => format!("gateway {h1}% > (web1 {l1}% | web2 {l2}%) > database {h2}%"),
         2 => format!("balancer {h1}% > {} app {l1}%", pick(rng, &["2 of 3", "3 of 4"])),
         3 => {
-            let (group, mttf) = (pick(rng, &["1 of 2", "2 of 3", "standby 2"]), pick(rng, &[800, 1200, 2500, 4000]));
+            let group = pick(rng, &["1 of 2", "2 of 3", "standby 2"]);
+            let mttf = pick(rng, &[800, 1200, 2500, 4000]);
             format!("{group} server mttf {mttf}h&t={}h", pick(rng, &[200, 300, 500]))
         }
         4 => format!("router {h1}% > (app1 {l1}% > db1 {l2}% | app2 {l3}% > db2 {l4}%)"),
@@ -101,7 +102,8 @@ fn ask(config: &AvailabilityConfig) -> Posed {
         .filter(|_| is_timed)
         .map(|mission| format!(" after {}", in_hours(mission.hours)))
         .unwrap_or_default();
-    let (mut lines, mut parts) = (probability_steps(&config, system), Vec::new());
+    let mut lines = probability_steps(&config, system);
+    let mut parts = Vec::new();
     let first = first_step(&config, &steps, &at).filter(|first| problem::is_markable(first.value));
     if let Some(first) = &first {
         let own = lines.extract_if(.., |line| first.explains(&config, line)).collect();
@@ -136,7 +138,8 @@ fn ask(config: &AvailabilityConfig) -> Posed {
     }
     let structure = Rc::new(config.diagram.structure());
     parts.extend(cut_set_part(&structure));
-    let (drawn, lit) = (config.clone(), first.map(|first| first.path));
+    let drawn = config.clone();
+    let lit = first.map(|first| first.path);
     Ok(Problem {
         statement: statement(&config, &run),
         remark,
@@ -211,7 +214,8 @@ fn needs_mttr(config: &AvailabilityConfig, name: &Name) -> bool {
 
 /// Asks about the first redundant group, or else one case of a bridge, or else a component that needs a calculation.
 fn first_step(config: &AvailabilityConfig, steps: &[Step], at: &str) -> Option<FirstStep> {
-    let (diagram, measure) = (&config.diagram, strings::measure(config));
+    let diagram = &config.diagram;
+    let measure = strings::measure(config);
     let blocks = diagram.blocks();
     let path_of =
         |name: &Name| blocks.iter().find(|it| *it.block == Block::Component(name.clone())).map(|it| it.path.clone());
@@ -266,7 +270,8 @@ fn time_part(config: &AvailabilityConfig, run: &AvailabilityRun, system: Probabi
     let Some(mission) = &run.mission else {
         let (minutes, month) = month(config);
         let days = if config.calendar == Calendar::Average { " of 30.44 days" } else { "" };
-        let (right, mistakes) = (system.down * minutes, mistakes::downtime(system, minutes));
+        let right = system.down * minutes;
+        let mistakes = mistakes::downtime(system, minutes);
         let question = format!("How much downtime do you expect in {month}{days}?");
         let expected = Expected::Time { right, unit: "min", mistakes };
         return (right >= 0.001).then(|| Part::new(question, expected, vec![downtime_step(config, system)]));
@@ -281,7 +286,8 @@ fn cut_set_part(structure: &Rc<Structure>) -> Option<Part> {
     let [cuts, paths] = [sets.cuts, sets.paths]
         .map(|sets| sets.iter().map(|set| set.iter().fold(0, |mask, nth| mask | 1_u32 << nth)).collect::<Vec<u32>>());
     let options: Vec<String> = structure.instances.iter().map(|instance| instance_label(&instance.id)).collect();
-    let (example, labels) = (*cuts.last()?, options.clone());
+    let example = *cuts.last()?;
+    let labels = options.clone();
     let size = example.count_ones() as usize;
     let judge = move |set: u32| {
         let working_path = |down: u32| paths.iter().copied().find(|path| path & down == 0);

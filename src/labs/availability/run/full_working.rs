@@ -118,10 +118,14 @@ fn component_steps(config: &AvailabilityConfig, name: &Name) -> Vec<Equation> {
     let is_replicated = diagram.instances().iter().any(|it| it.name == *name && it.id != name.as_str());
     let who = format!("{}{}", if is_replicated { "One " } else { "" }, component_label(name));
     let step = |rule: &str, formula, result| Equation::new(format!("{who}: {rule}"), formula, result);
-    let (value, life) = (precise(derivation::component(diagram, name, config.mission)), Life::from_spec(spec).mttf());
-    let (mttf, mttr) = (life.unwrap_or_default(), six_digits(hours(spec.mttr().unwrap_or(config.mttr))));
-    let (availability, is_rate) = (Probability::from_spec(spec), matches!(rating, Rating::Rate { .. }));
-    let (rate, shown_mttf) = (six_digits(1.0 / mttf), six_digits(mttf));
+    let value = precise(derivation::component(diagram, name, config.mission));
+    let life = Life::from_spec(spec).mttf();
+    let mttf = life.unwrap_or_default();
+    let mttr = six_digits(hours(spec.mttr().unwrap_or(config.mttr)));
+    let availability = Probability::from_spec(spec);
+    let is_rate = matches!(rating, Rating::Rate { .. });
+    let rate = six_digits(1.0 / mttf);
+    let shown_mttf = six_digits(mttf);
     let mut steps = Vec::new();
     if let Rating::Log(log) = rating {
         let [uptime, downtime] = log_formulas(log, config.calendar);
@@ -220,8 +224,10 @@ fn group_name(block: &Block, is_root: bool) -> String {
 
 /// Returns the step that finds the system's MTTF, if it has one.
 pub fn mttf_step(config: &AvailabilityConfig, mission: &MissionRun) -> Option<Equation> {
-    let (mttf, diagram) = (mission.mttf?, &config.diagram);
-    let (title, result) = ("MTTF: the area under R(t)".to_owned(), in_hours(mttf));
+    let mttf = mission.mttf?;
+    let diagram = &config.diagram;
+    let title = "MTTF: the area under R(t)".to_owned();
+    let result = in_hours(mttf);
     if let Some(rate) = mission.model.series_rate().filter(|_| diagram.instances().len() > 1) {
         let formula = format!("1 / ({}) = 1 / {}", rate_sum(config), six_digits(rate));
         return Some(Equation::new("MTTF = 1 / λ: in series, the failure rates add up".to_owned(), formula, result));
@@ -277,13 +283,15 @@ pub fn downtime_step(config: &AvailabilityConfig, system: Probability) -> Equati
 }
 
 fn uptime_step(run: &AvailabilityRun, system: Probability) -> Option<Equation> {
-    let (title, uptime) = ("Mean uptime between outages: A / outages per hour".to_owned(), run.mean_uptime()?);
+    let title = "Mean uptime between outages: A / outages per hour".to_owned();
+    let uptime = run.mean_uptime()?;
     Some(Equation::new(title, format!("{} / {}", precise(system), six_digits(system.up / uptime)), in_hours(uptime)))
 }
 
 /// Returns the steps that find how often the system fails. `cycle` is the mean time between outages in hours.
 fn outage_steps(config: &AvailabilityConfig, cycle: f64) -> [Equation; 2] {
-    let (frequency, year) = (six_digits(1.0 / cycle), year_hours(config));
+    let frequency = six_digits(1.0 / cycle);
+    let year = year_hours(config);
     let between = "Mean time between outages, including the repair: 1 / outages per hour";
     [
         Equation::new(between.to_owned(), format!("1 / {frequency}"), in_hours(cycle)),

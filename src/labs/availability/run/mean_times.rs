@@ -60,8 +60,10 @@ impl NeededTimes {
     }
 
     pub fn working(&self) -> [Equation; 2] {
-        let (up, down) = (precise(self.availability), precise(self.availability.inverted()));
-        let (mttf, mttr) = (six_digits(self.present.mttf), six_digits(self.present.mttr));
+        let up = precise(self.availability);
+        let down = precise(self.availability.inverted());
+        let mttf = six_digits(self.present.mttf);
+        let mttr = six_digits(self.present.mttr);
         [
             Equation::new(
                 "The longest MTTR at this MTTF: MTTF × (1 − A) / A".to_owned(),
@@ -90,7 +92,8 @@ impl FleetFailures {
     ///
     /// A unit with a lifetime is replaced at once, as exercises assume, unless the user has given a time to repair.
     pub fn new(config: &AvailabilityConfig) -> Option<FleetFailures> {
-        let (size, name) = (config.fleet?, config.solved_component());
+        let size = config.fleet?;
+        let name = config.solved_component();
         if config.mission.is_some() && config.life(&name).is_fixed() {
             return None;
         }
@@ -114,8 +117,10 @@ impl FleetFailures {
     }
 
     pub fn working(&self) -> Vec<Equation> {
-        let (size, year) = (self.size, six_digits(self.year));
-        let (mttf, mttr) = (six_digits(self.unit.mttf), six_digits(self.unit.mttr));
+        let size = self.size;
+        let year = six_digits(self.year);
+        let mttf = six_digits(self.unit.mttf);
+        let mttr = six_digits(self.unit.mttr);
         let (assumption, symbols, cycle) = match self.unit.mttr > 0.0 {
             true => ("repaired", "(MTTF + MTTR)", format!("({mttf} + {mttr})")),
             false => ("replaced at once", "MTTF", mttf),

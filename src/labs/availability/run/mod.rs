@@ -46,7 +46,8 @@ pub struct MissionRun {
 
 impl MissionRun {
     fn new(config: &AvailabilityConfig) -> Option<MissionRun> {
-        let (hours, model) = (hours(config.mission?), Mission::new(&config.diagram).ok()?);
+        let hours = hours(config.mission?);
+        let model = Mission::new(&config.diagram).ok()?;
         Some(MissionRun { reliability: model.reliability(hours), mttf: model.mttf(), model, hours })
     }
 }

@@ -45,9 +45,11 @@ impl Solution {
             return (mttf <= Tick::MAX_TYPED).then(|| Rating::Mttf { mttf, mttr: old.mttr() });
         }
         // Five significant digits of the unavailability, in units of 10^−scale percent.
-        let (mut down, mut scale) = (self.requirement.needed?.down * 100.0 * (1.0 + 1e-13), 0);
+        let mut down = self.requirement.needed?.down * 100.0 * (1.0 + 1e-13);
+        let mut scale = 0;
         while down < 1e4 && scale < 15 {
-            (down, scale) = (down * 10.0, scale + 1);
+            down *= 10.0;
+            scale += 1;
         }
         let up = Decimal::new((100 * 10_u64.pow(scale.into())).saturating_sub(down as u64), scale)?;
         Some(Rating::Spec(Spec::Percent { up, mttr: old.mttr() }))

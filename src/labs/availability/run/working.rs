@@ -75,7 +75,8 @@ pub fn formula(config: &AvailabilityConfig, step: &derivation::Step, digits: Dig
 
 /// Writes a formula, whose members may be groups. `lists_factors` prefers `a × a` to `a²`.
 fn expression(formula: &Formula, lists_factors: bool, digits: Digits) -> String {
-    let (k, members) = (formula.k, &formula.members);
+    let k = formula.k;
+    let members = &formula.members;
     let factors = |write: &dyn Fn(&Formula) -> String| members.iter().map(write).collect::<Vec<_>>().join(" × ");
     let factor = |member: &Formula| match member.k == member.members.len() {
         true => expression(member, true, digits),
@@ -117,8 +118,10 @@ pub fn k_of_n(block: &Block) -> (usize, usize) {
 
 /// Writes the probability that at least `k` members are up.
 pub fn at_least(k: usize, members: &[Probability], digits: Digits) -> String {
-    let (n, are_equal) = (members.len(), members.iter().all(|member| *member == members[0]));
-    let (up, down) = (digits(members[0]), digits(members[0].inverted()));
+    let n = members.len();
+    let are_equal = members.iter().all(|member| *member == members[0]);
+    let up = digits(members[0]);
+    let down = digits(members[0].inverted());
     let mut terms = Vec::new();
     match (k, are_equal) {
         (1, true) => return format!("1 − {}", power(&down, n)),

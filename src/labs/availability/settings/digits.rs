@@ -44,14 +44,19 @@ pub fn to_digits(number: f64, n: u32) -> String {
     if !number.is_normal() {
         return "0".to_owned();
     }
-    let (mut mantissa, mut places, limit) = (number.abs(), 0_i32, f64::from(10_u32.pow(n)));
+    let mut mantissa = number.abs();
+    let mut places = 0_i32;
+    let limit = f64::from(10_u32.pow(n));
     while mantissa < limit / 10.0 {
-        (mantissa, places) = (mantissa * 10.0, places + 1);
+        mantissa *= 10.0;
+        places += 1;
     }
     while mantissa >= limit {
-        (mantissa, places) = (mantissa / 10.0, places - 1);
+        mantissa /= 10.0;
+        places -= 1;
     }
-    let (sign, digits) = (if number < 0.0 { "-" } else { "" }, (mantissa + 0.5) as u64);
+    let sign = if number < 0.0 { "-" } else { "" };
+    let digits = (mantissa + 0.5) as u64;
     let Ok(places) = usize::try_from(places) else {
         return format!("{sign}{digits}{}", "0".repeat(places.unsigned_abs() as usize));
     };

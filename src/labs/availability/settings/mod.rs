@@ -116,7 +116,8 @@ impl AvailabilityConfig {
 
     /// Sets the default repair time and the calendar, and recomputes the ratings that depend on them.
     fn set_time_basis(&mut self, mttr: Tick, calendar: Calendar) {
-        (self.mttr, self.calendar) = (mttr, calendar);
+        self.mttr = mttr;
+        self.calendar = calendar;
         self.set_diagram(self.diagram.clone());
         self.set_mission(self.typed_mission);
     }

@@ -182,13 +182,16 @@ impl Word<'_> {
 
 /// Converts a character position in `normalise(text)` to one in `text`.
 pub fn typed_position(text: &str, position: usize) -> usize {
-    let (mut at, mut left) = (0, position);
+    let mut at = 0;
+    let mut left = position;
     for (typed, plain) in rewrite(text).unwrap_or_default() {
-        let (n_typed, n_plain) = (typed.chars().count(), plain.chars().count());
+        let n_typed = typed.chars().count();
+        let n_plain = plain.chars().count();
         if left < n_plain {
             return at + left.min(n_typed);
         }
-        (at, left) = (at + n_typed, left - n_plain);
+        at += n_typed;
+        left -= n_plain;
     }
     at
 }

@@ -96,7 +96,8 @@ fn day_position(day: i32, is_narrow: bool) -> [i32; 2] {
     if !is_narrow {
         return [day / WEEK * STEP, TOP + day % WEEK * STEP];
     }
-    let (mut month, mut day) = (0, day);
+    let mut month = 0;
+    let mut day = day;
     while day >= LENGTHS[month] {
         day -= LENGTHS[month];
         month += 1;

@@ -69,8 +69,10 @@ pub fn notation_panel(context: &EditorContext) -> Html {
 fn error_excerpt(text: &str, error: &NotationError) -> Html {
     const AROUND: usize = 24;
     let chars: Vec<char> = text.chars().collect();
-    let (from, to) = (typed_position(text, error.at.start), typed_position(text, error.at.end));
-    let (first, last) = (from.saturating_sub(AROUND), (to + AROUND).min(chars.len()));
+    let from = typed_position(text, error.at.start);
+    let to = typed_position(text, error.at.end);
+    let first = from.saturating_sub(AROUND);
+    let last = (to + AROUND).min(chars.len());
     let part = |range: std::ops::Range<usize>| chars[range].iter().collect::<String>().replace('\n', " ");
     let before = if first > 0 { "… " } else { "" };
     let after = if last < chars.len() { " …" } else { "" };

@@ -69,7 +69,8 @@ fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
             }
         })
     };
-    let (value, value_text) = (beta.to_string(), format!("{beta} %"));
+    let value = beta.to_string();
+    let value_text = format!("{beta} %");
     let beta = Slider { id: "beta", label: strings::BETA_LABEL, min: 0, max: 100, value, value_text };
     html! {
         <>

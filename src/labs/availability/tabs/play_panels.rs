@@ -24,7 +24,8 @@ const PANELS: [(Panel, &str); 3] = [(Panel::Working, "Steps"), (Panel::Cuts, "Cu
 pub fn play_panels(props: &PlayProps) -> Html {
     let open = props.context.panel();
     let opener = |(panel, name): (Panel, &'static str)| {
-        let (context, is_open) = (props.context.clone(), open == Some(panel));
+        let context = props.context.clone();
+        let is_open = open == Some(panel);
         let onclick = Callback::from(move |_| {
             context.on_select.emit(None);
             context.session.update_view_state(move |config| config.panel = Some(panel));
@@ -56,7 +57,8 @@ fn working(PlayProps { context, run, .. }: &PlayProps) -> Html {
     let highlights = &context.highlights;
     let item = |step: Highlight| {
         let equation = step.equation.clone()?;
-        let (pinned, is_pinned) = (highlights.pinned.setter(), highlights.pinned.as_ref() == Some(&step));
+        let pinned = highlights.pinned.setter();
+        let is_pinned = highlights.pinned.as_ref() == Some(&step);
         let next = (!is_pinned).then(|| step.clone());
         let content = equation.view();
         Some(

@@ -57,7 +57,8 @@ fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html
 
 fn outage_chart(simulation: &Simulation, rows: &[&OutageTimeline], width: f64) -> Html {
     let height = ROW * rows.len() as i32 + 22;
-    let (name_width, year_width) = (fixed(NAME_WIDTH, 0), fixed(width, 0));
+    let name_width = fixed(NAME_WIDTH, 0);
+    let year_width = fixed(width, 0);
     let row = |(at, bars): (usize, &&OutageTimeline)| {
         let y = ROW * at as i32;
         let class = if at + 1 == rows.len() { "row system" } else { "row" };

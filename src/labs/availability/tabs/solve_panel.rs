@@ -24,8 +24,10 @@ use crate::ui::widgets::{dynamic_text, hint, select, tool_button};
 
 /// Renders the panel.
 pub fn solve_panel(props: &PlayProps) -> Html {
-    let (session, run) = (&props.context.session, &props.run);
-    let (config, name) = (&session.config, session.config.solved_component());
+    let session = &props.context.session;
+    let run = &props.run;
+    let config = &session.config;
+    let name = session.config.solved_component();
     let answer = match Solution::new(config, run, &name) {
         Some(solution) => answer(props, &name, &solution),
         None => hint("Enter a target for the system, such as 99.9, to see how good this component must be."),
@@ -60,14 +62,16 @@ fn fleet(props: &PlayProps) -> Html {
 
 /// Renders the fields for the target and the component.
 fn question(props: &PlayProps, name: &Name) -> Html {
-    let (context, config) = (props.context.clone(), &props.context.session.config);
+    let context = props.context.clone();
+    let config = &props.context.session.config;
     let validate: Validator = std::rc::Rc::new(|text| match text.trim() {
         "" => Ok(String::new()),
         _ => parse_percent(text).map(|up| up.to_string()).map_err(|_| error_sentence(strings::PERCENT_EXPECTED)),
     });
     let solved = name.clone();
     let on_input = Callback::from(move |input: InputValue| {
-        let (target, solve) = (parse_percent(&input.text).ok(), Some(solved.clone()));
+        let target = parse_percent(&input.text).ok();
+        let solve = Some(solved.clone());
         context.change(input.is_gesture, move |config| (config.target, config.solve) = (target, solve));
     });
     let session = props.context.session.clone();
@@ -88,7 +92,8 @@ fn question(props: &PlayProps, name: &Name) -> Html {
 
 fn answer(props: &PlayProps, name: &Name, solution: &Solution) -> Html {
     let config = &props.context.session.config;
-    let (label, best) = (strings::component_label(name), precise_percent(solution.requirement.best));
+    let label = strings::component_label(name);
+    let best = precise_percent(solution.requirement.best);
     let (headline, details) = match solution.requirement.needed {
         None => (
             format!("Improving “{label}” is not enough."),
@@ -111,7 +116,8 @@ fn answer(props: &PlayProps, name: &Name, solution: &Solution) -> Html {
         let (context, name, is_new) =
             (props.context.clone(), name.clone(), config.diagram.rating(name) != Some(&rating));
         let onclick = Callback::from(move |_| {
-            let (name, rating) = (name.clone(), rating.clone());
+            let name = name.clone();
+            let rating = rating.clone();
             context.change(false, move |config| config.rate(&[name], |_| Some(rating.clone())));
         });
         let name = match (solution.mttf, config.mission) {
@@ -133,8 +139,11 @@ fn answer(props: &PlayProps, name: &Name, solution: &Solution) -> Html {
 
 /// Writes the equation that was solved. The system's probability is linear in that of one independent component.
 fn equation(config: &AvailabilityConfig, name: &Name, solution: &Solution, needed: Probability) -> String {
-    let (x, target, needed) = (strings::symbol(config), precise(strings::target(config)), precise(needed));
-    let (best, worst) = (precise(solution.requirement.best), solution.requirement.worst);
+    let x = strings::symbol(config);
+    let target = precise(strings::target(config));
+    let needed = precise(needed);
+    let best = precise(solution.requirement.best);
+    let worst = solution.requirement.worst;
     match instance_ids(&config.diagram, name).len() == 1 && !has_common_cause(config) {
         false => format!("Solved numerically: {x} = {needed}"),
         true if worst.up <= 0.0 => format!("{x} = target / the rest = {target} / {best} = {needed}"),

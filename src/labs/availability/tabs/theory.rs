@@ -45,7 +45,8 @@ struct Improvement {
 /// Renders the chapters. They evaluate several diagrams, so a closed tab has none.
 pub fn theory(AvailabilityTabProps { context, run, layout }: &AvailabilityTabProps) -> Html {
     let (Ok(exact), true) = (&run.exact, layout.is_open(Tab::Theory)) else { return placeholder() };
-    let (session, system) = (&context.session, exact.system);
+    let session = &context.session;
+    let system = exact.system;
     let stages = stages(&session.config);
     let all = [
         nines(system, session.config.calendar, context.is_narrow),
@@ -66,7 +67,8 @@ fn opening(session: &Session<AvailabilityConfig>, config: AvailabilityConfig) ->
 
 /// Returns the members of a series, or else the whole system as one stage.
 fn stages(config: &AvailabilityConfig) -> Vec<Stage<'_>> {
-    let (root, diagram) = (BlockPath::default(), &config.diagram);
+    let root = BlockPath::default();
+    let diagram = &config.diagram;
     let paths = match diagram.root() {
         Block::Series(members) => (0..members.len()).map(|nth| root.child(nth)).collect(),
         _ => vec![root],
@@ -96,7 +98,9 @@ impl Stage<'_> {
 
     /// Returns the system with a spare in this stage, and with this stage's components down a tenth as long.
     fn improvements(&self, config: &AvailabilityConfig) -> Vec<Improvement> {
-        let (diagram, names, name) = (&config.diagram, self.block.drawn_components(), self.name());
+        let diagram = &config.diagram;
+        let names = self.block.drawn_components();
+        let name = self.name();
         let spare = apply(diagram, &add_in_parallel(diagram, &self.path, self.block))
             .ok()
             .filter(|_| self.takes_spare())
@@ -216,7 +220,8 @@ fn within_stages(config: &AvailabilityConfig) -> &'static str {
 }
 
 fn formula(config: &AvailabilityConfig, system: Probability, stages: &[Stage]) -> Chapter {
-    let (steps, dependence) = (steps(config), dependence(config));
+    let steps = steps(config);
+    let dependence = dependence(config);
     let stage = |(nth, stage): (usize, &Stage)| {
         let names = stage.block.drawn_components();
         let instances = config.diagram.instances().into_iter().filter(|instance| names.contains(&instance.name));

@@ -66,7 +66,8 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
         tool_button(name, apply(diagram, &edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
     };
     let structure_tool = |name, edited: Option<Edited>| {
-        let (context, is_possible) = (context.clone(), edited.is_some());
+        let context = context.clone();
+        let is_possible = edited.is_some();
         let onclick = Callback::from(move |_| {
             if let Some(Edited { diagram, selection }) = edited.clone() {
                 let mut next = context.session.config.clone();
@@ -88,7 +89,9 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
     let names = NEW_NAMES.map(|name| (name.to_owned(), name.replace('_', " ")));
     let options = std::iter::once((String::new(), strings::CHOOSE.to_owned())).chain(names).collect();
     let on_insert = {
-        let (context, path, block) = (context.clone(), path.clone(), block.clone());
+        let context = context.clone();
+        let path = path.clone();
+        let block = block.clone();
         Callback::from(move |name: String| {
             if NEW_NAMES.contains(&name.as_str()) {
                 let part = new_component(&context.session.config.diagram, &parse_builtin(&name), &block);
@@ -118,9 +121,11 @@ fn prompts_panel(context: &EditorContext, all: Vec<RedundancyPrompt>) -> Html {
     let question = |(at, prompt): (usize, RedundancyPrompt)| {
         let options = (1..=prompt.n)
             .map(|needed| (needed.to_string(), strings::answer(needed, prompt.n, !prompt.warning.is_empty())));
-        let (options, needed) = (options.collect(), prompt.needed.to_string());
+        let options = options.collect();
+        let needed = prompt.needed.to_string();
         let class = if prompt.needed == 1 && !prompt.warning.is_empty() { "doubtful" } else { "" };
-        let (warning, on_edit) = (prompt.warning, context.on_edit.clone());
+        let warning = prompt.warning;
+        let on_edit = context.on_edit.clone();
         let label = prompt.question.clone();
         let on_select = Callback::from(move |needed: String| {
             needed.parse().into_iter().for_each(|needed| on_edit.emit(prompt.answer(needed)));
@@ -182,10 +187,13 @@ fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> H
     let Some((spec, rating)) = diagram.spec(name).zip(diagram.rating(name)) else {
         return html! { <p></p> };
     };
-    let (mttr, calendar) = (context.session.config.mttr, context.session.config.calendar);
+    let mttr = context.session.config.mttr;
+    let calendar = context.session.config.calendar;
     let mode = InputMode::from_rating(rating);
     let on_mode = {
-        let (context, name, spec) = (context.clone(), name.clone(), spec.clone());
+        let context = context.clone();
+        let name = name.clone();
+        let spec = spec.clone();
         Callback::from(move |id: String| {
             let mode = InputMode::ALL.into_iter().find(|mode| mode.id() == id);
             if let Some(mode) = mode {
@@ -208,7 +216,8 @@ fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> H
 
 fn name_field(context: &EditorContext, name: &Name) -> Html {
     let rename = {
-        let (diagram, from) = (context.session.config.diagram.clone(), name.clone());
+        let diagram = context.session.config.diagram.clone();
+        let from = name.clone();
         move |text: &str| -> Result<Edit, String> {
             // Names in the notation have no spaces, but users type "load balancer".
             let name = text.split_whitespace().collect::<Vec<_>>().join("_");
@@ -243,7 +252,8 @@ fn value_field(context: &EditorContext, name: &Name, rating: &Rating) -> Html {
     let validate: Validator =
         Rc::new(move |text| mode.parse(text).map(|rating| rating.to_string()).map_err(error_sentence));
     let on_input = {
-        let (context, name) = (context.clone(), name.clone());
+        let context = context.clone();
+        let name = name.clone();
         Callback::from(move |input| set_rating(&context, &name, input))
     };
     let hint = strings::input_mode_hint(mode);
@@ -262,7 +272,9 @@ fn same_component(context: &EditorContext, diagram: &Diagram, path: &BlockPath, 
     let names = others.iter().map(|other| (other.to_string(), other.to_string()));
     let options = std::iter::once((String::new(), strings::NO_OTHER.to_owned())).chain(names).collect();
     let on_select = {
-        let (context, path, others) = (context.clone(), path.clone(), others.clone());
+        let context = context.clone();
+        let path = path.clone();
+        let others = others.clone();
         Callback::from(move |value: String| {
             if let Some(other) = others.iter().find(|other| other.as_str() == value) {
                 let edit = Edit::Replace { path: path.clone(), with: ComponentRef::Existing(other.clone()) };

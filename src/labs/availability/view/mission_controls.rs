@@ -30,7 +30,8 @@ const LIVES: [u64; 9] = [10, 100, 500, 1_000, 2_000, 5_000, 10_000, 100_000, 1_0
 
 /// Renders the controls.
 pub fn mission_controls(props: &PlayProps) -> Controls {
-    let (context, config) = (&props.context, &props.context.session.config);
+    let context = &props.context;
+    let config = &props.context.session.config;
     let names = selected_names(context);
     let are_fixed = names.iter().all(|name| config.life(name).is_fixed());
     let mission = props.run.mission.as_ref().filter(|_| !context.session.mode().is_asking());
@@ -83,7 +84,8 @@ fn with_unit(text: &str) -> Result<String, String> {
 }
 
 fn time_fields(props: &PlayProps) -> Html {
-    let (session, end) = (props.context.session.clone(), axis_end(props));
+    let session = props.context.session.clone();
+    let end = axis_end(props);
     let time = session.config.mission.unwrap_or_default();
     let position = ((hours(time) / end * f64::from(N_STEPS) + 0.5) as i32).to_string();
     let value_text = in_hours(hours(time));

@@ -38,7 +38,8 @@ pub fn add_play_parts(props: &PlayProps, controls: &mut Controls) -> Html {
         })
     };
     let on_example = {
-        let (on_scene, panel) = (context.on_scene.clone(), config.panel);
+        let on_scene = context.on_scene.clone();
+        let panel = config.panel;
         Callback::from(move |title: String| {
             if let Some(example) = EXAMPLES.iter().find(|example| example.title == title) {
                 let scene = example.scene();
@@ -96,7 +97,8 @@ fn as_fixed_probability(rating: &Rating) -> Option<Rating> {
 /// Returns the same system on a mission of about a third of its MTTF. Each bare availability gets the default time to
 /// repair, because it would otherwise be read as a fixed probability.
 fn without_repair(mut config: AvailabilityConfig) -> AvailabilityConfig {
-    let (diagram, mttr) = (config.diagram.clone(), config.mttr);
+    let diagram = config.diagram.clone();
+    let mttr = config.mttr;
     let is_bare =
         |name: &_| diagram.spec(name).is_some_and(|it| it.mttr().is_none() && Probability::from_spec(it).down > 0.0);
     let bare: Vec<_> = diagram.names().into_iter().filter(is_bare).collect();

@@ -78,7 +78,8 @@ pub fn toolbar(context: &EditorContext) -> Html {
             let (n_down, n) = n_crashed(config, name);
             let (label, shape) =
                 if n_down < n { (strings::CRASH, icon::CRASH) } else { (strings::RESTART, icon::RESTART) };
-            let (context, name) = (context.clone(), name.clone());
+            let context = context.clone();
+            let name = name.clone();
             let onclick = Callback::from(move |_| {
                 let name = name.clone();
                 context.change(false, move |config| crash_or_restart(config, &name));

@@ -185,7 +185,8 @@ impl Snapshot<'_> {
     /// Renders the database queue, with its head next to the database.
     fn queue(&self) -> Html {
         let Layout { queue: [right, top], cells: [_, rows], pitch, .. } = *self.layout;
-        let (n, unit) = (self.n_squares(), QUERIES_PER_SQUARE);
+        let n = self.n_squares();
+        let unit = QUERIES_PER_SQUARE;
         let n_stale = ((self.second.stale / unit) as i32).min(n);
         let fits = self.second.waiting <= n as u32 * unit;
         let position = |at: i32| [right - (at / rows + 1) * pitch + 4, top + at % rows * pitch];
@@ -256,8 +257,11 @@ impl Snapshot<'_> {
 
     fn chart(&self) -> Html {
         let now = (self.at.0 / Tick::SECOND.0).max(1) as u32;
-        let (left, right, here) = (self.x(0), self.x(END_S), self.x(now));
-        let (top, bottom) = (self.y(1_000), self.y(0));
+        let left = self.x(0);
+        let right = self.x(END_S);
+        let here = self.x(now);
+        let top = self.y(1_000);
+        let bottom = self.y(0);
         let in_time = self.line(|second| second.in_time);
         let hits = self.line(|second| second.hits);
         let emptied = self.x(EMPTIED_S);

@@ -16,7 +16,9 @@ pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool, is
     let row_height = if is_narrow { 35 } else { 44 };
     let height = TOP + row_height * rules.len() as i32 + 6;
     let row = |(at, counts): (usize, &HitCounts)| {
-        let (y, square, n) = (TOP + row_height * at as i32, pitch - 3, 100 / per_square);
+        let y = TOP + row_height * at as i32;
+        let square = pitch - 3;
+        let n = 100 / per_square;
         let n_hits = (counts.ppm() as i32 + 5_000 * per_square) / (10_000 * per_square);
         let (n_hits, ratio) =
             if is_asking { (0, "?".to_owned()) } else { (n_hits, format::percent_from_ppm(counts.ppm(), 1)) };
@@ -24,7 +26,8 @@ pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool, is
             (from..to).map(|at| format!("M{} {y}h{square}v22h-{square}z", left + at * pitch)).collect()
         };
         let class = classes!("rule", (counts.rule == selected).then_some("chosen"));
-        let (middle, right) = ((y + 17).to_string(), (left + n * pitch + 8).to_string());
+        let middle = (y + 17).to_string();
+        let right = (left + n * pitch + 8).to_string();
         html! {
             <g key={at} {class}>
                 <text class="name" x={(left - 10).to_string()} y={middle.clone()}>{ strings::policy_name(counts.rule) }</text>

@@ -197,7 +197,8 @@ impl CacheConfig {
 
     /// Returns the configuration with every setting that does not affect the current view's run reset to its default.
     pub fn scenario(&self) -> CacheConfig {
-        let (current, default) = (self.clone(), CacheConfig { view: self.view, ..CacheConfig::default() });
+        let current = self.clone();
+        let default = CacheConfig { view: self.view, ..CacheConfig::default() };
         match self.view {
             View::ColdStart => CacheConfig {
                 presses: default.presses,

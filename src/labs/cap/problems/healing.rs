@@ -42,7 +42,8 @@ impl Conflict {
             let server = sides[client].trailing_zeros();
             format!("write c{client} r{server} x={}", self.values[client])
         };
-        let (first, second) = (write(self.first), write(1 - self.first));
+        let first = write(self.first);
+        let second = write(1 - self.first);
         scene::parse(&format!(
             "nodes={n}&do=0 write c0 r0 x={old};40 partition {anas} c0 | {bens} c1;50 {first};130 {second};400 heal;\
              900 read c0 r0 x"

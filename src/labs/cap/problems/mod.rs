@@ -89,7 +89,8 @@ pub fn value_read(read: &Operation) -> Option<u32> {
 impl Split {
     pub fn draw(rng: &mut SimRng) -> Split {
         let n = pick(rng, &[3, 4, 4, 5, 5, 6, 7]);
-        let (anas, old) = (first(between(rng, 1, u32::from(n) - 1) as u8), pick(rng, &[10, 20, 30]));
+        let anas = first(between(rng, 1, u32::from(n) - 1) as u8);
+        let old = pick(rng, &[10, 20, 30]);
         Split { n, sides: [anas, first(n) & !anas], old, new: old + pick(rng, &[5, 10, 20]) }
     }
 
@@ -123,8 +124,10 @@ impl Split {
     }
 
     fn query(self) -> String {
-        let (Split { n, old, new, .. }, [anas, bens]) = (self, self.sides.map(Split::servers));
-        let (writer, reader) = (self.sides[0].trailing_zeros(), self.sides[1].ilog2());
+        let Split { n, old, new, .. } = self;
+        let [anas, bens] = self.sides.map(Split::servers);
+        let writer = self.sides[0].trailing_zeros();
+        let reader = self.sides[1].ilog2();
         format!(
             "nodes={n}&do=0 write c0 r{writer} x={old};40 partition {anas} c0 | {bens} c1;\
              50 write c0 r{writer} x={new};300 read c1 r{reader} x"
@@ -162,7 +165,8 @@ impl Split {
 fn ask(config: &CapConfig) -> Posed {
     let split = Split::from_config(config)
         .ok_or("Its partition has more than two sides. Repair links until two sides are left.")?;
-    let (Split { n, old, new, .. }, [cp, ap]) = (split, [Side::Cp, Side::Ap].map(|side| split.ending(side)));
+    let Split { n, old, new, .. } = split;
+    let [cp, ap] = [Side::Cp, Side::Ap].map(|side| split.ending(side));
     let servers = if n == 2 { "Both servers".to_owned() } else { format!("All {n} servers") };
     Ok(Problem {
         statement: format!(
@@ -200,7 +204,8 @@ fn last_partition(config: &CapConfig) -> Option<Vec<u32>> {
 }
 
 fn majority(split: Split) -> Part {
-    let (n, right) = (f64::from(split.n), split.majority());
+    let n = f64::from(split.n);
+    let right = split.majority();
     let mistakes = [
         (n / 2.0, "Exactly half is not a majority. It takes more than half, and a whole number of servers."),
         (n, "You required every server, but any two majorities already overlap."),
@@ -215,7 +220,9 @@ fn majority(split: Split) -> Part {
 }
 
 fn writable(split: Split) -> Part {
-    let (right, options, needed) = (split.writable(), split.names(), split.majority());
+    let right = split.writable();
+    let options = split.names();
+    let needed = split.majority();
     let judge = move |set: u32| match members(set & !right).next() {
         _ if set == first(split.n) => Some("Only an AP system accepts writes on both sides of a partition.".to_owned()),
         Some(server) => {

@@ -51,7 +51,9 @@ fn rift([width, height]: [i32; 2]) -> Html {
 }
 
 fn link([width, height]: [i32; 2], latency_ms: u32) -> Html {
-    let (x, y, reach) = (width / 2, height / 2, width / 28);
+    let x = width / 2;
+    let y = height / 2;
+    let reach = width / 28;
     html! {
         <>
             <path class="rift-line" d={format!("M{} {y}H{}", x - reach, x + reach)} />
@@ -67,17 +69,22 @@ fn side_view(client: u8, ClientSide { servers, value, expression, words }: Clien
         if figure.is_narrow { ([56, 56], 164, "0.6", [58, 44], 14) } else { ([112, 76], 345, "1", [112, 60], 19) };
     let x = |offset: i32| width / 2 + if client == 0 { -offset } else { offset };
     let n = servers.count_ones() as i32;
-    let (columns, inner) = (if n > 3 { 2 } else { 1 }, dx * 3 / 4 + 2);
+    let columns = if n > 3 { 2 } else { 1 };
+    let inner = dx * 3 / 4 + 2;
     let rows = (n + columns - 1) / columns;
     let tile = |(i, server): (i32, u8)| {
         let column = if client == 0 { columns - 1 - i % columns } else { i % columns };
         let middle = [x(inner + column * dx), height / 2 + (2 * (i / columns) + 1 - rows) * dy / 2];
-        let (nth, note) = (usize::from(server), format!("x = {value}"));
+        let nth = usize::from(server);
+        let note = format!("x = {value}");
         Tile { nth, middle, size: [dx * 7 / 8, dy * 4 / 5], name: SERVER_NAMES[nth].to_owned(), note, is_down: false }
             .view(figure)
     };
-    let (near, far, reach) = (inner - dx / 2 - 2, inner + (2 * columns - 1) * dx / 2 + 2, rows * dy / 2 + 2);
-    let (left, middle) = (x(near).min(x(far)), height / 2);
+    let near = inner - dx / 2 - 2;
+    let far = inner + (2 * columns - 1) * dx / 2 + 2;
+    let reach = rows * dy / 2 + 2;
+    let left = x(near).min(x(far));
+    let middle = height / 2;
     let frame =
         format!("M{left} {}h{}v{}H{left}ZM{} {middle}H{}", middle - reach, far - near, 2 * reach, x(far), x(person));
     html! {

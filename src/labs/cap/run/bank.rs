@@ -151,7 +151,8 @@ fn active_faults(steps: &[&Step]) -> Vec<Action> {
 
 /// Returns the faults that outlast the repair of some links, with a partition for each directed link that is still cut.
 fn after_repair(faults: Vec<Action>, repaired: &Links) -> Vec<Action> {
-    let (mut remaining, mut handled) = (Vec::new(), Vec::new());
+    let mut remaining = Vec::new();
+    let mut handled = Vec::new();
     for_each_link(repaired, &mut |from, to| handled.push((from, to)));
     for fault in faults {
         match fault {
@@ -224,7 +225,9 @@ impl MonthsBuilder {
             }
         }
         let key = parse_builtin("balance");
-        let (mut paid, mut n_failed, mut clauses) = (0, 0, Vec::new());
+        let mut paid = 0;
+        let mut n_failed = 0;
+        let mut clauses = Vec::new();
         for (client, (offset, outcome)) in
             (0..).zip([ANA_WITHDRAWS_AT, BEN_WITHDRAWS_AT].into_iter().zip(month.withdrawals))
         {
@@ -234,7 +237,8 @@ impl MonthsBuilder {
                 from + offset,
                 Speech::with_value("I want", each, ValueStyle::Latest, Expression::Calm),
             );
-            let (invoked, returned) = (from + offset, Some(from + outcome.at()));
+            let invoked = from + offset;
+            let returned = Some(from + outcome.at());
             panel.requests.push(RequestSpan { client, kind: RequestKind::Update, key, invoked, returned });
             let who = ["Ana", "Ben"][usize::from(client)];
             let withdrew = |expression| Speech::with_value("Withdrew", each, ValueStyle::Latest, expression);
@@ -244,7 +248,8 @@ impl MonthsBuilder {
                 Withdrawal::Refused(_) => Reply::Refused,
                 Withdrawal::TimedOut(_) => Reply::TimedOut,
             };
-            let (server, returned) = (HOMES[usize::from(client)], from + outcome.at());
+            let server = HOMES[usize::from(client)];
+            let returned = from + outcome.at();
             self.responses[bank].push(Response { client, server, is_read: true, invoked, returned, reply });
             let (speech, term, clause) = match outcome {
                 Withdrawal::Paid(_) if reply == Reply::SpentTwice => (
@@ -320,8 +325,8 @@ impl MonthsBuilder {
             let measures =
                 Measures { meter: std::mem::take(&mut meters[usize::from(side == BANKS[1])]), latency: None };
             let mut panel = Panel { speech: builder.build(2), title: strings::bank_heading(side), ..panel };
-            (panel.lab_data, panel.server_names) =
-                (Responses::lab_data(side, &HOMES, responses, measures), SERVER_NAMES);
+            panel.lab_data = Responses::lab_data(side, &HOMES, responses, measures);
+            panel.server_names = SERVER_NAMES;
             sort_by_time(&mut panel.hops, |hop| hop.sent);
             panel
         };

@@ -116,7 +116,9 @@ fn responses(system: &SideRun, facts: &RunFacts) -> Vec<Response> {
     let experiment = &system.stats.experiment;
     let linearizability = experiment.verdicts().iter().find(|verdict| verdict.property == Property::Linearizable);
     let unordered = linearizability.map_or(&[][..], |verdict| &verdict.violations);
-    let (mut responses, violating, end) = (Vec::new(), experiment.violating_ops(), experiment.recording.end());
+    let mut responses = Vec::new();
+    let violating = experiment.violating_ops();
+    let end = experiment.recording.end();
     for operation in experiment.recording.operations() {
         let &Operation { client, replica: server, invoked, returned: Some(returned), .. } = operation else { continue };
         let reply = match &operation.outcome {
@@ -151,7 +153,8 @@ fn responses(system: &SideRun, facts: &RunFacts) -> Vec<Response> {
 /// Returns the displayed systems.
 fn systems(config: &CapConfig, run: &CapRun, facts: &[Rc<RunFacts>]) -> Vec<System> {
     let system = |side: &SideRun| {
-        let (side_run, config) = (side.clone(), config.clone());
+        let side_run = side.clone();
+        let config = config.clone();
         // This lab does not teach hinted handoff, and hints would look like further values.
         let stored_at = Rc::new(move |at| {
             let mut replicas = side_run.stored_at(&config, at);

@@ -135,7 +135,8 @@ fn response((op, result): &(CompletedOp, ClientResult)) -> Response {
         OpStatus::Failed if result.has_refusal => Reply::Refused,
         OpStatus::Failed => Reply::TimedOut,
     };
-    let (client, &ClientResult { is_read, invoked, returned, .. }) = (op.client, result);
+    let client = op.client;
+    let &ClientResult { is_read, invoked, returned, .. } = result;
     Response { client, server: COORDINATORS[usize::from(client)], is_read, invoked, returned, reply }
 }
 
@@ -170,7 +171,8 @@ fn narration(systems: &[SystemRun]) -> TimeSeries<String> {
 
 /// Says what a system did with a request, as a predicate: `refused Ben`.
 fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
-    let (who, value) = (participant_name(Participant::Client(op.client)), op.value());
+    let who = participant_name(Participant::Client(op.client));
+    let value = op.value();
     match op.status {
         OpStatus::Failed if result.has_refusal => format!("refused {who}"),
         OpStatus::Failed if op.is_read => format!("did not answer {who}"),

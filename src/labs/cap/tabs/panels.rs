@@ -57,7 +57,8 @@ fn change_config(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Ca
     let session = session.clone();
     Callback::from(move |_| {
         let mut scene = session.config.finite();
-        (scene.scenario.at, scene.scenario.trace) = (None, None);
+        scene.scenario.at = None;
+        scene.scenario.trace = None;
         change(&mut scene);
         session.play_in_view(scene);
     })
@@ -140,7 +141,8 @@ pub fn levels(props: &CapTabProps) -> Html {
 
 /// Renders C, A and P as commonly used, as the theorem defines them, and as observed in the runs.
 pub fn definitions(props: &CapTabProps) -> Html {
-    let (cp, ap) = (strings::cap_evidence(&props.all_runs().cp), strings::cap_evidence(&props.all_runs().ap));
+    let cp = strings::cap_evidence(&props.all_runs().cp);
+    let ap = strings::cap_evidence(&props.all_runs().ap);
     let line = |((terms, cp), ap): ((&[&'static str; 3], String), String)| {
         stackable_row(terms[0], &strings::DEFINITION_COLUMNS, vec![terms[1].to_owned(), terms[2].to_owned(), cp, ap])
     };

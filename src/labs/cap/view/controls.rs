@@ -16,7 +16,8 @@ use crate::viz::cluster::view_model::NEVER;
 
 /// Renders the controls.
 pub fn controls(session: &Session<CapConfig>) -> Controls {
-    let (config, actions) = (&session.config, session.actions_so_far());
+    let config = &session.config;
+    let actions = session.actions_so_far();
     let is_live = config.scenario.live.until.is_some();
     let n_servers = if is_live { LIVE_NODES } else { config.nodes };
     let is_split = is_partitioned(actions, NEVER, n_servers) || connected_groups(actions, NEVER, n_servers).len() > 1;

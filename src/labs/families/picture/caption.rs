@@ -81,8 +81,10 @@ fn stale_read(lane: &LaneFrame) -> Option<String> {
 }
 
 fn split_brain(lane: &LaneFrame) -> Option<String> {
-    let (old, new) = (server_with(lane, Role::StaleLeader)?, server_with(lane, Role::Leader)?);
-    let (old, new) = (server_name(old), server_name(new));
+    let old = server_with(lane, Role::StaleLeader)?;
+    let new = server_with(lane, Role::Leader)?;
+    let old = server_name(old);
+    let new = server_name(new);
     Some(format!("{new} has taken over while {old} still acts as leader, which is [split brain](term:split-brain)"))
 }
 
@@ -121,7 +123,8 @@ fn failover(lane: &LaneFrame) -> Option<String> {
 fn ordering(lane: &LaneFrame) -> Option<String> {
     let is_saved = |client: &&Client| client.status == Status::Answered && client.operation().action.is_write();
     let mut writes = lane.clients.iter().flatten().filter(is_saved).map(Client::operation);
-    let (one, other) = (writes.next()?, writes.next()?);
+    let one = writes.next()?;
+    let other = writes.next()?;
     let overlap = one.key == other.key && Some(one.invoked.max(other.invoked)) <= one.returned.min(other.returned);
     (lane.family == Family::SingleLeader && overlap).then(|| "the leader puts the two writes in order".to_owned())
 }

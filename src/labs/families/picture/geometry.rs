@@ -64,11 +64,14 @@ impl Geometry {
     /// Returns the arch from one server to another, above them (`side` −1) or below (1). One that is lost ends in the
     /// gap at `lost_x`.
     pub fn arch(&self, [from, to]: [u8; 2], y: i32, side: i32, lost_x: Option<i32>) -> Curve {
-        let (from_x, to_x) = (self.server_x(from), self.server_x(to));
+        let from_x = self.server_x(from);
+        let to_x = self.server_x(to);
         let direction = (to_x - from_x).signum();
         let is_long = (lost_x.unwrap_or(to_x) - from_x).abs() > self.pitch;
-        let (edge, [start, end, lift]) = (y + side * 22, if is_long { [0, 0, 25] } else { [20, 14, 13] });
-        let (start, top) = (from_x + direction * start, edge + side * lift);
+        let edge = y + side * 22;
+        let [start, end, lift] = if is_long { [0, 0, 25] } else { [20, 14, 13] };
+        let start = from_x + direction * start;
+        let top = edge + side * lift;
         let end = lost_x.map_or([to_x - direction * end, edge], |x| [x, edge + side * 13]);
         let reach = direction * 14.min((end[0] - start).abs() / 2);
         [[start, edge], [start + reach, top], [end[0] - reach, top], end]
@@ -86,7 +89,8 @@ pub const fn middle(lane: i32) -> i32 {
 
 /// Returns the point of a curve at a parameter in thousandths.
 pub fn along(curve: Curve, thousandths: u64) -> [i32; 2] {
-    let (t, u) = (thousandths as i64, 1_000 - thousandths as i64);
+    let t = thousandths as i64;
+    let u = 1_000 - thousandths as i64;
     let weights = [u * u * u, 3 * u * u * t, 3 * u * t * t, t * t * t];
     [0, 1].map(|axis| {
         let sum: i64 = curve.iter().zip(weights).map(|(point, weight)| i64::from(point[axis]) * weight).sum();

@@ -45,7 +45,8 @@ impl LaneView<'_> {
     }
 
     fn server(&self, server: u8, Server { role, items, .. }: &Server) -> Html {
-        let ([x, y], width) = ([self.geometry.server_x(server), middle(self.index)], self.geometry.server_width);
+        let [x, y] = [self.geometry.server_x(server), middle(self.index)];
+        let width = self.geometry.server_width;
         let band = |tone| chip([x, y - 12], [width, 15], tone, SMALL, words::role(*role));
         let heading = match role {
             Role::Leader => band(Tone::Solid),
@@ -96,9 +97,11 @@ impl LaneView<'_> {
 
     /// Draws the way from Ana or Ben to the server that has their request.
     fn wire(&self, site: u8) -> Html {
-        let ([x, y], client) = (self.geometry.client(site, self.index), self.lane().clients[usize::from(site)]);
+        let [x, y] = self.geometry.client(site, self.index);
+        let client = self.lane().clients[usize::from(site)];
         let server = client.map_or(site, |client| client.operation().replica);
-        let (server_x, direction) = (self.geometry.server_x(server), if site == 0 { 1 } else { -1 });
+        let server_x = self.geometry.server_x(server);
+        let direction = if site == 0 { 1 } else { -1 };
         let is_lost = client.is_some_and(|it| it.status == Status::TimedOut && it.operation().received.is_none());
         let (line, end) = if server == site {
             let edge = server_x - direction * self.geometry.server_width / 2;
@@ -113,7 +116,8 @@ impl LaneView<'_> {
 
     /// Draws the client of a data centre, with a bar for the wait and the result.
     pub fn client(&self, site: u8) -> Html {
-        let ([x, y], client) = (self.geometry.client(site, self.index), self.lane().clients[usize::from(site)]);
+        let [x, y] = self.geometry.client(site, self.index);
+        let client = self.lane().clients[usize::from(site)];
         let id = client.map_or(site, |client| client.operation().client);
         let expression = match client.map(|client| client.status) {
             Some(Status::Answered) => Expression::Good,

@@ -40,7 +40,9 @@ impl Scorecard {
     }
 
     fn column(&self, case: Case) -> Html {
-        let (index, is_current, scores) = (case as i32, self.current == Some(case), &self.columns[case as usize]);
+        let index = case as i32;
+        let is_current = self.current == Some(case);
+        let scores = &self.columns[case as usize];
         let x = 512 + index * 99 / 2;
         let name = words::case(case).replace('\n', " ");
         let cell = |row: i32| {

@@ -47,8 +47,9 @@ fn plain_picture(config: &FamiliesConfig, comparison: &Comparison, is_narrow: bo
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = FamiliesConfig::from_query(&props.query).0;
     let comparison = Rc::new(Comparison::new(&config, config.scenario.live.until.unwrap_or_default()));
-    let (picture, drawn, captioned) =
-        (plain_picture(&config, &comparison, true), comparison.clone(), comparison.clone());
+    let picture = plain_picture(&config, &comparison, true);
+    let drawn = comparison.clone();
+    let captioned = comparison.clone();
     RunClip {
         stops: comparison.stops.clone(),
         frame: Rc::new(move |at| picture.view(&Frame::at(&drawn, at, false))),

@@ -95,7 +95,8 @@ fn site_bounds(geometry: Geometry, server: u8) -> ([i32; 2], [i32; 2]) {
 }
 
 fn site(frame: &Frame, geometry: Geometry, server: u8) -> Html {
-    let (state, (corner, size)) = (frame.faults.site(server), site_bounds(geometry, server));
+    let state = frame.faults.site(server);
+    let (corner, size) = site_bounds(geometry, server);
     let class = if state == SiteState::Normal { "soft" } else { "" };
     html! {
         <g>
@@ -107,7 +108,8 @@ fn site(frame: &Frame, geometry: Geometry, server: u8) -> Html {
 
 /// Draws the partition between C and another server across all lanes. A healed one leaves a faint trace.
 fn rift(frame: &Frame, geometry: Geometry, server: u8) -> Html {
-    let (x, swing) = (geometry.gap_x(server), if geometry.is_narrow { 2 } else { 4 });
+    let x = geometry.gap_x(server);
+    let swing = if geometry.is_narrow { 2 } else { 4 };
     let corner = |i: i32| format!("L{} {}", x + if i % 2 == 0 { -swing } else { swing }, 18 + i * 14);
     let path = || format!("M{x} 6") + &(0..21).map(corner).collect::<String>();
     let is_cut = frame.faults.is_cut(server, 2);

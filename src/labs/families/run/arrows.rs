@@ -143,7 +143,8 @@ impl Messages<'_> {
         for (message, record) in self.records.iter().enumerate() {
             let (Endpoint::Replica(from), Endpoint::Replica(to)) = (record.from, record.to) else { continue };
             for op in self.requests_of(message) {
-                let (trip, arrows) = (self.trip(message, *op), &mut arrows[op.0 as usize]);
+                let trip = self.trip(message, *op);
+                let arrows = &mut arrows[op.0 as usize];
                 match arrows.iter_mut().find(|arrow| (arrow.from, arrow.to) == (from, to)) {
                     Some(arrow) if arrow.trips.last().is_some_and(|last| is_repeat(last, &trip)) => {}
                     Some(arrow) => arrow.trips.push(trip),
@@ -163,7 +164,9 @@ impl Messages<'_> {
     }
 
     fn trip(&self, message: usize, op: OpId) -> Trip {
-        let (record, purpose, wait) = (&self.records[message], &self.purposes[message], self.waits[op.0 as usize]);
+        let record = &self.records[message];
+        let purpose = &self.purposes[message];
+        let wait = self.waits[op.0 as usize];
         let is_rejected = self.replies[message].is_some_and(|reply| self.purposes[reply] == Purpose::Rejection);
         let is_lost = is_rejected || !matches!(record.fate, DeliveryStatus::Delivered | DeliveryStatus::Underway);
         let is_fetch = matches!(purpose, Purpose::Fetch(_));

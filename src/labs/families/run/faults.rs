@@ -40,7 +40,8 @@ pub enum SiteState {
 impl Faults {
     /// Returns the faults after each step of a run.
     pub fn over_time(events: &[Event], steps: &[Step]) -> TimeSeries<Faults> {
-        let (mut series, mut faults) = (TimeSeries::default(), Faults::default());
+        let mut series = TimeSeries::default();
+        let mut faults = Faults::default();
         for event in events {
             if let EventKind::Step(step) = event.what {
                 faults.apply(&steps[usize::from(step)].deed);
@@ -110,7 +111,8 @@ impl Faults {
 }
 
 fn either_way(flags: &LinkFlags, one: u8, other: u8) -> bool {
-    let (one, other) = (usize::from(one), usize::from(other));
+    let one = usize::from(one);
+    let other = usize::from(other);
     flags[one][other] || flags[other][one]
 }
 

@@ -83,7 +83,8 @@ impl Lane {
         let setup = config.setup();
         let finished = run(protocol, &setup);
         // A trace has no states, so a second run stops at each of its events.
-        let (mut world, mut stores) = (World::new(protocol, &setup), Stores::default());
+        let mut world = World::new(protocol, &setup);
+        let mut stores = Stores::default();
         for events in finished.trace.events.chunk_by(|one, other| one.at == other.at) {
             world.advance(events[0].at);
             for (server, (state, _)) in (0..).zip(world.replicas()) {
@@ -109,7 +110,8 @@ impl Lane {
         stores: Stores,
         lost: &[OpId],
     ) -> Lane {
-        let (leaderships, faults) = (leadership_intervals_in(trace), Faults::over_time(&trace.events, &trace.steps));
+        let leaderships = leadership_intervals_in(trace);
+        let faults = Faults::over_time(&trace.events, &trace.steps);
         let mut lane = Lane { family, conflicts, requests: Vec::new(), stores, leaderships, faults };
         lane.add_requests(&trace.operations, arrows(trace), lost);
         lane
@@ -135,7 +137,8 @@ impl Lane {
         if self.family == Family::SingleLeader {
             at = at.max(self.end_of_failover(at)?);
         }
-        let (mut had_it, mut is_stranded) = ([false; 3], false);
+        let mut had_it = [false; 3];
+        let mut is_stranded = false;
         for (server, series) in (0..).zip(&self.stores.0) {
             let last_held = series.times().filter(|at| self.stores.has(server, *at, write)).last();
             let has_arrived = |arrow: &Arrow| arrow.trips.iter().any(|trip| !trip.is_lost && !trip.is_fetch);

@@ -59,7 +59,8 @@ fn live_lane<P: Protocol<Message: Purposeful>>(
     protocol: fn(&FamiliesConfig) -> P,
     find_losses: fn(&P, &Run<P>) -> Vec<OpId>,
 ) -> Lane {
-    let (initial, mut stores) = (protocol(config), Stores::default());
+    let initial = protocol(config);
+    let mut stores = Stores::default();
     let run = play_design(config, until, protocol, &mut |it| stores.record(&initial, it.at, it.replica, it.state));
     Lane::new(family, config.conflicts, &run.trace, stores, &find_losses(&initial, &run))
 }

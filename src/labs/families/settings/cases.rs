@@ -40,7 +40,8 @@ impl Case {
         let timeout = config.peer_timeout().max(Tick(120_000));
         let after = |millis: u64, n_timeouts: u64| ms(Tick(millis * 1_000 + n_timeouts * timeout.0));
         // A failover takes up to one ping interval, a timeout and an election.
-        let (after_failover, repair) = (after(100, 2), after(100, 3));
+        let after_failover = after(100, 2);
+        let repair = after(100, 3);
         let text = match self {
             Case::NoFault => format!("10 add c0 cart=milk;{} add c1 cart=eggs", after(10, 1)),
             Case::BothAtOnce => "10 add c0 cart=milk;12 add c1 cart=eggs".to_owned(),
@@ -58,8 +59,10 @@ impl Case {
     pub fn applied_to(self, config: &FamiliesConfig) -> FamiliesConfig {
         let mut next = config.clone();
         let scenario = &mut next.scenario;
-        (scenario.steps, scenario.live, scenario.at, scenario.trace) =
-            (self.steps(config), Default::default(), None, None);
+        scenario.steps = self.steps(config);
+        scenario.live = Default::default();
+        scenario.at = None;
+        scenario.trace = None;
         next
     }
 }

@@ -35,9 +35,10 @@ impl FamiliesConfig {
             let whom = RequestTarget::Replica(if turns_away { FALLBACK } else { client });
             RoundRequest { client, whom, key, request, after, pause }
         };
-        let (ana_writes, ben_reads) =
-            (turn(0, Request::Count, None, THINK_TIME), turn(1, Request::Read, Some(0), THINK_TIME));
-        let (half, period) = (self.half_round(), Tick(2 * self.half_round().0));
+        let ana_writes = turn(0, Request::Count, None, THINK_TIME);
+        let ben_reads = turn(1, Request::Read, Some(0), THINK_TIME);
+        let half = self.half_round();
+        let period = Tick(2 * self.half_round().0);
         let (turns, pause, period) = match self.clients {
             Clients::Fixed => (vec![ana_writes, ben_reads], Tick(10_000), Tick(110_000)),
             Clients::InTurn => (vec![ana_writes, ben_reads, turn(1, Request::Count, None, half)], Tick::ZERO, period),

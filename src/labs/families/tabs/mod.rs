@@ -97,12 +97,15 @@ static TABS: TabSet<FamiliesTabProps> = TabSet {
 };
 
 pub fn render_tabs(props: &FamiliesTabProps) -> Html {
-    let (layout, memo_key, props) = (&props.layout, props.session.memo_key(), Rc::new(props.clone()));
+    let layout = &props.layout;
+    let memo_key = props.session.memo_key();
+    let props = Rc::new(props.clone());
     let mut sections = layout.render_sections(&props, TABS.sections, &memo_key);
     sections.extend(
         props.finite_page().iter().flat_map(|page| page.finite_sections(&memo_key)).map(RenderedSection::folded),
     );
-    let (judge, linked) = (TABS.judge(&props, &memo_key), props.clone());
+    let judge = TABS.judge(&props, &memo_key);
+    let linked = props.clone();
     let permalink = move || {
         let config = linked.at_playhead();
         config.to_permalink_query(&fingerprint(&config))
@@ -131,7 +134,8 @@ fn results_tab(props: &FamiliesTabProps) -> Html {
 }
 
 fn responses_tab(props: &FamiliesTabProps) -> Html {
-    let (run, playhead) = (props.run(), &props.playhead);
+    let run = props.run();
+    let playhead = &props.playhead;
     let named = named_stats(&run);
     html! { <div class="panels">{ results_table(&named, playhead) }{ verdict_table(&named, playhead) }</div> }
 }

@@ -44,7 +44,8 @@ fn figure(config: &FamiliesConfig, width: i32) -> Html {
     let row = |(row, (lane, score)): (i32, (&Lane, &Score))| {
         let top = 28 + row * ROW_HEIGHT;
         let bar = |(nth, client): (i32, Client)| {
-            let (y, length) = (top + 24 + nth * 20, (client.waited.0 * (width as u64 - 215) / longest) as i32 + 1);
+            let y = top + 24 + nth * 20;
+            let length = (client.waited.0 * (width as u64 - 215) / longest) as i32 + 1;
             html! {
                 <>
                     { text("start soft", [2, y + 12], FONT_SIZE, client_name(client.operation().client)) }

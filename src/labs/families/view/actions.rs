@@ -74,6 +74,7 @@ pub fn with_server(config: &FamiliesConfig, server: u8, is_up: bool) -> Families
     if !is_up && scenario.steps.len() < STEPS_MAX {
         scenario.steps.insert(0, Step::once(Tick::ZERO, Action::Crash(server)));
     }
-    (scenario.at, scenario.trace) = (None, None);
+    scenario.at = None;
+    scenario.trace = None;
     next
 }

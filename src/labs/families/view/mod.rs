@@ -116,7 +116,9 @@ fn can_change_steps(session: &Session<FamiliesConfig>) -> bool {
 /// Returns the scorecard with the scores of the cases that have been run to their end.
 #[hook]
 fn use_scorecard(session: &Session<FamiliesConfig>, actions: &Actions) -> Scorecard {
-    let (config, playhead, mode) = (&session.config, &actions.playhead, session.mode());
+    let config = &session.config;
+    let playhead = &actions.playhead;
+    let mode = session.mode();
     let all = use_memo(Case::NoFault.applied_to(&config.run_key()), |config| CASES.map(|case| scores(config, case)));
     let current = Case::of(config).filter(|_| !playhead.is_open_ended());
     let finished = current.filter(|_| playhead.at >= playhead.end && !mode.is_asking());

@@ -16,7 +16,8 @@ use crate::viz::playback::{Playhead, Timeline, use_timeline};
 #[hook]
 pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playhead) {
     let scenario = &session.config.scenario;
-    let (until, given) = (scenario.live.until, scenario.at.or(scenario.live.until));
+    let until = scenario.live.until;
+    let given = scenario.at.or(scenario.live.until);
     // Undo, navigation and every user action move a live run to the time in its configuration.
     let position = (until, scenario.at, scenario.steps.len(), scenario.live.changes.len());
     let has_moved = use_has_moved(session, position);
@@ -24,7 +25,8 @@ pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playh
     let played = previous.borrow().as_ref().filter(|_| !has_moved).map(Playhead::now);
     let reached = until.and(played.max(given).max(until)).unwrap_or_default();
     let comparison = use_memo((session.config.run_key(), horizon(reached)), |(run, _)| Comparison::new(run, reached));
-    let (end, at) = (comparison.end(), given.unwrap_or(comparison.end()));
+    let end = comparison.end();
+    let at = given.unwrap_or(comparison.end());
     let on_rest = {
         let session = session.clone();
         Callback::from(move |at| session.update_view_state(move |config| rest_at(config, at, end)))

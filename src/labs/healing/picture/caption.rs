@@ -15,7 +15,8 @@ const COPING: &str = "The working pods can carry the load, so no request is fail
 
 /// Explains the run at time `at`. The text may link to the glossary.
 pub fn caption(run: &Run, at: Tick) -> String {
-    let (second, moment) = (whole_seconds(at), run.moment_at(at));
+    let second = whole_seconds(at);
+    let moment = run.moment_at(at);
     let is_quiet = moment.snapshot.failed == 0 && !moment.is_acting() && Activity::at(run, moment).is_none();
     if run.sole_incident().is_none() {
         return if is_quiet { at_rest(run, moment) } else { ongoing(run, moment) };
@@ -48,7 +49,8 @@ fn before_incident(moment: Moment) -> String {
             .to_owned();
     }
     let n_working = moment.snapshot.n_working().max(1);
-    let (pods, busy) = (pods(n_working), moment.snapshot.asked as usize / n_working / 10);
+    let pods = pods(n_working);
+    let busy = moment.snapshot.asked as usize / n_working / 10;
     format!("The load is spread over {pods}, at {busy}\u{a0}% [utilisation](term:utilisation). No request fails.")
 }
 
@@ -90,7 +92,8 @@ fn ongoing(run: &Run, moment: Moment) -> String {
 
 /// Explains how the incident ended, in a run without presses.
 fn summary(run: &Run) -> String {
-    let (settings, outcome) = (&run.settings, run.outcome());
+    let settings = &run.settings;
+    let outcome = run.outcome();
     let Some((pods_s, errors_s)) = outcome.converged_after_s().zip(outcome.errors_end_after_s()) else {
         return no_recovery_reason(run).to_owned();
     };
@@ -141,9 +144,12 @@ fn summary(run: &Run) -> String {
 /// Works out the load on the pods that survive a node failure, or that meet a spike. For an update, it notes
 /// impossible limits.
 pub fn working(run: &Run) -> Option<String> {
-    let (settings, outcome, incident) = (&run.settings, run.outcome(), run.sole_incident()?);
+    let settings = &run.settings;
+    let outcome = run.outcome();
+    let incident = run.sole_incident()?;
     let n_left = outcome.moments.get(INCIDENT_S as usize + 1)?.n_working();
-    let (busy, n) = (usize::from(settings.busy_permille / 10), usize::from(settings.n_pods));
+    let busy = usize::from(settings.busy_permille / 10);
+    let n = usize::from(settings.n_pods);
     if incident == Incident::Update && settings.surge_percent == 0 && settings.unavailable_percent == 0 {
         return Some("Kubernetes rejects 0 for both limits. This run lets one pod be unavailable.".to_owned());
     }

@@ -47,7 +47,8 @@ pub fn node_box(frame: &Frame, index: usize) -> NodeBox {
 
 fn node(frame: &Frame, index: usize, status: &NodeStatus) -> Html {
     let place = node_box(frame, index);
-    let (top, bottom) = (frame.layout.node_top, frame.layout.node_bottom);
+    let top = frame.layout.node_top;
+    let bottom = frame.layout.node_bottom;
     let is_on = status.silent_s.is_none();
     let outline = server_box_with_overshoot([place.centre(), (top + bottom) / 2], [place.width, bottom - top], 2);
     let below = if is_on { heartbeat(place, bottom) } else { timer(frame, place, status) };

@@ -32,7 +32,9 @@ fn heartbeats(frame: &Frame) -> Html {
     let layout = frame.layout;
     let rail_y = layout.node_bottom + 11;
     let observe_x = layout.stage_xs[0];
-    let (mut sent, mut missing, mut crosses) = (String::new(), String::new(), Vec::new());
+    let mut sent = String::new();
+    let mut missing = String::new();
+    let mut crosses = Vec::new();
     for (index, status) in frame.moment.details.nodes.iter().enumerate() {
         let node = node_box(frame, index);
         let is_above_observe = (node.left..node.left + node.width * 2 / 3).contains(&observe_x);
@@ -58,7 +60,8 @@ fn heartbeats(frame: &Frame) -> Html {
 
 /// Renders an arrow from Act to each node on which the controller creates or deletes a pod.
 fn orders(frame: &Frame) -> Html {
-    let (layout, details) = (frame.layout, frame.moment.details);
+    let layout = frame.layout;
+    let details = frame.moment.details;
     let deleted = || frame.moment.snapshot.pods.iter().filter(|pod| details.deleted.contains(&pod.id));
     let is_target = |node: &u8| details.created_on.contains(node) || deleted().any(|pod| pod.node == *node);
     let rail_y = layout.stage_top - 10;
@@ -80,8 +83,10 @@ fn track(frame: &Frame) -> Html {
     let layout = frame.layout;
     let [first_x, middle_x, last_x] = layout.stage_xs;
     let [width, height] = layout.stage_size;
-    let (top, bottom) = (layout.stage_top + height / 2, layout.return_y);
-    let (left, right) = (first_x - width / 2 - 4, last_x + width / 2 + 4);
+    let top = layout.stage_top + height / 2;
+    let bottom = layout.return_y;
+    let left = first_x - width / 2 - 4;
+    let right = last_x + width / 2 + 4;
     let radius = (bottom - top) / 2;
     let path = format!(
         "M{left} {top}H{right}A{radius} {radius} 0 0 1 {right} {bottom}H{left}A{radius} {radius} 0 0 1 {left} {top}"
@@ -107,7 +112,8 @@ fn track(frame: &Frame) -> Html {
 
 /// Returns a token for each pod that a stage counts.
 fn tokens(frame: &Frame) -> [Vec<Tone>; 3] {
-    let (snapshot, details) = (frame.moment.snapshot, frame.moment.details);
+    let snapshot = frame.moment.snapshot;
+    let details = frame.moment.details;
     let seen = snapshot.pods.iter().map(|pod| pod_tone(frame, pod)).collect();
     let (n_present, n_wanted, tone) = match frame.control_loop {
         ControlLoop::Replicas { n_seen, n_wanted } => (n_seen, n_wanted, Tone::Grey),
@@ -125,7 +131,8 @@ fn tokens(frame: &Frame) -> [Vec<Tone>; 3] {
 
 fn stage(frame: &Frame, index: usize, words: &StageText, tokens: &[Tone]) -> Html {
     let layout = frame.layout;
-    let (x, top) = (layout.stage_xs[index], layout.stage_top);
+    let x = layout.stage_xs[index];
+    let top = layout.stage_top;
     let [width, height] = layout.stage_size;
     let is_busy = frame.moment.is_acting() || matches!(frame.control_loop, ControlLoop::Kubelet { .. });
     let is_fooled = frame.moment.snapshot.pods.iter().any(|pod| pod.stage == PodPhase::Unreachable && pod.is_asked);

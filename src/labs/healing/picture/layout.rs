@@ -111,7 +111,8 @@ impl Grid {
     /// Returns the centre of a slot.
     pub fn centre(self, node: NodeBox, slot: usize) -> [i32; 2] {
         let [width, height] = self.cell;
-        let (column, row) = (slot as i32 % self.columns, slot as i32 / self.columns);
+        let column = slot as i32 % self.columns;
+        let row = slot as i32 / self.columns;
         let left = node.centre() - self.columns * width / 2;
         [left + column * width + width / 2, self.top + row * height + height / 2]
     }

@@ -58,7 +58,8 @@ impl Picture {
     }
 
     pub fn render(&self, at: Tick, interaction: &Interaction) -> Html {
-        let (run, layout) = (&*self.run, self.layout);
+        let run = &*self.run;
+        let layout = self.layout;
         let moment = run.moment_at(at);
         let frame = Frame { run, layout, moment, control_loop: ControlLoop::at(run, moment), interaction };
         let content = html! {

@@ -60,7 +60,8 @@ impl LivePicture for MembershipConfig {
 
     fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
         let links = Links::Between(vec![vec![Endpoint::Replica(server)], vec![Endpoint::Replica(MONITOR)]]);
-        let (target, is_watched) = (HoldTarget::Links(links), self.has_monitor() && server != MONITOR);
+        let target = HoldTarget::Links(links);
+        let is_watched = self.has_monitor() && server != MONITOR;
         let is_delayed = steps.iter().rev().find_map(|step| match &step.deed {
             Action::Hold(held) if is_watched && *held == target => Some(true),
             Action::Release(held) if is_watched && held.as_ref().is_none_or(|held| *held == target) => Some(false),

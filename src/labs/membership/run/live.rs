@@ -48,7 +48,8 @@ impl LiveRun for MembershipConfig {
     ];
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
-        let (config, steps) = (&phases[0].1, &phases[0].1.scenario.steps);
+        let config = &phases[0].1;
+        let steps = &phases[0].1.scenario.steps;
         let has_monitor = config.watcher == Watcher::Monitor;
         let simulated = |config: &Self| match has_monitor {
             true => MembershipConfig { servers: MONITOR + 1, detector: DetectorKind::Timeout, ..config.clone() },
@@ -88,7 +89,8 @@ impl LiveRun for MembershipConfig {
         } else {
             let views = MembershipViews::from_trace(&trace);
             let (monitor, marks, narration) = monitor::observe(phases, &views, &trace.journeys, until);
-            (panel.lab_data, panel.narration) = (LabData::new(monitor), narration);
+            panel.lab_data = LabData::new(monitor);
+            panel.narration = narration;
             marks
         };
         let view_model = LiveViewModel::new(vec![panel], marks, vec![Rc::new(trace)]);

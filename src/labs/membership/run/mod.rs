@@ -35,7 +35,8 @@ impl MembershipRun {
         let (record, finished) = ClusterRecord::from_scenario(config);
         let payloads = &finished.trace.parcels;
         let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Beat));
-        let (n_probes, n_sent) = (payloads.iter().filter(is_probe).count() as u64, payloads.len() as u64);
+        let n_probes = payloads.iter().filter(is_probe).count() as u64;
+        let n_sent = payloads.len() as u64;
         let experiment = Experiment::from_run(&protocol, finished, config.servers);
         MembershipRun { experiment, record: Rc::new(record), n_probes, n_sent }
     }

@@ -59,12 +59,17 @@ pub fn observe(
     until: Tick,
 ) -> (Monitor, Vec<Mark>, TimeSeries<String>) {
     let config = &phases[0].1;
-    let (steps, interval) = (&config.scenario.steps[..], config.interval);
-    let (mut servers, mut marks, mut sentences) = (Vec::new(), Vec::new(), Vec::new());
+    let steps = &config.scenario.steps[..];
+    let interval = config.interval;
+    let mut servers = Vec::new();
+    let mut marks = Vec::new();
+    let mut sentences = Vec::new();
     let mut timeout = TimeSeries::default();
     phases.iter().for_each(|(from, config)| timeout.push(*from, config.heartbeat_timeout));
     for server in 0..MONITOR {
-        let (mut watched, mut verdict, who) = (Watched::default(), Verdict::Alive, name(server));
+        let mut watched = Watched::default();
+        let mut verdict = Verdict::Alive;
+        let who = name(server);
         let mut previous = Event::Reset;
         for (at, event) in events(server, views, messages, steps, (interval, until)) {
             let (next, sentence) = match (event, verdict) {
@@ -89,7 +94,8 @@ pub fn observe(
                 }
                 (Event::Overdue | Event::Lost, _) => continue,
                 (Event::Declared(change), _) => {
-                    let (change, (crashed, is_down)) = (&views.changes[change], last_transition(steps, server, at));
+                    let change = &views.changes[change];
+                    let (crashed, is_down) = last_transition(steps, server, at);
                     let mut mark = match is_down {
                         true => {
                             let ms = (at - crashed).0 / 1_000;
@@ -123,7 +129,8 @@ pub fn observe(
             if matches!(event, Event::Heard | Event::Reset) {
                 watched.timeout.push(at, timeout.at(at).copied().unwrap_or_default());
             }
-            (verdict, previous) = (next, event);
+            verdict = next;
+            previous = event;
             watched.verdict.push(at, verdict);
             sentences.extend(sentence.map(|sentence| (at, sentence)));
         }

@@ -80,7 +80,8 @@ pub fn render_tabs(page: &SimPage<MembershipConfig>) -> Html {
 /// Renders the view matrix at the playhead, but only while its tab is open.
 fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     let Some(system) = page.system() else { return placeholder() };
-    let (index, at) = (&system.index, page.playhead.at);
+    let index = &system.index;
+    let at = page.playhead.at;
     let views = match page.layout.is_open(Tab::Run) {
         true => render_matrix(&Snapshot::new(&run.record.views, ClusterState::from_index(index, at), at)),
         false => placeholder(),
@@ -114,7 +115,8 @@ fn detection_times(views: &MembershipViews, at: Tick) -> Html {
 
 /// Renders the less common settings.
 fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
-    let (session, config) = (&page.session, page.config());
+    let session = &page.session;
+    let config = page.config();
     let keys: &[&str] = match config.detector {
         _ if config.has_monitor() => &["every"],
         DetectorKind::Swim => &["way", "every", "answer", "fanout", "gossip"],
@@ -151,9 +153,11 @@ fn hold_button(page: &SimPage<MembershipConfig>, system: &System, replica: u8) -
         false => (strings::HOLD, Action::Hold(links)),
         true => (strings::RELEASE, Action::Release(Some(links))),
     };
-    let (session, playhead) = (page.session.clone(), page.playhead.clone());
+    let session = page.session.clone();
+    let playhead = page.playhead.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let (playhead, action) = (playhead.clone(), action.clone());
+        let playhead = playhead.clone();
+        let action = action.clone();
         session.change(false, move |config| {
             let scenario = config.scenario_mut();
             scenario.steps = panels::forked(&scenario.steps, playhead.at, action);

@@ -12,7 +12,8 @@ const DELAY: i32 = 12;
 
 pub fn theory(is_narrow: bool) -> Html {
     let heartbeat = |nth: i32| {
-        let (sent, is_lost) = (2 + nth * INTERVAL, matches!(nth, 1 | 2));
+        let sent = 2 + nth * INTERVAL;
+        let is_lost = matches!(nth, 1 | 2);
         Sent { from: (0, sent), to: (1, sent + DELAY), label: if is_lost { "lost" } else { "alive" }, is_lost }
     };
     let figure = Sequence {

@@ -60,11 +60,15 @@ impl Snapshot {
 
 /// Renders the matrix, with one SVG path for each kind of entry.
 pub fn render_matrix(snapshot: &Snapshot) -> Html {
-    let (n, left, top) = (snapshot.n, LEFT, TOP);
+    let n = snapshot.n;
+    let left = LEFT;
+    let top = TOP;
     let cell = (WIDTH / n as i32).min(44);
     let gap = (cell / 12).max(1);
     let side = cell - 2 * gap;
-    let (mut alive, mut crosses, mut down_rows) = (String::new(), String::new(), String::new());
+    let mut alive = String::new();
+    let mut crosses = String::new();
+    let mut down_rows = String::new();
     // Paths of the correct and of the wrong entries.
     let mut marks = [String::new(), String::new()];
     for row in 0..n {
@@ -75,7 +79,8 @@ pub fn render_matrix(snapshot: &Snapshot) -> Html {
         }
         for column in (0..n).filter(|column| *column != row) {
             let x = left + cell * column as i32;
-            let (x0, y0) = (x + gap, y + gap);
+            let x0 = x + gap;
+            let y0 = y + gap;
             let is_wrong = snapshot.is_up(column);
             let mark = &mut marks[usize::from(is_wrong)];
             let _ = match snapshot.matrix[row * n + column] {
@@ -114,7 +119,8 @@ pub fn render_matrix(snapshot: &Snapshot) -> Html {
 
 /// Renders the legend.
 fn legend(y: i32) -> Html {
-    let (x, top) = (LEFT, y - 11);
+    let x = LEFT;
+    let top = y - 11;
     let box_at = |x: i32| format!("M{x} {top}v12h12v-12z");
     let name = |x: i32, label: &'static str| text("start", [x, y], 13, label);
     html! {

@@ -81,7 +81,9 @@ fn explain_share(loss: f64, n_losses: u32) -> String {
 
 fn timeout_controls(session: &Session<MembershipConfig>) -> Controls {
     let config = &session.config;
-    let (interval, timeout, loss) = (config.interval, config.heartbeat_timeout, config.loss_probability());
+    let interval = config.interval;
+    let timeout = config.heartbeat_timeout;
+    let loss = config.loss_probability();
     let n_losses = (timeout.0 / interval.0) as u32;
     let on_slide = {
         let session = session.clone();

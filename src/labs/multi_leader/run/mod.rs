@@ -93,7 +93,8 @@ impl MultiLeaderRun {
     pub fn compute(config: &MultiConfig) -> MultiLeaderRun {
         let protocol = config.protocol();
         let finished = run(&protocol, &config.setup());
-        let (accepted, dropped) = (accepted_writes(&finished.trace).into(), losses(&finished.trace));
+        let accepted = accepted_writes(&finished.trace).into();
+        let dropped = losses(&finished.trace);
         let mut propagation = PropagationStats::from_trace(&protocol, &finished.trace);
         let stats =
             ClientStats::from_run(&protocol, finished, config.n_replicas(), config.conflicts == Conflicts::Merge);

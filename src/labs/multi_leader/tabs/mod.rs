@@ -79,7 +79,8 @@ pub fn render_tabs(page: &SimPage<MultiConfig>) -> Html {
 }
 
 fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {
-    let (config, run) = (page.config(), full_run(page));
+    let config = page.config();
+    let run = full_run(page);
     html! { <div class="panels">{ conflicts(config, &run) }{ client_only(|| single_leader_comparison(config, &run)) }</div> }
 }
 

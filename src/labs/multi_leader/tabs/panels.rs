@@ -17,7 +17,8 @@ use crate::viz::names::Names;
 
 /// Renders the conflicting writes with their version vectors, and the writes that were lost.
 pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
-    let (stats, names) = (&run.stats, Names::of(&*run.stats.experiment.recording));
+    let stats = &run.stats;
+    let names = Names::of(&*run.stats.experiment.recording);
     let item = |(at, conflict): (usize, &crate::lab_kit::sim::conflicts::Conflict)| {
         html! {
             <li key={at}>
@@ -46,7 +47,8 @@ pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
 
 /// Renders write latency with a leader in each data centre and with a single leader in the first.
 pub fn single_leader_comparison(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
-    let (multi, single) = (&run.stats, &run::single_leader_stats(config));
+    let multi = &run.stats;
+    let single = &run::single_leader_stats(config);
     let site_row = |site: u8| {
         let times = |stats: &ClientStats| strings::latencies(write_latencies(stats, config, site));
         let cell = |stats: &ClientStats, closed_form| {

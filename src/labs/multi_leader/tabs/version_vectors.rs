@@ -86,14 +86,19 @@ fn position(VectorCounts([right, up, _]): VectorCounts) -> (i32, i32) {
 /// Plots A and B for two leaders, shading the regions before, after and concurrent with B.
 fn plot(config: &MultiConfig, order: CausalOrder) -> Html {
     let (a, b) = config.compared;
-    let ((ax, ay), (bx, by)) = (position(a), position(b));
-    let (left, right) = (ORIGIN.0 - MARGIN, ORIGIN.0 + STEP * i32::from(COUNT_MAX) + MARGIN);
-    let (top, bottom) = (ORIGIN.1 - STEP * i32::from(COUNT_MAX) - MARGIN, ORIGIN.1 + MARGIN);
+    let (ax, ay) = position(a);
+    let (bx, by) = position(b);
+    let left = ORIGIN.0 - MARGIN;
+    let right = ORIGIN.0 + STEP * i32::from(COUNT_MAX) + MARGIN;
+    let top = ORIGIN.1 - STEP * i32::from(COUNT_MAX) - MARGIN;
+    let bottom = ORIGIN.1 + MARGIN;
     let area = |class: &'static str, (x0, y0): (i32, i32), (x1, y1): (i32, i32), name: &'static str| {
-        let (width, height) = (x1 - x0, y1 - y0);
+        let width = x1 - x0;
+        let height = y1 - y0;
         let label_fits = width > 70 && height > 20;
         // Put the label in the corner farthest from B.
-        let (is_right, is_low) = (x1 == right, y1 == bottom);
+        let is_right = x1 == right;
+        let is_low = y1 == bottom;
         let (x, end) = if is_right { (x1 - 6, "end") } else { (x0 + 6, "start") };
         let y = if is_low { y1 - 7 } else { y0 + 15 };
         html! {

@@ -34,8 +34,9 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
         return format!("{cause}. The servers handle {} times as many {load} as clients send.", factor(work));
     }
     if run.skew(outcome, measure, node) >= HOT {
-        let (server, most, cause) =
-            (node_label(node as u16), factor(most), cause_of_skew(config, run, outcome, measure));
+        let server = node_label(node as u16);
+        let most = factor(most);
+        let cause = cause_of_skew(config, run, outcome, measure);
         return format!("Server {server} gets {most} times its fair share of the {load}, because {cause}.");
     }
     if run.nodes.n() == 1 {
@@ -58,7 +59,8 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
 }
 
 fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
-    let (n_nodes, n_shards) = (run.nodes.n() as u32, run.placed.placer.n_shards());
+    let n_nodes = run.nodes.n() as u32;
+    let n_shards = run.placed.placer.n_shards();
     let (node, _) = busiest_node(run, outcome, measure);
     let hottest = u64::from(match measure {
         Measure::Data => 0,

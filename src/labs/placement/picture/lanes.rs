@@ -90,7 +90,8 @@ fn lane_contents(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Meas
         Lanes { cells: &outcome.cells, fair: &run.fair, loads: &loads, scale: view_model::scale(run.max_share) };
     let vm = view_model::lanes(&lanes, layout);
     let name = |(node, y): &(usize, i32)| {
-        let (x, name) = (format_tenths(layout.map.0 - 40), node_label(*node as u16));
+        let x = format_tenths(layout.map.0 - 40);
+        let name = node_label(*node as u16);
         html! { <text key={*node} class="node" {x} y={format_tenths(*y)}>{ name }</text> }
     };
     let columns = vm.columns.iter().enumerate().map(|(at, vm)| {

@@ -44,7 +44,8 @@ struct Chart {
 /// Renders the charts: side by side, or stacked on a phone.
 pub fn render_bars(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) -> Html {
     let charts = charts(run, outcome);
-    let (width, n) = (if is_narrow { 360 } else { 900 }, charts.len() as i32);
+    let width = if is_narrow { 360 } else { 900 };
+    let n = charts.len() as i32;
     let step = if is_narrow { width } else { (width + GAP) / n };
     let chart = (step - if is_narrow { 0 } else { GAP }).min(CHART_WIDTH);
     let left = if is_narrow || n > 1 { 0 } else { (width - chart) / 2 };
@@ -111,7 +112,8 @@ impl Geometry {
         let top = |node: usize| HEADER + node as i32 * self.row;
         let gap = if self.row >= LABEL_ROW_MIN { 4 } else { 1 };
         let bar = |(node, share): (usize, &u32)| {
-            let (length, height) = (self.length(*share), self.row - 2 * gap);
+            let length = self.length(*share);
+            let height = self.row - 2 * gap;
             let class = if chart.hot == Some(node) { "bar hot" } else { "bar" };
             let outline = format!("M{NAMES_WIDTH} {}h{length}v{height}h-{length}z", top(node) + gap);
             html! { <path key={node} {class} d={outline} /> }

@@ -83,7 +83,9 @@ pub fn render_servers(
     is_narrow: bool,
     is_asking: bool,
 ) -> Html {
-    let (geometry, outcome, n) = (if is_narrow { NARROW } else { WIDE }, run.outcome(config.strategy), run.nodes.n());
+    let geometry = if is_narrow { NARROW } else { WIDE };
+    let outcome = run.outcome(config.strategy);
+    let n = run.nodes.n();
     let shares = (!is_asking).then(|| run.shares(outcome, measure));
     let hot_key = if is_asking { vec![0; n] } else { celebrity_shares(config, run, outcome, measure) };
     let (client, description) = match &shares {
@@ -122,7 +124,8 @@ fn celebrity_shares(
     outcome: &StrategyOutcome,
     measure: Measure,
 ) -> Vec<u32> {
-    let (placed, n) = (&run.placed, run.nodes.n());
+    let placed = &run.placed;
+    let n = run.nodes.n();
     let hottest = &placed.hottest;
     let requests = match measure {
         Measure::Data => 0,
@@ -148,7 +151,8 @@ fn celebrity_shares(
 }
 
 fn client(config: &PlacementConfig, run: &PlacementRun, measure: Measure, hot_key: &[u32]) -> Client {
-    let (outcome, n) = (run.outcome(config.strategy), run.nodes.n());
+    let outcome = run.outcome(config.strategy);
+    let n = run.nodes.n();
     let calm = |queried, words| Client { queried, expression: Expression::Calm, words };
     let busiest_node = busiest(&run.shares(outcome, measure), &run.fair);
     if run.skew(outcome, measure, busiest_node) >= HOT {
@@ -192,8 +196,11 @@ impl Bars<'_> {
 
     /// Renders a server and its bar: the hot key's part, and the rest above it.
     fn column(&self, node: usize, is_queried: bool) -> Html {
-        let (step, middle, y) = (self.step(), self.x(node) + self.step() / 2, self.geometry.base + 4);
-        let (share, width) = (self.shares.as_ref().map_or(0, |shares| shares[node]), (step * 2 / 3).min(BAR_WIDTH_MAX));
+        let step = self.step();
+        let middle = self.x(node) + self.step() / 2;
+        let y = self.geometry.base + 4;
+        let share = self.shares.as_ref().map_or(0, |shares| shares[node]);
+        let width = (step * 2 / 3).min(BAR_WIDTH_MAX);
         let hot_key = self.hot_key[node].min(share);
         let is_overloaded = self.run.times_fair(share, node) >= HOT;
         let part = |(from, to, tone): (u32, u32, Tone)| {
@@ -201,7 +208,8 @@ impl Bars<'_> {
             (height > 0).then(|| rounded_rect(tone, [middle - width / 2, self.y(to)], [width, height], 0))
         };
         let parts = [(0, hot_key, Tone::Pen), (hot_key, share, if is_overloaded { Tone::Bad } else { Tone::Wash })];
-        let (tone, half) = (if is_queried { Tone::Glow } else { Tone::Plain }, (step / 2 - 3).min(40));
+        let tone = if is_queried { Tone::Glow } else { Tone::Plain };
+        let half = (step / 2 - 3).min(40);
         let server = match step >= NAME_WIDTH_MIN {
             true => html! {
                 <>
@@ -223,7 +231,8 @@ impl Bars<'_> {
 
     /// Renders a server's load as a multiple of its fair share, above its bar, if there is room for that.
     fn value(&self, node: usize, busiest_label: &str) -> Option<Html> {
-        let (is_roomy, middle) = (self.step() >= VALUE_WIDTH_MIN, self.x(node) + self.step() / 2);
+        let is_roomy = self.step() >= VALUE_WIDTH_MIN;
+        let middle = self.x(node) + self.step() / 2;
         let Some(shares) = &self.shares else {
             let is_shown = self.step() >= SMALL || node == self.run.nodes.n() / 2;
             return is_shown.then(|| text("", [middle, self.geometry.base - 8], 15, "?"));

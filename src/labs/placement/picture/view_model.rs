@@ -126,7 +126,9 @@ pub fn lanes(lanes: &Lanes, layout: &Layout) -> LanesVm {
 fn marks(cells: &[u16], layout: &Layout, lane: i32) -> String {
     let n = cells.len().max(1) as i32;
     let x = |at: usize| layout.map.0 + at as i32 * layout.map.1 / n;
-    let (gap, mut path, mut start) = (if lane >= 40 { 10 } else { 0 }, String::new(), 0);
+    let gap = if lane >= 40 { 10 } else { 0 };
+    let mut path = String::new();
+    let mut start = 0;
     for end in 1..=cells.len() {
         if end < cells.len() && cells[end] == cells[start] {
             continue;
@@ -140,14 +142,16 @@ fn marks(cells: &[u16], layout: &Layout, lane: i32) -> String {
 
 fn column(lanes: &Lanes, loads: &[u32], layout: &Layout, at: i32) -> ColumnVm {
     let (first, width, step) = layout.bars;
-    let (x, lane) = (first + at * step, lane_height(loads.len()));
+    let x = first + at * step;
+    let lane = lane_height(loads.len());
     let gap = if lane >= 40 { 15 } else { 0 };
     let length = |load: u32| (u64::from(load.min(lanes.scale)) * width as u64 / u64::from(lanes.scale.max(1))) as i32;
     let top = |node: usize| HEADER + node as i32 * lane;
     let bar = |node: usize| rect(x, top(node) + gap, length(loads[node]), lane - 2 * gap);
     let busiest_node = busiest(loads, lanes.fair);
     let is_busiest = |node: usize| ratio(loads, lanes.fair, node) == ratio(loads, lanes.fair, busiest_node);
-    let (mut bars, mut hot) = (String::new(), String::new());
+    let mut bars = String::new();
+    let mut hot = String::new();
     for (node, load) in loads.iter().enumerate() {
         let path = if is_busiest(node) { &mut hot } else { &mut bars };
         path.push_str(&bar(node));
@@ -166,7 +170,8 @@ fn column(lanes: &Lanes, loads: &[u32], layout: &Layout, at: i32) -> ColumnVm {
 
 /// Builds the arrowhead of a clipped bar.
 fn arrow(x: i32, middle: i32, half: i32) -> String {
-    let (base, tip) = (format_tenths(x), format_tenths(x + 60));
+    let base = format_tenths(x);
+    let tip = format_tenths(x + 60);
     format!(
         "M{base} {}L{tip} {}L{base} {}z",
         format_tenths(middle - half),
@@ -176,7 +181,8 @@ fn arrow(x: i32, middle: i32, half: i32) -> String {
 }
 
 fn rect(x: i32, y: i32, width: i32, height: i32) -> String {
-    let (width, height) = (format_tenths(width), format_tenths(height));
+    let width = format_tenths(width);
+    let height = format_tenths(height);
     format!("M{} {}h{width}v{height}h-{width}z", format_tenths(x), format_tenths(y))
 }
 

@@ -87,7 +87,8 @@ impl PlacementRun {
         let ends = (end(placed.displayed.first()), end(placed.displayed.last()));
         let all =
             |loads: &[ShardLoads]| loads.iter().map(|loads| StrategyOutcome::new(&placed, loads, &nodes)).collect();
-        let (outcomes, unsalted) = (all(&placed.loads), (!placed.unsalted.is_empty()).then(|| all(&placed.unsalted)));
+        let outcomes = all(&placed.loads);
+        let unsalted = (!placed.unsalted.is_empty()).then(|| all(&placed.unsalted));
         let mut run = PlacementRun { placed: placed.clone(), nodes, fair, ends, max_share: 0, outcomes, unsalted };
         for outcome in &run.outcomes {
             for measure in Measure::ALL {
@@ -116,7 +117,8 @@ impl PlacementRun {
 
     /// Returns each node's load, in thousandths of an equal share.
     pub fn shares(&self, outcome: &StrategyOutcome, measure: Measure) -> Vec<u32> {
-        let (n, total) = (self.nodes.n() as u128, u128::from(self.total(measure).max(1)));
+        let n = self.nodes.n() as u128;
+        let total = u128::from(self.total(measure).max(1));
         let share = |node: &NodeLoad| (u128::from(measure.value(node)) * n * 1_000 / total) as u32;
         outcome.nodes.iter().map(share).collect()
     }
@@ -171,7 +173,8 @@ impl PlacementRun {
 
 impl StrategyOutcome {
     fn new(placed: &PlacementResult, loads: &ShardLoads, nodes: &Nodes) -> StrategyOutcome {
-        let (placer, strategy) = (&placed.placer, loads.strategy);
+        let placer = &placed.placer;
+        let strategy = loads.strategy;
         let mut owner = vec![0; placer.n_shards() as usize];
         for node in 0..nodes.n() {
             nodes.shards_of(node, placer.n_shards()).for_each(|shard| owner[shard as usize] = node as u16);
@@ -183,7 +186,9 @@ impl StrategyOutcome {
 
 /// Returns the placement task: everything that the shards depend on, except imported keys.
 pub fn task(config: &PlacementConfig) -> PlacementTask {
-    let (dataset, access, salting) = (config.dataset(), config.access(), config.salting());
+    let dataset = config.dataset();
+    let access = config.access();
+    let salting = config.salting();
     PlacementTask { dataset, access, n_shards: config.n_shards, salting, n_displayed: CELLS }
 }
 

@@ -128,10 +128,13 @@ impl ExampleConfig {
 
     /// Returns a short hash of every key's place and load, and of the servers queried.
     pub fn fingerprint(&self) -> String {
-        let (outcome, mut hash) = (self.run(), Fnv1a::default());
+        let outcome = self.run();
+        let mut hash = Fnv1a::default();
         for record in &outcome.records {
             hash.bytes(record.name.as_bytes());
-            let (position, server, is_match) = (record.position.into(), record.server as u32, record.is_match.into());
+            let position = record.position.into();
+            let server = record.server as u32;
+            let is_match = record.is_match.into();
             [position, server, record.writes, record.reads, is_match].into_iter().for_each(|it| hash.word(it.into()));
         }
         outcome.servers.iter().for_each(|server| hash.word(server.is_queried.into()));

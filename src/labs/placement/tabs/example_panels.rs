@@ -22,7 +22,8 @@ pub fn main_idea(is_narrow: bool) -> Html {
     });
     let results = scenes.each_ref().map(|scene| strings::idea_result(&scene.config, &scene.outcome));
     let Geometry { axis_y, .. } = scenes[0].geometry;
-    let (names_y, height) = (axis_y + AXIS_HEIGHT + 17, axis_y + AXIS_HEIGHT + 56);
+    let names_y = axis_y + AXIS_HEIGHT + 17;
+    let height = axis_y + AXIS_HEIGHT + 56;
     let half = |(nth, (scene, result)): (i32, (&Scene, &String))| {
         let name = |server: usize| {
             let [from, to] = scene.geometry.range_x(scene.config.ranges, server);
@@ -48,7 +49,8 @@ pub fn main_idea(is_narrow: bool) -> Html {
 
 /// Renders a table of the servers and one of the keys.
 pub fn run_tables(config: &ExampleConfig) -> Html {
-    let (outcome, axis) = (config.run(), config.ranges.axis());
+    let outcome = config.run();
+    let axis = config.ranges.axis();
     let server = |index: usize| {
         let load = outcome.servers[index];
         let [keys, writes, reads] = [load.n_records as u32, load.writes, load.reads].map(|n| n.to_string());

@@ -11,7 +11,8 @@ use crate::ui::widgets::{client_only, hint, panel, paragraph, status};
 
 /// Renders the selected strategy's load per node.
 pub fn details(state: &PlacementState) -> Html {
-    let (run, outcome) = (&state.run, state.selected());
+    let run = &state.run;
+    let outcome = state.selected();
     let line = |at: usize| row(strings::node(run, at), strings::node_cells(run, outcome, at));
     let rows = (0..run.nodes.n()).map(line).collect();
     let table = table(strings::DETAILS, &head(&strings::DETAILS_COLUMNS), rows);

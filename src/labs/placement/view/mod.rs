@@ -104,7 +104,9 @@ pub fn PlacementLab() -> Html {
 
 /// Returns the picture of a large run, and its caption.
 fn large_run(state: &PlacementState, measure: Measure, layout: &LabLayout) -> (Html, String) {
-    let (config, run, is_asking) = (state.config(), &state.run, layout.is_asking());
+    let config = state.config();
+    let run = &state.run;
+    let is_asking = layout.is_asking();
     let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, run, measure) };
     let servers = render_servers(config, run, measure, layout.viewport.is_narrow, is_asking);
     (html! { <div class="squared large-run">{ servers }</div> }, caption)

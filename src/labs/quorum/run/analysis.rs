@@ -53,14 +53,16 @@ pub struct Summand {
 
 /// Returns the summands of a family's availability, from the largest quorums down.
 pub fn summands(config: &QuorumConfig, family: &Family) -> Vec<Summand> {
-    let (n, node) = (config.n, config.node);
+    let n = config.n;
+    let node = config.node;
     let share = |percent_digits: u128| {
         let places = node.scale() as usize + 2;
         let digits = format!("{percent_digits:0>width$}", width = places + 1);
         let (whole, fraction) = digits.split_at(digits.len() - places);
         format!("{whole}.{}", fraction.trim_end_matches('0')).trim_end_matches('.').to_owned()
     };
-    let (up, down) = (share(node.digits().into()), share(node.complement(100).unwrap_or(0)));
+    let up = share(node.digits().into());
+    let down = share(node.complement(100).unwrap_or(0));
     let power = |base: &str, exponent: u8| match exponent {
         0 => None,
         1 => Some(base.to_owned()),

@@ -52,7 +52,8 @@ pub fn finite_run(config: &QuorumConfig, is_narrow: bool) -> FiniteRun {
         read.action == Command::Read && matches!(read.outcome, Outcome::Refused { .. }) && !facts.is_refused(read)
     };
     let timed_out = recording.operations().iter().filter(is_timed_out).map(|read| read.id).collect();
-    let (protocol, setup) = (protocol.clone(), setup.clone());
+    let protocol = protocol.clone();
+    let setup = setup.clone();
     let stored_at = Rc::new(move |at| stored_at(&protocol, &setup, at));
     let system =
         System::new(crate::labs::quorum::LAB.title, experiment.with_timed_out_reads(timed_out), LEADERLESS, stored_at);
@@ -92,7 +93,8 @@ fn own_values(protocol: &WithOptions, setup: &Setup, operations: &[Operation]) -
     let reads = operations.iter().filter(|operation| !operation.action.is_write());
     let mut reads: Vec<(Tick, &Operation)> = reads.filter_map(|read| Some((read.received?, read))).collect();
     sort_by_time(&mut reads, |(at, _)| *at);
-    let (mut world, mut values) = (World::new(protocol, setup), vec![Vec::new(); operations.len()]);
+    let mut world = World::new(protocol, setup);
+    let mut values = vec![Vec::new(); operations.len()];
     for (at, read) in reads {
         world.advance(at);
         let stored = world.replicas().nth(read.replica.into()).map(|(replica, _)| protocol.holdings(replica));

@@ -57,7 +57,8 @@ impl LiveRun for QuorumConfig {
     const COUNTERS: &'static [Counter] = COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
-        let (config, coordinators) = (&phases[0].1, Coordinators::new(phases));
+        let config = &phases[0].1;
+        let coordinators = Coordinators::new(phases);
         let configs = phases;
         let phase = |(from, config): &(Tick, Self)| Phase {
             from: *from,
@@ -309,7 +310,8 @@ fn view_model(
 fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators) -> Vec<MessageHop> {
     let hop = |(record, payload): (&MessageRecord, &Payload<Message>)| {
         let Payload::Peer(message) = payload else { return None };
-        let ((from, to), (glyph, is_write, task)) = (participants(record, coordinators)?, message_glyph(message)?);
+        let (from, to) = participants(record, coordinators)?;
+        let (glyph, is_write, task) = message_glyph(message)?;
         // A reply that arrives after the read has returned is not used.
         let read = task.filter(|_| !is_write).and_then(|task| trace.operations.get(task.0 as usize));
         let is_used = record.fate == DeliveryStatus::Delivered

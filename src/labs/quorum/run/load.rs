@@ -44,7 +44,8 @@ impl Figures<'_> {
 
     /// Gives the best strategy and its load, and shows that there is no better one.
     pub fn working(&self) -> String {
-        let (n_busiest, n_requests) = (self.load.n_busiest(), self.load.n_requests());
+        let n_busiest = self.load.n_busiest();
+        let n_requests = self.load.n_requests();
         let load = self.percent();
         let in_all = self.family.minimal().iter().fold(u32::MAX, |shared, quorum| shared & quorum);
         if in_all != 0 {
@@ -56,7 +57,8 @@ impl Figures<'_> {
     }
 
     fn strategy(&self) -> String {
-        let (strategy, minimal) = (self.load.strategy(), self.family.minimal());
+        let strategy = self.load.strategy();
+        let minimal = self.family.minimal();
         let n_requests = self.load.n_requests();
         let is_uniform = n_requests as usize == strategy.len();
         let is_smallest = |quorum: &u32| quorum.count_ones() == self.smallest();
@@ -74,7 +76,8 @@ impl Figures<'_> {
 
     fn lower_bound(&self) -> String {
         let weights = self.load.weights();
-        let (lightest, total) = (self.load.lightest(), weights.iter().sum::<u32>());
+        let lightest = self.load.lightest();
+        let total = weights.iter().sum::<u32>();
         let weighted = (0..).zip(weights).filter(|(_, weight)| **weight > 0);
         let premise = if weights.iter().all(|weight| *weight == 1) {
             format!("every quorum has at least {lightest} of the {total} replicas")

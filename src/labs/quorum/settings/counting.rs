@@ -84,7 +84,9 @@ impl QuorumConfig {
         };
         self.counting = counting;
         let majority = self.total().map_or(1, |total| total / 2 + 1);
-        (self.r, self.w, self.preferred) = (majority, majority, PreferredQuorums::default());
+        self.r = majority;
+        self.w = majority;
+        self.preferred = PreferredQuorums::default();
     }
 }
 

@@ -134,7 +134,8 @@ fn Tabs(TabsProps { page }: &TabsProps) -> Html {
 }
 
 fn metrics_tab(QuorumTabProps { page, exact, sampled, .. }: &QuorumTabProps) -> Html {
-    let (session, sampled) = (&page.session, sampled.as_deref());
+    let session = &page.session;
+    let sampled = sampled.as_deref();
     html! {
         <div class="panels">
             <div class="column">{ staleness(session, sampled, page.layout.viewport.is_narrow) }</div>

@@ -48,7 +48,9 @@ pub fn use_samples(config: &QuorumConfig, demand: Demand) -> Sampled {
     let timer = use_mut_ref(|| None::<Timeout>);
     let counter = use_memo((), |()| Cell::new(0));
     {
-        let (config, n_updates, timer) = (config.clone(), n_updates.setter(), timer.clone());
+        let config = config.clone();
+        let n_updates = n_updates.setter();
+        let timer = timer.clone();
         let n_largest = if demand == Demand::Ahead { N_MAX } else { config.n };
         use_effect_with((config.latency, config.scenario.seed, config.n, demand), move |_| {
             let on_progress = Rc::new(move || {
@@ -63,7 +65,8 @@ pub fn use_samples(config: &QuorumConfig, demand: Demand) -> Sampled {
     let key = (config.latency, config.scenario.seed, sizes, run::is_fully_sampled(config));
     let done = use_state(|| (Some(key), run::sampled_if_complete(config).map(Rc::new)));
     {
-        let (config, done) = (config.clone(), done.setter());
+        let config = config.clone();
+        let done = done.setter();
         use_effect_with((key, delay_ms), move |_| {
             let evaluate = move || done.set((Some(key), run::sampled_if_complete(&config).map(Rc::new)));
             let timer = Timeout::new(PAINT_MS + delay_ms, evaluate);

@@ -87,7 +87,8 @@ pub fn theory(page: &SimPage<QuorumConfig>) -> Html {
     if !page.layout.is_open(Tab::Theory) {
         return placeholder();
     }
-    let (config, is_narrow) = (page.config(), page.layout.viewport.is_narrow);
+    let config = page.config();
+    let is_narrow = page.layout.viewport.is_narrow;
     let trials = TRIALS.with(|cache| cache.get_or_compute(&(config.n, sample(config)), Trials::new));
     let Some(own) = trials.samples.evaluate(config.n, config.r, config.w) else { return placeholder() };
     let all = [
@@ -143,7 +144,8 @@ fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
 /// Draws the worst case: the write is on the first W replicas, and the read hears from the last R.
 fn overlap_figure(config: &QuorumConfig, width: f64, font_size: f64) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
-    let (n_shared, step) = ((r + w).saturating_sub(n), ((width - 10.0) / f64::from(n)).min(130.0));
+    let n_shared = (r + w).saturating_sub(n);
+    let step = ((width - 10.0) / f64::from(n)).min(130.0);
     let x = |boundary: u8| width / 2.0 + (f64::from(boundary) - f64::from(n) / 2.0) * step;
     let middle = |from: u8, to: u8| f64::midpoint(x(from), x(to)).clamp(90.0, width - 90.0);
     let gap = (step / 6.0).min(11.0);
@@ -227,7 +229,8 @@ fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_nar
 fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, width: f64) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
     let Hardware { later_ms, grid_step, .. } = hardware(config);
-    let (end_ms, marked) = (f64::from(2 * later_ms), [0.0, later_ms.into()]);
+    let end_ms = f64::from(2 * later_ms);
+    let marked = [0.0, later_ms.into()];
     let n_steps = ((stale_share(fastest, 0.0) / grid_step) as u8 + 1).max(3);
     let x = |ms: f64| 50.0 + ms / end_ms * (width - 76.0);
     let y = |share: f64| 196.0 - share / grid_step / f64::from(n_steps) * 160.0;
@@ -250,7 +253,8 @@ fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated,
     let (line, text_class) =
         if r + w > n { ("curve own", "start halo own") } else { ("curve wrong", "start halo wrong") };
     let mark = |ms: f64| {
-        let (share, x) = (stale_share(own, ms), x(ms));
+        let share = stale_share(own, ms);
+        let x = x(ms);
         html! {
             <>
                 <circle class={line} cx={coord(x)} cy={coord(y(share))} r="4" />

@@ -61,7 +61,8 @@ pub fn change_quorums(session: &QuorumSession, is_gesture: bool, change: impl Fn
     session.change(is_gesture, move |config| {
         *config = QuorumConfig { scenario: config.scenario.clone(), ..current };
         change(config);
-        let (n, scenario) = (config.n, &mut config.scenario);
+        let n = config.n;
+        let scenario = &mut config.scenario;
         if scenario.live.until.is_some() {
             scenario.live.changes.clear();
             scenario.steps.retain(|step| step.unknown_replica(n).is_none());

@@ -33,7 +33,8 @@ impl TableArea {
     }
 
     pub fn of(layout: &ClusterLayout) -> TableArea {
-        let (n, is_narrow) = (layout.servers.len() as f64, layout.is_narrow);
+        let n = layout.servers.len() as f64;
+        let is_narrow = layout.is_narrow;
         if is_narrow {
             let row_height = narrow_row_height(n);
             let top = layout.size.1 - 4.0 - n * row_height;
@@ -52,7 +53,8 @@ fn narrow_row_height(n_servers: f64) -> f64 {
 
 /// Lays out a cluster. `routes` lists the (client, server) pairs that get a link; at most four clients are drawn.
 pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narrow: bool) -> ClusterLayout {
-    let (n, n_clients) = (f64::from(n_servers), n_clients.min(4));
+    let n = f64::from(n_servers);
+    let n_clients = n_clients.min(4);
     let mut layout = ClusterLayout { is_narrow, ..ClusterLayout::default() };
     let slot = |client: u8| {
         let ((x, y), scale, width, font_size) = match is_narrow {
@@ -61,7 +63,8 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
             }
             false => (([34.0, 312.0, 520.0, 700.0][usize::from(client)], 34.0), 0.6, 116.0, 18.0),
         };
-        let (left, height) = (x + 60.0 * scale, font_size * 2.7);
+        let left = x + 60.0 * scale;
+        let height = font_size * 2.7;
         let bubble = Bubble::new((left, y - height / 2.0), (width, height), font_size, (left - 7.0, y));
         Some(ClientSlot { at: (x, y), scale, bubble })
     };

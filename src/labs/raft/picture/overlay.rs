@@ -46,7 +46,9 @@ pub fn overlay(&OverlayContext { run, layout, snapshot, at, .. }: &OverlayContex
     };
     let past = &history.overwritten[..history.overwritten.partition_point(|entry| entry.at <= at)];
     let overwritten = past[past.len().saturating_sub(OVERWRITTEN_MAX)..].to_vec();
-    let (area, boxes, texts) = (TableArea::of(layout), layout.servers.clone(), servers.iter().map(texts).collect());
+    let area = TableArea::of(layout);
+    let boxes = layout.servers.clone();
+    let texts = servers.iter().map(texts).collect();
     let faults = snapshot.servers.iter().map(|server| server.notes.join(", ")).collect();
     let timer = |(server, rect): (u8, &Rect)| {
         let Some(left) = history.timer_left(server, at) else { return html! { <g></g> } };
@@ -184,7 +186,8 @@ impl LogTable {
     }
 
     fn entry(&self, state: &ServerState, index: u32, what: &str, y: f64, height: f64) -> Html {
-        let (x, width) = (self.x(index), self.pitch() - 4.0);
+        let x = self.x(index);
+        let width = self.pitch() - 4.0;
         let (class, term) = match state.entry(index) {
             Some((term, _)) if index <= state.commit_index => ("log-entry committed", term.to_string()),
             Some((term, _)) => ("log-entry", term.to_string()),

@@ -24,9 +24,11 @@ use crate::viz::cluster::view_model::LabData;
 /// Runs a finite scenario.
 pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
     let experiment = run::experiment(config);
-    let (protocol, setup) = (config.protocol_with_logs(), config.setup());
+    let protocol = config.protocol_with_logs();
+    let setup = config.setup();
     // A trace does not record the servers' states, so replay the run and observe them after each event.
-    let (mut history, mut world) = (ClusterHistory::new(&protocol, &setup), World::new(&protocol, &setup));
+    let mut history = ClusterHistory::new(&protocol, &setup);
+    let mut world = World::new(&protocol, &setup);
     for events in experiment.recording.events().chunk_by(|one, other| one.at == other.at) {
         world.advance(events[0].at);
         for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
@@ -48,7 +50,8 @@ pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
     system.facts = config.facts().pop();
     let mut finite = FiniteRun::new(vec![system], is_narrow);
     let panel = finite.panel_mut(0);
-    (panel.servers, panel.labels) = (history.server_views(), narration::labels(&history));
+    panel.servers = history.server_views();
+    panel.labels = narration::labels(&history);
     panel.lab_data = LabData::new(Rc::new(history));
     FiniteRun { layouts: vec![Rc::new(layout)], ..finite }
 }

@@ -131,7 +131,8 @@ impl ClusterHistory {
             Role::Candidate { votes } => Status::Candidate { n_votes: votes.count_ones() },
             Role::Leader { .. } => Status::Leader,
         };
-        let (term, entries) = (replica.term(), replica.entries());
+        let term = replica.term();
+        let entries = replica.entries();
         let before = self.state(server, at).map(|state| (state.status, state.term));
         if status == Status::Leader && before != Some((Status::Leader, term)) {
             let n_votes = match before {
@@ -141,7 +142,8 @@ impl ClusterHistory {
             self.elections.push(Election { at, leader: server, term, n_votes });
         }
         let tail = entries[entries.len().saturating_sub(self.n_slots)..].iter().map(|entry| (entry.term, entry.op));
-        let (commit_index, log_len) = (replica.n_committed(), entries.len() as u32);
+        let commit_index = replica.n_committed();
+        let log_len = entries.len() as u32;
         let state = ServerState { status, term, commit_index, log_len, tail: tail.collect() };
         self.servers[usize::from(server)].push(at, Rc::new(state));
         self.timers[usize::from(server)].push(at, raft.election_timer(replica));
@@ -188,7 +190,8 @@ impl ClusterHistory {
 
     /// Returns the server that clients take for the leader: the one elected in the highest term.
     pub fn leader(&self) -> TimeSeries<u8> {
-        let (mut leader, mut highest) = (TimeSeries::default(), (0, 0));
+        let mut leader = TimeSeries::default();
+        let mut highest = (0, 0);
         for election in &self.elections {
             highest = highest.max((election.term, election.leader));
             leader.push(election.at, highest.1);

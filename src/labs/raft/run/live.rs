@@ -47,7 +47,8 @@ impl LiveRun for RaftConfig {
         let phases: Vec<_> =
             first.into_iter().chain(phases.iter().map(|(from, current)| phase(*from, current, PAUSE))).collect();
         let setup = with_clients(config.setup(), 2, Tick(6_000), CLIENT_TIMEOUT);
-        let (mut history, raft) = (ClusterHistory::new(&phases[0].protocol, &setup), config.protocol());
+        let mut history = ClusterHistory::new(&phases[0].protocol, &setup);
+        let raft = config.protocol();
         let mut elections = Elections::default();
         let run = play(&setup, &phases, until, &mut |snapshot| {
             history.observe(&raft, snapshot.at, snapshot.replica, snapshot.state, snapshot.is_up);
@@ -127,7 +128,9 @@ impl LiveWords for RaftConfig {
 fn workload(config: &RaftConfig, pause: Tick) -> Round {
     let mut round = leader_workload(PERIOD);
     if let (Some(_), [ana, ben]) = (&config.logs, &mut round.turns[..]) {
-        (ana.pause, ben.pause, ben.request) = (pause, PAUSE, Request::Count);
+        ana.pause = pause;
+        ben.pause = PAUSE;
+        ben.request = Request::Count;
     }
     round
 }
@@ -146,7 +149,8 @@ fn view_model(trace: Rc<Trace<RaftWithLogs>>, facts: Rc<RunFacts>, history: Rc<C
         lab_data: LabData::new(history.clone()),
         ..Panel::default()
     };
-    let (traces, bands) = (vec![trace.clone() as AnyTrace], leader_bands(&trace));
+    let traces = vec![trace.clone() as AnyTrace];
+    let bands = leader_bands(&trace);
     LiveViewModel {
         results,
         bands,
@@ -159,7 +163,8 @@ fn view_model(trace: Rc<Trace<RaftWithLogs>>, facts: Rc<RunFacts>, history: Rc<C
 
 /// Returns a band for each leader's term, and one for each gap between two leaders.
 fn leader_bands(trace: &Trace<RaftWithLogs>) -> Vec<Band> {
-    let (mut bands, mut led_until) = (Vec::<Band>::new(), Some(Tick::ZERO));
+    let mut bands = Vec::<Band>::new();
+    let mut led_until = Some(Tick::ZERO);
     let gap = |from, to| Band { row: LEADER_ROW, from, to, text: "none".to_owned(), short_text: None, is_fault: true };
     for interval in leadership_intervals_in(trace) {
         match (led_until.filter(|until| *until < interval.from), bands.last_mut()) {
@@ -199,7 +204,8 @@ fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
 
 /// Returns the servers' part of a live run's report: the narration, and each server's log at `until`.
 fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> String {
-    let (narration, mut text) = (&model.panels[0].narration, "Servers:\n".to_owned());
+    let narration = &model.panels[0].narration;
+    let mut text = "Servers:\n".to_owned();
     for (at, sentence) in narration.times().filter_map(|at| narration.entry_at(at)).filter(|(_, text)| !text.is_empty())
     {
         let _ = writeln!(text, "  {}: {}", at.compact(), strip_terms(sentence));
@@ -210,7 +216,9 @@ fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> Str
     for (server, state) in (0..config.servers).filter_map(|server| Some((server, history.state(server, until)?))) {
         let terms: Vec<String> =
             (1..=state.log_len).filter_map(|index| Some(state.entry(index)?.0.to_string())).collect();
-        let (server, term, commit_index) = (name(server), state.term, state.commit_index);
+        let server = name(server);
+        let term = state.term;
+        let commit_index = state.commit_index;
         let _ = writeln!(text, "{server}: term {term}, log ends [{}], commit index {commit_index}", terms.join(" "));
     }
     text

@@ -58,7 +58,8 @@ pub fn scope(logs: &InitialLogs, rules: SafetyRules) -> String {
 
 /// Compares a voter's log with the candidate's: last terms first, then lengths.
 pub fn comparison(logs: &InitialLogs, voter: u8, candidate: u8) -> String {
-    let (own, theirs) = (logs.last(voter), logs.last(candidate));
+    let own = logs.last(voter);
+    let theirs = logs.last(candidate);
     let sign = |order| match order {
         Ordering::Less => '<',
         Ordering::Equal => '=',

@@ -26,7 +26,9 @@ pub fn name(server: u8) -> &'static str {
 /// Returns a sentence for each step of an election, each new leader's first commit, and each log repair.
 pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSeries<String> {
     let mut sentences = TimeSeries::default();
-    let (n, mut new_leader, mut is_about_commit) = (history.n_servers(), None, false);
+    let n = history.n_servers();
+    let mut new_leader = None;
+    let mut is_about_commit = false;
     for event in trace.events.iter().filter(|event| event.at > Tick::ZERO) {
         let at = event.at;
         let sentence = match event.what {

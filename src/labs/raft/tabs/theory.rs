@@ -37,7 +37,8 @@ pub fn overlapping_majorities(n_servers: u8, is_narrow: bool) -> Html {
 
 /// Draws the two majorities that overlap least.
 fn majorities(n_servers: u8, width: i32) -> Html {
-    let (n, majority) = (i32::from(n_servers), Raft::new(n_servers).quorum_size() as i32);
+    let n = i32::from(n_servers);
+    let majority = Raft::new(n_servers).quorum_size() as i32;
     let pitch = (width / n).min(90);
     let edge = |nth: i32| (width - n * pitch) / 2 + nth * pitch;
     let server = |server: u8| {
@@ -46,7 +47,8 @@ fn majorities(n_servers: u8, width: i32) -> Html {
         chip([edge(nth) + pitch / 2, 70], [pitch - 12, 44], tone, 20, name(server))
     };
     let brace = |[from, to]: [i32; 2], y: i32, bend: i32, label_y: i32, label: &'static str| {
-        let (left, right) = (edge(from) + 6, edge(to) - 6);
+        let left = edge(from) + 6;
+        let right = edge(to) - 6;
         html! { <>{ stroke("", format!("M{left} {y}v{bend}H{right}V{y}"), Tone::Pen) }{ text("", [(left + right) / 2, label_y], 15, label) }</> }
     };
     let content = html! {

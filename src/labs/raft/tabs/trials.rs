@@ -37,7 +37,8 @@ impl PartialEq for TrialsPanelProps {
 #[component]
 pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> Html {
     let config = &session.config.for_trials();
-    let (protocol, setup) = (config.protocol(), config.trials_setup());
+    let protocol = config.protocol();
+    let setup = config.trials_setup();
     let job = use_job_if(*is_open, (protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
     job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
     let lost = job.output.clone().unwrap_or_default();
@@ -47,12 +48,17 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
     };
     let next = next_losing_seed(&lost, config);
     let onclick = {
-        let (session, base) = (session.clone(), config.clone());
+        let session = session.clone();
+        let base = config.clone();
         Callback::from(move |_: MouseEvent| {
             let Some(seed) = next else { return };
             let mut config = base.clone();
-            let (steps, scenario) = (steps(seed, config.servers), config.scenario_mut());
-            (scenario.seed, scenario.steps, scenario.at, scenario.trace) = (seed.into(), steps, None, None);
+            let steps = steps(seed, config.servers);
+            let scenario = config.scenario_mut();
+            scenario.seed = seed.into();
+            scenario.steps = steps;
+            scenario.at = None;
+            scenario.trace = None;
             session.edit(config);
         })
     };
@@ -79,9 +85,11 @@ fn next_losing_seed(lost: &Rc<Vec<u32>>, config: &RaftConfig) -> Option<u32> {
 }
 
 fn marks(lost: &[u32]) -> Html {
-    let (mut dots, mut strokes) = (String::new(), String::new());
+    let mut dots = String::new();
+    let mut strokes = String::new();
     for seed in 0..N_RUNS {
-        let (x, y) = (seed % COLUMNS * STEP + STEP / 2, seed / COLUMNS * STEP + STEP / 2);
+        let x = seed % COLUMNS * STEP + STEP / 2;
+        let y = seed / COLUMNS * STEP + STEP / 2;
         let _ = match lost.binary_search(&seed) {
             Ok(_) => write!(strokes, "M{} {}l-3 6", x + 1, y - 3),
             Err(_) => write!(dots, "M{x} {y}h.1"),

@@ -57,7 +57,9 @@ fn render(session: &Session<RaftConfig>) -> Html {
 
 #[component]
 fn LogEditor(LogEditorProps { session, logs }: &LogEditorProps) -> Html {
-    let (candidate, draft, stage) = (use_state(|| 0), use_state(|| None), use_state(|| None));
+    let candidate = use_state(|| 0);
+    let draft = use_state(|| None);
+    let stage = use_state(|| None);
     let set_stage = stage.setter();
     use_effect_with((), move |()| set_stage.set(gloo::utils::document().get_element_by_id(CANVAS_ID)));
     // The button that opened the editor is gone.
@@ -104,7 +106,8 @@ impl Editor {
     fn edit(&self, server: u8, change: impl Fn(&mut Vec<u16>) + 'static) -> Callback<MouseEvent> {
         let editor = self.clone();
         Callback::from(move |_| {
-            let (mut logs, mut log) = (editor.logs.clone(), editor.logs.log(server).to_vec());
+            let mut logs = editor.logs.clone();
+            let mut log = editor.logs.log(server).to_vec();
             change(&mut log);
             logs.set_log(server, &log);
             editor.set_logs(logs, false);
@@ -139,7 +142,8 @@ impl Editor {
     }
 
     fn row(&self, server: u8) -> Html {
-        let (log, me) = (self.logs.log(server), name(server));
+        let log = self.logs.log(server);
+        let me = name(server);
         let blamed = self.problem.map(blamed_entries).unwrap_or_default();
         let cell = |(index, term): (u32, &u16)| {
             let (class, outlook) = match self.problem {
@@ -154,8 +158,8 @@ impl Editor {
             let onclick = self.edit(server, move |log| log[index as usize - 1] = next);
             html! { <button type="button" class={classes!("cell", class)} aria-label={label} {onclick}>{ term }</button> }
         };
-        let (is_full, is_picked) =
-            (log.len() >= InitialLogs::ENTRIES_MAX, self.problem.is_none() && server == self.candidate());
+        let is_full = log.len() >= InitialLogs::ENTRIES_MAX;
+        let is_picked = self.problem.is_none() && server == self.candidate();
         html! {
             <div class={classes!("log-line", is_picked.then_some("picked"))}>
                 <b>{ me }</b>
@@ -177,7 +181,8 @@ impl Editor {
         let terms: Vec<String> = self.logs.log(server).iter().map(u16::to_string).collect();
         let value = draft.map_or_else(|| terms.join(" "), |(_, text)| text.clone());
         let is_invalid = is_blamed || draft.is_some() && self.draft_error().is_some();
-        let (editor, set_draft) = (self.clone(), self.draft.setter());
+        let editor = self.clone();
+        let set_draft = self.draft.setter();
         let oninput = Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
             let parsed = with_text(&editor.logs, server, &text);
@@ -196,7 +201,8 @@ impl Editor {
 
     /// Renders who would vote for a server, as a button that explains each vote.
     fn outcome(&self, server: u8) -> Html {
-        let (logs, set_candidate) = (&self.logs, self.candidate.setter());
+        let logs = &self.logs;
+        let set_candidate = self.candidate.setter();
         let voter =
             |voter| html! { <i class={classes!(logs.would_vote(voter, server).then_some("yes"))}>{ name(voter) }</i> };
         let verdict = if logs.can_win(server) { "can win" } else { "cannot win" };
@@ -212,7 +218,8 @@ impl Editor {
     }
 
     fn sidebar(&self) -> Html {
-        let (logs, candidate) = (&self.logs, self.candidate());
+        let logs = &self.logs;
+        let candidate = self.candidate();
         let vote = |voter| {
             let (class, answer) = if logs.would_vote(voter, candidate) { ("good", "✓ yes") } else { ("", "✗ no") };
             html! { <li><b>{ name(voter) }</b><b {class}>{ answer }</b>{ dynamic_text(comparison(logs, voter, candidate)) }</li> }
@@ -230,7 +237,8 @@ impl Editor {
             |problem| impossibility(logs, problem),
         );
         let is_ready = self.problem.is_none() && self.draft_error().is_none();
-        let (editor, session) = (self.clone(), self.session.clone());
+        let editor = self.clone();
+        let session = self.session.clone();
         let play_on = Callback::from(move |_| {
             if is_ready {
                 editor.play_on()
@@ -252,7 +260,8 @@ impl Editor {
     }
 
     fn examples(&self) -> Html {
-        let (current, editor) = (self.logs.to_string(), self.clone());
+        let current = self.logs.to_string();
+        let editor = self.clone();
         let own = EXAMPLES.iter().all(|(logs, _)| *logs != current).then_some((current.as_str(), "Your own logs"));
         let options =
             EXAMPLES.iter().copied().chain(own).map(|(logs, name)| (logs.to_owned(), name.to_owned())).collect();

@@ -24,7 +24,8 @@ pub fn photo_caption(vm: &ViewModel) -> String {
     let Some(changed) = vm.servers.iter().find(|server| server.has_joined() || server.has_left()) else {
         return photo_lookup(vm);
     };
-    let (name, tally) = (node_label(changed.node.id), strings::picture::speech(vm));
+    let name = node_label(changed.node.id);
+    let tally = strings::picture::speech(vm);
     let [from, to] = [0, 1].map(|when| {
         let ids = vm.servers.iter().map(|server| server.node.id);
         let ids = ids.filter(|id| vm.moved_photos().any(|photo| photo.owners[when] == *id));
@@ -52,7 +53,8 @@ pub fn photo_caption(vm: &ViewModel) -> String {
 }
 
 fn photo_lookup(vm: &ViewModel) -> String {
-    let (hash, [n, _]) = (vm.lookup.hash, vm.n_servers());
+    let hash = vm.lookup.hash;
+    let [n, _] = vm.n_servers();
     let owner = vm.lookup.owners.map(|[owner, _]| node_label(owner)).unwrap_or_default();
     match &vm.rule {
         Some(Rule::Remainders(_)) => {

@@ -57,7 +57,9 @@ impl Interaction {
             }
         });
         let on_pointer = {
-            let (session, vm, grip) = (session.clone(), vm.clone(), self.grip.clone());
+            let session = session.clone();
+            let vm = vm.clone();
+            let grip = self.grip.clone();
             Callback::from(move |pointer| grip.set(follow(&session, &vm, &frame, grip.get(), &pointer)))
         };
         let session = session.clone();

@@ -27,7 +27,8 @@ pub fn view(vm: &ViewModel, rule: Option<&Rule>, frame: &Frame) -> Html {
         Some(Rule::Scores(scores)) => labelled(vm, frame, |nth| scores[nth].map(strings::score).unwrap_or_default()),
         Some(Rule::Ring(_)) | None => labelled(vm, frame, |_| strings::unknown(vm).to_owned()),
     };
-    let (x, [first, second]) = (frame.panel[0] / 2, if frame.is_upright { [17, 37] } else { [24, 47] });
+    let x = frame.panel[0] / 2;
+    let [first, second] = if frame.is_upright { [17, 37] } else { [24, 47] };
     let drawn = vm.servers.iter().enumerate().filter(|(_, server)| lanes.are_legible() && vm.holds_keys(server));
     html! {
         <>
@@ -41,7 +42,9 @@ pub fn view(vm: &ViewModel, rule: Option<&Rule>, frame: &Frame) -> Html {
 
 /// Renders an empty lane, with its server's name or an arrow to its server.
 fn lane(server: &Server, lanes: Rows, nth: usize, frame: &Frame) -> Html {
-    let (y, width, height) = (lanes.y(nth), frame.panel[0], lanes.pitch * 9 / 10);
+    let y = lanes.y(nth);
+    let width = frame.panel[0];
+    let height = lanes.pitch * 9 / 10;
     let pointer = match frame.is_upright {
         true => lines("", [15, y], 13, &node_label(server.node.id)),
         false => arrow("thin", straight([width - 4, y], [width + 14, y]), Tone::Plain),
@@ -53,8 +56,10 @@ fn lane(server: &Server, lanes: Rows, nth: usize, frame: &Frame) -> Html {
 
 /// Returns a hash's place when all hashes are dealt to the servers in turn.
 pub fn remainder_spot(hash: u16, slots: &[u16], frame: &Frame) -> Spot {
-    let ([left, width], n) = (frame.lane_span(), slots.len() as i32);
-    let (hash, n_columns) = (i32::from(hash), i32::from(N_POSITIONS) / n);
+    let [left, width] = frame.lane_span();
+    let n = slots.len() as i32;
+    let hash = i32::from(hash);
+    let n_columns = i32::from(N_POSITIONS) / n;
     let y = frame.lanes(5).y(slots[(hash % n) as usize].into());
     Spot {
         at: [left + width * (hash / n * 2 + 1) / (n_columns * 2), y],
@@ -66,7 +71,8 @@ pub fn remainder_spot(hash: u16, slots: &[u16], frame: &Frame) -> Spot {
 fn remainders(vm: &ViewModel, slots: &[u16], frame: &Frame) -> Html {
     let at = |hash: u16| remainder_spot(hash, slots, frame).at;
     let turn = |hash: u16| {
-        let ([x, from], [_, to]) = (at(hash - 1), at(hash));
+        let [x, from] = at(hash - 1);
+        let [_, to] = at(hash);
         arrow("thin", straight([x, from + 13], [x, to - 12]), Tone::Plain)
     };
     let unused = (0..N_POSITIONS).filter(|hash| vm.photos.iter().all(|photo| photo.hash != *hash));
@@ -81,8 +87,10 @@ fn shard_box(shard: usize, when: usize, owners: &[[u16; 2]], frame: &Frame) -> S
         own.chain((0..owners.len()).filter(move |other| owners[*other][0] != id && owners[*other][1] == id))
     };
     let n_columns = owners.iter().flatten().map(|id| row(*id).count()).max().unwrap_or(1) as i32;
-    let ([left, width], id) = (frame.lane_span(), owners[shard][when]);
-    let (pitch, column) = (width / n_columns, row(id).position(|other| other == shard).unwrap_or_default() as i32);
+    let [left, width] = frame.lane_span();
+    let id = owners[shard][when];
+    let pitch = width / n_columns;
+    let column = row(id).position(|other| other == shard).unwrap_or_default() as i32;
     Spot { at: [left + pitch * column + pitch / 2, frame.lanes(5).y(id.into())], size: [pitch - 4, CHIP[1]] }
 }
 
@@ -126,7 +134,8 @@ fn shard_boxes(loads: &[Load], per_box: u32, frame: &Frame) -> Html {
         parts.into_iter().flat_map(|(n, tone)| std::iter::repeat_n(tone, n.div_ceil(per_box) as usize)).collect()
     };
     let rows: Vec<Vec<Tone>> = loads.iter().map(tones).collect();
-    let (lanes, [left, width]) = (frame.lanes(loads.len()), frame.lane_span());
+    let lanes = frame.lanes(loads.len());
+    let [left, width] = frame.lane_span();
     let pitch = (width / rows.iter().map(Vec::len).max().unwrap_or_default().max(1) as i32).min(34);
     let size = [pitch - 3, lanes.pitch * 3 / 5];
     let row = |(nth, tones): (usize, &Vec<Tone>)| {
@@ -139,7 +148,8 @@ fn shard_boxes(loads: &[Load], per_box: u32, frame: &Frame) -> Html {
 
 /// Renders a label in each server's lane, and the selected key in the lanes of its old and new server.
 fn labelled(vm: &ViewModel, frame: &Frame, label: impl Fn(usize) -> String) -> Html {
-    let (lanes, [left, width]) = (frame.lanes(vm.servers.len()), frame.lane_span());
+    let lanes = frame.lanes(vm.servers.len());
+    let [left, width] = frame.lane_span();
     let labels = (0..vm.servers.len()).filter(|nth| vm.holds_keys(&vm.servers[*nth]));
     let labels = labels.map(|nth| lines("start soft", [left + 6, lanes.y(nth)], 13, &label(nth)));
     let key = |(id, tone): (u16, Tone)| {

@@ -27,8 +27,11 @@ pub fn view(vm: &ViewModel, frame: &Frame) -> Html {
 
 /// Renders a server's box with its name and its number of keys.
 pub fn server_row(vm: &ViewModel, nth: usize, frame: &Frame) -> Html {
-    let (server, rows, [[left, _], [width, _]]) = (&vm.servers[nth], frame.rows(vm.servers.len()), frame.servers);
-    let (y, height) = (rows.y(nth), rows.box_height());
+    let server = &vm.servers[nth];
+    let rows = frame.rows(vm.servers.len());
+    let [[left, _], [width, _]] = frame.servers;
+    let y = rows.y(nth);
+    let height = rows.box_height();
     let class = classes!("server", server.has_left().then_some("gone"), (height < 24).then_some("slim"));
     let name = if server.has_joined() { "pen" } else { "" };
     html! {
@@ -51,7 +54,8 @@ fn parts(load: Load) -> [(u32, u32, Tone); 3] {
 
 /// Renders a row for each server. A full bar is `most` keys.
 fn rows(vm: &ViewModel, most: f64, frame: &Frame) -> Html {
-    let (rows, [[left, _], [width, _]]) = (frame.rows(vm.servers.len()), frame.servers);
+    let rows = frame.rows(vm.servers.len());
+    let [[left, _], [width, _]] = frame.servers;
     let longest = vm.servers.iter().map(|server| strings::count(vm, server).len()).max().unwrap_or_default();
     let x = |n_keys: f64| left + 28 + (n_keys / most * f64::from(width - 44 - longest as i32 * CHARACTER)) as i32;
     let height = rows.box_height() / 2;
@@ -73,8 +77,10 @@ fn rows(vm: &ViewModel, most: f64, frame: &Frame) -> Html {
 /// Renders a column for each server, as one path for each tone. A full column is `most` keys.
 fn columns(vm: &ViewModel, most: f64, frame: &Frame) -> Html {
     let [[left, top], [width, height]] = frame.servers;
-    let (bottom, pitch) = (top + height - 18, f64::from(width) / vm.servers.len() as f64);
-    let (x, fair_share) = (|nth: usize| f64::from(left) + nth as f64 * pitch, vm.fair_share());
+    let bottom = top + height - 18;
+    let pitch = f64::from(width) / vm.servers.len() as f64;
+    let x = |nth: usize| f64::from(left) + nth as f64 * pitch;
+    let fair_share = vm.fair_share();
     let y = |n_keys: f64| fixed(f64::from(bottom) - n_keys / most * f64::from(height - 40), 1);
     let loaded = || vm.servers.iter().enumerate().filter_map(|(nth, server)| Some((nth, server, server.load?)));
     let layer = |part: usize| {

@@ -77,10 +77,13 @@ pub fn spots(vm: &ViewModel, frame: &Frame, when: usize) -> Vec<Spot> {
         let id = photo.owners[when];
         let own = vm.photos.iter().filter(|other| other.owners[0] == id);
         let row: Vec<&Photo> = own.chain(vm.moved_photos().filter(|other| other.owners[1] == id)).collect();
-        let (rows, room, n) = (frame.rows(N_ROWS), width - 80, row.len() as i32);
+        let rows = frame.rows(N_ROWS);
+        let room = width - 80;
+        let n = row.len() as i32;
         let n_lines = if room / n < PITCH_MIN { 2 } else { 1 };
         let per_line = (n + n_lines - 1) / n_lines;
-        let (pitch, height) = ((room / per_line).min(25), CHIP[1].min((rows.pitch - 2).min(32) / n_lines));
+        let pitch = (room / per_line).min(25);
+        let height = CHIP[1].min((rows.pitch - 2).min(32) / n_lines);
         let nth = row.iter().position(|other| *other == photo).unwrap_or_default() as i32;
         let y = rows.y(id.into()) + nth / per_line * height - (n_lines - 1) * height / 2;
         Spot { at: [left + 28 + pitch * (nth % per_line) + pitch / 2, y], size: [CHIP[0].min(pitch - 1), height] }
@@ -90,7 +93,8 @@ pub fn spots(vm: &ViewModel, frame: &Frame, when: usize) -> Vec<Spot> {
 
 /// Renders one counted arrow for each server that gives keys to E.
 fn flows_to_newcomer(vm: &ViewModel, frame: &Frame) -> Html {
-    let ([[left, _], [width, _]], rows) = (frame.servers, frame.rows(N_ROWS));
+    let [[left, _], [width, _]] = frame.servers;
+    let rows = frame.rows(N_ROWS);
     let senders = vm.servers.iter().enumerate().filter_map(|(nth, server)| Some((nth, server.load?.n_left)));
     let flow = |(column, (nth, n_left)): (i32, (usize, u32))| {
         let from = [left + width - 62 - column * 19, rows.y(nth)];

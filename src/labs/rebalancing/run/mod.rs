@@ -254,7 +254,8 @@ pub fn owners_of(key: &str, result: &SchemeResult, at: usize, placements: Option
 
 /// Returns the minimum share of keys, in millionths, that any scheme must move to restore an even distribution.
 pub fn min_moved_ppm(before: &State, after: &State) -> u32 {
-    let (weight_before, weight_after) = (total_weight(before), total_weight(after));
+    let weight_before = total_weight(before);
+    let weight_after = total_weight(after);
     // Sum the share that each node loses. The gains add up to the same amount, so the losses alone suffice.
     let fair = |node: &Node, total: u64| u64::from(node.weight) * 1_000_000_000 / total;
     let lost = before.nodes.iter().map(|(node, _)| {

@@ -195,7 +195,8 @@ impl RebalancingConfig {
             return;
         }
         let default = RebalancingConfig::default();
-        (self.n_keys, self.positions) = (default.n_keys, default.positions);
+        self.n_keys = default.n_keys;
+        self.positions = default.positions;
         if self.has_photos() {
             photos::adapt(self);
         }

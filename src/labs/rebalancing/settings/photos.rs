@@ -58,7 +58,9 @@ pub fn next_free(config: &RebalancingConfig, from: u16, is_clockwise: bool) -> u
 
 /// Replaces each setting that the example does not support.
 pub fn adapt(config: &mut RebalancingConfig) {
-    (config.n, config.n_keys, config.shards) = (N_SERVERS, PHOTOS.len() as u32, N_SHARDS.into());
+    config.n = N_SERVERS;
+    config.n_keys = PHOTOS.len() as u32;
+    config.shards = N_SHARDS.into();
     config.weights.clear();
     if !SCHEMES.contains(&config.kind) {
         config.kind = SchemeKind::Ring;

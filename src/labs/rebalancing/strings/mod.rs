@@ -144,7 +144,8 @@ pub fn balance_hint(n_nodes: u16, largest: f64) -> String {
 /// Formats how many nodes send keys and how many receive them during a change.
 pub fn senders_and_receivers(stage: &Stage) -> String {
     let count = |metric: fn(&Load) -> u32| stage.loads.iter().filter(|load| metric(load) > 0).count();
-    let (from, to) = (count(|load| load.n_sent), count(|load| load.n_received));
+    let from = count(|load| load.n_sent);
+    let to = count(|load| load.n_received);
     match stage.n_flows {
         0 => "none".to_owned(),
         _ => format!("{from} to {to}"),
@@ -267,7 +268,8 @@ pub fn change_heading(at: usize, change: Change) -> String {
 pub fn outcome(result: &SchemeResult, at: usize) -> String {
     match (result.stage(at), &result.outcome) {
         (Some((_, stage, _)), _) => {
-            let (moved, all) = (nonzero_percent(stage.moved_ppm(), 1), pluralise_large(stage.n_kept.into(), "key"));
+            let moved = nonzero_percent(stage.moved_ppm(), 1);
+            let all = pluralise_large(stage.n_kept.into(), "key");
             format!("{}: {moved} of {all} move.", describe_change(stage.change))
         }
         (None, Err(error)) => format!("{} cannot do this ({error}).", scheme(result.kind)),
@@ -308,7 +310,8 @@ pub fn migration_source(source: MigrationSource) -> String {
 
 /// Explains which server owns the selected generated key, and why.
 pub fn explain_owner(vm: &ViewModel) -> String {
-    let (name, hash) = (&vm.lookup.name, vm.lookup.hash);
+    let name = &vm.lookup.name;
+    let hash = vm.lookup.hash;
     let Some([before, after]) = vm.lookup.owners.map(|owners| owners.map(node_label)) else { return String::new() };
     let reason = match (vm.kind, &vm.rule) {
         (SchemeKind::ModN, Some(Rule::Slots(slots))) => {
@@ -430,7 +433,8 @@ fn scheme_lines(config: &RebalancingConfig, result: &SchemeResult, lines: &mut V
         ));
     }
     for (at, stage) in outcome.stages.iter().enumerate() {
-        let (before, after) = (&outcome.states[at], &outcome.states[at + 1]);
+        let before = &outcome.states[at];
+        let after = &outcome.states[at + 1];
         let closed_form = run::closed_form(config, result, at);
         let name = if outcome.stages.len() > 1 {
             format!("{name}, {}", change_heading(at, stage.change))

@@ -50,7 +50,8 @@ pub fn short_tally(vm: &ViewModel) -> Option<[String; 2]> {
 }
 
 pub fn fair_share(vm: &ViewModel) -> String {
-    let (share, [_, n]) = (vm.fair_share(), vm.n_servers());
+    let share = vm.fair_share();
+    let [_, n] = vm.n_servers();
     let is_whole = share.fract() == 0.0;
     let rounded = if is_whole || share >= 100.0 { format_thousands(share.round() as u64) } else { fixed(share, 1) };
     match () {
@@ -105,7 +106,8 @@ pub fn rule(vm: &ViewModel, per_box: u32) -> String {
 
 /// Returns the selected key's lookup in one short line.
 pub fn working(vm: &ViewModel) -> String {
-    let (name, hash) = (short_name(vm), vm.lookup.hash);
+    let name = short_name(vm);
+    let hash = vm.lookup.hash;
     let Some([from, to]) = vm.lookup.owners.map(|owners| owners.map(node_label)) else { return String::new() };
     let modulo = |n: usize| format!("{hash} mod {n} = {}", hash % n as u64);
     match (&vm.rule, vm.n_servers()) {

@@ -66,7 +66,8 @@ pub fn balance_chart(config: &RebalancingConfig, curves: Option<&Curves>, is_nar
     let closed = Series {
         name: strings::EVEN_CLOSED.to_owned(),
         points: points(&|v, sampled| {
-            let (tokens, keys) = (ring_cv(n, v.into()), hash_cv(n, sampled.n_keys));
+            let tokens = ring_cv(n, v.into());
+            let keys = hash_cv(n, sampled.n_keys);
             (tokens * tokens + keys * keys).sqrt()
         }),
         band: Vec::new(),
@@ -95,7 +96,8 @@ pub fn balance_chart(config: &RebalancingConfig, curves: Option<&Curves>, is_nar
 /// Renders the effect of the current change for several numbers of tokens per node.
 pub fn tokens_table(config: &RebalancingConfig, curves: Option<&Curves>) -> Html {
     let rows = curves.map(|curves| curves.tokens.as_slice()).unwrap_or_default().iter().filter_map(|(v, outcome)| {
-        let (stage, after) = (outcome.stages.get(config.at)?, outcome.states.get(config.at + 1)?);
+        let stage = outcome.stages.get(config.at)?;
+        let after = outcome.states.get(config.at + 1)?;
         let cells = vec![
             nonzero_percent(stage.moved_ppm(), 1),
             strings::format_factor(after.evenness.max_permille),

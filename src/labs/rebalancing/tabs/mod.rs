@@ -79,7 +79,8 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
 };
 
 pub fn render_tabs(props: &RebalancingTabProps) -> Html {
-    let (config, config_for_join) = (props.session.config.clone(), props.session.config.clone());
+    let config = props.session.config.clone();
+    let config_for_join = props.session.config.clone();
     if !config.has_photos() {
         let join = move |outcomes| RebalancingRun::from_outcomes(&config_for_join, outcomes);
         props.offload.parallel(move |_| setups(&config), join);

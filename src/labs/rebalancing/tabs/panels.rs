@@ -92,7 +92,8 @@ pub fn loads(result: &SchemeResult, at: usize) -> Html {
 /// Renders the comparison of all schemes. Each scheme has a bar and a button that selects it.
 pub fn comparison(config: &RebalancingConfig, run: &RebalancingRun, on_select: &Callback<SchemeKind>) -> Html {
     // The photos have no size.
-    let (at, has_time) = (config.at, !config.has_photos());
+    let at = config.at;
+    let has_time = !config.has_photos();
     let scheme_row = |result: &SchemeResult| {
         let kind = result.kind;
         let onclick = {

@@ -71,7 +71,8 @@ pub struct CurvesJob {
 /// Samples the curves for a configuration while their tab `is_open`, debounced by [`DEBOUNCE_MS`].
 #[hook]
 pub fn use_curves(config: RebalancingConfig, is_open: bool) -> Option<Rc<Curves>> {
-    let (config, debounced) = (config.scenario(), use_state_eq(|| None::<RebalancingConfig>));
+    let config = config.scenario();
+    let debounced = use_state_eq(|| None::<RebalancingConfig>);
     {
         let debounced = debounced.setter();
         use_effect_with(is_open.then(|| config.clone()), move |config| {

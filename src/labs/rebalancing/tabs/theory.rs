@@ -28,7 +28,8 @@ pub fn main_idea(is_narrow: bool) -> Html {
     let heading = |vm: &ViewModel| format!("{}: {}", strings::scheme(vm.kind), strings::picture::speech(vm));
     let (width, font_size) = if is_narrow { (320, 13) } else { (600, 15) };
     let row = |(nth, vm): (i32, &ViewModel)| {
-        let (top, pitch) = (nth * ROW_HEIGHT, width / vm.photos.len() as i32);
+        let top = nth * ROW_HEIGHT;
+        let pitch = width / vm.photos.len() as i32;
         let photo = |(column, photo): (i32, &Photo)| {
             let tone = if photo.is_moved() { Tone::Pen } else { Tone::Plain };
             chip(

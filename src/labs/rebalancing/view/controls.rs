@@ -116,7 +116,8 @@ fn node_choice(session: &RebalancingSession, remaining: &[u16]) -> Html {
 
 /// Renders the action buttons. Each appends a change to the scenario.
 pub fn action_menu(session: &RebalancingSession) -> Html {
-    let (node, remaining) = (session.config.node, session.config.remaining_nodes());
+    let node = session.config.node;
+    let remaining = session.config.remaining_nodes();
     let action_button = |name: &'static str, change: Change| {
         let is_valid = match change {
             Change::Remove(node) | Change::Fail(node) => remaining.len() > 1 && remaining.contains(&node),

@@ -52,7 +52,8 @@ pub fn RebalancingLab() -> Html {
     let displayed =
         job.output.as_ref().map(|run| if job.is_settled { config.clone() } else { run.display_config(config) });
     let run_and_config = job.output.clone().zip(displayed);
-    let (interaction, is_asking) = (use_interaction(), layout.is_asking());
+    let interaction = use_interaction();
+    let is_asking = layout.is_asking();
     // The view model is expensive with many virtual nodes.
     let memo_key = run_and_config.as_ref().map(|(run, displayed)| (Identity::of(run), displayed.clone(), is_asking));
     let vm = use_memo(memo_key, |_| {

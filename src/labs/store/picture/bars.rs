@@ -24,16 +24,21 @@ fn stretches(Epoch { cluster, faults, .. }: &Epoch, client: Client) -> Vec<(u32,
 }
 
 pub fn view(epoch: &Epoch, layout: &Layout, is_asking: bool) -> Html {
-    let (font, (width, bottom), ring) = (layout.metrics.font, layout.size, epoch.cluster.topology().positions());
+    let font = layout.metrics.font;
+    let (width, bottom) = layout.size;
+    let ring = epoch.cluster.topology().positions();
     let middle = f64::midpoint(layout.bars_top, bottom);
-    let (left, right) = (MARGIN + font * 7.0, width - MARGIN - font * 6.6);
+    let left = MARGIN + font * 7.0;
+    let right = width - MARGIN - font * 6.6;
     let x = |n_positions: f64| left + (right - left) * n_positions / f64::from(ring.count());
     let bar = |client: Client| {
-        let (y, stretches) = (middle + (client as u8 as f64 - 0.5) * font * 1.3, stretches(epoch, client));
+        let y = middle + (client as u8 as f64 - 0.5) * font * 1.3;
+        let stretches = stretches(epoch, client);
         let n_served: u32 = stretches.iter().filter(|(_, is_served)| *is_served).map(|(width, _)| width).sum();
         let mut start = 0.0;
         let stretch = |(n_positions, is_served): (u32, bool)| {
-            let (from, to) = (x(start), x(start + f64::from(n_positions)));
+            let from = x(start);
+            let to = x(start + f64::from(n_positions));
             start += f64::from(n_positions);
             let place = Rect::new(
                 (f64::midpoint(from, to), y),

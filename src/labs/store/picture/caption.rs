@@ -56,7 +56,8 @@ pub fn restart(epoch: &Epoch) -> String {
 }
 
 fn joining(epoch: &Epoch) -> Option<String> {
-    let (cluster, topology) = (&epoch.cluster, epoch.cluster.topology());
+    let cluster = &epoch.cluster;
+    let topology = epoch.cluster.topology();
     let name = strings::opening(strings::subject(topology.joiner()?.name()));
     if let Some(blocker) = epoch.stream_blocker() {
         return Some(format!("{name} cannot finish joining while {} is down.", strings::named(topology, [blocker])));

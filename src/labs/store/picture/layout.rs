@@ -87,16 +87,19 @@ pub fn column(region: u8, n_regions: u8) -> u8 {
 
 impl Layout {
     pub fn new(is_narrow: bool, epoch: &Epoch, can_join: bool) -> Layout {
-        let (topology, n_regions) = (epoch.cluster.topology(), epoch.cluster.topology().n_regions());
+        let topology = epoch.cluster.topology();
+        let n_regions = epoch.cluster.topology().n_regions();
         let metrics = if is_narrow { &NARROW } else { &WIDE };
         let left = match is_narrow {
             true if n_regions == 1 => RING_BESIDE,
             true => 5.0,
             false => WIDE.panel + 7.0,
         };
-        let (right, gap, n) =
-            (metrics.width - 2.0 * metrics.padding, metrics.gaps[usize::from(n_regions) - 1], f64::from(n_regions));
-        let (width, middle) = (((right - left - gap * (n - 1.0)) / n).min(380.0), f64::midpoint(left, right));
+        let right = metrics.width - 2.0 * metrics.padding;
+        let gap = metrics.gaps[usize::from(n_regions) - 1];
+        let n = f64::from(n_regions);
+        let width = ((right - left - gap * (n - 1.0)) / n).min(380.0);
+        let middle = f64::midpoint(left, right);
         let region = |region: u8| {
             let x = middle + (f64::from(column(region, n_regions)) - (n - 1.0) / 2.0) * (width + gap);
             Rect::new((x, f64::midpoint(metrics.top, metrics.bottom)), (width, metrics.bottom - metrics.top))
@@ -127,8 +130,11 @@ impl Layout {
     }
 
     fn fill_region(&mut self, region: u8, nodes: &[&Node], newcomer: Option<NewNode>, n_zones: u8) {
-        let (metrics, outer) = (self.metrics, self.regions[usize::from(region)]);
-        let (aisle, (head, title), padding) = (metrics.aisles[self.regions.len() - 1], metrics.titles, metrics.padding);
+        let metrics = self.metrics;
+        let outer = self.regions[usize::from(region)];
+        let aisle = metrics.aisles[self.regions.len() - 1];
+        let (head, title) = metrics.titles;
+        let padding = metrics.padding;
         let in_zone = |zone: u8| {
             let free = newcomer.as_ref().filter(|new| new.zone == zone).map(|_| None);
             (
@@ -142,7 +148,8 @@ impl Layout {
             / zones.iter().map(|(_, ids)| n_rows(ids)).sum::<f64>();
         let widest = if self.regions.len() > 1 { 86.0 } else { 112.0 };
         let size = (((outer.size.0 - aisle) / 2.0 - 2.0 * padding - 1.0).min(widest), (step - padding - 4.0).min(52.0));
-        let (x, mut y) = (outer.centre.0, outer.top() + head);
+        let x = outer.centre.0;
+        let mut y = outer.top() + head;
         for (zone, ids) in zones {
             let height = title + n_rows(&ids) * step;
             self.zones.push((
@@ -150,8 +157,8 @@ impl Layout {
                 Rect::new((x, y + height / 2.0), (outer.size.0 - 2.0 * padding, height)),
             ));
             for (nth, id) in ids.into_iter().enumerate() {
-                let (side, middle) =
-                    (if nth % 2 == 0 { -0.5 } else { 0.5 }, y + title + ((nth / 2) as f64 + 0.5) * step - 2.0);
+                let side = if nth % 2 == 0 { -0.5 } else { 0.5 };
+                let middle = y + title + ((nth / 2) as f64 + 0.5) * step - 2.0;
                 let rect = Rect::new((x + side * (aisle + size.0), middle), size);
                 match id {
                     Some(id) => self.nodes.push(NodeBox { id, region, rect, port: (x + side * aisle, middle) }),
@@ -185,7 +192,8 @@ impl Layout {
 
     /// Returns the way from a client to a node.
     pub fn route(&self, client: Client, node: &NodeBox) -> [Point; 5] {
-        let (start, [top, corner, port]) = (self.client(client), self.drop(node));
+        let start = self.client(client);
+        let [top, corner, port] = self.drop(node);
         [start, (start.0, top.1), top, corner, port]
     }
 }

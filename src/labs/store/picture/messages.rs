@@ -32,8 +32,10 @@ pub fn view(playable: &Playable, frame: &Frame, layout: &Layout, at: Tick) -> Ht
     let recent =
         hops.partition_point(|hop| hop.sent + REMOTE_ROUND_TRIP_MAX < at)..hops.partition_point(|hop| hop.sent <= at);
     let message = |(key, hop): (usize, &Hop)| {
-        let (request, node) = (&playable.run.requests()[hop.request], layout.node(hop.node)?);
-        let (route, home) = (layout.route(request.client, node), request.client.home(layout.regions.len() as u8));
+        let request = &playable.run.requests()[hop.request];
+        let node = layout.node(hop.node)?;
+        let route = layout.route(request.client, node);
+        let home = request.client.home(layout.regions.len() as u8);
         let siblings =
             members(request.plan.contacts).filter_map(|id| layout.node(id)).filter(|it| it.region == node.region);
         let farthest = siblings.map(|it| length(&layout.route(request.client, it))).fold(0.0, f64::max);
@@ -46,7 +48,8 @@ pub fn view(playable: &Playable, frame: &Frame, layout: &Layout, at: Tick) -> Ht
             _ if age < took - 1.0 => near + (far - near) * (age - 1.0) / (took - 2.0),
             _ => far + (farthest - far) * (age - took + 1.0),
         };
-        let (travelled, whole) = (travelled.min(length(&route)), length(&route));
+        let travelled = travelled.min(length(&route));
+        let whole = length(&route);
         let glyph = match hop.value {
             Some(value) => MessageGlyph::Value(ValueCard {
                 value,
@@ -69,7 +72,8 @@ pub fn view(playable: &Playable, frame: &Frame, layout: &Layout, at: Tick) -> Ht
 fn delayed(playable: &Playable, layout: &Layout, at: Tick, scale: f64) -> Option<Html> {
     let write = playable.requests_until(at).iter().rfind(|request| request.client == Client::Writer)?;
     let is_waiting = write.plan.shortfall().is_none() && write.plan.contacts & playable.delayed != 0;
-    let ((x, y), card) = (layout.coordinator(0), ValueCard { value: write.value, style: ValueStyle::Uncommitted });
+    let (x, y) = layout.coordinator(0);
+    let card = ValueCard { value: write.value, style: ValueStyle::Uncommitted };
     let sent = write.invoked + playable.epoch(at).cluster.write_delay();
     (is_waiting && at < sent && playable.is_followed(write, at)).then(|| {
         html! { <g>{ message_glyph(MessageGlyph::Value(card), (x, y), scale) }{ legible_text("start held-up", (x + 16.0, y), layout.metrics.font, "delayed") }</g> }

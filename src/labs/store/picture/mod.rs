@@ -69,14 +69,16 @@ impl Picture {
 
     /// Renders the picture on the lab's page.
     pub fn view(&self, playable: &Playable, frame: Rc<Frame>, at: Tick) -> Html {
-        let (layout, topology) = (self.layout(&frame), frame.epoch.cluster.topology());
+        let layout = self.layout(&frame);
+        let topology = frame.epoch.cluster.topology();
         let name = format!(
             "A cluster of {} in {}, with its hash ring.{}",
             pluralise(topology.nodes().len(), "node"),
             pluralise(topology.n_regions().into(), "region"),
             if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" }
         );
-        let (messages, deps) = (messages::view(playable, &frame, &layout, at), (self.clone(), frame));
+        let messages = messages::view(playable, &frame, &layout, at);
+        let deps = (self.clone(), frame);
         let drawing = html! {
             <>
                 { memo(deps.clone(), |(picture, frame)| picture.scenery(frame, &picture.layout(frame))) }

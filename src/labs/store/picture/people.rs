@@ -35,7 +35,8 @@ fn status(bubble: &Option<Bubble>) -> Option<Status> {
 
 pub fn view(frame: &Frame, layout: &Layout) -> Html {
     let person = |client: Client| {
-        let ((x, feet), bubble) = (layout.client(client), &frame.bubbles[client as usize]);
+        let (x, feet) = layout.client(client);
+        let bubble = &frame.bubbles[client as usize];
         let expression = match status(bubble) {
             None => Expression::Calm,
             Some(Status::Ok) => Expression::Good,
@@ -58,9 +59,12 @@ fn speech(
     place: Rect,
     expression: Expression,
 ) -> Html {
-    let (Rect { centre: (x, y), size: (width, height) }, side) = (place, side(client));
-    let (font, is_write) = (height * 0.28 + 4.5, client == Client::Writer);
-    let (card_at, words_x) = ((x + font * 1.75, y), x + font * 0.6);
+    let Rect { centre: (x, y), size: (width, height) } = place;
+    let side = side(client);
+    let font = height * 0.28 + 4.5;
+    let is_write = client == Client::Writer;
+    let card_at = (x + font * 1.75, y);
+    let words_x = x + font * 0.6;
     let value_card = |style| card(card_at, ValueCard { value, style }, font * 1.6);
     let verb = match client {
         Client::Writer if counted == 0 => "Hinted",
@@ -89,7 +93,8 @@ fn speech(
 
 /// Renders the labels. Unless `is_interactive`, they are plain text.
 pub fn labels(frame: &Frame, layout: &Layout, is_interactive: bool) -> Html {
-    let (epoch, metrics) = (&frame.epoch, layout.metrics);
+    let epoch = &frame.epoch;
+    let metrics = layout.metrics;
     let label = |term, at| html! { <g>{ pill(term, at, metrics.font, metrics.width, is_interactive) }</g> };
     // With three regions, these labels would cover the buttons that cut the links.
     let has_room = layout.regions.len() < 3;

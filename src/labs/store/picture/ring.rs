@@ -38,7 +38,8 @@ pub fn token(node: &Node, class: &'static str, faults: &Faults, at: Point, radiu
     let font = radius * if name.len() > 1 { 1.0 } else { 1.15 };
     // Three characters of the smallest font need this much room.
     let radius = if name.len() > 2 { radius.max(12.0) } else { radius };
-    let ((x, y), half) = (at, radius / 2.0);
+    let (x, y) = at;
+    let half = radius / 2.0;
     let stroke = |from: Point| format!("M{}l{}", point(from), point((half, -half)));
     let slash = faults.is_down(node).then(|| stroke((x - radius, y + radius)) + &stroke((x + half, y - half)));
     html! {
@@ -90,8 +91,10 @@ impl RingView<'_> {
 
     /// Renders the disc in the middle, which names the key and points at its hash.
     pub fn hub(self, track: Track, radius: f64) -> Html {
-        let (Key { name, position, .. }, (x, y)) = (self.key, track.centre);
-        let (angle, size) = (self.angle(position), (radius * 0.48).min(3.4 * radius / name.as_str().len() as f64));
+        let Key { name, position, .. } = self.key;
+        let (x, y) = track.centre;
+        let angle = self.angle(position);
+        let size = (radius * 0.48).min(3.4 * radius / name.as_str().len() as f64);
         let hash = format!(
             "{}{}",
             if radius > 32.0 && position.abs() < 1_000 { "hash " } else { "" },
@@ -109,7 +112,8 @@ impl RingView<'_> {
 
     /// Renders a region's ring without its tokens.
     pub fn circle(self, track: Track, region: u8) -> Html {
-        let (cluster, start) = (self.cluster, self.angle(self.key.position));
+        let cluster = self.cluster;
+        let start = self.angle(self.key.position);
         let last = cluster.walk(region, self.key.position).last().filter(|_| self.shows_walk).map(|step| step.token);
         let walk =
             last.map(|last| track.arc(start, self.turn(self.key.position, last), track.radius)).unwrap_or_default();
@@ -130,7 +134,8 @@ impl RingView<'_> {
 
     /// Renders a region's tokens. If their discs do not fit, those that the walk does not take are ticks.
     pub fn tokens(self, track: Track, region: u8) -> Html {
-        let (topology, hash) = (self.cluster.topology(), self.key.position);
+        let topology = self.cluster.topology();
+        let hash = self.key.position;
         let walk = if self.shows_walk { self.cluster.walk(region, hash) } else { Vec::new() };
         let step = |token: i32| walk.iter().find(|step| step.token == token).map(|step| step.is_taken);
         let is_joiner = |node: &Node| topology.joiner() == Some(node);
@@ -144,14 +149,15 @@ impl RingView<'_> {
             }
         }
         let room = (2.0 * track.token_radius + 2.0) / track.radius / TAU;
-        let (is_crowded, numbers_at) =
-            (room * all.len() as f64 > 1.0, track.numbers_at.filter(|_| all.len() <= NUMBERED_MAX));
+        let is_crowded = room * all.len() as f64 > 1.0;
+        let numbers_at = track.numbers_at.filter(|_| all.len() <= NUMBERED_MAX);
         let (discs, ticks): (Vec<_>, Vec<_>) =
             all.into_iter().partition(|(node, token)| !is_crowded || is_joiner(node) || step(*token) == Some(true));
         let mut turns: Vec<f64> = discs.iter().map(|(_, token)| self.turn(hash, *token)).collect();
         spread(&mut turns, room);
         let draw = |(&(node, position), turn): (&(&Node, i32), f64)| {
-            let (angle, step) = (self.angle(hash) + turn, step(position));
+            let angle = self.angle(hash) + turn;
+            let step = step(position);
             let class = if is_joiner(node) {
                 "joining"
             } else if step == Some(true) {
@@ -187,7 +193,8 @@ impl RingView<'_> {
 
 /// Renders the rings of the regions side by side, as a figure. A phone shows only the first.
 pub fn rings(cluster: &Cluster, key: Key, shows_walk: bool, is_narrow: bool) -> Html {
-    let (n_regions, shows_zones) = (cluster.topology().n_regions(), cluster.topology().n_zones() > 1);
+    let n_regions = cluster.topology().n_regions();
+    let shows_zones = cluster.topology().n_zones() > 1;
     let view = RingView { cluster, faults: &Faults::default(), key, shows_walk, shows_zones };
     let (n, (width, height), radius) =
         if is_narrow { (1, (350.0, 200.0), 64.0) } else { (n_regions, (720.0, 260.0), 82.0) };

@@ -15,8 +15,10 @@ const LINE_HEIGHT: f64 = 21.0;
 
 /// Returns the place of the chip of the key with this index. A phone has no chips.
 pub fn chip(nth: usize, layout: &Layout) -> Option<Rect> {
-    let (panel, font) = (layout.metrics.panel, layout.metrics.font);
-    let (step, height) = ((panel - font) / CHIPS_PER_ROW as f64, font * 2.0);
+    let panel = layout.metrics.panel;
+    let font = layout.metrics.font;
+    let step = (panel - font) / CHIPS_PER_ROW as f64;
+    let height = font * 2.0;
     let centre = (
         font / 2.0 + ((nth % CHIPS_PER_ROW) as f64 + 0.5) * step,
         (font - 9.0) * 2.0 + ((nth / CHIPS_PER_ROW) as f64 + 0.5) * (height + 3.0),
@@ -36,10 +38,11 @@ fn n_list_lines(layout: &Layout, n_keys: usize) -> u8 {
 
 /// Returns each region's track, or none if there is no room for them.
 pub fn tracks(layout: &Layout, n_keys: usize) -> Vec<Track> {
-    let (metrics, n) = (layout.metrics, layout.regions.len());
+    let metrics = layout.metrics;
+    let n = layout.regions.len();
     if let Some(last_chip) = chip(n_keys - 1, layout) {
-        let (top, bottom) =
-            (last_chip.bottom() + 4.0, metrics.bottom - f64::from(n_list_lines(layout, n_keys)) * LINE_HEIGHT);
+        let top = last_chip.bottom() + 4.0;
+        let bottom = metrics.bottom - f64::from(n_list_lines(layout, n_keys)) * LINE_HEIGHT;
         let token_radius = [12.0, 10.5, 9.5][n - 1];
         let outer = (bottom - top).min(metrics.panel - 16.0) / 2.0 - token_radius - 3.0;
         let track = |region: u8| Track {
@@ -55,7 +58,8 @@ pub fn tracks(layout: &Layout, n_keys: usize) -> Vec<Track> {
 }
 
 pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Html {
-    let (metrics, tracks) = (layout.metrics, tracks(layout, keys.len()));
+    let metrics = layout.metrics;
+    let tracks = tracks(layout, keys.len());
     let ring = RingView {
         cluster: &epoch.cluster,
         faults: &epoch.faults,
@@ -89,8 +93,11 @@ pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Html {
 
 /// Renders the replicas in the order of the walk, where there is room.
 fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout, n_keys: usize) -> Html {
-    let (metrics, n_regions, line) = (layout.metrics, layout.regions.len() as u8, LINE_HEIGHT);
-    let (radius, n) = (line / 2.0 - 1.5, f64::from(cluster.replication().n));
+    let metrics = layout.metrics;
+    let n_regions = layout.regions.len() as u8;
+    let line = LINE_HEIGHT;
+    let radius = line / 2.0 - 1.5;
+    let n = f64::from(cluster.replication().n);
     // A name of three characters has a wider disc.
     let step = if cluster.topology().nodes().iter().any(|node| node.name().len() > 2) { 26.0 } else { line };
     let list = |region: u8, (left, y): (f64, f64)| {
@@ -99,10 +106,12 @@ fn preference_list(Epoch { cluster, faults, key, .. }: &Epoch, layout: &Layout, 
             .zip(nodes)
             .map(move |(nth, node)| token(node, "taken", faults, (left + (f64::from(nth) + 0.5) * step, y), radius))
     };
-    let (middle, last) = (metrics.panel.max(RING_BESIDE) / 2.0, metrics.bottom - line / 2.0);
+    let middle = metrics.panel.max(RING_BESIDE) / 2.0;
+    let last = metrics.bottom - line / 2.0;
     let row = |region: u8| {
         let column = column(region, n_regions);
-        let (left, y) = (middle + 44.0 - n * step / 2.0, last - f64::from(n_regions - 1 - column) * line);
+        let left = middle + 44.0 - n * step / 2.0;
+        let y = last - f64::from(n_regions - 1 - column) * line;
         let place = if column == 0 {
             "outer"
         } else if column + 1 == n_regions {

@@ -59,7 +59,8 @@ fn figure(main: Html, note: String) -> Html {
 }
 
 pub fn scorecard(&(ref cluster, parts, key, reveal): &(Rc<Cluster>, PartAvailability, Key, Reveal)) -> Html {
-    let (n_nodes, n_copies) = (cluster.topology().nodes().len(), cluster.n_replicas());
+    let n_nodes = cluster.topology().nodes().len();
+    let n_copies = cluster.n_replicas();
     let copies = format!("{n_copies} {} of the data", if n_copies == 1 { "copy" } else { "copies" });
     let (weaker, available) = weaker_client(cluster, parts);
     let figure_text = html! {

@@ -20,7 +20,8 @@ pub fn corner(site: Rect, title_height: f64) -> Point {
 }
 
 pub fn view(frame: &Frame, layout: &Layout, data_gb: Option<u32>) -> Html {
-    let (metrics, down) = (layout.metrics, frame.epoch.faults.down());
+    let metrics = layout.metrics;
+    let down = frame.epoch.faults.down();
     let site = |part: Part, place: Rect| {
         let (class, name, height, size, is_out) = match part {
             Part::Zone(region, zone) => (
@@ -38,7 +39,8 @@ pub fn view(frame: &Frame, layout: &Layout, data_gb: Option<u32>) -> Html {
                 false,
             ),
         };
-        let (is_down, (x, y)) = (down.contains(&part), corner(place, height));
+        let is_down = down.contains(&part);
+        let (x, y) = corner(place, height);
         html! {
             <g class={classes!(class, (is_down || is_out).then_some("down"))}>
                 { centred_rect("", place, height / 3.5) }
@@ -72,8 +74,9 @@ pub fn is_cut(epoch: &Epoch, region: u8) -> bool {
 }
 
 fn cables(epoch: &Epoch, layout: &Layout) -> Html {
-    let (metrics, [ana, ben], n_regions) =
-        (layout.metrics, Client::BOTH.map(|it| layout.client(it)), layout.regions.len() as u8);
+    let metrics = layout.metrics;
+    let [ana, ben] = Client::BOTH.map(|it| layout.client(it));
+    let n_regions = layout.regions.len() as u8;
     let drops: String = layout.nodes.iter().map(|node| rounded_path(&layout.drop(node))).collect();
     let ocean = (n_regions > 1).then(|| format!("M{}L{}", point(layout.coordinator(0)), point(layout.coordinator(1))));
     let rift = |&(region, x): &(u8, f64)| {
@@ -101,7 +104,8 @@ fn cables(epoch: &Epoch, layout: &Layout) -> Html {
         .filter(|_| epoch.stream_blocker().is_none())
         .and_then(|it| layout.node(it.id));
     let stream = |source: u8| {
-        let ([_, from_corner, from], [_, to_corner, to]) = (layout.drop(layout.node(source)?), layout.drop(joiner?));
+        let [_, from_corner, from] = layout.drop(layout.node(source)?);
+        let [_, to_corner, to] = layout.drop(joiner?);
         Some(rounded_path(&[from, from_corner, to_corner, to]))
     };
     let middle = f64::midpoint(layout.coordinator(0).0, layout.coordinator(n_regions.min(2) - 1).0);
@@ -125,12 +129,13 @@ fn cables(epoch: &Epoch, layout: &Layout) -> Html {
 }
 
 fn node_box(frame: &Frame, &NodeBox { id, rect: place, port, .. }: &NodeBox, data_gb: Option<u32>) -> Html {
-    let (Epoch { cluster, faults, n_batches, .. }, Rect { centre: (x, y), size: (width, height) }) =
-        (&frame.epoch, place);
+    let Epoch { cluster, faults, n_batches, .. } = &frame.epoch;
+    let Rect { centre: (x, y), size: (width, height) } = place;
     let is_down = cluster.topology().node(id).is_some_and(|node| faults.is_down(node));
     let is_joining = cluster.topology().joiner().is_some_and(|joiner| joiner.id == id);
     let value = frame.values.iter().find(|(node, _)| *node == id).map(|(_, value)| *value);
-    let (right, font) = ((x + width * 0.18, y), (height * 0.55).min(width * 0.33).min(22.0));
+    let right = (x + width * 0.18, y);
+    let font = (height * 0.55).min(width * 0.33).min(22.0);
     let state = match (value, data_gb) {
         _ if is_down => Some(crack(right, (height / 56.0).min(width / 70.0), 0.0)),
         _ if is_joining => Some(legible_text("new", right, font * 0.75, "new")),

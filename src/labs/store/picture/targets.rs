@@ -26,8 +26,8 @@ struct Target {
 /// Returns the press on a part, which restarts the largest part that keeps it down, or else crashes it.
 fn crash_target(epoch: &Epoch, chain: &[Part], place: Rect, anchor: Point) -> Target {
     let cause = chain.iter().rfind(|part| epoch.faults.down().contains(part));
-    let (change, topology) =
-        (cause.map_or(Change::Crash(chain[0]), |part| Change::Restart(*part)), epoch.cluster.topology());
+    let change = cause.map_or(Change::Crash(chain[0]), |part| Change::Restart(*part));
+    let topology = epoch.cluster.topology();
     let is_indirect = cause.is_some_and(|part| *part != chain[0]);
     let name = is_indirect
         .then(|| format!("{}, with {}", strings::press(&change, topology), strings::part(chain[0], topology)));
@@ -35,7 +35,8 @@ fn crash_target(epoch: &Epoch, chain: &[Part], place: Rect, anchor: Point) -> Ta
 }
 
 fn targets(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Vec<Target> {
-    let (titles, mut all) = (layout.metrics.titles, Vec::new());
+    let titles = layout.metrics.titles;
+    let mut all = Vec::new();
     for (region, &place) in (0..).zip(&layout.regions) {
         all.push(crash_target(epoch, &[Part::Region(region)], place, corner(place, titles.0)));
         for &(zone, place) in layout.zones.iter().filter(|(zone, _)| matches!(zone, Part::Zone(of, _) if *of == region))
@@ -94,7 +95,8 @@ pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout, input: &Input) -> Html
             if knob.is_some() { "knob" } else { "box" },
             (input.suggested.as_ref() == Some(&change)).then_some("asked")
         );
-        let (at, radius) = ((place.centre.0, layout.metrics.link), layout.metrics.font);
+        let at = (place.centre.0, layout.metrics.link);
+        let radius = layout.metrics.font;
         html! {
             <g key={id} {class} role="button" data-hand={nth.to_string()} tabindex={if nth == first { "0" } else { "-1" }}
                 aria-label={name.clone()} onclick={input.on_press.reform(move |_| change.clone())}>

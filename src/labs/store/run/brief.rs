@@ -75,7 +75,8 @@ pub fn requirement(name: &str, value: &str) -> Option<(Requirement, String)> {
 
 /// Evaluates one condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &StoreConfig) -> Option<Condition> {
-    let ((requirement, text), design) = (requirement(name, value)?, config.resumed().scenario.design());
+    let (requirement, text) = requirement(name, value)?;
+    let design = config.resumed().scenario.design();
     Some(Condition::new(text, requirement.test(&design, &design.cluster(), config.parts).is_none()))
 }
 
@@ -112,7 +113,8 @@ pub fn pairs(brief: &Exercise) -> Vec<Pair> {
 /// Tests a design against each of a brief's conditions.
 pub fn run_drills(config: &StoreConfig, conditions: &[content::Requirement]) -> Drills {
     let design = config.scenario.design();
-    let (cluster, mut drills) = (design.cluster(), Drills { tour: Vec::new(), failures: Vec::new() });
+    let cluster = design.cluster();
+    let mut drills = Drills { tour: Vec::new(), failures: Vec::new() };
     for (index, condition) in conditions.iter().enumerate() {
         let Some((requirement, text)) = requirement(&condition.name, &condition.value) else {
             drills.failures.push(None);
@@ -155,7 +157,8 @@ fn explain(
         Requirement::Fits(gb) => {
             let (node, n_stored) = cluster.fullest_node();
             let share = strings::share(n_stored, cluster.topology().positions().count());
-            let (needed, disk) = (terabytes(stored_gb(cluster, node, gb)), terabytes(NODE_CAPACITY_GB.into()));
+            let needed = terabytes(stored_gb(cluster, node, gb));
+            let disk = terabytes(NODE_CAPACITY_GB.into());
             format!(
                 "{} would store {share} of the keys. That is {needed} on a {disk} disk.",
                 cluster.topology().name(node)
@@ -163,7 +166,8 @@ fn explain(
         }
         Requirement::Available(target) => {
             let (client, available) = weaker_client(cluster, config.parts);
-            let (available, target) = (strings::availability(available), with_percent_sign(target.percent()));
+            let available = strings::availability(available);
+            let target = with_percent_sign(target.percent());
             capitalised(format!(
                 "{}s succeed {available} of the time, which is below {target}.",
                 strings::operation(client)

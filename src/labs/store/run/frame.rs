@@ -31,7 +31,8 @@ pub struct Frame {
 impl Frame {
     /// A result goes when the system changes, and a read's value also when a newer write has been sent.
     pub fn at(playable: &Playable, at: Tick) -> Frame {
-        let (epoch, requests) = (playable.epoch(at), playable.requests_until(at));
+        let epoch = playable.epoch(at);
+        let requests = playable.requests_until(at);
         let last_change = playable.epochs_until(at).iter().rfind(|it| it.change.is_some()).map(|it| it.from);
         let bubble = |client: Client| {
             let index = requests.iter().rposition(|request| request.client == client)?;

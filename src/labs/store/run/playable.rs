@@ -46,7 +46,8 @@ impl Playable {
             pace: Vec::new(),
             has_event: Vec::new(),
         };
-        let (mut pace, mut has_event) = (vec![QUICK; n], vec![false; n]);
+        let mut pace = vec![QUICK; n];
+        let mut has_event = vec![false; n];
         let mut mark = |at: Tick, slow: Tick, screen_ms: u16| {
             has_event.get_mut((at.0 / MS) as usize).into_iter().for_each(|it| *it = true);
             pace.get_mut((slow.0 / MS) as usize).into_iter().for_each(|it| *it = screen_ms.max(*it));
@@ -66,7 +67,8 @@ impl Playable {
             }
         }
         playable.run.epochs().iter().for_each(|epoch| mark(epoch.from, epoch.from, QUICK));
-        (playable.pace, playable.has_event) = (pace, has_event);
+        playable.pace = pace;
+        playable.has_event = has_event;
         playable
     }
 
@@ -93,7 +95,8 @@ impl Playable {
 
     /// Returns whether a message is in the picture. One that is lost, or that nobody waits for any more, is not.
     pub fn is_drawn(&self, hop: &Hop, at: Tick) -> bool {
-        let (request, epoch) = (&self.run.requests()[hop.request], self.epoch(at));
+        let request = &self.run.requests()[hop.request];
+        let epoch = self.epoch(at);
         let topology = epoch.cluster.topology();
         let home = request.client.home(topology.n_regions());
         let is_linked = topology.node(hop.node).is_some_and(|node| epoch.faults.are_linked(home, node.region));
@@ -134,11 +137,13 @@ impl Timeline for Playable {
     fn after(&self, mut at: Tick, span: Tick) -> Tick {
         let mut left = span.0;
         while let Some(&pace) = self.pace.get((at.0 / MS) as usize) {
-            let (rest, pace) = (MS - at.0 % MS, u64::from(pace));
+            let rest = MS - at.0 % MS;
+            let pace = u64::from(pace);
             if left < rest * pace {
                 return at + Tick(left.div_ceil(pace));
             }
-            (at, left) = (at + Tick(rest), left - rest * pace);
+            at = at + Tick(rest);
+            left -= rest * pace;
         }
         at
     }

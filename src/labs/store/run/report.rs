@@ -82,7 +82,8 @@ fn ring_exercise(config: &StoreConfig, cluster: &Cluster) -> Vec<String> {
 }
 
 fn departure_lines(departure: &Departure, keys: &[Key]) -> Vec<String> {
-    let (name, after) = (strings::subject(departure.name()), departure.after());
+    let name = strings::subject(departure.name());
+    let after = departure.after();
     let moves = |handovers: Vec<Handover>| {
         let each = |it: &Handover| format!("{} to {}", working::range(it), strings::named(after.topology(), [it.from]));
         handovers.iter().map(each).collect::<Vec<_>>().join("; ")
@@ -99,7 +100,9 @@ fn departure_lines(departure: &Departure, keys: &[Key]) -> Vec<String> {
 
 fn design(config: &StoreConfig, epoch: &Epoch) -> Vec<String> {
     let Epoch { cluster, faults, .. } = epoch;
-    let (topology, overlap, (fullest, n_stored)) = (cluster.topology(), cluster.overlap(), cluster.fullest_node());
+    let topology = cluster.topology();
+    let overlap = cluster.overlap();
+    let (fullest, n_stored) = cluster.fullest_node();
     let share = |n: u32| format!("{n} of {} positions", topology.positions().count());
     let mut lines = vec![
         format!("Nodes: {}", topology.nodes().len()),
@@ -136,7 +139,8 @@ fn design(config: &StoreConfig, epoch: &Epoch) -> Vec<String> {
 /// Returns the design's figures at the playhead, for `faultline report --json`.
 pub fn numbers(config: &StoreConfig) -> Numbers {
     let scenario = config.resumed().scenario;
-    let (cluster, n_positions) = (scenario.cluster(), f64::from(scenario.topology.positions().count()));
+    let cluster = scenario.cluster();
+    let n_positions = f64::from(scenario.topology.positions().count());
     let overlap = cluster.overlap();
     let design = [
         ("nodes", scenario.topology.nodes().len() as f64),

@@ -176,7 +176,8 @@ impl StoreConfig {
             let nodes = if key == "nodes" { nodes } else { nodes.max(zones).max(n) };
             let mut new = Scenario::new(Topology::even(regions, zones, nodes));
             if old.topology.positions() == new.topology.positions() {
-                (new.keys, new.selected) = (old.keys.clone(), old.selected);
+                new.keys = old.keys.clone();
+                new.selected = old.selected;
             }
             new.replication = old.replication;
             for part in old.faults.down().iter().filter(|part| new.topology.has(**part)) {
@@ -196,14 +197,16 @@ impl StoreConfig {
     pub fn add_event(&mut self, mut at: Tick, change: Change) {
         self.scenario.events.retain(|(other, _)| *other <= at);
         if self.scenario.events.len() >= EVENTS_MAX || at > query::TIME_MAX {
-            (self.scenario, at) = (self.scenario.resumed_at(at), Tick::ZERO);
+            self.scenario = self.scenario.resumed_at(at);
+            at = Tick::ZERO;
         }
         self.scenario.events.push((at, change));
         // A second press may arrive before the picture has shown the first.
         if self.scenario.check().is_err() {
             self.scenario.events.pop();
         }
-        (self.at, self.test) = (None, Test::Off);
+        self.at = None;
+        self.test = Test::Off;
     }
 
     /// Returns the fingerprint of the run up to a second after its last event.

@@ -108,7 +108,8 @@ impl Reader {
 
     fn config(&mut self) -> StoreConfig {
         let mut scenario = Scenario::new(self.topology());
-        let (n_max, replication) = (scenario.topology.smallest_region(), &mut scenario.replication);
+        let n_max = scenario.topology.smallest_region();
+        let replication = &mut scenario.replication;
         let n = self.take("n", |text| parse_count(text, 1, n_max.min(REPLICAS_PER_REGION_MAX)));
         replication.n = n.unwrap_or(replication.n);
         replication.placement =
@@ -363,7 +364,8 @@ pub fn is_even(topology: &Topology) -> bool {
 
 /// Returns the keys whose values differ from their defaults, with those values.
 fn pairs(config: &StoreConfig) -> Vec<(&'static str, String)> {
-    let (topology, [regions, zones, nodes, _]) = (&config.scenario.topology, SIZES.map(|key| config.size(key)));
+    let topology = &config.scenario.topology;
+    let [regions, zones, nodes, _] = SIZES.map(|key| config.size(key));
     let is_even = is_even(topology);
     let plain = StoreConfig {
         scenario: Scenario::new(topology.without_joiner()),

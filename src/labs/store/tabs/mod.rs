@@ -151,7 +151,8 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
             vec![capitalised(strings::part(node.parts()[1], cluster.topology())), tokens.join(", "), share],
         )
     });
-    let (replication, n_zones) = (cluster.replication(), cluster.topology().n_zones());
+    let replication = cluster.replication();
+    let n_zones = cluster.topology().n_zones();
     let note = match replication.placement == Placement::Zone && replication.n == n_zones {
         true => {
             "With one replica in each zone, the nodes of a zone share one full copy. They share it evenly only if \

@@ -62,7 +62,8 @@ pub fn entered(config: &StoreConfig, texts: &[String; 7]) -> Result<StoreConfig,
         next.scenario.cluster().departure(id).map_err(|error| ("leave", error.to_string()))?;
     }
     // The picture should stay with the question until the student runs it.
-    (next.at, next.trace) = (next.scenario.topology.joiner().map(|_| Default::default()), None);
+    next.at = next.scenario.topology.joiner().map(|_| Default::default());
+    next.trace = None;
     Ok(next)
 }
 
@@ -85,7 +86,8 @@ fn options(key: &str) -> Option<Vec<(String, String)>> {
 
 /// Renders a field's list or text box.
 fn control(key: &'static str, text: &str, is_invalid: bool, on_text: &Callback<String>) -> Html {
-    let (id, invalid) = (format!("ring-{key}"), is_invalid.then_some("true"));
+    let id = format!("ring-{key}");
+    let invalid = is_invalid.then_some("true");
     let notes = format!("{id}-fault {id}-hint");
     if let Some(options) = options(key) {
         let onchange = on_text.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
@@ -111,14 +113,18 @@ pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
         "names" if is_even(&session.config.scenario.topology) => "position".to_owned(),
         _ => value(&session.config, key),
     });
-    let (draft, error) = (use_state(|| current.clone()), use_state(|| None::<Invalid>));
-    let (set_draft, set_error) = (draft.setter(), error.setter());
+    let draft = use_state(|| current.clone());
+    let error = use_state(|| None::<Invalid>);
+    let set_draft = draft.setter();
+    let set_error = error.setter();
     use_effect_with(current, move |current| {
         set_draft.set(current.clone());
         set_error.set(None);
     });
     let onsubmit = {
-        let (session, draft, error) = (session.clone(), draft.clone(), error.setter());
+        let session = session.clone();
+        let draft = draft.clone();
+        let error = error.setter();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let result = entered(&session.config, &draft).map(|config| session.play(config));
@@ -128,7 +134,8 @@ pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
     };
     let field = |(nth, (key, hint)): (usize, (&'static str, &'static str))| {
         let label = StoreConfig::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label);
-        let (texts, fault) = (draft.clone(), error.as_ref().filter(|(invalid, _)| *invalid == key));
+        let texts = draft.clone();
+        let fault = error.as_ref().filter(|(invalid, _)| *invalid == key);
         let on_text = Callback::from(move |text: String| {
             let mut next = (*texts).clone();
             next[nth] = text;

@@ -55,9 +55,11 @@ pub fn levels(Epoch { cluster, .. }: &Epoch, parts: PartAvailability, awaits_tes
     let of_client = |client: Client| {
         let of_level = |&level: &Level| {
             let mut replication = cluster.replication();
-            (replication.write, replication.read) = (level, level);
+            replication.write = level;
+            replication.read = level;
             let other = Cluster::new(cluster.topology().clone(), replication);
-            let (is_chosen, plan) = (level == cluster.level(client), other.healthy_plan(client, 0));
+            let is_chosen = level == cluster.level(client);
+            let plan = other.healthy_plan(client, 0);
             let available = strings::availability(store::availability(&other, client, parts));
             let latency = strings::latency(&other, client).unwrap_or_else(|| "refused".to_owned());
             let figures = [plan.n_needed().to_string(), latency, available];

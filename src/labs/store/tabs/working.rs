@@ -45,7 +45,8 @@ fn heading(text: String) -> Html {
 fn walks(title: String, cluster: &Cluster, keys: &[Key]) -> Html {
     let n_regions = cluster.topology().n_regions();
     let of_key = |key: &Key| {
-        let (name, position) = (key.name, key.position);
+        let name = key.name;
+        let position = key.position;
         (0..n_regions).map(move |region| {
             let place = if n_regions > 1 { format!(" in {}", strings::region(region)) } else { String::new() };
             let replicas = strings::named(cluster.topology(), cluster.replicas_in(region, position).iter().copied());
@@ -105,7 +106,8 @@ fn join(cluster: &Cluster, name: &str, keys: &[Key]) -> Html {
 }
 
 fn leave(departure: &Departure, keys: &[Key]) -> Html {
-    let (name, after) = (strings::subject(departure.name()), departure.after());
+    let name = strings::subject(departure.name());
+    let after = departure.after();
     let copies = "Every range that the node stored needs a new replica, so its walk goes one node further.";
     let copied = (after.replication().n > 1).then(|| {
         moves(
@@ -125,7 +127,8 @@ fn leave(departure: &Departure, keys: &[Key]) -> Html {
 }
 
 pub fn view(cluster: &Cluster, config: &StoreConfig) -> Html {
-    let (topology, keys) = (cluster.topology(), &config.scenario.keys);
+    let topology = cluster.topology();
+    let keys = &config.scenario.keys;
     let start = match topology.joiner() {
         Some(joiner) => join(cluster, &strings::subject(joiner.name()), keys),
         None => html! {

@@ -69,7 +69,9 @@ impl Brief<'_> {
     /// Lists the requirements and, once a test is over, its result. A guard counts only if it is broken, as in the list.
     fn summary(&self) -> String {
         let drills = self.testing.drills.as_ref().as_ref().filter(|_| self.testing.touring().is_none());
-        let (mut required, mut failed, mut n_passed) = (Vec::new(), Vec::new(), 0);
+        let mut required = Vec::new();
+        let mut failed = Vec::new();
+        let mut n_passed = 0;
         for (index, condition) in self.goal.requirements().iter().enumerate() {
             let Some((_, text)) = requirement(&condition.name, &condition.value) else { continue };
             if drills.is_some_and(|drills| matches!(drills.failures.get(index), Some(Some(_)))) {
@@ -118,7 +120,8 @@ impl Brief<'_> {
 
     /// Returns a handler that gives an answer, and plays its run even if the answer is the same as before.
     fn on_answer(&self, test: Test, has_tour: bool) -> Callback<MouseEvent> {
-        let (session, stop) = (self.session.clone(), self.testing.stop.setter());
+        let session = self.session.clone();
+        let stop = self.testing.stop.setter();
         Callback::from(move |_| {
             stop.set((has_tour && !browser::prefers_reduced_motion()).then_some(0));
             session.restart(StoreConfig { test, trace: None, ..session.config.resumed() });
@@ -182,7 +185,8 @@ impl Brief<'_> {
 
     fn success(&self) -> (Html, Vec<Html>) {
         let cost = self.session.config.scenario.topology.nodes().len();
-        let (nodes, cheaper) = (pluralise(cost, "node"), self.par.filter(|par| *par < cost));
+        let nodes = pluralise(cost, "node");
+        let cheaper = self.par.filter(|par| *par < cost);
         let verdict = match (self.par, self.help) {
             (None, Help::Solution) => "No design can do this.".to_owned(),
             (None, _) => "Right: no design can do this.".to_owned(),

@@ -68,10 +68,12 @@ fn brief_level(session: &Session<StoreConfig>, key: &'static str) -> Html {
 }
 
 fn stepper(session: &Session<StoreConfig>, key: &'static str, name: &'static str) -> Html {
-    let (config, size) = (&session.config, session.config.size(key));
+    let config = &session.config;
+    let size = session.config.size(key);
     let label = StoreConfig::SETTINGS.iter().find(|row| row.key == key).map(|row| row.label);
     let button = |sign: &'static str, verb: &str, next: u8| {
-        let (session, is_enabled) = (session.clone(), (1..=config.size_max(key)).contains(&next));
+        let session = session.clone();
+        let is_enabled = (1..=config.size_max(key)).contains(&next);
         let onclick = Callback::from(move |_| {
             if is_enabled {
                 session.set(key, InputValue { text: next.to_string(), is_gesture: false });
@@ -102,7 +104,9 @@ fn stepper(session: &Session<StoreConfig>, key: &'static str, name: &'static str
 
 /// Renders R + W > N for the design, counted inside one region if that is where the quorums overlap.
 fn rule(cluster: &Cluster) -> Html {
-    let (overlap, per_region, n_regions) = (cluster.overlap(), cluster.replication().n, cluster.topology().n_regions());
+    let overlap = cluster.overlap();
+    let per_region = cluster.replication().n;
+    let n_regions = cluster.topology().n_regions();
     let Overlap { n, w, r, shared_w, shared_r, .. } = overlap;
     let sign = if overlap.is_guaranteed() { ">" } else { "≤" };
     let replicas = pluralise(per_region.into(), "replica")

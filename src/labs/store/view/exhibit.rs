@@ -63,7 +63,8 @@ impl Testing {
 /// Tests the design against the open brief, if the student has asked for that and `run_drills` has loaded.
 #[hook]
 pub fn use_testing(session: &Session<StoreConfig>, run_drills: Option<RunDrills>) -> Testing {
-    let (config, goal) = (&session.config, session.mode().goal());
+    let config = &session.config;
+    let goal = session.mode().goal();
     let task = goal
         .filter(|_| matches!(config.test, Test::On(_)))
         .map(|goal| (config.resumed(), goal.requirements().to_vec()));
@@ -72,7 +73,8 @@ pub fn use_testing(session: &Session<StoreConfig>, run_drills: Option<RunDrills>
         Some(run_drills?(design, requirements))
     });
     let testing = Testing { drills, stop: use_state_eq(|| None), test: config.test };
-    let (setter, next) = (testing.stop.setter(), testing.touring().and(*testing.stop).map(|stop| stop + 1));
+    let setter = testing.stop.setter();
+    let next = testing.touring().and(*testing.stop).map(|stop| stop + 1);
     use_effect_with((*testing.stop, next), move |&(stop, next)| {
         let timer = stop.map(|_| Timeout::new(STOP_MS, move || setter.set(next)));
         move || drop(timer)

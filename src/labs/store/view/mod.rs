@@ -81,9 +81,10 @@ pub fn StoreLab() -> Html {
     let loaded = if layout.mode == Mode::Play { rest.require() } else { rest.get() };
     let why = use_why(loaded.map(|rest| rest.why), &session, &layout, &playhead, run);
     let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
-    let (on_press, on_set) =
-        (use_stable_callback(page.handler(Page::press)), use_stable_callback(page.handler(Page::set)));
-    let (mode, epoch) = (session.mode(), playable.epoch(playhead.at));
+    let on_press = use_stable_callback(page.handler(Page::press));
+    let on_set = use_stable_callback(page.handler(Page::set));
+    let mode = session.mode();
+    let epoch = playable.epoch(playhead.at);
     let mut current = session.config.clone();
     current.scenario.topology = epoch.cluster.topology().clone();
     let current = session.at_playhead(current, DESIGN_KEYS, on_set);
@@ -165,7 +166,8 @@ impl Page {
         if let Some((next, _)) = self.suggestion().filter(|(_, suggested)| *suggested == change) {
             return self.session.go(Move::OpenStep(next));
         }
-        let (at, drill) = (next_tenth(self.record_time()), self.exhibit.clone());
+        let at = next_tenth(self.record_time());
+        let drill = self.exhibit.clone();
         self.session.change(false, move |config| {
             if let Some(drill) = drill {
                 config.scenario = drill.scenario.clone();
@@ -187,7 +189,8 @@ impl Page {
 
     fn caption(&self, playable: Rc<Playable>) -> Html {
         let is_asking = self.session.mode().is_asking();
-        let (mode, exhibit): (&Mode, _) = (self.session.mode(), self.exhibit.clone());
+        let mode: &Mode = self.session.mode();
+        let exhibit = self.exhibit.clone();
         let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
         let tells_all = !self.playhead.is_playing || mode.is_scripted();
         let has_restarted = *mode == Mode::Play

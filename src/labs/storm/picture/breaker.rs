@@ -65,7 +65,8 @@ fn failures(geometry: &Geometry, view: &BreakerView) -> Html {
     if view.rules.window != Window::Row {
         return lines("soft", [middle, wire_y + 35], SMALL, &strings::failure_count(view));
     }
-    let (n_dots, n_failed) = (view.rules.n_min as i32, view.count.n_failed as i32);
+    let n_dots = view.rules.n_min as i32;
+    let n_failed = view.count.n_failed as i32;
     let dot = |nth: i32| {
         let tone = if nth < n_failed { Tone::Red } else { Tone::Plain };
         disc([middle + 12 * nth - 6 * (n_dots - 1), wire_y + 27], 4, tone)
@@ -76,7 +77,8 @@ fn failures(geometry: &Geometry, view: &BreakerView) -> Html {
 /// Renders the time for which the breaker stays open.
 fn countdown(geometry: &Geometry, view: &BreakerView) -> Html {
     let Geometry { wire_y, switch: [hinge, contact], .. } = *geometry;
-    let (corner, width) = ([hinge + 10, wire_y + 18], contact - hinge);
+    let corner = [hinge + 10, wire_y + 18];
+    let width = contact - hinge;
     let width_left = (width as u64 * view.time_left.0 / view.rules.open_for.0) as i32;
     html! {
         <>

@@ -106,7 +106,8 @@ fn healthy(run: &Run, at: Tick) -> String {
 
 fn wasting(run: &Run, at: Tick) -> String {
     let settings = run.settings();
-    let (sent, capacity) = (load_in_storm(settings), format_thousands(settings.capacity_per_s.into()));
+    let sent = load_in_storm(settings);
+    let capacity = format_thousands(settings.capacity_per_s.into());
     // The run's verdict says nothing about the time between two outages.
     let is_between_outages = (run.healthy_until()..settings.trouble_at).contains(&at);
     let stays_down = run.outcome.recovery == Recovery::StillDown && !is_between_outages;

@@ -19,7 +19,9 @@ const HEART: &str = "M0 5C-10-2-3-8 0-2 3-8 10-2 0 5Z";
 /// Renders Ana and her page of recommendations.
 pub fn page(geometry: &Geometry, result: UserResult) -> Html {
     let Geometry { wire_y, page: [left, right], font_size, is_narrow, .. } = *geometry;
-    let (x, top, width) = (left.midpoint(right), wire_y - ABOVE_WIRE, right - left);
+    let x = left.midpoint(right);
+    let top = wire_y - ABOVE_WIRE;
+    let width = right - left;
     let (mood, tone, class) = match result {
         UserResult::TimedOut | UserResult::FailedFast => (Expression::Bad, Tone::Bad, "red"),
         UserResult::Answered | UserResult::Fallback => (Expression::Good, Tone::Ink, ""),

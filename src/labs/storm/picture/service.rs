@@ -38,7 +38,8 @@ pub fn queue(geometry: &Geometry, queue: &Queue) -> Html {
     } else {
         (0..).zip(squares).map(place).collect()
     };
-    let (tail, height) = (geometry.queue_tail(), geometry.box_height());
+    let tail = geometry.queue_tail();
+    let height = geometry.box_height();
     let middle = tail.midpoint(queue_head);
     html! {
         <g class="storm-queue">
@@ -56,7 +57,8 @@ pub fn queue(geometry: &Geometry, queue: &Queue) -> Html {
 pub fn server(picture: &Picture, snapshot: &Snapshot) -> Html {
     let geometry = picture.geometry;
     let Geometry { wire_y, server: [left, right], font_size, .. } = *geometry;
-    let (x, height) = (left.midpoint(right), geometry.box_height());
+    let x = left.midpoint(right);
+    let height = geometry.box_height();
     let is_down = matches!(snapshot.server, ServerState::Impaired(Incident::Stopped | Incident::Down));
     let inside = if is_down {
         html! { <g class="crack" transform={translate([x, wire_y])}><path d={CRACK} /></g> }

@@ -23,7 +23,8 @@ const RESULTS: [UserResult; 5] =
 pub fn strip(run: &Run, geometry: &Geometry, at: Tick) -> Html {
     let first_s = (at.0 / Tick::SECOND.0 + 1).saturating_sub(N_SECONDS);
     let window = Tick(first_s * Tick::SECOND.0)..Tick((first_s + N_SECONDS) * Tick::SECOND.0);
-    let (top, height) = (geometry.band_top + 8, geometry.pick(60, 48));
+    let top = geometry.band_top + 8;
+    let height = geometry.pick(60, 48);
     let placed = place(&columns(run, window.start, at), geometry, top + height, height);
     let cells_of = |result: UserResult| -> Vec<Cell> {
         placed.iter().filter(|(other, _)| *other == result).map(|(_, cell)| *cell).collect()

@@ -114,7 +114,8 @@ impl Job for RunJob {
 
 fn breaker_states(settings: &Settings, events: &[Event]) -> Vec<(State, Range<Tick>)> {
     let mut states = Vec::new();
-    let (mut state, mut since) = (State::Closed, Tick::ZERO);
+    let mut state = State::Closed;
+    let mut since = Tick::ZERO;
     for event in events {
         let next = match event.what {
             EventKind::Opened => State::Open,
@@ -123,7 +124,8 @@ fn breaker_states(settings: &Settings, events: &[Event]) -> Vec<(State, Range<Ti
             _ => continue,
         };
         states.push((state, since..event.at));
-        (state, since) = (next, event.at);
+        state = next;
+        since = event.at;
     }
     states.extend(settings.breaker.map(|_| (state, since..settings.end)));
     states

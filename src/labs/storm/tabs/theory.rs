@@ -8,7 +8,8 @@ use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars}
 use crate::ui::format::format_thousands;
 
 pub fn theory(settings: &Settings) -> Html {
-    let (load, capacity) = (f64::from(settings.asked_per_s), f64::from(settings.capacity_per_s));
+    let load = f64::from(settings.asked_per_s);
+    let capacity = f64::from(settings.capacity_per_s);
     let in_storm = load_in_storm(settings);
     let row = |name: &str, length: f64, class| NamedBar {
         name: name.to_owned(),

@@ -115,10 +115,12 @@ fn capacity(assessment: &Assessment) -> Finding {
 }
 
 fn latency(assessment: &Assessment) -> Finding {
-    let (fleet, times) = (&assessment.described, assessment.times());
+    let fleet = &assessment.described;
+    let times = assessment.times();
     let Fleet { allowed_ppm, service: Service { timeout, .. }, .. } = *fleet;
     let timeouts_ppm = times.slower_ppm(timeout);
-    let (timeouts, allowed) = (percent_against(timeouts_ppm, allowed_ppm), exact_percent(allowed_ppm));
+    let timeouts = percent_against(timeouts_ppm, allowed_ppm);
+    let allowed = exact_percent(allowed_ppm);
     let within = |ppm| duration_against(times.quantile(ppm), timeout);
     let bound = if times.method == Method::UpperBound { "at most " } else { "" };
     let mut explanation = format!(
@@ -161,7 +163,8 @@ fn latency_advice(assessment: &Assessment) -> String {
 }
 
 fn outage(assessment: &Assessment) -> Finding {
-    let (fleet, [unmitigated, mitigated]) = (&assessment.described, assessment.outage);
+    let fleet = &assessment.described;
+    let [unmitigated, mitigated] = assessment.outage;
     let is_fine = unmitigated == OutageResult::Recovers(Tick::ZERO);
     let cause = match fleet.service.tries {
         1 => "The servers work through a backlog of requests that have already timed out.".to_owned(),
@@ -206,7 +209,8 @@ pub fn recovery(result: OutageResult) -> String {
 }
 
 fn database(service: &Service) -> Finding {
-    let (misses, capacity) = (service.misses(), u64::from(service.database));
+    let misses = service.misses();
+    let capacity = u64::from(service.database);
     let (severity, headline) = if misses > capacity {
         (Severity::Failing, "The database is overloaded, even with a warm cache.")
     } else if service.load > service.database {

@@ -78,7 +78,8 @@ pub fn cold_cache(service: &Service) -> Option<LabLink> {
 }
 
 pub fn alerts(fleet: &Fleet) -> Option<LabLink> {
-    let (load, objective) = (fleet.service.load, percent(1_000_000 - fleet.allowed_ppm));
+    let load = fleet.service.load;
+    let objective = percent(1_000_000 - fleet.allowed_ppm);
     (load <= LOAD_RANGE[1] && ERROR_BUDGETS_PPM.contains(&fleet.allowed_ppm))
         .then(|| link("Watch the alerts fire", "alarm", format!("load={load}/s&objective={objective}")))
 }

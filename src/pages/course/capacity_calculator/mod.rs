@@ -72,7 +72,8 @@ pub fn CapacityCalculator() -> Html {
 /// Renders the worst result on the page, followed by the other problems.
 fn verdict_view(assessment: &Assessment, findings: &[Finding], on_edit: &Callback<Edit>) -> Html {
     let (verdict, others) = findings::verdict(assessment, findings);
-    let (servers, recommended) = (assessment.fleet.service.servers, assessment.recommended.service.servers);
+    let servers = assessment.fleet.service.servers;
+    let recommended = assessment.recommended.service.servers;
     let use_recommended = if servers < recommended && recommended <= form::SERVERS_MAX {
         let onclick = on_edit.reform(move |_: MouseEvent| Edit::servers(recommended));
         html! { <button type="button" {onclick}>{ dynamic_text(format!("Use {}", servers_text(recommended))) }</button> }
@@ -96,12 +97,15 @@ fn verdict_view(assessment: &Assessment, findings: &[Finding], on_edit: &Callbac
 fn utilisation_view(fleet: &Fleet, recommended: u32, severity: Severity) -> Html {
     let servers = fleet.service.servers;
     let group = recommended.div_ceil(SERVER_ICONS_MAX);
-    let (n_existing, n_total) = (servers.div_ceil(group), recommended.div_ceil(group));
+    let n_existing = servers.div_ceil(group);
+    let n_total = recommended.div_ceil(group);
     let row_height = 64 / n_total.div_ceil(20);
-    let (width, height) = (20, row_height - 6);
+    let width = 20;
+    let height = row_height - 6;
     let level = height * fleet.pooled().busy_percent().min(100) as u32 / 100;
     let cup = |at: u32| {
-        let (x, y) = (at % 20 * 27, at / 20 * row_height + 4);
+        let x = at % 20 * 27;
+        let y = at / 20 * row_height + 4;
         let exists = at < n_existing;
         html! {
             <g key={at}>

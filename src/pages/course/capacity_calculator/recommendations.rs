@@ -101,7 +101,8 @@ pub fn render(assessment: &Assessment) -> Html {
 }
 
 fn alerts(fleet: &Fleet) -> Html {
-    let (settings, timeout) = (prometheus_rules::workbook_settings(fleet.allowed_ppm), fleet.service.timeout);
+    let settings = prometheus_rules::workbook_settings(fleet.allowed_ppm);
+    let timeout = fleet.service.timeout;
     let sentences = prometheus_rules::describe(&settings, timeout);
     let on_save = Callback::from(move |_| {
         let rules = prometheus_rules::rules_yaml(&settings, timeout);
@@ -125,7 +126,8 @@ fn alerts(fleet: &Fleet) -> Html {
 pub fn policy_table(assessment: &Assessment) -> Html {
     const TITLE: &str = "Load-balancing policies compared";
     let policy_row = |PolicyResult { fleet, times, recommended }: &PolicyResult| {
-        let (timeout, name) = (fleet.service.timeout, policy_names(fleet.balancing)[0]);
+        let timeout = fleet.service.timeout;
+        let name = policy_names(fleet.balancing)[0];
         let method = match times.method {
             Method::Formula => "formula",
             Method::Simulation => "simulation",

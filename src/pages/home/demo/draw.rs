@@ -55,7 +55,8 @@ fn value_card(value: i64, newest: i64) -> ValueCard {
 }
 
 fn message_hop(run: &DemoRun, hop: &Hop) -> MessageHop {
-    let (client, server) = (Participant::Client(hop.client as u8), Participant::Server(hop.server));
+    let client = Participant::Client(hop.client as u8);
+    let server = Participant::Server(hop.server);
     let (from, to, glyph) = match hop.kind {
         MessageKind::Write(value) => (client, server, MessageGlyph::Value(value_card(value, value))),
         MessageKind::Read => (client, server, MessageGlyph::Request),
@@ -125,8 +126,8 @@ fn scissors(link: &LinkCurve, on_cut: &Callback<()>) -> Html {
 fn lost_write(link: &LinkCurve, hop: &Hop, is_narrow: bool, at: Tick) -> Html {
     let MessageKind::Write(value) = hop.kind else { return Html::default() };
     let fallen = ((at.0 - lost_at(hop).0) as f64 / FALL.0 as f64).min(1.0).powi(2);
-    let ((x, y), (dx, dy, size)) =
-        (bezier_point(link.curve, 0.5), if is_narrow { (84.0, -26.0, 25.0) } else { (-34.0, 50.0, 33.0) });
+    let (x, y) = bezier_point(link.curve, 0.5);
+    let (dx, dy, size) = if is_narrow { (84.0, -26.0, 25.0) } else { (-34.0, 50.0, 33.0) };
     html! {
         <g class="lost" transform={translate((x + dx * fallen, y + dy * fallen))}>
             { card((0.0, 0.0), value_card(value, value), size) }

@@ -124,7 +124,8 @@ impl DemoRun {
             }
             if journey.sent >= BEGIN {
                 let who = if coordinator == COORDINATORS[0] { Client::Ana } else { Client::Ben };
-                let (sent, arrives) = (since(journey.sent), since(journey.due));
+                let sent = since(journey.sent);
+                let arrives = since(journey.due);
                 hops.push(Hop { client: who, server, kind, sent, arrives, is_lost });
             }
         }

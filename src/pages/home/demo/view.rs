@@ -55,7 +55,8 @@ pub fn HomeDemo() -> Html {
     let run = use_memo(*step, |step| DemoRun::simulate(step.scenario()));
     let time = use_clip(DemoSettings::PARTITION_AT, run.end);
     let go_to = |to: Step| {
-        let (step, time) = (step.clone(), time.clone());
+        let step = step.clone();
+        let time = time.clone();
         Callback::from(move |()| {
             let run = DemoRun::simulate(to.scenario());
             step.set(to);

@@ -22,7 +22,8 @@ pub fn use_card_keys() {
 }
 
 fn listen() -> Option<EventListener> {
-    let (document, options) = (browser::document()?, EventListenerOptions::enable_prevent_default());
+    let document = browser::document()?;
+    let options = EventListenerOptions::enable_prevent_default();
     Some(EventListener::new_with_options(&document, "keydown", options, |event| {
         if let Some(control) = event.dyn_ref().and_then(control_for) {
             event.prevent_default();

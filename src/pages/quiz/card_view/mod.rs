@@ -62,7 +62,8 @@ pub fn CardFrame(props: &CardFrameProps) -> Html {
     let evidence = card.evidence.as_ref().map(|run| numeric.map_or_else(|| run.clone(), |it| it.evidence(run)));
     let prompt = displayed(&card.prompt, numeric);
     let stage = stage::Stage { card, evidence, prompt: &prompt, phase };
-    let (picture, topic) = (stage.picture(), content::topic_of_card(&card.id).map_or("", |topic| topic.title));
+    let picture = stage.picture();
+    let topic = content::topic_of_card(&card.id).map_or("", |topic| topic.title);
     let layout = match &picture {
         None => Some("single"),
         Some(_) => (!card.picture.is_shown_first() && card.picture.timeline.is_empty()).then_some("late-picture"),

@@ -19,7 +19,8 @@ pub struct StepsProps {
 pub fn Steps(StepsProps { steps, on_move }: &StepsProps) -> Html {
     let announcement = use_state(String::new);
     let on_move = {
-        let (steps, announcement) = (steps.clone(), announcement.setter());
+        let steps = steps.clone();
+        let announcement = announcement.setter();
         on_move.reform(move |[from, to]: [usize; 2]| {
             announcement.set(format!("{}: now {} of {}", plain(steps[from]), to + 1, steps.len()));
             [from, to]

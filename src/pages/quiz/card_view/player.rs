@@ -63,7 +63,8 @@ fn StaticRun(props: &RunProps) -> Html {
 fn static_clip(props: &RunProps, draw: fn(&StaticViewProps) -> Html, viewport: Viewport) -> RunClip {
     let Picture { before, pause_ms, until_ms, .. } = props.picture;
     let scenario = if props.is_answered || before.is_empty() { &props.run.scenario } else { before }.clone();
-    let (from, until) = (u64::from(pause_ms.unwrap_or_default()), until_ms.map(u64::from));
+    let from = u64::from(pause_ms.unwrap_or_default());
+    let until = until_ms.map(u64::from);
     let stop = |gap, until: u64| Tick((from + until.saturating_sub(from) * gap / N_EVEN_GAPS) * Tick::MILLISECOND.0);
     let frame = move |at: Tick| {
         let at = until.map(|_| format!("&at={}ms", at.0 / Tick::MILLISECOND.0)).unwrap_or_default();
@@ -109,7 +110,8 @@ fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
     let pause = picture.pause_ms.map_or(Tick::ZERO, pause_time);
     let stops = stops(&clip.stops, pause, picture.until_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0)));
     let position = |index: usize| Tick(index as u64 * GAP);
-    let (paused_at, end) = (position(stops.partition_point(|stop| *stop < pause)), position(stops.len() - 1));
+    let paused_at = position(stops.partition_point(|stop| *stop < pause));
+    let end = position(stops.len() - 1);
     let playhead = use_clip(paused_at, end);
     let play_from = {
         let playhead = playhead.clone();
@@ -128,7 +130,8 @@ fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
     }
     // Until the card is answered, no other time can be drawn, wherever the playhead is.
     let time_at = move |position: Tick| if is_answered { interpolate(&stops, position) } else { pause };
-    let (now, is_playing) = (time_at(playhead.at), playhead.is_playing);
+    let now = time_at(playhead.at);
+    let is_playing = playhead.is_playing;
     let result = (clip.result)(now).filter(|(at, _)| is_answered && playhead.at == end && *at > pause);
     let caption = result.map_or_else(|| (clip.caption)(now), |(_, sentence)| sentence);
     let onclick = {
@@ -163,7 +166,8 @@ fn stops(events: &[Tick], pause: Tick, until: Option<Tick>) -> Vec<Tick> {
 /// Converts a playhead position to simulated time.
 fn interpolate(stops: &[Tick], position: Tick) -> Tick {
     let stop = |index: u64| stops[(index as usize).min(stops.len() - 1)].0;
-    let (from, to) = (stop(position.0 / GAP), stop(position.0 / GAP + 1));
+    let from = stop(position.0 / GAP);
+    let to = stop(position.0 / GAP + 1);
     Tick(from + (to - from) * (position.0 % GAP) / GAP)
 }
 

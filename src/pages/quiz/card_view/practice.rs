@@ -39,7 +39,8 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
     let (draft, on_draft) = use_draft(&card.id, seed);
     let error = use_state(|| None::<String>);
     let has_second_try = use_state(|| true);
-    let (ticked, is_revealed) = (use_state(Vec::new), use_state(|| false));
+    let ticked = use_state(Vec::new);
+    let is_revealed = use_state(|| false);
     use_glossary(!card.term.is_empty());
     let is_answered = answer.is_some() || *is_revealed;
     let was_answered = use_mut_ref(|| is_answered);
@@ -79,7 +80,8 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
                     error.set(None);
                 })
             };
-            let (response, reading) = (draft.as_ref(), (*error).clone().map_or(Ok(String::new()), Err));
+            let response = draft.as_ref();
+            let reading = (*error).clone().map_or(Ok(String::new()), Err);
             (answer_controls(AnswerControls { question, response, is_selectable: false, reading, on_change }), buttons)
         }
         (None, _) if is_answered => {
@@ -103,10 +105,8 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
         None => String::new(),
     };
     let actions = html! { <><>{ for buttons }</><div class="session-moves">{ props.moves.clone() }</div></> };
-    let (numeric, phase) = (
-        question.as_ref().and_then(Question::numeric).cloned(),
-        if is_answered { Phase::Answered } else { Phase::Open },
-    );
+    let numeric = question.as_ref().and_then(Question::numeric).cloned();
+    let phase = if is_answered { Phase::Answered } else { Phase::Open };
     html! {
         <CardFrame {card} {numeric} {phase} name={&props.name} {actions}>
             <p class="hidden-name" data-announce="guide">{ dynamic_text(verdict) }</p>
@@ -172,11 +172,13 @@ fn checker(
 fn marker(question: &Question, on_answer: &Callback<Answer>) -> Callback<Option<Response>> {
     let question = question.clone();
     on_answer.reform(move |response: Option<Response>| {
-        let (card, grade) = (question.card, question.grade(response.as_ref()));
+        let card = question.card;
+        let grade = question.grade(response.as_ref());
         let rating = if grade.is_right { Rating::Good } else { Rating::Again };
         let mode =
             if let CardKind::Predict(_) = card.kind { AnswerMode::Prediction } else { question.kind.answer_mode() };
-        let (given, expected) = (grade.given.as_ref().map(AnswerText::plain).unwrap_or_default(), grade.right.plain());
+        let given = grade.given.as_ref().map(AnswerText::plain).unwrap_or_default();
+        let expected = grade.right.plain();
         AnswerEvent {
             card: &card.id,
             mode,
@@ -200,6 +202,8 @@ fn rate(card: &Card, rating: Rating) -> Answer {
 
 fn review(card: &Card, rating: Rating, mode: AnswerMode) -> Review {
     let now = browser::local_time();
-    let (card, rating, utc_offset_min) = (card.id.clone(), Some(rating), Some(now.utc_offset_min));
+    let card = card.id.clone();
+    let rating = Some(rating);
+    let utc_offset_min = Some(now.utc_offset_min);
     Review { card, at: now.at, rating, mode, misconception: None, utc_offset_min }
 }

@@ -32,7 +32,8 @@ pub struct Stage<'a> {
 impl Stage<'_> {
     /// Renders the picture, if the card has one in this phase.
     pub fn picture(&self) -> Option<Html> {
-        let (picture, is_answered) = (&self.card.picture, self.phase == Phase::Answered);
+        let picture = &self.card.picture;
+        let is_answered = self.phase == Phase::Answered;
         let is_shown = !picture.hidden && (is_answered || picture.is_shown_first());
         match self.evidence.clone().filter(|run| is_shown && content::lab(&run.lab).is_some()) {
             Some(run) => Some(html! { <LazyRun run={RunProps { run, picture, is_answered }} /> }),

@@ -30,7 +30,8 @@ pub fn points(answer: &[Inline]) -> Vec<Vec<Inline>> {
 
 /// Splits text after each sentence, except inside formatting and links. Joining the parts restores the text.
 fn sentences(text: &[Inline]) -> Vec<Vec<Inline>> {
-    let (mut sentences, mut current) = (Vec::new(), Vec::new());
+    let mut sentences = Vec::new();
+    let mut current = Vec::new();
     for part in text {
         let Inline::Text(text) = part else {
             current.push(part.clone());
@@ -63,7 +64,9 @@ pub fn bind_formulas(mut text: Vec<Inline>) -> Vec<Inline> {
     for part in &mut text {
         let Inline::Text(words) = part else { continue };
         let operators = ['=', '<', '>', '≤', '≥', '+', '−', '×'];
-        let (mut bound, mut n_bound, mut is_after_operator) = (String::new(), 0, false);
+        let mut bound = String::new();
+        let mut n_bound = 0;
+        let mut is_after_operator = false;
         for (index, word) in words.split(' ').enumerate() {
             let is_operator = word.strip_prefix(operators) == Some("");
             let is_bound = is_after_operator || (is_operator && n_bound < FORMULA_CHARS_MAX) || word.starts_with('%');

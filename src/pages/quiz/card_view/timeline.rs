@@ -15,7 +15,9 @@ pub fn render(operations: &[TimedOperation], is_answered: bool) -> Html {
     let x = |ms: u32| LEFT + WIDTH * ms / end;
     let axis = ROW * operations.len() as u32 + 12;
     let row = |(row, operation): (u32, &TimedOperation)| {
-        let (left, right, top) = (x(operation.from_ms), x(operation.to_ms), ROW * row + 36);
+        let left = x(operation.from_ms);
+        let right = x(operation.to_ms);
+        let top = ROW * row + 36;
         let violation = if is_answered { operation.violation.as_str() } else { "" };
         let tick =
             |ms: u32| html! { <text class="tick" x={x(ms).to_string()} y={(axis + 22).to_string()}>{ ms }</text> };

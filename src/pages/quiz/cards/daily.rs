@@ -72,14 +72,17 @@ impl Params {
         let topic =
             params.take_known("topic", find, |id| format!("there is no topic `{id}`; these are your usual cards"));
         let set = take_choice(&mut params, "set", DailySet::Due, SETS);
-        let (card, is_summary) = (params.take_text("card"), params.take_text("page").as_deref() == Some(SUMMARY));
+        let card = params.take_text("card");
+        let is_summary = params.take_text("page").as_deref() == Some(SUMMARY);
         (Params { set, topic, card, is_summary }, params.finish(&["set", "topic"]))
     }
 }
 
 #[component]
 pub fn DailyCards() -> Html {
-    let (site, progress, scope) = (use_site(), use_progress().progress, use_study_scope());
+    let site = use_site();
+    let progress = use_progress().progress;
+    let scope = use_study_scope();
     let (Params { set, topic, card, is_summary }, warnings) = Params::parse(&site.location.query, &scope.all_topics);
     let scope = scope.limited_to(topic);
     // A round belongs to the day on which the page was opened, even if the next one begins meanwhile.

@@ -36,8 +36,11 @@ pub struct CardListProps {
 
 #[component]
 pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
-    let (site, saved, decks) = (use_site(), use_progress(), use_deck_topics());
-    let (progress, is_loaded) = (saved.progress, *saved.status != progress::StorageStatus::NotLoaded);
+    let site = use_site();
+    let saved = use_progress();
+    let decks = use_deck_topics();
+    let progress = saved.progress;
+    let is_loaded = *saved.status != progress::StorageStatus::NotLoaded;
     let mut params = QueryParams::parse(&site.location.query);
     let deck = (*route == Route::Cards).then(|| params.take_text("deck")).flatten();
     let own = decks
@@ -65,7 +68,9 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
     {
         // A student who returns to a topic or deck continues with its first round that has a new card.
         let is_whole = list.story.is_none() && !list.is_chosen && !is_everything && !embed::is_embedded();
-        let (list, progress, replace_query) = (list.clone(), progress.clone(), site.replace_query.clone());
+        let list = list.clone();
+        let progress = progress.clone();
+        let replace_query = site.replace_query.clone();
         let can_resume = is_whole && !list.names_position && warnings.is_empty() && is_loaded;
         use_effect_with((can_resume, list.entries.len()), move |(can_resume, n)| {
             let first_new = list.masteries(&progress).iter().position(|mastery| *mastery == Mastery::New);
@@ -81,7 +86,8 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
     }
     let at = (list.page != Some(SUMMARY)).then_some(list.at - range.start);
     let on_move = {
-        let (list, range) = (list.clone(), range.clone());
+        let list = list.clone();
+        let range = range.clone();
         site.push_in_page.reform(move |to: Option<usize>| match to {
             Some(at) => list.location(Some(range.start + at), false),
             None => {
@@ -110,7 +116,8 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
         },
     };
     let aside = interview.map(|texts| interview::spoken_answer(texts, &list.entries[list.at].id)).unwrap_or_default();
-    let (ending, notices) = (list.ending(range.end, &site.push_in_page), query_warnings(&warnings));
+    let ending = list.ending(range.end, &site.push_in_page);
+    let notices = query_warnings(&warnings);
     html! { <RoundPlayer {title} kind={RoundKind::Cards} {handle} {at} {on_move} {part} {tools} {notices} {aside} {ending} /> }
 }
 

@@ -48,7 +48,8 @@ pub struct RoundPlayerProps {
 
 #[component]
 pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
-    let (round, at) = (&props.handle.round, props.at);
+    let round = &props.handle.round;
+    let at = props.at;
     let player = Player { props: props.clone(), progress: use_progress() };
     let id = at.and_then(|at| round.cards.get(at));
     let wanted = round.cards.iter().filter(|other| id.is_none_or(|id| id == *other) && content::card(other).is_none());
@@ -86,8 +87,8 @@ pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
             } else {
                 round.seed_at(at)
             };
-            let (on_answer, moves) =
-                (player.callback(move |player, answer| player.record(at, answer)), player.moves(at));
+            let on_answer = player.callback(move |player, answer| player.record(at, answer));
+            let moves = player.moves(at);
             html! {
                 <PracticeCard key={format!("{} {seed}", card.id)} {card} {seed} name={format!("Card {position}")}
                     answer={round.answers[at].clone()} {on_answer} {moves} aside={props.aside.clone()} />
@@ -198,8 +199,9 @@ impl Player {
     /// Renders Undo, Previous and Next.
     fn moves(&self, at: usize) -> Html {
         let RoundPlayerProps { handle, on_move, kind, .. } = &self.props;
-        let (previous, next, is_answered) =
-            (handle.round.previous(at), handle.round.next(at), handle.round.answers[at].is_some());
+        let previous = handle.round.previous(at);
+        let next = handle.round.next(at);
+        let is_answered = handle.round.answers[at].is_some();
         let name = match (next, kind) {
             // Revealing an answer records nothing until the student has rated it.
             (None, RoundKind::Cards) if !is_answered => "Skip and finish",

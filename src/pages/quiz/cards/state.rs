@@ -54,7 +54,8 @@ fn keep(round: &Round) {
 #[hook]
 pub fn use_round(key: String, names_position: bool, draw: impl FnOnce() -> Option<Vec<String>>) -> Option<RoundHandle> {
     let is_revisit = use_site().navigation_kind == NavigationKind::History;
-    let (latest, render) = (use_mut_ref(|| None::<(Round, usize)>), use_force_update());
+    let latest = use_mut_ref(|| None::<(Round, usize)>);
+    let render = use_force_update();
     let is_wanted = |round: &Round| round.key == key && (!round.is_finished || names_position || is_revisit);
     let is_begun = |round: &Round| {
         let has_draft = |(at, card): (usize, &String)| kept_draft(card, round.seed_at(at)).is_some();

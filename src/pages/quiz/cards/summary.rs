@@ -28,8 +28,10 @@ pub fn summary(round: &Round, ending: &Ending, on_retry: Option<Callback<Vec<usi
     let results: Vec<(&str, bool)> =
         answered.filter_map(|(id, answer)| Some((id.as_str(), answer.as_ref()?.review.is_right()))).collect();
     let is_open = |at: &usize| round.answers[*at].as_ref().is_none_or(|answer| !answer.review.is_right());
-    let (n, open) = (round.cards.len(), (0..round.cards.len()).filter(is_open).collect::<Vec<_>>());
-    let (n_open, n_skipped) = (open.len(), n - results.len());
+    let n = round.cards.len();
+    let open = (0..round.cards.len()).filter(is_open).collect::<Vec<_>>();
+    let n_open = open.len();
+    let n_skipped = n - results.len();
     let retry = on_retry.filter(|_| n_open > 0).map(|on_retry| {
         let name = match n_skipped {
             0 => format!("Retry the {n_open} you missed"),

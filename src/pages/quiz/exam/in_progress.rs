@@ -144,8 +144,8 @@ fn correction_note(change: Option<&Change>, is_corrected: bool) -> Html {
 
 fn number_state((item, answer): (&Item, &ShownAnswer)) -> NumberState {
     let is_answered = answer.response.is_some();
-    let (answered, flagged) =
-        (if is_answered { "answered" } else { "not answered" }, if answer.is_flagged { ", flagged" } else { "" });
+    let answered = if is_answered { "answered" } else { "not answered" };
+    let flagged = if answer.is_flagged { ", flagged" } else { "" };
     let class = classes!(is_answered.then_some("filled"), answer.is_flagged.then_some("flagged"));
     NumberState { label: item.label.clone(), class, sign: "", words: format!("{answered}{flagged}") }
 }

@@ -47,7 +47,8 @@ pub fn ExamPage() -> Html {
     let site = use_site();
     let decks = use_decks();
     let scope = use_study_scope_with(&decks);
-    let (all_topics, is_loaded) = (scope.all_topics, scope.is_loaded);
+    let all_topics = scope.all_topics;
+    let is_loaded = scope.is_loaded;
     let (query, reviewed) = review::split_query(&site.location.query);
     let (mut config, warnings) = ExamConfig::from_query(query, &all_topics);
     if query.is_empty() {

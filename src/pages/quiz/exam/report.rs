@@ -108,7 +108,8 @@ fn topic_row((topic, n_right, n): (&'static Topic, usize, usize)) -> Html {
 
 /// Renders a question with its answers. On screen, a correct one shows only its subject.
 fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> Html {
-    let (item, is_right) = (&report.questions.items[at], report.grades[at].is_right);
+    let item = &report.questions.items[at];
+    let is_right = report.grades[at].is_right;
     let response = report.answers[at].response.as_ref();
     let (subject, prompt, answers) = match &item.task {
         Task::Card(question) => (

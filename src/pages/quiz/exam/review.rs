@@ -32,7 +32,9 @@ pub fn navigator(site: &Site, report: &Report) -> Callback<Option<usize>> {
 }
 
 pub fn review(site: &Site, report: &Report, at: usize) -> Html {
-    let (item, n, go_to) = (&report.questions.items[at], report.grades.len(), navigator(site, report));
+    let item = &report.questions.items[at];
+    let n = report.grades.len();
+    let go_to = navigator(site, report);
     let button = |class: &'static str, name: &'static str, to: Option<usize>| {
         html! { <button key={name} type="button" {class} onclick={go_to.reform(move |_: MouseEvent| to)}>{ name }</button> }
     };
@@ -46,7 +48,8 @@ pub fn review(site: &Site, report: &Report, at: usize) -> Html {
         NumberState { label: item.label.clone(), class: classes!(class), sign, words: words.to_owned() }
     };
     let name = format!("Question {} of {}", item.label, report.questions.n_questions());
-    let (response, actions) = (report.answers[at].response.as_ref(), html! { <>{ for buttons }</> });
+    let response = report.answers[at].response.as_ref();
+    let actions = html! { <>{ for buttons }</> };
     let question = match &item.task {
         Task::Card(question) => html! {
             <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}

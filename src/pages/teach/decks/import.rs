@@ -197,7 +197,8 @@ fn deck_sentence(deck: &UserDeck, verb: &str) -> String {
 pub fn import_form(decks: &DecksHandle, set_outcome: &UseStateSetter<ImportOutcome>, fields: &[NodeRef; 2]) -> Html {
     let [text, name] = fields;
     let on_file = {
-        let (decks, set_outcome) = (decks.clone(), set_outcome.clone());
+        let decks = decks.clone();
+        let set_outcome = set_outcome.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             if let Some(file) = field.files().and_then(|files| files.get(0)) {
@@ -212,7 +213,9 @@ pub fn import_form(decks: &DecksHandle, set_outcome: &UseStateSetter<ImportOutco
         })
     };
     let on_paste = {
-        let (decks, set_outcome, fields) = (decks.clone(), set_outcome.clone(), fields.clone());
+        let decks = decks.clone();
+        let set_outcome = set_outcome.clone();
+        let fields = fields.clone();
         Callback::from(move |_: MouseEvent| {
             let [text, name] = &fields;
             let text = text.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
@@ -259,7 +262,9 @@ pub fn import_form(decks: &DecksHandle, set_outcome: &UseStateSetter<ImportOutco
 /// Renders the outcome of the last import, with its errors.
 pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseStateSetter<ImportOutcome>) -> Html {
     let ambiguity = outcome.ambiguity.as_ref().map_or_else(placeholder, |(source, ambiguity)| {
-        let (source, decks, setter) = (source.clone(), decks.clone(), setter.clone());
+        let source = source.clone();
+        let decks = decks.clone();
+        let setter = setter.clone();
         ambiguity
             .view(&Callback::from(move |options| import_deck(source.clone(), options, decks.clone(), setter.clone())))
     });

@@ -50,7 +50,8 @@ pub fn DecksPage() -> Html {
     let selected_topic = use_state(|| content::published_topics().next());
     let loading = use_text_bundles(selected_topic.iter().map(|topic| TextBundle::Cards(topic)).collect());
     let on_drop = {
-        let (decks, outcome) = (decks.clone(), outcome.setter());
+        let decks = decks.clone();
+        let outcome = outcome.setter();
         Callback::from(move |event: DragEvent| {
             if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
                 event.prevent_default();
@@ -139,12 +140,15 @@ fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAct
         html! { <button type="button" {onclick} aria-label={name}>{ extension.to_ascii_uppercase() }</button> }
     };
     let on_edit = {
-        let (action, id) = (action.setter(), deck.id.clone());
+        let action = action.setter();
+        let id = deck.id.clone();
         Callback::from(move |_| action.set(DeckAction::Editing(id.clone())))
     };
     let is_confirming = **action == DeckAction::Removing(deck.id.clone());
     let on_remove = {
-        let (decks, action, id) = (decks.clone(), action.setter(), deck.id.clone());
+        let decks = decks.clone();
+        let action = action.setter();
+        let id = deck.id.clone();
         Callback::from(move |()| {
             if is_confirming {
                 decks.remove(&id);

@@ -354,7 +354,8 @@ impl EmbedConfig {
                 Self::new(EmbedContent::Lab { lab, preset: String::new(), scenario })
             }
             Route::ProtocolEditor => {
-                let (challenge, changes) = (params.take_text("c").unwrap_or_default(), params.take_all(&TASK_KEYS));
+                let challenge = params.take_text("c").unwrap_or_default();
+                let changes = params.take_all(&TASK_KEYS);
                 let content = EmbedContent::Task { challenge, changes };
                 EmbedConfig { hidden: vec!["hint", "solution"], height: TASK_HEIGHT, ..Self::new(content) }
             }

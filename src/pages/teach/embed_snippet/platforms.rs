@@ -195,7 +195,9 @@ const SHORTCODE: &str = "<iframe src=\"{{ .Get \"src\" }}\" title=\"{{ .Get \"ti
                          allow=\"clipboard-write; fullscreen\"></iframe>\n";
 
 fn shortcode(config: &EmbedConfig, root: &str) -> String {
-    let (url, title, height) = (iframe_url(config, root), title(config), config.height);
+    let url = iframe_url(config, root);
+    let title = title(config);
+    let height = config.height;
     format!("{{{{< faultline src=\"{url}\" title=\"{}\" height=\"{height}\" >}}}}\n", escape_html(&title))
 }
 

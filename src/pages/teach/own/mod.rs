@@ -73,7 +73,8 @@ impl PartialEq for LabView {
 /// Returns the texts of attachments, each given as its key and value, or `None` while files are being fetched.
 #[hook]
 fn use_attachments(attachments: Vec<(&'static str, String)>) -> Option<Result<Vec<String>, String>> {
-    let (root, texts) = (use_site().href(&Route::Home, ""), use_state(|| None));
+    let root = use_site().href(&Route::Home, "");
+    let texts = use_state(|| None);
     let setter = texts.setter();
     use_effect_with((), move |()| spawn_local(async move { setter.set(Some(read_all(&root, &attachments).await)) }));
     (*texts).clone()

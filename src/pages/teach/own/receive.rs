@@ -22,7 +22,9 @@ use crate::study::scheduler::Day;
 
 #[component]
 pub fn Receive() -> Html {
-    let (site, progress, decks) = (use_site(), use_progress(), use_decks());
+    let site = use_site();
+    let progress = use_progress();
+    let decks = use_decks();
     let activity = use_activity();
     let attachments = attachments(&site.location.query);
     let texts = use_attachments(attachments.clone());
@@ -33,7 +35,9 @@ pub fn Receive() -> Html {
     let is_loaded = *progress.status != StorageStatus::NotLoaded && decks.status != StorageStatus::NotLoaded;
     let is_course_page = site.location.route == Route::Course;
     {
-        let (site, progress, received) = (site.clone(), progress.clone(), received.clone());
+        let site = site.clone();
+        let progress = progress.clone();
+        let received = received.clone();
         let set_joined = joined.setter();
         let activity = activity.clone();
         use_effect_with(is_loaded && received.is_some(), move |is_ready| {

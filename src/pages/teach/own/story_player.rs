@@ -41,7 +41,8 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
     // A story that was pasted behind another lab's address opens in its own lab.
     let other_lab = story.map(|story| Route::lab(story.lab.get_ref())).filter(|route| *route != Route::Lab(lab));
     {
-        let (site, query) = (site.clone(), format!("{}={link}", attachment::STORY));
+        let site = site.clone();
+        let query = format!("{}={link}", attachment::STORY);
         use_effect_with(other_lab.clone(), move |route| {
             if let Some(route) = route.clone() {
                 browser::replace_url(&site.href(&route, &query));

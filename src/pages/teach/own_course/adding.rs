@@ -57,7 +57,8 @@ pub fn AddButtons(AddButtonsProps { course, decks }: &AddButtonsProps) -> Html {
 }
 
 fn option(course: &CourseHandle, item: Item, title: String, detail: String) -> Html {
-    let (is_on, course) = (course.value.items.contains(&item), course.clone());
+    let is_on = course.value.items.contains(&item);
+    let course = course.clone();
     html! { <li>{ checkbox("", title, is_on, move |is_on| course.set_item(item.clone(), is_on)) }<small>{ detail }</small></li> }
 }
 

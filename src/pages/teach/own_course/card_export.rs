@@ -90,7 +90,8 @@ pub fn CardExport(CardExportProps { contents, decks }: &CardExportProps) -> Html
     let output = use_state(|| 0);
     let latest = use_query_state(&selection);
     let change = {
-        let (site, message) = (site.clone(), message.setter());
+        let site = site.clone();
+        let message = message.setter();
         move |change: &dyn Fn(&mut Selection)| {
             let before = latest.borrow().clone();
             change(&mut latest.borrow_mut());
@@ -108,7 +109,9 @@ pub fn CardExport(CardExportProps { contents, decks }: &CardExportProps) -> Html
     let is_loaded = sources.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
     let root = site.href(&Route::Home, "");
     let save = {
-        let (cards, message, root) = (cards.clone(), message.setter(), root.clone());
+        let cards = cards.clone();
+        let message = message.setter();
+        let root = root.clone();
         move |format: Format| {
             let export = Export { cards: cards.clone(), root: browser::absolute_url(&root) };
             let (name, mime) = format.file();
@@ -166,7 +169,8 @@ fn selection_form(
         select("Cards", options, choice_name(selection.kinds, KINDS), on_select)
     };
     let on_toggle = {
-        let (change, all) = (change.clone(), all_topics.to_vec());
+        let change = change.clone();
+        let all = all_topics.to_vec();
         Callback::from(move |(picked, is_on): (Vec<Askable>, bool)| {
             change(&|selection| selection.set_picked(&picked, is_on, &all));
         })

@@ -88,7 +88,8 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
         let mut results: Vec<Askable> =
             first.iter().filter_map(|id| found.iter().copied().find(|it| it.id() == *id)).collect();
         results.extend(found.into_iter().filter(|it| !first.contains(&it.id())));
-        let (n, noun) = (results.len(), offers.noun());
+        let n = results.len();
+        let noun = offers.noun();
         let toggle_all = |name: String, is_on: bool| {
             let results = results.clone();
             let onclick = on_toggle.reform(move |_: MouseEvent| (results.clone(), is_on));
@@ -125,7 +126,8 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
 }
 
 fn on_search_input(search_text: &UseStateSetter<String>, n_visible: &UseStateSetter<usize>) -> Callback<InputEvent> {
-    let (search_text, n_visible) = (search_text.clone(), n_visible.clone());
+    let search_text = search_text.clone();
+    let n_visible = n_visible.clone();
     Callback::from(move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         search_text.set(field.value());

@@ -31,18 +31,22 @@ pub struct EmbeddedCardsProps {
 
 #[component]
 pub fn EmbeddedCards(EmbeddedCardsProps { topics }: &EmbeddedCardsProps) -> Html {
-    let (stage, selection) = (use_state_eq(|| Stage::Closed), use_state(|| Selection::from_query("topics=", topics).0));
+    let stage = use_state_eq(|| Stage::Closed);
+    let selection = use_state(|| Selection::from_query("topics=", topics).0);
     let go = |to: Stage| {
         let stage = stage.setter();
         move || stage.set(to)
     };
     let ids = selection.ids(topics);
-    let (open, close, share) = (go(Stage::Choosing), go(Stage::Closed), go(Stage::Sharing));
+    let open = go(Stage::Choosing);
+    let close = go(Stage::Closed);
+    let share = go(Stage::Sharing);
     let dialog = match *stage {
         Stage::Closed => None,
         Stage::Choosing => {
             let on_toggle = {
-                let (selection, topics) = (selection.clone(), topics.clone());
+                let selection = selection.clone();
+                let topics = topics.clone();
                 Callback::from(move |(picked, is_on): (Vec<Askable>, bool)| {
                     let mut next = (*selection).clone();
                     next.set_picked(&picked, is_on, &topics);

@@ -59,7 +59,9 @@ pub fn add_story_link(id: &str) -> Html {
 
 #[component]
 pub fn OwnCoursePage() -> Html {
-    let (site, builder, is_mounted) = (use_site(), use_lazy_fn(&BUILDER, Fetch::Now), use_is_mounted());
+    let site = use_site();
+    let builder = use_lazy_fn(&BUILDER, Fetch::Now);
+    let is_mounted = use_is_mounted();
     html! {
         <div class="page own-course">
             <header class="page-intro">
@@ -79,7 +81,9 @@ fn render_builder((): &()) -> Html {
 
 #[component]
 fn Builder() -> Html {
-    let (site, decks, course) = (use_site(), use_decks(), use_course());
+    let site = use_site();
+    let decks = use_decks();
+    let course = use_course();
     use_added_story(&site, &course);
     use_effect_with((course.clone(), decks.collection.clone()), |(course, decks)| {
         course.amend(|course| course.identify_decks(decks))
@@ -149,7 +153,8 @@ fn save_file(course: &CourseHandle, contents: &Contents) {
 /// Adds the story that the URL names, and takes it out of the URL.
 #[hook]
 fn use_added_story(site: &Site, course: &CourseHandle) {
-    let (replace_query, course) = (site.replace_query.clone(), course.clone());
+    let replace_query = site.replace_query.clone();
+    let course = course.clone();
     use_effect_with(QueryParams::parse(&site.location.query).take_text(ADD), move |id| {
         if let Some(id) = id {
             course.set_item(Item::SavedStory(id.clone()), true);

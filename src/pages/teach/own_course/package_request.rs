@@ -52,7 +52,8 @@ pub fn request(root: &str, contents: &Contents, settings: &PackageSettings) -> V
 fn problems_unit(kinds: &[&ProblemKind], seed: u64) -> Option<Value> {
     let page = |kind: &&ProblemKind| Route::lab(kind.lab).path();
     let step = |kind: &&ProblemKind| {
-        let (path, query) = (format!("own/{}/", kind.id), problem_link::numbered(kind.number(seed)));
+        let path = format!("own/{}/", kind.id);
+        let query = problem_link::numbered(kind.number(seed));
         json!({ "kind": "lab", "title": kind.title, "page": page(kind), "path": path, "query": query })
     };
     let steps: Vec<Value> = kinds.iter().map(step).collect();

@@ -81,7 +81,8 @@ pub fn ChooseQuestions(ChooseQuestionsProps { topics, ticked, seed, on_choose }:
     let dialog = (*draft).clone().map(|questions| {
         let chosen: Vec<&str> = questions.iter().map(|it| it.id()).collect();
         let on_toggle = {
-            let (questions, draft) = (questions.clone(), draft.setter());
+            let questions = questions.clone();
+            let draft = draft.setter();
             Callback::from(move |(toggled, is_on): (Vec<Askable>, bool)| {
                 let mut next = questions.clone();
                 match is_on {
@@ -115,7 +116,8 @@ pub fn ChooseQuestions(ChooseQuestionsProps { topics, ticked, seed, on_choose }:
         }
     });
     let on_open = {
-        let (draft, ticked) = (draft.setter(), ticked.clone());
+        let draft = draft.setter();
+        let ticked = ticked.clone();
         Callback::from(move |_| draft.set(Some(ticked.clone())))
     };
     html! {

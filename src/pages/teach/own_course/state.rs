@@ -56,8 +56,12 @@ pub fn use_course() -> CourseHandle {
     let redraw = use_force_update();
     let handle = {
         let State { tab, message, revision } = &*state.borrow();
-        let (id, value, message) = (tab.id.clone(), Rc::new(tab.value.clone()), message.clone());
-        let (status, can_undo, revision) = (tab.status, tab.can_undo(), *revision);
+        let id = tab.id.clone();
+        let value = Rc::new(tab.value.clone());
+        let message = message.clone();
+        let status = tab.status;
+        let can_undo = tab.can_undo();
+        let revision = *revision;
         CourseHandle { id, value, status, can_undo, message, revision, state: state.clone(), redraw }
     };
     let follower = handle.clone();

@@ -30,7 +30,8 @@ pub fn CopyButton(CopyButtonProps { name, text, done, class }: &CopyButtonProps)
     let is_copied = outcome.as_ref().filter(|(copied, _)| copied == text).map(|(_, is_copied)| *is_copied);
     let copied = text.clone();
     let onclick = Callback::from(move |_| {
-        let (text, outcome) = (copied.clone(), outcome.setter());
+        let text = copied.clone();
+        let outcome = outcome.setter();
         spawn_local(async move { outcome.set(Some((text.clone(), browser::copy(&text).await.is_ok()))) });
     });
     html! {

@@ -54,7 +54,8 @@ pub fn embed(
     }
     let config = EmbedConfig { story: request.story.clone(), ..(**state).clone() };
     let change: Change = {
-        let (state, on_change) = (state.clone(), builder.map(|builder| builder.on_change.clone()));
+        let state = state.clone();
+        let on_change = builder.map(|builder| builder.on_change.clone());
         Rc::new(move |change| {
             let mut config = (*state).clone();
             change(&mut config);
@@ -221,7 +222,8 @@ fn option_list(
 ) -> Html {
     let names: Rc<[&'static str]> = all.iter().map(|(name, _)| *name).collect();
     let option = |&(key, label): &EmbedOption| {
-        let (names, change) = (names.clone(), change.clone());
+        let names = names.clone();
+        let change = change.clone();
         checkbox(key, label.to_owned(), selected.contains(&key), move |is_on| {
             change(&|config| {
                 let list = list(config);

@@ -64,8 +64,9 @@ pub fn link(site: &Site, request: &ShareRequest, extras: Html) -> Html {
 pub fn present(site: &Site, ShareRequest { route, query, story, .. }: &ShareRequest, on_close: &Callback<()>) -> Html {
     let query = format!("{query}&{KEY}={ON}");
     let preview = html! { <Preview src={site.href(route, &format!("embed=1&motion=off&{query}"))} size={PROJECTOR} /> };
-    let (go, on_close, location) =
-        (site.push_in_page.clone(), on_close.clone(), Location { route: route.clone(), query });
+    let go = site.push_in_page.clone();
+    let on_close = on_close.clone();
+    let location = Location { route: route.clone(), query };
     let is_story = story.is_some() || location.query.starts_with("step=");
     let onclick = Callback::from(move |_| {
         // Browsers allow full screen only in response to a user gesture.

@@ -79,7 +79,8 @@ pub fn render((request, on_close): &(ShareRequest, Callback<()>)) -> Html {
 
 #[component]
 pub fn ShareDialog(ShareDialogProps { request, first, link_extras, builder, on_close }: &ShareDialogProps) -> Html {
-    let (site, open) = (use_site(), use_state_eq(|| *first));
+    let site = use_site();
+    let open = use_state_eq(|| *first);
     let config =
         use_state_eq(|| builder.as_ref().map_or_else(|| EmbedConfig::from_request(request), |it| it.config.clone()));
     let (outputs, names): (Vec<Output>, Vec<&str>) =
@@ -128,7 +129,8 @@ pub fn save_toml(title: &str, text: &str) {
 }
 
 fn file(story: &OwnStory) -> Html {
-    let (title, text) = (story.title.clone(), story.file.clone());
+    let title = story.title.clone();
+    let text = story.file.clone();
     let form = html! {
         <>
             <p class="lead">{ "Keep the story, edit it as text, or send it to a colleague." }</p>

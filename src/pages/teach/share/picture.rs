@@ -101,12 +101,14 @@ pub struct PictureOutputProps {
 pub fn PictureOutput(PictureOutputProps { request }: &PictureOutputProps) -> Html {
     let url = question_url(&use_site(), request);
     let options = use_state_eq(|| Options { hides_results: false, is_white: true, has_caption: true });
-    let (chosen, said) = (use_state_eq(|| 0), use_state_eq(String::new));
+    let chosen = use_state_eq(|| 0);
+    let said = use_state_eq(String::new);
     // Each result is stored with its options, because a slow one may arrive after a later one.
     let results = use_mut_ref(Vec::<(Options, Result<Drawn, String>)>::new);
     let redraw = use_force_update();
     use_effect_with(*options, {
-        let (url, results) = (url.clone(), results.clone());
+        let url = url.clone();
+        let results = results.clone();
         move |&options| {
             spawn_local(async move {
                 let Options { hides_results, is_white, has_caption } = options;
@@ -133,7 +135,8 @@ pub fn PictureOutput(PictureOutputProps { request }: &PictureOutputProps) -> Htm
         })
     };
     let button = |name: &'static str, class: &'static str, action: &'static str| {
-        let (picture, said) = (picture.cloned(), said.setter());
+        let picture = picture.cloned();
+        let said = said.setter();
         let disabled = picture.is_none();
         let onclick = Callback::from(move |_| {
             let Some((picture, said)) = picture.clone().zip(Some(said.clone())) else { return };

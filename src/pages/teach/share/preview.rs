@@ -23,9 +23,12 @@ pub struct PreviewProps {
 
 #[component]
 pub fn Preview(PreviewProps { src, size: (width, height), is_live, children }: &PreviewProps) -> Html {
-    let (site, room, percent) = (use_site(), use_node_ref(), use_state_eq(|| 100));
+    let site = use_site();
+    let room = use_node_ref();
+    let percent = use_state_eq(|| 100);
     use_effect_with((*width, *height), {
-        let (room, percent) = (room.clone(), percent.setter());
+        let room = room.clone();
+        let percent = percent.setter();
         move |&size| {
             let fit = move || scale_to_fit(&room, size).into_iter().for_each(|scaled| percent.set(scaled));
             fit();

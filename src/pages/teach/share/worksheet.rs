@@ -55,7 +55,8 @@ pub struct WorksheetOutputProps {
 
 #[component]
 pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) -> Html {
-    let (site, has_answers) = (use_site(), use_state_eq(|| false));
+    let site = use_site();
+    let has_answers = use_state_eq(|| false);
     let is_paged = use_state_eq(|| false);
     let tasks = use_memo((), |()| tasks(&site, request));
     let drawn = use_drawings(&tasks);
@@ -121,7 +122,8 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
 #[hook]
 fn use_drawings(tasks: &Rc<Vec<Task>>) -> Vec<Option<Drawn>> {
     let drawn = use_state(Vec::new);
-    let (setter, tasks) = (drawn.setter(), tasks.clone());
+    let setter = drawn.setter();
+    let tasks = tasks.clone();
     use_effect_with((), move |()| {
         spawn_local(async move {
             let mut all = Vec::new();
@@ -141,7 +143,8 @@ fn tasks(site: &Site, request: &ShareRequest) -> Vec<Task> {
         Some(story) => (&story.exercises.story, query.as_str()),
         None if query.starts_with("step=") => (&content::exercises(lab.id).story, ""),
         None => {
-            let (text, answer) = ("What happens, and why?".to_owned(), run.as_ref().map(|run| run.report.clone()));
+            let text = "What happens, and why?".to_owned();
+            let answer = run.as_ref().map(|run| run.report.clone());
             return vec![Task {
                 lead_in: String::new(),
                 text,
@@ -206,7 +209,8 @@ impl Task {
         let locked = settings.iter().filter(|(key, _)| step.locked.iter().any(|it| it == key)).map(|(_, label)| *label);
         let locked = locked.collect::<Vec<_>>().join("; ");
         let note = if locked.is_empty() { locked } else { format!(" Do not change: {locked}.") };
-        let (text, answer) = (strip_terms(&step.prompt) + &note, number + &strip_terms(&sentence));
+        let text = strip_terms(&step.prompt) + &note;
+        let answer = number + &strip_terms(&sentence);
         let count = content::exercises(lab).count_condition(step);
         let goal = step.is_goal().then(|| Goal { count, hint: step.hint.clone() });
         let answer = if answer.is_empty() && step.is_goal() { ANY_SOLUTION.to_owned() } else { answer };

@@ -62,7 +62,8 @@ impl Desk {
     }
 
     fn show_place(&self) {
-        let (steps, view) = (&self.editor.story.steps, &self.editor.view);
+        let steps = &self.editor.story.steps;
+        let view = &self.editor.view;
         let step = match view.place {
             Place::Step(index) => steps.get(index),
             Place::New { index, .. } => index.checked_sub(1).and_then(|before| steps.get(before)),
@@ -135,7 +136,8 @@ fn follow_edit(Desk { editor, run, play_requests }: &Desk) {
 #[hook]
 fn use_pause(run: &RunHandle) -> Callback<(Tick, usize)> {
     let wanted = use_state_eq(|| (Tick::ZERO, 0));
-    let ((since, n), playhead) = (*wanted, run.layout.playhead().filter(|_| run.shared.events.is_some()));
+    let (since, n) = *wanted;
+    let playhead = run.layout.playhead().filter(|_| run.shared.events.is_some());
     let until = (n > 0).then(|| pause_time(&events_since(run, since).requests, since, n)).flatten();
     let has_arrived = playhead.as_ref().zip(until).is_some_and(|(playhead, until)| playhead.at >= until);
     let setter = wanted.setter();

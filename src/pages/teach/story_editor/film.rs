@@ -19,7 +19,8 @@ pub struct FilmProps {
 
 #[component]
 pub fn Film(FilmProps { editor }: &FilmProps) -> Html {
-    let (place, view) = (editor.view.place, labs::static_view(editor.story.lab.get_ref()));
+    let place = editor.view.place;
+    let view = labs::static_view(editor.story.lab.get_ref());
     let tile = |key: String, class: &'static str, to: Place, is_current: bool, content: Html| {
         let onclick = editor.callback(move |editor, _| {
             editor.open(to);

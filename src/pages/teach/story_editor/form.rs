@@ -175,7 +175,8 @@ fn wait_for_run(step: &mut StoryStep) {
 /// before it. The next step keeps its run, which may no longer follow, so it needs a check too.
 fn replace(desk: &Desk, index: usize, follows: bool) -> Result<usize, String> {
     let Desk { editor, run, .. } = desk;
-    let (shown, mut step) = (scene_on_screen(run)?, editor.story.steps[index].clone());
+    let shown = scene_on_screen(run)?;
+    let mut step = editor.story.steps[index].clone();
     let from = match index.checked_sub(1).filter(|_| follows) {
         Some(before) => start_after(desk, &shown, scene(&editor.story.steps[before])),
         None => Some(start_of(&step)).filter(|from| *from <= end_of(&shown)).unwrap_or_default(),
@@ -218,7 +219,8 @@ fn tools(editor: &Editor, index: usize) -> Html {
 }
 
 fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
-    let (editor, kind) = (&desk.editor, kind(step));
+    let editor = &desk.editor;
+    let kind = kind(step);
     let sentence =
         |label, n_rows| text_area(label, n_rows, &step.say, editor.on_step_input("say", |step, say| step.say = say));
     let then = text_area(
@@ -304,7 +306,8 @@ fn set_kind(Desk { editor, run, .. }: &Desk, kind: StepKind) {
     if kind == StepKind::Goal && limit.is_none() {
         return editor.say("This run has no goals to choose from.".to_owned());
     }
-    let (shown, from) = (scene(former), start_of(former));
+    let shown = scene(former);
+    let from = start_of(former);
     let events = events_since(run, from);
     let last = last_request(&events, end_of(shown));
     let mut step =

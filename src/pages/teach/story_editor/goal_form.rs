@@ -106,7 +106,8 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
     let condition = |(name, value, condition): &(String, String, Option<Condition>)| {
         let text =
             condition.as_ref().map_or_else(|| format!("{name}: not known for this run"), |it| it.text.to_string());
-        let (removed, change) = (name.clone(), change_goal.clone());
+        let removed = name.clone();
+        let change = change_goal.clone();
         let on_remove = editor.callback(move |editor, _| {
             editor.change_step(|step| change(step, &|step| drop(step.goal.remove(&removed))));
         });
@@ -133,7 +134,8 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
         listed.map(|(nth, (_, it))| (nth.to_string(), it.text.to_string())).collect()
     };
     let on_add = {
-        let (offered, change) = (offered.clone(), change_goal.clone());
+        let offered = offered.clone();
+        let change = change_goal.clone();
         editor.callback(move |editor, nth: String| {
             if let Some((limit, _)) = nth.parse().ok().and_then(|nth: usize| offered.get(nth)) {
                 editor.change_step(|step| change(step, &|step| add_limit(step, limit)));
@@ -173,7 +175,9 @@ fn menu(label: &'static str, options: Vec<(String, String)>, on_select: Callback
 }
 
 fn number_field(editor: &Editor, judge: &Judge, change: ChangeGoal, name: &str, value: &str) -> Html {
-    let (judge, condition, unit) = (judge.clone(), name.to_owned(), authored::unit(value));
+    let judge = judge.clone();
+    let condition = name.to_owned();
+    let unit = authored::unit(value);
     let refusal = format!("The lab cannot check that value. Type one such as {value}.");
     let validate: Validator = Rc::new(move |text| {
         let Amount { value: number, unit: typed_unit, .. } = Amount::parse(text).map_err(error_sentence)?;

@@ -70,7 +70,9 @@ pub fn render(props: &EditorProps) -> Html {
 /// Opens the draft. A new one first gets its id, so that reloading the page returns to it.
 #[component]
 fn DraftLoader(props: &EditorProps) -> Html {
-    let (site, lab, is_styled) = (use_site(), props.lab, use_state_eq(|| false));
+    let site = use_site();
+    let lab = props.lab;
+    let is_styled = use_state_eq(|| false);
     let on_styled = is_styled.setter();
     use_effect_with((), move |()| {
         spawn_local(async move {
@@ -110,14 +112,17 @@ struct StoryEditorProps {
 
 #[component]
 fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html {
-    let (site, is_sharing) = (use_site(), use_state_eq(|| false));
+    let site = use_site();
+    let is_sharing = use_state_eq(|| false);
     let editor = Editor::new(state.clone(), use_force_update());
     let follower = editor.clone();
     use_storage_listener(move || follower.follow_other_tab());
     let form = use_memo((), |()| EditorView(Callback::from(|run| html! { <bench::Bench {run} /> })));
     let on_title = editor.on_input("title", |story, title| story.title = title);
     let on_preview = {
-        let (site, editor, route) = (site.clone(), editor.clone(), Route::Lab(lab));
+        let site = site.clone();
+        let editor = editor.clone();
+        let route = Route::Lab(lab);
         Callback::from(move |_| {
             if let Some(story) = ready(&editor) {
                 site.push.emit(Location { route: route.clone(), query: story_query(&pack(&story.to_text())) });
@@ -125,7 +130,8 @@ fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html
         })
     };
     let on_share = {
-        let (editor, is_sharing) = (editor.clone(), is_sharing.setter());
+        let editor = editor.clone();
+        let is_sharing = is_sharing.setter();
         Callback::from(move |_| is_sharing.set(ready(&editor).is_some()))
     };
     let is_unsaved = editor.status == SaveStatus::Refused;

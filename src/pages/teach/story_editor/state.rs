@@ -84,7 +84,9 @@ impl PartialEq for Editor {
 impl Editor {
     pub fn new(state: Rc<RefCell<EditorState>>, redraw: UseForceUpdateHandle) -> Editor {
         let EditorState { tab, view } = &*state.borrow();
-        let (id, story, can_undo) = (tab.id.clone(), Rc::new(tab.value.clone()), tab.can_undo());
+        let id = tab.id.clone();
+        let story = Rc::new(tab.value.clone());
+        let can_undo = tab.can_undo();
         Editor { id, story, view: view.clone(), status: tab.status, can_undo, state: state.clone(), redraw }
     }
 

@@ -101,7 +101,9 @@ pub fn PlayPage() -> Html {
     };
     let playhead = use_playhead(std::slice::from_ref(&run.trace_index), *at, &on_pause);
     let on_loaded = {
-        let (run, at, error_text) = (run.setter(), at.setter(), error_text.setter());
+        let run = run.setter();
+        let at = at.setter();
+        let error_text = error_text.setter();
         Callback::from(move |result: Result<OpenedRun, String>| match result {
             Ok(opened) => {
                 at.set(Tick::ZERO);
@@ -112,7 +114,8 @@ pub fn PlayPage() -> Html {
         })
     };
     {
-        let (on_loaded, url) = (on_loaded.clone(), site.href(&Route::Play, "") + CLI_RUN[1]);
+        let on_loaded = on_loaded.clone();
+        let url = site.href(&Route::Play, "") + CLI_RUN[1];
         use_effect_with(parsed_query.0, move |is_served| {
             if *is_served {
                 spawn_local(async move { on_loaded.emit(fetch_run(url).await) });

@@ -154,7 +154,8 @@ impl Interpretation {
             0 => return Err(error(0, "the file has no operations; write one such as `A: W(x)1@0..3`")),
             _ => return Err(error(0, "there is nothing to check, because every operation failed or returned nothing")),
         }
-        let (first, may_infer_initial) = ((assumptions, history.into()), initial.is_none());
+        let first = (assumptions, history.into());
+        let may_infer_initial = initial.is_none();
         Ok(Interpretation { recording, first, may_infer_initial, findings: Vec::new(), running: None })
     }
 

@@ -66,8 +66,8 @@ impl Places {
     /// # Errors
     /// Fails if two columns have the same meaning.
     pub fn new(names: &[String], all_cells: impl Fn(usize, fn(&str) -> bool) -> bool) -> Result<Places, String> {
-        let (names, mut places): (Vec<String>, _) =
-            (names.iter().map(|name| plain(name)).collect(), [None; NAMES.len()]);
+        let names: Vec<String> = names.iter().map(|name| plain(name)).collect();
+        let mut places = [None; NAMES.len()];
         for (place, name) in names.iter().enumerate() {
             let column = NAMES.iter().position(|(own, _)| own.contains(&&**name));
             if let Some(column) = column.filter(|column| places[*column].replace(place).is_some()) {

@@ -26,12 +26,14 @@ fn texts(row: &delimited::Row) -> Vec<String> {
 }
 
 fn read_rows(header: &delimited::Row, rows: Rows, separator: char) -> Result<Recording, ParseError> {
-    let (names, header_line) = (texts(header), header[0].1.line as u32);
+    let names = texts(header);
+    let header_line = header[0].1.line as u32;
     let mut table = Table { names, header_line, separator: Some(separator), rows: Vec::new() };
     let mut skipped = Vec::new();
     for row in rows {
         let row = row.map_err(|cause| error(cause.position.line as u32, cause.message))?;
-        let (line, mut cells) = (row[0].1.line as u32, texts(&row));
+        let line = row[0].1.line as u32;
+        let mut cells = texts(&row);
         if cells.iter().skip(header.len()).any(|cell| !cell.is_empty()) {
             return Err(error(
                 line,

@@ -29,7 +29,9 @@ pub fn starts_with_record(text: &str) -> bool {
 /// Reads the entries one at a time, so that each has a line number.
 pub fn read(text: &str) -> Result<Recording, ParseError> {
     let text = &simplify(text);
-    let (mut pairing, mut lines, mut rest) = (Pairing::default(), LineCounter::new(text), skip_blanks(text));
+    let mut pairing = Pairing::default();
+    let mut lines = LineCounter::new(text);
+    let mut rest = skip_blanks(text);
     let mut closer = [('[', ']'), ('(', ')')].into_iter().find(|(opener, _)| rest.starts_with(*opener)).map(|it| it.1);
     rest = &rest[usize::from(closer.is_some())..];
     loop {
@@ -60,7 +62,8 @@ fn syntax_error(first_line: u32, cause: &Error) -> ParseError {
 }
 
 fn event(entry: &Edn) -> Event {
-    let (mut event, entry) = (Event::default(), if let Edn::Tagged(_, inner) = entry { inner } else { entry });
+    let mut event = Event::default();
+    let entry = if let Edn::Tagged(_, inner) = entry { inner } else { entry };
     if let Edn::Map(fields) = entry {
         for (name, value) in fields {
             event.set(datum(name, DEPTH_MAX).text().unwrap_or("?"), datum(value, 0), || flatten(value));

@@ -107,10 +107,12 @@ impl Pairing {
     }
 
     pub fn finish(mut self, format: &'static str) -> Result<Recording, ParseError> {
-        let (mut recording, mut first_altered) = (Recording::new(format), None);
+        let mut recording = Recording::new(format);
+        let mut first_altered = None;
         for call in &self.calls {
             let (op, is_altered) = call.op()?;
-            let (start, end) = (&call.invoked, call.completed.as_ref().unwrap_or(&call.invoked));
+            let start = &call.invoked;
+            let end = call.completed.as_ref().unwrap_or(&call.invoked);
             first_altered = first_altered.or(is_altered.then_some(end.line));
             let times = start.event.time.zip(end.event.time).map(<[Time; 2]>::from);
             let record =
@@ -150,7 +152,8 @@ impl Pairing {
 impl Call {
     /// Returns the operation, and whether its completion names another key or written value than its invocation.
     fn op(&self) -> Result<(Op, bool), ParseError> {
-        let (Call { kind, invoked, .. }, completed) = (self, self.completed.as_ref());
+        let Call { kind, invoked, .. } = self;
+        let completed = self.completed.as_ref();
         let completion = match completed.and_then(|completed| completed.event.stage.text()) {
             Some("ok") => Completion::Ok,
             Some("fail") => Completion::Failed,

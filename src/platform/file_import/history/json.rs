@@ -29,8 +29,11 @@ pub fn read(text: &str) -> Result<Recording, ParseError> {
         false => serde_json::Deserializer::from_str(text).into_iter().collect(),
     }
     .map_err(invalid)?;
-    let (mut lines, mut pairing, mut table) = (LineCounter::new(text), Pairing::default(), Table::default());
-    let (mut is_jepsen, mut places) = (None, BTreeMap::new());
+    let mut lines = LineCounter::new(text);
+    let mut pairing = Pairing::default();
+    let mut table = Table::default();
+    let mut is_jepsen = None;
+    let mut places = BTreeMap::new();
     for entry in entries {
         let line = lines.line_of(entry.get());
         let object: Object = serde_json::from_str(entry.get())

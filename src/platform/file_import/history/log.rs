@@ -57,7 +57,8 @@ fn event(process: &str, rest: &str) -> Option<Event> {
     let (stage, rest) = read_value(rest)?;
     let (function, rest) = read_value(rest)?;
     // Tabs separate the fields, whose text is not always in quotes.
-    let (has_tabs, rest) = (rest.trim_start_matches(' ').starts_with('\t'), rest.trim());
+    let has_tabs = rest.trim_start_matches(' ').starts_with('\t');
+    let rest = rest.trim();
     let (field, reason) = rest.split_once('\t').filter(|_| has_tabs).unwrap_or((rest, ""));
     let (value, reason) = match read_value(&simplify(field)) {
         Some((value, more)) if more.trim().is_empty() => (value, reason.to_owned()),

@@ -49,7 +49,8 @@ impl Entry {
 
 impl Recording {
     pub fn new(format: &'static str) -> Recording {
-        let (entries, notes) = (Vec::new(), Vec::new());
+        let entries = Vec::new();
+        let notes = Vec::new();
         Recording {
             format,
             notation: None,

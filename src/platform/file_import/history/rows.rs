@@ -40,7 +40,8 @@ struct Cells<'a> {
 
 impl Table {
     pub fn finish(&self, format: &'static str) -> Result<Recording, ParseError> {
-        let (places, is_csv) = (self.places()?, self.separator.is_some());
+        let places = self.places()?;
+        let is_csv = self.separator.is_some();
         let rows: Vec<Cells> = self.rows.iter().map(|row| Cells { row, places: &places, is_csv }).collect();
         let spans = rows.iter().map(|cells| cells.span().map_err(|message| error(cells.row.line, message)));
         let (times, note) = times::read(&spans.collect::<Result<Vec<_>, _>>()?, self.separator)?;
@@ -99,7 +100,8 @@ impl<'a> Cells<'a> {
     }
 
     fn span(&self) -> Result<Span<'a>, String> {
-        let (start, end) = (self.get(Column::Start)?.unwrap_or_default(), self.get(Column::End)?);
+        let start = self.get(Column::Start)?.unwrap_or_default();
+        let end = self.get(Column::End)?;
         Ok(Span { line: self.row.line, start, end: end.filter(|end| !is_nil(end)) })
     }
 
@@ -128,7 +130,8 @@ impl<'a> Cells<'a> {
             (OpKind::Cas, Some(expected)) => self.value(expected)?,
             _ => String::new(),
         };
-        let (key, value) = (self.word(self.filled(Column::Key)?.unwrap_or(DEFAULT_KEY))?, self.value(value)?);
+        let key = self.word(self.filled(Column::Key)?.unwrap_or(DEFAULT_KEY))?;
+        let value = self.value(value)?;
         let op = Op { kind, key, value, expected, completion, line: self.row.line, ..Op::default() };
         Ok((client_name(&self.word(client)?), op, if is_refused { Some(outcome) } else { reason }))
     }

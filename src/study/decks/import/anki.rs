@@ -166,7 +166,8 @@ pub fn expand_cloze(mut row: Vec<Field>) -> Vec<Field> {
     let Some(at) = row.iter().position(|field| field.name == "question" && field.text.contains(CLOZE)) else {
         return row;
     };
-    let (mut question, mut deletions) = (String::new(), Vec::new());
+    let mut question = String::new();
+    let mut deletions = Vec::new();
     let mut parts = row[at].text.split(CLOZE);
     question += parts.next().unwrap_or_default();
     for part in parts {

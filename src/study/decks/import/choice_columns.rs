@@ -37,7 +37,9 @@ struct KeyMatch {
 impl KeyStyle {
     /// Infers the style from all rows.
     pub fn detect<'a>(rows: impl Iterator<Item = &'a Vec<Field>>) -> KeyStyle {
-        let (mut n_by_position, mut n_by_text, mut n_both) = (0, 0, 0);
+        let mut n_by_position = 0;
+        let mut n_by_text = 0;
+        let mut n_both = 0;
         for row in rows {
             let options = options(row);
             if let Some(key) = key(row).filter(|_| !options.is_empty()) {
@@ -89,7 +91,8 @@ impl KeyStyle {
 
     fn correct_option(self, key: &Field, options: &[Field]) -> Result<usize, ImportError> {
         let KeyMatch { by_position, by_text } = KeyMatch::new(&key.text, &options.iter().collect::<Vec<_>>());
-        let (quoted, n) = (truncate(&key.text), options.len());
+        let quoted = truncate(&key.text);
+        let n = options.len();
         match (self, &by_position[..], by_text) {
             (KeyStyle::Text, _, Some(at)) | (_, [], Some(at)) => Ok(at),
             (KeyStyle::Mixed, &[position], Some(at)) if position != at => {

@@ -97,7 +97,8 @@ impl<'a> GiftQuestion<'a> {
         let (format, text) = split_format(text).unwrap_or(("", text));
         let start = find_unescaped(text, "{")?;
         let length = find_unescaped(&text[start..], "}")?;
-        let (answers, after) = (&text[start + 1..start + length], &text[start + length + 1..]);
+        let answers = &text[start + 1..start + length];
+        let after = &text[start + length + 1..];
         Some(GiftQuestion { name: name.trim(), format, before: &text[..start], answers: answers.trim(), after })
     }
 
@@ -200,7 +201,8 @@ struct GiftOption<'a> {
 impl<'a> GiftOption<'a> {
     /// Parses an answer block, in which each option starts with `=` or `~`. A sole answer needs no marker.
     fn parse_all(answers: &'a str) -> Vec<GiftOption<'a>> {
-        let (mut options, mut answers) = (Vec::new(), answers.trim_start());
+        let mut options = Vec::new();
+        let mut answers = answers.trim_start();
         while !answers.is_empty() {
             let is_choice = answers.starts_with('~');
             let rest = answers.strip_prefix(['=', '~']).unwrap_or(answers);

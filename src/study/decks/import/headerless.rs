@@ -99,7 +99,8 @@ impl HeaderlessTable {
         let Some(choice) = options.selection.or(is_unambiguous.then_some(0)) else {
             return Err(ImportBlocked::Ambiguous(first_card_prompt(&valid, &filled, options)));
         };
-        let (start, pair) = (sample[(choice / HEADER_SEARCH_ROWS).min(sample.len() - 1)], choice % HEADER_SEARCH_ROWS);
+        let start = sample[(choice / HEADER_SEARCH_ROWS).min(sample.len() - 1)];
+        let pair = choice % HEADER_SEARCH_ROWS;
         // With commas, an extra cell is an error in its row. With tabs or bars, extra cells are tags or page numbers.
         let n_columns = match separator {
             ',' | ';' if !header.is_anki => valid.iter().map(|row| row.len()).min(),
@@ -133,7 +134,8 @@ impl HeaderlessTable {
 /// Also returns a note about the first such line.
 fn join_continuations(rows: Vec<Result<Row, ImportError>>) -> (Vec<Result<Row, ImportError>>, Option<String>) {
     let mut joined: Vec<Result<Row, ImportError>> = Vec::new();
-    let (mut note, mut has_card) = (None, false);
+    let mut note = None;
+    let mut has_card = false;
     for row in rows {
         has_card |= row.as_ref().is_ok_and(|row| row.len() > 1);
         match (joined.last_mut(), row) {

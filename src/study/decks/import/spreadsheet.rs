@@ -50,7 +50,8 @@ pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlo
 /// Parses the sheets of a workbook.
 fn parse_workbook(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     let sheets = text.split(SHEET_MARKER).skip(1).map(|sheet| sheet.split_once('\n').unwrap_or((sheet, "")));
-    let (mut parsed, mut others) = (ParsedDeck::default(), Vec::new());
+    let mut parsed = ParsedDeck::default();
+    let mut others = Vec::new();
     let mut n_read = 0;
     for (name, text) in sheets.filter(|(_, text)| !text.trim().is_empty()) {
         let Some(table) = Table::detect(text) else {
@@ -155,7 +156,8 @@ pub fn parse_rows(
 /// Builds cards from the rows' fields, using all rows to resolve ambiguous answer keys and decimal separators.
 pub fn build_cards(rows: Vec<(Position, Result<Vec<Field>, ImportError>)>, separator: char, parsed: &mut ParsedDeck) {
     let valid = || rows.iter().filter_map(|(_, row)| row.as_ref().ok());
-    let (key_style, decimals) = (KeyStyle::detect(valid()), DecimalSeparator::detect(valid(), separator));
+    let key_style = KeyStyle::detect(valid());
+    let decimals = DecimalSeparator::detect(valid(), separator);
     for (position, row) in rows {
         let row =
             row.map(anki::expand_cloze).and_then(|row| key_style.resolve(row)).and_then(|row| decimals.resolve(row));

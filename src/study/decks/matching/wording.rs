@@ -195,7 +195,8 @@ fn is_typo(one: &str, other: &str) -> bool {
     }
 
     let n_start = one.iter().zip(&other).take_while(|(a, b)| a == b).count();
-    let (one, other) = (&one[n_start..], &other[n_start..]);
+    let one = &one[n_start..];
+    let other = &other[n_start..];
     let n_end = one.iter().rev().zip(other.iter().rev()).take_while(|(a, b)| a == b).count();
 
     match (&one[..one.len() - n_end], &other[..other.len() - n_end]) {

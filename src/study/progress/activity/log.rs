@@ -69,7 +69,10 @@ pub(super) struct Entry {
 impl Entry {
     fn parse(line: &str) -> Option<Entry> {
         let mut cells = line.split(',');
-        let (name, subject, item, at) = (cells.next()?, cells.next()?, cells.next()?, cells.next()?.parse().ok()?);
+        let name = cells.next()?;
+        let subject = cells.next()?;
+        let item = cells.next()?;
+        let at = cells.next()?.parse().ok()?;
         let kind = Kind::ALL.into_iter().find(|kind| kind.name() == name)?;
         let is_item_valid = match kind {
             Kind::Step => item.parse::<usize>().is_ok_and(|number| number > 0),

@@ -12,7 +12,8 @@ use crate::viz::cluster::view_model::Participant;
 impl SystemState<'_> {
     /// Describes the faults of the network. A healthy one needs no sentence.
     pub fn network(&self) -> Vec<String> {
-        let (actions, layout) = (&self.canvas.run.actions, self.frame.layout);
+        let actions = &self.canvas.run.actions;
+        let layout = self.frame.layout;
         let faults = FaultState::after(steps_until(actions, self.at));
         let sides = self.sides(&faults);
         let mut sentences = Vec::from_iter(self.partition(&sides));

@@ -51,7 +51,8 @@ pub fn clients_saying(layout: &ClusterLayout, utterances: &[Utterance]) -> Html 
 
 fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, utterance: &Utterance) -> Html {
     let speech = utterance.speech;
-    let ((x, y), scale) = (slot.at, slot.scale);
+    let (x, y) = slot.at;
+    let scale = slot.scale;
     let name_size = (16.0 * scale).max(name_size_min);
     let below = y + 47.0 * scale + name_size;
     // Above the head if the picture ends below it.

@@ -52,7 +52,8 @@ fn message(
     time_scale: u64,
     key: usize,
 ) -> Option<Html> {
-    let (fall, linger) = (Tick(FALL.0 * time_scale), Tick(LINGER.0 * time_scale));
+    let fall = Tick(FALL.0 * time_scale);
+    let linger = Tick(LINGER.0 * time_scale);
     let ends = hop.lost.unwrap_or(hop.due);
     if at >= ends && hop.lost.is_none() {
         // Replies that contributed to the client's result leave a trail for a while.

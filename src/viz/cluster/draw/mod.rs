@@ -71,7 +71,8 @@ pub fn text_card_width(text: &str, (width_max, height): Point) -> f64 {
 
 /// Renders a card for a value that is not a plain number. The text shrinks, and is then shortened, to fit `size_max`.
 pub fn text_card(at: Point, text: &str, class: &'static str, size_max: Point) -> Html {
-    let (width, height) = (text_card_width(text, size_max), size_max.1);
+    let width = text_card_width(text, size_max);
+    let height = size_max.1;
     let fitting = (width - 6.0) / (text.chars().count().max(1) as f64 * CHAR_WIDTH);
     let font_size = (height * 0.62).min(fitting).max(LEGIBLE_FONT_SIZE);
     let shown = shorten(text, (((width - 3.0) / (font_size * CHAR_WIDTH)) as usize).max(2));

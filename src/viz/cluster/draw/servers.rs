@@ -115,7 +115,8 @@ pub fn hatching(rect: Rect) -> String {
     let (width, height) = rect.size;
     let line = |nth: u32| {
         let along = f64::from(nth) * SPACING;
-        let (from, to) = ((along - height).max(0.0), along.min(width));
+        let from = (along - height).max(0.0);
+        let to = along.min(width);
         let point = |x: f64| format!("{} {}", coord(rect.left() + x), coord(rect.top() + along - x));
         format!("M{}L{}", point(from), point(to))
     };

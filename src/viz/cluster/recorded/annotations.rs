@@ -76,7 +76,8 @@ fn key_of(line: &str) -> &str {
 /// Returns when the write that produced a line such as `x=1` was invoked.
 fn written_at(recording: &dyn Recording, line: &str, at: Tick) -> Option<Tick> {
     let (key, value) = line.split_once('=')?;
-    let (number, operations) = (value.parse().ok(), recording.operations());
+    let number = value.parse().ok();
+    let operations = recording.operations();
     let invoked = &operations[..operations.partition_point(|operation| operation.invoked <= at)];
     let is_match = |operation: &&Operation| match &operation.action {
         _ if operation.key.as_str() != key => false,
@@ -137,7 +138,8 @@ fn link_notes(layout: &ClusterLayout, markers: &[(usize, Marker)]) -> Html {
 /// Describes a link that is cut in one direction only, or that holds messages. In a lab's own picture, the held messages
 /// say so themselves.
 fn link_marker(layout: &ClusterLayout, link: &LinkCurve, state: &ClusterState) -> Option<Marker> {
-    let (a, b) = (to_endpoint(link.ends.0), to_endpoint(link.ends.1));
+    let a = to_endpoint(link.ends.0);
+    let b = to_endpoint(link.ends.1);
     let is_held = |from, to| state.is_held(from, to) && !layout.is_in_pixels();
     let describe = |word: &str, directions: (bool, bool)| {
         let (from, to) = if directions.0 { link.ends } else { (link.ends.1, link.ends.0) };

@@ -102,7 +102,8 @@ fn bubble_rect(Bubble { corner, size, .. }: Bubble) -> Rect {
 fn compact_seat(left: f64, y: f64, width: f64, faces_down: bool) -> Seat {
     let size = ((width - 56.0).min(170.0), 42.0);
     let bubble = Bubble::new((left + 52.0, y - size.1 / 2.0), size, 15.5, (left + 45.0, y));
-    let (x, inwards) = (bubble_rect(bubble).centre.0, if faces_down { 1.0 } else { -1.0 });
+    let x = bubble_rect(bubble).centre.0;
+    let inwards = if faces_down { 1.0 } else { -1.0 };
     Seat {
         slot: ClientSlot { at: (left + 24.0, y - 6.0), scale: 0.45, bubble },
         port: (x, y + inwards * size.1 / 2.0),
@@ -136,7 +137,8 @@ fn n_on_side(census: Census, client: u8) -> usize {
 }
 
 fn place_wide(layout: &mut ClusterLayout, census: Census) -> Vec<Seat> {
-    let (width, height) = (856.0, if census.n_servers <= 3 && census.n_clients <= 4 { 380.0 } else { 400.0 });
+    let width = 856.0;
+    let height = if census.n_servers <= 3 && census.n_clients <= 4 { 380.0 } else { 400.0 };
     layout.size = (width, height);
     let margin = match census.n_clients {
         0 => 40.0,
@@ -155,14 +157,16 @@ fn place_wide(layout: &mut ClusterLayout, census: Census) -> Vec<Seat> {
 /// Seats the even clients along the left edge, and the odd ones along the right.
 fn seat_left_and_right(census: Census, (width, height): Point) -> Vec<Seat> {
     let seat = |client: u8| {
-        let (n, is_left) = (n_on_side(census, client) as f64, client.is_multiple_of(2));
+        let n = n_on_side(census, client) as f64;
+        let is_left = client.is_multiple_of(2);
         let y = height * (f64::from(client / 2) + 0.5) / n;
         if census.n_clients > 4 {
             let seat = compact_seat(if is_left { 0.0 } else { width - 190.0 }, y + 10.0, 186.0, true);
             let port = if is_left { bubble_rect(seat.slot.bubble).right() } else { width - 194.0 };
             return Seat { port: (port, y + 10.0), ..seat };
         }
-        let (x, scale) = (if is_left { 92.0 } else { width - 92.0 }, if n > 1.0 { 0.72 } else { 1.0 });
+        let x = if is_left { 92.0 } else { width - 92.0 };
+        let scale = if n > 1.0 { 0.72 } else { 1.0 };
         let y = y + if n > 1.0 { 36.0 } else { 10.0 };
         let top = y - 42.0 * scale - 64.0;
         let bubble = Bubble::new((x - 86.0, top), (172.0, 54.0), 20.0, (x, top + 64.0));
@@ -180,7 +184,8 @@ fn place_upright(layout: &mut ClusterLayout, census: Census, width: f64) -> Vec<
         6..=12 => 370.0,
         _ => 440.0,
     };
-    let (above, below) = (rows_height(n_on_side(census, 0)), rows_height(n_on_side(census, 1)));
+    let above = rows_height(n_on_side(census, 0));
+    let below = rows_height(n_on_side(census, 1));
     layout.size = (width, above + middle + below);
     let area = Rect::new((width / 2.0, above + middle / 2.0 + 2.0), (width - 24.0, middle - 60.0));
     layout.servers = ring(census.n_servers, area, -PI / 2.0, (if census.n_servers <= 3 { 122.0 } else { 100.0 }, 62.0));
@@ -223,7 +228,8 @@ fn ellipse_points(n: u8, span: Point, start: f64) -> Vec<Point> {
     let angle = |step: u32| start + TAU * f64::from(step) / f64::from(STEPS);
     let pace = |step: u32| ((weights.0 * angle(step).sin()).powi(2) + (weights.1 * angle(step).cos()).powi(2)).sqrt();
     let total: f64 = (0..STEPS).map(pace).sum();
-    let (mut points, mut walked) = (Vec::<Point>::new(), 0.0);
+    let mut points = Vec::<Point>::new();
+    let mut walked = 0.0;
     for step in 0..STEPS {
         if points.len() < usize::from(n) && walked + 1e-6 >= total * points.len() as f64 / f64::from(n) {
             points.push((angle(step).cos(), angle(step).sin()));

@@ -34,7 +34,8 @@ pub fn render(
     at: Tick,
 ) -> Html {
     let n_slots = cluster.index.n_slots();
-    let (mut cards, mut dots) = (Vec::new(), String::new());
+    let mut cards = Vec::new();
+    let mut dots = String::new();
     for slot in 0..n_slots {
         let Some(id) = cluster.index.message_in_slot(slot, at) else { continue };
         // A message stays on its way, even if a later request has rearranged the links.
@@ -107,8 +108,8 @@ fn message(cluster: &RecordedCluster, layout: &ClusterLayout, flight: &Flight) -
     let (symbol, is_duplicate) = match Narrated::of(recording) {
         Some(Narrated { trace, .. }) => (trace.symbol(id), trace.is_duplicate(id)),
         None => {
-            let (original, is_for_client) =
-                (label.trim_end_matches(COPY), matches!(recording.journey(id).to, Endpoint::Client(_)));
+            let original = label.trim_end_matches(COPY);
+            let is_for_client = matches!(recording.journey(id).to, Endpoint::Client(_));
             (label_symbols::symbol(original, is_for_client, cluster.styles), label.ends_with(COPY))
         }
     };

@@ -110,7 +110,8 @@ impl RecordedCluster {
 
     /// Returns a panel that draws this run.
     pub fn panel(&self, title: &'static str) -> Panel {
-        let (cluster, cache) = (self.clone(), RefCell::new(None::<(usize, Rc<Holdings>)>));
+        let cluster = self.clone();
+        let cache = RefCell::new(None::<(usize, Rc<Holdings>)>);
         let replay = move |panel: &Panel, layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot, at: Tick| {
             // Stored values change only on events.
             let n_events = cluster.index.recording().events().partition_point(|event| event.at <= at);

@@ -35,7 +35,8 @@ pub fn route(from: Rect, to: Rect, obstacles: &[Rect], size: Point) -> [Point; 4
 }
 
 fn curve(from: Rect, to: Rect, bend: f64) -> [Point; 4] {
-    let (dx, dy) = (to.centre.0 - from.centre.0, to.centre.1 - from.centre.1);
+    let dx = to.centre.0 - from.centre.0;
+    let dy = to.centre.1 - from.centre.1;
     let length = (dx * dx + dy * dy).sqrt().max(1.0);
     let between = |a: Point, b: Point, t: f64| {
         (a.0 + (b.0 - a.0) * t - dy / length * bend, a.1 + (b.1 - a.1) * t + dx / length * bend)

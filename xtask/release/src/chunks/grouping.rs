@@ -140,7 +140,8 @@ fn merge_greedily<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<Mo
         target.bytes += source.bytes;
         target.modules.extend(source.modules);
         groups[into] = priced(target);
-        (partners[from], partners[into]) = (None, best_partner(&groups, into));
+        partners[from] = None;
+        partners[into] = best_partner(&groups, into);
         for (later, partner) in partners.iter_mut().enumerate().skip(into + 1) {
             *partner = (*partner).max(gain_of(&groups, later, into).map(|gain| (gain, into)));
         }

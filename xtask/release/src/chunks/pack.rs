@@ -126,7 +126,8 @@ impl Packer {
     }
 
     fn pack_body(&mut self, body: &FunctionBody, columns: &mut Columns) -> Result<()> {
-        let (bytes, start) = (body.as_bytes(), body.range().start);
+        let bytes = body.as_bytes();
+        let start = body.range().start;
         ensure!(bytes.len() < 1 << (7 * BODY_SIZE_BYTES), "a function of {} bytes is too long to pack", bytes.len());
         let mut offsets = Vec::new();
         for operator in body.get_operators_reader()?.into_iter_with_offsets() {

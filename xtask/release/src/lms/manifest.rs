@@ -73,10 +73,14 @@ fn scorm(scorm: &ScormDialect, package: &Package, shared: &BTreeSet<String>) -> 
         item_sequencing,
         organization_sequencing,
     } = scorm;
-    let (identifier, title) = (&package.identifier, escape(&package.title));
-    let (mut items, mut resources) = (String::new(), String::new());
+    let identifier = &package.identifier;
+    let title = escape(&package.title);
+    let mut items = String::new();
+    let mut resources = String::new();
     for item in &package.items {
-        let (id, launch_file, title) = (item.id, item.launch_file(), escape(item.title));
+        let id = item.id;
+        let launch_file = item.launch_file();
+        let title = escape(item.title);
         let _ = write!(
             items,
             "      <item identifier=\"item-{id}\" identifierref=\"sco-{id}\">\n        <title>{title}</title>\n        \

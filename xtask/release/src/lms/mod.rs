@@ -94,12 +94,14 @@ pub fn write(site: &Path, player: &Path, listing: &Path, chunk_list: &str) -> Re
     let courses = listing::parse(&text)?;
     let mut packager = Packager::new(site, player, chunk_list)?;
     let dir = site.join(PACKAGES_DIR);
-    let (mut package_count, mut total_bytes) = (0, 0);
+    let mut package_count = 0;
+    let mut total_bytes = 0;
     for standard in Standard::ALL {
         for package in package::all(standard, &courses) {
             let name = format!("faultline-{}{}.zip", standard.id(), package.name_suffix);
             let bytes = packager.archive(standard, &package).with_context(|| format!("cannot build {name}"))?;
-            (package_count, total_bytes) = (package_count + 1, total_bytes + bytes.len() as u64);
+            package_count += 1;
+            total_bytes += bytes.len() as u64;
             files::write(&dir.join(&name), bytes)?;
         }
     }
@@ -238,7 +240,9 @@ fn launch_data(standard: Standard, item: &Item) -> String {
 /// Formats a course as the members of a JSON object.
 fn course_fields(course: &Course) -> String {
     let steps = course.steps.iter().map(|step| {
-        let (kind, path, title) = (json_string(&step.kind), json_string(&step.path), json_string(&step.title));
+        let kind = json_string(&step.kind);
+        let path = json_string(&step.path);
+        let title = json_string(&step.title);
         format!("{{\"kind\":{kind},\"path\":{path},\"title\":{title}}}")
     });
     let cards = course.cards.iter().map(|card| format!("[{},{}]", json_string(&card.id), card.is_auto_graded));

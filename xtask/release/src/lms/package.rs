@@ -79,7 +79,8 @@ pub fn all(standard: Standard, courses: &[Course]) -> Vec<Package<'_>> {
     let mut packages = Vec::new();
     for (collection, courses) in COLLECTIONS.iter().zip([topics, challenges]).filter(|(_, all)| !all.is_empty()) {
         let mut add = |name_suffix: String, title: &str, items| {
-            let (identifier, title) = (format!("faultline{name_suffix}"), format!("Faultline: {title}"));
+            let identifier = format!("faultline{name_suffix}");
+            let title = format!("Faultline: {title}");
             packages.push(Package { name_suffix, identifier, title, subject: collection.subject, items });
         };
         add(collection.itemised_suffix.into(), collection.title, courses.iter().map(Item::from_course).collect());
@@ -87,7 +88,8 @@ pub fn all(standard: Standard, courses: &[Course]) -> Vec<Package<'_>> {
         if standard == Standard::Cmi5 {
             continue;
         }
-        let (id, title) = (collection.combined_id, collection.combined_title);
+        let id = collection.combined_id;
+        let title = collection.combined_title;
         add(format!("-{id}"), collection.title, vec![Item { id, title, description: collection.title, courses }]);
         for course in courses {
             add(format!("-{}", course.id), &course.title, vec![Item::from_course(course)]);

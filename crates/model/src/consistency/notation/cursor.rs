@@ -111,7 +111,8 @@ impl<'a> Cursor<'a> {
         }
         let mut initials = Vec::new();
         loop {
-            let (mut keys, mut value) = (Vec::new(), self.atom()?);
+            let mut keys = Vec::new();
+            let mut value = self.atom()?;
             while self.skip(&["="]) {
                 keys.push(std::mem::replace(&mut value, self.atom()?));
             }
@@ -176,7 +177,8 @@ impl<'a> Cursor<'a> {
             return Call::parse_compact(name);
         }
         let (name, number) = split_number(name);
-        let (kind, key) = (parse_kind(name)?, self.atom()?);
+        let kind = parse_kind(name)?;
+        let key = self.atom()?;
         let is_inside = self.skip(&[",", ":=", "=", "←"]);
         if !is_inside {
             self.skip(&[")"]).then_some(())?;
@@ -208,7 +210,9 @@ impl<'a> Cursor<'a> {
 impl<'a> Call<'a> {
     /// Parses `Wx1` or `Rx0`, whose key is one letter and whose value is a number.
     fn parse_compact(word: &'a str) -> Option<Call<'a>> {
-        let (kind, key, first) = (parse_kind(word.get(..1)?)?, word.get(1..2)?, word.get(2..)?);
+        let kind = parse_kind(word.get(..1)?)?;
+        let key = word.get(1..2)?;
+        let first = word.get(2..)?;
         let is_compact = key.bytes().all(|byte| byte.is_ascii_alphabetic()) && first.parse::<i64>().is_ok();
         is_compact.then_some(Call { kind, number: None, key, first, second: None })
     }

@@ -86,7 +86,8 @@ impl History {
         let mut history = History::from_records(&clients, &parser.records, initial)?;
         history.is_timed = parser.is_timed.unwrap_or(true);
         for op in history.ops.iter_mut().filter(|_| parser.is_timed == Some(false)) {
-            (op.start, op.end) = (0, 0);
+            op.start = 0;
+            op.end = 0;
         }
         Ok(history)
     }
@@ -198,7 +199,9 @@ impl<'a> Parser<'a> {
         let Some(Record { op, .. }) = self.records.iter().find(|record| of(&record.op.key).0 != of(first).0) else {
             return Ok(of(first).0);
         };
-        let (key, (value, line), (first_value, first_line)) = (&op.key, of(&op.key), of(first));
+        let key = &op.key;
+        let (value, line) = of(&op.key);
+        let (first_value, first_line) = of(first);
         let message = format!(
             "{first} starts as {first_value} and {key} as {value}, but all keys start with one value; begin with a write \
              such as `W({key}){value}` instead"

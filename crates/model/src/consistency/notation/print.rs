@@ -22,7 +22,9 @@ impl History {
     pub fn to_text(&self, separator: &str) -> String {
         let mut parts: Vec<String> = self.clients.iter().map(|client| format!("{client}:")).collect();
         for op in &self.ops {
-            let (mark, key, value) = (["", "!", "?"][op.completion as usize], atom(&op.key), atom(&op.value));
+            let mark = ["", "!", "?"][op.completion as usize];
+            let key = atom(&op.key);
+            let value = atom(&op.value);
             let part = &mut parts[op.client];
             // Writing to a string cannot fail.
             let _ = match op.kind {

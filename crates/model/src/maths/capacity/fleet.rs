@@ -127,7 +127,9 @@ impl Fleet {
     /// Returns the response times at `load` requests a second, which must be below the capacity.
     fn response_times_at(&self, load: f64) -> ResponseTimes {
         let Service { servers, work, .. } = self.service;
-        let (n, c, offered) = (f64::from(servers), f64::from(self.workers), load * work.0 as f64 / 1e6);
+        let n = f64::from(servers);
+        let c = f64::from(self.workers);
+        let offered = load * work.0 as f64 / 1e6;
         let can_simulate = self.workers <= SIMULATED_WORKERS_MAX && offered <= SIMULATED_UTILISATION_MAX * n * c;
         let (waiting, method) = match if servers == 1 { Balancing::SharedQueue } else { self.balancing } {
             Balancing::SharedQueue => (waiting::round_robin(1, n * c, offered), Method::Formula),
@@ -163,12 +165,14 @@ impl Fleet {
             return None;
         }
         let limit = SEARCH_FACTOR * self.servers_baseline();
-        let (mut low, mut high) = (self.servers_min() - 1, self.servers_baseline());
+        let mut low = self.servers_min() - 1;
+        let mut high = self.servers_baseline();
         while !self.with_servers(high).meets_slo() {
             if high == limit {
                 return None;
             }
-            (low, high) = (high, (2 * high).min(limit));
+            low = high;
+            high = (2 * high).min(limit);
         }
         while high - low > 1 {
             let middle = low + (high - low) / 2;
@@ -186,7 +190,8 @@ impl Fleet {
     /// if that is already so.
     pub fn load_max(&self) -> Option<f64> {
         let capacity = f64::from(self.pooled().servers) * 1e6 / self.service.work.0 as f64;
-        let (mut low, mut high) = (f64::from(self.service.load), capacity * UTILISATION_MAX as f64 / 100.0);
+        let mut low = f64::from(self.service.load);
+        let mut high = capacity * UTILISATION_MAX as f64 / 100.0;
         if !self.has_headroom() || !self.meets_slo() {
             return None;
         }
@@ -210,7 +215,8 @@ impl Fleet {
     pub fn queue_limit(&self) -> u32 {
         let pooled = self.pooled();
         let drained = u64::from(pooled.servers) * pooled.timeout.0 / pooled.work.0 / 2;
-        let (round, longest) = (pooled.queue(), u32::try_from(drained.max(1)).unwrap_or(u32::MAX));
+        let round = pooled.queue();
+        let longest = u32::try_from(drained.max(1)).unwrap_or(u32::MAX);
         // Simulated outages can be replayed in the retry storm lab, which offers only the round numbers.
         let is_enough = self.outage_method() == Method::Simulation && self.rejected_ppm(round) <= self.allowed_ppm / 10;
         if is_enough { round } else { longest }

@@ -25,11 +25,14 @@ pub struct Waiting {
 /// With φ(j) = (1 + j/a)⁻ⁿ and σ = φ(c(1 − σ)), the rate is r = c(1 − σ), and the probability is the reciprocal of
 /// 1 + (1 − σ) Σⱼ C(c, j) Πᵢ≤ⱼ (1/φ(i) − 1) · (c(1 − φ(j)) − j)/((1 − φ(j))(r − j)).
 pub fn round_robin(servers: u32, workers: f64, offered: f64) -> Waiting {
-    let (n, c) = (f64::from(servers), workers);
+    let n = f64::from(servers);
+    let c = workers;
     let sigma = if servers == 1 { offered / c } else { round_robin_wait_probability(n, offered / c) };
     // The floor keeps the quantiles of a nearly saturated queue within a `Tick`.
     let rate = (c * (1.0 - sigma)).max(1e-9);
-    let (mut sum, mut product, mut j) = (0.0, 1.0, 1.0);
+    let mut sum = 0.0;
+    let mut product = 1.0;
+    let mut j = 1.0;
     // Stopping at negligible terms takes about √c steps instead of c.
     while j <= c && product > 1e-18 {
         let odds = libm::expm1(n * libm::log1p(j / offered));
@@ -37,7 +40,8 @@ pub fn round_robin(servers: u32, workers: f64, offered: f64) -> Waiting {
         if product > 1e15 {
             return Waiting { probability: 0.0, rate };
         }
-        let (phi, complement) = (1.0 / (1.0 + odds), odds / (1.0 + odds));
+        let phi = 1.0 / (1.0 + odds);
+        let complement = odds / (1.0 + odds);
         // At j = r the quotient is 0/0, so use its limit.
         let is_singular = (rate - j).abs() < 1e-6;
         let quotient = if is_singular { 1.0 - c * n * phi / (offered + j) } else { (c * complement - j) / (rate - j) };
@@ -54,11 +58,13 @@ pub fn round_robin(servers: u32, workers: f64, offered: f64) -> Waiting {
 pub fn least_connections(servers: u32, workers: u32, offered: f64) -> Waiting {
     let per_server = offered / f64::from(servers);
     let n = servers.min(SIMULATED_SERVERS_MAX);
-    let (arrival_rate, mut rng) = (per_server * f64::from(n), stream(1, "capacity", "least connections"));
+    let arrival_rate = per_server * f64::from(n);
+    let mut rng = stream(1, "capacity", "least connections");
     let event_rate = arrival_rate + f64::from(n * workers);
     // Requests at each server, in descending order.
     let mut lengths = vec![per_server as u32; n as usize];
-    let (mut n_waiting, mut departures_awaited) = (0_u32, 0_u64);
+    let mut n_waiting = 0_u32;
+    let mut departures_awaited = 0_u64;
     for event in 0..N_EVENTS {
         let shortest = lengths[lengths.len() - 1];
         if event >= N_EVENTS / 10 && shortest >= workers {

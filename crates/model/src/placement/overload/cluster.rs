@@ -68,7 +68,8 @@ impl<'a> Cluster<'a> {
         let mut rng = prng::stream(settings.seed, "overload", "shards");
         let shard = |at: usize| {
             // Assign owners round robin, and spread each node's copies over all the others.
-            let (owner, round) = (at % n, at / n);
+            let owner = at % n;
+            let round = at / n;
             let percent = 100 - RATE_SPREAD_PERCENT + rng.next_u64() % (2 * RATE_SPREAD_PERCENT + 1);
             Shard {
                 rate: (mean * percent as u32).div_ceil(100),
@@ -154,7 +155,9 @@ impl<'a> Cluster<'a> {
         let mut failed = 0;
         let mut snapshots = Vec::with_capacity(self.nodes.len());
         for (at, load) in load.into_iter().enumerate() {
-            let (capacity, is_busy, n_shards) = (self.capacity(at), self.is_busy(at), n_owned[at]);
+            let capacity = self.capacity(at);
+            let is_busy = self.is_busy(at);
+            let n_shards = n_owned[at];
             let node = &mut self.nodes[at];
             let answered = node.serve(load, capacity, &mut failed);
             self.outcome.n_asked += u64::from(load);
@@ -232,13 +235,15 @@ impl<'a> Cluster<'a> {
     /// it.
     fn fail_over(&mut self, node: usize) {
         // Abort transfers to the node, and transfers of shards that change owner. A live sole holder keeps sending.
-        let (shards, is_down) = (&self.shards, self.nodes[node].is_down);
+        let shards = &self.shards;
+        let is_down = self.nodes[node].is_down;
         self.transfers.retain(|transfer| {
             let shard = &shards[transfer.shard];
             let is_only_holder = shard.copy.is_none_or(|copy| copy == node);
             transfer.to != node && (shard.owner != node || is_only_holder && !is_down)
         });
-        let (mut n_shards, mut n_stranded) = (0, 0);
+        let mut n_shards = 0;
+        let mut n_stranded = 0;
         for shard in &mut self.shards {
             if shard.copy == Some(node) {
                 shard.copy = None;
@@ -246,7 +251,8 @@ impl<'a> Cluster<'a> {
             if shard.owner == node {
                 match shard.copy {
                     Some(copy) => {
-                        (shard.owner, shard.copy) = (copy, None);
+                        shard.owner = copy;
+                        shard.copy = None;
                         n_shards += 1;
                     }
                     None => n_stranded += 1,
@@ -325,7 +331,8 @@ impl<'a> Cluster<'a> {
     /// Changes one shard's owner: instantly if the new owner has its copy, otherwise by a transfer.
     fn hand_over(&mut self, from: usize, to: usize) {
         let owned = || (0..self.shards.len()).filter(|at| self.shards[*at].owner == from);
-        let (with_copy, first) = (owned().find(|at| self.shards[*at].copy == Some(to)), owned().next());
+        let with_copy = owned().find(|at| self.shards[*at].copy == Some(to));
+        let first = owned().next();
         match (with_copy, first) {
             (Some(at), _) => (self.shards[at].owner, self.shards[at].copy) = (to, Some(from)),
             (None, Some(at)) if self.is_free(from) && self.is_free(to) => self.start_transfer(at, to, true),

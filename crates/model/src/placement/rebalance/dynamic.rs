@@ -116,7 +116,8 @@ impl Dynamic {
     /// Replaces the set of nodes. Each shard of a departed node moves to the least loaded node.
     #[doc(alias = "set_nodes")]
     pub fn on_nodes(&mut self, nodes: &[Node]) {
-        let (indices, old) = (NodeIndices::new(nodes), std::mem::replace(&mut self.nodes, nodes.to_vec()));
+        let indices = NodeIndices::new(nodes);
+        let old = std::mem::replace(&mut self.nodes, nodes.to_vec());
         let new_index: Vec<Option<usize>> =
             self.shards.iter().map(|shard| indices.get(old[shard.node_index].id)).collect();
         self.loads = vec![0; nodes.len()];
@@ -140,7 +141,8 @@ impl Dynamic {
         let mut held: Vec<Vec<u16>> = vec![Vec::new(); self.nodes.len()];
         self.shards.iter().enumerate().for_each(|(shard, state)| held[state.node_index].push(shard as u16));
         for _ in 0..n_max {
-            let (from, to) = (self.most_loaded(), self.least_loaded());
+            let from = self.most_loaded();
+            let to = self.least_loaded();
             let n_keys = |shard: u16| self.shards[usize::from(shard)].n_keys;
             let helps = |(_, shard): &(usize, u16)| self.is_more_even(from, to, n_keys(*shard));
             // Choose the shard that minimises the higher of the two loads; the first on a tie.
@@ -174,7 +176,8 @@ impl Dynamic {
         if end - first < 2 {
             return;
         }
-        let (mut middle, mut n_lower) = (first + 1, self.cells[first as usize]);
+        let mut middle = first + 1;
+        let mut n_lower = self.cells[first as usize];
         while middle + 1 < end && n_lower + self.cells[middle as usize] <= n_keys / 2 {
             n_lower += self.cells[middle as usize];
             middle += 1;

@@ -319,7 +319,8 @@ impl Plan {
     pub(super) fn with_example(mut self, example: &Example) -> Result<Plan, ExampleError> {
         let scheme = self.setup.scheme;
         self.hashes = example.key_hashes(self.keys.len(), scheme)?;
-        (self.n_done, self.keys) = (self.hashes.len() as u64, 0..0);
+        self.n_done = self.hashes.len() as u64;
+        self.keys = 0..0;
         if matches!(scheme, Scheme::Ring { .. }) {
             let rings = self.epochs.iter().map(|epoch| example.ring(&epoch.nodes, scheme));
             self.chosen_rings = rings.collect::<Result<_, _>>()?;

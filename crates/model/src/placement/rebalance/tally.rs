@@ -62,7 +62,8 @@ impl Tally {
 
     /// Counts an existing key with its old and new owner, which may be the same.
     pub(crate) fn existing_key(&mut self, hash: u64, from: u16, to: u16) {
-        let (from, to) = (self.index_of(from), self.index_of(to));
+        let from = self.index_of(from);
+        let to = self.index_of(to);
         self.n_kept[from] += 1;
         self.n_after[to] += 1;
         if from != to {
@@ -137,12 +138,14 @@ impl Tally {
 
     /// Returns the largest flows and the total number of flows.
     fn top_flows(&self) -> (Vec<Flow>, u32) {
-        let (mut top, mut n_flows): (Vec<Flow>, u32) = (Vec::with_capacity(FLOWS_MAX + 1), 0);
+        let mut top: Vec<Flow> = Vec::with_capacity(FLOWS_MAX + 1);
+        let mut n_flows: u32 = 0;
         for (pair, &n_keys) in self.flows.iter().enumerate().filter(|(_, n_keys)| **n_keys > 0) {
             n_flows += 1;
             let at = top.iter().rposition(|flow| flow.n_keys >= n_keys).map_or(0, |at| at + 1);
             if at < FLOWS_MAX {
-                let (from, to) = (pair / self.nodes.len(), pair % self.nodes.len());
+                let from = pair / self.nodes.len();
+                let to = pair % self.nodes.len();
                 let from = self.nodes.get(from).map(|node| node.id);
                 top.insert(at, Flow { from, to: self.nodes[to].id, n_keys });
                 top.truncate(FLOWS_MAX);

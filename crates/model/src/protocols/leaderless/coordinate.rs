@@ -167,7 +167,8 @@ impl Handlers<'_> {
         out: &mut Outbox<Leaderless>,
     ) {
         replica.n_writes += 1;
-        let (me, counter) = (replica.id, replica.n_writes);
+        let me = replica.id;
+        let counter = replica.n_writes;
         let Some(task) = replica.task(op) else { return };
         let key = task.request.key;
         let dot = Dot { replica: self.vector_entry(me), counter };
@@ -233,7 +234,8 @@ impl Handlers<'_> {
             return;
         }
         let Some(task) = replica.task(op) else { return };
-        let (key, newest) = (task.request.key, task.fetched.clone());
+        let key = task.request.key;
+        let newest = task.fetched.clone();
         let mut stale = Vec::new();
         for (peer, versions) in &mut task.replies {
             if self.is_preferred(*peer) && !is_same(versions, &newest) {
@@ -281,7 +283,10 @@ impl Handlers<'_> {
     pub(super) fn use_fallbacks(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         let me = replica.id;
         let Some(task) = replica.task(op) else { return };
-        let (key, phase, acks, versions) = (task.request.key, task.phase, task.acks, task.stored.clone());
+        let key = task.request.key;
+        let phase = task.phase;
+        let acks = task.acks;
+        let versions = task.stored.clone();
         let first_reply = task.replies.first().map(|(_, versions)| versions.clone());
         if phase == Phase::Fetching {
             for spare in (self.n..self.n + self.n_fallbacks()).filter(|spare| *spare != me) {

@@ -74,7 +74,8 @@ impl WithOptions {
 
     /// Returns the refusal of a request for which the coordinator cannot reach a quorum, even with fallbacks.
     fn refusal(&self, action: &Command, out: &Outbox<Self>) -> Option<Outcome> {
-        let (handlers, Leaderless { n, has_hints, .. }) = (self.handlers(), &self.inner);
+        let handlers = self.handlers();
+        let Leaderless { n, has_hints, .. } = &self.inner;
         if !self.options.detects_failures {
             return None;
         }

@@ -51,7 +51,8 @@ impl Membership {
             out.note(Note::Believes { about, state, source: (from != replica.id).then_some(from) });
         }
         let member = replica.set_state(about, state, out.clock);
-        (member.incarnation, member.accusers) = (incarnation, 1 << from);
+        member.incarnation = incarnation;
+        member.accusers = 1 << from;
         replica.queue_broadcast(update);
         if state == State::Suspected {
             self.start_suspicion_timer(replica, swim, about, out);

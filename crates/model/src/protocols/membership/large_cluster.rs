@@ -104,7 +104,8 @@ impl Job for CrashTrials {
                 break;
             }
             let run_trial = |is_synchronised| CrashRun::new(self, self.runs.len() as u64, is_synchronised).run();
-            let ([suspected, declared, known], [.., known_synchronised]) = (run_trial(false), run_trial(true));
+            let [suspected, declared, known] = run_trial(false);
+            let [.., known_synchronised] = run_trial(true);
             self.runs.push([suspected, declared, known, known_synchronised]);
         }
         (self.runs.len() as u32 == self.n_runs()).then(|| std::mem::take(&mut self.runs))
@@ -143,7 +144,8 @@ impl CrashRun<'_> {
     /// in its round at the crash.
     fn schedule_first_probe(&mut self, node: usize) {
         let others = self.nodes.len() as u64;
-        let (done, position) = (self.below(others), self.below(others));
+        let done = self.below(others);
+        let position = self.below(others);
         let wait = if position >= done { position - done } else { others - done + self.below(others) };
         let probe_at = self.nodes[node].probe_offset + wait * self.trials.interval.0;
         self.schedule(probe_at + self.trials.interval.0, Event::ProbeFailed, node);
@@ -195,7 +197,8 @@ impl CrashRun<'_> {
             return;
         }
         if node.state == State::Alive {
-            (node.state, node.since) = (State::Suspected, at);
+            node.state = State::Suspected;
+            node.since = at;
         }
         node.accusers[node.n_accusers] = accuser;
         node.n_accusers += 1;

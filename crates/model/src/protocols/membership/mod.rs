@@ -209,7 +209,9 @@ impl Replica {
     /// Sets a member's state and invalidates its timers.
     fn set_state(&mut self, about: u8, state: State, clock: Tick) -> &mut Member {
         let member = &mut self.members[usize::from(about)];
-        (member.state, member.since, member.accusers) = (state, clock, 0);
+        member.state = state;
+        member.since = clock;
+        member.accusers = 0;
         member.timer_epoch += 1;
         member
     }

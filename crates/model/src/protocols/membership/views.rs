@@ -150,7 +150,8 @@ impl ViewTracker {
         for crash in views.deaths.iter_mut().filter(|crash| !crash.is_over) {
             let dead = usize::from(crash.replica);
             let states = || (0..self.n).filter(|it| self.is_up[*it]).map(|it| self.matrix[it * self.n + dead]);
-            let (most, least) = (states().max(), states().min());
+            let most = states().max();
+            let least = states().min();
             let reach = |time: &mut Option<Tick>, is_reached: bool| *time = time.or(is_reached.then_some(at));
             reach(&mut crash.suspected, most > Some(State::Alive));
             reach(&mut crash.declared, most == Some(State::Dead));

@@ -80,7 +80,9 @@ impl MultiLeader {
     fn write_base(&self, item: &KeyState, me: u8, request: &Request) -> WriteBase {
         let stored = &item.versions;
         let merged = self.merged_value(stored);
-        let (mut past, mut value, mut counter) = (item.own, None, None);
+        let mut past = item.own;
+        let mut value = None;
+        let mut counter = None;
         if stored.len() == 1 || merged.is_some() {
             past.join(&versions::context(stored));
             counter = merged_counter(stored);
@@ -132,7 +134,8 @@ impl MultiLeader {
 
     /// Merges a version and logs how any conflict was resolved.
     fn absorb(&self, item: &mut KeyState, version: &Version, out: &mut Outbox<Self>) {
-        let (key, before) = (item.key, item.versions.clone());
+        let key = item.key;
+        let before = item.versions.clone();
         let new = std::slice::from_ref(version);
         let is_changed = versions::absorb(&mut item.versions, new, self.conflicts, &mut |_, _| {});
         if self.conflicts == Conflicts::LastWriteWins {

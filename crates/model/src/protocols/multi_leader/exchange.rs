@@ -39,7 +39,8 @@ pub(super) struct Inbound {
 impl MultiLeader {
     /// Returns whether there is a channel from one replica to another.
     pub(super) fn has_channel(&self, from: u8, to: u8) -> bool {
-        let (mine, theirs) = (self.site_of(from), self.site_of(to));
+        let mine = self.site_of(from);
+        let theirs = self.site_of(to);
         let is_linked = match self.topology {
             Topology::AllToAll => true,
             Topology::Ring => theirs == (mine + 1) % self.sites,

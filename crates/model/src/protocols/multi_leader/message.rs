@@ -99,7 +99,8 @@ impl fmt::Display for Note {
                 write!(f, "keeps {key}={value} until it has what r{from} sent before")
             }
             Note::Compares { key, new, held } => {
-                let (mine, theirs) = (held.vector(), new.vector());
+                let mine = held.vector();
+                let theirs = new.vector();
                 let order = theirs.compare(&mine);
                 write!(f, "compares {key}={} {theirs} with {key}={} {mine}: {order}", new.value, held.value)
             }

@@ -92,7 +92,8 @@ impl Raft {
         if term <= replica.term {
             return;
         }
-        (replica.term, replica.voted_for) = (term, None);
+        replica.term = term;
+        replica.voted_for = None;
         let was_leader = replica.is_leader();
         replica.role = Role::Follower { leader: None };
         if was_leader {

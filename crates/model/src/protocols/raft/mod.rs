@@ -225,9 +225,13 @@ impl Clone for Replica {
             last_leader_contact,
             queued,
         } = other;
-        (self.id, self.term, self.voted_for, self.has_started) = (*id, *term, *voted_for, *has_started);
-        (self.commit_index, self.election_timer, self.last_leader_contact) =
-            (*commit_index, *election_timer, *last_leader_contact);
+        self.id = *id;
+        self.term = *term;
+        self.voted_for = *voted_for;
+        self.has_started = *has_started;
+        self.commit_index = *commit_index;
+        self.election_timer = *election_timer;
+        self.last_leader_contact = *last_leader_contact;
         self.log.clone_from(log);
         if self.role != *role {
             self.role = role.clone();
@@ -314,10 +318,13 @@ impl Protocol for Raft {
 
     fn on_crash(&self, replica: &mut Replica) {
         replica.role = Role::Follower { leader: None };
-        (replica.commit_index, replica.election_timer, replica.last_leader_contact) = (0, 0, None);
+        replica.commit_index = 0;
+        replica.election_timer = 0;
+        replica.last_leader_contact = None;
         replica.queued.clear();
         if !self.rules.has(SafetyRule::KeepVote) {
-            (replica.term, replica.voted_for) = (0, None);
+            replica.term = 0;
+            replica.voted_for = None;
         }
         if !self.rules.has(SafetyRule::KeepLog) {
             replica.log.truncate(0);

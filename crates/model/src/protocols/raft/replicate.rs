@@ -18,7 +18,9 @@ impl Raft {
         }
         let found = replica.log.read(key, replica.log.len());
         let value = action.apply(found.as_ref().map(|found| &found.value));
-        let (term, taken_by, is_read) = (replica.term, replica.id, !action.is_write());
+        let term = replica.term;
+        let taken_by = replica.id;
+        let is_read = !action.is_write();
         let entry = Entry { term, op, client, taken_by, key, is_read, value };
         replica.log.push(&entry);
         let index = replica.log.len();
@@ -127,7 +129,8 @@ impl Raft {
     /// Advances the commit index to the highest entry stored by a quorum, and responds to the clients.
     fn advance_commit_index(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Role::Leader { followers } = &replica.role else { return };
-        let (entries, old_commit_index) = (replica.log.entries(), replica.commit_index);
+        let entries = replica.log.entries();
+        let old_commit_index = replica.commit_index;
         // The leader stores every entry, but its own `Progress` is never updated.
         let n_holders = |index: u32| 1 + followers.iter().filter(|follower| follower.held >= index).count() as u32;
         let mut replicated = old_commit_index;
@@ -137,7 +140,8 @@ impl Raft {
         let may_commit = |entry: &Entry| entry.term == replica.term || !self.rules.has(SafetyRule::OwnTerm);
         let uncommitted = old_commit_index + 1..=replicated;
         let Some(index) = uncommitted.rev().find(|index| may_commit(&entries[*index as usize - 1])) else { return };
-        let (entry, n_holders) = (entries[index as usize - 1].clone(), n_holders(index));
+        let entry = entries[index as usize - 1].clone();
+        let n_holders = n_holders(index);
         out.note(Note::Commits { entry, index, n_holders });
         replica.commit_index = index;
         if self.rules.has(SafetyRule::CommitFirst) {

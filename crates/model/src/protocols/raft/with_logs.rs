@@ -27,7 +27,9 @@ impl Protocol for RaftWithLogs {
     fn replica(&self, id: u8) -> Replica {
         let mut replica = self.raft.replica(id);
         let Some(logs) = &self.logs else { return replica };
-        (replica.term, replica.voted_for, replica.has_started) = (logs.highest_term(), None, true);
+        replica.term = logs.highest_term();
+        replica.voted_for = None;
+        replica.has_started = true;
         for (at, &term) in (0..).zip(logs.log(id)) {
             // Term and index identify an entry. Counting down keeps the ids apart from those of real operations.
             let op = OpId(u32::MAX - (u32::from(term) << 8 | at));

@@ -90,7 +90,8 @@ impl SingleLeader {
         let Some(Failover { ping, timeout, .. }) = self.failover else { return };
         if replica.leader_state.is_none() {
             replica.detector.n_pings += 1;
-            let (term, number) = (replica.term, replica.detector.n_pings);
+            let term = replica.term;
+            let number = replica.detector.n_pings;
             if term.leader != replica.id {
                 out.send(term.leader, Message::Ping { term, number });
             }
@@ -147,7 +148,8 @@ impl SingleLeader {
         if !majority {
             replica.promised = number;
         }
-        let (suspected, answered) = (replica.term.leader, 1 << replica.id);
+        let suspected = replica.term.leader;
+        let answered = 1 << replica.id;
         let election =
             Election { term: number, suspected, answered, best: replica.id, best_log: self.log_position(replica) };
         replica.election = Some(election);
@@ -182,7 +184,8 @@ impl SingleLeader {
         let continues =
             |election: &Election| election.term > number || !majority && (!fencing || election.term == number);
         replica.election = replica.election.filter(continues);
-        let (last, len) = (replica.log.last_term(), replica.log.len());
+        let last = replica.log.last_term();
+        let len = replica.log.len();
         out.send(from, Message::Position { number, last, len });
     }
 
@@ -198,7 +201,8 @@ impl SingleLeader {
         let Some(election) = replica.election.as_mut().filter(|election| election.term == number) else { return };
         election.answered |= 1 << from;
         if log > election.best_log || log == election.best_log && from < election.best {
-            (election.best, election.best_log) = (from, log);
+            election.best = from;
+            election.best_log = log;
         }
         self.elect_if_all_answered(replica, out);
     }

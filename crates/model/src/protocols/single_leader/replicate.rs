@@ -21,7 +21,8 @@ const BATCH_MAX: usize = 32;
 impl SingleLeader {
     /// Sends the newest entry to every follower that has been sent all earlier ones.
     pub(super) fn ship(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        let (term, index) = (replica.term, replica.log.len());
+        let term = replica.term;
+        let index = replica.log.len();
         let entries: Rc<[Entry]> = replica.log.slice(index, 1).into();
         let Some(leader_state) = &mut replica.leader_state else { return };
         for peer in out.peers() {

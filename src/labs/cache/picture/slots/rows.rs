@@ -234,7 +234,8 @@ pub fn users(scene: &Scene) -> Html {
 
 /// Renders Ana, with what she got in a speech bubble.
 fn ana(Scene { moment, layout, .. }: &Scene) -> Html {
-    let (size, y) = (layout.tile[1], layout.user_y);
+    let size = layout.tile[1];
+    let y = layout.user_y;
     let face = |expression| avatar(0, [layout.left + size / 2, y], layout.pick("0.7", "0.52"), expression);
     let Some((step, read)) = moment.step().zip(moment.read()).filter(|_| moment.is_done()) else {
         return html! { <>{ face(Expression::Calm) }{ text("start", [layout.left + size + 8, y + 6], 14, "Ana") }</> };

@@ -52,7 +52,9 @@ struct Editor {
 /// Returns the picture and its caption.
 #[hook]
 pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html, String) {
-    let (current_key, drag, surface) = (use_state_eq(|| 0), use_memo((), |()| Cell::new(None)), use_drag_surface());
+    let current_key = use_state_eq(|| 0);
+    let drag = use_memo((), |()| Cell::new(None));
+    let surface = use_drag_surface();
     let picked = use_state_eq(|| None);
     let is_asking = session.mode().is_asking();
     let scene = Scene::new(&session.config.example, is_narrow, is_asking);
@@ -61,7 +63,9 @@ pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html
         current_key: is_free(&["requests", "scan", "hotkey"]).then_some(*current_key),
         can_move_boundaries: is_free(&["cuts"]),
     };
-    let (session, geometry, current_key) = (session.clone(), scene.geometry, current_key.setter());
+    let session = session.clone();
+    let geometry = scene.geometry;
+    let current_key = current_key.setter();
     let editor = Rc::new(Editor { session, geometry, drag, current_key, picked, surface });
     let picture = editor.surface.view(
         svg::render(&scene, &interaction),

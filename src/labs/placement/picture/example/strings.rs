@@ -165,10 +165,12 @@ pub fn caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
         return query_caption(config, outcome, ends);
     }
     let index = outcome.busiest();
-    let (name, load) = (server(index), outcome.servers[index]);
+    let name = server(index);
+    let load = outcome.servers[index];
     let takes = format!("takes {} of {TOTAL_WRITES} writes", load.writes);
     let own = || outcome.records.iter().filter(|record| record.server == index);
-    let (n_parts, is_appended) = (config.n_sub_keys, config.keys == KeySet::Timestamps);
+    let n_parts = config.n_sub_keys;
+    let is_appended = config.keys == KeySet::Timestamps;
     match (config.hot().is_some(), load.is_overloaded(), config.is_hashed()) {
         (true, ..) if n_parts == 1 => {
             format!("A [hot key](term:hot-key) has one position, so no boundary can split it: server {name} {takes}.")
@@ -256,7 +258,9 @@ pub fn report(config: &ExampleConfig) -> String {
     let outcome = config.run();
     let mut lines = setup(config).to_vec();
     for (index, load) in outcome.servers.iter().enumerate() {
-        let (name, range, keys) = (server(index), range(config, index), stored_keys(&outcome, index));
+        let name = server(index);
+        let range = range(config, index);
+        let keys = stored_keys(&outcome, index);
         let query = if config.queried().is_some() { format!("; {}", query_result(load)) } else { String::new() };
         let ServerLoad { writes, reads, .. } = load;
         lines.push(format!("Server {name}: {range} holds {keys}; {writes} writes and {reads} reads a second{query}"));

@@ -117,7 +117,8 @@ fn steps(scene: &Scene) -> Html {
 /// Renders the line from a key to its position. That of a busy key is as thick as its writes.
 fn thread(scene: &Scene, record: &Record) -> Html {
     let Geometry { fan_y, axis_y, .. } = scene.geometry;
-    let ([x, y], end_x) = (scene.geometry.key_at(record.key), scene.record_x(record));
+    let [x, y] = scene.geometry.key_at(record.key);
+    let end_x = scene.record_x(record);
     let bend = (fan_y + axis_y - 4) / 2;
     let path = format!("M{x} {y}V{fan_y}C{x} {bend} {end_x} {bend} {end_x} {}", axis_y - 4);
     let line = |tone: Tone, tenths: u32| {
@@ -145,7 +146,8 @@ fn hidden_thread(scene: &Scene, key: usize) -> Html {
 
 /// Renders a server's part of the axis, with the longest label that fits between the boundaries.
 fn range(scene: &Scene, server: usize) -> Html {
-    let ([from, to], y) = (scene.geometry.range_x(scene.config.ranges, server), scene.geometry.axis_y);
+    let [from, to] = scene.geometry.range_x(scene.config.ranges, server);
+    let y = scene.geometry.axis_y;
     let labels = [strings::range_label(&scene.config, server), strings::range(&scene.config, server)];
     let label = labels.into_iter().find(|label| to - from > label.chars().count() as i32 * LETTER_WIDTH + 16);
     let tone = if scene.load(server).is_some_and(|load| load.is_queried) { Tone::Glow } else { Tone::Ink };
@@ -158,13 +160,15 @@ fn range(scene: &Scene, server: usize) -> Html {
 }
 
 fn boundary(scene: &Scene, index: usize, can_move: bool) -> Html {
-    let (ranges, y) = (scene.config.ranges, scene.geometry.axis_y);
+    let ranges = scene.config.ranges;
+    let y = scene.geometry.axis_y;
     let position = ranges.boundaries()[index];
     let x = scene.geometry.edge_x(ranges.axis(), position);
     if !can_move {
         return rounded_rect(Tone::Solid, [x - 2, y - 1], [4, AXIS_HEIGHT + 2], 0);
     }
-    let ([label, value_text], room) = (strings::boundary(&scene.config, index), ranges.room_for(index));
+    let [label, value_text] = strings::boundary(&scene.config, index);
+    let room = ranges.room_for(index);
     let range = i32::from(room.start)..=i32::from(room.end) - 1;
     let grip = html! {
         <>
@@ -188,7 +192,8 @@ fn pill([width, height]: [i32; 2], tone: Tone, font_size: i32, label: &str) -> H
 /// Renders the row of keys. If they can be pressed, they are a toolbar with a single tab stop, at `current`.
 fn keys(scene: &Scene, current: Option<usize>) -> Html {
     let key = |index: usize| {
-        let ([x, y], label) = (scene.geometry.key_at(index), scene.config.key(index));
+        let [x, y] = scene.geometry.key_at(index);
+        let label = scene.config.key(index);
         let is_pressed = scene.config.hot() == Some(index) || scene.highlight(index) == Highlight::Queried;
         html! {
             <g class={current.map(|_| "pressable")} role={current.map(|_| "button")} transform={format!("translate({x} {y})")}
@@ -228,7 +233,8 @@ fn note(scene: &Scene, interaction: &Interaction) -> Html {
 /// Renders a server with the funnel from its range, and its loads below it.
 fn server(scene: &Scene, index: usize) -> Html {
     let Geometry { axis_y, servers_y: y, server_size: [width, height], .. } = scene.geometry;
-    let (x, [from, to]) = (scene.geometry.server_x(index), scene.geometry.range_x(scene.config.ranges, index));
+    let x = scene.geometry.server_x(index);
+    let [from, to] = scene.geometry.range_x(scene.config.ranges, index);
     let load = scene.load(index);
     let (is_overloaded, is_queried) = load.map_or((false, false), |load| (load.is_overloaded(), load.is_queried));
     let tone = match (is_queried, is_overloaded) {
@@ -251,7 +257,8 @@ fn server(scene: &Scene, index: usize) -> Html {
 
 /// Renders a server's writes with their limit, and below them its reads or its part in the range query.
 fn loads(scene: &Scene, server: usize, [x, y]: [i32; 2]) -> Html {
-    let (load, width) = (scene.load(server), scene.geometry.server_size[0]);
+    let load = scene.load(server);
+    let width = scene.geometry.server_size[0];
     // A phone has no legend, so each bar is thin and has its rate and unit above it.
     let is_narrow = scene.geometry.is_narrow;
     let full_length = if is_narrow { width } else { width - 24 };

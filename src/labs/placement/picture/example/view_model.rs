@@ -56,7 +56,8 @@ impl Geometry {
 
     /// Returns the centre of a key. On a phone, the keys alternate between two rows.
     pub fn key_at(&self, key: usize) -> [i32; 2] {
-        let (key, width) = (key as i32, KEY_SIZE[0]);
+        let key = key as i32;
+        let width = KEY_SIZE[0];
         let x = self.left + width / 2 + (self.width - width) * key / (N_KEYS as i32 - 1);
         [x, 34 + if self.is_narrow { key % 2 * 26 } else { 0 }]
     }
@@ -202,7 +203,8 @@ impl Scene {
 
     /// Lays out the `nth` of a server's `n` chips, for the records of one key. Chips shrink as the server fills up.
     fn stored_chip(&self, parts: &[&Record], nth: i32, n: i32) -> StoredChip {
-        let (Geometry { is_narrow, servers_y, server_size: [width, height], .. }, first) = (self.geometry, parts[0]);
+        let Geometry { is_narrow, servers_y, server_size: [width, height], .. } = self.geometry;
+        let first = parts[0];
         let (n_columns, n_rows) = if is_narrow { (1, 4) } else { (2, 3) };
         let n_columns = n_columns + i32::from(n > n_columns * n_rows);
         let cell = (width - 6) / n_columns;

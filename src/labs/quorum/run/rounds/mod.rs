@@ -81,7 +81,8 @@ impl QuorumTrace<'_> {
                 Message::Fetched { task, versions, .. } => (task, true, self.text(versions.iter().map(|it| &it.value))),
                 _ => continue,
             };
-            let (operation, replies) = (&operations[task.0 as usize], &mut replies[task.0 as usize]);
+            let operation = &operations[task.0 as usize];
+            let replies = &mut replies[task.0 as usize];
             // A timeout comes before a reply of the same instant.
             let is_in_time = |arrived: &Tick| {
                 operation.returned.is_none_or(|end| *arrived < end || *arrived == end && operation.outcome.is_done())
@@ -160,7 +161,8 @@ impl QuorumTrace<'_> {
     /// Returns a coordinating replica's reply to itself, for which it sends no message.
     fn own_reply(&self, operation: &Operation) -> Option<Reply> {
         let Coordinator::Server { n, own } = self.coordinator else { return None };
-        let (server, arrived) = (operation.replica, operation.received?);
+        let server = operation.replica;
+        let arrived = operation.received?;
         (server < n).then(|| Reply {
             server,
             owner: server,

@@ -32,7 +32,8 @@ impl Round {
 
     /// Explains a read or a write that succeeded without an anomaly.
     pub fn success(&self) -> String {
-        let (Round { value, n_needed, .. }, servers) = (self, self.voters());
+        let Round { value, n_needed, .. } = self;
+        let servers = self.voters();
         let replied = if *n_needed > 1 { "replied" } else { REPLIED_FIRST };
         if !self.is_read() {
             let rule = self.size.map_or("is a write quorum".to_owned(), |w| format!("meets W\u{a0}=\u{a0}{w}"));
@@ -42,7 +43,8 @@ impl Round {
             (_, Some(0)) => format!("{servers} {replied}, with no value."),
             (_, Some(2..)) => format!("{servers} {replied}, with the values of concurrent writes."),
             (Some(older), _) => {
-                let (old, client) = (&older.value, self.client());
+                let old = &older.value;
+                let client = self.client();
                 let [behind, current] = [old, value].map(|value| self.returners(value));
                 let and = if *n_needed > 2 { ";" } else { " and" };
                 format!(

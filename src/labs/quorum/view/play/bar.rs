@@ -122,10 +122,13 @@ fn count_votes(config: &mut QuorumConfig) {
 
 /// Changes what is counted, and keeps R and W if their total stays the same.
 fn recount(config: &mut QuorumConfig, counting: Counting) {
-    let (total, r, w) = (config.total(), config.r, config.w);
+    let total = config.total();
+    let r = config.r;
+    let w = config.w;
     config.set_counting(counting);
     if config.total() == total {
-        (config.r, config.w) = (r, w);
+        config.r = r;
+        config.w = w;
     }
 }
 

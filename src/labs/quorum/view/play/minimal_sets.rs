@@ -41,13 +41,15 @@ struct QuorumsProps {
 
 #[component]
 fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
-    let (analysis, all) = (Analysis::of(&session.config), first(session.config.n));
+    let analysis = Analysis::of(&session.config);
+    let all = first(session.config.n);
     let (family, completed, kind, requests): (&Family, &Family, _, _) = match is_write {
         true => (&analysis.writes, &analysis.writes, "write", strings::WRITES),
         false => (&analysis.reads, &analysis.completed_reads, "read", strings::READS),
     };
     // Asking for all holds only for this number of quorums, so that a drag never renders hundreds of buttons.
-    let (expanded, n) = (use_state(|| 0), family.minimal().len());
+    let expanded = use_state(|| 0);
+    let n = family.minimal().len();
     let n_shown = if *expanded == n { n } else { SHOWN_MAX };
     let chip = |set: &u32| crash_button(session, letters(*set), *set, all & !set);
     let onclick = Callback::from(move |_| expanded.set(if n_shown == n { 0 } else { n }));

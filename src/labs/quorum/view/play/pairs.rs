@@ -38,7 +38,8 @@ fn on_press(session: &QuorumSession, pair: (u8, u8)) -> Callback<MouseEvent> {
 
 /// Renders a button for each pair. Only the current one is in the tab order, and the arrow keys move it.
 fn table(session: &QuorumSession, total: u8) -> Html {
-    let (rules, current) = (VotingRules::new(total), (session.config.r, session.config.w));
+    let rules = VotingRules::new(total);
+    let current = (session.config.r, session.config.w);
     let cell = |r: u8, w: u8| {
         let (class, sign, name) = match (rules.must_overlap(r, w), rules.must_overlap(w, w)) {
             (false, _) => READS_MISS,
@@ -70,7 +71,8 @@ fn table(session: &QuorumSession, total: u8) -> Html {
         };
         event.prevent_default();
         event.stop_propagation();
-        let (r, w) = (r.clamp(1, total), w.clamp(1, total));
+        let r = r.clamp(1, total);
+        let w = w.clamp(1, total);
         browser::focus(&format!("[data-pair='{r}-{w}']"));
         choose(&own, (r, w));
     });
@@ -87,7 +89,8 @@ fn by_size(total: u8, render: impl Fn(u8) -> Html) -> Html {
 }
 
 fn key(total: u8, counts_replicas: bool) -> Html {
-    let (rules, name) = (VotingRules::new(total), if counts_replicas { "N" } else { "V" });
+    let rules = VotingRules::new(total);
+    let name = if counts_replicas { "N" } else { "V" };
     let entries = [
         (LEGAL, format!("{} legal", rules.n_legal())),
         (MINIMAL, format!("{} of them minimal", rules.minimal().len())),
@@ -108,7 +111,8 @@ fn key(total: u8, counts_replicas: bool) -> Html {
 }
 
 fn minimal_pairs(session: &QuorumSession, total: u8) -> Html {
-    let (rules, current) = (VotingRules::new(total), (session.config.r, session.config.w));
+    let rules = VotingRules::new(total);
+    let current = (session.config.r, session.config.w);
     let chip = |(r, w): (u8, u8)| {
         html! {
             <button key={format!("{r}-{w}")} type="button" aria-label={format!("R = {r}, W = {w}")}

@@ -18,7 +18,8 @@ pub fn rules(session: &QuorumSession, has_second: bool) -> Html {
 }
 
 fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
-    let (config, analysis) = (&session.config, Analysis::of(&session.config));
+    let config = &session.config;
+    let analysis = Analysis::of(&session.config);
     let QuorumConfig { r, w, .. } = *config;
     let disjoint = analysis.writes.first_disjoint(if is_for_writes { &analysis.writes } else { &analysis.reads });
     // The diagram beside the sliders shows the read on the last replicas.
@@ -27,7 +28,8 @@ fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
         disjoint.map(|(write, other)| (write, if config.counts_replicas() && !is_for_writes { last } else { other }));
     let holds = config.total().map(|total| VotingRules::new(total).must_overlap(if is_for_writes { w } else { r }, w));
     let formula = config.total().map(|total| {
-        let (sign, name) = (if holds == Some(true) { ">" } else { "≤" }, if config.counts_replicas() { "N" } else { "V" });
+        let sign = if holds == Some(true) { ">" } else { "≤" };
+        let name = if config.counts_replicas() { "N" } else { "V" };
         let (left, values) = if is_for_writes { ("2W", format!("2 × {w}")) } else { ("R + W", format!("{r} + {w}")) };
         let sloppy = if config.is_sloppy() { ", sloppy" } else { "" };
         let formula = html! { <>{ dynamic_text(format!("{left} {sign} {name}")) }{ " " }{ dynamic_text(format!("{values} {sign} {total}{sloppy}")) }</> };

@@ -18,7 +18,8 @@ use crate::platform::browser;
 pub fn from_start(config: &QuorumConfig) -> QuorumConfig {
     let initial: QuorumConfig = initial_config();
     let timing = if config.scenario.live.until.is_some() || config.has_round_trips() { config } else { &initial };
-    let (latency, timeout) = (timing.latency, timing.timeout);
+    let latency = timing.latency;
+    let timeout = timing.timeout;
     let scenario = Scenario { seed: config.scenario.seed, ..initial.scenario };
     QuorumConfig { latency, timeout, ben_writes: false, scenario, ..config.clone() }
 }
@@ -58,7 +59,8 @@ pub fn play_button(
     scene: impl Fn(&QuorumConfig) -> QuorumConfig + 'static,
 ) -> Html {
     let disabled = !session.access.can_inject_faults;
-    let (session, key) = (session.clone(), name.clone());
+    let session = session.clone();
+    let key = name.clone();
     let onclick = Callback::from(move |_| {
         let mut scene = scene(&session.config);
         // Without motion, the run stays paused, so it opens after its first rounds, on a stale read if it has one.

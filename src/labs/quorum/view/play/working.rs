@@ -29,8 +29,10 @@ struct WorkingProps {
 
 #[component]
 fn Working(WorkingProps { session }: &WorkingProps) -> Html {
-    let (config, chosen) = (&session.config, use_state(|| 0_usize));
-    let (analysis, exact) = (Analysis::of(config), ClosedForm::new(config));
+    let config = &session.config;
+    let chosen = use_state(|| 0_usize);
+    let analysis = Analysis::of(config);
+    let exact = ClosedForm::new(config);
     let (family, availability, kind) = match *chosen {
         0 => (&analysis.writes, exact.availability.1, "Write"),
         _ => (&analysis.completed_reads, exact.availability.0, "Read"),
@@ -49,7 +51,8 @@ fn Working(WorkingProps { session }: &WorkingProps) -> Html {
         true => paragraph("With write-back, a read needs a write quorum too."),
         false => placeholder(),
     };
-    let (setter, own) = (chosen.setter(), session.clone());
+    let setter = chosen.setter();
+    let own = session.clone();
     let on_choose = Callback::from(move |nth| setter.set(nth));
     let on_input = Callback::from(move |input| own.set("node", input));
     let validate: Validator = Rc::new(|text| parse_percent(text).map(|node| node.to_string()).map_err(error_sentence));

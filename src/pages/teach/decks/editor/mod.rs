@@ -53,7 +53,8 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
         })
     };
     let on_close = {
-        let (context, on_close) = (context.clone(), props.on_close.clone());
+        let context = context.clone();
+        let on_close = props.on_close.clone();
         Callback::from(move |_: MouseEvent| {
             if context.flush(true) {
                 on_close.emit(());
@@ -119,7 +120,8 @@ fn use_save_on_leave(context: &EditorContext) {
 
 /// Renders the search field, which matches cards containing all the words typed.
 fn search(deck: &Rc<UserDeck>, matching_ids: &UseStateSetter<Option<Vec<String>>>) -> Html {
-    let (deck, matching_ids) = (deck.clone(), matching_ids.clone());
+    let deck = deck.clone();
+    let matching_ids = matching_ids.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let text = field.value().to_ascii_lowercase();

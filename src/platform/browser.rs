@@ -490,9 +490,12 @@ pub fn set_fullscreen(enable: bool) {
         let method = js_sys::Reflect::get(target, &JsValue::from_str(name)).ok()?;
         method.dyn_into::<js_sys::Function>().ok()?.call0(target).ok()?.dyn_into::<js_sys::Promise>().ok()
     };
-    let promise = document().and_then(|document| match enable {
-        true => call(&document.document_element()?.into(), "requestFullscreen"),
-        false => call(&document.into(), "exitFullscreen"),
+    let promise = document().and_then(|document| {
+        if enable {
+            call(&document.document_element()?.into(), "requestFullscreen")
+        } else {
+            call(&document.into(), "exitFullscreen")
+        }
     });
     if let Some(promise) = promise {
         // Await the promise so that a refusal is not logged as an unhandled rejection.

@@ -37,11 +37,10 @@ fn mismatch_warning_for(
     if expected == actual {
         return None;
     }
-    let mut text = match link_version == current_version {
-        true => "It was changed after it was copied.".to_owned(),
-        false => {
-            format!("It was made with version {link_version} of the model; this page has version {current_version}.")
-        }
+    let mut text = if link_version == current_version {
+        "It was changed after it was copied.".to_owned()
+    } else {
+        format!("It was made with version {link_version} of the model; this page has version {current_version}.")
     };
     for (version, change) in changes.iter().filter(|(version, _)| *version > link_version) {
         text += &format!(" Since version {version} {change}.");

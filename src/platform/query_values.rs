@@ -99,9 +99,10 @@ pub fn parse_duration_in(text: &str, min: Tick, max: Tick) -> Result<Tick, Strin
             let in_seconds = format!("{}s", text.trim());
             let lacks_unit = text.trim().ends_with(|c: char| c.is_ascii_digit())
                 && parse_duration(&in_seconds).is_ok_and(|duration| (min..=max).contains(&duration));
-            Err(match lacks_unit {
-                true => format!("add a unit, as in `{}`: a bare number means milliseconds", truncate(&in_seconds)),
-                false => format!("expected a duration from {range}, not `{}`", truncate(text)),
+            Err(if lacks_unit {
+                format!("add a unit, as in `{}`: a bare number means milliseconds", truncate(&in_seconds))
+            } else {
+                format!("expected a duration from {range}, not `{}`", truncate(text))
             })
         }
         Err(_) => Err(format!("expected a time such as 10ms or 2s, not `{}`", truncate(text))),

@@ -104,9 +104,10 @@ pub fn ana(is_narrow: bool, expression: Expression, [first, second]: [AttrValue;
     };
     let middle = x + width / 2;
     let line = if second.is_empty() { y + height / 2 + size / 3 } else { y + height * 2 / 5 };
-    let tail = match is_narrow {
-        true => format!("M{x} {}l-12 8l12 6", y + height / 2 - 8),
-        false => format!("M{} {}l10 14l10-14", middle - 10, y + height),
+    let tail = if is_narrow {
+        format!("M{x} {}l-12 8l12 6", y + height / 2 - 8)
+    } else {
+        format!("M{} {}l10 14l10-14", middle - 10, y + height)
     };
     let class = classes!("bubble", (expression == Expression::Bad).then_some("bad"));
     html! {

@@ -24,9 +24,10 @@ pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
         EventKind::Step(step) => Some(action_caption(&recording.steps()[usize::from(step)].deed, names)),
         EventKind::Leads { replica, term } => {
             let mut earlier = recording.events().iter().take_while(|other| other.at < event.at);
-            Some(match earlier.any(|other| other.what == event.what) {
-                true => format!("{} still believes that it is the leader for term {term}", server(replica)),
-                false => format!("{} becomes the leader for term {term}", server(replica)),
+            Some(if earlier.any(|other| other.what == event.what) {
+                format!("{} still believes that it is the leader for term {term}", server(replica))
+            } else {
+                format!("{} becomes the leader for term {term}", server(replica))
             })
         }
         EventKind::Follows { replica } => Some(format!("{} steps down as leader", server(replica))),

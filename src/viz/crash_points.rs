@@ -49,9 +49,10 @@ impl CrashPoints {
         let line = |index: usize| {
             let [x0, y0] = self.points[index].at;
             let [x1, y1] = self.verdict_position(index);
-            let path = match self.is_upright {
-                true => format!("M{x0} {y0}H{}V{y1}H{x1}", x1 - 36),
-                false => format!("M{x0} {y0}L{x1} {y1}"),
+            let path = if self.is_upright {
+                format!("M{x0} {y0}H{}V{y1}H{x1}", x1 - 36)
+            } else {
+                format!("M{x0} {y0}L{x1} {y1}")
             };
             stroke("thin dotted", path, Tone::Ink)
         };
@@ -74,9 +75,10 @@ impl CrashPoints {
     }
 
     fn verdict_position(&self, index: usize) -> [i32; 2] {
-        match self.is_upright {
-            true => [FIRST_VERDICT[0], FIRST_VERDICT[1] + VERDICT_PITCH * index as i32],
-            false => [self.points[index].at[0], 295],
+        if self.is_upright {
+            [FIRST_VERDICT[0], FIRST_VERDICT[1] + VERDICT_PITCH * index as i32]
+        } else {
+            [self.points[index].at[0], 295]
         }
     }
 
@@ -102,9 +104,12 @@ impl CrashPoints {
         let outline = is_chosen.then(|| rounded_rect(Tone::Solid, [x - 30, y - 19], [60, 38], 5));
         // The space keeps the words of two lines apart for assistive technology.
         let label = point.label.replace('\n', " \n");
-        let note = (!point.is_crash).then(|| match self.is_upright {
-            true => text("soft", [x, y + 32], SMALL, "no crash"),
-            false => text("start soft", [x + 35, y + 4], SMALL, "(no crash)"),
+        let note = (!point.is_crash).then(|| {
+            if self.is_upright {
+                text("soft", [x, y + 32], SMALL, "no crash")
+            } else {
+                text("start soft", [x + 35, y + 4], SMALL, "(no crash)")
+            }
         });
         let dot = html! { <>{ dot }<g>{ for note }</g></> };
         let verdict = html! { <><g>{ for outline }</g>{ chip([x, y], [56, 34], point.tone, SMALL, &label) }</> };

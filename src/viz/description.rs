@@ -45,9 +45,10 @@ pub fn grouped_sentences(statements: impl IntoIterator<Item = (String, Predicate
 
 /// Says what a server stores, and whether it is down.
 pub fn holding(values: &str, is_down: bool) -> Predicate {
-    match is_down {
-        true => [format!("is down, and holds {values}"), format!("are down, and hold {values}")],
-        false => [format!("holds {values}"), format!("hold {values}")],
+    if is_down {
+        [format!("is down, and holds {values}"), format!("are down, and hold {values}")]
+    } else {
+        [format!("holds {values}"), format!("hold {values}")]
     }
 }
 

@@ -108,9 +108,10 @@ impl<'a> Checker<'a, '_> {
             let at = SourceSpan::new("finds.toml", &entry.id);
             let id = entry.id.get_ref().as_str();
             if !ids.contains(id) {
-                let message = match self.known.labs.contains(id) {
-                    true => "is a lab; put its keywords in `finds` in its row of labs.toml".to_owned(),
-                    false => unknown_id_message("card", id, &ids),
+                let message = if self.known.labs.contains(id) {
+                    "is a lab; put its keywords in `finds` in its row of labs.toml".to_owned()
+                } else {
+                    unknown_id_message("card", id, &ids)
                 };
                 self.error(&at, message);
             }

@@ -43,9 +43,10 @@ fn prediction(preset: &Preset, content: &Content) -> Exercise {
         title: one_line(&preset.title),
         scene: Scene { from_ms: preset.ask_ms, until_ms: preset.stop_ms, ..scene(&preset.scenario) },
         prompt: prose(&format!("{} {}", preset.premise, preset.question)),
-        ask: match preset.premise.is_empty() {
-            true => prose(&preset.question).rsplit_once(". ").map(|(_, last)| last.to_owned()).unwrap_or_default(),
-            false => prose(&preset.question),
+        ask: if preset.premise.is_empty() {
+            prose(&preset.question).rsplit_once(". ").map(|(_, last)| last.to_owned()).unwrap_or_default()
+        } else {
+            prose(&preset.question)
         },
         answer: Answer::Choice {
             choices: preset.choices.iter().map(|choice| prose(choice)).collect(),

@@ -282,9 +282,10 @@ impl Loader<'_> {
         let folder = PathBuf::from(topic.id.get_ref());
         let concept = self.concept(&folder.join("concept.md"));
         let cards = self.toml::<Cards>(folder.join("cards.toml")).cards;
-        let (Presets { presets, challenges }, Stories { stories }) = match topic.labs.is_empty() {
-            true => (Presets::default(), Stories::default()),
-            false => (self.toml(folder.join("presets.toml")), self.toml(folder.join("stories.toml"))),
+        let (Presets { presets, challenges }, Stories { stories }) = if topic.labs.is_empty() {
+            (Presets::default(), Stories::default())
+        } else {
+            (self.toml(folder.join("presets.toml")), self.toml(folder.join("stories.toml")))
         };
         TopicContent { topic, concept, cards, presets, challenges, stories }
     }

@@ -94,9 +94,10 @@ pub trait Protocol: Sized {
     ///
     /// `replicas` lists every replica and whether it is up. By default, one survivor is enough to continue.
     fn awaited(&self, replicas: &[(Self::Replica, bool)]) -> Vec<StoredValue> {
-        match replicas.iter().any(|(_, is_up)| *is_up) {
-            true => Vec::new(),
-            false => replicas.iter().flat_map(|(replica, _)| self.holdings(replica)).collect(),
+        if replicas.iter().any(|(_, is_up)| *is_up) {
+            Vec::new()
+        } else {
+            replicas.iter().flat_map(|(replica, _)| self.holdings(replica)).collect()
         }
     }
 }

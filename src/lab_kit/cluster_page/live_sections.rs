@@ -90,9 +90,10 @@ fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
         let risen = if hop.lost == Some(ends) { rise - (LANE / 2.0).copysign(rise) } else { rise * progress.min(1.0) };
         let end_x = coord(x(ends));
         let end_y = coord(start + risen);
-        let tip = match hop.lost == Some(ends) {
-            true => "m-5-5l10 10m0-10-10 10".to_owned(),
-            false => arrowhead(x(hop.due.max(from)) - x(hop.sent), rise),
+        let tip = if hop.lost == Some(ends) {
+            "m-5-5l10 10m0-10-10 10".to_owned()
+        } else {
+            arrowhead(x(hop.due.max(from)) - x(hop.sent), rise)
         };
         let d = format!("M{} {}L{end_x} {end_y}{tip}", coord(x(hop.sent)), coord(start));
         Some(html! { <path class={if hop.is_write { "trail write" } else { "trail" }} {d} /> })
@@ -144,9 +145,10 @@ fn downtimes(views: &TimeSeries<ServerView>, [from, until]: [Tick; 2]) -> Vec<[T
     let mut spans = Vec::new();
     let mut since = None;
     for at in std::iter::once(from).chain(views.times().filter(|at| from < *at && *at <= until)) {
-        match views.at(at).is_some_and(|server| server.is_down) {
-            true => since = since.or(Some(at)),
-            false => spans.extend(since.take().map(|since| [since, at])),
+        if views.at(at).is_some_and(|server| server.is_down) {
+            since = since.or(Some(at))
+        } else {
+            spans.extend(since.take().map(|since| [since, at]))
         }
     }
     spans.extend(since.map(|since| [since, until]));
@@ -226,9 +228,10 @@ fn log(view: &LiveRunView) -> Html {
         html! { <li><span class="time">{ dynamic_text(format_time_rounded(*at)) }</span><span>{ with_terms(sentence) }</span></li> }
     };
     let latest = &entries[entries.len().saturating_sub(N_ENTRIES)..];
-    let content = match latest.is_empty() {
-        true => hint("No fault, change or result so far."),
-        false => html! { <ol class="live-log">{ for latest.iter().map(entry) }</ol> },
+    let content = if latest.is_empty() {
+        hint("No fault, change or result so far.")
+    } else {
+        html! { <ol class="live-log">{ for latest.iter().map(entry) }</ol> }
     };
     panel("log-panel", LOG, vec![content])
 }

@@ -274,9 +274,10 @@ impl<C: SimConfig> SimPage<C> {
             let source = MemoKey::new(Identity::of(&system.index));
             System { index: (*self.playhead.cached(source, || system.index.with_routine())).clone(), ..system.clone() }
         };
-        let systems = match *self.shows_routine {
-            true => self.systems().iter().map(with_routine).collect(),
-            false => self.systems().to_vec(),
+        let systems = if *self.shows_routine {
+            self.systems().iter().map(with_routine).collect()
+        } else {
+            self.systems().to_vec()
         };
         match systems.as_slice() {
             [only] => part(only, LOGS[0]),

@@ -125,10 +125,8 @@ fn arrival_inputs(arrivals: Arrivals, on_change: Callback<(Arrivals, bool)>) -> 
         let is_per_minute = event.target_unchecked_into::<HtmlSelectElement>().value() == "minute";
         (Arrivals { is_per_minute, ..arrivals }, false)
     });
-    let (name, unit) = match arrivals.is_per_minute {
-        true => ("Requests per minute", "minute"),
-        false => ("Requests per second", "second"),
-    };
+    let (name, unit) =
+        if arrivals.is_per_minute { ("Requests per minute", "minute") } else { ("Requests per second", "second") };
     let units = ["second", "minute"].map(|unit| (unit.to_owned(), unit.to_owned()));
     html! {
         <>

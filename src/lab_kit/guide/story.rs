@@ -68,9 +68,10 @@ pub fn step_numbers(layout: &LabLayout) -> Html {
         _ => None,
     };
     let number = |nth: usize| {
-        let (label, face) = match nth < n_steps {
-            true => (format!("Step {}", nth + 1), dynamic_text((nth + 1).to_string())),
-            false => (LEARNED.to_owned(), icon(icon::TICK)),
+        let (label, face) = if nth < n_steps {
+            (format!("Step {}", nth + 1), dynamic_text((nth + 1).to_string()))
+        } else {
+            (LEARNED.to_owned(), icon(icon::TICK))
         };
         let room = layout.room.clone();
         let onclick = layout.on_move.reform(move |_| {

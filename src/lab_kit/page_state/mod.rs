@@ -279,9 +279,10 @@ impl<C: Config> PageState<C> {
         let was_taken_over = matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. });
         let is_played = mode.is_story() && mode.free_goal().is_none();
         self.n_cues += u32::from(is_played && !(was_taken_over && mode == *self.mode()));
-        match is_gesture {
-            true => self.history.present = Screen { scene, mode },
-            false => self.history.push(Screen { scene, mode }),
+        if is_gesture {
+            self.history.present = Screen { scene, mode }
+        } else {
+            self.history.push(Screen { scene, mode })
         }
         self.cause = Cause::Edit;
         self.warnings.clear();

@@ -97,9 +97,10 @@ impl<C: Config> PageState<C> {
 
     /// Opens Play. What the student has made of a story step comes along, and so does any scene that has locks.
     fn play(&mut self) {
-        match matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) || self.host.locked_keys.is_some() {
-            true => self.open_in_play(self.scene().clone(), Cause::Move),
-            false => self.return_to_play(),
+        if matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) || self.host.locked_keys.is_some() {
+            self.open_in_play(self.scene().clone(), Cause::Move)
+        } else {
+            self.return_to_play()
         }
     }
 
@@ -109,9 +110,10 @@ impl<C: Config> PageState<C> {
         if self.host.locked_keys.is_some() {
             screen.scene = self.scene().clone();
         }
-        match self.mode().is_same_place(&screen.mode) && exercise.is_goal() {
-            true => self.history.push(screen),
-            false => self.enter(screen),
+        if self.mode().is_same_place(&screen.mode) && exercise.is_goal() {
+            self.history.push(screen)
+        } else {
+            self.enter(screen)
         }
     }
 

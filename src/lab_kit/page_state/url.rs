@@ -140,9 +140,12 @@ impl<C: Config> PageState<C> {
             }
             Target::Challenge(exercise) => {
                 let own = Self::challenge_screen(exercise);
-                let applies = |given: &C| match exercise.is_goal() {
-                    true => scene::live_until(given).is_some() == scene::live_until(&own.scene).is_some(),
-                    false => scene::is_same(given, &own.scene),
+                let applies = |given: &C| {
+                    if exercise.is_goal() {
+                        scene::live_until(given).is_some() == scene::live_until(&own.scene).is_some()
+                    } else {
+                        scene::is_same(given, &own.scene)
+                    }
                 };
                 let given = given.filter(applies);
                 // A link from before the goal locked a setting keeps its run, but cannot win with it.
@@ -306,9 +309,10 @@ fn with_phase<C>(mut screen: Screen<C>, params: &mut QueryParams) -> Screen<C> {
             "solution" => Some(Phase::Attempt { help: Help::Solution, is_reached: false }),
             _ => None,
         };
-        let named = match exercise.is_goal() {
-            true => params.take_known("help", help, unknown("hint or solution")),
-            false => take_guess(params, exercise).map(Phase::Answered),
+        let named = if exercise.is_goal() {
+            params.take_known("help", help, unknown("hint or solution"))
+        } else {
+            take_guess(params, exercise).map(Phase::Answered)
         };
         *phase = named.unwrap_or(*phase);
     }

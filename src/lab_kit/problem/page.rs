@@ -205,11 +205,10 @@ fn save_result(kind: &ProblemKind, at: usize, part: &Part, attempt: &Attempt) {
 /// Renders a part's question, its feedback and its buttons.
 fn part_view(question: &Question, at: usize, n_parts: usize, on_go: &Callback<usize>) -> [Html; 3] {
     let next = if at + 1 < n_parts { format!("Next: part ({})", LETTERS[at + 1]) } else { "Finish".to_owned() };
-    let moves = match question.attempt.is_done {
-        true => {
-            html! { <button type="button" class="primary" onclick={on_go.reform(move |_| at + 1)}>{ next }</button> }
-        }
-        false => question.moves(),
+    let moves = if question.attempt.is_done {
+        html! { <button type="button" class="primary" onclick={on_go.reform(move |_| at + 1)}>{ next }</button> }
+    } else {
+        question.moves()
     };
     let words = html! {
         <><p id="part-question" class="say" tabindex="-1">{ &question.part.question }</p>{ question.controls() }</>

@@ -147,9 +147,10 @@ fn controls(replay: &Replay, playhead: &Playhead, opening: Tick) -> Html {
     let current = replay.step_at(playhead.at);
     let last = replay.steps.len() - 1;
     let restarts = [opening, replay.end()].contains(&playhead.at) && !playhead.is_playing;
-    let (name, path) = match playhead.is_playing {
-        true => ("Pause", icon::PAUSE),
-        false => (if restarts { "Play from the start" } else { "Continue" }, icon::PLAY),
+    let (name, path) = if playhead.is_playing {
+        ("Pause", icon::PAUSE)
+    } else {
+        (if restarts { "Play from the start" } else { "Continue" }, icon::PLAY)
     };
     let toggled = playhead.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

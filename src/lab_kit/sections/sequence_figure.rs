@@ -52,14 +52,13 @@ impl Sequence {
             let from = point(sent.from);
             let to = point(sent.to);
             let middle = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
-            match sent.is_lost {
-                true => {
-                    html! { <>{ stroke("dashed", format!("M{} {}L{} {}", from[0], from[1], middle[0], middle[1]), Tone::Ghost) }
-                    { text("red haloed", [middle[0], middle[1] + 14], FONT_SIZE, sent.label) }</> }
-                }
+            if sent.is_lost {
+                html! { <>{ stroke("dashed", format!("M{} {}L{} {}", from[0], from[1], middle[0], middle[1]), Tone::Ghost) }
+                { text("red haloed", [middle[0], middle[1] + 14], FONT_SIZE, sent.label) }</> }
+            } else {
                 // The label is next to the receiver, so that a message past a lifeline does not cover that.
-                false => html! { <>{ arrow("", straight(from, to), Tone::Pen) }
-                { text("haloed", [(middle[0] + to[0]) / 2, to[1] + if to[1] > from[1] { -26 } else { 36 }], FONT_SIZE, sent.label) }</> },
+                html! { <>{ arrow("", straight(from, to), Tone::Pen) }
+                { text("haloed", [(middle[0] + to[0]) / 2, to[1] + if to[1] > from[1] { -26 } else { 36 }], FONT_SIZE, sent.label) }</> }
             }
         };
         let [from, to] = self.interval.map(|time| point((0, time))[0]);

@@ -72,9 +72,10 @@ fn answers_all(experiment: &Experiment) -> bool {
 /// Formats each replica's values as short lines: `x=2`, or `x=2 for B` for a hint.
 pub fn holdings(replicas: &[(Vec<StoredValue>, bool)], names: Names) -> Holdings {
     let holding = |entry: &StoredValue| {
-        let line = match entry.is_hint {
-            true => format!("{}={} {}", entry.key, entry.value, names.replace_ids(&entry.about)),
-            false => strings::stored_value(entry),
+        let line = if entry.is_hint {
+            format!("{}={} {}", entry.key, entry.value, names.replace_ids(&entry.about))
+        } else {
+            strings::stored_value(entry)
         };
         Holding { line, is_hint: entry.is_hint, write: Some(entry.write) }
     };

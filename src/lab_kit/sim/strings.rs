@@ -312,9 +312,10 @@ pub fn conflict_with(conflict: &Conflict, operations: &[Operation], name: fn(&Op
 /// Describes two writes kept as siblings. If both update a counter, each lacks the other's update.
 fn siblings(both: &[OpId; 2], operations: &[Operation]) -> String {
     let is_count = |it: &Operation| matches!(it.action, Command::Increment(_) | Command::Withdraw(_));
-    match both.iter().all(|id| operations.get(id.0 as usize).is_some_and(is_count)) {
-        true => "both are kept as siblings, and each lacks what the other counted".to_owned(),
-        false => "both are kept as siblings".to_owned(),
+    if both.iter().all(|id| operations.get(id.0 as usize).is_some_and(is_count)) {
+        "both are kept as siblings, and each lacks what the other counted".to_owned()
+    } else {
+        "both are kept as siblings".to_owned()
     }
 }
 

@@ -211,9 +211,10 @@ fn steps(props: &PanelProps) -> Html {
     let n_moments = props.inquiry.steps.len();
     let open = if let View::Moment(nth) = props.view { nth } else { n_moments };
     let step = |nth: usize| {
-        let (view, name, face) = match nth < n_moments {
-            true => (View::Moment(nth), format!("Moment {}", nth + 1), (nth + 1).to_string()),
-            false => (View::Changes, "Changes".to_owned(), "?".to_owned()),
+        let (view, name, face) = if nth < n_moments {
+            (View::Moment(nth), format!("Moment {}", nth + 1), (nth + 1).to_string())
+        } else {
+            (View::Changes, "Changes".to_owned(), "?".to_owned())
         };
         let onclick = props.on_press.reform(move |_| Press::Show(view));
         html! {

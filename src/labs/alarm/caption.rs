@@ -33,12 +33,13 @@ pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
     if let (Some(after), Some(reset)) = (detection, metrics.reset_time.filter(|_| until <= at)) {
         let after = short_duration(after);
         let (also_fired, window) = last_window(settings, outcome, until + reset);
-        return match at < until + reset || metrics.is_reset_pending {
-            true => format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing."),
-            false => format!(
+        return if at < until + reset || metrics.is_reset_pending {
+            format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing.")
+        } else {
+            format!(
                 "Ana was paged {after} into the incident.{also_fired} The alert reset {} after the errors stopped, once enough of them had left {window}.",
                 short_duration(reset)
-            ),
+            )
         };
     }
     let burn = explain_burn(settings, outcome, detection.map_or(at, |after| from + after));
@@ -89,9 +90,10 @@ fn last_window(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> (String
     let last = fired().rfind(|(_, rings)| rings.iter().any(|[from, until]| *from < at && at <= *until));
     let Some((rule, _)) = last else { return (String::new(), "its window".to_owned()) };
     let (kind, length) = if settings.has_short { ("short window", rule.short) } else { ("window", rule.long) };
-    let (also_fired, article) = match fired().next().is_some_and(|(first, _)| first != rule) {
-        true => (format!(" The rule for the last {} fired too.", window_name(rule.long)), "that"),
-        false => (String::new(), "the"),
+    let (also_fired, article) = if fired().next().is_some_and(|(first, _)| first != rule) {
+        (format!(" The rule for the last {} fired too.", window_name(rule.long)), "that")
+    } else {
+        (String::new(), "the")
     };
     (
         also_fired,
@@ -137,13 +139,12 @@ fn peak_ppm(settings: &Settings, at: Tick) -> u32 {
 }
 
 fn burn_rate(settings: &Settings, failing_ppm: u32) -> String {
-    match failing_ppm.is_multiple_of(settings.allowed_ppm) {
-        true => format_thousands((failing_ppm / settings.allowed_ppm).into()),
-        false => {
-            // The rules' thresholds are whole tenths, so 14.396 must not read as 14.40.
-            let rate = f64::from(failing_ppm) / f64::from(settings.allowed_ppm);
-            fixed_against(rate, rounded(rate, 1), 2)
-        }
+    if failing_ppm.is_multiple_of(settings.allowed_ppm) {
+        format_thousands((failing_ppm / settings.allowed_ppm).into())
+    } else {
+        // The rules' thresholds are whole tenths, so 14.396 must not read as 14.40.
+        let rate = f64::from(failing_ppm) / f64::from(settings.allowed_ppm);
+        fixed_against(rate, rounded(rate, 1), 2)
     }
 }
 

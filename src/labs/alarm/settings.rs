@@ -106,10 +106,7 @@ impl SettingValue<AlarmConfig> for Load {
     }
 
     fn write(&self, config: &AlarmConfig) -> String {
-        match config.is_per_second {
-            true => format!("{}{PER_SECOND}", config.per_s()),
-            false => config.run.per_hour.to_string(),
-        }
+        if config.is_per_second { format!("{}{PER_SECOND}", config.per_s()) } else { config.run.per_hour.to_string() }
     }
 
     fn control(&self, _: &AlarmConfig) -> Control {

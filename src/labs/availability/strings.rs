@@ -165,10 +165,7 @@ fn spec_short(spec: &Spec) -> String {
 pub fn nines(probability: Probability) -> String {
     // Rounding must not award a nine that is missed. The tolerance lets what is shown as 99.9 % count as three.
     let just_short = (probability.nines() + 2e-4).floor() + 0.99;
-    match probability.down > 0.0 {
-        true => fixed(probability.nines().min(just_short), 2),
-        false => "∞".to_owned(),
-    }
+    if probability.down > 0.0 { fixed(probability.nines().min(just_short), 2) } else { "∞".to_owned() }
 }
 
 /// Returns the components with the highest gain; several if they tie.
@@ -328,9 +325,10 @@ pub const PERCENT_EXPECTED: &str = "Enter a number from 0 to 100, such as 99.9."
 
 /// Truncates text with an ellipsis.
 pub fn shorten(text: &str, chars_max: usize) -> String {
-    match text.chars().count() > chars_max {
-        true => text.chars().take(chars_max - 1).chain(['…']).collect(),
-        false => text.to_owned(),
+    if text.chars().count() > chars_max {
+        text.chars().take(chars_max - 1).chain(['…']).collect()
+    } else {
+        text.to_owned()
     }
 }
 
@@ -431,9 +429,10 @@ pub fn cause_share(config: &AvailabilityConfig, causes: &[Cause], system: Option
 
 /// Says what β is a share of.
 fn beta_share(config: &AvailabilityConfig) -> String {
-    let whole = match has_unequal_members(config) {
-        true => "the geometric mean of its components’ downtimes (an approximation)",
-        false => "each linked component’s downtime",
+    let whole = if has_unequal_members(config) {
+        "the geometric mean of its components’ downtimes (an approximation)"
+    } else {
+        "each linked component’s downtime"
     };
     format!("A [common cause](term:common-cause) accounts for {}\u{a0}% of {whole}", config.beta)
 }
@@ -451,15 +450,14 @@ pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected
             1 => format!("“{}” has", instance_label(last)),
             n => format!("{n} components have"),
         };
-        return match survives(diagram, &config.crashed) {
-            true => {
-                let why = standby_state(config, last);
-                format!(
-                    "{subject} crashed{}.",
-                    why.as_deref().unwrap_or(", but [redundancy](term:redundancy) keeps the system up")
-                )
-            }
-            false => format!("{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime)."),
+        return if survives(diagram, &config.crashed) {
+            let why = standby_state(config, last);
+            format!(
+                "{subject} crashed{}.",
+                why.as_deref().unwrap_or(", but [redundancy](term:redundancy) keeps the system up")
+            )
+        } else {
+            format!("{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime).")
         };
     }
     let Some(exact) = exact else {
@@ -533,11 +531,10 @@ pub fn panel_caption(panel: Panel) -> &'static str {
 
 /// Explains the assumption of a step of the working.
 pub fn assumption(name: &Name, works: bool) -> String {
-    match works {
-        true => format!("Suppose that {} works. You can then treat it as a plain wire.", component_label(name)),
-        false => {
-            format!("Suppose that {} has failed. You can then leave it out of the diagram.", component_label(name))
-        }
+    if works {
+        format!("Suppose that {} works. You can then treat it as a plain wire.", component_label(name))
+    } else {
+        format!("Suppose that {} has failed. You can then leave it out of the diagram.", component_label(name))
     }
 }
 
@@ -797,13 +794,14 @@ pub fn per(period: Period) -> String {
 
 /// Formats the result's number of nines.
 pub fn nines_sentence(probability: Probability) -> String {
-    match probability.down > 0.0 {
-        true => format!(
+    if probability.down > 0.0 {
+        format!(
             "An availability of {} is {} nines: −log₁₀ of the unavailability.",
             format::probability(probability),
             nines(probability)
-        ),
-        false => "The system is never down.".to_owned(),
+        )
+    } else {
+        "The system is never down.".to_owned()
     }
 }
 
@@ -833,9 +831,10 @@ pub fn shared_remark(name: &str, n: usize) -> String {
 
 /// Formats the yearly downtime saved if the component never failed.
 pub fn gain(component: &ComponentResult, calendar: Calendar) -> String {
-    match component.gain > 0.0 {
-        true => downtime(Probability::from_down(component.gain), Period::Year, calendar),
-        false => "none".to_owned(),
+    if component.gain > 0.0 {
+        downtime(Probability::from_down(component.gain), Period::Year, calendar)
+    } else {
+        "none".to_owned()
     }
 }
 

@@ -16,8 +16,9 @@ pub fn picture(limit: u16, is_asking: bool) -> Html {
 }
 
 pub fn caption(limit: u16, is_asking: bool) -> String {
-    match is_asking {
-        true => format!("Each limiter allows {limit} requests a minute, and a client sends as many as it can."),
-        false => limits_summary(limit),
+    if is_asking {
+        format!("Each limiter allows {limit} requests a minute, and a client sends as many as it can.")
+    } else {
+        limits_summary(limit)
     }
 }

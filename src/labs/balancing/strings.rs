@@ -293,14 +293,13 @@ fn report_outcome(result: &PolicyResult) -> [String; 2] {
         return ["Nobody gets an answer.".to_owned(), "Server 1 gets all requests, and all of them fail.".to_owned()];
     }
     let headline = format!("{} on average.", format::response_time(result.mean.value));
-    let detail = match result.has_unchecked_errors() {
-        true => {
-            format!(
-                "Server 1 gets {} of the requests, and all of them fail.",
-                format::percent(result.first_server_share(), 1)
-            )
-        }
-        false => format!("1 request in 100 takes more than {}.", format::response_time(result.p99().0 as f64)),
+    let detail = if result.has_unchecked_errors() {
+        format!(
+            "Server 1 gets {} of the requests, and all of them fail.",
+            format::percent(result.first_server_share(), 1)
+        )
+    } else {
+        format!("1 request in 100 takes more than {}.", format::response_time(result.p99().0 as f64))
     };
     [headline, detail]
 }
@@ -323,11 +322,10 @@ pub fn goal_fault(fault: ServerFault) -> String {
 }
 
 pub fn goal_mean(limit: Tick, result: &PolicyResult) -> ConditionText {
-    let now = match result.is_stable() && result.has_successes() {
-        true => {
-            duration_against(Tick(result.mean.value.ceil() as u64), limit, |mean| format::response_time(mean.0 as f64))
-        }
-        false => ana(result).0.to_ascii_lowercase(),
+    let now = if result.is_stable() && result.has_successes() {
+        duration_against(Tick(result.mean.value.ceil() as u64), limit, |mean| format::response_time(mean.0 as f64))
+    } else {
+        ana(result).0.to_ascii_lowercase()
     };
     ConditionText::now(format!("The mean response time is at most {}", exact_duration(limit)), now)
 }

@@ -23,9 +23,10 @@ pub fn main_idea(props: &BalancingTabProps) -> Html {
         results.iter().filter(|result| result.is_stable()).map(|result| result.mean.value).fold(1.0, f64::max);
     let bar = |result: &PolicyResult| {
         let name = strings::rule(result.setup.rule);
-        let name = match result.setup.is_failing {
-            true => format!("{name}: {} fail", format::percent(result.first_server_share(), 0)),
-            false => name.to_owned(),
+        let name = if result.setup.is_failing {
+            format!("{name}: {} fail", format::percent(result.first_server_share(), 0))
+        } else {
+            name.to_owned()
         };
         let (length, value) = match result.is_stable() {
             true if result.has_successes() => (result.mean.value, format::response_time(result.mean.value)),

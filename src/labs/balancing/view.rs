@@ -65,9 +65,10 @@ pub fn BalancingLab() -> Html {
     } else {
         caption(result)
     };
-    let picture = match is_about_limits {
-        true => rate_limits::picture(limit, is_asking),
-        false => html! { <div class="squared played">{ animated(&clip, draw) }</div> },
+    let picture = if is_about_limits {
+        rate_limits::picture(limit, is_asking)
+    } else {
+        html! { <div class="squared played">{ animated(&clip, draw) }</div> }
     };
     let controls = service_controls(&page.session, &["rule", "trouble", "check", "busy", "news"]);
     page.view(QueuePageSpec {

@@ -163,9 +163,10 @@ fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], ar
     let n_sent = since.filter(|earlier| earlier.queue == decision.queue).count();
     // The count would be too low if any decision since the refresh were missing from the record.
     let is_complete = are_all_shown || decision.rival.is_none();
-    match is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {
-        true => format!("The data is {age} old; {n_sent} sent there since."),
-        false => format!("The data is {age} old."),
+    if is_complete && decided.first().is_some_and(|first| first.at <= decision.at - decision.age) {
+        format!("The data is {age} old; {n_sent} sent there since.")
+    } else {
+        format!("The data is {age} old.")
     }
 }
 

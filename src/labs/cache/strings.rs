@@ -329,9 +329,10 @@ pub fn queue_description(config: &CacheConfig, run: &ColdStartOutcome) -> String
 pub fn cold_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     let all = counted(run.rate.into(), "query", "queries");
     let capacity = format_thousands(config.capacity.into());
-    let verdict = match run.rate <= config.capacity {
-        true => "So a restart is safe.",
-        false => "So the site survives a restart only if the cache warms up before requests start to time out.",
+    let verdict = if run.rate <= config.capacity {
+        "So a restart is safe."
+    } else {
+        "So the site survives a restart only if the cache warms up before requests start to time out."
     };
     format!("A cold cache sends up to {all} a second to the database, which can handle {capacity}. {verdict}")
 }

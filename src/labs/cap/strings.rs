@@ -272,9 +272,10 @@ fn requests(n: usize) -> String {
 pub fn ca(run: &SideRun) -> String {
     let properties = run.properties();
     let unanswered = requests(run.stats.n_refused());
-    let differ = match run.stats.experiment.violates(Property::Converged) {
-        true => " The servers differ, because some writes reached only one side.",
-        false => "",
+    let differ = if run.stats.experiment.violates(Property::Converged) {
+        " The servers differ, because some writes reached only one side."
+    } else {
+        ""
     };
     match (properties.was_partitioned, properties.is_consistent == Finding::Holds, properties.is_available) {
         (false, true, true) => {

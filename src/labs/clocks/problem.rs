@@ -198,13 +198,12 @@ fn inference(rng: &mut SimRng, answer: usize) -> Draft {
         format!(
             "All you know is that two events on different processes have the Lamport timestamps L({a}) = {first} and L({b}) = {second}. What is the most that you can conclude?"
         ),
-        match is_tie {
-            true => format!(
-                "A cause has a smaller timestamp than its effect, so a tie rules out both {a} → {b} and {b} → {a}."
-            ),
-            false => format!(
+        if is_tie {
+            format!("A cause has a smaller timestamp than its effect, so a tie rules out both {a} → {b} and {b} → {a}.")
+        } else {
+            format!(
                 "A cause has a smaller timestamp than its effect. That rules out {b} → {a}, but does not prove {a} → {b}."
-            ),
+            )
         },
     ];
     let choices = vec![

@@ -250,12 +250,13 @@ fn cut_caption(scene: &Scene) -> Caption {
         );
         return violation("Inconsistent.", reason);
     }
-    let why = match scene.markers.is_empty() {
-        true => "Every message received inside the cut was also sent inside it.".to_owned(),
-        false => format!(
+    let why = if scene.markers.is_empty() {
+        "Every message received inside the cut was also sent inside it.".to_owned()
+    } else {
+        format!(
             "{} starts the snapshot. The others record their state when their first marker (dotted) arrives.",
             scene.process_name(0)
-        ),
+        )
     };
     let moving: Vec<String> = scene.crossings.in_transit.iter().map(|event| scene.message(*event).to_owned()).collect();
     let reason = match &moving[..] {

@@ -49,9 +49,10 @@ impl Frame {
 
     /// Returns the position of a time on a lane: -100 for bank A, 0 for the coordinator and 100 for bank B.
     pub fn at(self, time: i32, lane: i32) -> [i32; 2] {
-        match self.is_upright {
-            true => [150 + lane * 106 / 100, 43 + (time - CRASHES[0]) * UPRIGHT_SCALE / 100],
-            false => [time, 138 + lane * 88 / 100],
+        if self.is_upright {
+            [150 + lane * 106 / 100, 43 + (time - CRASHES[0]) * UPRIGHT_SCALE / 100]
+        } else {
+            [time, 138 + lane * 88 / 100]
         }
     }
 
@@ -239,13 +240,14 @@ impl Diagram<'_> {
         let until = self.settlement(bank).map_or(last_shown, |(time, _)| time);
         let [x, y] = frame.at(from, lane(bank));
         let [side_x, side_y] = self.beside(from, bank);
-        let note = match frame.is_upright {
-            true => html! {
+        let note = if frame.is_upright {
+            html! {
                 <g transform={format!("translate({} {}) rotate(90)", side_x - 4, side_y + 16)}>
                     { text("start doubt haloed", [0, 0], SMALL, "in doubt: locked") }
                 </g>
-            },
-            false => text("start doubt haloed", [side_x - 12, side_y + 4], SMALL, "in doubt: account locked"),
+            }
+        } else {
+            text("start doubt haloed", [side_x - 12, side_y + 4], SMALL, "in doubt: account locked")
         };
         html! {
             <g>
@@ -334,9 +336,10 @@ impl Diagram<'_> {
             Some(_) if bank == A => ("committed\nAna −£80", unless_violated(Tone::Pen)),
             Some(_) => ("committed\nShop +£80", unless_violated(Tone::Pen)),
         };
-        let state = match self.frame.is_upright {
-            true => chip([if bank == A { 72 } else { 228 }, 289], [136, 20], tone, 13, &state.replace('\n', ": ")),
-            false => chip(self.frame.at(636, lane(bank)), [88, 40], tone, 13, state),
+        let state = if self.frame.is_upright {
+            chip([if bank == A { 72 } else { 228 }, 289], [136, 20], tone, 13, &state.replace('\n', ": "))
+        } else {
+            chip(self.frame.at(636, lane(bank)), [88, 40], tone, 13, state)
         };
         html! { <g><g>{ moment }</g>{ state }</g> }
     }

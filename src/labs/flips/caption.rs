@@ -8,9 +8,10 @@ use super::strings::{arriving, bits, message};
 
 /// Describes the damage without giving away any code's outcome.
 pub fn question(config: &FlipsConfig) -> String {
-    match config.is_long() {
-        true => format!("The message is {} long, and the 32 check bits of its CRC follow it.", bits(config.length)),
-        false => format!("Ana sends “{}”, and “{}” arrives.", message(config.message), arriving(config)),
+    if config.is_long() {
+        format!("The message is {} long, and the 32 check bits of its CRC follow it.", bits(config.length))
+    } else {
+        format!("Ana sends “{}”, and “{}” arrives.", message(config.message), arriving(config))
     }
 }
 
@@ -43,9 +44,10 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         );
     }
     if results.len() < CODES.len() {
-        return match corrects(Code::Hamming) {
-            true => format!("With {damage}, the failed checks add up to the position of the error."),
-            false => format!("With {damage}, the check bits differ. They do not say which bit is wrong."),
+        return if corrects(Code::Hamming) {
+            format!("With {damage}, the failed checks add up to the position of the error.")
+        } else {
+            format!("With {damage}, the check bits differ. They do not say which bit is wrong.")
         };
     }
     let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {

@@ -23,9 +23,10 @@ const ROW: u32 = N_BITS;
 pub fn render(length: u32, is_narrow: bool, is_asking: bool) -> Html {
     let n = length + Code::Crc.n_check();
     let n_rows = n.div_ceil(ROW) as i32;
-    let grid = match is_narrow {
-        true => BitGrid { size: [390, 300], top: 40, left: 35, pitch: [5, (210 / n_rows).min(6)], font_size: 13 },
-        false => BitGrid { size: [900, 560], top: 60, left: 66, pitch: [12, (420 / n_rows).min(12)], font_size: 22 },
+    let grid = if is_narrow {
+        BitGrid { size: [390, 300], top: 40, left: 35, pitch: [5, (210 / n_rows).min(6)], font_size: 13 }
+    } else {
+        BitGrid { size: [900, 560], top: 60, left: 66, pitch: [12, (420 / n_rows).min(12)], font_size: 22 }
     };
     let [width, height] = grid.size;
     let [heading, detected, missed] = strings::crc_captions(length);

@@ -45,9 +45,10 @@ impl LabSpec for FlipsConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        match self.is_long() {
-            true => crc_view::render(self.length, props.viewport.is_narrow, false),
-            false => svg::render(self, &run::decode_all(self), props.viewport.is_narrow, false),
+        if self.is_long() {
+            crc_view::render(self.length, props.viewport.is_narrow, false)
+        } else {
+            svg::render(self, &run::decode_all(self), props.viewport.is_narrow, false)
         }
     }
 

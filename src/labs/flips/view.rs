@@ -47,9 +47,10 @@ pub fn FlipsLab() -> Html {
             </div>
         }
     };
-    let controls = match config.is_long() {
-        true => Controls::default().fields(&session, &["length"]).with("codes", back_button(&session)),
-        false => Controls::default().fields(&session, &["message", "lost"]).with("flips", restore_button(&session)),
+    let controls = if config.is_long() {
+        Controls::default().fields(&session, &["length"]).with("codes", back_button(&session))
+    } else {
+        Controls::default().fields(&session, &["message", "lost"]).with("flips", restore_button(&session))
     };
     let page = PageSlots {
         class: "flips simulated",

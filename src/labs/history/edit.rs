@@ -116,9 +116,8 @@ pub fn added(history: &History, kind: OpKind, completion: Completion, preferred:
 /// Adds a client, named in the style of the first.
 pub fn with_client(history: &History) -> Option<History> {
     let is_numbered = history.clients.first().is_some_and(|name| name == "P1");
-    let name = |nth: u8| match is_numbered {
-        true => format!("P{}", nth + 1),
-        false => participant_name(Participant::Client(nth)).to_owned(),
+    let name = |nth: u8| {
+        if is_numbered { format!("P{}", nth + 1) } else { participant_name(Participant::Client(nth)).to_owned() }
     };
     let name = (0..CLIENTS_MAX as u8).map(name).find(|name| !history.clients.contains(name))?;
     let clients = [&history.clients[..], &[name]].concat();

@@ -106,11 +106,10 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
         can_edit.then(|| editor.callback(|editor, (history, selected)| editor.apply(history, selected, false)));
     let on_model =
         editor.callback(|editor, model: Model| editor.session.change(false, move |config| config.model = model));
-    let overview = match window.from > 0 || window.span < last_tick(history) {
-        true => {
-            results::overview(history, assessment, window, &editor.callback(|it, window| it.show(it.selected, window)))
-        }
-        false => placeholder(),
+    let overview = if window.from > 0 || window.span < last_tick(history) {
+        results::overview(history, assessment, window, &editor.callback(|it, window| it.show(it.selected, window)))
+    } else {
+        placeholder()
     };
     let picture = html! {
         <div class={classes!("editor-sheet", "history-sheet", is_narrow.then_some("narrow"))} data-setting="h model">

@@ -26,9 +26,10 @@ pub struct Interaction {
 
 pub fn render(scene: &Scene, interaction: &Interaction) -> Html {
     let [width, height] = scene.geometry.size;
-    let (role, name) = match scene.is_interactive {
-        true => ("group", "The history: one lane for each client, with time from left to right".to_owned()),
-        false => ("img", text_alternative(scene, interaction)),
+    let (role, name) = if scene.is_interactive {
+        ("group", "The history: one lane for each client, with time from left to right".to_owned())
+    } else {
+        ("img", text_alternative(scene, interaction))
     };
     let svg = html! {
         <svg class="people-picture history-picture" {role} aria-label={name} viewBox={format!("0 0 {width} {height}")}
@@ -336,10 +337,13 @@ fn notes(scene: &Scene) -> Vec<Html> {
             format!("?: timed out. Keys start as {}.", history.initial)
         }
         0 if history.is_long() || !history.is_timed => format!("Keys start as {}.", history.initial),
-        0 if history.ops.iter().any(|op| op.kind == OpKind::Cas) => match scene.is_narrow {
-            true => format!("CAS: compare-and-set. Start: {}.", history.initial),
-            false => format!("CAS(x)a→b finds a in x and sets it to b. Keys start as {}.", history.initial),
-        },
+        0 if history.ops.iter().any(|op| op.kind == OpKind::Cas) => {
+            if scene.is_narrow {
+                format!("CAS: compare-and-set. Start: {}.", history.initial)
+            } else {
+                format!("CAS(x)a→b finds a in x and sets it to b. Keys start as {}.", history.initial)
+            }
+        }
         0 if scene.is_narrow => format!("W: write. R: read. Keys start as {}.", history.initial),
         0 => format!("W(x)1 writes 1 to x. R(x)0 is a read that returned 0. Keys start as {}.", history.initial),
         n => format!("{} may still take effect", pluralise(n, "earlier timeout")),

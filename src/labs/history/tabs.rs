@@ -117,9 +117,10 @@ pub fn render_play(HistoryTabProps { session, can_go_back, .. }: &HistoryTabProp
     let origin = match (&config.origin, content::lab(&config.from)) {
         (Some(origin), _) => hint(*origin),
         (None, Some(lab)) => {
-            let back = match can_go_back {
-                true => action_button("plain", "Back to the run", Some(Callback::from(|()| browser::go_back()))),
-                false => html! { <Link to={Route::Lab(lab)}>{ "Open that lab" }</Link> },
+            let back = if *can_go_back {
+                action_button("plain", "Back to the run", Some(Callback::from(|()| browser::go_back())))
+            } else {
+                html! { <Link to={Route::Lab(lab)}>{ "Open that lab" }</Link> }
             };
             html! { <p class="hint">{ format!("A history from the lab “{}”. ", lab.title) }{ back }</p> }
         }

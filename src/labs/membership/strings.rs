@@ -265,9 +265,12 @@ fn describe_crash(crash: &CrashDetection) -> String {
 
 /// Describes the mean detection times in a cluster of `n` nodes, with their 95 % confidence intervals.
 pub fn large_cluster(n: u32, means: &Means) -> String {
-    let [suspected, declared, known, synchronous] = means.map(|mean| match mean.half < 0.05 {
-        true => format!("{} s", fixed(mean.value, 1)),
-        false => format!("{} s (±{})", fixed(mean.value, 1), fixed(mean.half, 1)),
+    let [suspected, declared, known, synchronous] = means.map(|mean| {
+        if mean.half < 0.05 {
+            format!("{} s", fixed(mean.value, 1))
+        } else {
+            format!("{} s (±{})", fixed(mean.value, 1), fixed(mean.half, 1))
+        }
     });
     format!(
         "Among {} servers, a crash is suspected after {suspected}, declared after {declared}, and known to all after \
@@ -285,13 +288,14 @@ pub fn closed_forms(config: &MembershipConfig) -> String {
         config.large_cluster_size,
         config.interval,
     );
-    let healthy = match every.is_finite() {
-        true => format!(
+    let healthy = if every.is_finite() {
+        format!(
             "with {} % of messages lost, a healthy server is suspected every {}",
             config.loss,
             format::rough_duration(every)
-        ),
-        false => "no healthy server is suspected if replies arrive in time".to_owned(),
+        )
+    } else {
+        "no healthy server is suspected if replies arrive in time".to_owned()
     };
     format!(
         "By the formulas for {} servers: a crashed one is first probed after {} intervals on average, and {healthy}.",

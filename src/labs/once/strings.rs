@@ -149,10 +149,7 @@ fn worst(runs: &[DeliveryRun]) -> String {
     let mut wrong: Vec<u8> = runs.iter().map(|run| run.n_paid).filter(|n| *n != 1).collect();
     wrong.sort_unstable();
     wrong.dedup();
-    match wrong.is_empty() {
-        true => paid(1),
-        false => wrong.into_iter().map(paid).collect::<Vec<_>>().join(" or "),
-    }
+    if wrong.is_empty() { paid(1) } else { wrong.into_iter().map(paid).collect::<Vec<_>>().join(" or ") }
 }
 
 /// Describes an event in one sentence.

@@ -164,13 +164,14 @@ impl Frame {
         let until = removal_time(vm).unwrap_or(REDELIVERY - 24);
         let [x, y] = self.at(from, self.queue);
         let [_, outer_y] = self.at(from, self.queue - 22);
-        let note = match self.is_upright {
-            true => html! {
+        let note = if self.is_upright {
+            html! {
                 <g transform={format!("translate({} {}) rotate(90)", x - 24, y + 16)}>
                     { text("start doubt haloed", [0, 0], SMALL, strings::KEPT_SHORT) }
                 </g>
-            },
-            false => text("start doubt haloed", [x - 13, outer_y + 2], SMALL, strings::KEPT),
+            }
+        } else {
+            text("start doubt haloed", [x - 13, outer_y + 2], SMALL, strings::KEPT)
         };
         html! {
             <g>
@@ -191,9 +192,10 @@ impl Frame {
         };
         let timeout = self.at(REDELIVERY + DELIVERED, self.queue);
         let label = format!("no ack in\n{}", vm.visibility_timeout);
-        let note = match self.is_upright {
-            true => lines("soft", [self.queue.midpoint(self.database), 284], SMALL, &in_two_lines(&vm.note)),
-            false => text("soft haloed", [REDELIVERY.midpoint(END), 264], SMALL, vm.note.clone()),
+        let note = if self.is_upright {
+            lines("soft", [self.queue.midpoint(self.database), 284], SMALL, &in_two_lines(&vm.note))
+        } else {
+            text("soft haloed", [REDELIVERY.midpoint(END), 264], SMALL, vm.note.clone())
         };
         html! {
             <g>

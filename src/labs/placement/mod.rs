@@ -58,9 +58,10 @@ impl LabSpec for PlacementConfig {
         }
         let run = PlacementRun::new(self);
         // A URL that names a strategy shows only that one.
-        match props.query.contains("show=") {
-            true => picture::load_bars::render_bars(&run, run.outcome(self.strategy), props.viewport.is_narrow),
-            false => picture::lanes::render_static(&run, props.viewport),
+        if props.query.contains("show=") {
+            picture::load_bars::render_bars(&run, run.outcome(self.strategy), props.viewport.is_narrow)
+        } else {
+            picture::lanes::render_static(&run, props.viewport)
         }
     }
 

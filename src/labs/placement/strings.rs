@@ -249,9 +249,10 @@ pub fn load_description(which: Measure, thousandths: &[u32]) -> String {
 pub fn keys_in_order(run: &PlacementRun) -> String {
     let n_displayed = run.placed.displayed.len();
     let n = run.placed.n_keys;
-    match n_displayed == n {
-        true => format!("{} in order", pluralise_large(n as u64, "key")),
-        false => format!("{n_displayed} of {} keys, in order", format_thousands(n as u64)),
+    if n_displayed == n {
+        format!("{} in order", pluralise_large(n as u64, "key"))
+    } else {
+        format!("{n_displayed} of {} keys, in order", format_thousands(n as u64))
     }
 }
 
@@ -272,9 +273,10 @@ fn is_balanced(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) 
 /// Returns the label above a column of bars.
 pub fn busiest_label(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
     let (node, share) = busiest_node(run, outcome, measure);
-    match is_balanced(run, outcome, measure) {
-        true => format!("{} on all", times(share)),
-        false => format!("{} on {}", times(share), node_label(node as u16)),
+    if is_balanced(run, outcome, measure) {
+        format!("{} on all", times(share))
+    } else {
+        format!("{} on {}", times(share), node_label(node as u16))
     }
 }
 
@@ -304,12 +306,11 @@ pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let shard = format!("Shard {hottest} gets {} of all requests", format::percent_of(requests(hottest), all));
     let hottest_key = &run.placed.hottest;
     let n_requests = u64::from(hottest_key.reads) + u64::from(hottest_key.writes);
-    match n_requests * 100 >= all * HOT_PERCENT {
-        true => {
-            let key = super::tabs::key_import::display_key(&hottest_key.key);
-            format!("{shard}. The key {key} alone gets {}.", format::percent_of(n_requests, all))
-        }
-        false => format!("{shard}. No single key stands out."),
+    if n_requests * 100 >= all * HOT_PERCENT {
+        let key = super::tabs::key_import::display_key(&hottest_key.key);
+        format!("{shard}. The key {key} alone gets {}.", format::percent_of(n_requests, all))
+    } else {
+        format!("{shard}. No single key stands out.")
     }
 }
 
@@ -332,9 +333,10 @@ pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
 /// Returns a node's label, with its weight if weights differ.
 pub fn node(run: &PlacementRun, at: usize) -> String {
     let weights = run.nodes.weights();
-    match weights.iter().all(|weight| *weight == weights[0]) {
-        true => node_label(at as u16),
-        false => format!("{}, weight {}", node_label(at as u16), weights[at]),
+    if weights.iter().all(|weight| *weight == weights[0]) {
+        node_label(at as u16)
+    } else {
+        format!("{}, weight {}", node_label(at as u16), weights[at])
     }
 }
 
@@ -617,9 +619,10 @@ pub fn size(bytes: u64) -> String {
 /// Returns the label of a sizing row: its policy and data size.
 fn sizing_name(sizing: &SizingRow) -> String {
     let when = if sizing.is_grown { "× 100" } else { "now" };
-    match sizing.is_fixed {
-        true => format!("{}, fixed; {when}", sizing.sizes.n_shards),
-        false => format!("split at 10 GB; {when}"),
+    if sizing.is_fixed {
+        format!("{}, fixed; {when}", sizing.sizes.n_shards)
+    } else {
+        format!("split at 10 GB; {when}")
     }
 }
 

@@ -65,8 +65,8 @@ impl Layout {
     pub fn new(example: &ExampleRun, is_narrow: bool) -> Layout {
         let count = example.requests.len() as i32;
         let end = example.end();
-        match is_narrow {
-            true => Layout {
+        if is_narrow {
+            Layout {
                 left: 56,
                 right: 354,
                 axis: 22,
@@ -76,8 +76,9 @@ impl Layout {
                 lane_height: 20,
                 radius: 6,
                 end,
-            },
-            false => Layout {
+            }
+        } else {
+            Layout {
                 left: 70,
                 right: 504,
                 axis: 28,
@@ -87,7 +88,7 @@ impl Layout {
                 lane_height: 25,
                 radius: 7,
                 end,
-            },
+            }
         }
     }
 

@@ -102,10 +102,8 @@ pub fn render(scene: &LongRunScene, now: Tick) -> Html {
     });
     let least_scale = scene.run.setup.service.0 * AXIS_SERVICES_MIN / own.waits_height();
     let us_per_unit = comparison.iter().chain([&own]).map(Strip::us_per_unit).fold(least_scale, u64::max);
-    let n_known = match own.is_finished() {
-        true => LOADS.len(),
-        false => comparison.iter().filter(|strip| strip.is_finished()).count(),
-    };
+    let n_known =
+        if own.is_finished() { LOADS.len() } else { comparison.iter().filter(|strip| strip.is_finished()).count() };
     let content = html! {
         <g class="wait-strips">
             <g>{ for comparison.as_ref().map(|strip| strip.view(us_per_unit)) }</g>
@@ -215,9 +213,10 @@ impl Strip<'_> {
         let run = self.run;
         let y = self.title_baseline();
         let is_bad = !run.is_stable() || run.mean_wait > wait_limit(run.setup.service);
-        let (class, wait, response) = match self.is_finished() {
-            true => (if is_bad { "end red" } else { "end" }, strings::mean_wait(run), strings::response_times(run)),
-            false => ("end", "?".to_owned(), String::new()),
+        let (class, wait, response) = if self.is_finished() {
+            (if is_bad { "end red" } else { "end" }, strings::mean_wait(run), strings::response_times(run))
+        } else {
+            ("end", "?".to_owned(), String::new())
         };
         html! {
             <g>

@@ -134,15 +134,14 @@ pub fn response_times(run: &QueuesRun) -> String {
 
 /// Summarises a run for screen readers.
 pub fn outcome(run: &QueuesRun) -> String {
-    match run.is_stable() {
-        true => {
-            format!(
-                "The mean response time is {}, and the p99 is {}.",
-                format::response_time(run.mean.value),
-                format::response_time(run.p99().0 as f64)
-            )
-        }
-        false => "The queue grows without bound.".to_owned(),
+    if run.is_stable() {
+        format!(
+            "The mean response time is {}, and the p99 is {}.",
+            format::response_time(run.mean.value),
+            format::response_time(run.p99().0 as f64)
+        )
+    } else {
+        "The queue grows without bound.".to_owned()
     }
 }
 
@@ -239,9 +238,10 @@ fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
         Some(0) => format!(" No utilisation is low enough for a target of {slo}."),
         Some(load) => format!(" The target of {slo} holds up to {load} % utilisation."),
     };
-    match run.is_stable() {
-        true => format!("The p99 is {}.{limit}", time_against(run.p99(), config.slo)),
-        false => format!("Response times keep growing.{limit}"),
+    if run.is_stable() {
+        format!("The p99 is {}.{limit}", time_against(run.p99(), config.slo))
+    } else {
+        format!("Response times keep growing.{limit}")
     }
 }
 

@@ -8,9 +8,10 @@ use crate::ui::format::format_thousands;
 
 /// Formats the run as plain text, in the notation of scripts.
 pub fn report(config: &LogConfig, run: &Replication) -> String {
-    let format = match config.is_upgraded {
-        true => format!("{}, to a newer storage version", strings::log_format(config.format)),
-        false => strings::log_format(config.format).to_owned(),
+    let format = if config.is_upgraded {
+        format!("{}, to a newer storage version", strings::log_format(config.format))
+    } else {
+        strings::log_format(config.format).to_owned()
     };
     let mut lines = vec![format!("Log format: {format}")];
     lines.extend(run.outcome.log.iter().map(|line| format!("  {}", in_transaction(line.transaction, &line.text))));

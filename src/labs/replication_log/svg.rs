@@ -117,9 +117,10 @@ impl Geometry {
     /// Returns the centre of an entry.
     fn slot(&self, slot: usize) -> [i32; 2] {
         let nth = slot as i32 - self.slots.start as i32;
-        let y = match self.is_narrow {
-            true => self.tape[1] + NARROW_HEADING + nth * NARROW_SLOT + NARROW_SLOT / 2,
-            false => self.rows[slot],
+        let y = if self.is_narrow {
+            self.tape[1] + NARROW_HEADING + nth * NARROW_SLOT + NARROW_SLOT / 2
+        } else {
+            self.rows[slot]
         };
         [self.tape[0] + TAPE_WIDTH / 2, y]
     }
@@ -190,12 +191,13 @@ impl Geometry {
     fn arrows(&self, y: i32, (verb, mark): (&'static str, Mark)) -> Html {
         let [left, right] = [self.tape[0] - 1, self.tape[0] + TAPE_WIDTH + 1];
         let below = self.tape[1] - 4;
-        let [into, out] = match self.is_narrow {
-            true => [[[20, below], [20, y], [20, y], [left, y]], [[right, y], [340, y], [340, y], [340, below]]],
-            false => [
+        let [into, out] = if self.is_narrow {
+            [[[20, below], [20, y], [20, y], [left, y]], [[right, y], [340, y], [340, y], [340, below]]]
+        } else {
+            [
                 straight([self.servers[0] + self.server_size[0] + 2, y], [left, y]),
                 straight([right, y], [self.servers[1] - 2, y]),
-            ],
+            ]
         };
         let (tone, class) = if mark == Mark::Wrong { (Tone::Red, "red") } else { (Tone::Pen, "soft") };
         html! {
@@ -268,12 +270,10 @@ fn ana(request: Option<&[String; 2]>) -> Html {
     let bubble = |request: &[String; 2]| {
         let whole = request.join(" ");
         let fitted = fit(request, width - 12, 0);
-        let words = match text_fit::width(&whole, 14) <= width - 12 {
-            true => sql("", [x, 33], 14, &whole),
-            false => (0..)
-                .zip(&fitted.lines)
-                .map(|(nth, line)| sql("", [x, 25 + nth * 15], fitted.font_size, line))
-                .collect(),
+        let words = if text_fit::width(&whole, 14) <= width - 12 {
+            sql("", [x, 33], 14, &whole)
+        } else {
+            (0..).zip(&fitted.lines).map(|(nth, line)| sql("", [x, 25 + nth * 15], fitted.font_size, line)).collect()
         };
         let outline =
             speech_bubble([x, 28], [width, 38], SpeakerSide::Left, Expression::Good, SMALL, Default::default());

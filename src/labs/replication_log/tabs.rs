@@ -96,9 +96,10 @@ fn replica_table(name: &str, replica: u8, data: &Table, outcome: &ReplayOutcome)
                 }
                 _ => cell_text(row, column),
             };
-            match outcome.differences.iter().any(|it| (it.replica, it.row, it.column) == (replica, row.id, column)) {
-                true => html! { <span class="differs">{ value }{ " (differs)" }</span> },
-                false => text(value),
+            if outcome.differences.iter().any(|it| (it.replica, it.row, it.column) == (replica, row.id, column)) {
+                html! { <span class="differs">{ value }{ " (differs)" }</span> }
+            } else {
+                text(value)
             }
         };
         let [id, rest @ ..] = Column::ALL;
@@ -113,9 +114,12 @@ fn formats(config: &LogConfig) -> Html {
     let line = |&(_, format): &(&str, LogFormat)| {
         let runs =
             [false, true].map(|is_upgraded| run::replication(&LogConfig { format, is_upgraded, ..config.clone() }));
-        let results = runs.iter().map(|run| match run.outcome.is_unreadable {
-            true => "B cannot read the log".to_owned(),
-            false => strings::verdict(run::n_differing_rows(&run.outcome, 1)),
+        let results = runs.iter().map(|run| {
+            if run.outcome.is_unreadable {
+                "B cannot read the log".to_owned()
+            } else {
+                strings::verdict(run::n_differing_rows(&run.outcome, 1))
+            }
         });
         let cells = std::iter::once(strings::bytes(runs[0].n_bytes())).chain(results).collect();
         Row { class: if format == config.format { "here" } else { "" }, ..row(strings::log_format(format), cells) }

@@ -162,9 +162,10 @@ impl LogPicture {
 }
 
 fn verdict(run: &Replication) -> String {
-    match run.outcome.is_unreadable {
-        true => "B cannot read the log".to_owned(),
-        false => strings::verdict(n_differing_rows(&run.outcome, 1)),
+    if run.outcome.is_unreadable {
+        "B cannot read the log".to_owned()
+    } else {
+        strings::verdict(n_differing_rows(&run.outcome, 1))
     }
 }
 

@@ -42,18 +42,10 @@ pub struct Column {
 
 impl Geometry {
     pub const fn new(is_narrow: bool) -> Geometry {
-        match is_narrow {
-            true => {
-                Geometry { is_narrow, step_pitch: 54, width: 346, memory: [96, 67], disk: [207, 89], blocks: [10, 348] }
-            }
-            false => Geometry {
-                is_narrow,
-                step_pitch: 108,
-                width: 516,
-                memory: [99, 69],
-                disk: [212, 101],
-                blocks: [84, 516],
-            },
+        if is_narrow {
+            Geometry { is_narrow, step_pitch: 54, width: 346, memory: [96, 67], disk: [207, 89], blocks: [10, 348] }
+        } else {
+            Geometry { is_narrow, step_pitch: 108, width: 516, memory: [99, 69], disk: [212, 101], blocks: [84, 516] }
         }
     }
 

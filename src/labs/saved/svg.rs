@@ -51,9 +51,10 @@ impl Picture<'_> {
     fn handle(&self, index: usize, label: String, (position, value_text): (usize, String), content: Html) -> Html {
         let range = 1..=self.snapshot.plan.steps.len() as i32;
         let value = position as i32 + 1;
-        match self.has_controls() {
-            true => draggable(Handle { index, label, range, value, value_text, at: [0, 0] }, content),
-            false => content,
+        if self.has_controls() {
+            draggable(Handle { index, label, range, value, value_text, at: [0, 0] }, content)
+        } else {
+            content
         }
     }
 

@@ -31,14 +31,15 @@ pub fn main_controls(session: &LeaderSession) -> Controls {
 
 /// Renders the settings for replication lag and read routing.
 pub fn read_settings(session: &LeaderSession) -> Html {
-    let content = match is_live(session) {
-        true => html! {
+    let content = if is_live(session) {
+        html! {
             <p>
                 { "In this run, Ben always reads from the leader. " }
                 <Link to={Route::lab(super::LAB.id)} query={encode_query(FOLLOWER_READS)}>{ "Let him read from a follower" }</Link>
             </p>
-        },
-        false => fields(session, "", &["ask", "lag"]),
+        }
+    } else {
+        fields(session, "", &["ask", "lag"])
     };
     panel("reading", strings::READING, vec![content])
 }

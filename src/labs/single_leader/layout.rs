@@ -90,14 +90,15 @@ fn link_followers(layout: &mut ClusterLayout, leaders: &[u8]) {
         let [left, right] = [one, other].map(|server| layout.servers[usize::from(server)]);
         let are_neighbours = other == one + 1;
         let low = left.bottom() + 7.0 * f64::from(other - one);
-        let curve = match are_neighbours {
-            true => straight((left.right(), left.centre.1), (right.left(), right.centre.1)),
-            false => [
+        let curve = if are_neighbours {
+            straight((left.right(), left.centre.1), (right.left(), right.centre.1))
+        } else {
+            [
                 (left.centre.0, left.bottom()),
                 (left.centre.0, low),
                 (right.centre.0, low),
                 (right.centre.0, right.bottom()),
-            ],
+            ]
         };
         let is_quiet = !are_neighbours && !leaders.contains(&one) && !leaders.contains(&other);
         layout.links.push(LinkCurve {

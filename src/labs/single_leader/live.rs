@@ -214,9 +214,10 @@ fn with_failovers(mut model: LiveViewModel) -> LiveViewModel {
         let (Some(&old), Some(&new)) = (panel.leader.at(Tick(at.0 - 1)), panel.leader.at(at)) else { continue };
         let is_down = panel.servers[usize::from(old)].at(at).is_some_and(|server| server.is_down);
         let [old_name, new_name] = [old, new].map(|server| participant_name(Participant::Server(server)));
-        let cause = match is_down {
-            true => format!("{old_name} has crashed"),
-            false => format!("{old_name} is running, but a follower did not hear from it before the timeout"),
+        let cause = if is_down {
+            format!("{old_name} has crashed")
+        } else {
+            format!("{old_name} is running, but a follower did not hear from it before the timeout")
         };
         panel.narration.restate(at, format!("{cause}, so {new_name} was elected leader: a failover."));
         panel.labels.push(at, vec![Label { term: &FAILOVER, anchor: Anchor::Server(new) }]);

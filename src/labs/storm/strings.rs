@@ -232,9 +232,10 @@ pub fn breaker_state(state: State) -> &'static str {
 pub fn failure_count(breaker: &BreakerView) -> String {
     let FailureCount { n_calls, n_failed, .. } = breaker.count;
     let Defaults { n_min, failed_percent, .. } = breaker.rules;
-    match breaker.lacks_calls() {
-        true => format!("{n_failed} of {n_calls} failed\nneeds {n_min} calls"),
-        false => format!("{}\u{a0}% failed\nopens at {failed_percent}\u{a0}%", n_failed * 100 / n_calls.max(1)),
+    if breaker.lacks_calls() {
+        format!("{n_failed} of {n_calls} failed\nneeds {n_min} calls")
+    } else {
+        format!("{}\u{a0}% failed\nopens at {failed_percent}\u{a0}%", n_failed * 100 / n_calls.max(1))
     }
 }
 
@@ -346,10 +347,7 @@ pub fn recovered(recovery: Recovery) -> String {
 }
 
 fn run_recovered(run: &Run) -> String {
-    match run.recovers_by_chance() {
-        true => NEVER_HEALTHY.to_owned(),
-        false => recovered(run.goodput_recovery()),
-    }
+    if run.recovers_by_chance() { NEVER_HEALTHY.to_owned() } else { recovered(run.goodput_recovery()) }
 }
 
 pub fn timeout(settings: &Settings) -> String {
@@ -493,9 +491,10 @@ fn measures(run: &Run) -> [(&'static str, &'static str, String); 12] {
         (
             "Outage whose backlog outlasts the timeout (formula, no remedy)",
             "Closed form, shortest outage that starts a storm",
-            match settings.asked_per_s > settings.capacity_per_s {
-                true => "no outage is needed: the load alone exceeds the capacity".to_owned(),
-                false => format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2)),
+            if settings.asked_per_s > settings.capacity_per_s {
+                "no outage is needed: the load alone exceeds the capacity".to_owned()
+            } else {
+                format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2))
             },
         ),
     ]

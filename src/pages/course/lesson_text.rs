@@ -64,9 +64,10 @@ fn list_item(item: &[Inline]) -> Html {
 
 /// Renders a table cell. Short cells, such as `3, 2, 2`, do not wrap.
 fn cell(text: &[Inline]) -> Html {
-    match is_short(text) {
-        false => rich_text(text),
-        true => html! { <span class="short">{ rich_text(text) }</span> },
+    if is_short(text) {
+        html! { <span class="short">{ rich_text(text) }</span> }
+    } else {
+        rich_text(text)
     }
 }
 

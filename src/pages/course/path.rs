@@ -65,9 +65,10 @@ impl Path<'_> {
 
     fn lesson(&self, topic: &'static Topic) -> Html {
         let is_started = self.activity.contains(Kind::Reading, topic.id, "");
-        let (n_halves, note) = match self.activity.has_read(topic) {
-            true => (2, "Read".to_owned()),
-            false => (usize::from(is_started), format!("{} min", content::outline(topic).lesson_minutes)),
+        let (n_halves, note) = if self.activity.has_read(topic) {
+            (2, "Read".to_owned())
+        } else {
+            (usize::from(is_started), format!("{} min", content::outline(topic).lesson_minutes))
         };
         let content = html! { <>{ done_mark(n_halves, 2) }{ step_text("Lesson", note) }</> };
         self.step(Route::Topic(topic), String::new(), content)

@@ -21,15 +21,16 @@ pub fn use_deck_topics() -> Option<Vec<&'static Topic>> {
     let setter = topics.setter();
     use_storage_refresh(move || {
         let setter = setter.clone();
-        match may_have_decks() {
-            true => READ.when_loaded(move |read| {
+        if may_have_decks() {
+            READ.when_loaded(move |read| {
                 // If the code does not arrive, the built-in topics can still be studied.
                 if read.is_none() {
                     browser::call_script("faultline-trouble", &[("text", NOT_LOADED)]);
                 }
                 setter.set(Some(read.map(|read| read(&())).unwrap_or_default()));
-            }),
-            false => setter.set(Some(Vec::new())),
+            })
+        } else {
+            setter.set(Some(Vec::new()))
         }
     });
     (*topics).clone()

@@ -37,9 +37,10 @@ fn read_mail(bytes: &Bytes) -> Vec<MailText> {
 
 /// Decodes a file. Returns `None` for an email or HTML while the mail reader has not loaded.
 fn decode(file: &str, bytes: &Bytes, read_mail: Option<fn(&Bytes) -> Vec<MailText>>) -> Option<Source> {
-    match mail::needs_reader(bytes) {
-        true => Some(Source { file: file.to_owned(), texts: read_mail?(bytes) }),
-        false => Some(Source::from_text(file, plain_text(bytes))),
+    if mail::needs_reader(bytes) {
+        Some(Source { file: file.to_owned(), texts: read_mail?(bytes) })
+    } else {
+        Some(Source::from_text(file, plain_text(bytes)))
     }
 }
 

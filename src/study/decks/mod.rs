@@ -105,11 +105,14 @@ impl ParsedDeck {
     /// Adds a card or records its error. `position` is where the card starts.
     fn push_card(&mut self, card: Result<CardDraft, ImportError>, position: Position) {
         let is_taken = |id: &str| self.cards.iter().any(|known| known.id == id);
-        let card = card.map(|card| match is_taken(&card.id) && card.id == card_draft::generated_id(&card.prompt) {
-            // The id was generated from the question. Two cards with the same question may differ elsewhere, so hash
-            // all their text.
-            true => CardDraft { id: card_draft::generated_id(&card.all_text()), ..card },
-            false => card,
+        let card = card.map(|card| {
+            if is_taken(&card.id) && card.id == card_draft::generated_id(&card.prompt) {
+                // The id was generated from the question. Two cards with the same question may differ elsewhere, so hash
+                // all their text.
+                CardDraft { id: card_draft::generated_id(&card.all_text()), ..card }
+            } else {
+                card
+            }
         });
         let card = card.and_then(|card| match () {
             () if is_taken(&card.id) => {

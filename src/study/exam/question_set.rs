@@ -64,9 +64,12 @@ impl ExamConfig {
 
     /// Lists the labs whose problems the exam may ask.
     pub fn problem_labs(&self) -> Vec<&'static str> {
-        let may_ask = |kind: &&ProblemKind| match self.chosen.is_empty() {
-            true => self.edition >= BALANCED_EDITION,
-            false => self.chosen.iter().any(|id| id == kind.id),
+        let may_ask = |kind: &&ProblemKind| {
+            if self.chosen.is_empty() {
+                self.edition >= BALANCED_EDITION
+            } else {
+                self.chosen.iter().any(|id| id == kind.id)
+            }
         };
         let kinds = self.topics.iter().flat_map(|topic| ProblemKind::of_topic(topic));
         let mut labs: Vec<&str> = kinds.filter(may_ask).map(|kind| kind.lab).collect();

@@ -43,9 +43,10 @@ fn question(export: &Export, entry: &BankQuestion) -> String {
         }
     };
     let explanation = export.explanation_html(card);
-    let explanation = match answers.is_empty() || number.is_some() {
-        true => format!("<p>{}</p>{explanation}", html::html(&card.answer, &export.root)),
-        false => explanation,
+    let explanation = if answers.is_empty() || number.is_some() {
+        format!("<p>{}</p>{explanation}", html::html(&card.answer, &export.root))
+    } else {
+        explanation
     };
     let feedback = if explanation.is_empty() { String::new() } else { format!("  ####{}\n", escape(&explanation)) };
     let name = escape(&entry.name);

@@ -55,10 +55,7 @@ pub fn log_ticks(from: i64, to: i64, count: u32) -> Vec<i64> {
             .flat_map(|power| digits.iter().map(move |digit| digit.saturating_mul(power)))
             .filter(|tick| (from..=to).contains(tick))
     };
-    match within(&[1, 2, 5]).count() <= count as usize {
-        true => within(&[1, 2, 5]).collect(),
-        false => within(&[1]).collect(),
-    }
+    if within(&[1, 2, 5]).count() <= count as usize { within(&[1, 2, 5]).collect() } else { within(&[1]).collect() }
 }
 
 /// Approximates the base-2 logarithm to within 0.001, which is enough for plotting and needs no maths library.

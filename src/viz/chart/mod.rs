@@ -78,9 +78,10 @@ struct Plot<'a> {
 impl Axis {
     /// Returns a value's position on the axis, from 0 to 1 if it is in range.
     fn normalise(&self, value: f64) -> f64 {
-        match self.is_log {
-            true => (log2(value) - log2(self.from)) / (log2(self.to) - log2(self.from)),
-            false => (value - self.from) / (self.to - self.from),
+        if self.is_log {
+            (log2(value) - log2(self.from)) / (log2(self.to) - log2(self.from))
+        } else {
+            (value - self.from) / (self.to - self.from)
         }
     }
 

@@ -120,9 +120,10 @@ pub fn client_history(
         let is_read = !operation.action.is_write();
         let written = if let Command::Write(value) = &operation.action { Value::number(Some(value)) } else { 0 };
         let client = operation.client;
-        let request = match is_read {
-            true => Speech::from_text("Read", Expression::Calm),
-            false => Speech::with_value("Write", written, ValueStyle::Latest, Expression::Calm),
+        let request = if is_read {
+            Speech::from_text("Read", Expression::Calm)
+        } else {
+            Speech::with_value("Write", written, ValueStyle::Latest, Expression::Calm)
         };
         builder.say(client, operation.invoked, request);
         let Some(returned) = operation.returned else { continue };

@@ -54,9 +54,10 @@ pub fn hit_targets(
     let server = |(index, rect): (u8, &Rect)| {
         let is_down = snapshot.is_down(index);
         let name = layout.name(Participant::Server(index));
-        let (label, action) = match is_down {
-            true => (format!("Restart {name}"), Action::Restart(index)),
-            false => (format!("Crash {name}"), Action::Crash(index)),
+        let (label, action) = if is_down {
+            (format!("Restart {name}"), Action::Restart(index))
+        } else {
+            (format!("Crash {name}"), Action::Crash(index))
         };
         HitTarget { id: TargetId::Server(index), at: rect.centre, label, is_broken: is_down, press: Press::Act(action) }
     };
@@ -64,10 +65,8 @@ pub fn hit_targets(
         let (a, b) = link.ends;
         let links = Links::Between(vec![vec![to_endpoint(a)], vec![to_endpoint(b)]]);
         let is_broken = snapshot.is_link_down[index];
-        let (verb, action) = match is_broken {
-            true => ("Repair", Action::Heal(Some(links))),
-            false => ("Cut", Action::Partition(links)),
-        };
+        let (verb, action) =
+            if is_broken { ("Repair", Action::Heal(Some(links))) } else { ("Cut", Action::Partition(links)) };
         let label = format!("{verb} the link between {} and {}", layout.name(a), layout.name(b));
         let at = link.mark();
         HitTarget { id: TargetId::Link(index), at, label, is_broken, press: Press::Act(action) }
@@ -110,9 +109,10 @@ pub fn hit_targets(
 
 /// Returns the target that partitions the whole network.
 fn partition_target(links: &Links, is_broken: bool, layout: &ClusterLayout) -> HitTarget {
-    let (label, action) = match is_broken {
-        true => ("Heal the network", Action::Heal(Some(links.clone()))),
-        false => ("Partition the network", Action::Partition(links.clone())),
+    let (label, action) = if is_broken {
+        ("Heal the network", Action::Heal(Some(links.clone())))
+    } else {
+        ("Partition the network", Action::Partition(links.clone()))
     };
     let at = layout.partition_knob.unwrap_or_default();
     HitTarget { id: TargetId::Partition, at, label: label.to_owned(), is_broken, press: Press::Act(action) }

@@ -55,10 +55,11 @@ impl<'a> Instant<'a> {
         let spoken = panel.speech.iter().map(|series| series.at(self.at).copied().unwrap_or_default().into());
         let latest = if panel.speech.is_empty() { replayed } else { spoken.collect() };
         let shown = |(client, utterance): (u8, Utterance)| {
-            let is_current = match utterance.speech.is_loss() {
+            let is_current = if utterance.speech.is_loss() {
                 // A finished run's verdict on a write stands for as long as no running server has it.
-                true => panel.speech.is_empty() || self.shown_loss(panel, client).is_some(),
-                false => self.pending(panel, client).is_some() || self.shown_result(panel, client).is_some(),
+                panel.speech.is_empty() || self.shown_loss(panel, client).is_some()
+            } else {
+                self.pending(panel, client).is_some() || self.shown_result(panel, client).is_some()
             };
             match () {
                 () if self.is_asked_about(panel, client) => Speech::from_text(UNKNOWN, Expression::Calm).into(),

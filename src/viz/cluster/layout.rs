@@ -113,10 +113,7 @@ impl LinkCurve {
     /// Returns the curve's parameter for a message's `progress`. A message passes the handle halfway through its journey.
     pub fn parameter(&self, progress: f64, is_reversed: bool) -> f64 {
         let along = if is_reversed { 1.0 - progress } else { progress };
-        match along < 0.5 {
-            true => 2.0 * along * self.mark_at,
-            false => 1.0 - 2.0 * (1.0 - along) * (1.0 - self.mark_at),
-        }
+        if along < 0.5 { 2.0 * along * self.mark_at } else { 1.0 - 2.0 * (1.0 - along) * (1.0 - self.mark_at) }
     }
 
     /// Returns the curve from its start up to the parameter `t`, or from its end back to there.

@@ -63,9 +63,12 @@ impl Rift {
     pub fn view(&self, state: RiftState) -> Html {
         let [(left, top), (right, bottom)] = self.ends;
         let is_level = right - left > bottom - top;
-        let point = |share: f64, aside: f64| match is_level {
-            true => format!("{} {}", coord(left + (right - left) * share), coord(top + aside)),
-            false => format!("{} {}", coord(left + aside), coord(top + (bottom - top) * share)),
+        let point = |share: f64, aside: f64| {
+            if is_level {
+                format!("{} {}", coord(left + (right - left) * share), coord(top + aside))
+            } else {
+                format!("{} {}", coord(left + aside), coord(top + (bottom - top) * share))
+            }
         };
         let n_teeth = ((right - left + bottom - top) / 10.0) as i32;
         let tooth = |nth: i32| point(f64::from(nth) / f64::from(n_teeth), f64::from(nth % 2 * 8 - 4));

@@ -50,9 +50,10 @@ impl ClusterLayout {
         } else {
             below(cell)
         };
-        let port = match slot.scale > HEAD_SCALE {
-            true => (edge.away(slot.at.0, -37.0 * slot.scale - 5.0), slot.at.1),
-            false => (edge.away(cell.centre.0, -34.0), slot.at.1),
+        let port = if slot.scale > HEAD_SCALE {
+            (edge.away(slot.at.0, -37.0 * slot.scale - 5.0), slot.at.1)
+        } else {
+            (edge.away(cell.centre.0, -34.0), slot.at.1)
         };
         let index = usize::from(client);
         self.clients.resize(self.clients.len().max(index + 1), None);

@@ -138,9 +138,10 @@ fn replica_choices(
 ) -> Vec<MenuItem> {
     let Some(replica_state) = state.replicas.get(usize::from(replica)) else { return Vec::new() };
     let mut choices = Vec::new();
-    match replica_state.is_up {
-        true => choices.push((strings::CRASH.to_owned(), Action::Crash(replica))),
-        false => choices.push((strings::RESTART.to_owned(), Action::Restart(replica))),
+    if replica_state.is_up {
+        choices.push((strings::CRASH.to_owned(), Action::Crash(replica)))
+    } else {
+        choices.push((strings::RESTART.to_owned(), Action::Restart(replica)))
     }
     match replica_state.slow {
         Tick::ZERO => choices.push((strings::slow_down(menu_options.slow), Action::Slow(replica, menu_options.slow))),
@@ -182,9 +183,10 @@ fn link_choices(from: Endpoint, to: Endpoint, state: &ClusterState, names: Names
     }
     for (from, to) in [(from, to), (to, from)] {
         let target = HoldTarget::Links(one_way(from, to));
-        match state.is_held(from, to) {
-            false => choices.push((strings::hold_one_way(from, to, names), Action::Hold(target))),
-            true => choices.push((strings::release_one_way(from, to, names), Action::Release(Some(target)))),
+        if state.is_held(from, to) {
+            choices.push((strings::release_one_way(from, to, names), Action::Release(Some(target))))
+        } else {
+            choices.push((strings::hold_one_way(from, to, names), Action::Hold(target)))
         }
     }
     choices
@@ -222,9 +224,10 @@ fn message_choices(index: &TraceIndex, message: MessageId, state: &ClusterState,
     if !index.in_flight(at).contains(&message) {
         return Vec::new();
     }
-    let hold = match state.is_message_held(message) {
-        true => (strings::RELEASE.to_owned(), Action::Release(Some(HoldTarget::Message(message)))),
-        false => (strings::HOLD.to_owned(), Action::Hold(HoldTarget::Message(message))),
+    let hold = if state.is_message_held(message) {
+        (strings::RELEASE.to_owned(), Action::Release(Some(HoldTarget::Message(message))))
+    } else {
+        (strings::HOLD.to_owned(), Action::Hold(HoldTarget::Message(message)))
     };
     let drop = (strings::DROP.to_owned(), Action::Drop(message));
     vec![hold, drop, (strings::DUPLICATE.to_owned(), Action::Duplicate(message))]

@@ -89,9 +89,10 @@ impl Playhead {
 
     /// Pauses, or plays briefly to `until`. A playhead that is already there starts again at `from`.
     pub fn toggle_briefly(&self, from: Tick, until: Tick) {
-        match self.clock.is_playing.get() {
-            true => self.seek(self.now()),
-            false => self.play_briefly(if self.now() < until { self.now() } else { from }, until),
+        if self.clock.is_playing.get() {
+            self.seek(self.now())
+        } else {
+            self.play_briefly(if self.now() < until { self.now() } else { from }, until)
         }
     }
 
@@ -175,12 +176,11 @@ impl Playhead {
 
     /// Toggles playback, restarting if the playhead is at the end.
     pub fn toggle(&self) {
-        match self.clock.is_playing.get() {
-            true => {
-                self.clock.pause();
-                self.clock.settle();
-            }
-            false => self.clock.play(),
+        if self.clock.is_playing.get() {
+            self.clock.pause();
+            self.clock.settle();
+        } else {
+            self.clock.play()
         }
         self.clock.redraw();
     }

@@ -42,10 +42,7 @@ pub fn space_time(
     controls: &ClusterControls,
     width: i32,
 ) -> Html {
-    let window = match controls.is_whole() {
-        true => Window::whole(index),
-        false => Window::near(index, playhead.at),
-    };
+    let window = if controls.is_whole() { Window::whole(index) } else { Window::near(index, playhead.at) };
     let memo_key = MemoKey::new((Identity::of(index), window.from, window.to, width));
     let layout = playhead.cached(memo_key.clone(), || SpaceTimeLayout::new(index, window, width));
     let onclick = {
@@ -303,10 +300,7 @@ fn hit(arrow: &Arrow, index: &TraceIndex) -> Html {
 fn operation(bar: &Bar, index: &TraceIndex) -> Html {
     let Some(operation) = index.recording().operations().get(bar.op.0 as usize) else { return Html::default() };
     let request = operation.action.describe(operation.key);
-    let (class, sign) = match operation.outcome.is_answer() {
-        true => ("bar", ""),
-        false => ("bar failed", "✗ "),
-    };
+    let (class, sign) = if operation.outcome.is_answer() { ("bar", "") } else { ("bar failed", "✗ ") };
     let text = format!("{sign}{request} → {}", strings::answer(index.recording(), operation));
     let n_max = usize::try_from((bar.label_width - 60) / CHAR_WIDTH).unwrap_or_default();
     let label_text = if n_max < 3 { String::new() } else { shorten(&text, n_max) };

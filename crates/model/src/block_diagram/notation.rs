@@ -207,10 +207,7 @@ impl Parser {
             return Err(error_at(open..open + 1, DiagramError::TooDeep.into()));
         }
         let members = self.alternatives(depth + 1)?;
-        match self.eat(')') {
-            true => Ok(members),
-            false => Err(self.expected_here("`>`, `|` or the closing `)`")),
-        }
+        if self.eat(')') { Ok(members) } else { Err(self.expected_here("`>`, `|` or the closing `)`")) }
     }
 
     fn k_of(&mut self, depth: usize) -> ParseResult<Block> {
@@ -470,10 +467,7 @@ impl Parser {
     }
 
     fn repair(&mut self) -> ParseResult<Option<Tick>> {
-        match self.eat_word("mttr") {
-            true => self.duration().map(Some),
-            false => Ok(None),
-        }
+        if self.eat_word("mttr") { self.duration().map(Some) } else { Ok(None) }
     }
 
     fn period(&mut self) -> ParseResult<Period> {

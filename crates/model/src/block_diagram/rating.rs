@@ -116,9 +116,10 @@ pub(super) fn mean_life(failures: Decimal, per: Option<Period>, calendar: Calend
 /// Formats a duration exactly, and in hours where that is short, because lifetimes are usually given in hours.
 pub fn compact_hours(time: Tick) -> String {
     let step = Tick::HOUR.0 / 10_000;
-    match time >= Tick::HOUR && time.0.is_multiple_of(step) && !time.0.is_multiple_of(Tick::YEAR.0) {
-        true => format!("{}h", format_fixed(time.0 / step, 4)),
-        false => time.compact(),
+    if time >= Tick::HOUR && time.0.is_multiple_of(step) && !time.0.is_multiple_of(Tick::YEAR.0) {
+        format!("{}h", format_fixed(time.0 / step, 4))
+    } else {
+        time.compact()
     }
 }
 

@@ -42,9 +42,8 @@ pub(super) fn conflict(history: &History, crossing: &[usize]) -> Option<Conflict
     };
     let is_needed = |op: &usize| crossing.contains(op) || last_writes.contains(op) || is_visible(&ops[*op]);
     let needed: Vec<usize> = (0..ops.len()).filter(is_needed).collect();
-    let unconditional = |op: &usize| match crossing.contains(op) {
-        true => ops[*op].clone(),
-        false => Op { kind: OpKind::Write, ..ops[*op].clone() },
+    let unconditional = |op: &usize| {
+        if crossing.contains(op) { ops[*op].clone() } else { Op { kind: OpKind::Write, ..ops[*op].clone() } }
     };
     let clients = history.clients.clone();
     let initial = history.initial.clone();

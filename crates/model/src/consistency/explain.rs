@@ -252,9 +252,10 @@ impl<'a> Explainer<'a> {
             if is_one_writer && history.in_program_order(missed, via) {
                 return Some(format!("{sees} but then misses {write}, which {} wrote first.", self.client(missed)));
             }
-            let then = match via == missed {
-                true => format!("and only then {}", history.describe(source.write()?)),
-                false => format!("but then misses {}", history.describe(missed)),
+            let then = if via == missed {
+                format!("and only then {}", history.describe(source.write()?))
+            } else {
+                format!("but then misses {}", history.describe(missed))
             };
             is_causal.then(|| format!("{sees} {then}, which causally precedes it."))
         };

@@ -220,9 +220,10 @@ pub struct Assessment {
 /// Judges a history of any length, and explains the verdict of `model`. `budget` limits each search in a short history.
 /// A long one always gets [`FULL_BUDGET`], and its evidence is about linearizability.
 pub fn assess(history: &History, model: Model, budget: u64) -> Assessment {
-    match history.is_long() {
-        true => crate::job::run(LongCheck::new(history.clone().into())),
-        false => assess_short(history, model, budget),
+    if history.is_long() {
+        crate::job::run(LongCheck::new(history.clone().into()))
+    } else {
+        assess_short(history, model, budget)
     }
 }
 

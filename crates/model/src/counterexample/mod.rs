@@ -180,10 +180,11 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         let is_new = is_last_step || self.visited.insert(state_hash::fingerprint(&world, schedule.state_key()));
         let points = if is_new { branch_points(&mut world, schedule.has_faults(), is_last_step) } else { Vec::new() };
         if is_violated || !is_prefix_checkable && schedule.has_enough_requests(spec.property) {
-            let found = match schedule.is_healed() {
+            let found = if schedule.is_healed() {
                 // With nothing to heal or release, this run is already the complete one.
-                true => points.first().and_then(|_| spec.check_run(schedule, world.run_to_end())),
-                false => points.iter().find_map(|(at, _)| spec.check_healed(schedule, *at)),
+                points.first().and_then(|_| spec.check_run(schedule, world.run_to_end()))
+            } else {
+                points.iter().find_map(|(at, _)| spec.check_healed(schedule, *at))
             };
             if found.is_some() {
                 return found;

@@ -101,11 +101,10 @@ fn schedule(events: &mut [Event]) -> Result<(), String> {
     }
     let last = events.iter().map(|event| usize::from(event.tick)).max().unwrap_or(1);
     if last > usize::from(LAST_TICK) {
-        return Err(match last > events.len() {
-            true => {
-                "the messages form a cycle, so one would arrive before it is sent; move its `recv` later".to_owned()
-            }
-            false => format!("more than {LAST_TICK} events must follow one another; remove some"),
+        return Err(if last > events.len() {
+            "the messages form a cycle, so one would arrive before it is sent; move its `recv` later".to_owned()
+        } else {
+            format!("more than {LAST_TICK} events must follow one another; remove some")
         });
     }
     let spread = |tick: u8| (usize::from(2 * tick - 1) * usize::from(LAST_TICK) / (2 * last) + 1) as u8;

@@ -51,9 +51,10 @@ impl Life {
     }
 
     fn from_mttf(mttf: f64) -> Life {
-        match mttf > 0.0 {
-            true => Life { start: Probability::UP, mttf },
-            false => Life { start: Probability::DOWN, mttf: f64::INFINITY },
+        if mttf > 0.0 {
+            Life { start: Probability::UP, mttf }
+        } else {
+            Life { start: Probability::DOWN, mttf: f64::INFINITY }
         }
     }
 

@@ -218,9 +218,10 @@ impl TrafficJob {
         };
         let weights = if self.weights.is_empty() { n_others } else { self.weights.iter().map(|&w| u64::from(w)).sum() };
         self.groups.reads = shares(READS_A_DAY, percent, weights);
-        self.groups.writes = match self.is_appended {
-            false => shares(WRITES_A_DAY, percent, weights),
-            true => shares(WRITES_A_DAY, if self.has_comments { percent } else { 0 }, n - first_new(n)),
+        self.groups.writes = if self.is_appended {
+            shares(WRITES_A_DAY, if self.has_comments { percent } else { 0 }, n - first_new(n))
+        } else {
+            shares(WRITES_A_DAY, percent, weights)
         };
     }
 
@@ -233,13 +234,12 @@ impl TrafficJob {
         let is_celebrity = self.is_celebrity(at);
         let group = usize::from(!is_celebrity);
         self.traffic.reads[at as usize] = self.groups.reads[group].next(weight);
-        self.traffic.writes[at as usize] = match self.is_appended {
-            false => self.groups.writes[group].next(weight),
-            true => {
-                let [comments, new] = &mut self.groups.writes;
-                let comments = if is_celebrity { comments.next(1) } else { 0 };
-                comments + if u64::from(at) >= first_new(self.keys.len() as u64) { new.next(1) } else { 0 }
-            }
+        self.traffic.writes[at as usize] = if self.is_appended {
+            let [comments, new] = &mut self.groups.writes;
+            let comments = if is_celebrity { comments.next(1) } else { 0 };
+            comments + if u64::from(at) >= first_new(self.keys.len() as u64) { new.next(1) } else { 0 }
+        } else {
+            self.groups.writes[group].next(weight)
         };
     }
 

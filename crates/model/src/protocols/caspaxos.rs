@@ -285,9 +285,10 @@ impl Protocol for CasPaxos {
     /// Without a majority nothing new is chosen, and the next majority still finds what was chosen before.
     fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count();
-        match n_up > replicas.len() / 2 {
-            true => Vec::new(),
-            false => replicas.iter().flat_map(|(replica, _)| self.holdings(replica)).collect(),
+        if n_up > replicas.len() / 2 {
+            Vec::new()
+        } else {
+            replicas.iter().flat_map(|(replica, _)| self.holdings(replica)).collect()
         }
     }
 }
@@ -374,9 +375,10 @@ impl CasPaxos {
         let n_answers = votes.count_ones() as u8;
         let n_needed = majority(out);
         let may_have_effect = action.is_write() && replica.proposed[usize::from(client)] >= Some(op);
-        let outcome = match may_have_effect {
-            true => Outcome::Failed { n_answers, n_needed },
-            false => Outcome::Refused { n_answers, n_needed },
+        let outcome = if may_have_effect {
+            Outcome::Failed { n_answers, n_needed }
+        } else {
+            Outcome::Refused { n_answers, n_needed }
         };
         out.note(Note::GivesUp { key, n_answers, n_needed });
         out.answer(client, Answer { op, outcome, context: VersionVector::default() });

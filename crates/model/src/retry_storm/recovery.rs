@@ -67,9 +67,10 @@ pub(super) fn recovery(settings: &Settings, slots: &[Slot]) -> Recovery {
             };
         }
     };
-    match from_second(down_until.max(incident_end_s)).is_serving() {
-        true => Recovery::After(Tick((down_until as u64 * Tick::SECOND.0).saturating_sub(incident_end.0))),
-        false => Recovery::StillDown,
+    if from_second(down_until.max(incident_end_s)).is_serving() {
+        Recovery::After(Tick((down_until as u64 * Tick::SECOND.0).saturating_sub(incident_end.0)))
+    } else {
+        Recovery::StillDown
     }
 }
 

@@ -271,9 +271,10 @@ fn parse_name(text: &str) -> Result<ShortStr, StoreError> {
 
 impl fmt::Display for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.name.as_str() == self.position.to_string() {
-            true => write!(f, "{}", self.name),
-            false => write!(f, "{}:{}", self.name, self.position),
+        if self.name.as_str() == self.position.to_string() {
+            write!(f, "{}", self.name)
+        } else {
+            write!(f, "{}:{}", self.name, self.position)
         }
     }
 }

@@ -253,9 +253,10 @@ impl Protocol for Store {
             }
         }
         for node in members(plan.contacts) {
-            match client == Client::Writer && self.delayed >> node & 1 == 1 {
-                true => out.timer(self.cluster.write_delay(), Timer::Send(addresses.of_node(node), message.clone())),
-                false => out.send(addresses.of_node(node), message.clone()),
+            if client == Client::Writer && self.delayed >> node & 1 == 1 {
+                out.timer(self.cluster.write_delay(), Timer::Send(addresses.of_node(node), message.clone()))
+            } else {
+                out.send(addresses.of_node(node), message.clone())
             }
         }
         out.timer(wait, Timer::Timeout(op));

@@ -71,9 +71,10 @@ impl Positions {
     }
 
     pub(super) fn check(self, position: i32) -> Result<i32, StoreError> {
-        match (self.first..=self.last()).contains(&position) {
-            true => Ok(position),
-            false => Err(StoreError::OffRing(position, self)),
+        if (self.first..=self.last()).contains(&position) {
+            Ok(position)
+        } else {
+            Err(StoreError::OffRing(position, self))
         }
     }
 }

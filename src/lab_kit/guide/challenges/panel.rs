@@ -108,9 +108,12 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
         _ => placeholder(),
     };
     // A server-side render has no portals.
-    let portal = |content: Html, host: &NodeRef| match IS_BROWSER {
-        true => host.cast::<Element>().map(|host| html! { <Portal {host}>{ content }</Portal> }),
-        false => Some(html! { <div class="challenge-host">{ content }</div> }),
+    let portal = |content: Html, host: &NodeRef| {
+        if IS_BROWSER {
+            host.cast::<Element>().map(|host| html! { <Portal {host}>{ content }</Portal> })
+        } else {
+            Some(html! { <div class="challenge-host">{ content }</div> })
+        }
     };
     html! {
         <>

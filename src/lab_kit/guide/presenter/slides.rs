@@ -321,9 +321,10 @@ impl Presentation {
         let playhead = self.playhead.clone()?;
         let from = self.start_time();
         let until = self.end_time(&playhead);
-        let by = Tick(match self.is_endless() {
-            true => LIVE_REWIND_S * playhead.normal_speed(),
-            false => (until.0.saturating_sub(from.0) / N_REWIND_STEPS).max(1),
+        let by = Tick(if self.is_endless() {
+            LIVE_REWIND_S * playhead.normal_speed()
+        } else {
+            (until.0.saturating_sub(from.0) / N_REWIND_STEPS).max(1)
         });
         (playhead.at > from).then(|| Callback::from(move |_| playhead.go_back(by, from)))
     }

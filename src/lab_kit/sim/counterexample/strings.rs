@@ -86,9 +86,10 @@ pub const LEFT_OUT: &str = "The search skips runs like yours: requests that just
 
 /// Says whether another system violates the property in the same run.
 pub fn other_system(system: &str, is_violated: bool) -> String {
-    match is_violated {
-        true => format!("In the same run, {system} also violates this guarantee. "),
-        false => format!("In the same run, {system} does not violate this guarantee. "),
+    if is_violated {
+        format!("In the same run, {system} also violates this guarantee. ")
+    } else {
+        format!("In the same run, {system} does not violate this guarantee. ")
     }
 }
 

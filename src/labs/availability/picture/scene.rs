@@ -251,15 +251,12 @@ impl Scene {
         let bubble = |at, size, side, font_size| {
             speech_bubble(at, size, side, expression, font_size, [words.into(), AttrValue::default()])
         };
-        let (at, scale, name, bubble, outage) = match self.is_narrow {
-            true => {
-                let bubble = bubble([x - 14, y - 58], [76, 28], SpeakerSide::Below, 14);
-                ([x - 24, y - 2], "0.58", (x - 24, y + 38), bubble, None)
-            }
-            false => {
-                let bubble = bubble([x - 76, y - 86], [136, 50], SpeakerSide::Below, 20);
-                ([x - 76, y + 4], "1.15", (x - 76, y + 78), bubble, Some((x - 76, y - 132)))
-            }
+        let (at, scale, name, bubble, outage) = if self.is_narrow {
+            let bubble = bubble([x - 14, y - 58], [76, 28], SpeakerSide::Below, 14);
+            ([x - 24, y - 2], "0.58", (x - 24, y + 38), bubble, None)
+        } else {
+            let bubble = bubble([x - 76, y - 86], [136, 50], SpeakerSide::Below, 20);
+            ([x - 76, y + 4], "1.15", (x - 76, y + 78), bubble, Some((x - 76, y - 132)))
         };
         html! {
             <g>

@@ -139,9 +139,10 @@ fn component_steps(config: &AvailabilityConfig, name: &Name) -> Vec<Equation> {
                 let formula = format!("{mttr} × {} / {}", precise(availability), precise(availability.inverted()));
                 steps.push(step("MTTF = MTTR × A / (1 − A)", formula, in_hours(mttf)));
             }
-            steps.push(match is_rate {
-                true => step("R = e^(−λt)", format!("e^(−{rate} × {t})"), value),
-                false => step("R = e^(−t / MTTF)", format!("e^(−{t} / {shown_mttf})"), value),
+            steps.push(if is_rate {
+                step("R = e^(−λt)", format!("e^(−{rate} × {t})"), value)
+            } else {
+                step("R = e^(−t / MTTF)", format!("e^(−{t} / {shown_mttf})"), value)
             });
         }
         (_, _, Spec::Mtbf { .. }) => {

@@ -121,9 +121,10 @@ impl FleetFailures {
         let year = six_digits(self.year);
         let mttf = six_digits(self.unit.mttf);
         let mttr = six_digits(self.unit.mttr);
-        let (assumption, symbols, cycle) = match self.unit.mttr > 0.0 {
-            true => ("repaired", "(MTTF + MTTR)", format!("({mttf} + {mttr})")),
-            false => ("replaced at once", "MTTF", mttf),
+        let (assumption, symbols, cycle) = if self.unit.mttr > 0.0 {
+            ("repaired", "(MTTF + MTTR)", format!("({mttf} + {mttr})"))
+        } else {
+            ("replaced at once", "MTTF", mttf)
         };
         let mut steps = vec![
             Equation::new(

@@ -78,13 +78,15 @@ fn expression(formula: &Formula, lists_factors: bool, digits: Digits) -> String 
     let k = formula.k;
     let members = &formula.members;
     let factors = |write: &dyn Fn(&Formula) -> String| members.iter().map(write).collect::<Vec<_>>().join(" × ");
-    let factor = |member: &Formula| match member.k == member.members.len() {
-        true => expression(member, true, digits),
-        false => format!("({})", expression(member, true, digits)),
+    let factor = |member: &Formula| {
+        if member.k == member.members.len() {
+            expression(member, true, digits)
+        } else {
+            format!("({})", expression(member, true, digits))
+        }
     };
-    let complement = |member: &Formula| match member.members.is_empty() {
-        true => digits(member.value.inverted()),
-        false => format!("(1 − {})", factor(member)),
+    let complement = |member: &Formula| {
+        if member.members.is_empty() { digits(member.value.inverted()) } else { format!("(1 − {})", factor(member)) }
     };
     match members.len() {
         0 => digits(formula.value),

@@ -23,9 +23,10 @@ pub fn precise_percent(probability: Probability) -> String {
 }
 
 fn precise_number(probability: Probability) -> String {
-    match probability.up.min(probability.down) < 0.01 {
-        true => probability.percent(),
-        false => fixed(probability.up * 100.0, 4).trim_end_matches('0').trim_end_matches('.').to_owned(),
+    if probability.up.min(probability.down) < 0.01 {
+        probability.percent()
+    } else {
+        fixed(probability.up * 100.0, 4).trim_end_matches('0').trim_end_matches('.').to_owned()
     }
 }
 

@@ -41,14 +41,13 @@ pub fn DowntimeCalendar(props: &DowntimeCalendarProps) -> Html {
 /// Renders the year with one column per week, or on a phone one row per month. `before` is the availability before the
 /// last edit.
 fn downtime_calendar(system: Probability, before: Probability, is_narrow: bool) -> Html {
-    let (width, height) = match is_narrow {
-        true => (LEFT + LONGEST * STEP, 12 * STEP),
-        false => ((N_DAYS / WEEK + 1) * STEP, TOP + WEEK * STEP),
-    };
+    let (width, height) =
+        if is_narrow { (LEFT + LONGEST * STEP, 12 * STEP) } else { ((N_DAYS / WEEK + 1) * STEP, TOP + WEEK * STEP) };
     let month = |(at, name): (usize, &'static str)| {
-        let [x, y] = match is_narrow {
-            true => [0, at as i32 * STEP + SIDE],
-            false => [LENGTHS[..at].iter().sum::<i32>() / WEEK * STEP, SIDE],
+        let [x, y] = if is_narrow {
+            [0, at as i32 * STEP + SIDE]
+        } else {
+            [LENGTHS[..at].iter().sum::<i32>() / WEEK * STEP, SIDE]
         };
         html! { <text key={at} x={x.to_string()} y={y.to_string()}>{ name }</text> }
     };

@@ -54,9 +54,8 @@ impl AvailabilityTabProps {
 
 static TABS: TabSet<AvailabilityTabProps> = TabSet {
     sections: &[
-        section(Tab::Theory, "Nines, what to improve first, the formula", |props| match props.has_repair() {
-            true => theory(props),
-            false => mission_theory(),
+        section(Tab::Theory, "Nines, what to improve first, the formula", |props| {
+            if props.has_repair() { theory(props) } else { mission_theory() }
         }),
         section(Tab::Theory, "", |props| props.with_repair(|| folded(strings::DETAILS, details(props)))),
         section(Tab::Run, "Downtime", |props| props.with_repair(|| results(&props.context, &props.run))),

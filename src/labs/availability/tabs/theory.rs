@@ -59,9 +59,8 @@ pub fn theory(AvailabilityTabProps { context, run, layout }: &AvailabilityTabPro
 /// Returns a click handler that shows `config`. From a scripted scene, it opens Play.
 fn opening(session: &Session<AvailabilityConfig>, config: AvailabilityConfig) -> Callback<MouseEvent> {
     let session = session.clone();
-    Callback::from(move |_| match session.mode().invites_edits() {
-        true => session.edit(config.clone()),
-        false => session.play(config.clone()),
+    Callback::from(move |_| {
+        if session.mode().invites_edits() { session.edit(config.clone()) } else { session.play(config.clone()) }
     })
 }
 
@@ -138,13 +137,14 @@ fn nines(system: Probability, calendar: Calendar, is_narrow: bool) -> Chapter {
         0 => "less than one nine".to_owned(),
         _ => pluralise(whole, "full nine"),
     };
-    let first = match system.down > 0.0 {
-        true => format!(
+    let first = if system.down > 0.0 {
+        format!(
             "Your system is up {} of the time: *{count}*. On average, it is down for *{}* a year.",
             format::probability(system),
             yearly(system, calendar)
-        ),
-        false => "Your system is never down. No real system is: it would have infinitely many nines.".to_owned(),
+        )
+    } else {
+        "Your system is never down. No real system is: it would have infinitely many nines.".to_owned()
     };
     Chapter {
         part: "nines",

@@ -144,9 +144,12 @@ fn prompts_panel(context: &EditorContext, all: Vec<RedundancyPrompt>) -> Html {
 fn k_of_n_fields(context: &EditorContext, path: &BlockPath, k: u8, n: usize, has_replicas: bool) -> Html {
     let path = path.clone();
     let n = u8::try_from(n).unwrap_or(u8::MAX);
-    let edit = move |k: u8, n: u8| match has_replicas {
-        true => Edit::Replicate { path: path.clone(), k: k.min(n), n },
-        false => Edit::SetK { path: path.clone(), k },
+    let edit = move |k: u8, n: u8| {
+        if has_replicas {
+            Edit::Replicate { path: path.clone(), k: k.min(n), n }
+        } else {
+            Edit::SetK { path: path.clone(), k }
+        }
     };
     let edit_k = edit.clone();
     html! {
@@ -223,9 +226,10 @@ fn name_field(context: &EditorContext, name: &Name) -> Html {
             let name = text.split_whitespace().collect::<Vec<_>>().join("_");
             let to = name.parse::<Name>().map_err(|error| error.to_string())?;
             let edit = Edit::Rename { from: from.clone(), to };
-            match name == from.as_str() {
-                true => Ok(edit),
-                false => diagram.apply(&edit).map(|_| edit).map_err(|error| error.to_string()),
+            if name == from.as_str() {
+                Ok(edit)
+            } else {
+                diagram.apply(&edit).map(|_| edit).map_err(|error| error.to_string())
             }
         }
     };

@@ -40,9 +40,10 @@ pub fn mission_controls(props: &PlayProps) -> Controls {
         Some(mttf) => (in_hours(mttf), "mean time to failure ([MTTF](term:mttf))"),
         None => (String::new(), "An [MTTF](term:mttf) needs a failure rate for every component."),
     };
-    let at = match config.depends_on_time() {
-        true => format!("[reliability](term:reliability) at {}", in_hours(config.mission.map_or(0.0, hours))),
-        false => "[reliability](term:reliability) of the system".to_owned(),
+    let at = if config.depends_on_time() {
+        format!("[reliability](term:reliability) at {}", in_hours(config.mission.map_or(0.0, hours)))
+    } else {
+        "[reliability](term:reliability) of the system".to_owned()
     };
     let rating = if are_fixed { availability_fields(context) } else { life_fields(context, names) };
     let mut controls = Controls::default().with("percent", rating);

@@ -211,9 +211,10 @@ impl Snapshot<'_> {
         let size = 2 * self.square_size();
         let inner = || std::iter::once([x + (width - size) / 2, y + 34]);
         let middle = x + width / 2;
-        let (class, caption) = match is_wasted {
-            true => ("bad", strings::WASTED_WORK.to_owned()),
-            false => ("", strings::capacity(self.config.capacity)),
+        let (class, caption) = if is_wasted {
+            ("bad", strings::WASTED_WORK.to_owned())
+        } else {
+            ("", strings::capacity(self.config.capacity))
         };
         html! {
             <g>

@@ -38,9 +38,10 @@ pub fn overlay(&OverlayContext { run, index, layout, staging, at, .. }: &Overlay
     let read = run.model.panels[index].requests.latest_of(READER, at).filter(|read| Some(read.invoked) > since);
     let timer = read.zip(own).filter(|_| staging.is_timed).map(|(read, own)| {
         let ms = (read.returned.unwrap_or(at).min(at).0 - read.invoked.0) / 1_000;
-        match layout.is_narrow {
-            true => text("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms")),
-            false => text("timer", (own.centre.0 + 56.0, own.bottom() + 60.0), 20.0, format!("Ben waited {ms} ms")),
+        if layout.is_narrow {
+            text("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms"))
+        } else {
+            text("timer", (own.centre.0 + 56.0, own.bottom() + 60.0), 20.0, format!("Ben waited {ms} ms"))
         }
     });
     let fog = staging.viewpoint().map(|server| fog(server, layout, font_size));

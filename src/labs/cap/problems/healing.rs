@@ -120,9 +120,10 @@ fn value_part(question: &str, conflict: Conflict, right: u32, [mistake, title]: 
 }
 
 fn cp_value(conflict: Conflict, cp: &Ending) -> Part {
-    let title = match cp.is_acknowledged.contains(&true) {
-        true => "Every read reaches a majority, and so finds the one acknowledged write",
-        false => "Both writes were refused, so x has not changed",
+    let title = if cp.is_acknowledged.contains(&true) {
+        "Every read reaches a majority, and so finds the one acknowledged write"
+    } else {
+        "Both writes were refused, so x has not changed"
     };
     let mistake = "That write was refused before any server stored it, and nobody sends it again.";
     value_part("Afterwards, which value does a read get from the CP system?", conflict, cp.value, [mistake, title])

@@ -109,9 +109,10 @@ fn early_read(distant: Distant, delay: u32) -> Part {
     let Distant { latency, old, new } = distant;
     let run = SideRun::new(&distant.scene(delay), Side::Ap);
     let right = value_read(&run.stats.operations()[2]).unwrap_or(old);
-    let (other, mistake) = match right == old {
-        true => (new, "Ana has her answer by then, but the write is still on its way to Ben’s server."),
-        false => (old, "The write reaches Ben’s server before his read does."),
+    let (other, mistake) = if right == old {
+        (new, "Ana has her answer by then, but the write is still on its way to Ben’s server.")
+    } else {
+        (old, "The write reaches Ben’s server before his read does.")
     };
     let title = format!("The write reaches S2 after {} ms, and the read after {} ms", 1 + latency, delay + 1);
     Part::new(

@@ -285,10 +285,13 @@ fn client_side(split: Split, client: usize, ending: Option<Ending>) -> ClientSid
         (0, None) => (Expression::Calm, ["Write".to_owned(), split.new.to_string()]),
         (_, None) => (Expression::Calm, ["Read".to_owned(), "x".to_owned()]),
         (0, Some(Ending { is_saved: true, .. })) => (Expression::Good, ["Saved".to_owned(), split.new.to_string()]),
-        (1, Some(Ending { read: Some(read), is_saved })) => match is_saved {
-            true => (Expression::Bad, [format!("Got {read}"), "stale".to_owned()]),
-            false => (Expression::Good, [format!("Got {read}"), String::new()]),
-        },
+        (1, Some(Ending { read: Some(read), is_saved })) => {
+            if is_saved {
+                (Expression::Bad, [format!("Got {read}"), "stale".to_owned()])
+            } else {
+                (Expression::Good, [format!("Got {read}"), String::new()])
+            }
+        }
         _ => (Expression::Bad, ["Refused".to_owned(), String::new()]),
     };
     ClientSide { servers: split.sides[client], value, expression, words }

@@ -53,9 +53,10 @@ fn draw(config: &CapConfig, is_narrow: bool, has_triangle: bool) -> FiniteRun {
     let mut finite =
         FiniteRun::with_picture(systems(config, &run, &facts), is_narrow, &|cast| cluster_layout(cast, room));
     for (index, (system, meter)) in run.sides.iter().zip(meters).enumerate() {
-        let measures = match finite.layouts[index].is_in_pixels() {
-            true => Measures { meter: meter.unwrap_or_default(), ..config.measures() },
-            false => Measures::default(),
+        let measures = if finite.layouts[index].is_in_pixels() {
+            Measures { meter: meter.unwrap_or_default(), ..config.measures() }
+        } else {
+            Measures::default()
         };
         finite.panel_mut(index).lab_data =
             Responses::lab_data(system.side, &[], responses(system, &facts[index]), measures);
@@ -140,9 +141,10 @@ fn responses(system: &SideRun, facts: &RunFacts) -> Vec<Response> {
         // A single copy also forgets a value that is overwritten, so only a read can show that a plain write broke C.
         let is_judged = reply == Reply::Correct && !matches!(operation.action, Command::Write(_));
         if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && is_judged) {
-            let (reply, at) = match is_read {
-                true => (Reply::Stale, *at),
-                false => (Reply::LostWrite, facts.loss_of(operation.id).map_or(end, |loss| loss.at)),
+            let (reply, at) = if is_read {
+                (Reply::Stale, *at)
+            } else {
+                (Reply::LostWrite, facts.loss_of(operation.id).map_or(end, |loss| loss.at))
             };
             responses.push(Response { returned: returned.max(at), reply, ..response });
         }

@@ -91,9 +91,12 @@ impl LiveRun for CapConfig {
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
-        combined_fingerprint(traces.iter().map(|trace| match trace.is::<Trace<CasPaxos>>() {
-            true => trace_fingerprint::<CasPaxos>(&**trace),
-            false => trace_fingerprint::<Leaderless>(&**trace),
+        combined_fingerprint(traces.iter().map(|trace| {
+            if trace.is::<Trace<CasPaxos>>() {
+                trace_fingerprint::<CasPaxos>(&**trace)
+            } else {
+                trace_fingerprint::<Leaderless>(&**trace)
+            }
         }))
     }
 }

@@ -74,9 +74,10 @@ fn meanings(is_ap: bool) -> Chapter {
             "It is not “pick any two”. You cannot stop a network from splitting, so you only choose what to give up \
              when it does."
                 .to_owned(),
-            match is_ap {
-                true => "During a partition, an AP system gives up *consistency*.".to_owned(),
-                false => "During a partition, a CP system gives up *availability*.".to_owned(),
+            if is_ap {
+                "During a partition, an AP system gives up *consistency*.".to_owned()
+            } else {
+                "During a partition, a CP system gives up *availability*.".to_owned()
             },
         ],
         figure: html! { <ul class="meanings">{ for all.map(meaning) }</ul> },
@@ -88,9 +89,10 @@ fn proof(is_ap: bool) -> Chapter {
     let saved = Speech::with_value("Saved", 2, ValueStyle::Latest, Expression::Good);
     let waiting = Speech::from_text(UNKNOWN, Expression::Calm);
     let stale = Speech::with_value("Got", 1, ValueStyle::Anomalous, Expression::Bad);
-    let (answer, price) = match is_ap {
-        true => (Speech { second_line: SecondLine::ShouldBe(2), ..stale }, "Yours answers 1 both times, and loses C."),
-        false => (Speech::from_text("Refused", Expression::Bad), "Yours refuses both times, and loses A."),
+    let (answer, price) = if is_ap {
+        (Speech { second_line: SecondLine::ShouldBe(2), ..stale }, "Yours answers 1 both times, and loses C.")
+    } else {
+        (Speech::from_text("Refused", Expression::Bad), "Yours refuses both times, and loses A.")
     };
     let step = |(value, speeches, title, text): (i64, [Speech; 2], &'static str, &'static str)| {
         html! { <div>{ partitioned_pair(value, speeches, title) }<p><b>{ title }</b>{ " " }{ dynamic_text(text) }</p></div> }

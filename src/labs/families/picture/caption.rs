@@ -31,9 +31,10 @@ pub fn caption(frame: &Frame) -> String {
         });
     }
     let sentence = |(clause, families): &(String, Vec<Family>)| format!("{}: {clause}.", designs(families));
-    match findings.is_empty() {
-        true => latest_request(frame).unwrap_or_else(|| IDLE.to_owned()),
-        false => findings.iter().take(N_FINDINGS).map(sentence).collect::<Vec<_>>().join(" "),
+    if findings.is_empty() {
+        latest_request(frame).unwrap_or_else(|| IDLE.to_owned())
+    } else {
+        findings.iter().take(N_FINDINGS).map(sentence).collect::<Vec<_>>().join(" ")
     }
 }
 
@@ -89,9 +90,10 @@ fn split_brain(lane: &LaneFrame) -> Option<String> {
 }
 
 fn conflict(lane: &LaneFrame) -> Option<String> {
-    let outcome = match lane.has_role(Role::Siblings) {
-        true => "kept as [siblings](term:sibling)",
-        false => lane.has_role(Role::Merged).then_some("[merged](term:merge)")?,
+    let outcome = if lane.has_role(Role::Siblings) {
+        "kept as [siblings](term:sibling)"
+    } else {
+        lane.has_role(Role::Merged).then_some("[merged](term:merge)")?
     };
     Some(format!("the conflicting writes are {outcome}"))
 }

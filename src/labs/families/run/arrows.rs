@@ -172,9 +172,10 @@ impl Messages<'_> {
         let is_fetch = matches!(purpose, Purpose::Fetch(_));
         let until = if is_fetch { self.end_of_fetch(message, op).min(wait.until) } else { wait.until };
         let is_forward = matches!(purpose, Purpose::Forward(_));
-        let replied = match is_forward {
-            true => wait.answer.as_ref().filter(|answer| answer.from == record.to).and_then(arrival),
-            false => self.replies[message].and_then(|reply| arrival(&self.records[reply])).filter(|at| *at <= until),
+        let replied = if is_forward {
+            wait.answer.as_ref().filter(|answer| answer.from == record.to).and_then(arrival)
+        } else {
+            self.replies[message].and_then(|reply| arrival(&self.records[reply])).filter(|at| *at <= until)
         };
         let replied = replied.filter(|_| !is_lost);
         // A request that failed waited in vain for everything that was sent for it.

@@ -30,13 +30,14 @@ impl Comparison {
     /// Runs a scenario. A live one is run to some time after `reached`.
     pub fn new(config: &FamiliesConfig, reached: Tick) -> Comparison {
         let is_live = config.scenario.live.until.is_some();
-        let lanes = match is_live {
-            true => live_lanes(config, horizon(reached)),
-            false => [
+        let lanes = if is_live {
+            live_lanes(config, horizon(reached))
+        } else {
+            [
                 Lane::finite(Family::SingleLeader, &config.single_leader(), config),
                 Lane::finite(Family::MultiLeader, &config.multi_leader(), config),
                 Lane::finite(Family::Leaderless, &config.leaderless(), config),
-            ],
+            ]
         };
         let mut stops = vec![Tick::ZERO];
         for lane in &lanes {

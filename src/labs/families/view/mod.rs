@@ -64,13 +64,14 @@ pub fn FamiliesLab() -> Html {
     let hash = linked.as_ref().and_then(|_| rest.require()).map(|rest| rest.fingerprint);
     let fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
     let actions = Actions { session: session.clone(), playhead: playhead.clone() };
-    let current = match playhead.is_open_ended() {
-        true => session.at_playhead(
+    let current = if playhead.is_open_ended() {
+        session.at_playhead(
             config_at(&session.config, playhead.at),
             FamiliesConfig::TIMED_KEYS,
             actions.handler(Actions::set_live),
-        ),
-        false => session.clone(),
+        )
+    } else {
+        session.clone()
     };
     let scorecard = use_scorecard(&current, &actions);
     let props = FamiliesTabProps {

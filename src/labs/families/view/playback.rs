@@ -32,9 +32,10 @@ pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playh
         Callback::from(move |at| session.update_view_state(move |config| rest_at(config, at, end)))
     };
     let playhead = use_timeline(comparison.clone(), at, &on_rest);
-    let playhead = match has_moved && until.is_some() {
-        true => playhead.jumped(at, scenario.at.is_none() && session.mode().runs_on()),
-        false => playhead,
+    let playhead = if has_moved && until.is_some() {
+        playhead.jumped(at, scenario.at.is_none() && session.mode().runs_on())
+    } else {
+        playhead
     };
     let playhead = use_autoplay(session, playhead);
     previous.replace(Some(playhead.clone()));

@@ -95,10 +95,8 @@ fn track(frame: &Frame) -> Html {
     let back = [first_x, last_x].map(|x| straight([x + 1, bottom], [x, bottom]));
     let is_circling = frame.interaction.is_playing && !frame.moment.is_acting();
     let name = wording::controller_name(frame.control_loop);
-    let (beside, on_track) = match layout.is_narrow {
-        true => ("", wording::loop_name(name)),
-        false => (name, wording::REPEAT.to_owned()),
-    };
+    let (beside, on_track) =
+        if layout.is_narrow { ("", wording::loop_name(name)) } else { (name, wording::REPEAT.to_owned()) };
     html! {
         <g>
             { stroke("", path.clone(), Tone::Ink) }

@@ -118,9 +118,10 @@ impl Scene<'_> {
 
     /// Appends the incarnation number that `observer` knows, if those are shown.
     fn numbered(&self, label: &str, observer: u8) -> String {
-        match self.is_numbered {
-            true => format!("{label} #{}", self.focus.belief(observer).incarnation),
-            false => label.to_owned(),
+        if self.is_numbered {
+            format!("{label} #{}", self.focus.belief(observer).incarnation)
+        } else {
+            label.to_owned()
         }
     }
 

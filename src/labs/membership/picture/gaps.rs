@@ -35,10 +35,8 @@ pub fn gaps(geometry: Geometry, interval: Tick, timeout: Tick, loss: f64) -> Htm
     };
     let about =
         format!("Gaps between a healthy\nserver’s heartbeats, with\n{} lost (not to scale)", compact_percent(loss));
-    let (warning_class, warning_at) = match is_narrow {
-        true => ("end red", [left - 8, top + 70]),
-        false => ("start red", [right + 8, top + 44]),
-    };
+    let (warning_class, warning_at) =
+        if is_narrow { ("end red", [left - 8, top + 70]) } else { ("start red", [right + 8, top + 44]) };
     html! {
         <g class="gaps">
             { for (1..=GAP_MAX).map(column) }

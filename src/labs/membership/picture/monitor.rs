@@ -45,10 +45,8 @@ impl Geometry {
     fn new(Style { is_narrow, shows_gaps, .. }: Style, interval: Tick) -> Geometry {
         let size = picture_size(is_narrow);
         let row_height = (size[1] - TOP - if shows_gaps { 94 } else { 8 }) / i32::from(MONITOR);
-        let (server_size, monitor, bars) = match is_narrow {
-            true => ([54, 40], [104, 28], [142, 350]),
-            false => ([76, 44], [226, 44], [286, 556]),
-        };
+        let (server_size, monitor, bars) =
+            if is_narrow { ([54, 40], [104, 28], [142, 350]) } else { ([76, 44], [226, 44], [286, 556]) };
         Geometry { is_narrow, size, server_size, row_height, monitor, bars, interval }
     }
 
@@ -253,9 +251,10 @@ fn timeout_line(geometry: Geometry, timeout: Tick, is_long: bool) -> Html {
 /// Draws a verdict. With `has_terms`, its labels open their definitions.
 fn verdict_labels(geometry: Geometry, row: u8, verdict: Verdict, has_terms: bool) -> Html {
     let y = geometry.y(row);
-    let (alone, pair) = match geometry.is_narrow {
-        true => ([302, y - 11], [[302, y - 11], [194, y - 11]]),
-        false => ([622, y], [[622, y - 13], [622, y + 13]]),
+    let (alone, pair) = if geometry.is_narrow {
+        ([302, y - 11], [[302, y - 11], [194, y - 11]])
+    } else {
+        ([622, y], [[622, y - 13], [622, y + 13]])
     };
     let font_size = if geometry.is_narrow { 12.0 } else { 13.0 };
     let label =

@@ -51,9 +51,12 @@ impl LiveRun for MembershipConfig {
         let config = &phases[0].1;
         let steps = &phases[0].1.scenario.steps;
         let has_monitor = config.watcher == Watcher::Monitor;
-        let simulated = |config: &Self| match has_monitor {
-            true => MembershipConfig { servers: MONITOR + 1, detector: DetectorKind::Timeout, ..config.clone() },
-            false => config.clone(),
+        let simulated = |config: &Self| {
+            if has_monitor {
+                MembershipConfig { servers: MONITOR + 1, detector: DetectorKind::Timeout, ..config.clone() }
+            } else {
+                config.clone()
+            }
         };
         let protocols: Vec<Phase<_>> = phases
             .iter()
@@ -116,13 +119,14 @@ impl LiveWords for MembershipConfig {
         &[(ONE_MONITOR.rows[1], "Found (ms)"), (ONE_MONITOR.rows[2], "False positive")];
 
     fn strings(&self) -> &'static LiveStrings {
-        match self.has_monitor() {
-            true => &ONE_MONITOR,
-            false => &LiveStrings {
+        if self.has_monitor() {
+            &ONE_MONITOR
+        } else {
+            &LiveStrings {
                 label: "Servers that watch each other",
                 hint: "Every server watches the others. Press one to crash it, and see who notices.",
                 ..ONE_MONITOR
-            },
+            }
         }
     }
 

@@ -96,16 +96,11 @@ pub fn observe(
                 (Event::Declared(change), _) => {
                     let change = &views.changes[change];
                     let (crashed, is_down) = last_transition(steps, server, at);
-                    let mut mark = match is_down {
-                        true => {
-                            let ms = (at - crashed).0 / 1_000;
-                            detection(
-                                crashed,
-                                at,
-                                format!("The monitor has declared {who} dead, {ms} ms after the crash."),
-                            )
-                        }
-                        false => false_positive(change, &cause(change, messages, steps)),
+                    let mut mark = if is_down {
+                        let ms = (at - crashed).0 / 1_000;
+                        detection(crashed, at, format!("The monitor has declared {who} dead, {ms} ms after the crash."))
+                    } else {
+                        false_positive(change, &cause(change, messages, steps))
                     };
                     // A new timeout does not change a timer that is already running.
                     let [then, now] =

@@ -76,11 +76,10 @@ pub fn marks(views: &MembershipViews, detector: DetectorKind, messages: &[Messag
         let Some(known) = crash.known.filter(|known| *known > crash.at) else { continue };
         let [first, last] = [crash.declared.unwrap_or(known), known].map(|at| (at - crash.at).0 / 1_000);
         let who = name(crash.replica);
-        let sentence = match crash.declared == Some(crash.at) {
-            true => format!("{who} crashed. Some had already declared it dead, and the last did after {last} ms."),
-            false => format!(
-                "{who} crashed. The first server declared it dead after {first} ms, and the last after {last} ms."
-            ),
+        let sentence = if crash.declared == Some(crash.at) {
+            format!("{who} crashed. Some had already declared it dead, and the last did after {last} ms.")
+        } else {
+            format!("{who} crashed. The first server declared it dead after {first} ms, and the last after {last} ms.")
         };
         all.push(detection(crash.at, known, sentence));
     }

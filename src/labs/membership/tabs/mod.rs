@@ -82,9 +82,10 @@ fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     let Some(system) = page.system() else { return placeholder() };
     let index = &system.index;
     let at = page.playhead.at;
-    let views = match page.layout.is_open(Tab::Run) {
-        true => render_matrix(&Snapshot::new(&run.record.views, ClusterState::from_index(index, at), at)),
-        false => placeholder(),
+    let views = if page.layout.is_open(Tab::Run) {
+        render_matrix(&Snapshot::new(&run.record.views, ClusterState::from_index(index, at), at))
+    } else {
+        placeholder()
     };
     panel("views", strings::VIEWS, vec![detection_times(&run.record.views, at), views])
 }
@@ -149,10 +150,8 @@ fn hold_button(page: &SimPage<MembershipConfig>, system: &System, replica: u8) -
     let me = Endpoint::Replica(replica);
     let is_held = ClusterState::from_index(&system.index, page.playhead.at).is_held(others[0], me);
     let links = HoldTarget::Links(Links::Between(vec![vec![me], others]));
-    let (name, action) = match is_held {
-        false => (strings::HOLD, Action::Hold(links)),
-        true => (strings::RELEASE, Action::Release(Some(links))),
-    };
+    let (name, action) =
+        if is_held { (strings::RELEASE, Action::Release(Some(links))) } else { (strings::HOLD, Action::Hold(links)) };
     let session = page.session.clone();
     let playhead = page.playhead.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -111,9 +111,10 @@ fn answer(record: &RunRecord, request: &Operation, at: Tick) -> String {
         let seen = if values.is_empty() { "nothing".to_owned() } else { join_words(&values, "and") };
         return format!("{client} read {} in {city}, and got {seen}.", request.key);
     }
-    match request.outcome.is_done() {
-        true => format!("{city} has saved {client}’s write, without waiting for another leader."),
-        false => format!("{city} declined {client}’s withdrawal, because the balance is too low."),
+    if request.outcome.is_done() {
+        format!("{city} has saved {client}’s write, without waiting for another leader.")
+    } else {
+        format!("{city} declined {client}’s withdrawal, because the balance is too low.")
     }
 }
 
@@ -130,9 +131,10 @@ fn comparison(record: &RunRecord, comparison: &Comparison, at: Tick) -> String {
     if !comparison.is_conflict() {
         return format!("{winning}’s version builds on {losing}’s, and replaces it.");
     }
-    let cause = match kept.stamp.clock == dropped.stamp.clock {
-        true => format!("The timestamps tie, and {winning}’s leader has the higher ID"),
-        false => format!("{winning}’s timestamp is later"),
+    let cause = if kept.stamp.clock == dropped.stamp.clock {
+        format!("The timestamps tie, and {winning}’s leader has the higher ID")
+    } else {
+        format!("{winning}’s timestamp is later")
     };
     let loser = person(record.facts.operation(dropped.op).client);
     let term = if record.recent_losses(at).is_empty() { "" } else { ": a [lost write](term:lost-write)" };

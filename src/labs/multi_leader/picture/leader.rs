@@ -70,9 +70,10 @@ fn menu_button(scene: &Scene, site: u8, header: Area) -> Option<Html> {
 fn holdings(scene: &Scene, site: u8, body: Area) -> Html {
     let values = &scene.record.replica(scene.record.leader(site), scene.at).values;
     let Some(first) = values.first() else {
-        return match scene.has_cart {
-            true => cart(split_metadata(body)[0], &[], &[]),
-            false => html! { <g class={Tone::Ghost.class()}>{ fitted_text("toned", body, 14, "empty") }</g> },
+        return if scene.has_cart {
+            cart(split_metadata(body)[0], &[], &[])
+        } else {
+            html! { <g class={Tone::Ghost.class()}>{ fitted_text("toned", body, 14, "empty") }</g> }
         };
     };
     if values.iter().any(|other| other.key != first.key) {
@@ -119,9 +120,10 @@ fn split_metadata(room: Area) -> [Area; 2] {
 /// Draws a value with its timestamp or version vector.
 fn version(scene: &Scene, stored: &Stored, room: Area) -> Html {
     let [above, below] = split_metadata(room);
-    let value = match is_cart(stored.key, &stored.value) {
-        true => cart(above, items(&stored.value), &wrong_items(scene, stored)),
-        false => keyed_value(above, stored.key, &stored.value),
+    let value = if is_cart(stored.key, &stored.value) {
+        cart(above, items(&stored.value), &wrong_items(scene, stored))
+    } else {
+        keyed_value(above, stored.key, &stored.value)
     };
     let (name, metadata) = scene.metadata(stored);
     let has_name = room.height >= 80;

@@ -91,17 +91,19 @@ pub fn is_cart(key: ShortStr, value: &Value) -> bool {
 
 /// Draws a value with its key. A cart is reduced to its goods.
 pub fn keyed_value(room: Area, key: ShortStr, value: &Value) -> Html {
-    match is_cart(key, value) {
-        true => bare_value(room, key, value),
-        false => fitted_text("", room, FONT_MAX, &format!("{key} = {}", strings::value(value))),
+    if is_cart(key, value) {
+        bare_value(room, key, value)
+    } else {
+        fitted_text("", room, FONT_MAX, &format!("{key} = {}", strings::value(value)))
     }
 }
 
 /// Like [`keyed_value`], without the key.
 pub fn bare_value(room: Area, key: ShortStr, value: &Value) -> Html {
-    match is_cart(key, value) && !items(value).is_empty() {
-        true => fitted(room, GOODS_SIZE, goods(items(value), &[])),
-        false => fitted_text("", room, 16, &strings::value(value)),
+    if is_cart(key, value) && !items(value).is_empty() {
+        fitted(room, GOODS_SIZE, goods(items(value), &[]))
+    } else {
+        fitted_text("", room, 16, &strings::value(value))
     }
 }
 
@@ -115,10 +117,8 @@ pub fn fitted_text(class: &'static str, room: Area, font_max: i32, text: &str) -
     let n_wanted = text.chars().count().max(1) as i32;
     let font_size = (room.width * 2 / n_wanted).min(room.height - 2).min(font_max).max(SMALL);
     let n_fitting = n_letters(room.width, font_size);
-    let label = match room.height >= 2 * SMALL + 2 {
-        true => wrapped(text, n_fitting).join("\n"),
-        false => shortened(text, n_fitting),
-    };
+    let label =
+        if room.height >= 2 * SMALL + 2 { wrapped(text, n_fitting).join("\n") } else { shortened(text, n_fitting) };
     lines(class, room.centre(), font_size, label.trim_end())
 }
 
@@ -133,10 +133,7 @@ pub fn wrapped(text: &str, n: usize) -> [String; 2] {
 }
 
 fn shortened(text: &str, n: usize) -> String {
-    match text.chars().count() > n {
-        true => text.chars().take(n - 1).chain(['…']).collect(),
-        false => text.to_owned(),
-    }
+    if text.chars().count() > n { text.chars().take(n - 1).chain(['…']).collect() } else { text.to_owned() }
 }
 
 #[cfg(test)]

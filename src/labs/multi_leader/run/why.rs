@@ -27,9 +27,10 @@ impl Explained for MultiConfig {
         if !has_overwrite(case) {
             return Vec::new();
         }
-        let other = match self.is_live() {
-            true => Remedy::new("gap", "12ms", "Cleo writes 12\u{a0}ms after Ana", "the writers must never overlap"),
-            false => Remedy::new("conflicts", "merge", "Merge", "only carts and counters can merge"),
+        let other = if self.is_live() {
+            Remedy::new("gap", "12ms", "Cleo writes 12\u{a0}ms after Ana", "the writers must never overlap")
+        } else {
+            Remedy::new("conflicts", "merge", "Merge", "only carts and counters can merge")
         };
         vec![Remedy::new("conflicts", "siblings", "Keep siblings", "clients must resolve conflicts"), other]
     }

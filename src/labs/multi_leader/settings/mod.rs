@@ -212,9 +212,10 @@ impl MultiConfig {
     /// must then be forwarded. If nothing can be lost, there is no need to wait for that.
     fn settle(&self) -> Tick {
         let is_harmless = |action: &Action| matches!(action, Action::Ask(_) | Action::Skew(..) | Action::Slow(..));
-        match millionths(self.loss) == 0 && self.scenario.steps.iter().all(|step| is_harmless(&step.deed)) {
-            true => Tick(self.wan_latency.0 / 2),
-            false => Tick(4 * self.retry().0),
+        if millionths(self.loss) == 0 && self.scenario.steps.iter().all(|step| is_harmless(&step.deed)) {
+            Tick(self.wan_latency.0 / 2)
+        } else {
+            Tick(4 * self.retry().0)
         }
     }
 

@@ -27,18 +27,20 @@ pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
             </li>
         }
     };
-    let mut children = vec![match stats.conflicts.is_empty() {
-        true => paragraph(labels::NO_CONFLICT),
-        false => html! { <ul>{ for stats.conflicts.iter().enumerate().map(item) }</ul> },
+    let mut children = vec![if stats.conflicts.is_empty() {
+        paragraph(labels::NO_CONFLICT)
+    } else {
+        html! { <ul>{ for stats.conflicts.iter().enumerate().map(item) }</ul> }
     }];
     if config.conflicts == Conflicts::LastWriteWins {
         let lost = run.lost_writes();
         let sentence = |lost| names.replace_ids(&strings::lost(lost, stats.operations(), labels::named_request));
         let line = |(at, lost)| html! { <li key={at}>{ sentence(lost) }</li> };
         children.push(html! { <h3>{ strings::LOST }</h3> });
-        children.push(match lost.is_empty() {
-            true => paragraph(strings::NOTHING_LOST),
-            false => html! { <ul>{ for lost.iter().enumerate().map(line) }</ul> },
+        children.push(if lost.is_empty() {
+            paragraph(strings::NOTHING_LOST)
+        } else {
+            html! { <ul>{ for lost.iter().enumerate().map(line) }</ul> }
         });
     }
     children.push(hint(strings::CONFLICTS_HINT));

@@ -56,9 +56,10 @@ pub fn render_static(run: &PlacementRun, viewport: Viewport) -> Html {
         let max = run.outcomes.iter().flat_map(|outcome| run.shares(outcome, *measure)).max();
         max.unwrap_or_default()
     };
-    let measures = match viewport.is_narrow {
-        true => Measure::ALL.into_iter().max_by_key(skew).into_iter().collect(),
-        false => Measure::ALL.to_vec(),
+    let measures = if viewport.is_narrow {
+        Measure::ALL.into_iter().max_by_key(skew).into_iter().collect()
+    } else {
+        Measure::ALL.to_vec()
     };
     let mut top = 170;
     let mut rows = Vec::new();

@@ -27,9 +27,10 @@ pub fn server_outline([x, y]: [i32; 2], size: [i32; 2], tone: Tone) -> Html {
 /// Renders Ana. Her speech bubble is above her and `bubble_width` wide, or on a phone beside her.
 pub fn ana([x, y]: [i32; 2], is_narrow: bool, bubble_width: i32, expression: Expression, words: [String; 2]) -> Html {
     let words = words.map(AttrValue::from);
-    let bubble = match is_narrow {
-        true => speech_bubble([x + 106, y], [136, 40], SpeakerSide::Left, expression, 13, words),
-        false => speech_bubble([x, y - 54], [bubble_width, 40], SpeakerSide::Below, expression, 13, words),
+    let bubble = if is_narrow {
+        speech_bubble([x + 106, y], [136, 40], SpeakerSide::Left, expression, 13, words)
+    } else {
+        speech_bubble([x, y - 54], [bubble_width, 40], SpeakerSide::Below, expression, 13, words)
     };
     html! { <g>{ avatar(0, [x, y], "0.46", expression) }{ text("", [x, y + 34], SMALL, strings::ANA) }{ bubble }</g> }
 }

@@ -210,14 +210,15 @@ impl Bars<'_> {
         let parts = [(0, hot_key, Tone::Pen), (hot_key, share, if is_overloaded { Tone::Bad } else { Tone::Wash })];
         let tone = if is_queried { Tone::Glow } else { Tone::Plain };
         let half = (step / 2 - 3).min(40);
-        let server = match step >= NAME_WIDTH_MIN {
-            true => html! {
+        let server = if step >= NAME_WIDTH_MIN {
+            html! {
                 <>
                     { server_outline([middle - half, y], [2 * half, SERVER_HEIGHT], tone) }
                     { lines("", [middle, y + SERVER_HEIGHT / 2], 15, &node_label(node as u16)) }
                 </>
-            },
-            false => rounded_rect(tone, [middle - width / 2, y], [width, SERVER_HEIGHT], 0),
+            }
+        } else {
+            rounded_rect(tone, [middle - width / 2, y], [width, SERVER_HEIGHT], 0)
         };
         html! { <g><g class="load">{ for parts.into_iter().filter_map(part) }</g>{ server }</g> }
     }

@@ -177,9 +177,10 @@ impl Conditional {
 
 impl SettingValue<PlacementConfig> for Conditional {
     fn read(&self, config: &mut PlacementConfig, text: &str) -> Result<(), String> {
-        match (self.applies)(&config.example) {
-            true => self.value.read(config, text),
-            false => Err(format!("this setting needs {}", self.needs)),
+        if (self.applies)(&config.example) {
+            self.value.read(config, text)
+        } else {
+            Err(format!("this setting needs {}", self.needs))
         }
     }
 

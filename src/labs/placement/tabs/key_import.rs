@@ -50,14 +50,20 @@ pub fn lookup(config: &PlacementConfig) -> Option<Rc<UserKeys>> {
     if config.source != Source::Imported {
         return None;
     }
-    let is_match = |user_keys: &&Rc<UserKeys>| match config.import_text.is_empty() {
-        true => user_keys.fingerprint == config.import_fingerprint,
-        false => user_keys.text == config.import_text,
+    let is_match = |user_keys: &&Rc<UserKeys>| {
+        if config.import_text.is_empty() {
+            user_keys.fingerprint == config.import_fingerprint
+        } else {
+            user_keys.text == config.import_text
+        }
     };
     let cached = CACHE.with_borrow(|cached| cached.iter().find(is_match).cloned());
-    cached.or_else(|| match config.import_text.is_empty() {
-        true => restore(&config.import_fingerprint),
-        false => Some(cache(parse(&config.import_text), &config.import_text)),
+    cached.or_else(|| {
+        if config.import_text.is_empty() {
+            restore(&config.import_fingerprint)
+        } else {
+            Some(cache(parse(&config.import_text), &config.import_text))
+        }
     })
 }
 

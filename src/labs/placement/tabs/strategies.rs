@@ -42,12 +42,15 @@ fn strategy_row(state: &PlacementState, outcome: &StrategyOutcome, measures: &[M
     let is_large = !state.config().example.is_shown;
     let is_selected = is_large && state.config().strategy == strategy;
     let session = state.session.clone();
-    let onclick = Callback::from(move |_| match is_large {
-        true => session.update_view_state(move |config| config.strategy = strategy),
-        false => session.change(false, move |config| {
-            config.example.show_keys(None);
-            config.strategy = strategy;
-        }),
+    let onclick = Callback::from(move |_| {
+        if is_large {
+            session.update_view_state(move |config| config.strategy = strategy)
+        } else {
+            session.change(false, move |config| {
+                config.example.show_keys(None);
+                config.strategy = strategy;
+            })
+        }
     });
     html! {
         <li key={strings::strategy(strategy)} class={classes!("strategy", is_selected.then_some("chosen"))}>

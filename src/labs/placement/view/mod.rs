@@ -82,9 +82,10 @@ pub fn PlacementLab() -> Html {
     };
     let is_large = !session.config.example.is_shown;
     let example = use_example(&session, layout.viewport.is_narrow);
-    let (picture, caption) = match is_large {
-        true => state.as_ref().map(|state| large_run(state, active_measure, &layout)).unwrap_or_default(),
-        false => example,
+    let (picture, caption) = if is_large {
+        state.as_ref().map(|state| large_run(state, active_measure, &layout)).unwrap_or_default()
+    } else {
+        example
     };
     let page = PageSlots {
         class: "placement",
@@ -116,9 +117,10 @@ fn large_run(state: &PlacementState, measure: Measure, layout: &LabLayout) -> (H
 /// salting is meant to spread.
 fn default_measure(state: &PlacementState) -> Measure {
     let max_share = |measure| state.run.shares(state.selected(), measure).into_iter().max();
-    match state.config().n_hot == 0 && max_share(Measure::Reads) > max_share(Measure::Writes) {
-        true => Measure::Reads,
-        false => Measure::Writes,
+    if state.config().n_hot == 0 && max_share(Measure::Reads) > max_share(Measure::Writes) {
+        Measure::Reads
+    } else {
+        Measure::Writes
     }
 }
 

@@ -165,12 +165,13 @@ impl Column<'_> {
                     continue;
                 };
                 let rect = self.server(server);
-                let end = match latest.is_some_and(|route| route.client == client) {
-                    true => (self.x(edge, self.geometry.arm), rect.centre.1),
-                    false => (
+                let end = if latest.is_some_and(|route| route.client == client) {
+                    (self.x(edge, self.geometry.arm), rect.centre.1)
+                } else {
+                    (
                         self.x(edge, self.geometry.edge),
                         rect.centre.1 + rect.size.1 * if nth == 0 { -0.36 } else { 0.36 },
-                    ),
+                    )
                 };
                 let curve = elbow(port, self.x(edge, self.geometry.lane), end);
                 self.layout.add_link(Client(client), Server(server), curve, true);

@@ -34,9 +34,10 @@ pub fn overlap(config: &QuorumConfig) -> Html {
         1 => "A read and a write share at least 1 replica.".to_owned(),
         _ => format!("A read and a write share at least {n_shared} replicas."),
     };
-    let (heading, label) = match config.is_sloppy() {
-        true => ("Strict quorums", format!("{label} This leaves out the stand-ins.")),
-        false => ("Worst case", label),
+    let (heading, label) = if config.is_sloppy() {
+        ("Strict quorums", format!("{label} This leaves out the stand-ins."))
+    } else {
+        ("Worst case", label)
     };
     html! {
         <svg class="overlap" viewBox="0 -13 140 124" role="img" aria-label={label}>

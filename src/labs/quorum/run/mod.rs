@@ -52,9 +52,12 @@ pub struct ClosedForm {
 impl ClosedForm {
     pub fn new(config: &QuorumConfig) -> ClosedForm {
         let Analysis { completed_reads: reads, writes, .. } = &*Analysis::of(config);
-        let available = |family: &Family, size| match config.counts_replicas() {
-            true => availability(config.n, size, node_availability(config)),
-            false => availability_by_size(&family.counts_by_size(), node_availability(config)),
+        let available = |family: &Family, size| {
+            if config.counts_replicas() {
+                availability(config.n, size, node_availability(config))
+            } else {
+                availability_by_size(&family.counts_by_size(), node_availability(config))
+            }
         };
         ClosedForm {
             crashes: (reads.n_crashes_survived(), writes.n_crashes_survived()),

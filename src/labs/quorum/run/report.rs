@@ -111,14 +111,10 @@ fn within(config: &QuorumConfig) -> String {
 
 /// Formats the time after which 99.9 % of reads are consistent, with its interval.
 pub fn visible(quantile: Quantile) -> String {
-    match quantile.value_ms > 0.0 {
-        true => format!(
-            "after {} ({} to {})",
-            latency(quantile.value_ms),
-            latency(quantile.low_ms),
-            latency(quantile.high_ms)
-        ),
-        false => "at once".to_owned(),
+    if quantile.value_ms > 0.0 {
+        format!("after {} ({} to {})", latency(quantile.value_ms), latency(quantile.low_ms), latency(quantile.high_ms))
+    } else {
+        "at once".to_owned()
     }
 }
 

@@ -126,12 +126,13 @@ impl SettingValue<QuorumConfig> for LiveSetting {
 
     fn write(&self, config: &QuorumConfig) -> String {
         let scenario = &config.scenario;
-        match (!config.counts_replicas() || config.has_round_trips())
+        if (!config.counts_replicas() || config.has_round_trips())
             && scenario.live.until.is_none()
             && steps_param(&scenario.steps, STEPS).is_none()
         {
-            true => "no".to_owned(),
-            false => live_setting::<QuorumConfig>().value.write(config),
+            "no".to_owned()
+        } else {
+            live_setting::<QuorumConfig>().value.write(config)
         }
     }
 

@@ -86,9 +86,10 @@ fn freshness(config: &QuorumConfig, sampled: &Evaluated, is_narrow: bool) -> Htm
         None => placeholder(),
     };
     let at_once = sampled.consistent_at(0.0);
-    let curve = match at_once.hits == at_once.trials {
-        true => paragraph(strings::ALWAYS_FRESH),
-        false => super::staleness_curve::curve(config, sampled, reference.as_ref(), is_narrow),
+    let curve = if at_once.hits == at_once.trials {
+        paragraph(strings::ALWAYS_FRESH)
+    } else {
+        super::staleness_curve::curve(config, sampled, reference.as_ref(), is_narrow)
     };
     html! {
         <div>

@@ -55,13 +55,15 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
         section(Tab::Run, "Guarantees", |props| guarantees(&props.page)),
         section(Tab::Run, "", |props: &QuorumTabProps| quorum_figures(props.page.config(), &props.exact)).also_live(),
         goal_section(|props| shorter_run(&props.page, &SEARCH)),
-        section(Tab::Theory, "Why it works, and what it costs", |props| match props.page.config().counts_replicas() {
-            true => html! { <>{ strict_note(props.page.config()) }{ theory(&props.page) }</> },
-            false => voting_rules(availability(&props.page.session, &props.exact)),
+        section(Tab::Theory, "Why it works, and what it costs", |props| {
+            if props.page.config().counts_replicas() {
+                html! { <>{ strict_note(props.page.config()) }{ theory(&props.page) }</> }
+            } else {
+                voting_rules(availability(&props.page.session, &props.exact))
+            }
         }),
-        section(Tab::Theory, "", |props| match props.page.config().is_sampled() {
-            true => folded(strings::DETAILS, metrics_tab(props)),
-            false => placeholder(),
+        section(Tab::Theory, "", |props| {
+            if props.page.config().is_sampled() { folded(strings::DETAILS, metrics_tab(props)) } else { placeholder() }
         }),
         section(Tab::Theory, "Riak", |props| {
             real_system_section(&props.page.layout, super::picture::layout::plain_layout)

@@ -120,9 +120,10 @@ fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
     let QuorumConfig { n, w, r, .. } = *config;
     let missed = if n > w { format!("at most {}", n - w) } else { "none".to_owned() };
     let holders = if n == 1 { "your only replica".to_owned() } else { format!("at least {w} of your {n} replicas") };
-    let worst_case = match r + w > n {
-        true => format!("With R\u{a0}=\u{a0}{r}, even his unluckiest read includes the write. The"),
-        false => format!("With R\u{a0}=\u{a0}{r}, he may hear only old values. *Raise R to {}* and the", n - w + 1),
+    let worst_case = if r + w > n {
+        format!("With R\u{a0}=\u{a0}{r}, even his unluckiest read includes the write. The")
+    } else {
+        format!("With R\u{a0}=\u{a0}{r}, he may hear only old values. *Raise R to {}* and the", n - w + 1)
     };
     Chapter {
         part: "",
@@ -191,18 +192,23 @@ fn rough_percent(share: f64) -> String {
 fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_narrow: bool) -> Chapter {
     let Hardware { latency, name, later_ms, .. } = hardware(config);
     let stale = |trials, after_ms| rough_percent(stale_share(trials, after_ms));
-    let paragraphs = match config.r + config.w > config.n {
-        true => [
-            match config.is_sloppy() {
-                true => format!("Never, in these trials. {}", strings::SLOPPY_OVERLAP),
-                false => "Never, with your settings: the quorums overlap, however soon Ben reads.".to_owned(),
+    let paragraphs = if config.r + config.w > config.n {
+        [
+            if config.is_sloppy() {
+                format!("Never, in these trials. {}", strings::SLOPPY_OVERLAP)
+            } else {
+                "Never, with your settings: the quorums overlap, however soon Ben reads.".to_owned()
             },
             match config.n {
                 1 => String::new(),
-                _ => format!("With W\u{a0}=\u{a0}R\u{a0}=\u{a0}1, {} of immediate reads would be stale.", stale(fastest, 0.0)),
+                _ => format!(
+                    "With W\u{a0}=\u{a0}R\u{a0}=\u{a0}1, {} of immediate reads would be stale.",
+                    stale(fastest, 0.0)
+                ),
             },
-        ],
-        false => [
+        ]
+    } else {
+        [
             format!(
                 "With your N, W and R on servers with {name}, *{}* of reads straight after a write are stale. After {later_ms}\u{a0}ms, *{}* are.",
                 stale(own, 0.0),
@@ -210,7 +216,7 @@ fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_nar
             ),
             "The chance falls because the write keeps spreading. That is [eventual consistency](term:eventual-consistency)."
                 .to_owned(),
-        ],
+        ]
     };
     Chapter {
         part: "staleness",
@@ -327,9 +333,10 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
                 { bars("Read latency, 99th percentile", "R", &reads, r) }
             </div>
         },
-        note: dynamic_text(match config.has_round_trips() {
-            true => "These figures are for LinkedIn’s servers. Working has those for your replicas’ own latencies.",
-            false => hardware(config).cost_note,
+        note: dynamic_text(if config.has_round_trips() {
+            "These figures are for LinkedIn’s servers. Working has those for your replicas’ own latencies."
+        } else {
+            hardware(config).cost_note
         }),
     }
 }

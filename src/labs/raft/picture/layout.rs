@@ -57,11 +57,10 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
     let n_clients = n_clients.min(4);
     let mut layout = ClusterLayout { is_narrow, ..ClusterLayout::default() };
     let slot = |client: u8| {
-        let ((x, y), scale, width, font_size) = match is_narrow {
-            true => {
-                (([24.0, 258.0][usize::from(client % 2)], 24.0 + f64::from(client / 2) * CLIENT_ROW), 0.44, 102.0, 15.5)
-            }
-            false => (([34.0, 312.0, 520.0, 700.0][usize::from(client)], 34.0), 0.6, 116.0, 18.0),
+        let ((x, y), scale, width, font_size) = if is_narrow {
+            (([24.0, 258.0][usize::from(client % 2)], 24.0 + f64::from(client / 2) * CLIENT_ROW), 0.44, 102.0, 15.5)
+        } else {
+            (([34.0, 312.0, 520.0, 700.0][usize::from(client)], 34.0), 0.6, 116.0, 18.0)
         };
         let left = x + 60.0 * scale;
         let height = font_size * 2.7;

@@ -145,9 +145,10 @@ impl LogTable {
             self.first
         );
         let height = (row_height - if is_narrow { 3.0 } else { 12.0 }).min(42.0);
-        let marker = match state.commit_index + 1 >= self.first && state.commit_index > 0 {
-            true => commit_marker((self.x(state.commit_index) + self.pitch() / 2.0, y), height + 2.0),
-            false => String::new(),
+        let marker = if state.commit_index + 1 >= self.first && state.commit_index > 0 {
+            commit_marker((self.x(state.commit_index) + self.pitch() / 2.0, y), height + 2.0)
+        } else {
+            String::new()
         };
         let overwritten =
             self.overwritten.iter().filter(|entry| entry.server == server && self.indexes().contains(&entry.index));

@@ -77,9 +77,10 @@ impl LiveWords for RaftConfig {
     };
 
     fn explain_settings(&self) -> String {
-        match self.rules == SafetyRules::ALL {
-            true => "With every rule on, Raft never loses an acknowledged write.",
-            false => "With a rule switched off, an acknowledged write can be lost.",
+        if self.rules == SafetyRules::ALL {
+            "With every rule on, Raft never loses an acknowledged write."
+        } else {
+            "With a rule switched off, an acknowledged write can be lost."
         }
         .to_owned()
     }

@@ -81,9 +81,10 @@ fn LogEditor(LogEditorProps { session, logs }: &LogEditorProps) -> Html {
 /// Applies a field's text, which is one server's log or all logs at once.
 fn with_text(logs: &InitialLogs, server: u8, text: &str) -> Result<InitialLogs, String> {
     let mut logs = logs.clone();
-    let parsed = match text.contains(';') || text.matches(':').count() > 1 {
-        true => text.parse().map(|all| logs = all),
-        false => InitialLogs::parse_log(text).map(|log| logs.set_log(server, &log)),
+    let parsed = if text.contains(';') || text.matches(':').count() > 1 {
+        text.parse().map(|all| logs = all)
+    } else {
+        InitialLogs::parse_log(text).map(|log| logs.set_log(server, &log))
     };
     parsed.map(|()| logs).map_err(|error| format!("{}’s log: {error}.", name(server)))
 }

@@ -45,9 +45,10 @@ fn lane(server: &Server, lanes: Rows, nth: usize, frame: &Frame) -> Html {
     let y = lanes.y(nth);
     let width = frame.panel[0];
     let height = lanes.pitch * 9 / 10;
-    let pointer = match frame.is_upright {
-        true => lines("", [15, y], 13, &node_label(server.node.id)),
-        false => arrow("thin", straight([width - 4, y], [width + 14, y]), Tone::Plain),
+    let pointer = if frame.is_upright {
+        lines("", [15, y], 13, &node_label(server.node.id))
+    } else {
+        arrow("thin", straight([width - 4, y], [width + 14, y]), Tone::Plain)
     };
     html! { <g>{ rect(Tone::Paper, [4, y - height / 2], [width - 8, height]) }{ pointer }</g> }
 }

@@ -370,9 +370,10 @@ pub fn clients([by_mod, by_ring]: [usize; 2]) -> String {
 
 /// Formats a client's server before and after the change.
 pub fn client(owners: [u16; 2]) -> String {
-    match owners[0] == owners[1] {
-        true => node_label(owners[0]),
-        false => format!("{} → {} ✗", node_label(owners[0]), node_label(owners[1])),
+    if owners[0] == owners[1] {
+        node_label(owners[0])
+    } else {
+        format!("{} → {} ✗", node_label(owners[0]), node_label(owners[1]))
     }
 }
 

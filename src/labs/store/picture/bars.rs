@@ -44,17 +44,19 @@ pub fn view(epoch: &Epoch, layout: &Layout, is_asking: bool) -> Html {
                 (f64::midpoint(from, to), y),
                 ((to - from - 1.5).max(1.5), if is_served { 6.0 } else { 11.0 }),
             );
-            match is_served {
-                true => html! { <g>{ centred_rect("served", place, 2.0) }</g> },
-                false => html! { <g class="refused">{ centred_rect("", place, 2.0) }{ path("", hatching(place)) }</g> },
+            if is_served {
+                html! { <g>{ centred_rect("served", place, 2.0) }</g> }
+            } else {
+                html! { <g class="refused">{ centred_rect("", place, 2.0) }{ path("", hatching(place)) }</g> }
             }
         };
-        let (marks, share) = match is_asking {
-            true => (
+        let (marks, share) = if is_asking {
+            (
                 centred_rect("unknown", Rect::new((f64::midpoint(left, right), y), (right - left, 10.0)), 2.0),
                 "?\u{a0}%".to_owned(),
-            ),
-            false => (stretches.into_iter().map(stretch).collect(), strings::share(n_served, ring.count())),
+            )
+        } else {
+            (stretches.into_iter().map(stretch).collect(), strings::share(n_served, ring.count()))
         };
         html! {
             <g class={strings::operation(client)}>

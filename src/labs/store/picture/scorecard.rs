@@ -79,9 +79,10 @@ pub fn scorecard(&(ref cluster, parts, key, reveal): &(Rc<Cluster>, PartAvailabi
         true => figure(dynamic_text("Never"), "quorums overlap".to_owned()),
         false => figure(html! { <span class="bad">{ "Possible" }</span> }, "may not overlap".to_owned()),
     };
-    let availability = match reveal.awaits_test {
-        true => figure(dynamic_text("?"), "not tested yet".to_owned()),
-        false => figure(diagram_link(cluster, weaker, key, parts, figure_text), downtime),
+    let availability = if reveal.awaits_test {
+        figure(dynamic_text("?"), "not tested yet".to_owned())
+    } else {
+        figure(diagram_link(cluster, weaker, key, parts, figure_text), downtime)
     };
     let cells = [
         cell("Cost", figure(dynamic_text(pluralise(n_nodes, "node")), copies)),

@@ -222,9 +222,10 @@ fn parse_level(text: &str, client: Client) -> Result<Level, String> {
 
 fn parse_round_trip(text: &str) -> Result<Tick, String> {
     let time = parse_duration_in(text, REMOTE_ROUND_TRIP_MIN, REMOTE_ROUND_TRIP_MAX)?;
-    match time.0.is_multiple_of(Tick::MILLISECOND.0) {
-        true => Ok(time),
-        false => Err(format!("expected whole milliseconds, such as 82ms, not `{}`", truncate(text))),
+    if time.0.is_multiple_of(Tick::MILLISECOND.0) {
+        Ok(time)
+    } else {
+        Err(format!("expected whole milliseconds, such as 82ms, not `{}`", truncate(text)))
     }
 }
 

@@ -75,9 +75,10 @@ impl StoreTabProps {
 
     /// Renders a section that judges the design, or only its title while a brief's design is untested.
     fn once_tested(&self, title: &'static str, view: fn(&Epoch, PartAvailability) -> Html) -> Html {
-        match self.awaits_test() {
-            true => panel("untested", title, vec![hint(UNTESTED)]),
-            false => view(self.epoch(), self.session.config.parts),
+        if self.awaits_test() {
+            panel("untested", title, vec![hint(UNTESTED)])
+        } else {
+            view(self.epoch(), self.session.config.parts)
         }
     }
 
@@ -120,11 +121,10 @@ fn log(props: &StoreTabProps) -> Html {
     let line = |(at, text): &(Tick, String)| {
         html! { <li><span class="time">{ dynamic_text(time_in_ms(*at)) }</span>{ dynamic_text(text.clone()) }</li> }
     };
-    let list = match lines.is_empty() {
-        true => hint("No request has ended yet."),
-        false => {
-            html! { <ol class="live-log">{ for lines[lines.len().saturating_sub(LOG_LINES)..].iter().map(line) }</ol> }
-        }
+    let list = if lines.is_empty() {
+        hint("No request has ended yet.")
+    } else {
+        html! { <ol class="live-log">{ for lines[lines.len().saturating_sub(LOG_LINES)..].iter().map(line) }</ol> }
     };
     let omitted = html! { <p class="hint" hidden={lines.len() <= LOG_LINES}>{ "Earlier events are left out." }</p> };
     let chart = props.layout.is_open(Tab::Run).then(|| history(&props.playable, &props.playhead, &props.why));
@@ -153,12 +153,11 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
     });
     let replication = cluster.replication();
     let n_zones = cluster.topology().n_zones();
-    let note = match replication.placement == Placement::Zone && replication.n == n_zones {
-        true => {
-            "With one replica in each zone, the nodes of a zone share one full copy. They share it evenly only if \
+    let note = if replication.placement == Placement::Zone && replication.n == n_zones {
+        "With one replica in each zone, the nodes of a zone share one full copy. They share it evenly only if \
                  that zone’s own tokens are evenly spaced round the ring."
-        }
-        false => "Each replica of a key counts, so a region’s shares add up to 100 % for each replica.",
+    } else {
+        "Each replica of a key counts, so a region’s shares add up to 100 % for each replica."
     };
     panel(
         "held",

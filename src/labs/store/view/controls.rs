@@ -49,9 +49,10 @@ pub fn controls(session: &Session<StoreConfig>) -> Controls {
     if mode.goal().is_some() {
         controls = controls.with_n_main(usize::MAX);
     }
-    controls.with_result(match session.config.awaits_test(mode) {
-        true => html! { <p class="working">{ headline(html! { "R + W > N?" }, "Is R plus W greater than N?".to_owned()) }<span>{ "Work it out, then test your design." }</span></p> },
-        false => rule(&session.config.scenario.cluster()),
+    controls.with_result(if session.config.awaits_test(mode) {
+        html! { <p class="working">{ headline(html! { "R + W > N?" }, "Is R plus W greater than N?".to_owned()) }<span>{ "Work it out, then test your design." }</span></p> }
+    } else {
+        rule(&session.config.scenario.cluster())
     })
 }
 

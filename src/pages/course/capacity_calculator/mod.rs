@@ -44,9 +44,10 @@ pub fn CapacityCalculator() -> Html {
     let assessment = use_memo(fleet, Assessment::new);
     let findings = findings::findings(&assessment);
     let described = servers_text(assessment.described.service.servers);
-    let heading = match fleet.is_stable() {
-        true => format!("With your {described}"),
-        false => format!("With {described}, because {} cannot keep up", format_thousands(fleet.service.servers.into())),
+    let heading = if fleet.is_stable() {
+        format!("With your {described}")
+    } else {
+        format!("With {described}, because {} cannot keep up", format_thousands(fleet.service.servers.into()))
     };
     html! {
         <div class="page own-service number-form">

@@ -95,9 +95,10 @@ fn quorum(run: &DemoRun, client: Client, ended: Option<Tick>, at: Tick) -> Vec<u
 /// Returns what Ana and Ben say.
 fn speeches(run: &DemoRun, at: Tick) -> [Speech; 2] {
     let written = run.newest(run.end);
-    let ana = match run.acked_at.is_some_and(|acked_at| acked_at <= at) {
-        true => Speech::with_value("Saved", written, ValueStyle::Latest, Expression::Good),
-        false => Speech::with_value("Write", written, ValueStyle::Latest, Expression::Calm),
+    let ana = if run.acked_at.is_some_and(|acked_at| acked_at <= at) {
+        Speech::with_value("Saved", written, ValueStyle::Latest, Expression::Good)
+    } else {
+        Speech::with_value("Write", written, ValueStyle::Latest, Expression::Calm)
     };
     let ben = match run.read_result.filter(|(returned, _)| *returned <= at) {
         Some((_, value)) if run.is_stale() => Speech {

@@ -15,16 +15,18 @@ pub fn demo_layout(is_narrow: bool) -> ClusterLayout {
         let bubble = Bubble::new((252.0, y - 30.0), (130.0, 60.0), 19.0, (239.0, y));
         Some(ClientSlot { at: (195.0, y), scale: 0.8, bubble })
     };
-    let (size, clients, ports) = match is_narrow {
-        false => ((900.0, 548.0), vec![wide(96.0), wide(804.0)], vec![(160.0, 286.0), (740.0, 286.0)]),
-        true => ((390.0, 428.0), vec![tall(38.0), tall(372.0)], vec![(195.0, 101.0), (195.0, 328.0)]),
+    let (size, clients, ports) = if is_narrow {
+        ((390.0, 428.0), vec![tall(38.0), tall(372.0)], vec![(195.0, 101.0), (195.0, 328.0)])
+    } else {
+        ((900.0, 548.0), vec![wide(96.0), wide(804.0)], vec![(160.0, 286.0), (740.0, 286.0)])
     };
     let mut layout = ClusterLayout { size, is_narrow, clients, ports, ..ClusterLayout::default() };
     for server in 0..SERVERS {
         let offset = f64::from(server) - f64::from(SERVERS - 1) / 2.0;
-        let rect = match is_narrow {
-            false => Rect::new((450.0, 272.0 + 146.0 * offset), (180.0, 106.0)),
-            true => Rect::new((195.0 + 124.0 * offset, 219.0), (112.0, 80.0)),
+        let rect = if is_narrow {
+            Rect::new((195.0 + 124.0 * offset, 219.0), (112.0, 80.0))
+        } else {
+            Rect::new((450.0, 272.0 + 146.0 * offset), (180.0, 106.0))
         };
         layout.servers.push(rect);
         for (client, port) in (0..).zip(layout.ports.clone()) {

@@ -84,9 +84,10 @@ fn LabLink(LabLinkProps { run, pause_ms, question, is_drawn }: &LabLinkProps) ->
     let site = use_site();
     let Some(lab) = content::lab(&run.lab) else { return placeholder() };
     let at = pause_ms.filter(|ms| *ms > 0).map(|ms| format!("&at={ms}ms")).unwrap_or_default();
-    let (name, pointer) = match is_drawn {
-        true => ("Open this run in the lab", ""),
-        false => ("Look it up in the lab", " (The picture may not show this: see the tabs Theory and This run.)"),
+    let (name, pointer) = if *is_drawn {
+        ("Open this run in the lab", "")
+    } else {
+        ("Look it up in the lab", " (The picture may not show this: see the tabs Theory and This run.)")
     };
     let question = format!("{question}{pointer}");
     let onclick = Callback::from(move |_: MouseEvent| card_origin::remember(&site, lab, &question));

@@ -140,9 +140,10 @@ fn shortage(config: &ExamConfig, n: usize) -> &'static str {
 pub fn exam_link(site: &Site, config: &ExamConfig) -> Html {
     let query = config.to_query();
     let url = browser::absolute_url(&site.href(&Route::Exam, &query));
-    let intro = match config.has_own_deck() {
-        true => "In a browser that has your deck, this link asks the same questions: ",
-        false => "This link asks the same questions: ",
+    let intro = if config.has_own_deck() {
+        "In a browser that has your deck, this link asks the same questions: "
+    } else {
+        "This link asks the same questions: "
     };
     html! {
         <p class="hint exam-link">

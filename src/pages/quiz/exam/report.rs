@@ -173,9 +173,10 @@ fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
         discarded.discard();
         write_query.emit(query.clone());
     });
-    let (summary, form) = match config.is_homework() {
-        true => ("Share or print", None),
-        false => ("Send to your teacher, share or print", Some(send_form(site, report, handle))),
+    let (summary, form) = if config.is_homework() {
+        ("Share or print", None)
+    } else {
+        ("Send to your teacher, share or print", Some(send_form(site, report, handle)))
     };
     let copy_link = (!config.has_own_deck()).then(|| {
         html! { <CopyButton name="Copy the link" text={super::exam_url(site, config)} done="Link copied" class="" /> }

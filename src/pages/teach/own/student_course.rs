@@ -38,9 +38,10 @@ pub fn student_course(
     let done: Vec<_> = contents.entries.iter().map(|entry| parts_done(entry, progress, activity)).collect();
     let next = done.iter().position(|(n_done, n_all)| n_done < n_all);
     let item = |(index, entry): (usize, &Entry)| {
-        let button = match next == Some(index) {
-            true => ("button primary", if done[index].0 > 0 { "Continue" } else { "Start" }),
-            false => ("button", "Open"),
+        let button = if next == Some(index) {
+            ("button primary", if done[index].0 > 0 { "Continue" } else { "Start" })
+        } else {
+            ("button", "Open")
         };
         item(index, entry, activity, done[index], button)
     };

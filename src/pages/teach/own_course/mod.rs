@@ -100,9 +100,10 @@ fn Builder() -> Html {
     let has_cards = |index: &usize| !matches!(course.value.items[*index], Item::SavedStory(_) | Item::Story { .. });
     let problem = (0..found.len()).find_map(problem_at);
     let card_problem = (0..found.len()).filter(has_cards).find_map(problem_at);
-    let total = match contents.entries.is_empty() {
-        true => String::new(),
-        false => format!("{} · {}", pluralise(contents.topics().len(), "topic"), pluralise(contents.n_cards(), "card")),
+    let total = if contents.entries.is_empty() {
+        String::new()
+    } else {
+        format!("{} · {}", pluralise(contents.topics().len(), "topic"), pluralise(contents.n_cards(), "card"))
     };
     let on_title = course.callback(|course, title| course.edit("title", |course| course.title = title));
     let on_file = {

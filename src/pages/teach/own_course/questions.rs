@@ -85,9 +85,10 @@ pub fn ChooseQuestions(ChooseQuestionsProps { topics, ticked, seed, on_choose }:
             let draft = draft.setter();
             Callback::from(move |(toggled, is_on): (Vec<Askable>, bool)| {
                 let mut next = questions.clone();
-                match is_on {
-                    true => next.extend(toggled.iter().filter(|it| !questions.contains(it))),
-                    false => next.retain(|it| !toggled.contains(it)),
+                if is_on {
+                    next.extend(toggled.iter().filter(|it| !questions.contains(it)))
+                } else {
+                    next.retain(|it| !toggled.contains(it))
                 }
                 draft.set(Some(next));
             })

@@ -72,10 +72,9 @@ fn length_warning(url: &str) -> Html {
 
 /// Renders the warning that a copy of the site on a disk has no address for others.
 pub fn local_warning(site: &Site) -> Html {
-    match site.root.is_single_file() && browser::absolute_url("").starts_with("file:") {
-        true => {
-            html! { <p class="fault">{ "Faultline is open from a file, so this link works only on this computer. Put the site on a web server to share links." }</p> }
-        }
-        false => placeholder(),
+    if site.root.is_single_file() && browser::absolute_url("").starts_with("file:") {
+        html! { <p class="fault">{ "Faultline is open from a file, so this link works only on this computer. Put the site on a web server to share links." }</p> }
+    } else {
+        placeholder()
     }
 }

@@ -74,9 +74,10 @@ pub fn present(site: &Site, ShareRequest { route, query, story, .. }: &ShareRequ
         on_close.emit(());
         go.emit(location.clone());
     });
-    let lead = match is_story {
-        true => "The story fills the screen. The class votes, and then the run gives the answer.",
-        false => "The lab fills the screen, with room for your question to the class.",
+    let lead = if is_story {
+        "The story fills the screen. The class votes, and then the run gives the answer."
+    } else {
+        "The lab fills the screen, with room for your question to the class."
     };
     let form = html! {
         <>

@@ -32,10 +32,11 @@ pub fn end_of(scene: &str) -> Tick {
 
 /// Returns a scene that stops at another time.
 pub fn stopped_at(scene: &str, at: Tick) -> String {
-    match is_live(scene) {
+    if is_live(scene) {
         // A live run's fingerprint covers the run up to its end.
-        true => with_value(&without_fingerprint(&with_value(scene, "at", None)), "live", Some(&at.compact())),
-        false => with_value(scene, "at", Some(&at.compact())),
+        with_value(&without_fingerprint(&with_value(scene, "at", None)), "live", Some(&at.compact()))
+    } else {
+        with_value(scene, "at", Some(&at.compact()))
     }
 }
 
@@ -50,11 +51,10 @@ pub fn without_fingerprint(scene: &str) -> String {
 pub fn decoded(query: &str) -> Result<String, String> {
     let pair = |pair: &str| {
         let text = percent_decode_str(&pair.replace('+', " ")).decode_utf8_lossy().into_owned();
-        match text.contains(['&', '\n']) {
-            true => {
-                Err("A step cannot hold a setting with “&” or a line break in it. Write it without one.".to_owned())
-            }
-            false => Ok(text),
+        if text.contains(['&', '\n']) {
+            Err("A step cannot hold a setting with “&” or a line break in it. Write it without one.".to_owned())
+        } else {
+            Ok(text)
         }
     };
     Ok(Query::new(query).pairs().map(pair).collect::<Result<Vec<_>, _>>()?.join("&"))
@@ -138,8 +138,8 @@ pub fn proposal(last: Option<&LiveRequest>) -> Proposal {
         return Proposal::default();
     };
     let number = request.value.filter(|_| request.is_read && request.status != OpStatus::Failed);
-    let (question, choices, correct): (_, &[&str], _) = match request.is_read {
-        true => (
+    let (question, choices, correct): (_, &[&str], _) = if request.is_read {
+        (
             // Where one reply decides, chance would otherwise decide the answer.
             match request.explanation.split_once(REPLIED_FIRST) {
                 Some((server, _)) => format!("{server}{REPLIES_FIRST}. What does {client} get?"),
@@ -151,12 +151,13 @@ pub fn proposal(last: Option<&LiveRequest>) -> Proposal {
                 OpStatus::Anomaly => 1,
                 OpStatus::Failed => 2,
             },
-        ),
-        false => (
+        )
+    } else {
+        (
             format!("What happens to {client}’s write?"),
             &["It is confirmed", "It is not confirmed"],
             usize::from(request.status == OpStatus::Failed),
-        ),
+        )
     };
     Proposal { question, choices, correct, number: number.map(|value| value.to_string()).unwrap_or_default() }
 }

@@ -91,9 +91,10 @@ fn DraftLoader(props: &EditorProps) -> Html {
     });
     let opened = use_memo((), |()| {
         let tab = DraftTab::open(&DraftStorage, &props.id, Story::new(lab.id, "My story".to_owned()))?;
-        match tab.value.lab.get_ref() == lab.id {
-            true => Ok(Rc::new(RefCell::new(EditorState::new(tab, has_scene)))),
-            false => Err("This story belongs to another lab. Open it from the page Teach.".to_owned()),
+        if tab.value.lab.get_ref() == lab.id {
+            Ok(Rc::new(RefCell::new(EditorState::new(tab, has_scene))))
+        } else {
+            Err("This story belongs to another lab. Open it from the page Teach.".to_owned())
         }
     });
     match &*opened {

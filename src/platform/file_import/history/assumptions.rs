@@ -230,9 +230,12 @@ impl Interpretation {
             lines.extend((n > 0).then(|| format!("Left out {} that {what}.", format_thousands(n as u64))));
         }
         lines.extend(notes.iter().cloned());
-        lines.extend(prefers_times.map(|_| match assumptions.orders_by_time {
-            true => "The entries were ordered by their times, which assumes one clock.".to_owned(),
-            false => "The entries were taken in the file’s order.".to_owned(),
+        lines.extend(prefers_times.map(|_| {
+            if assumptions.orders_by_time {
+                "The entries were ordered by their times, which assumes one clock.".to_owned()
+            } else {
+                "The entries were taken in the file’s order.".to_owned()
+            }
         }));
         lines
     }

@@ -20,13 +20,17 @@ pub fn is_json(text: &str) -> bool {
 }
 
 pub fn read(text: &str) -> Result<Recording, ParseError> {
-    let invalid = |cause: serde_json::Error| match cause.is_eof() {
-        true => error(cause.line() as u32, "the JSON ends too early; is the file cut short?"),
-        false => error(cause.line() as u32, format!("this is not valid JSON; check column {}", cause.column())),
+    let invalid = |cause: serde_json::Error| {
+        if cause.is_eof() {
+            error(cause.line() as u32, "the JSON ends too early; is the file cut short?")
+        } else {
+            error(cause.line() as u32, format!("this is not valid JSON; check column {}", cause.column()))
+        }
     };
-    let entries: Vec<&RawValue> = match text.trim_start().starts_with('[') {
-        true => serde_json::from_str(text),
-        false => serde_json::Deserializer::from_str(text).into_iter().collect(),
+    let entries: Vec<&RawValue> = if text.trim_start().starts_with('[') {
+        serde_json::from_str(text)
+    } else {
+        serde_json::Deserializer::from_str(text).into_iter().collect()
     }
     .map_err(invalid)?;
     let mut lines = LineCounter::new(text);

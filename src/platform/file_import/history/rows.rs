@@ -59,9 +59,12 @@ impl Table {
         recording.resolve_nil();
         let has_cells = |place: usize| self.rows.iter().any(|row| row.at(place).and_then(Datum::text) != Some(""));
         let unused = self.names.iter().enumerate().filter(|(place, _)| !places.is_used(*place));
-        let unused = unused.filter_map(|(place, name)| match name.is_empty() {
-            true => has_cells(place).then(|| format!("column {}", place + 1)),
-            false => Some(format!("`{}`", truncate(name))),
+        let unused = unused.filter_map(|(place, name)| {
+            if name.is_empty() {
+                has_cells(place).then(|| format!("column {}", place + 1))
+            } else {
+                Some(format!("`{}`", truncate(name)))
+            }
         });
         recording.note_unused(if is_csv { "Columns" } else { "Fields" }, unused.collect());
         recording.notes.extend(note);

@@ -55,9 +55,10 @@ pub fn value_class(style: ValueStyle) -> &'static str {
 
 /// Truncates text to `n_max` characters, with an ellipsis.
 pub fn shorten(text: &str, n_max: usize) -> String {
-    match text.chars().count() > n_max {
-        true => text.chars().take(n_max.saturating_sub(1)).chain(['…']).collect(),
-        false => text.to_owned(),
+    if text.chars().count() > n_max {
+        text.chars().take(n_max.saturating_sub(1)).chain(['…']).collect()
+    } else {
+        text.to_owned()
     }
 }
 

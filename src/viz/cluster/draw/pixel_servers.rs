@@ -44,9 +44,10 @@ fn name_beside_values(
     let left = name_end + 3.0;
     let right = if is_note_inside { left + 22.0 } else { rect.right() - inset };
     let area = Rect::new((left.midpoint(right), y), (right - left, height - 6.0));
-    let note = match is_note_inside {
-        true => centred_text("note", (right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note),
-        false => note_pill(note, rect),
+    let note = if is_note_inside {
+        centred_text("note", (right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note)
+    } else {
+        note_pill(note, rect)
     };
     html! {
         <>

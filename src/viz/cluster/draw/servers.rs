@@ -26,9 +26,10 @@ pub fn value_area(rect: Rect, is_narrow: bool) -> Rect {
 pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, layout: &ClusterLayout) -> Html {
     let (x, y) = rect.centre;
     let radius = (layout.symbol_scale() * 14.0).min(rect.size.1 / 2.0 + 1.0);
-    let [write_at, read_at] = match layout.is_narrow && !layout.is_in_pixels() {
-        true => [(x, rect.top() - 3.0), (x, rect.bottom() + 3.0)],
-        false => [(rect.left(), y), (rect.right(), y)],
+    let [write_at, read_at] = if layout.is_narrow && !layout.is_in_pixels() {
+        [(x, rect.top() - 3.0), (x, rect.bottom() + 3.0)]
+    } else {
+        [(rect.left(), y), (rect.right(), y)]
     };
     let write = has_confirmed.then(|| quorum_tag("tag", "W", write_at, radius));
     let read = has_answered.then(|| quorum_tag("tag read", "R", read_at, radius));
@@ -77,9 +78,10 @@ fn free_contents(name: &'static str, server: &ServerView, rect: Rect, layout: &C
     let notes = if server.is_down { Vec::new() } else { notes(server, rect, layout) };
     let Rect { centre: (x, y), size: (width, height) } = rect;
     let is_small = width < 100.0;
-    let font_size = match is_small {
-        true => (height * 0.48).min(20.0),
-        false => (height * 0.37).min(if layout.is_narrow { 26.0 } else { 36.0 }),
+    let font_size = if is_small {
+        (height * 0.48).min(20.0)
+    } else {
+        (height * 0.37).min(if layout.is_narrow { 26.0 } else { 36.0 })
     };
     let name_at = if rect.is_flat() {
         (rect.left() + width * 0.22, y + font_size * 0.35)
@@ -95,9 +97,10 @@ fn free_contents(name: &'static str, server: &ServerView, rect: Rect, layout: &C
         text(class, (rect.left() + inset, rect.top() + size + 4.0 + nth as f64 * (size + 2.0)), size, line.clone())
     };
     let clear_of_name = name_at.0 + font_size * 0.4 + height / 4.0;
-    let (crack_x, crack_height) = match height > 2.0 * width {
-        true => (x, width),
-        false => (clear_of_name.max(x - if is_small { 0.0 } else { width * 0.12 }), height),
+    let (crack_x, crack_height) = if height > 2.0 * width {
+        (x, width)
+    } else {
+        (clear_of_name.max(x - if is_small { 0.0 } else { width * 0.12 }), height)
     };
     html! {
         <>

@@ -188,10 +188,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns a node's current capacity, in requests per second.
     fn capacity(&self, node: usize) -> u32 {
-        match self.is_busy(node) {
-            true => CAPACITY * (100 - u32::from(self.settings.throttle_percent)) / 100,
-            false => CAPACITY,
-        }
+        if self.is_busy(node) { CAPACITY * (100 - u32::from(self.settings.throttle_percent)) / 100 } else { CAPACITY }
     }
 
     /// Runs the failure detector: checks whether the probe sent one timeout ago has been answered.
@@ -354,10 +351,7 @@ impl<'a> Cluster<'a> {
             transfer.left_s -= 1;
             if transfer.left_s == 0 {
                 let shard = &mut shards[transfer.shard];
-                match transfer.is_handing_over {
-                    true => shard.owner = transfer.to,
-                    false => shard.copy = Some(transfer.to),
-                }
+                if transfer.is_handing_over { shard.owner = transfer.to } else { shard.copy = Some(transfer.to) }
             }
             transfer.left_s > 0
         });

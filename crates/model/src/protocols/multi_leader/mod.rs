@@ -239,9 +239,10 @@ impl Protocol for MultiLeader {
 
     /// There is no failover, so if every leader is down the system waits for them.
     fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
-        match replicas.iter().any(|(replica, is_up)| *is_up && self.is_leader(replica.id)) {
-            true => Vec::new(),
-            false => replicas.iter().flat_map(|(replica, _)| self.holdings(replica)).collect(),
+        if replicas.iter().any(|(replica, is_up)| *is_up && self.is_leader(replica.id)) {
+            Vec::new()
+        } else {
+            replicas.iter().flat_map(|(replica, _)| self.holdings(replica)).collect()
         }
     }
 }

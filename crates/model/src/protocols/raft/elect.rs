@@ -179,9 +179,10 @@ impl Raft {
         last: LogPosition,
         out: &mut Outbox<Self>,
     ) {
-        let rejection = match self.hears_leader(replica, out.clock) {
-            true => Some(VoteRejection::HearsLeader),
-            false => self.vote_rejection(replica, from, term, last),
+        let rejection = if self.hears_leader(replica, out.clock) {
+            Some(VoteRejection::HearsLeader)
+        } else {
+            self.vote_rejection(replica, from, term, last)
         };
         if let Some(rejection) = rejection {
             out.note(Note::Refuses { candidate: from, why: rejection });

@@ -72,9 +72,10 @@ impl Raft {
         self.become_follower(replica, from, out);
         let is_consistent = replica.log.position(before.index) == Some(before) || !self.rules.has(SafetyRule::Matching);
         let upto = before.index + entries.len() as u32;
-        let (upto, reply) = match is_consistent {
-            false => (replica.log.len().min(before.index - 1), AppendResult::Refused),
-            true => (upto, if entries.is_empty() { AppendResult::Heard } else { AppendResult::Stored }),
+        let (upto, reply) = if is_consistent {
+            (upto, if entries.is_empty() { AppendResult::Heard } else { AppendResult::Stored })
+        } else {
+            (replica.log.len().min(before.index - 1), AppendResult::Refused)
         };
         if is_consistent {
             append_entries(replica, from, before.index, entries, out);

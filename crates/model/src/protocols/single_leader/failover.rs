@@ -290,9 +290,10 @@ impl SingleLeader {
         let is_own = own_log > best_log || own_log == best_log && replica.id < best;
         let best = if is_own { replica.id } else { best };
         replica.detector.reset();
-        match best == replica.id {
-            true => self.on_promote(replica, number, out),
-            false => out.send(best, Message::Promote { number }),
+        if best == replica.id {
+            self.on_promote(replica, number, out)
+        } else {
+            out.send(best, Message::Promote { number })
         }
     }
 

@@ -66,9 +66,10 @@ impl SingleLeader {
     /// Serves the queued reads whose entries are now applied.
     pub(super) fn answer_waiting(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         for request in std::mem::take(&mut replica.waiting) {
-            match self.must_wait(replica, &request) {
-                true => replica.waiting.push(request),
-                false => answer_read(replica, &request, out),
+            if self.must_wait(replica, &request) {
+                replica.waiting.push(request)
+            } else {
+                answer_read(replica, &request, out)
             }
         }
     }

@@ -37,9 +37,10 @@ pub fn render_static(config: &ExampleConfig, is_narrow: bool) -> Html {
 }
 
 pub(super) fn render(scene: &Scene, interaction: &Interaction) -> Html {
-    let description = match scene.is_asking {
-        true => format!("{}. {}", strings::setup(&scene.config).join(". "), strings::ASKING),
-        false => strings::report(&scene.config).replace('\n', ". "),
+    let description = if scene.is_asking {
+        format!("{}. {}", strings::setup(&scene.config).join(". "), strings::ASKING)
+    } else {
+        strings::report(&scene.config).replace('\n', ". ")
     };
     let is_narrow = scene.geometry.is_narrow;
     let content = html! {
@@ -268,9 +269,10 @@ fn loads(scene: &Scene, server: usize, [x, y]: [i32; 2]) -> Html {
     let bar = |y: i32, rate: Option<u32>, unit: &str, tone: Tone| {
         let number = rate.map_or_else(|| "?".to_owned(), |rate| rate.to_string());
         let class = if tone == Tone::Red { "start red" } else { "start" };
-        let label = match is_narrow {
-            true => text(class, [x, y - 4], SMALL, format!("{number} {unit}")),
-            false => text(class, [x + width - 20, y + 9], SMALL, number),
+        let label = if is_narrow {
+            text(class, [x, y - 4], SMALL, format!("{number} {unit}"))
+        } else {
+            text(class, [x + width - 20, y + 9], SMALL, number)
         };
         let filled = rate.filter(|rate| *rate > 0).map(|rate| rounded_rect(tone, [x, y], [length(rate), thickness], 1));
         html! { <g>{ rounded_rect(Tone::Well, [x, y], [full_length, thickness], 1) }{ for filled }{ label }</g> }

@@ -32,17 +32,10 @@ pub struct Geometry {
 
 impl Geometry {
     pub const fn new(is_narrow: bool) -> Geometry {
-        match is_narrow {
-            true => Geometry {
-                is_narrow,
-                left: 5,
-                width: 348,
-                fan_y: 72,
-                axis_y: 106,
-                servers_y: 144,
-                server_size: [82, 112],
-            },
-            false => Geometry {
+        if is_narrow {
+            Geometry { is_narrow, left: 5, width: 348, fan_y: 72, axis_y: 106, servers_y: 144, server_size: [82, 112] }
+        } else {
+            Geometry {
                 is_narrow,
                 left: 112,
                 width: 568,
@@ -50,7 +43,7 @@ impl Geometry {
                 axis_y: 122,
                 servers_y: 178,
                 server_size: [130, 94],
-            },
+            }
         }
     }
 

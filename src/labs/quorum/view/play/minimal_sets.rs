@@ -43,9 +43,10 @@ struct QuorumsProps {
 fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
     let analysis = Analysis::of(&session.config);
     let all = first(session.config.n);
-    let (family, completed, kind, requests): (&Family, &Family, _, _) = match is_write {
-        true => (&analysis.writes, &analysis.writes, "write", strings::WRITES),
-        false => (&analysis.reads, &analysis.completed_reads, "read", strings::READS),
+    let (family, completed, kind, requests): (&Family, &Family, _, _) = if *is_write {
+        (&analysis.writes, &analysis.writes, "write", strings::WRITES)
+    } else {
+        (&analysis.reads, &analysis.completed_reads, "read", strings::READS)
     };
     // Asking for all holds only for this number of quorums, so that a drag never renders hundreds of buttons.
     let expanded = use_state(|| 0);

@@ -47,9 +47,10 @@ fn Working(WorkingProps { session }: &WorkingProps) -> Html {
             </tr>
         }
     };
-    let write_back = match *chosen == 1 && analysis.completed_reads != analysis.reads {
-        true => paragraph("With write-back, a read needs a write quorum too."),
-        false => placeholder(),
+    let write_back = if *chosen == 1 && analysis.completed_reads != analysis.reads {
+        paragraph("With write-back, a read needs a write quorum too.")
+    } else {
+        placeholder()
     };
     let setter = chosen.setter();
     let own = session.clone();

@@ -110,7 +110,7 @@ pub fn parse_duration_in(text: &str, min: Tick, max: Tick) -> Result<Tick, Strin
 }
 
 /// The allowed range of the anti-entropy interval.
-pub const SYNC_INTERVAL_RANGE: (Tick, Tick) = (Tick(5_000), Tick(10_000_000));
+pub const SYNC_INTERVAL_RANGE: (Tick, Tick) = (Tick::from_millis(5), Tick::from_secs(10));
 
 /// Parses the anti-entropy interval, or `off`.
 ///

@@ -117,9 +117,9 @@ pub fn display_name(endpoint: Endpoint) -> String {
 }
 
 /// Times from this one on are shown in seconds.
-const SECONDS_FROM: Tick = Tick(20_000_000);
+const SECONDS_FROM: Tick = Tick::from_secs(20);
 /// Times from this one on are shown in minutes, hours or days.
-const MINUTES_FROM: Tick = Tick(20 * Tick::MINUTE.0);
+const MINUTES_FROM: Tick = Tick::from_mins(20);
 
 /// Formats a time: `12.5 ms`, `20.5 s`.
 pub fn format_time(time: Tick) -> String {

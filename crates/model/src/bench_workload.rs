@@ -25,7 +25,7 @@ pub struct Load {
 
 /// Runs the workload on CASPaxos. Each client writes its own key 500 times and reads its neighbour's key as often.
 pub fn consensus(seed: u64) -> Load {
-    let protocol = CasPaxos { timeout: Tick::SECOND, retry_pause_max: Tick(50_000), n_tries_max: 50 };
+    let protocol = CasPaxos { timeout: Tick::SECOND, retry_pause_max: Tick::from_millis(50), n_tries_max: 50 };
     measure(&protocol, &setup(seed))
 }
 
@@ -52,7 +52,7 @@ fn measure<P: Protocol>(protocol: &P, setup: &Setup) -> Load {
 }
 
 fn setup(seed: u64) -> Setup {
-    let latency = Latency::Uniform { min: Tick(2_000), max: Tick(8_000) };
+    let latency = Latency::Uniform { min: Tick::from_millis(2), max: Tick::from_millis(8) };
     let mut steps = String::new();
     for client in 0..9 {
         let neighbour = (client + 1) % 9;

@@ -251,7 +251,7 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
         self.requests[index] = Progress::Done;
         let is_over = self.requests.iter().all(|progress| *progress == Progress::Done);
         let next = (now + self.round.pause).max(self.started_at + self.round.period);
-        (self.successors(now, Some(index)), is_over.then_some(next.max(now + Tick(1))))
+        (self.successors(now, Some(index)), is_over.then_some(next.max(now + Tick::from_micros(1))))
     }
 
     /// Counts a message that `replica` has to handle.

@@ -167,7 +167,7 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
         return Err(error_text(&bad.error));
     }
     let network = NetworkSetup { latency, loss_ppm: 20_000, duplication_ppm: 20_000, ..NetworkSetup::default() };
-    let settle = Tick(200_000);
+    let settle = Tick::from_millis(200);
     let setup = Setup {
         seed: 3,
         n_replicas: 5,
@@ -178,12 +178,12 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
         steps,
         ..Setup::default()
     };
-    let timeout = Tick(50_000);
+    let timeout = Tick::from_millis(50);
     let leaderless = Leaderless { spares: 2, has_hints: true, anti_entropy: Some(timeout), ..Leaderless::new(3, 2, 2) };
     Ok(match protocol {
-        "consensus" => {
-            run(&CasPaxos { timeout, retry_pause_max: Tick(9_000), n_tries_max: 9 }, &setup).trace.fingerprint()
-        }
+        "consensus" => run(&CasPaxos { timeout, retry_pause_max: Tick::from_millis(9), n_tries_max: 9 }, &setup)
+            .trace
+            .fingerprint(),
         "last-write-wins" => run(&Leaderless { repair: Repair::Async, ..leaderless }, &setup).trace.fingerprint(),
         "siblings" => {
             let repair = Repair::WriteBack;
@@ -262,9 +262,10 @@ pub fn over_time_fingerprint(name: &str, seed: u64) -> Result<String, String> {
 
 /// Returns the fingerprint of a multi-leader run with one leader and one follower at each of three sites.
 fn multi_leader_fingerprint(topology: Topology, conflicts: Conflicts, mut setup: Setup) -> String {
-    let protocol = MultiLeader { followers: 1, topology, conflicts, retry: Tick(50_000), ..MultiLeader::new(3) };
+    let protocol =
+        MultiLeader { followers: 1, topology, conflicts, retry: Tick::from_millis(50), ..MultiLeader::new(3) };
     setup.n_replicas = protocol.n_replicas();
-    setup.network.sites = Some(Sites { n: 3, size: 2, between: Tick(20_000) });
+    setup.network.sites = Some(Sites { n: 3, size: 2, between: Tick::from_millis(20) });
     setup.steps.extend(parse_steps(INCREMENTS).0);
     run(&protocol, &setup).trace.fingerprint()
 }
@@ -272,19 +273,19 @@ fn multi_leader_fingerprint(topology: Topology, conflicts: Conflicts, mut setup:
 /// Returns a cluster of five whose leader is soon overloaded, which causes repeated failovers.
 fn single_leader(is_safe: bool) -> SingleLeader {
     let failover = Failover {
-        ping: Tick(10_000),
-        timeout: Tick(40_000),
+        ping: Tick::from_millis(10),
+        timeout: Tick::from_millis(40),
         majority: is_safe,
         fencing: is_safe,
-        startup: Tick(if is_safe { 0 } else { 15_000 }),
+        startup: Tick::from_millis(if is_safe { 0 } else { 15 }),
     };
     SingleLeader {
         acks: if is_safe { 2 } else { 0 },
-        lag: Latency::Exponential { mean: Tick(5_000) },
+        lag: Latency::Exponential { mean: Tick::from_millis(5) },
         apply: if is_safe { Apply::InOrder } else { Apply::PerKey },
         reads: if is_safe { Reads::WaitForVersion } else { Reads::OwnFromLeader },
         failover: Some(failover),
-        service: Tick(4_000),
+        service: Tick::from_millis(4),
         ..SingleLeader::new(5)
     }
 }

@@ -12,11 +12,11 @@ use crate::scenario::{Action, Links, Step};
 use crate::tick::Tick;
 
 /// Time at which the last fault ends.
-pub const END: Tick = Tick(4_000_000);
+pub const END: Tick = Tick::from_secs(4);
 /// Minimum and maximum time between a replica's faults.
-const UPTIME: (Tick, Tick) = (Tick(100_000), Tick(500_000));
+const UPTIME: (Tick, Tick) = (Tick::from_millis(100), Tick::from_millis(500));
 /// Minimum and maximum duration of a fault.
-const DOWNTIME: (Tick, Tick) = (Tick(100_000), Tick(1_100_000));
+const DOWNTIME: (Tick, Tick) = (Tick::from_millis(100), Tick::from_millis(1_100));
 /// Percentage of faults that are crashes.
 const CRASHES_PERCENT: u64 = 40;
 

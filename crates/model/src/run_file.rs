@@ -32,7 +32,7 @@ use crate::world::{Setup, World, run};
 const FORMAT: &str = "faultline-run";
 const VERSION: u32 = 1;
 /// Playback time added after the last event, so that it is visible.
-const TAIL: Tick = Tick(5_000);
+const TAIL: Tick = Tick::from_millis(5);
 /// Maximum length of a message label in characters.
 const LABEL_MAX: usize = 60;
 

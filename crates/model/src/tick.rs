@@ -59,6 +59,31 @@ impl Tick {
     /// The longest duration that [`parse_duration`] accepts: 100,000 years.
     pub const MAX_TYPED: Tick = Tick(100_000 * Tick::YEAR.0);
 
+    /// Returns a number of microseconds.
+    pub const fn from_micros(micros: u64) -> Tick {
+        Tick(micros)
+    }
+
+    /// Returns a number of milliseconds.
+    pub const fn from_millis(millis: u64) -> Tick {
+        Tick(millis * Tick::MILLISECOND.0)
+    }
+
+    /// Returns a number of seconds.
+    pub const fn from_secs(secs: u64) -> Tick {
+        Tick(secs * Tick::SECOND.0)
+    }
+
+    /// Returns a number of minutes.
+    pub const fn from_mins(mins: u64) -> Tick {
+        Tick(mins * Tick::MINUTE.0)
+    }
+
+    /// Returns a number of hours.
+    pub const fn from_hours(hours: u64) -> Tick {
+        Tick(hours * Tick::HOUR.0)
+    }
+
     /// Formats the duration exactly, in the shortest form that [`parse_duration`] accepts: `8h45m57s`, `1000h`, `30d`,
     /// `2y`, `1.5s`, `86.4ms`.
     ///

@@ -37,7 +37,7 @@ use crate::version::VersionVector;
 /// Maximum number of events. A longer run is truncated.
 pub const EVENTS_MAX: usize = 2_000_000;
 /// Maximum virtual time of a run: ten minutes.
-pub const TIME_MAX: Tick = Tick(600 * Tick::SECOND.0);
+pub const TIME_MAX: Tick = Tick::from_secs(600);
 /// Initial message capacity of a trace. A search makes many runs, and most have fewer messages than this.
 const INITIAL_CAPACITY: usize = 128;
 
@@ -446,7 +446,7 @@ impl<P: Protocol> World<'_, P> {
         *nth(&mut self.timers, index) = Some(PendingTimer { incarnation, timer });
         // A background timer with zero delay would stop virtual time from advancing.
         let is_background = is_background || self.is_background;
-        let delay = if is_background { delay.max(Tick(1)) } else { delay };
+        let delay = if is_background { delay.max(Tick::from_micros(1)) } else { delay };
         self.queue.push(self.now + delay, Scheduled::Timer { replica, timer: index, is_background });
     }
 

@@ -120,7 +120,7 @@ impl RunBuilder<'_> {
         let server = self.server();
         let coordinator = self.coordinator();
         let client = self.draw(N_CLIENTS.into()) as u8;
-        let step = |at: u64, action: Action| Step::once(Tick(at * 1_000), action);
+        let step = |at: u64, action: Action| Step::once(Tick::from_millis(at), action);
         let interval = |start: Action, end: Action| vec![step(at, start), step(until, end)];
         match action {
             RandomAction::WriteAtA if self.challenge.writers == Writers::OnceAtA && self.n_writes > 0 => Vec::new(),
@@ -159,12 +159,13 @@ impl RunBuilder<'_> {
                 interval(Action::Partition(Links::Between(vec![side(true), side(false)])), Action::Heal(None))
             }
             RandomAction::Slow => {
-                let by = Tick(1_000 * (1 + self.draw(20)));
+                let by = Tick::from_millis(1 + self.draw(20));
                 interval(Action::Slow(server, by), Action::Slow(server, Tick::ZERO))
             }
             RandomAction::Copy => {
                 let Some((sent_ms, client)) = self.last_like else { return Vec::new() };
-                let after_sending = |us: u64, action: Action| Step::once(Tick(sent_ms * 1_000 + us), action);
+                let after_sending =
+                    |us: u64, action: Action| Step::once(Tick::from_millis(sent_ms) + Tick::from_micros(us), action);
                 // The search fills in the message's id, which depends on the program.
                 let mut steps = vec![after_sending(500, Action::Duplicate(MessageId(0)))];
                 if self.draw(2) == 0 {

@@ -44,7 +44,7 @@ pub fn replay<C: LiveLab>(query: &str, since: Tick) -> Result<ReplayedRun, Strin
     let until = config.scenario().live.until.unwrap_or_default();
     let model = C::simulate(&phases(&config), until);
     let permalink = config.to_permalink_query(&fingerprint(&config));
-    Ok(ReplayedRun { permalink, requests: requests(&model, since, until + Tick(1)) })
+    Ok(ReplayedRun { permalink, requests: requests(&model, since, until + Tick::from_micros(1)) })
 }
 
 fn name_change<C: LiveLab>(key: &str, value: &str) -> String {

@@ -18,7 +18,7 @@ use crate::viz::strings::format_time_rounded;
 use crate::viz::verdicts::guarantee_item;
 
 /// The interval that the diagram shows, for a time scale of 1.
-const WINDOW: Tick = Tick(45_000);
+const WINDOW: Tick = Tick::from_millis(45);
 /// The number of entries in the log.
 const N_ENTRIES: usize = 8;
 /// The distance between two lanes, and the width of their names, in SVG units.

@@ -31,7 +31,7 @@ use crate::viz::names::Names;
 use crate::viz::playback::Timeline;
 
 /// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
-const NEXT_TENTH: Tick = Tick(100);
+const NEXT_TENTH: Tick = Tick::from_micros(100);
 const FINITE_PROMPT: &str = "Run this scenario. Then press a part of the picture to add a fault or a request.";
 const FIXED_PROMPT: &str = "This scenario has fixed requests and faults. Run it, and see what the settings change.";
 pub const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";

@@ -88,7 +88,7 @@ pub fn seconds(text: &str) -> Result<Tick, String> {
 
 /// Parses a whole number of milliseconds.
 pub fn whole_millis(text: &str) -> Result<Tick, String> {
-    whole::<u16>(text).map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0))
+    whole::<u16>(text).map(|ms| Tick::from_millis(u64::from(ms)))
 }
 
 /// Parses one of the named options.

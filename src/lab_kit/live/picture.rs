@@ -66,7 +66,7 @@ pub trait LivePicture: SimConfig {
         });
         match is_slow {
             Some(true) => vec![("Back to normal speed", Action::Slow(server, Tick::ZERO))],
-            _ => vec![("Slow it down", Action::Slow(server, Tick(5_000)))],
+            _ => vec![("Slow it down", Action::Slow(server, Tick::from_millis(5)))],
         }
     }
 

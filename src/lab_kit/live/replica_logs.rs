@@ -86,9 +86,9 @@ pub fn leader_workload(period: Tick) -> Round {
     Round {
         turns: vec![
             round_request(0, Request::Count, None, Tick::ZERO),
-            round_request(1, Request::Read, Some(0), Tick(2_000)),
+            round_request(1, Request::Read, Some(0), Tick::from_millis(2)),
         ],
-        pause: Tick(3_000),
+        pause: Tick::from_millis(3),
         period,
         ..Round::default()
     }

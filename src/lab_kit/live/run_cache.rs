@@ -22,9 +22,9 @@ use crate::viz::time_order::sort_by_time;
 /// Delay before recomputing, in milliseconds: one frame, so that the browser can paint the action.
 const PAINT_MS: u32 = 20;
 /// Minimum time to simulate beyond the playhead. A long run is simulated further ahead, and so recomputed less often.
-const LOOKAHEAD: Tick = Tick(300_000);
+const LOOKAHEAD: Tick = Tick::from_millis(300);
 /// The run is recomputed when less than this remains ahead of the playhead.
-const LOOKAHEAD_MIN: Tick = Tick(60_000);
+const LOOKAHEAD_MIN: Tick = Tick::from_millis(60);
 
 /// The current configuration and the most recently simulated run.
 struct RunCache<C> {

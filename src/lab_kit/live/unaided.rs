@@ -8,7 +8,7 @@ use crate::lab_kit::layout::run_handle::Counts;
 use crate::lab_kit::sim::live_params::phases;
 
 /// How far the run is played on: five minutes on screen, for a time scale of 1.
-const HORIZON: Tick = Tick(3_000_000);
+const HORIZON: Tick = Tick::from_secs(3);
 
 /// Returns the highest value that each counter reaches from the end of `config`'s run on.
 pub fn unaided_counts<C: LiveLab>(config: &C) -> Counts {

@@ -84,7 +84,7 @@ pub fn end_time(exercise: &Exercise, playhead: &Playhead) -> Tick {
 }
 
 fn start_time(exercise: &Exercise) -> Tick {
-    Tick(exercise.scene.from_ms * 1_000)
+    Tick::from_millis(exercise.scene.from_ms)
 }
 
 /// Returns the handler that resumes a mode's part of the run at its own speed, or replays it if it has finished.

@@ -67,7 +67,7 @@ impl<C: Config> PageState<C> {
     pub(super) fn challenge_screen(exercise: &'static Exercise) -> Screen<C> {
         let mut scene = scene::parse(&exercise.scene.query);
         if let Some(until_ms) = exercise.scene.until_ms {
-            scene = scene::with_playhead(scene, Tick(until_ms * 1_000));
+            scene = scene::with_playhead(scene, Tick::from_millis(until_ms));
         }
         Screen {
             scene,

@@ -30,7 +30,7 @@ pub fn playhead<C: Config>(config: &C) -> Option<Tick> {
 /// Returns the time at which a scene's playback stops, or `None` for the end of the run.
 pub fn end_time(scene: &Scene) -> Option<Tick> {
     let time_of = |key| parse_time(value_of(&scene.query, key)?);
-    scene.until_ms.map(|ms| Tick(ms * 1_000)).or_else(|| time_of("at")).or_else(|| time_of("live"))
+    scene.until_ms.map(Tick::from_millis).or_else(|| time_of("at")).or_else(|| time_of("live"))
 }
 
 /// Returns how far a live run has advanced, or `None` for any other run.

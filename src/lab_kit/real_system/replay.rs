@@ -23,9 +23,9 @@ use crate::viz::strings::display_name;
 use crate::viz::time_order::sort_by_time;
 
 /// The length of a step in the trace. The rest of it, after its events, is time to read the caption.
-const STEP: Tick = Tick(20_000);
+const STEP: Tick = Tick::from_millis(20);
 /// How long a message travels.
-const HOP: Tick = Tick(5_000);
+const HOP: Tick = Tick::from_millis(5);
 /// Microseconds of the trace that play in one second.
 const SPEED: u64 = 8_000;
 

@@ -119,5 +119,5 @@ pub const fn to_ms(time: Tick) -> u32 {
 
 /// Converts milliseconds to a duration.
 pub const fn from_ms(ms: u32) -> Tick {
-    Tick(ms as u64 * Tick::MILLISECOND.0)
+    Tick::from_millis(ms as u64)
 }

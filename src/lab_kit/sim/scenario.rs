@@ -144,7 +144,7 @@ pub fn missing_replica_warnings(steps: &[Step], n_replicas: u8) -> Vec<String> {
 struct PlayheadValue;
 
 /// The latest playhead position that a URL may give.
-const AT_MAX: Tick = Tick(600_000_000);
+const AT_MAX: Tick = Tick::from_mins(10);
 
 impl<C: SimConfig> SettingValue<C> for PlayheadValue {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {

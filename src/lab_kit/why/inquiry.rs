@@ -14,9 +14,9 @@ use crate::viz::wording::Wording;
 const SETTINGS_MAX: usize = 3;
 const REMOVALS_MAX: usize = 4;
 /// How much later the moves are in each further timing.
-const TIMING_STEP: Tick = Tick(2_000);
+const TIMING_STEP: Tick = Tick::from_millis(2);
 /// The longest time that is played before a moment.
-const LEAD_IN: Tick = Tick(8_000);
+const LEAD_IN: Tick = Tick::from_millis(8);
 
 /// The request that the student asks about.
 #[derive(Clone)]

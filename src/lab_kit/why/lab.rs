@@ -93,7 +93,7 @@ pub trait Explained: Rerun {
 
     /// Returns how long a rerun goes on after the anomaly.
     fn horizon(&self) -> Tick {
-        Tick(100_000)
+        Tick::from_millis(100)
     }
 
     /// Proposes changes, the most promising first. Those that change nothing or repeat another are skipped.

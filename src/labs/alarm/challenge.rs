@@ -50,7 +50,7 @@ pub fn measures() -> Table<Settings, AlertMetrics> {
 }
 
 fn minutes(text: &str) -> Result<Tick, String> {
-    whole::<u32>(text).map(|n| Tick(u64::from(n) * Tick::MINUTE.0))
+    whole::<u32>(text).map(|n| Tick::from_mins(u64::from(n)))
 }
 
 #[cfg(test)]

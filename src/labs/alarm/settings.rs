@@ -19,9 +19,9 @@ use crate::platform::query_values::{Choices, millionths, parse_duration_in, pars
 const OBJECTIVES: Choices<u32> = &[("99", 10_000), ("99.5", 5_000), ("99.9", 1_000), ("99.95", 500), ("99.99", 100)];
 /// Available run lengths.
 pub const LENGTHS: Choices<Tick> = &[
-    ("30m", Tick(30 * Tick::MINUTE.0)),
-    ("2h", Tick(2 * Tick::HOUR.0)),
-    ("12h", Tick(12 * Tick::HOUR.0)),
+    ("30m", Tick::from_mins(30)),
+    ("2h", Tick::from_hours(2)),
+    ("12h", Tick::from_hours(12)),
     ("1d", Tick::DAY),
     ("5d", Tick(5 * Tick::DAY.0)),
     ("30d", Tick(30 * Tick::DAY.0)),
@@ -49,7 +49,7 @@ impl Default for AlarmConfig {
         let run = Settings {
             per_hour: 100_000,
             allowed_ppm: 1_000,
-            curve: vec![ErrorSegment { from: Tick(10 * Tick::MINUTE.0), failing_ppm: 1_000_000 }],
+            curve: vec![ErrorSegment { from: Tick::from_mins(10), failing_ppm: 1_000_000 }],
             has_rule: [true; 3],
             has_short: true,
             n_failed_min: 1,

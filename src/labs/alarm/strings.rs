@@ -212,7 +212,7 @@ pub fn alert_resolved(rule: &AlertRule) -> String {
 /// Share of the 30-day error budget, in thousandths, that may be spent without a page.
 const USED_MAX: u64 = 100;
 /// Longest acceptable reset time.
-const RESET_TIME_MAX: Tick = Tick(30 * Tick::MINUTE.0);
+const RESET_TIME_MAX: Tick = Tick::from_mins(30);
 
 /// Returns a verdict for each alerting guarantee, violations first.
 pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {

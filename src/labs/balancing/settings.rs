@@ -46,7 +46,7 @@ const SLOWNESS: u16 = 3;
 const BUSY_DEFAULT: u16 = 90;
 const CHECKS: Choices<Option<Tick>> = &[("off", None), ("1s", Some(Tick::SECOND))];
 /// The latest time of the playhead and of a press.
-pub const AT_MAX: Tick = Tick(1_000 * Tick::SECOND.0);
+pub const AT_MAX: Tick = Tick::from_secs(1_000);
 
 /// Slider stops.
 const BUSY: &[u32] = &[10, 20, 30, 40, 50, 60, 70, 75, 80, 85, 90, 95, 98];
@@ -97,7 +97,7 @@ impl Default for BalancingConfig {
             n: 10,
             busy: BUSY_DEFAULT,
             arrivals: None,
-            service: Tick(100_000),
+            service: Tick::from_millis(100),
             timeout: Tick::SECOND,
             staleness: Tick::ZERO,
             fault: ServerFault::Healthy,
@@ -108,7 +108,7 @@ impl Default for BalancingConfig {
             limit: 100,
             n_requests: 50_000,
             seed: 1,
-            at: Tick(6 * Tick::SECOND.0),
+            at: Tick::from_secs(6),
             trace: None,
         }
     }
@@ -240,7 +240,7 @@ impl Config for BalancingConfig {
         row(
             "news",
             strings::STALENESS,
-            &DurationSetting { lens: lens!(staleness), min: Tick::ZERO, max: Tick(10 * Tick::SECOND.0) },
+            &DurationSetting { lens: lens!(staleness), min: Tick::ZERO, max: Tick::from_secs(10) },
         ),
         row("trouble", strings::FAULT, &FaultSetting),
         row(

@@ -20,7 +20,7 @@ use crate::viz::shapes::{
 /// With more workers than this, a server is drawn as one box.
 const N_WORKER_BOXES_MAX: usize = 4;
 /// Highest mean response time that Ana is happy with.
-const ACCEPTABLE_MEAN: Tick = Tick(600_000);
+const ACCEPTABLE_MEAN: Tick = Tick::from_millis(600);
 /// The share of failed requests that Ana puts up with.
 const TOLERATED_FAILURES: f64 = 0.001;
 const LOAD_SIZE: [i32; 2] = [38, 18];

@@ -26,7 +26,7 @@ pub const NODE_CHOICES: [&str; 6] = ["2", "3", "4", "5", "6", "7"];
 pub const LIVE_NODES: u8 = 3;
 /// Up to this many servers, the default steps give each one its own client.
 const CLIENT_EACH_MAX: u8 = 5;
-const TIMEOUT_MAX: Tick = Tick(10_000_000);
+const TIMEOUT_MAX: Tick = Tick::from_secs(10);
 /// The live bank, which released links select with `live=on`.
 const BANK_QUERY: &str = "live=130ms&story=bank&lat=3ms&timeout=14ms&do=";
 
@@ -178,11 +178,11 @@ impl Default for CapConfig {
         CapConfig {
             show: Show::Both,
             nodes,
-            latency: Latency::Constant(Tick(5_000)),
+            latency: Latency::Constant(Tick::from_millis(5)),
             story,
             workload: Workload::Bank,
             merge: Conflicts::LastWriteWins,
-            timeout: Tick(50_000),
+            timeout: Tick::from_millis(50),
             sync: None,
             each: 80,
             scenario: Scenario::from_steps(&story.steps(nodes)),

@@ -70,7 +70,7 @@ impl Default for CommitConfig {
             is_view_of_b: false,
             rate: 100,
             latency: Tick::MILLISECOND,
-            force_time: Tick(5 * Tick::MILLISECOND.0),
+            force_time: Tick::from_millis(5),
             trace: None,
         }
     }

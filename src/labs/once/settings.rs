@@ -47,9 +47,9 @@ impl Default for OnceConfig {
             tied: None,
             numbered: KeyScope::Payment,
             first_try: FirstTry::Works,
-            hidden: Tick(30 * Tick::SECOND.0),
+            hidden: Tick::from_secs(30),
             tries_max: 5,
-            work: Tick(100 * Tick::MILLISECOND.0),
+            work: Tick::from_millis(100),
             kept: Some(Tick::DAY),
             crashes: 1,
         };

@@ -45,9 +45,9 @@ const CALLS: &[u32] = &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000];
 const SLOWNESS: &[u32] = &[1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const BUSY_DEFAULT: u16 = 80;
 /// The default of `at`, which lies after the end of every example.
-pub const AT_DEFAULT: Tick = Tick(6 * Tick::SECOND.0);
+pub const AT_DEFAULT: Tick = Tick::from_secs(6);
 /// Latest playhead position that a URL may specify. No run's playback ends later.
-pub const AT_MAX: Tick = Tick(1_000 * Tick::SECOND.0);
+pub const AT_MAX: Tick = Tick::from_secs(1_000);
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct QueuesConfig {
@@ -96,7 +96,7 @@ impl Default for QueuesConfig {
             n: 1,
             queueing: Queueing::Shared,
             work: ServiceTimeDist::Random,
-            service: Tick(100_000),
+            service: Tick::from_millis(100),
             slowness: 1,
             slo: Tick::SECOND,
             fan_out: 10,
@@ -212,7 +212,7 @@ impl Config for QueuesConfig {
         row(
             "promise",
             strings::SLO,
-            &DurationSetting { lens: lens!(slo), min: Tick::MILLISECOND, max: Tick(10 * Tick::MINUTE.0) },
+            &DurationSetting { lens: lens!(slo), min: Tick::MILLISECOND, max: Tick::from_mins(10) },
         ),
         row("calls", strings::FAN_OUT, &IntegerSetting { lens: lens!(fan_out), min: 1, max: 1_000, stops: CALLS })
             .advanced("more"),

@@ -120,7 +120,7 @@ pub fn queue_kind(setup: &Setup) -> String {
 /// Formats the mean wait, for the picture and its caption.
 pub fn mean_wait(run: &QueuesRun) -> String {
     match run.is_stable() {
-        true if run.mean_wait < Tick(50) => "0 ms".to_owned(),
+        true if run.mean_wait < Tick::from_micros(50) => "0 ms".to_owned(),
         true => format::response_time(run.mean_wait.0 as f64),
         false => "grows without bound".to_owned(),
     }

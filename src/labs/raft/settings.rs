@@ -19,7 +19,7 @@ use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_param};
 
 const SERVERS_MAX: u8 = 7;
-const CLIENT_TIMEOUT: Tick = Tick(500_000);
+const CLIENT_TIMEOUT: Tick = Tick::from_millis(500);
 /// The default scenario: the leader crashes, and a server with an outdated log campaigns first.
 pub const STEPS: &str = "0 write c0 r0 x=1;20 write c0 r0 x=2;45 partition r0 | r2;50 write c0 r0 x=3;70 crash r0;\
                          80 stand r2;120 stand r1";
@@ -43,7 +43,7 @@ pub const EXAMPLES: &[(&str, &str)] = &[
 ];
 
 /// Minimum and maximum heartbeat interval. The maximum also bounds the election timeout settings.
-const HEARTBEAT_RANGE: (Tick, Tick) = (Tick(5_000), Tick(10_000_000));
+const HEARTBEAT_RANGE: (Tick, Tick) = (Tick::from_millis(5), Tick::from_secs(10));
 
 const BYSTANDER: Choices<Option<u8>> = &[("none", None), ("r0", Some(0)), ("r1", Some(1)), ("r2", Some(2))];
 
@@ -80,10 +80,10 @@ impl Default for RaftConfig {
             has_pre_vote: false,
             has_sticky_leader: false,
             bystander: None,
-            heartbeat: Tick(50_000),
-            election_timeout: Tick(150_000),
-            election_jitter: Tick(150_000),
-            latency: Latency::Uniform { min: Tick(1_000), max: Tick(10_000) },
+            heartbeat: Tick::from_millis(50),
+            election_timeout: Tick::from_millis(150),
+            election_jitter: Tick::from_millis(150),
+            latency: Latency::Uniform { min: Tick::from_millis(1), max: Tick::from_millis(10) },
             loss: Decimal::default(),
             scenario: Scenario::from_steps(STEPS),
         }
@@ -156,7 +156,7 @@ impl RaftConfig {
             patience: CLIENT_TIMEOUT,
             routing: Routing::Own,
             // Leave time for an election after the last step, and for its consequences.
-            settle: self.election_timeout + self.election_jitter + Tick(100_000),
+            settle: self.election_timeout + self.election_jitter + Tick::from_millis(100),
             // The default steps assume that A is the leader.
             steps: if self.logs.is_some() && !self.has_own_run() { Vec::new() } else { self.scenario.steps.clone() },
             ..Setup::default()
@@ -178,7 +178,7 @@ impl SimConfig for RaftConfig {
     /// crashes.
     fn default_playhead(&self, end: Tick) -> Tick {
         let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
-        if is_default { Tick(69_000) } else { end }
+        if is_default { Tick::from_millis(69) } else { end }
     }
 }
 
@@ -251,7 +251,7 @@ impl Config for RaftConfig {
         row(
             "wait",
             strings::ELECTION_TIMEOUT,
-            &DurationSetting { lens: lens!(election_timeout), min: Tick(10_000), max: HEARTBEAT_RANGE.1 },
+            &DurationSetting { lens: lens!(election_timeout), min: Tick::from_millis(10), max: HEARTBEAT_RANGE.1 },
         ),
         row(
             "spread",

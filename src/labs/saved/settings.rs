@@ -68,10 +68,10 @@ impl Default for SavedConfig {
             has_checksum: true,
             force: FsyncMode::Works,
             group_size: 1,
-            force_time: Tick(5 * Tick::MILLISECOND.0),
+            force_time: Tick::from_millis(5),
             rate: 100,
             flush_interval: Tick::SECOND,
-            checkpoint: Tick(30 * Tick::SECOND.0),
+            checkpoint: Tick::from_secs(30),
             mtbf: Tick::DAY,
             cut_after: None,
             arrived: None,
@@ -151,7 +151,7 @@ impl Config for SavedConfig {
         row(
             "takes",
             strings::FORCE_TIME_LABEL,
-            &DurationSetting { lens: lens!(force_time), min: Tick(10), max: Tick::SECOND },
+            &DurationSetting { lens: lens!(force_time), min: Tick::from_micros(10), max: Tick::SECOND },
         )
         .in_advanced_panel(),
         row(
@@ -163,14 +163,14 @@ impl Config for SavedConfig {
         row(
             "every",
             strings::FLUSH_INTERVAL_LABEL,
-            &DurationSetting { lens: lens!(flush_interval), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
+            &DurationSetting { lens: lens!(flush_interval), min: Tick::MILLISECOND, max: Tick::from_secs(10) },
         )
         .in_advanced_panel()
         .hint(strings::FLUSH_INTERVAL_HINT),
         row(
             "checkpoint",
             strings::CHECKPOINT_LABEL,
-            &DurationSetting { lens: lens!(checkpoint), min: Tick::SECOND, max: Tick(10 * Tick::MINUTE.0) },
+            &DurationSetting { lens: lens!(checkpoint), min: Tick::SECOND, max: Tick::from_mins(10) },
         )
         .in_advanced_panel(),
         row("failure", strings::MTBF_LABEL, &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR })

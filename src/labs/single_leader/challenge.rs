@@ -79,7 +79,7 @@ fn time_limit(label: &str, bound: &Bound<Tick>, time: Option<Tick>) -> Condition
 fn losing_crash(config: &LeaderConfig, experiment: &Experiment) -> Option<(u8, Tick)> {
     let answers =
         experiment.recording.operations().iter().filter(|it| it.outcome.is_done()).filter_map(|it| it.returned);
-    let times: Vec<Tick> = answers.map(|at| at + Tick(1)).collect();
+    let times: Vec<Tick> = answers.map(|at| at + Tick::from_micros(1)).collect();
     let crashes = (0..config.n_replicas()).flat_map(|replica| times.iter().map(move |at| (replica, *at)));
     crashes.into_iter().find(|(replica, at)| {
         let mut config = config.clone();

@@ -91,7 +91,7 @@ struct WorkingProps {
 #[component]
 fn Working(&WorkingProps { ref config, at }: &WorkingProps) -> Html {
     // A live run is simulated a second at a time, and not on every frame.
-    let until = Tick((at.0 / Tick::SECOND.0 + 1) * Tick::SECOND.0);
+    let until = Tick::from_secs(at.0 / Tick::SECOND.0 + 1);
     let history = use_memo((config.clone(), until), |(config, until)| history(config, *until));
     let Some((rules, set)) = config.in_sync_rules().zip(history.until(at).last()) else { return Html::default() };
     let rows = working(rules, config.n_replicas(), *set).into_iter().map(|(label, text)| row(label, vec![text]));

@@ -29,10 +29,10 @@ use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::cluster::view_model::AnyTrace;
 
 /// Batching interval of asynchronous replication.
-const BATCH: Tick = Tick(24_000);
-const CLIENT_TIMEOUT: Tick = Tick(30_000);
+const BATCH: Tick = Tick::from_millis(24);
+const CLIENT_TIMEOUT: Tick = Tick::from_millis(30);
 /// Time between rounds of one write and one read.
-const PERIOD: Tick = Tick(30_000);
+const PERIOD: Tick = Tick::from_millis(30);
 
 /// The role of a follower that is not in the in-sync set.
 pub const OUT_OF_SYNC: &str = "out of sync";
@@ -196,7 +196,7 @@ impl LivePicture for LeaderConfig {
 
 impl LeaderConfig {
     pub(super) fn live_setup(&self) -> Setup {
-        with_clients(self.setup(), 2, Tick(6_000), CLIENT_TIMEOUT)
+        with_clients(self.setup(), 2, Tick::from_millis(6), CLIENT_TIMEOUT)
     }
 
     pub(super) fn phase(&self, from: Tick) -> Phase<WithOptions<Batched>> {

@@ -15,7 +15,7 @@ use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::client_stats::Latencies;
 
 /// Start-up time of a cold standby in the comparison.
-const COLD_STARTUP: Tick = Tick(60_000);
+const COLD_STARTUP: Tick = Tick::from_millis(60);
 
 /// A variation of the settings under which the scenario is rerun.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

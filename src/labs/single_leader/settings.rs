@@ -20,17 +20,17 @@ use crate::platform::query::{self, QueryParams};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_duration_in, parse_latency, steps_param};
 
 const FOLLOWERS_MAX: u8 = 5;
-pub const CLIENT_TIMEOUT: Tick = Tick(100_000);
+pub const CLIENT_TIMEOUT: Tick = Tick::from_millis(100);
 /// The default scenario: a stale read, a fresh read and a leader crash.
 pub const STEPS: &str = "0 write c0 x=1;30 write c0 x=2;36 read c1 x;60 read c2 x;80 crash r0;150 write c1 x=3;\
                          180 restart r0;240 read c0 x";
 /// Interval at which the leader retransmits unacknowledged entries.
-const RETRY: Tick = Tick(30_000);
+const RETRY: Tick = Tick::from_millis(30);
 
 /// Range of the ping interval, the failover timeout and the standby's start-up time.
-const DURATION_RANGE: (Tick, Tick) = (Tick::MILLISECOND, Tick(10_000_000));
+const DURATION_RANGE: (Tick, Tick) = (Tick::MILLISECOND, Tick::from_secs(10));
 /// Maximum service time of a write at the leader.
-const SERVICE_MAX: Tick = Tick(1_000_000);
+const SERVICE_MAX: Tick = Tick::from_secs(1);
 
 const APPLY: Choices<Apply> = &[("log", Apply::InOrder), ("key", Apply::PerKey)];
 const READS: Choices<Reads> =
@@ -92,22 +92,22 @@ impl Default for LeaderConfig {
             acks: 0,
             kafka: None,
             min_in_sync: 2,
-            max_lag: Tick(40_000),
-            lag: Latency::Constant(Tick(10_000)),
+            max_lag: Tick::from_millis(40),
+            lag: Latency::Constant(Tick::from_millis(10)),
             apply: Apply::InOrder,
             reads: Reads::Any,
             routing: Routing::Own,
             has_failover: true,
             failover: Failover {
-                ping: Tick(20_000),
-                timeout: Tick(30_000),
+                ping: Tick::from_millis(20),
+                timeout: Tick::from_millis(30),
                 majority: true,
                 fencing: true,
                 startup: Tick::ZERO,
             },
             options: Options::default(),
             service: Tick::ZERO,
-            latency: Latency::Constant(Tick(2_000)),
+            latency: Latency::Constant(Tick::from_millis(2)),
             loss: Decimal::default(),
             duplication: Decimal::default(),
             scenario: Scenario::from_steps(STEPS),
@@ -201,7 +201,7 @@ impl SimConfig for LeaderConfig {
     /// but still replicating.
     fn default_playhead(&self, end: Tick) -> Tick {
         let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
-        if is_default { Tick(32_000) } else { end }
+        if is_default { Tick::from_millis(32) } else { end }
     }
 }
 

@@ -206,7 +206,7 @@ pub fn goal_any_crash(losing: Option<(u8, Tick)>, is_lost_anyway: bool) -> Condi
         Some(_) if is_lost_anyway => ConditionText::now(goal, "there is a loss even without that"),
         Some((replica, at)) => {
             let server = display_name(Endpoint::Replica(replica));
-            let time = strings::duration(at - Tick(1));
+            let time = strings::duration(at - Tick::from_micros(1));
             ConditionText::now(goal, format!("there is a loss if {server} crashes just after {time}"))
         }
         None => goal.into(),

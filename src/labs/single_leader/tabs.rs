@@ -88,5 +88,8 @@ pub fn action_menu(page: &LeaderPage) -> Html {
         ClientOpButton { label: strings::WRITE, key, action: None },
         ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    page.action_menu(&MenuOptions { operations: &operations, slow: Tick(20_000), skew_us: None }, placeholder())
+    page.action_menu(
+        &MenuOptions { operations: &operations, slow: Tick::from_millis(20), skew_us: None },
+        placeholder(),
+    )
 }

@@ -334,7 +334,7 @@ const WASTE_MAX: u32 = 100;
 /// Highest acceptable load amplification, in attempts per 1,000 requests.
 const LOAD_MAX: u32 = 1_200;
 /// A recovery within this time after the incident counts as immediate.
-const RECOVERY_TIME_MAX: Tick = Tick(5_000_000);
+const RECOVERY_TIME_MAX: Tick = Tick::from_secs(5);
 
 /// Says when the service recovered.
 pub fn recovered(recovery: Recovery) -> String {

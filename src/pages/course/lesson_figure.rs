@@ -52,7 +52,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
         (None, Some(node)) => Html::VRef(node.clone()),
         (None, None) => html! { <p class="waiting" data-announce="">{ "Loading the picture …" }</p> },
     };
-    let from = figure.from_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
+    let from = figure.from_ms.map(|ms| Tick::from_millis(u64::from(ms)));
     let on_choose = {
         let selected = selected.clone();
         let time = time.clone();

@@ -36,7 +36,7 @@ const KINDS: &[MessageStyle] = &[
     MessageStyle { label: "Reply", shape: Shape::Diamond, is_reply: true },
 ];
 /// Delay added to a server that the user slows down.
-const SLOW: Tick = Tick(10_000);
+const SLOW: Tick = Tick::from_millis(10);
 
 /// The run being displayed.
 #[derive(Clone)]

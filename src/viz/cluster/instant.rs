@@ -15,7 +15,7 @@ use super::view_model::{ClientResult, ClusterRun, Expression, Panel, Speech};
 /// The bubble of a client whose result a question may be about.
 pub const UNKNOWN: &str = "?";
 /// One second of a live run on screen, for a time scale of 1.
-const READING_TIME: Tick = Tick(10_000);
+const READING_TIME: Tick = Tick::from_millis(10);
 
 /// How a run is shown, which decides how long its results stay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

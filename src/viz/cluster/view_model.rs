@@ -463,7 +463,7 @@ impl Speech {
 }
 
 /// How long a client's bubble reports a lost write, even though the client keeps writing.
-const LOSS_DURATION: Tick = Tick(25_000);
+const LOSS_DURATION: Tick = Tick::from_millis(25);
 
 /// Builds the speech bubbles of a panel from events in any order.
 #[derive(Default)]

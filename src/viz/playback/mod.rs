@@ -162,7 +162,7 @@ impl Playhead {
     /// Seeks to the last event at least `by` earlier, but not before `from`.
     pub fn go_back(&self, by: Tick, from: Tick) {
         let wanted = Tick(self.now().0.saturating_sub(by.0)).max(from);
-        let stop = self.clock.stop_before(wanted + Tick(1));
+        let stop = self.clock.stop_before(wanted + Tick::from_micros(1));
         self.seek(stop.unwrap_or(from).max(from));
     }
 

@@ -72,7 +72,7 @@ impl Timeline for Clip {
     }
 
     fn stop_after(&self, at: Tick) -> Option<Tick> {
-        (at < self.0).then(|| at + Tick(1))
+        (at < self.0).then(|| at + Tick::from_micros(1))
     }
 
     fn stop_before(&self, at: Tick) -> Option<Tick> {

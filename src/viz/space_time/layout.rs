@@ -91,14 +91,14 @@ const MESSAGES_EASY: u64 = 40;
 impl Window {
     /// Returns the window of the whole run.
     pub fn whole(index: &TraceIndex) -> Window {
-        Window { from: Tick::ZERO, to: index.end().max(Tick(1)) }
+        Window { from: Tick::ZERO, to: index.end().max(Tick::from_micros(1)) }
     }
 
     /// Returns a window around `at` with about `MESSAGES_EASY` messages. Short runs are shown whole.
     pub fn near(index: &TraceIndex, at: Tick) -> Window {
         let records = index.recording().journeys();
         let n_messages = records.len() as u64;
-        let end = index.end().max(Tick(1));
+        let end = index.end().max(Tick::from_micros(1));
         if n_messages <= MESSAGES_EASY * 3 / 2 {
             return Window::whole(index);
         }

@@ -48,9 +48,9 @@ pub struct AlertRule {
 
 /// The rules of the SRE Workbook, fastest first.
 pub const RULES: [AlertRule; 3] = [
-    AlertRule { long: Tick::HOUR, short: Tick(5 * Tick::MINUTE.0), rate_tenths: 144, is_page: true },
-    AlertRule { long: Tick(6 * Tick::HOUR.0), short: Tick(30 * Tick::MINUTE.0), rate_tenths: 60, is_page: true },
-    AlertRule { long: Tick(3 * Tick::DAY.0), short: Tick(6 * Tick::HOUR.0), rate_tenths: 10, is_page: false },
+    AlertRule { long: Tick::HOUR, short: Tick::from_mins(5), rate_tenths: 144, is_page: true },
+    AlertRule { long: Tick::from_hours(6), short: Tick::from_mins(30), rate_tenths: 60, is_page: true },
+    AlertRule { long: Tick(3 * Tick::DAY.0), short: Tick::from_hours(6), rate_tenths: 10, is_page: false },
 ];
 
 /// A segment of the error curve: from `from` onwards, `failing_ppm` requests per million fail.

@@ -390,7 +390,7 @@ impl Parser {
         let mut units = short.into_iter().chain(Period::ALL.map(|period| (period.word(), Some(period))));
         let Some((_, per)) = units.find(|(word, _)| self.eat_word(word)) else { return Err(self.expected_here(UNIT)) };
         // The shorter month of the other calendar must not round the life down to nothing.
-        if !(Tick(2)..=Tick::MAX_TYPED).contains(&mean_life(failures, per, Calendar::Average)) {
+        if !(Tick::from_micros(2)..=Tick::MAX_TYPED).contains(&mean_life(failures, per, Calendar::Average)) {
             return Err(invalid);
         }
         Ok(Rating::Rate { failures, per, mttr: self.repair()? })

@@ -14,7 +14,7 @@ use crate::tick::Tick;
 /// Response time of the cache.
 pub const HIT_TIME: Tick = Tick::MILLISECOND;
 /// Time that the database takes for one query.
-pub const QUERY_TIME: Tick = Tick(100_000);
+pub const QUERY_TIME: Tick = Tick::from_millis(100);
 
 /// Configuration of the cache and its database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

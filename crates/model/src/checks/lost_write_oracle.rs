@@ -259,9 +259,15 @@ fn seen_by_majority(
     history.iter().map(|old| old.id).collect()
 }
 
-const CONSENSUS: CasPaxos = CasPaxos { timeout: Tick(50_000), retry_pause_max: Tick(10_000), n_tries_max: 9 };
-const FAILOVER: Failover =
-    Failover { ping: Tick(20_000), timeout: Tick(20_000), majority: true, fencing: true, startup: Tick::ZERO };
+const CONSENSUS: CasPaxos =
+    CasPaxos { timeout: Tick::from_millis(50), retry_pause_max: Tick::from_millis(10), n_tries_max: 9 };
+const FAILOVER: Failover = Failover {
+    ping: Tick::from_millis(20),
+    timeout: Tick::from_millis(20),
+    majority: true,
+    fencing: true,
+    startup: Tick::ZERO,
+};
 
 #[test]
 fn leaderless_loses_a_write_that_the_later_one_never_saw() {
@@ -336,7 +342,7 @@ fn run_and_compare<P: Protocol>(protocol: P, steps: &str, seed: u64, seen: SeenF
     let (steps, bad) = parse_steps(steps);
     assert_eq!(bad, []);
     let network = NetworkSetup { latency: "1ms..9ms".parse().expect("a latency"), ..NetworkSetup::default() };
-    let setup = Setup { seed, n_clients: 3, network, settle: Tick(500_000), steps, ..Setup::default() };
+    let setup = Setup { seed, n_clients: 3, network, settle: Tick::from_millis(500), steps, ..Setup::default() };
     let instrumented = Instrumented(protocol);
     let run = run(&instrumented, &setup);
     let replicas: Vec<_> = run.replicas.iter().map(|(replica, _)| replica).collect();
@@ -348,7 +354,7 @@ fn check_agrees_with_the_oracle_on_random_runs() {
     let n_lost = Cell::new([0; 4]);
     let config = Config { cases: 400, failure_persistence: None, ..Config::default() };
     let result = TestRunner::new(config).run(&(scenario(), any::<u64>(), 0u8..3), |(steps, seed, n)| {
-        let leaderless = Leaderless { anti_entropy: Some(Tick(50_000)), ..Leaderless::new(3, 2, n + 1) };
+        let leaderless = Leaderless { anti_entropy: Some(Tick::from_millis(50)), ..Leaderless::new(3, 2, n + 1) };
         let single = SingleLeader { acks: n, failover: Some(FAILOVER), ..SingleLeader::new(3) };
         let now = [
             run_and_compare(leaderless, &steps, seed, seen_leaderless),

@@ -32,7 +32,7 @@ use crate::tick::Tick;
 use crate::version::VersionVector;
 
 /// Virtual time between steps, long enough for every lease or record of recent contact to expire.
-const PAUSE: Tick = Tick(10 * Tick::SECOND.0);
+const PAUSE: Tick = Tick::from_secs(10);
 /// Message limit per delivery round, which stops servers that would message each other for ever.
 const MESSAGES_MAX: usize = 1_000;
 /// Maximum number of elections tried at the end to obtain a leader.

@@ -333,7 +333,7 @@ impl<P: Protocol> Successors<'_, P> {
 
 /// Returns the next whole millisecond after `at`, which keeps the steps' text short.
 pub fn next_ms(at: Tick) -> Tick {
-    Tick((at.0 / 1_000 + 1) * 1_000)
+    Tick::from_millis(at.0 / 1_000 + 1)
 }
 
 fn request_action(client: u8, replica: u8, key: u8, action: Command) -> Action {

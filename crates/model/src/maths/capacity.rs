@@ -24,7 +24,7 @@ const UTILISATION_MAX: u64 = 85;
 /// Maximum number of servers in a run. Larger fleets are simulated as this many faster servers.
 pub const SERVERS_MAX: u32 = 100;
 /// Duration of the simulated outage, its start time, and the maximum length of the run.
-const OUTAGE: [Tick; 3] = [Tick(10_000_000), Tick(10_000_000), Tick(320_000_000)];
+const OUTAGE: [Tick; 3] = [Tick::from_secs(10), Tick::from_secs(10), Tick::from_secs(320)];
 /// Retry budget of the mitigated run, in retries per hundred requests.
 pub const BUDGET_PERCENT: u8 = 10;
 /// Queue limits that the mitigated run chooses from.

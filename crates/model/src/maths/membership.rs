@@ -80,7 +80,7 @@ pub fn phi_quantile(phi: u8, intervals: Intervals) -> u64 {
 }
 
 /// Lower bound on the standard deviation that a detector assumes.
-const DEVIATION_MIN: Tick = Tick(100_000);
+const DEVIATION_MIN: Tick = Tick::from_millis(100);
 
 /// Returns the time without a heartbeat after which φ reaches its threshold, given the threshold's [`phi_quantile`] and
 /// the count (at least 1), sum and sum of squares of the observed intervals in milliseconds.

@@ -90,7 +90,7 @@ pub fn conclusive_end(settings: &Settings) -> Tick {
         _ => Tick::ZERO,
     };
     let end = settings.incident_end() + Tick::MINUTE + after;
-    Tick(end.0.div_ceil(Tick::SECOND.0) * Tick::SECOND.0)
+    Tick::from_secs(end.0.div_ceil(Tick::SECOND.0))
 }
 
 /// Returns the number of retries sent during the outage.

@@ -178,7 +178,7 @@ impl Setup {
         rule: BalancingPolicy::Random,
         busy_percent: 80,
         work: ServiceTimeDist::Random,
-        service: Tick(100_000),
+        service: Tick::from_millis(100),
         slowness: 1,
         is_failing: false,
         news: Tick::ZERO,

@@ -62,13 +62,13 @@ impl Breaker {
             window,
             failed_percent,
             n_min,
-            open_for: Tick(open_s * Tick::SECOND.0),
+            open_for: Tick::from_secs(open_s),
             n_trials,
         };
         match self {
             Breaker::Resilience4j => defaults(Window::Calls(100), 50, 100, 60, 10),
-            Breaker::Polly => defaults(Window::Time(Tick(30_000_000)), 10, 100, 5, 1),
-            Breaker::Hystrix => defaults(Window::Time(Tick(10_000_000)), 50, 20, 5, 1),
+            Breaker::Polly => defaults(Window::Time(Tick::from_secs(30)), 10, 100, 5, 1),
+            Breaker::Hystrix => defaults(Window::Time(Tick::from_secs(10)), 50, 20, 5, 1),
             Breaker::Gobreaker => defaults(Window::Row, 100, 6, 60, 1),
         }
     }

@@ -44,7 +44,7 @@ pub const BUDGET_WINDOW: u32 = 1_000;
 /// The first backoff delay; each further one doubles.
 pub const BASE_BACKOFF: Tick = Tick::SECOND;
 /// Duration of a [`Slot`].
-pub const SLOT: Tick = Tick(100_000);
+pub const SLOT: Tick = Tick::from_millis(100);
 
 /// Delay before a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -142,9 +142,9 @@ impl Settings {
         drops_expired: false,
         breaker: None,
         trouble: Incident::Stopped,
-        trouble_at: Tick(20_000_000),
-        trouble_for: Tick(10_000_000),
-        end: Tick(120_000_000),
+        trouble_at: Tick::from_secs(20),
+        trouble_for: Tick::from_secs(10),
+        end: Tick::from_mins(2),
         seed: 1,
     };
 

@@ -120,7 +120,7 @@ impl ServiceOutcome {
         let half = Tick::SECOND.0 * u64::from(settings.n_servers) / 2;
         let is_wasted = |second: &&[Slot]| second.iter().map(|slot| slot.wasted.0).sum::<u64>() > half;
         let n_wasted = later.chunks(SLOTS_IN_SECOND).take_while(is_wasted).count();
-        Recovery::After(Tick(n_wasted as u64 * Tick::SECOND.0))
+        Recovery::After(Tick::from_secs(n_wasted as u64))
     }
 
     /// Sums a counter over the whole run.

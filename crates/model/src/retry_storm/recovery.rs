@@ -76,7 +76,7 @@ pub(super) fn recovery(settings: &Settings, slots: &[Slot]) -> Recovery {
 
 /// Returns whether the service was unable to answer in a second, or `None` if nothing put it to the test.
 fn is_stalled(settings: &Settings, at_s: u64, second: &Totals) -> Option<bool> {
-    let start = Tick(at_s * Tick::SECOND.0);
+    let start = Tick::from_secs(at_s);
     let is_in_incident = settings.trouble_at <= start && start + Tick::SECOND <= settings.incident_end();
     if is_in_incident && matches!(settings.trouble, Incident::Stopped | Incident::Down) {
         return Some(true);

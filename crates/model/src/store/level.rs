@@ -7,13 +7,13 @@ use crate::quorum_system::Quorum;
 use crate::tick::Tick;
 
 /// The round trip inside a region.
-pub const LOCAL_ROUND_TRIP: Tick = Tick(2_000);
+pub const LOCAL_ROUND_TRIP: Tick = Tick::from_millis(2);
 /// The default round trip between any two regions.
-pub const REMOTE_ROUND_TRIP: Tick = Tick(82_000);
+pub const REMOTE_ROUND_TRIP: Tick = Tick::from_millis(82);
 /// The shortest round trip between regions.
-pub const REMOTE_ROUND_TRIP_MIN: Tick = Tick(4_000);
+pub const REMOTE_ROUND_TRIP_MIN: Tick = Tick::from_millis(4);
 /// The longest round trip between regions.
-pub const REMOTE_ROUND_TRIP_MAX: Tick = Tick(400_000);
+pub const REMOTE_ROUND_TRIP_MAX: Tick = Tick::from_millis(400);
 
 /// The replies that a request waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

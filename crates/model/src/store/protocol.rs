@@ -25,9 +25,9 @@ use crate::quorum_system::members;
 use crate::tick::Tick;
 
 /// How long a coordinator waits for replies, unless the regions are [far apart](Cluster::timeout).
-pub const TIMEOUT: Tick = Tick(200_000);
+pub const TIMEOUT: Tick = Tick::from_millis(200);
 /// How late a write is sent to the nodes that a scenario delays, unless the regions are [far apart](Cluster::write_delay).
-pub const WRITE_DELAY: Tick = Tick(150_000);
+pub const WRITE_DELAY: Tick = Tick::from_millis(150);
 
 impl Cluster {
     /// Returns how long a coordinator waits for replies: [`TIMEOUT`], and more if the round trip is above its default.

@@ -18,9 +18,9 @@ pub const EVENTS_MAX: usize = 200;
 /// The number of batches in which a joining node receives its data.
 pub const N_BATCHES: u8 = 6;
 /// The time from the writer's result to the read.
-pub(super) const READ_PAUSE: Tick = Tick(10_000);
+pub(super) const READ_PAUSE: Tick = Tick::from_millis(10);
 /// The time from the reader's result to the next write.
-pub(super) const WRITE_PAUSE: Tick = Tick(40_000);
+pub(super) const WRITE_PAUSE: Tick = Tick::from_millis(40);
 /// The time that a message takes inside a region.
 pub(super) const LOCAL_DELAY: Tick = Tick(LOCAL_ROUND_TRIP.0 / 2);
 

@@ -19,7 +19,7 @@ use crate::kit::{Copy, found, saved, written};
 pub struct Mine;
 
 /// The interval at which a server sends its values to its peers.
-const GOSSIP_INTERVAL: Tick = Tick(20_000);
+const GOSSIP_INTERVAL: Tick = Tick::from_millis(20);
 
 #[derive(Clone, Debug, Default)]
 pub struct Server {

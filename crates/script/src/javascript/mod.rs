@@ -157,7 +157,7 @@ impl JsCluster {
                 out.answer(number(client) as u8, answer(OpId(number(first)), value));
             }
             // A background timer, so that periodic gossip does not keep the run alive for ever.
-            "timer" => out.background(Tick(u64::from(number(second)) * 1_000), number(first)),
+            "timer" => out.background(Tick::from_millis(u64::from(number(second))), number(first)),
             "cancel" => server.cancelled_timers.push(number(first)),
             "lead" => out.lead(number(first) as u16),
             "follow" => out.follow(),

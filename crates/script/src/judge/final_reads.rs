@@ -69,7 +69,7 @@ impl FinalPhase {
             return steps;
         }
         let mut wait = |ms: u64| {
-            at = (at + Tick(ms * 1_000)).min(AT_MAX);
+            at = (at + Tick::from_millis(ms)).min(AT_MAX);
             at
         };
         if !self.repairs.is_empty() {

@@ -28,9 +28,9 @@ use self::final_reads::{FinalPhase, PAUSES_MS, last_time};
 use self::reads::KeyHistory;
 use crate::challenges::{Challenge, Checkable, CheckedRun, Failure, FinalReads, N_CLIENTS, Scenario};
 
-const CLIENT_TIMEOUT: Tick = Tick(50_000);
+const CLIENT_TIMEOUT: Tick = Tick::from_millis(50);
 /// How long timers keep firing after the last response.
-const SETTLE: Tick = Tick(5_000);
+const SETTLE: Tick = Tick::from_millis(5);
 /// The message loss rate in runs with a random network, in parts per million.
 const LOSS_PPM: u32 = 200_000;
 /// The event limit, above which a run is a message storm. It allows every server to gossip once a millisecond.
@@ -66,7 +66,7 @@ impl Challenge {
             ..Setup::default()
         };
         if scenario.seed > 0 {
-            setup.network.latency = Latency::Uniform { min: Tick(1_000), max: Tick(10_000) };
+            setup.network.latency = Latency::Uniform { min: Tick::from_millis(1), max: Tick::from_millis(10) };
             setup.network.loss_ppm = if self.has_losses { LOSS_PPM } else { 0 };
         }
         setup

@@ -39,7 +39,7 @@ fn clip(props: &StaticViewProps) -> RunClip {
         diagram_with_result(if second(at) == 0 { &as_asked } else { &config }, true, shown)
     };
     RunClip {
-        stops: (0..=end).map(|second| Tick(second * Tick::SECOND.0)).collect(),
+        stops: (0..=end).map(Tick::from_secs).collect(),
         frame: Rc::new(frame),
         caption: Rc::new(move |at| lines[..lines.len().min(second(at) as usize)].join("\n")),
         result: Rc::new(|_| None),

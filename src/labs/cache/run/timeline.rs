@@ -12,13 +12,13 @@ use crate::viz::playback::event_list::index_from_events;
 use crate::viz::playback::trace_index::TraceIndex;
 
 /// Time from one operation to the next, in which the database can work off a stampede. Links and content rely on it.
-pub const INTERVAL: Tick = Tick(2 * Tick::SECOND.0);
+pub const INTERVAL: Tick = Tick::from_secs(2);
 /// Playback speed of the operations, in simulated microseconds per second.
 const SPEED: u64 = 1_200_000;
 
 /// Builds the playback index, which is the same for every cold start. The visualisation reads its data from the run.
 pub fn trace_index() -> Rc<TraceIndex> {
-    let seconds = (1..=END_S).map(|second| Tick(u64::from(second) * Tick::SECOND.0));
+    let seconds = (1..=END_S).map(|second| Tick::from_secs(u64::from(second)));
     index_from_events(seconds.map(|at| (at, format::whole_seconds(at))).collect(), String::new(), END)
 }
 

@@ -26,7 +26,7 @@ pub const ZIPF_MAX: u16 = 150;
 /// Maximum number of typed requests. `NAME_MAX` is the maximum length of a key's name.
 pub const TYPED_MAX: usize = 40;
 const NAME_MAX: usize = 3;
-pub const END: Tick = Tick(END_S as u64 * Tick::SECOND.0);
+pub const END: Tick = Tick::from_secs(END_S as u64);
 
 const VIEWS: Choices<View> =
     &[("photos", View::Photos), ("steps", View::Typed), ("morning", View::ColdStart), ("rules", View::Policies)];
@@ -129,7 +129,7 @@ impl Default for CacheConfig {
             n_users: 1,
             typed: "1 2 3 4 5 1 2 3 4 5".to_owned(),
             n_slots: 4,
-            read_interval: Tick(10 * Tick::SECOND.0),
+            read_interval: Tick::from_secs(10),
             time_to_live: Tick::MINUTE,
             seed: 1,
             at: END,

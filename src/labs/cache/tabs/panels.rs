@@ -65,7 +65,7 @@ pub fn guarantees(props: &CacheTabProps) -> Html {
         name: name.to_owned(),
         status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
         sentence,
-        show_at: outage.filter(|_| !holds).map(|(first, _)| Tick(u64::from(first + 1) * Tick::SECOND.0)),
+        show_at: outage.filter(|_| !holds).map(|(first, _)| Tick::from_secs(u64::from(first + 1))),
     };
     let mut lines = [
         line(strings::ANSWERED, outage.is_none(), strings::answered(run)),

@@ -31,7 +31,7 @@ impl CapConfig {
     /// Returns the measures without a bar. Latencies are labelled from 20 ms.
     pub fn measures(&self) -> Measures {
         let latency = match self.latency {
-            Latency::Constant(latency) if latency >= Tick(20_000) => Some(latency),
+            Latency::Constant(latency) if latency >= Tick::from_millis(20) => Some(latency),
             _ => None,
         };
         Measures { latency, ..Measures::default() }

@@ -33,7 +33,7 @@ use crate::viz::avatar::Expression;
 const CP_READ: usize = 2;
 const AP_READ: usize = 3;
 /// The moment in [`Split::query`] that the problem's picture shows.
-const JUST_PARTITIONED: Tick = Tick(45_000);
+const JUST_PARTITIONED: Tick = Tick::from_millis(45);
 
 pub const SOURCE: ProblemSource<CapConfig> = ProblemSource { numbered, ask };
 

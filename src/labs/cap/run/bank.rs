@@ -32,12 +32,12 @@ use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::time_order::sort_by_time;
 
 /// Simulated duration of a month.
-const MONTH: Tick = Tick(56_000);
+const MONTH: Tick = Tick::from_millis(56);
 /// Lead-in of each month's run, during which the balance is written.
-const LEAD_IN: Tick = Tick(60_000);
+const LEAD_IN: Tick = Tick::from_millis(60);
 /// When Ana and Ben withdraw, from the start of the month.
-const ANA_WITHDRAWS_AT: Tick = Tick(2_000);
-const BEN_WITHDRAWS_AT: Tick = Tick(26_000);
+const ANA_WITHDRAWS_AT: Tick = Tick::from_millis(2);
+const BEN_WITHDRAWS_AT: Tick = Tick::from_millis(26);
 /// The balance at the start of each month.
 const BALANCE: i64 = 100;
 /// The servers that Ana and Ben use.
@@ -119,7 +119,7 @@ impl CapConfig {
         let setup = Setup {
             n_replicas: 3,
             n_clients: 2,
-            network: NetworkSetup { client_delay: Tick(3_000), ..setup.network },
+            network: NetworkSetup { client_delay: Tick::from_millis(3), ..setup.network },
             steps: parse_steps(steps).0,
             ..setup
         };
@@ -171,7 +171,7 @@ fn after_repair(faults: Vec<Action>, repaired: &Links) -> Vec<Action> {
 fn simulate_month<P: Protocol<Message: Essential> + Clone + 'static>(protocol: P, setup: &Setup) -> Month {
     let phase = Phase { from: Tick::ZERO, protocol: protocol.clone(), round: Round::default() };
     let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
-    let run = play(setup, &[phase], LEAD_IN + MONTH + Tick(40_000), &mut |snapshot| {
+    let run = play(setup, &[phase], LEAD_IN + MONTH + Tick::from_millis(40), &mut |snapshot| {
         // Events of the lead-in count as time zero.
         let at = Tick(snapshot.at.0.saturating_sub(LEAD_IN.0));
         servers[usize::from(snapshot.replica)]

@@ -30,7 +30,7 @@ use crate::viz::wording::{Narrate, Wording};
 /// The servers that Ana and Ben use.
 pub const COORDINATORS: [u8; 2] = [0, 2];
 /// One-way latency between a client and its server.
-const CLIENT_DELAY: Tick = Tick(3_000);
+const CLIENT_DELAY: Tick = Tick::from_millis(3);
 
 /// One system's run.
 struct SystemRun {
@@ -92,7 +92,8 @@ fn run_system<P: Explainable<Message: Essential>>(
     // A refusal must arrive before its client gives up.
     let client_timeout = config.timeout + CLIENT_DELAY + CLIENT_DELAY + Tick::MILLISECOND;
     let setup = Setup { n_replicas: 3, ..with_clients(config.setup(), 2, CLIENT_DELAY, client_timeout) };
-    let phases = [Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(client_timeout + Tick(3_000)) }];
+    let phases =
+        [Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(client_timeout + Tick::from_millis(3)) }];
     let mut servers = vec![TimeSeries::default(); 3];
     let run = play(&setup, &phases, until, &mut |snapshot| {
         let server = single_value_server(&protocol, snapshot, ValueStyle::Latest);
@@ -148,7 +149,7 @@ fn round(slot: Tick) -> Round {
         key: parse_builtin("x"),
         request,
         after: None,
-        pause: start + Tick(2_000),
+        pause: start + Tick::from_millis(2),
     };
     let turns = vec![turn(0, Request::Count, Tick::ZERO), turn(1, Request::Read, slot)];
     Round { turns, period: slot + slot, ..Round::default() }

@@ -143,7 +143,7 @@ fn details(props: &CapTabProps) -> Html {
 /// Renders the action menu. An action applies to all systems at the playhead.
 pub fn action_menu(page: &SimPage<CapConfig>) -> Html {
     let buttons = client_ops(page.config().story);
-    let options = MenuOptions { operations: &buttons, slow: Tick(60_000), skew_us: None };
+    let options = MenuOptions { operations: &buttons, slow: Tick::from_millis(60), skew_us: None };
     page.action_menu(&options, hint(strings::FORK_HINT))
 }
 

@@ -70,7 +70,7 @@ pub fn delay(props: &CapTabProps) -> Html {
     let on_slide = {
         let session = props.session().clone();
         Callback::from(move |(ms, is_gesture): (i32, bool)| {
-            let timeout = Tick(u64::from(ms.unsigned_abs()) * 1_000);
+            let timeout = Tick::from_millis(u64::from(ms.unsigned_abs()));
             session.change(is_gesture, move |config| config.timeout = timeout);
         })
     };
@@ -84,7 +84,7 @@ pub fn delay(props: &CapTabProps) -> Html {
         value_text: labels::duration(timeout),
     };
     let slow = change_config(props.session(), |config| {
-        config.latency = Latency::Constant(Tick(20_000));
+        config.latency = Latency::Constant(Tick::from_millis(20));
         config.scenario.steps = config.without_faults().scenario.steps;
     });
     panel(

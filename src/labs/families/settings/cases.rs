@@ -37,7 +37,7 @@ impl Case {
     /// Returns the steps, timed so that they mean the same at any distance between the data centres.
     pub fn steps(self, config: &FamiliesConfig) -> Vec<Step> {
         // With less, the run would end before the leaders of the multi-leader design have retransmitted.
-        let timeout = config.peer_timeout().max(Tick(120_000));
+        let timeout = config.peer_timeout().max(Tick::from_millis(120));
         let after = |millis: u64, n_timeouts: u64| ms(Tick(millis * 1_000 + n_timeouts * timeout.0));
         // A failover takes up to one ping interval, a timeout and an election.
         let after_failover = after(100, 2);

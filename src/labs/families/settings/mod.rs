@@ -26,7 +26,7 @@ use crate::platform::query_values::{Choices, n_clients, parse_builtin, parse_lat
 /// Number of data centres, each with one replica and one client.
 pub const SITES: u8 = 3;
 /// Maximum one-way latency between data centres.
-const WAN_LATENCY_MAX: Tick = Tick(500_000);
+const WAN_LATENCY_MAX: Tick = Tick::from_millis(500);
 /// The default scenario: clients write, one data centre is partitioned off while both sides keep writing, the partition
 /// heals, and clients read.
 const STEPS: &str = "0 write c0 x=1;200 write c1 y=1;400 read c2 x;600 partition r2 c2 | r0 r1 c0 c1;\
@@ -74,7 +74,7 @@ impl Default for FamiliesConfig {
     fn default() -> Self {
         FamiliesConfig {
             clients: Clients::Fixed,
-            wan_latency: Tick(40_000),
+            wan_latency: Tick::from_millis(40),
             latency: Latency::Constant(Tick::MILLISECOND),
             acks: 1,
             has_failover: true,
@@ -91,7 +91,7 @@ impl FamiliesConfig {
     /// Returns the single-leader protocol, with the leader in the first data centre.
     pub fn single_leader(&self) -> SingleLeader {
         let failover = Failover {
-            ping: Tick(100_000),
+            ping: Tick::from_millis(100),
             timeout: self.peer_timeout(),
             majority: true,
             fencing: true,

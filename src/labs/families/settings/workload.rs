@@ -10,7 +10,7 @@ use crate::platform::query_values::parse_builtin;
 
 /// The server that a client turns to while its own is down. Ana's own is A, and Ben's is B.
 pub const FALLBACK: u8 = 2;
-const THINK_TIME: Tick = Tick(2_000);
+const THINK_TIME: Tick = Tick::from_millis(2);
 
 impl FamiliesConfig {
     /// Returns the simulator setup of a live run.
@@ -40,7 +40,7 @@ impl FamiliesConfig {
         let half = self.half_round();
         let period = Tick(2 * self.half_round().0);
         let (turns, pause, period) = match self.clients {
-            Clients::Fixed => (vec![ana_writes, ben_reads], Tick(10_000), Tick(110_000)),
+            Clients::Fixed => (vec![ana_writes, ben_reads], Tick::from_millis(10), Tick::from_millis(110)),
             Clients::InTurn => (vec![ana_writes, ben_reads, turn(1, Request::Count, None, half)], Tick::ZERO, period),
             Clients::Together => {
                 let ben_writes = turn(1, Request::Count, None, THINK_TIME + Tick::MILLISECOND);

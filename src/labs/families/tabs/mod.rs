@@ -153,6 +153,6 @@ pub fn action_menu(props: &FamiliesTabProps) -> Html {
         },
         ClientOpButton { label: strings::READ_CART, key: parse_builtin("cart"), action: Some(Command::Read) },
     ];
-    let actions = MenuOptions { operations: &operations, slow: Tick(200_000), skew_us: Some(-200_000) };
+    let actions = MenuOptions { operations: &operations, slow: Tick::from_millis(200), skew_us: Some(-200_000) };
     page.action_menu(&actions, hint(strings::FORK_HINT))
 }

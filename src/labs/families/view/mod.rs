@@ -171,7 +171,7 @@ fn fault_button(comparison: &Comparison, actions: &Actions, selection: &UseState
         let open = move |_| selection.set(ControlsState { selected: Some(Selection::Replica(0)), ..*selection });
         return button(strings::MORE_FAULTS, Callback::from(open));
     }
-    let is_partitioned = comparison.lanes[0].faults_at(actions.playhead.at + Tick(100)).is_partitioned();
+    let is_partitioned = comparison.lanes[0].faults_at(actions.playhead.at + Tick::from_micros(100)).is_partitioned();
     let onclick = actions.handler(Actions::toggle_partition).reform(move |_| is_partitioned);
     html! { <button type="button" {onclick}>{ if is_partitioned { strings::HEAL } else { strings::CUT_OFF } }</button> }
 }

@@ -73,7 +73,7 @@ impl HealingConfig {
 
 /// Converts whole seconds to ticks.
 pub fn seconds(n: u32) -> Tick {
-    Tick(u64::from(n) * Tick::SECOND.0)
+    Tick::from_secs(u64::from(n))
 }
 
 /// Converts a time to whole seconds, rounded down.
@@ -147,7 +147,7 @@ impl Config for HealingConfig {
                 control: Control::Hidden,
             },
         ),
-        state_row("at", &DurationSetting { lens: AT, min: Tick::ZERO, max: Tick(3_600 * Tick::SECOND.0) }),
+        state_row("at", &DurationSetting { lens: AT, min: Tick::ZERO, max: Tick::from_secs(3_600) }),
     ];
 
     fingerprint_field!(trace);

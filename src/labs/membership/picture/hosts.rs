@@ -72,7 +72,7 @@ impl LivePicture for MembershipConfig {
             (true, true) => ("Deliver its heartbeats", Action::Release(Some(target))),
             (true, false) => ("Delay its heartbeats", Action::Hold(target)),
             (false, true) => ("Back to normal speed", Action::Slow(server, Tick::ZERO)),
-            (false, false) => ("Delay messages to it by 500 ms", Action::Slow(server, Tick(500_000))),
+            (false, false) => ("Delay messages to it by 500 ms", Action::Slow(server, Tick::from_millis(500))),
         }]
     }
 

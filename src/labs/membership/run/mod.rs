@@ -43,7 +43,7 @@ impl MembershipRun {
 
     /// Converts a count into a mean rate per second over the run.
     pub fn per_second(&self, n: u64) -> u64 {
-        let length = self.experiment.recording.end().max(Tick(1)).0;
+        let length = self.experiment.recording.end().max(Tick::from_micros(1)).0;
         (n * Tick::SECOND.0 + length / 2) / length
     }
 }

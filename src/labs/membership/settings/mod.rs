@@ -93,10 +93,10 @@ impl Default for MembershipConfig {
             ack_timeout: timeout,
             fanout: n_told,
             gossip_interval: gossip,
-            heartbeat_timeout: Tick(5 * Tick::SECOND.0),
+            heartbeat_timeout: Tick::from_secs(5),
             phi: 8,
             intervals: Intervals::Normal,
-            latency: Latency::Uniform { min: Tick(1_000), max: Tick(10_000) },
+            latency: Latency::Uniform { min: Tick::from_millis(1), max: Tick::from_millis(10) },
             loss: Decimal::default(),
             large_cluster_size: 100,
             scenario: Scenario::from_steps(STEPS),
@@ -176,7 +176,7 @@ impl SimConfig for MembershipConfig {
     /// the crashed node.
     fn default_playhead(&self, end: Tick) -> Tick {
         let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
-        if is_default { Tick(3_500_000) } else { end }
+        if is_default { Tick::from_millis(3_500) } else { end }
     }
 }
 
@@ -222,23 +222,23 @@ impl Config for MembershipConfig {
         row(
             "every",
             strings::EVERY,
-            &DurationSetting { lens: lens!(interval), min: Tick(100_000), max: Tick(10 * Tick::SECOND.0) },
+            &DurationSetting { lens: lens!(interval), min: Tick::from_millis(100), max: Tick::from_secs(10) },
         ),
         row(
             "answer",
             strings::ACK_TIMEOUT,
-            &DurationSetting { lens: lens!(ack_timeout), min: Tick(10_000), max: Tick(10 * Tick::SECOND.0) },
+            &DurationSetting { lens: lens!(ack_timeout), min: Tick::from_millis(10), max: Tick::from_secs(10) },
         ),
         row("fanout", strings::FANOUT, &SliderSetting { lens: lens!(fanout), min: 1, max: |_| 5 }),
         row(
             "gossip",
             strings::GOSSIP_INTERVAL,
-            &DurationSetting { lens: lens!(gossip_interval), min: Tick(100_000), max: Tick(2 * Tick::SECOND.0) },
+            &DurationSetting { lens: lens!(gossip_interval), min: Tick::from_millis(100), max: Tick::from_secs(2) },
         ),
         row(
             "silence",
             strings::HEARTBEAT_TIMEOUT,
-            &DurationSetting { lens: lens!(heartbeat_timeout), min: Tick(100_000), max: Tick::MINUTE },
+            &DurationSetting { lens: lens!(heartbeat_timeout), min: Tick::from_millis(100), max: Tick::MINUTE },
         ),
         row("phi", strings::PHI, &SliderSetting { lens: lens!(phi), min: 1, max: |_| 16 }),
         row(

@@ -15,7 +15,7 @@ use crate::labs::membership::run::record::ClusterRecord;
 use crate::viz::cluster::actions::link_between;
 
 /// The effect of a press ends at a multiple of this, which keeps the times of later presses readable.
-const GRID: Tick = Tick(100_000);
+const GRID: Tick = Tick::from_millis(100);
 /// How many probe intervals a press plays if it changes nothing.
 const N_QUIET_INTERVALS: u64 = 3;
 

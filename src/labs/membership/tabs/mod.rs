@@ -133,7 +133,7 @@ fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
 
 /// Renders the menu of actions on the cluster at the playhead.
 pub fn action_menu(page: &SimPage<MembershipConfig>) -> Html {
-    let actions = MenuOptions { operations: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
+    let actions = MenuOptions { operations: &[], slow: Tick::from_secs(6), skew_us: None };
     let Some(system) = page.system() else { return placeholder() };
     let n = usize::from(page.config().servers);
     let hold = match page.controls(system).selected() {

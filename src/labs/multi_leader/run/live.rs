@@ -27,8 +27,8 @@ use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::view_model::{AnyTrace, LabData};
 
 /// One-way latency between a client and a replica.
-const CLIENT_LATENCY: Tick = Tick(5_000);
-const CLIENT_TIMEOUT: Tick = Tick(24_000);
+const CLIENT_LATENCY: Tick = Tick::from_millis(5);
+const CLIENT_TIMEOUT: Tick = Tick::from_millis(24);
 /// Client ids.
 const ANA: u8 = 0;
 const BEN: u8 = 1;
@@ -143,16 +143,20 @@ fn replica_view(values: &[i64], is_up: bool) -> ServerView {
 
 impl MultiConfig {
     fn phase(&self, from: Tick) -> Phase<MultiLeader> {
-        let protocol = MultiLeader { conflicts: self.conflicts, retry: Tick(30_000), ..MultiLeader::new(2) };
+        let protocol = MultiLeader { conflicts: self.conflicts, retry: Tick::from_millis(30), ..MultiLeader::new(2) };
         let key = parse_builtin("x");
         let round_request =
             |client, target, request, pause| RoundRequest { client, whom: target, key, request, after: None, pause };
         let turns = vec![
             round_request(ANA, RequestTarget::Replica(0), Request::Count, Tick::ZERO),
-            round_request(CLEO, RequestTarget::Replica(1), Request::Count, self.gap + Tick(100)),
-            round_request(BEN, RequestTarget::InTurn(2), Request::Read, Tick(25_000)),
+            round_request(CLEO, RequestTarget::Replica(1), Request::Count, self.gap + Tick::from_micros(100)),
+            round_request(BEN, RequestTarget::InTurn(2), Request::Read, Tick::from_millis(25)),
         ];
-        Phase { from, protocol, round: Round { turns, pause: Tick(3_000), period: Tick(39_000), ..Round::default() } }
+        Phase {
+            from,
+            protocol,
+            round: Round { turns, pause: Tick::from_millis(3), period: Tick::from_millis(39), ..Round::default() },
+        }
     }
 
     fn live_setup(&self) -> Setup {

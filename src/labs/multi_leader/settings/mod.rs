@@ -30,9 +30,9 @@ const SITES: (u8, u8) = (2, 3);
 /// Maximum number of followers per leader.
 const FOLLOWERS_MAX: u8 = 2;
 /// Maximum one-way latency between data centres.
-const WAN_LATENCY_MAX: Tick = Tick(200_000);
+const WAN_LATENCY_MAX: Tick = Tick::from_millis(200);
 /// Maximum delay between Ana's write and Cleo's in live mode.
-const GAP_MAX: Tick = Tick(12_000);
+const GAP_MAX: Tick = Tick::from_millis(12);
 /// Maximum counter in the version vectors that the user compares.
 pub const COUNT_MAX: u8 = 5;
 
@@ -135,12 +135,12 @@ impl Default for MultiConfig {
             followers: 1,
             topology: Topology::AllToAll,
             conflicts: Conflicts::LastWriteWins,
-            wan_latency: Tick(50_000),
+            wan_latency: Tick::from_millis(50),
             routing: Routing::Sticky,
             latency: Latency::Constant(Tick::MILLISECOND),
             loss: Decimal::default(),
             duplication: Decimal::default(),
-            gap: Tick(12_000),
+            gap: Tick::from_millis(12),
             compared: COMPARED,
             scenario: Scenario::from_steps(Workload::Register.steps()),
         }
@@ -258,7 +258,7 @@ impl SimConfig for MultiConfig {
     /// flight.
     fn default_playhead(&self, end: Tick) -> Tick {
         let is_default = steps_param(&self.scenario.steps, self.workload.steps()).is_none();
-        if is_default { Tick(226_000) } else { end }
+        if is_default { Tick::from_millis(226) } else { end }
     }
 }
 

@@ -17,7 +17,7 @@ use crate::viz::cluster::actions::link_between;
 /// The key of the shopping cart.
 pub const CART: &str = "cart";
 /// The effect of a press ends at a multiple of this, which keeps the times of later presses readable.
-const GRID: Tick = Tick(10_000);
+const GRID: Tick = Tick::from_millis(10);
 /// The most steps that one press adds.
 const STEPS_PER_PRESS: usize = 2;
 

@@ -88,7 +88,7 @@ fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {
 pub fn action_menu(page: &SimPage<MultiConfig>) -> Html {
     let operations = client_operations(page.config().workload);
     page.action_menu(
-        &MenuOptions { operations: &operations, slow: Tick(40_000), skew_us: Some(5_000_000) },
+        &MenuOptions { operations: &operations, slow: Tick::from_millis(40), skew_us: Some(5_000_000) },
         placeholder(),
     )
 }

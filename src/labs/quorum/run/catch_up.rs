@@ -16,7 +16,7 @@ const ANTI_ENTROPY: Term = Term { text: "anti-entropy", id: "anti-entropy", tone
 /// The most shelves under one holder. Further hints share the last one.
 const SHELVES_MAX: usize = 2;
 /// The least time for which a transfer stays in the picture after it has arrived.
-const LINGER: Tick = Tick(5_000);
+const LINGER: Tick = Tick::from_millis(5);
 
 /// The newest write that is held for some replicas.
 #[derive(Debug, Clone, PartialEq)]

@@ -43,7 +43,7 @@ const TWO_WRITERS: &LiveStrings = &LiveStrings {
 };
 
 /// A run with a longer round trip plays faster, or a request would take many seconds on screen.
-const NEAR_MAX: Tick = Tick(30_000);
+const NEAR_MAX: Tick = Tick::from_millis(30);
 const FAR: &LiveStrings = &LiveStrings { time_scale: 5, ..*<QuorumConfig as LiveWords>::STRINGS };
 const TWO_WRITERS_FAR: &LiveStrings = &LiveStrings { time_scale: FAR.time_scale, ..*TWO_WRITERS };
 
@@ -51,7 +51,7 @@ const TWO_WRITERS_FAR: &LiveStrings = &LiveStrings { time_scale: FAR.time_scale,
 const TWO_NOTES_N_MAX: u8 = 4;
 
 /// The time that a server spends on a message. One that missed a write has less to do, so it replies first.
-const WORK: Tick = Tick(1_200);
+const WORK: Tick = Tick::from_micros(1_200);
 
 impl LiveRun for QuorumConfig {
     const COUNTERS: &'static [Counter] = COUNTERS;
@@ -193,10 +193,15 @@ fn workload(coordinators: Coordinators, config: &QuorumConfig) -> Round {
     Round {
         turns: vec![
             round_request(0, Request::Count, None, Tick::ZERO),
-            round_request(1, if config.ben_writes { Request::Count } else { Request::Read }, Some(0), Tick(2_000)),
+            round_request(
+                1,
+                if config.ben_writes { Request::Count } else { Request::Read },
+                Some(0),
+                Tick::from_millis(2),
+            ),
         ],
-        pause: Tick(4_000 * time_scale),
-        period: Tick(30_000 * time_scale),
+        pause: Tick::from_millis(4 * time_scale),
+        period: Tick::from_millis(30 * time_scale),
         work: if config.has_head_start() { WORK } else { Tick::ZERO },
         n_workers: coordinators.0,
     }
@@ -245,7 +250,7 @@ impl QuorumConfig {
         Setup {
             n_replicas: coordinators.n_replicas(),
             steps: self.scenario.steps.iter().map(|step| coordinators.redirect(step, keeps_siblings)).collect(),
-            ..with_clients(self.setup(), 2, Tick::ZERO, self.live_timeout() + Tick(2_000))
+            ..with_clients(self.setup(), 2, Tick::ZERO, self.live_timeout() + Tick::from_millis(2))
         }
     }
 

@@ -29,7 +29,7 @@ impl Explained for QuorumConfig {
     }
 
     fn horizon(&self) -> Tick {
-        Tick(4 * self.timeout.0).max(Tick(100_000))
+        Tick(4 * self.timeout.0).max(Tick::from_millis(100))
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {

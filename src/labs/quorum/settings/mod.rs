@@ -32,9 +32,9 @@ pub const N_MAX: u8 = faultline_model::maths::quorum::N_MAX;
 /// Maximum number of spare replicas.
 pub const SPARES_MAX: u8 = 3;
 /// Maximum coordinator timeout.
-const TIMEOUT_MAX: Tick = Tick(10_000_000);
+const TIMEOUT_MAX: Tick = Tick::from_secs(10);
 /// Maximum t, the time from a write to the read whose staleness is shown.
-const AFTER_MAX: Tick = Tick(60_000_000);
+const AFTER_MAX: Tick = Tick::from_secs(60);
 /// The default steps: two writes, a read just after the second, and a later read.
 pub const STEPS: &str = "0 write c0 r0 x=1;30 write c0 r0 x=2;33 read c1 r1 x;60 read c2 r2 x";
 
@@ -170,7 +170,7 @@ impl Default for QuorumConfig {
             w: 2,
             preferred: PreferredQuorums::default(),
             counting: Counting::Replicas,
-            latency: Latency::Uniform { min: Tick(2_000), max: Tick(8_000) },
+            latency: Latency::Uniform { min: Tick::from_millis(2), max: Tick::from_millis(8) },
             round_trips: RoundTrips::default(),
             repair: Repair::Off,
             conflicts: Conflicts::LastWriteWins,
@@ -180,12 +180,12 @@ impl Default for QuorumConfig {
             detects_failures: false,
             respects_causality: false,
             sync: None,
-            timeout: Tick(50_000),
+            timeout: Tick::from_millis(50),
             loss: Decimal::default(),
             duplication: Decimal::default(),
             is_fifo: false,
             node: parse_builtin("99"),
-            after: Tick(5_000),
+            after: Tick::from_millis(5),
             ben_writes: false,
             is_race_fair: false,
             open_panel: OpenPanel::None,
@@ -287,7 +287,7 @@ impl SimConfig for QuorumConfig {
     /// A custom run opens at its end, and the default run while messages are in flight.
     fn default_playhead(&self, end: Tick) -> Tick {
         let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
-        if is_default { Tick(35_000) } else { end }
+        if is_default { Tick::from_millis(35) } else { end }
     }
 }
 
@@ -401,7 +401,7 @@ impl Config for QuorumConfig {
     /// Raises a timeout that the new latency would nearly always exceed.
     fn follow_edit(&mut self, key: &str) {
         let round_trip_ms = self.latency.mean_ms(Leg::Write, true) + self.latency.mean_ms(Leg::Ack, true);
-        let round_trip = Tick(round_trip_ms.ceil() as u64 * Tick::MILLISECOND.0);
+        let round_trip = Tick::from_millis(round_trip_ms.ceil() as u64);
         if key == "lat" && round_trip >= self.timeout {
             self.timeout = (round_trip + round_trip).min(TIMEOUT_MAX);
         }

@@ -8,7 +8,7 @@ use super::{N_MAX, QuorumConfig};
 use crate::lab_kit::settings::setting::{Control, SettingValue};
 use crate::platform::query_values::parse_duration_in;
 
-const ROUND_TRIP_MIN: Tick = Tick(100);
+const ROUND_TRIP_MIN: Tick = Tick::from_micros(100);
 const ROUND_TRIP_MAX: Tick = Tick::SECOND;
 
 impl QuorumConfig {

@@ -176,5 +176,8 @@ pub fn action_menu(page: &SimPage<QuorumConfig>) -> Html {
         ClientOpButton { label: strings::WRITE, key, action: None },
         ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    page.action_menu(&MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: Some(-50_000) }, placeholder())
+    page.action_menu(
+        &MenuOptions { operations: &buttons, slow: Tick::from_millis(20), skew_us: Some(-50_000) },
+        placeholder(),
+    )
 }

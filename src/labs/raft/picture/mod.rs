@@ -46,7 +46,7 @@ impl LivePicture for RaftConfig {
             ("Reconnect it", Action::Heal(Some(links))),
             match is_slow {
                 Some(true) => ("Back to normal speed", Action::Slow(server, Tick::ZERO)),
-                _ => ("Slow it down", Action::Slow(server, Tick(5_000))),
+                _ => ("Slow it down", Action::Slow(server, Tick::from_millis(5))),
             },
         ]
     }

@@ -22,13 +22,13 @@ use crate::lab_kit::live::{
 use crate::labs::raft::settings::RaftConfig;
 use crate::viz::cluster::view_model::{AnyTrace, LabData};
 
-const CLIENT_TIMEOUT: Tick = Tick(40_000);
+const CLIENT_TIMEOUT: Tick = Tick::from_millis(40);
 /// The interval between rounds of requests.
-const PERIOD: Tick = Tick(36_000);
+const PERIOD: Tick = Tick::from_millis(36);
 /// In a run from given logs, the think time before the first write, which leaves time for an election, and before each
 /// later write.
-const FIRST_PAUSE: Tick = Tick(50_000);
-const PAUSE: Tick = Tick(18_000);
+const FIRST_PAUSE: Tick = Tick::from_millis(50);
+const PAUSE: Tick = Tick::from_millis(18);
 /// The row of the history chart that shows the leaders.
 const LEADER_ROW: u8 = 2;
 
@@ -46,7 +46,7 @@ impl LiveRun for RaftConfig {
         let first = config.logs.as_ref().map(|_| phase(Tick::ZERO, config, FIRST_PAUSE));
         let phases: Vec<_> =
             first.into_iter().chain(phases.iter().map(|(from, current)| phase(*from, current, PAUSE))).collect();
-        let setup = with_clients(config.setup(), 2, Tick(6_000), CLIENT_TIMEOUT);
+        let setup = with_clients(config.setup(), 2, Tick::from_millis(6), CLIENT_TIMEOUT);
         let mut history = ClusterHistory::new(&phases[0].protocol, &setup);
         let raft = config.protocol();
         let mut elections = Elections::default();

@@ -17,7 +17,7 @@ const SPLIT_BRAIN: Term = Term { text: "split brain", id: "split-brain", tone: T
 const LOG_REPAIR: Term = Term { text: "log repair", id: "log-repair", tone: Tone::Highlight };
 
 /// How long a follower keeps the label "log repair".
-const REPAIR_DURATION: Tick = Tick(20_000);
+const REPAIR_DURATION: Tick = Tick::from_millis(20);
 
 pub fn name(server: u8) -> &'static str {
     participant_name(Participant::Server(server))

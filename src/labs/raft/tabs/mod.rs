@@ -92,7 +92,7 @@ pub fn action_menu(page: &RaftPage) -> Html {
         ClientOpButton { label: strings::WRITE, key, action: None },
         ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    let options = MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: None };
+    let options = MenuOptions { operations: &buttons, slow: Tick::from_millis(20), skew_us: None };
     let can_campaign = |server: u8| {
         let run = run_until(&page.config().protocol_with_logs(), &page.config().setup(), page.playhead.at);
         let state = run.replicas.get(usize::from(server));

@@ -22,7 +22,7 @@ use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, message, select};
 
 /// When the chosen server times out in the live run, which is before any election timer can expire.
-const FIRST_TIMEOUT: Tick = Tick(2_000);
+const FIRST_TIMEOUT: Tick = Tick::from_millis(2);
 
 #[derive(Properties, PartialEq)]
 struct LogEditorProps {

@@ -22,7 +22,7 @@ use crate::platform::query_values::{
 };
 
 /// The end of a run.
-pub const TIME_MAX: Tick = Tick(30_000_000);
+pub const TIME_MAX: Tick = Tick::from_secs(30);
 pub const PLACEMENTS: Choices<Placement> = &[("ring", Placement::Ring), ("zone", Placement::Zone)];
 /// Whether nodes without a name of their own are named after their positions.
 pub const NAMINGS: Choices<bool> = &[("letters", false), ("position", true)];

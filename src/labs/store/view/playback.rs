@@ -43,7 +43,7 @@ pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>
     let has_moved = use_has_moved(session, (scenario.clone(), config.at, stop));
     let previous = use_mut_ref(|| None::<Playhead>);
     let reached = previous.borrow().as_ref().filter(|_| !has_moved).map_or(config.now(), Playhead::now);
-    let end = stop.unwrap_or(Tick((reached.0 / Tick::SECOND.0 + 2) * Tick::SECOND.0).min(TIME_MAX));
+    let end = stop.unwrap_or(Tick::from_secs(reached.0 / Tick::SECOND.0 + 2).min(TIME_MAX));
     let playable = use_memo((scenario.clone(), end), |(scenario, end)| Playable::new(scenario, *end));
     let on_rest = {
         let session = stop.is_none().then(|| session.clone());

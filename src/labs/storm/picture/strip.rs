@@ -22,7 +22,7 @@ const RESULTS: [UserResult; 5] =
 /// Renders the seconds up to `at`, with the lanes and a legend below them.
 pub fn strip(run: &Run, geometry: &Geometry, at: Tick) -> Html {
     let first_s = (at.0 / Tick::SECOND.0 + 1).saturating_sub(N_SECONDS);
-    let window = Tick(first_s * Tick::SECOND.0)..Tick((first_s + N_SECONDS) * Tick::SECOND.0);
+    let window = Tick::from_secs(first_s)..Tick::from_secs(first_s + N_SECONDS);
     let top = geometry.band_top + 8;
     let height = geometry.pick(60, 48);
     let placed = place(&columns(run, window.start, at), geometry, top + height, height);

@@ -111,7 +111,7 @@ impl Snapshot {
 
 /// Returns the time that is drawn for a playhead. An outage that lasts until the run ends is still on at its end.
 pub fn drawn_time(run: &Run, playhead: Tick) -> Tick {
-    playhead.min(run.settings().end - Tick(1))
+    playhead.min(run.settings().end - Tick::from_micros(1))
 }
 
 fn slot_at(run: &Run, at: Tick) -> Slot {

@@ -29,7 +29,7 @@ const INITIAL_SERVICE_TIME: Tick = from_ms(40);
 const TRIES_MAX: u8 = 4;
 const RUN_MAX_S: u16 = 900;
 /// Maximum length of a run.
-pub const RUN_MAX: Tick = Tick(RUN_MAX_S as u64 * Tick::SECOND.0);
+pub const RUN_MAX: Tick = Tick::from_secs(RUN_MAX_S as u64);
 
 /// The circuit breakers on offer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub enum BreakerChoice {
 
 /// Rules that suit a small run. The libraries' defaults need far more calls, or stay open for a minute.
 const SIMPLE_RULES: Defaults =
-    Defaults { window: Window::Row, failed_percent: 100, n_min: 5, open_for: Tick(5 * Tick::SECOND.0), n_trials: 1 };
+    Defaults { window: Window::Row, failed_percent: 100, n_min: 5, open_for: Tick::from_secs(5), n_trials: 1 };
 
 /// Backoff strategies with their names in the query string.
 const BACKOFFS: Choices<RetryBackoff> =
@@ -294,7 +294,7 @@ impl Config for StormConfig {
         row(
             "run",
             strings::RUN,
-            &Seconds { lens: lens!(run.end), min: Tick(10_000_000), max_s: RUN_MAX_S, is_typed: false },
+            &Seconds { lens: lens!(run.end), min: Tick::from_secs(10), max_s: RUN_MAX_S, is_typed: false },
         )
         .advanced("trouble-settings"),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }).advanced("trouble-settings"),
@@ -330,7 +330,7 @@ struct Seconds {
 
 impl SettingValue<StormConfig> for Seconds {
     fn read(&self, config: &mut StormConfig, text: &str) -> Result<(), String> {
-        let span = parse_duration_in(text, self.min, Tick(u64::from(self.max_s) * Tick::SECOND.0))?;
+        let span = parse_duration_in(text, self.min, Tick::from_secs(u64::from(self.max_s)))?;
         (self.lens.set)(config, span);
         Ok(())
     }

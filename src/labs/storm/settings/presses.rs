@@ -50,7 +50,7 @@ impl Press {
             Press::FallbackOn | Press::FallbackOff => 1,
         };
         let factor = if is_small(settings) { 1 } else { 3 };
-        Tick(seconds * factor * Tick::SECOND.0)
+        Tick::from_secs(seconds * factor)
     }
 }
 
@@ -68,7 +68,7 @@ impl PressableConfig for StormConfig {
         }
         press_list::insert(&mut self.presses, TimedPress { at: begins, press: *press });
         let until = (at + press.effect_duration(&self.run)).min(RUN_MAX);
-        let whole_seconds = Tick(until.0.div_ceil(Tick::SECOND.0) * Tick::SECOND.0);
+        let whole_seconds = Tick::from_secs(until.0.div_ceil(Tick::SECOND.0));
         self.run.end = self.run.end.max(whole_seconds);
         at..until
     }

@@ -15,8 +15,8 @@ use crate::ui::widgets::select;
 pub const EXAMPLE: Fleet = Fleet::new(Service {
     load: 300,
     servers: 8,
-    work: Tick(40_000),
-    timeout: Tick(300_000),
+    work: Tick::from_millis(40),
+    timeout: Tick::from_millis(300),
     tries: 3,
     hits_percent: 90,
     database: 400,

@@ -8,7 +8,7 @@ use crate::lab_kit::settings::service_inputs::LOAD_RANGE;
 use crate::ui::format::format_thousands;
 
 // The labs' limits. A test opens the links at each of them.
-const TIMEOUTS: std::ops::RangeInclusive<Tick> = Tick(10_000)..=Tick(30_000_000);
+const TIMEOUTS: std::ops::RangeInclusive<Tick> = Tick::from_millis(10)..=Tick::from_secs(30);
 const WORKERS_MAX: u32 = 20;
 const DATABASE_MAX: u32 = 10_000;
 const ERROR_BUDGETS_PPM: [u32; 5] = [10_000, 5_000, 1_000, 500, 100];

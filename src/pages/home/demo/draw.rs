@@ -22,7 +22,7 @@ const CUT_LINK: (Participant, Participant) = (Participant::Client(0), Participan
 /// Position of the scissors along that link, ahead of the paused write.
 const SCISSORS_AT: f64 = 0.74;
 /// How long the lost write takes to fall.
-const FALL: Tick = Tick(2_500);
+const FALL: Tick = Tick::from_micros(2_500);
 
 /// Renders both layouts, of which CSS shows the one that fits. `on_cut` is `None` once the link has been cut.
 pub fn demo_view(run: &DemoRun, at: Tick, on_cut: Option<&Callback<()>>) -> Html {

@@ -14,7 +14,7 @@ pub const SERVERS: u8 = 3;
 /// The coordinators of Ana and Ben.
 const COORDINATORS: [u8; 2] = [SERVERS, SERVERS + 1];
 /// The time of Ana's write. Before it, every server receives the old value.
-const BEGIN: Tick = Tick(100_000);
+const BEGIN: Tick = Tick::from_millis(100);
 
 /// The user's choices in the demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -74,7 +74,7 @@ pub struct DemoRun {
 
 impl DemoSettings {
     /// When the link is partitioned.
-    pub const PARTITION_AT: Tick = Tick(6_000);
+    pub const PARTITION_AT: Tick = Tick::from_millis(6);
 
     fn steps(self) -> String {
         let partition = if self.is_partitioned { "106 partition r3 | r2;" } else { "" };
@@ -86,8 +86,12 @@ impl DemoSettings {
 impl DemoRun {
     /// Simulates the scenario.
     pub fn simulate(scenario: DemoSettings) -> DemoRun {
-        let protocol = Leaderless { spares: 2, timeout: Tick(500_000), ..Leaderless::new(SERVERS, scenario.r, 2) };
-        let latency = faultline_model::maths::latency::Latency::Uniform { min: Tick(10_000), max: Tick(15_000) };
+        let protocol =
+            Leaderless { spares: 2, timeout: Tick::from_millis(500), ..Leaderless::new(SERVERS, scenario.r, 2) };
+        let latency = faultline_model::maths::latency::Latency::Uniform {
+            min: Tick::from_millis(10),
+            max: Tick::from_millis(15),
+        };
         let setup = Setup {
             seed: 2,
             n_replicas: protocol.n_replicas(),
@@ -137,7 +141,7 @@ impl DemoRun {
         });
         let read_at = trace.operations.get(2).map_or(Tick::ZERO, |read| since(read.invoked));
         keep_read_quorum(&mut hops, scenario.r);
-        let end = read_result.map_or(read_at, |(at, _)| at) + Tick(8_000);
+        let end = read_result.map_or(read_at, |(at, _)| at) + Tick::from_millis(8);
         DemoRun { settings: scenario, hops, stored, acked_at, read_at, read_result, end }
     }
 

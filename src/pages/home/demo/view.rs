@@ -11,7 +11,7 @@ use crate::platform::route::Route;
 use crate::viz::playback::{PlaySegment, animated, use_clip};
 
 /// How long before Ben's read the last step starts playing.
-const READ_LEAD_IN: Tick = Tick(2_000);
+const READ_LEAD_IN: Tick = Tick::from_millis(2);
 
 /// Simulated microseconds per millisecond on screen.
 const SPEED: u64 = 20;

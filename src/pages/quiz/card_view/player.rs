@@ -65,7 +65,7 @@ fn static_clip(props: &RunProps, draw: fn(&StaticViewProps) -> Html, viewport: V
     let scenario = if props.is_answered || before.is_empty() { &props.run.scenario } else { before }.clone();
     let from = u64::from(pause_ms.unwrap_or_default());
     let until = until_ms.map(u64::from);
-    let stop = |gap, until: u64| Tick((from + until.saturating_sub(from) * gap / N_EVEN_GAPS) * Tick::MILLISECOND.0);
+    let stop = |gap, until: u64| Tick::from_millis(from + until.saturating_sub(from) * gap / N_EVEN_GAPS);
     let frame = move |at: Tick| {
         let at = until.map(|_| format!("&at={}ms", at.0 / Tick::MILLISECOND.0)).unwrap_or_default();
         draw(&StaticViewProps { query: query::encode_query(&format!("{scenario}{at}")), viewport })
@@ -108,7 +108,7 @@ fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
         }
     });
     let pause = picture.pause_ms.map_or(Tick::ZERO, pause_time);
-    let stops = stops(&clip.stops, pause, picture.until_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0)));
+    let stops = stops(&clip.stops, pause, picture.until_ms.map(|ms| Tick::from_millis(u64::from(ms))));
     let position = |index: usize| Tick(index as u64 * GAP);
     let paused_at = position(stops.partition_point(|stop| *stop < pause));
     let end = position(stops.len() - 1);

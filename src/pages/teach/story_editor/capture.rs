@@ -23,7 +23,7 @@ const ASIDES: [&str; 5] = ["Press ", "This component ", "This group ", "These bl
 /// The words with which a proposed question names the replica whose reply decides.
 pub const REPLIES_FIRST: &str = "replies first";
 /// An action is timed up to a tenth of a millisecond after the playhead.
-const ACTION_ROOM: Tick = Tick(200);
+const ACTION_ROOM: Tick = Tick::from_micros(200);
 
 /// Returns the time at which a scene stops, or zero.
 pub fn end_of(scene: &str) -> Tick {

@@ -18,7 +18,7 @@ use crate::ui::widgets::{dynamic_text, radio_group};
 const N_LISTED_MAX: usize = 4;
 
 pub fn start_of(step: &StoryStep) -> Tick {
-    Tick(u64::from(step.from_ms) * 1_000)
+    Tick::from_millis(u64::from(step.from_ms))
 }
 
 /// Returns the stretch of a live run that the open place covers.

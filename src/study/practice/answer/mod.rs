@@ -251,7 +251,7 @@ fn time(text: &str, unit: Unit) -> Result<Tick, AnswerError> {
 
 fn unit_length(name: &str) -> Option<Tick> {
     Some(match time_unit(name).unwrap_or(name) {
-        "us" | "microsecond" | "microseconds" => Tick(1),
+        "us" | "microsecond" | "microseconds" => Tick::from_micros(1),
         "ms" => Tick::MILLISECOND,
         "s" => Tick::SECOND,
         "m" => Tick::MINUTE,

@@ -10,11 +10,11 @@ use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel, Participa
 use crate::viz::shapes::{Point, bezier_point, coord, curve_path};
 
 /// The longest time for which a message stays visible after it is sent.
-const VISIBLE_MAX: Tick = Tick(60_000);
+const VISIBLE_MAX: Tick = Tick::from_millis(60);
 /// Duration of a lost message's falling animation.
-const FALL: Tick = Tick(5_000);
+const FALL: Tick = Tick::from_millis(5);
 /// How long a lost message or a reply's trail stays visible.
-const LINGER: Tick = Tick(12_000);
+const LINGER: Tick = Tick::from_millis(12);
 
 /// Renders the messages in flight.
 pub fn messages(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {

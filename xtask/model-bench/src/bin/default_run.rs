@@ -14,16 +14,16 @@ const STEPS: &str = "0 write c0 r0 x=1;30 write c0 r0 x=2;33 read c1 r1 x;60 rea
 const N_RUNS: usize = 200;
 
 fn main() {
-    let latency = Latency::Uniform { min: Tick(2_000), max: Tick(8_000) };
+    let latency = Latency::Uniform { min: Tick::from_millis(2), max: Tick::from_millis(8) };
     let setup = Setup {
         n_clients: 3,
         network: NetworkSetup { latency, ..NetworkSetup::default() },
-        patience: Tick(100_000),
-        settle: Tick(10_000),
+        patience: Tick::from_millis(100),
+        settle: Tick::from_millis(10),
         steps: parse_steps(STEPS).0,
         ..Setup::default()
     };
-    let protocol = Leaderless { timeout: Tick(50_000), ..Leaderless::new(3, 2, 2) };
+    let protocol = Leaderless { timeout: Tick::from_millis(50), ..Leaderless::new(3, 2, 2) };
     model_bench::measure(|| {
         for _ in 0..N_RUNS {
             let run = run(black_box(&protocol), black_box(&setup));

@@ -9,7 +9,7 @@ use faultline_model::tick::Tick;
 const END_S: u64 = 136;
 
 fn main() {
-    let settings = Settings { end: Tick(END_S * Tick::SECOND.0), ..Settings::DEFAULT };
+    let settings = Settings { end: Tick::from_secs(END_S), ..Settings::DEFAULT };
     model_bench::measure(|| {
         let outcome = job::run(ServiceJob::new(black_box(&settings)));
         black_box(outcome).sum(|slot| slot.n_sent) as usize

@@ -15,7 +15,7 @@ const SEARCH_FACTOR: u32 = 20;
 /// Highest load, in requests a second, at which an outage is simulated.
 const SIMULATED_LOAD_MAX: u32 = 2_000;
 /// Longest timeout with which an outage is simulated.
-const SIMULATED_TIMEOUT_MAX: Tick = Tick(30_000_000);
+const SIMULATED_TIMEOUT_MAX: Tick = Tick::from_secs(30);
 /// Limits beyond which the least-connections simulation is too short to reach its steady state.
 const SIMULATED_WORKERS_MAX: u32 = 20;
 const SIMULATED_UTILISATION_MAX: f64 = 0.95;

@@ -123,8 +123,8 @@ impl Leaderless {
             has_hints: false,
             anti_entropy: None,
             conflicts: Conflicts::LastWriteWins,
-            timeout: Tick(50_000),
-            hint_after: Tick(20_000),
+            timeout: Tick::from_millis(50),
+            hint_after: Tick::from_millis(20),
         }
     }
 

@@ -22,7 +22,7 @@ pub(super) struct Broadcast {
 /// Retransmit multiplier: an update is sent this many times per decimal digit of the cluster size.
 const RETRANSMIT_MULT: u32 = 4;
 /// How long nodes that were declared dead still receive gossip, so that they can refute it.
-const GOSSIP_TO_THE_DEAD: Tick = Tick(30 * Tick::SECOND.0);
+const GOSSIP_TO_THE_DEAD: Tick = Tick::from_secs(30);
 
 impl Membership {
     /// Applies a membership update, whether received or generated locally.

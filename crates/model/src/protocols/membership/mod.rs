@@ -81,7 +81,7 @@ pub struct Swim {
 impl Default for Swim {
     /// Returns memberlist's LAN defaults.
     fn default() -> Swim {
-        Swim { timeout: Tick(500_000), n_helpers: 3, patience: 4, gossip: Tick(200_000), n_told: 3 }
+        Swim { timeout: Tick::from_millis(500), n_helpers: 3, patience: 4, gossip: Tick::from_millis(200), n_told: 3 }
     }
 }
 

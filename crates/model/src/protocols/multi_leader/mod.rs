@@ -105,7 +105,7 @@ impl MultiLeader {
             followers: 0,
             topology: Topology::AllToAll,
             conflicts: Conflicts::LastWriteWins,
-            retry: Tick(200_000),
+            retry: Tick::from_millis(200),
         }
     }
 

@@ -138,8 +138,8 @@ impl Raft {
     pub fn new(n: u8) -> Raft {
         Raft {
             n,
-            heartbeat: Tick(50_000),
-            timeout: (Tick(150_000), Tick(300_000)),
+            heartbeat: Tick::from_millis(50),
+            timeout: (Tick::from_millis(150), Tick::from_millis(300)),
             rules: SafetyRules::ALL,
             has_pre_vote: false,
             bystander: None,

@@ -20,9 +20,9 @@ use crate::world::{Run, Setup, run};
 /// Number of runs. Their seeds count up from 0.
 pub const N_RUNS: u32 = 1_000;
 /// Time of the final read, by which the last leader has contacted all servers.
-const LAST_READ: Tick = Tick(5_500_000);
+const LAST_READ: Tick = Tick::from_millis(5_500);
 /// Interval between one client's writes.
-const WRITES_EVERY: Tick = Tick(30_000);
+const WRITES_EVERY: Tick = Tick::from_millis(30);
 const N_CLIENTS: u8 = 3;
 /// Cost of one run in [`Job`] units.
 const UNITS_PER_RUN: u32 = 500;

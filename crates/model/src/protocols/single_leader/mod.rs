@@ -148,7 +148,7 @@ impl SingleLeader {
             reads: Reads::Any,
             failover: None,
             service: Tick::ZERO,
-            retry: Tick(20_000),
+            retry: Tick::from_millis(20),
         }
     }
 

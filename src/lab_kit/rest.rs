@@ -38,11 +38,13 @@ pub(crate) use lazy_rest;
 pub struct Rest<T: 'static> {
     handle: LazyHandle<&'static T>,
     was_missed: UseStateSetter<bool>,
+    /// Whether the panel has nothing to show until the rest has loaded.
+    is_awaited: bool,
 }
 
 impl<T> Clone for Rest<T> {
     fn clone(&self) -> Self {
-        Rest { handle: self.handle.clone(), was_missed: self.was_missed.clone() }
+        Rest { handle: self.handle.clone(), was_missed: self.was_missed.clone(), is_awaited: self.is_awaited }
     }
 }
 
@@ -61,8 +63,11 @@ impl<T> Rest<T> {
         functions
     }
 
-    /// Renders the tabs with `view`. Renders nothing while the rest loads, and an error if loading has failed.
+    /// Renders the tabs with `view`. Until then, a user who has opened one is told that it is loading, or has failed to.
     pub fn view(&self, view: impl FnOnce(&'static T) -> Html) -> Html {
+        if self.is_awaited && self.get().is_none() {
+            return self.message();
+        }
         self.handle.view(view)
     }
 
@@ -94,7 +99,8 @@ pub fn use_rest<T: 'static>(lazy: &'static LazyRest<T>, layout: &LabLayout) -> R
         Fetch::WhenIdle
     };
 
-    Rest { handle: use_lazy_when(lazy, fetch), was_missed: was_missed.setter() }
+    let is_awaited = layout.room.tab().is_some() || layout.mode.is_challenges();
+    Rest { handle: use_lazy_when(lazy, fetch), was_missed: was_missed.setter(), is_awaited }
 }
 
 /// Returns whether the frame shows something that comes with a lab's tabs.

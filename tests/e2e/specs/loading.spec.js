@@ -12,7 +12,7 @@ const LATE_CAUSES = ["single_leader"];
 
 /** Waits for more idle periods than a page of the site does before it fetches what it may need. */
 function idle(frame) {
-  return frame.evaluate(async () => {
+  return frame.locator("html").evaluate(async () => {
     for (let period = 0; period < 10; period += 1) await new Promise((resolve) => requestIdleCallback(resolve));
   });
 }
@@ -119,3 +119,21 @@ test("a tab is rendered once it opens, and keeps its folds until a setting chang
   await lab.sliderOf("r").fill("1");
   await expect(contents).toHaveCount(0);
 });
+
+for (const [role, name] of [["tab", "Theory"], ["button", "Challenges"]]) {
+  test(`${name} says that it is loading, if it is the first press in an embed`, async ({ page }) => {
+    await open(page, labPath("quorum", "embed=1"));
+    let release;
+    const held = new Promise((resolve) => (release = resolve));
+    await page.route("**/quorum_rest.bin", async (route) => {
+      await held;
+      await route.continue();
+    });
+    const message = page.getByRole("tabpanel").getByText("Fetching this part of the page");
+
+    await page.getByRole(role, { name }).click();
+    await expect(message).toBeInViewport();
+    release();
+    await expect(message).toHaveCount(0);
+  });
+}

@@ -309,6 +309,8 @@
     const all = new Map([...Object.entries(PARTS), ...Object.entries(isTask ? PARTS_OF_TASK : {}), ...parts]);
     locked = knownNames("lock", [...keys.keys()]);
     if (all.has("beside")) all.set("beside", SIDEBAR);
+    // The list and the predictions have this class too, and the app takes the goals off the list.
+    if (all.has("challenges")) all.set("challenges", ".challenges.goal");
     const hiddenNames = knownNames("hide", [...all.keys()]);
     // Only a tab's sections show whether anything of it is left.
     if (hiddenNames.some((name) => parts.has(name) && !OUTSIDE_TABS.includes(name))) raiseFlag("allTabs");

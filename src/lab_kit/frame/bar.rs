@@ -113,7 +113,10 @@ pub(super) fn mode_switch(layout: &LabLayout) -> Html {
         });
         html! { <button type="button" aria-pressed={is_current.to_string()} hidden={!is_offered} {onclick}>{ name }</button> }
     };
-    let has_challenges = !(embed::hides("panels") || embed::hides("challenges") && embed::hides("predictions"));
+    // A prediction brings its own scene, which a host's locks would bend.
+    let has_predictions = !embed::hides("predictions") && layout.access.can_replace_scene;
+    let has_goals = !embed::hides("challenges");
+    let has_challenges = !embed::hides("panels") && (has_goals || has_predictions);
     html! {
         <div class="modes" role="group" aria-label="Mode">
             { button("Story", Move::ResumeStory, mode.is_story(), layout.offers_story) }

@@ -599,3 +599,15 @@ test.describe("in a course page's frame", () => {
     await expect(page.locator(".tasks li:visible").last()).toBeInViewport();
   });
 });
+
+test("hiding the goals leaves the predictions, and Challenges goes if locks rule those out", async ({ page }) => {
+  const lab = await openLab(page, "quorum", "embed=1&hide=challenges");
+  await lab.challenges.selectPrediction(0);
+  await expect(lab.challenges.choices.first()).toBeVisible();
+  await lab.challenges.open();
+  await expect(lab.challenges.goals).toHaveCount(0);
+
+  await lab.open("embed=1&n=5&lock=n&hide=challenges");
+  await expect(lab.sliderOf("r")).toBeVisible();
+  await expect(lab.modes.button("Challenges")).toBeHidden();
+});

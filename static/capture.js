@@ -9,7 +9,7 @@
 /** What has no place in a picture that nobody can operate. */
 const OPERATED =
   "details:not(.fold[open]), button:not(.name button), select, textarea, .timeline, .fields, .toolbar, .tools, .deeds, .work, [hidden], " +
-  ".player, .selection, .guide";
+  ".player, .selection, .guide, .hidden-name";
 /** Parts of a drawing that only invite a press. */
 const AFFORDANCES = ".hand:is(.more, .box, .wire), .term-label :is(circle, .question-mark)";
 /** Sentences of a label that say how to operate a drawing. */

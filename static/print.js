@@ -17,7 +17,8 @@ const QR_MEDIUM_MAX = 12;
 const BORDER = 4;
 /** Controls that change no setting: they act, play, or ask. */
 const NO_SETTING =
-  ".timeline, .speed, .deeds, .deeds-of-lab, .act, .asked, .block-editor, .own-keys, .predictions, .challenges, .withheld, [hidden]";
+  ".timeline, .speed, .deeds, .deeds-of-lab, .act, .asked, .block-editor, .own-keys, .predictions, .challenges, .withheld, [hidden], " +
+  ".theme-choice";
 const SVG = "http://www.w3.org/2000/svg";
 
 /** A control's label without its hint and its options. */

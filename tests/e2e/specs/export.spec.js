@@ -1,7 +1,7 @@
 // Image export and printing. every-lab.spec.js exports each picture of each lab.
 import jsQR from "jsqr";
 import { finishPrinting, imageDialog, inspectSvg, print, rasterise } from "../pages/export.js";
-import { labField, labPage, openLabWithAllTabs } from "../pages/lab.js";
+import { labField, labPage, openLab, openLabWithAllTabs } from "../pages/lab.js";
 import { expect, knobsOf, STILL, test } from "../support/faultline.js";
 import { violations } from "../support/look.js";
 
@@ -60,6 +60,16 @@ test("a PNG has twice the resolution, and images are on white unless the page's 
   await images.dialog.getByLabel("On white").uncheck();
   await expect.poll(async () => (await images.save("SVG")).bytes.toString()).toContain('fill="rgb(31, 28, 25)"');
   await expect(page.locator("html")).not.toHaveAttribute("data-theme", "light");
+});
+
+test("the description for screen readers is not drawn into an image", async ({ page }) => {
+  const lab = await openLab(page, "cap", "mode=play");
+  await lab.waitUntilLoaded();
+  const images = imageDialog(lab);
+  await images.open();
+  await images.dialog.getByLabel("With a caption and the link").uncheck();
+  await expect(lab.description).toContainText("Ana uses");
+  await expect.poll(async () => (await images.save("SVG")).bytes.toString()).not.toMatch(/<text[^>]*>[^<]*Ana uses/);
 });
 
 test("in a tall embed the dialog opens in view, and the image links to the full page", async ({ page, baseURL }) => {

@@ -84,7 +84,7 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
         html! {
             <div class="take">
                 <button type="button" name="print">{ "Print this run instead" }</button>
-                { hint("One page with the picture, the settings, the results and a QR code.") }
+                { hint("The picture, the settings, the results and a QR code.") }
             </div>
         }
     });

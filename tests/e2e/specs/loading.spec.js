@@ -5,6 +5,7 @@ import { expect, frameOf, test } from "../support/host.js";
 
 test.use({ ...STILL, serviceWorkers: "block" });
 
+const CHUNK = /\/program-\w+\/\w+\.bin$/;
 /** The labs whose story begins with what only their rest can do: play a finite scenario, or judge a task. */
 const REST_AT_ONCE = ["multi_leader", "placement"];
 /** The labs whose first caption gains its cause from their rest. */
@@ -20,7 +21,7 @@ function idle(frame) {
 /** Starts to list the program's files that the page and its frames request. */
 function listChunks(page) {
   const urls = [];
-  page.on("request", (request) => /\/program-\w+\/\w+\.bin$/.test(request.url()) && urls.push(request.url()));
+  page.on("request", (request) => CHUNK.test(request.url()) && urls.push(request.url()));
   return urls;
 }
 
@@ -125,7 +126,7 @@ for (const [role, name] of [["tab", "Theory"], ["button", "Challenges"]]) {
     await open(page, labPath("quorum", "embed=1"));
     let release;
     const held = new Promise((resolve) => (release = resolve));
-    await page.route("**/quorum_rest.bin", async (route) => {
+    await page.route(CHUNK, async (route) => {
       await held;
       await route.continue();
     });

@@ -165,37 +165,41 @@ impl Question {
 
     /// Grades a response. A missing or invalid one is wrong.
     pub fn grade(&self, response: Option<&Response>) -> Grade {
-        match (&self.kind, response.filter(|response| self.accepts(response))) {
-            (QuestionKind::Number(numeric), response) => {
-                let response = response.and_then(Response::text);
-                let checked = response.and_then(|text| numeric.check(text).ok());
-                Grade {
-                    is_right: checked.is_some_and(|(_, verdict)| verdict == Verdict::Right),
-                    given: response.map(|text| AnswerText::Plain(text.to_owned())),
-                    right: AnswerText::Plain(numeric.answer_text()),
-                    distractor: None,
-                }
-            }
-            (QuestionKind::Order(order), response) => {
-                let steps = |order: &[usize]| AnswerText::Steps(order.iter().map(|at| self.step(*at)).collect());
-                let response = response.and_then(Response::order);
-                Grade {
-                    is_right: response.is_some_and(<[usize]>::is_sorted),
-                    given: response.map(steps),
-                    right: steps(&(0..order.len()).collect::<Vec<_>>()),
-                    distractor: None,
-                }
-            }
-            (QuestionKind::Choice(_), response) => {
-                let at = response.and_then(Response::choice);
-                let wrong = at.and_then(|at| at.checked_sub(1)).map(|at| &self.card.distractors[at]);
-                Grade {
-                    is_right: at == Some(0),
-                    given: at.map(|at| self.choice(at)),
-                    right: self.choice(0),
-                    distractor: wrong,
-                }
-            }
+        let response = response.filter(|response| self.accepts(response));
+        match &self.kind {
+            QuestionKind::Number(numeric) => Self::grade_number(numeric, response.and_then(Response::text)),
+            QuestionKind::Order(order) => self.grade_order(order.len(), response.and_then(Response::order)),
+            QuestionKind::Choice(_) => self.grade_choice(response.and_then(Response::choice)),
+        }
+    }
+
+    fn grade_number(numeric: &NumericQuestion, typed: Option<&str>) -> Grade {
+        let checked = typed.and_then(|text| numeric.check(text).ok());
+        Grade {
+            is_right: checked.is_some_and(|(_, verdict)| verdict == Verdict::Right),
+            given: typed.map(|text| AnswerText::Plain(text.to_owned())),
+            right: AnswerText::Plain(numeric.answer_text()),
+            distractor: None,
+        }
+    }
+
+    fn grade_order(&self, n_steps: usize, given: Option<&[usize]>) -> Grade {
+        let steps = |order: &[usize]| AnswerText::Steps(order.iter().map(|at| self.step(*at)).collect());
+        let right_order: Vec<usize> = (0..n_steps).collect();
+        Grade {
+            is_right: given.is_some_and(<[usize]>::is_sorted),
+            given: given.map(steps),
+            right: steps(&right_order),
+            distractor: None,
+        }
+    }
+
+    fn grade_choice(&self, chosen: Option<usize>) -> Grade {
+        Grade {
+            is_right: chosen == Some(0),
+            given: chosen.map(|at| self.choice(at)),
+            right: self.choice(0),
+            distractor: chosen.and_then(|at| at.checked_sub(1)).map(|at| &self.card.distractors[at]),
         }
     }
 

@@ -53,39 +53,61 @@ pub fn split(backup: &str) -> (String, Work) {
     let mut texts = StoredTexts::new();
     let mut n_lines = 0;
     let mut n_used = 0;
-    // The key of the text being read, the number of its parts so far, and their bytes.
-    let mut open: (&str, usize, Vec<u8>) = Default::default();
+    let mut open = PartialText::default();
+
     for line in backup.split_inclusive('\n') {
         let Some(cells) = line.strip_prefix(PREFIX) else {
             progress += line;
             continue;
         };
         n_lines += 1;
-        let Some((key, number, n_parts, part)) = parse_cells(cells) else { continue };
-        if number == 1 {
-            open = (key, 0, Vec::new());
+
+        let Some(part) = parse_cells(cells) else { continue };
+        if part.number == 1 {
+            open = PartialText { key: part.key, ..PartialText::default() };
         }
-        if (key, number) != (open.0, open.1 + 1) {
+        let is_next = part.key == open.key && part.number == open.n_read + 1;
+        if !is_next {
             continue;
         }
-        open.1 = number;
-        open.2.extend(percent_decode_str(part));
-        if number == n_parts
-            && let Ok(text) = String::from_utf8(std::mem::take(&mut open).2)
+
+        open.n_read = part.number;
+        open.bytes.extend(percent_decode_str(part.encoded));
+        if part.number == part.n_parts
+            && let Ok(text) = String::from_utf8(std::mem::take(&mut open).bytes)
         {
-            texts.push((key.to_owned(), text));
-            n_used += n_parts;
+            texts.push((part.key.to_owned(), text));
+            n_used += part.n_parts;
         }
     }
+
     (progress, Work { texts, is_damaged: n_used < n_lines })
 }
 
-fn parse_cells(cells: &str) -> Option<(&str, usize, usize, &str)> {
+/// A stored text whose parts are still being read.
+#[derive(Default)]
+struct PartialText<'a> {
+    key: &'a str,
+    n_read: usize,
+    bytes: Vec<u8>,
+}
+
+/// One line's part of a stored text.
+struct TextPart<'a> {
+    key: &'a str,
+    /// Counts from 1.
+    number: usize,
+    n_parts: usize,
+    encoded: &'a str,
+}
+
+fn parse_cells(cells: &str) -> Option<TextPart<'_>> {
     let mut cells = cells.trim_end().split(',');
     let key = cells.next()?;
     let number = cells.next()?.parse().ok()?;
     let n_parts = cells.next()?.parse().ok()?;
-    Some((key, number, n_parts, cells.next()?.strip_prefix('[')?.strip_suffix(']')?))
+    let encoded = cells.next()?.strip_prefix('[')?.strip_suffix(']')?;
+    Some(TextPart { key, number, n_parts, encoded })
 }
 
 #[cfg(test)]

@@ -60,29 +60,33 @@ pub fn restore(
     let mut restored = Restored { has_unreadable: work.is_damaged, ..Restored::default() };
     for (key, text) in &work.texts {
         if key.starts_with(DECKS.key) {
-            let parsed = DeckCollection::parse(text).ok();
-            restored.has_unreadable |= parsed.as_ref().is_none_or(|(_, corrupt)| !corrupt.is_empty());
-            let added = parsed.map_or(Ok(0), |(decks, _)| add_decks(decks));
-            restored.n_decks += added.unwrap_or(0);
-            restored.has_unsaved |= added.is_err();
+            restore_decks(text, add_decks, &mut restored);
         } else if key.starts_with(EXAM.key) {
             restore_exams(storage, text, &mut restored);
         } else if key.starts_with(drafts::KEY_PREFIX) {
-            match drafts::restore(storage, key, text) {
-                Some((Kind::Story, Ok(is_new))) => restored.n_stories += usize::from(is_new),
-                Some((Kind::Course, Ok(is_new))) => restored.n_courses += usize::from(is_new),
-                Some((_, Err(_))) => restored.has_unsaved = true,
-                None => restored.has_unreadable = true,
-            }
+            restore_draft(storage, key, text, &mut restored);
         } else {
-            match programs::restore(storage, key, text) {
-                Ok(Some(is_new)) => restored.n_programs += usize::from(is_new),
-                Ok(None) => restored.has_unreadable = true,
-                Err(_) => restored.has_unsaved = true,
-            }
+            restore_program(storage, key, text, &mut restored);
         }
     }
     restored
+}
+
+fn restore_decks(
+    text: &str,
+    add_decks: &mut dyn FnMut(DeckCollection) -> Result<usize, StorageError>,
+    restored: &mut Restored,
+) {
+    let Ok((decks, corrupt)) = DeckCollection::parse(text) else {
+        restored.has_unreadable = true;
+        return;
+    };
+    restored.has_unreadable |= !corrupt.is_empty();
+
+    match add_decks(decks) {
+        Ok(n_added) => restored.n_decks += n_added,
+        Err(_) => restored.has_unsaved = true,
+    }
 }
 
 fn restore_exams(storage: &dyn Storage, text: &str, restored: &mut Restored) {
@@ -101,6 +105,23 @@ fn restore_exams(storage: &dyn Storage, text: &str, restored: &mut Restored) {
 
     let is_added = |it: &Imported| matches!(it.outcome, ImportOutcome::Added | ImportOutcome::AddedBeside);
     restored.attempts.extend(imported.into_iter().filter(|it| is_added(it) || it.n_answers > 0));
+}
+
+fn restore_draft(storage: &dyn Storage, key: &str, text: &str, restored: &mut Restored) {
+    match drafts::restore(storage, key, text) {
+        Some((Kind::Story, Ok(is_new))) => restored.n_stories += usize::from(is_new),
+        Some((Kind::Course, Ok(is_new))) => restored.n_courses += usize::from(is_new),
+        Some((_, Err(_))) => restored.has_unsaved = true,
+        None => restored.has_unreadable = true,
+    }
+}
+
+fn restore_program(storage: &dyn Storage, key: &str, text: &str, restored: &mut Restored) {
+    match programs::restore(storage, key, text) {
+        Ok(Some(is_new)) => restored.n_programs += usize::from(is_new),
+        Ok(None) => restored.has_unreadable = true,
+        Err(_) => restored.has_unsaved = true,
+    }
 }
 
 #[cfg(test)]

@@ -13,8 +13,9 @@ pub const ANSWER_POSITION: &str = "answer position";
 
 /// Returns the field's text for an imported list of options, or `None` if they may be shuffled.
 pub fn from_options(options: &[impl AsRef<str>], correct: Option<usize>) -> Option<String> {
-    let index = correct.filter(|_| CrossReference::among(options).is_some());
-    index.map(|index| (index + 1).to_string())
+    let index = correct?;
+    let has_fixed_order = CrossReference::among(options).is_some();
+    has_fixed_order.then(|| (index + 1).to_string())
 }
 
 /// Parses the field into an index. It is ignored on a card without choices.

@@ -157,30 +157,33 @@ impl CardDraft {
     /// Converts the card back to fields, without positions. The inverse of [`CardDraft::from_fields`].
     pub fn fields(&self) -> Vec<Field> {
         let mut fields = Vec::new();
-        let mut add = |name: &'static str, n: usize, text: &str| {
-            if !text.is_empty() {
-                fields.push(Field { name, n, text: text.to_owned(), position: Position::default() });
-            }
-        };
-        for (name, text) in [("id", &self.id), ("question", &self.prompt), ("answer", &self.answer), ("why", &self.why)]
-        {
-            add(name, 0, text);
-        }
+        let mut add = |name: &'static str, n: usize, text: &str| push_unless_empty(&mut fields, name, n, text);
+
+        add("id", 0, &self.id);
+        add("question", 0, &self.prompt);
+        add("answer", 0, &self.answer);
+        add("why", 0, &self.why);
+
         match &self.kind {
             DraftKind::Recall => {}
-            DraftKind::Choice(wrong) => {
-                for (at, wrong) in wrong.iter().enumerate() {
-                    add("wrong #", at + 1, &wrong.text);
-                    add("why wrong #", at + 1, &wrong.because);
-                    add("belief #", at + 1, &wrong.misconception);
+            DraftKind::Choice(distractors) => {
+                for (n, wrong) in (1..).zip(distractors) {
+                    add("wrong #", n, &wrong.text);
+                    add("why wrong #", n, &wrong.because);
+                    add("belief #", n, &wrong.misconception);
                 }
             }
             DraftKind::Number { unit, tolerance } => {
                 add("unit", 0, unit);
                 add("tolerance", 0, tolerance);
             }
-            DraftKind::Order(steps) => steps.iter().enumerate().for_each(|(at, step)| add("step #", at + 1, step)),
+            DraftKind::Order(steps) => {
+                for (n, step) in (1..).zip(steps) {
+                    add("step #", n, step);
+                }
+            }
         }
+
         if let Some(index) = self.answer_index {
             add(ANSWER_POSITION, 0, &(index + 1).to_string());
         }
@@ -209,17 +212,25 @@ fn normalise_lines(text: &str) -> String {
 
 /// Normalises white space, enforces the length limit and drops empty fields.
 fn normalise_fields(fields: &[Field]) -> Result<Vec<Field>, ImportError> {
-    let normalised = |field: &Field| {
+    let mut normalised = Vec::new();
+    for field in fields {
         let text = normalise_lines(&field.text);
         let n = text.chars().count();
         if n > TEXT_MAX {
             let message = format!("this text has {n} characters; shorten it to {TEXT_MAX}");
             return Err(ImportError { position: field.position, message });
         }
-        Ok(Field { text, ..field.clone() })
-    };
-    let normalised = fields.iter().map(normalised).collect::<Result<Vec<_>, _>>()?;
-    Ok(normalised.into_iter().filter(|field| !field.text.is_empty()).collect())
+        if !text.is_empty() {
+            normalised.push(Field { text, ..*field });
+        }
+    }
+    Ok(normalised)
+}
+
+fn push_unless_empty(fields: &mut Vec<Field>, name: &'static str, n: usize, text: &str) {
+    if !text.is_empty() {
+        fields.push(Field { name, n, text: text.to_owned(), position: Position::default() });
+    }
 }
 
 /// Lookup and validation over one card's fields.
@@ -261,30 +272,32 @@ impl<'a> CardFields<'a> {
     }
 
     fn distractors(&self) -> Result<Vec<DraftDistractor>, ImportError> {
+        let text_of = |field: Option<&Field>| field.map_or_else(String::new, |field| field.text.clone());
+
         let mut distractors: Vec<DraftDistractor> = Vec::new();
         for n in 1..=N_DISTRACTORS_MAX {
-            let [explanation, misconception] = ["why wrong #", "belief #"].map(|name| self.numbered(name, n));
-            let text_of = |field: Option<&Field>| field.map_or_else(String::new, |field| field.text.clone());
-            match (self.numbered("wrong #", n), explanation.or(misconception)) {
-                (Some(field), _) => {
-                    let is_known = distractors.iter().any(|known| known.text == field.text);
-                    if is_known || self.text("answer") == Some(&field.text) {
-                        let message = "this wrong answer is the same as another answer; change it".to_owned();
-                        return Err(ImportError { position: field.position, message });
-                    }
-                    distractors.push(DraftDistractor {
-                        text: field.text.clone(),
-                        misconception: text_of(misconception),
-                        because: text_of(explanation),
-                    });
-                }
-                (None, Some(field)) => {
+            let explanation = self.numbered("why wrong #", n);
+            let misconception = self.numbered("belief #", n);
+            let Some(wrong) = self.numbered("wrong #", n) else {
+                if let Some(orphan) = explanation.or(misconception) {
                     let message =
                         "this says why an answer is wrong that is not there; write the answer, too".to_owned();
-                    return Err(ImportError { position: field.position, message });
+                    return Err(ImportError { position: orphan.position, message });
                 }
-                (None, None) => {}
+                continue;
+            };
+
+            let is_repeated = distractors.iter().any(|known| known.text == wrong.text);
+            if is_repeated || self.text("answer") == Some(&wrong.text) {
+                let message = "this wrong answer is the same as another answer; change it".to_owned();
+                return Err(ImportError { position: wrong.position, message });
             }
+
+            distractors.push(DraftDistractor {
+                text: wrong.text.clone(),
+                misconception: text_of(misconception),
+                because: text_of(explanation),
+            });
         }
         Ok(distractors)
     }

@@ -47,25 +47,36 @@ pub fn row_fields(
         Ok(row) => row,
         Err(error) => return (error.position, Err(error)),
     };
+
     let position = row.first().map_or_else(Position::default, |(_, position)| *position);
-    let n_cells = row.iter().rposition(|(text, _)| !text.trim().is_empty()).map_or(0, |last| last + 1);
+    if let Some(message) = extra_cells_message(&row, columns.len(), separator) {
+        return (position, Err(ImportError { position, message }));
+    }
+
+    let cells = row.into_iter().zip(columns);
+    let fields = cells.filter_map(|((text, position), column)| {
+        let (name, n) = (*column)?;
+        Some(Field { name, n, text: decode(text), position })
+    });
+    (position, Ok(fields.collect()))
+}
+
+/// Returns the error message for a row that has more cells than there are columns.
+fn extra_cells_message(row: &Row, n_columns: usize, separator: char) -> Option<String> {
     // Extra cells suggest an unquoted separator, but tabs and bars are not typed in text by accident.
     let separator_name = match separator {
         ',' => "comma",
         ';' => "semicolon",
-        _ => "",
+        _ => return None,
     };
-    if n_cells > columns.len() && !separator_name.is_empty() {
-        let n = columns.len();
-        let message = format!(
-            "it has {n_cells} cells, but the first line has {n}: put a text with a {separator_name} in quotes, `\"a{separator} b\"`"
-        );
-        return (position, Err(ImportError { position, message }));
+
+    let n_cells = row.iter().rposition(|(text, _)| !text.trim().is_empty()).map_or(0, |last| last + 1);
+    if n_cells <= n_columns {
+        return None;
     }
-    let field = |((text, position), column): ((String, Position), &Column)| {
-        column.map(|(name, n)| Field { name, n, text: decode(text), position })
-    };
-    (position, Ok(row.into_iter().zip(columns).filter_map(field).collect()))
+    Some(format!(
+        "it has {n_cells} cells, but the first line has {n_columns}: put a text with a {separator_name} in quotes, `\"a{separator} b\"`"
+    ))
 }
 
 /// Serialises cards, with only the columns that they use.
@@ -84,29 +95,57 @@ pub fn for_spreadsheets(cards: &[CardDraft]) -> String {
 
 fn write_with(cards: &[CardDraft], to_cell: fn(String) -> String) -> String {
     let rows: Vec<Vec<Field>> = cards.iter().map(CardDraft::fields).collect();
-    let mut columns: Vec<(usize, usize, usize)> = Vec::new();
-    for field in rows.iter().flatten() {
-        let rank = FIELD_NAMES.iter().position(|name| *name == field.name).unwrap_or_default();
-        // Keep each distractor next to its explanation and misconception.
-        let group = if DISTRACTOR_FIELDS.contains(&field.name) { 4 } else { rank };
-        let column = (group, field.n, rank);
-        if let Err(index) = columns.binary_search(&column) {
-            columns.insert(index, column);
-        }
-    }
-    let header = columns.iter().map(|(_, n, rank)| FIELD_NAMES[*rank].replace('#', &n.to_string()));
+    let columns = used_columns(&rows);
+
+    let header = columns.iter().map(|column| column.name().replace('#', &column.n.to_string()));
     let mut text = line(header);
     for row in &rows {
-        let cell = |(_, n, rank): &(usize, usize, usize)| {
-            let field = row.iter().find(|field| field.name == FIELD_NAMES[*rank] && field.n == *n);
-            field.map_or_else(String::new, |field| to_cell(field.text.clone()))
-        };
-        text += &line(columns.iter().map(cell));
+        let fields = columns.iter().map(|column| column.field_in(row));
+        text += &line(fields.map(|field| field.map_or_else(String::new, |field| to_cell(field.text.clone()))));
     }
     text
 }
 
+/// A column that is written. Columns sort into their order in the file.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct OutputColumn {
+    group: usize,
+    n: usize,
+    /// Index into [`FIELD_NAMES`].
+    rank: usize,
+}
+
+impl OutputColumn {
+    fn for_field(field: &Field) -> OutputColumn {
+        let rank = FIELD_NAMES.iter().position(|name| *name == field.name).unwrap_or_default();
+        // Keep each distractor next to its explanation and misconception.
+        let group = if DISTRACTOR_FIELDS.contains(&field.name) { DISTRACTOR_GROUP } else { rank };
+        OutputColumn { group, n: field.n, rank }
+    }
+
+    fn name(&self) -> &'static str {
+        FIELD_NAMES[self.rank]
+    }
+
+    fn field_in<'a>(&self, row: &'a [Field]) -> Option<&'a Field> {
+        row.iter().find(|field| field.name == self.name() && field.n == self.n)
+    }
+}
+
+fn used_columns(rows: &[Vec<Field>]) -> Vec<OutputColumn> {
+    let mut columns = Vec::new();
+    for column in rows.iter().flatten().map(OutputColumn::for_field) {
+        if let Err(index) = columns.binary_search(&column) {
+            columns.insert(index, column);
+        }
+    }
+    columns
+}
+
 const DISTRACTOR_FIELDS: [&str; 3] = ["wrong #", "why wrong #", "belief #"];
+
+/// The index in [`FIELD_NAMES`] of the first of [`DISTRACTOR_FIELDS`].
+const DISTRACTOR_GROUP: usize = 4;
 
 fn line(cells: impl Iterator<Item = String>) -> String {
     let mut line = String::new();

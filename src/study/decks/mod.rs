@@ -104,32 +104,31 @@ pub struct ParsedDeck {
 impl ParsedDeck {
     /// Adds a card or records its error. `position` is where the card starts.
     fn push_card(&mut self, card: Result<CardDraft, ImportError>, position: Position) {
-        let is_taken = |id: &str| self.cards.iter().any(|known| known.id == id);
-        let card = card.map(|card| {
-            if is_taken(&card.id) && card.id == card_draft::generated_id(&card.prompt) {
-                // The id was generated from the question. Two cards with the same question may differ elsewhere, so hash
-                // all their text.
-                CardDraft { id: card_draft::generated_id(&card.all_text()), ..card }
-            } else {
-                card
-            }
-        });
-        let card = card.and_then(|card| match () {
-            () if is_taken(&card.id) => {
-                let message =
-                    format!("a card above has the same id, `{}`; give this one another, or remove it", card.id);
-                Err(ImportError { position, message })
-            }
-            () if self.cards.len() == N_CARDS_MAX => Err(ImportError {
-                position,
-                message: format!("a deck has at most {N_CARDS_MAX} cards; put the others into another"),
-            }),
-            () => Ok(card),
-        });
-        match card {
+        match card.and_then(|card| self.admit(card, position)) {
             Ok(card) => self.cards.push(card),
             Err(error) => self.push_error(error),
         }
+    }
+
+    /// Returns the card under an id that no other has, if the deck has room for it.
+    fn admit(&self, mut card: CardDraft, position: Position) -> Result<CardDraft, ImportError> {
+        let is_taken = |id: &str| self.cards.iter().any(|known| known.id == id);
+
+        if is_taken(&card.id) && card.id == card_draft::generated_id(&card.prompt) {
+            // The id was generated from the question. Two cards with the same question may differ elsewhere, so hash
+            // all their text.
+            card.id = card_draft::generated_id(&card.all_text());
+        }
+
+        if is_taken(&card.id) {
+            let message = format!("a card above has the same id, `{}`; give this one another, or remove it", card.id);
+            return Err(ImportError { position, message });
+        }
+        if self.cards.len() == N_CARDS_MAX {
+            let message = format!("a deck has at most {N_CARDS_MAX} cards; put the others into another");
+            return Err(ImportError { position, message });
+        }
+        Ok(card)
     }
 
     fn push_error(&mut self, error: ImportError) {

@@ -17,7 +17,7 @@ use super::{UserDeck, deck_to_topic};
 use crate::content::{self, Topic};
 use crate::platform::browser::storage::StorageError;
 use crate::study::progress::backup_reminder::request_persistence;
-use crate::study::progress::storage::{DECKS, LocalStorage, Storage, StorageStatus, StoredTexts};
+use crate::study::progress::storage::{DECKS, LoadReport, LocalStorage, Storage, StorageStatus, StoredTexts};
 use crate::study::progress::storage_events::use_storage_refresh;
 
 /// The note in the title of a deck that was kept because two tabs changed it.
@@ -204,37 +204,39 @@ impl DecksState {
     fn sync(&self, storage: &dyn Storage, change: Option<&mut dyn FnMut(&mut DeckCollection)>) -> DecksState {
         let texts = DECKS.read_all(storage);
         let is_change = change.is_some();
-        if self.status.is_persisted() && texts.as_ref() == Ok(&self.texts) && !is_change {
+        let is_persisted = self.status.is_persisted();
+        if is_persisted && texts.as_ref() == Ok(&self.texts) && !is_change {
             return self.clone().with_current_topics();
         }
+
+        let (stored, report) = load_collection(texts.as_ref().unwrap_or(&self.texts));
         // Removing the last deck leaves an empty collection, so a missing key means that site data was cleared.
-        let is_cleared = self.status.is_persisted() && texts.as_ref().is_ok_and(Vec::is_empty);
-        let mut collection = DeckCollection::default();
-        let report = DECKS.load(texts.as_ref().unwrap_or(&self.texts), &mut |text| match DeckCollection::parse(text) {
-            Ok((parsed, corrupt)) => {
-                collection.merge(&parsed);
-                Ok(corrupt)
-            }
-            Err(CollectionError::TooNew(version)) => Err(version),
-            Err(CollectionError::OtherFormat) => Ok(text.to_owned()),
-        });
-        let stored = collection.clone();
+        let is_cleared = is_persisted && texts.as_ref().is_ok_and(Vec::is_empty);
+
+        let mut collection = stored.clone();
         // Keep decks that exist only in memory.
-        if is_cleared || !self.status.is_persisted() {
+        if is_cleared || !is_persisted {
             self.merge_unsaved(&mut collection);
         }
-        let skip_write = is_cleared && !is_change;
-        change.into_iter().for_each(|change| change(&mut collection));
+        if let Some(change) = change {
+            change(&mut collection);
+        }
+
+        let stays_cleared = is_cleared && !is_change;
+        let is_up_to_date = collection == stored && !report.needs_cleanup();
         let written = match texts {
             Err(error) => Err(error),
-            Ok(_) if skip_write || collection == stored && !report.needs_cleanup() => Ok(()),
+            Ok(_) if stays_cleared || is_up_to_date => Ok(()),
             Ok(_) => DECKS.save(storage, &report, &collection.to_text()),
         };
-        let status = report.status(written);
-        let texts = DECKS.read_all(storage).unwrap_or_default();
-        let topics = self.topics.clone();
-        let topics_source = self.topics_source.clone();
-        let next = DecksState { collection: Rc::new(collection), status, topics, topics_source, texts };
+
+        let next = DecksState {
+            collection: Rc::new(collection),
+            status: report.status(written),
+            topics: self.topics.clone(),
+            topics_source: self.topics_source.clone(),
+            texts: DECKS.read_all(storage).unwrap_or_default(),
+        };
         if is_change { next } else { next.with_current_topics() }
     }
 
@@ -259,6 +261,20 @@ impl DecksState {
         }
         self
     }
+}
+
+/// Parses the stored texts, and merges them into one collection.
+fn load_collection(texts: &StoredTexts) -> (DeckCollection, LoadReport) {
+    let mut collection = DeckCollection::default();
+    let report = DECKS.load(texts, &mut |text| match DeckCollection::parse(text) {
+        Ok((parsed, corrupt)) => {
+            collection.merge(&parsed);
+            Ok(corrupt)
+        }
+        Err(CollectionError::TooNew(version)) => Err(version),
+        Err(CollectionError::OtherFormat) => Ok(text.to_owned()),
+    });
+    (collection, report)
 }
 
 /// Loads the user's decks after the first render, and again whenever another tab writes to storage.

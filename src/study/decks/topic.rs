@@ -27,29 +27,53 @@ pub fn standalone_cards(deck: &UserDeck) -> Vec<Card> {
 }
 
 fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) -> Card {
-    let mut distractors = Vec::new();
-    if let DraftKind::Choice(wrong) = &draft.kind {
-        for (at, DraftDistractor { text, misconception: belief, because }) in wrong.iter().enumerate() {
-            let misconception = format!("{id}-w{}", at + 1);
-            let name = printable(belief);
-            let explanation = inline_markdown::parse(because);
-            misconceptions.push(Misconception { id: misconception.clone(), name, explanation });
-            distractors.push(Distractor {
-                text: inline_markdown::parse(text),
-                misconception,
-                because: Vec::new(),
-                refuted: None,
-            });
-        }
-    }
-    let to_evidence = |(lab, scenario): &(String, String)| Evidence {
+    let distractors = convert_distractors(&id, draft, misconceptions);
+    let evidence = draft.lab.as_ref().map(|(lab, scenario)| Evidence {
         lab: lab.clone(),
         scenario: scenario.clone(),
         shows: Vec::new(),
         never_shows: Vec::new(),
-    };
-    let [prompt, mut answer, why] = [&draft.prompt, &draft.answer, &draft.why].map(|text| inline_markdown::parse(text));
-    let kind = match &draft.kind {
+    });
+
+    Card {
+        id,
+        syllabus: Vec::new(),
+        kind: card_kind(draft),
+        prompt: inline_markdown::parse(&draft.prompt),
+        answer: inline_markdown::parse(&draft.full_answer()),
+        why: inline_markdown::parse(&draft.why),
+        distractors,
+        answer_index: answer_position::resolve(draft),
+        evidence,
+        term: String::new(),
+        picture: content::Picture::default(),
+        edition: 1,
+        section: None,
+    }
+}
+
+/// Converts a card's wrong choices, and adds a misconception for each.
+fn convert_distractors(card_id: &str, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) -> Vec<Distractor> {
+    let mut distractors = Vec::new();
+    for (at, wrong) in draft.distractors().iter().enumerate() {
+        let id = format!("{card_id}-w{}", at + 1);
+        misconceptions.push(Misconception {
+            id: id.clone(),
+            name: printable(&wrong.misconception),
+            explanation: inline_markdown::parse(&wrong.because),
+        });
+        distractors.push(Distractor {
+            text: inline_markdown::parse(&wrong.text),
+            misconception: id,
+            because: Vec::new(),
+            refuted: None,
+        });
+    }
+    distractors
+}
+
+fn card_kind(draft: &CardDraft) -> content::CardKind {
+    match &draft.kind {
         DraftKind::Recall => content::CardKind::Recall,
         // The number was validated on import. If it no longer parses, fall back to a recall card.
         DraftKind::Number { unit, tolerance } => {
@@ -57,27 +81,8 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
         }
         DraftKind::Choice(_) => content::CardKind::Choice,
         DraftKind::Order(steps) => {
-            answer = inline_markdown::parse(&steps.join("; "));
             content::CardKind::Order(steps.iter().map(|step| inline_markdown::parse(step)).collect())
         }
-    };
-    let evidence = draft.lab.as_ref().map(to_evidence);
-    let term = String::new();
-    let picture = content::Picture::default();
-    Card {
-        id,
-        syllabus: Vec::new(),
-        kind,
-        prompt,
-        answer,
-        why,
-        distractors,
-        answer_index: answer_position::resolve(draft),
-        evidence,
-        term,
-        picture,
-        edition: 1,
-        section: None,
     }
 }
 

@@ -80,19 +80,20 @@ impl<'a> Report<'a> {
     /// is deterministic, so recording it twice has no effect.
     pub fn reviews(&self, utc_offset_min: i16) -> Vec<Review> {
         let Some(submitted_at) = self.attempt.submitted_at else { return Vec::new() };
-        let review = |(item, grade): (&Item, &Grade)| {
-            let question = item.card().filter(|_| grade.given.is_some())?;
-            let rating = if grade.is_right { Rating::Good } else { Rating::Again };
-            Some(Review {
+
+        let mut reviews = Vec::new();
+        for (item, grade) in self.items().filter(|(_, grade)| grade.given.is_some()) {
+            let Some(question) = item.card() else { continue };
+            reviews.push(Review {
                 card: question.card.id.clone(),
                 at: submitted_at,
-                rating: Some(rating),
+                rating: Some(if grade.is_right { Rating::Good } else { Rating::Again }),
                 mode: question.kind.answer_mode(),
                 misconception: grade.distractor.and_then(Distractor::misconception_id).map(str::to_owned),
                 utc_offset_min: Some(utc_offset_min),
-            })
-        };
-        self.items().filter_map(review).collect()
+            });
+        }
+        reviews
     }
 
     /// Saves the results of the parts of problems that were answered. Saving them twice has no effect.
@@ -122,25 +123,32 @@ impl<'a> Report<'a> {
         for (topic, n_right, n) in self.by_topic() {
             text += &format!("{}: {n_right} of {n}\n", topic.title);
         }
-
         for (item, grade) in self.items() {
-            let verdict = if grade.is_right { "right" } else { "not right" };
-            text += &format!("\n{}. {} ({verdict})\n", item.label, one_line(&item.prompt()));
-            let given = grade.given.as_ref().map_or("nothing".to_owned(), |answer| one_line(&answer.plain()));
-            text += &format!("   answered: {given}\n");
-            if !grade.is_right {
-                text += &format!("   right: {}\n", one_line(&grade.right.plain()));
-            }
-            if let Some(note) = grade.distractor.and_then(feedback_for).filter(|note| !note.misconception.is_empty()) {
-                text += &format!("   belief: {}\n", one_line(note.misconception));
-            }
-            // Not the counterexample to a wrong choice, which may have other numbers than the question.
-            if let Some(run) = item.evidence().filter(|_| !grade.is_right) {
-                text += &format!("   run: {} {}\n", run.lab, run.scenario);
-            }
+            text += &item_text(item, grade);
         }
         text
     }
+}
+
+/// Formats one question's paragraph in a report.
+fn item_text(item: &Item, grade: &Grade) -> String {
+    let verdict = if grade.is_right { "right" } else { "not right" };
+    let given = grade.given.as_ref().map_or("nothing".to_owned(), |answer| one_line(&answer.plain()));
+    let mut text = format!("\n{}. {} ({verdict})\n   answered: {given}\n", item.label, one_line(&item.prompt()));
+
+    if !grade.is_right {
+        text += &format!("   right: {}\n", one_line(&grade.right.plain()));
+    }
+    if let Some(note) = grade.distractor.and_then(feedback_for).filter(|note| !note.misconception.is_empty()) {
+        text += &format!("   belief: {}\n", one_line(note.misconception));
+    }
+    // Not the counterexample to a wrong choice, which may have other numbers than the question.
+    if !grade.is_right
+        && let Some(run) = item.evidence()
+    {
+        text += &format!("   run: {} {}\n", run.lab, run.scenario);
+    }
+    text
 }
 
 /// Joins a card's lines, so that none of them can be taken for a part of the report.

@@ -56,33 +56,47 @@ fn leading_bytes(data: &str) -> Option<Vec<u8>> {
 /// # Errors
 /// Returns sentences with the problem and its fix.
 pub fn unpack(value: &str, noun: &str) -> Result<Source, String> {
-    let too_large = || format!("This link is too large to open. Ask the sender for the {noun} as a file.");
-    let incomplete =
-        || format!("This link is incomplete, so its {noun} cannot be opened. Ask the sender for the whole link.");
     let plain = unwrapped(value);
     if plain.len() > LINK_MAX {
-        return Err(too_large());
+        return Err(too_large(noun));
     }
+
     let path = value.rfind(FILE_EXTENSION).map(|at| &value[..at + FILE_EXTENSION.len()]);
     let address = path.or(value.split('.').next()).unwrap_or_default();
-    if unwrapped(address).contains(':') || address.trim_start().starts_with(['/', '\\']) {
+    let is_absolute = unwrapped(address).contains(':') || address.trim_start().starts_with(['/', '\\']);
+    if is_absolute {
         return Err(format!(
             "This {noun} is not on this site, so the page cannot fetch it. Download it, and open the file."
         ));
     }
-    if let Some(path) = path {
-        return Ok(Source::File(path.to_owned()));
+
+    match path {
+        Some(path) => Ok(Source::File(path.to_owned())),
+        None => unpack_text(&plain, noun).map(Source::Text),
     }
-    let (version, data) = plain.split_once('.').ok_or_else(incomplete)?;
+}
+
+/// Reverses [`pack`].
+fn unpack_text(packed: &str, noun: &str) -> Result<String, String> {
+    let (version, data) = packed.split_once('.').ok_or_else(|| incomplete(noun))?;
     if version != VERSION {
-        return Err(if version.parse::<u32>().is_ok() { newer_version(noun) } else { incomplete() });
+        return Err(if version.parse::<u32>().is_ok() { newer_version(noun) } else { incomplete(noun) });
     }
-    let bytes = leading_bytes(data).ok_or_else(incomplete)?;
+
+    let bytes = leading_bytes(data).ok_or_else(|| incomplete(noun))?;
     match decompress_to_vec_with_limit(&bytes, TEXT_MAX) {
-        Ok(text) => String::from_utf8(text).map(Source::Text).map_err(|_| incomplete()),
-        Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(too_large()),
-        Err(_) => Err(incomplete()),
+        Ok(text) => String::from_utf8(text).map_err(|_| incomplete(noun)),
+        Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(too_large(noun)),
+        Err(_) => Err(incomplete(noun)),
     }
+}
+
+fn too_large(noun: &str) -> String {
+    format!("This link is too large to open. Ask the sender for the {noun} as a file.")
+}
+
+fn incomplete(noun: &str) -> String {
+    format!("This link is incomplete, so its {noun} cannot be opened. Ask the sender for the whole link.")
 }
 
 #[cfg(test)]

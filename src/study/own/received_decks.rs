@@ -59,32 +59,45 @@ pub fn receive(storage: &dyn Storage, decks: &mut DeckCollection, deliveries: &[
     let mut receipts = load(storage);
     // Ids are matched first, so that a similar deck cannot take the place of another in the same link.
     let mut places: Vec<Option<String>> = deliveries.iter().map(|it| known_id(it, decks, &receipts)).collect();
+
     for (index, delivery) in deliveries.iter().enumerate() {
-        let is_repeated = |earlier: &usize| deliveries[*earlier].senders_id == delivery.senders_id;
-        if let Some(earlier) = (0..index).find(is_repeated) {
+        if let Some(earlier) = deliveries[..index].iter().position(|it| it.senders_id == delivery.senders_id) {
             places[index] = places[earlier].clone();
             continue;
         }
-        let known = places[index].clone().filter(|_| !places[..index].contains(&places[index]));
-        let stored_id = known.unwrap_or_else(|| similar_or_free_id(delivery, decks, &places));
+
+        let is_taken = places[..index].contains(&places[index]);
+        let stored_id = match &places[index] {
+            Some(known) if !is_taken => known.clone(),
+            _ => similar_or_free_id(delivery, decks, &places),
+        };
         places[index] = Some(stored_id.clone());
-        let last = receipts.iter().rfind(|it| it.stored_id == stored_id);
-        let last_edited_at = last.map_or(0, |it| it.edited_at);
-        let edited_at = delivery.edited_at.unwrap_or(last_edited_at);
-        if edited_at < last_edited_at && decks.deck(&stored_id).is_some() {
-            continue;
-        }
-        let senders_id = delivery.senders_id.clone();
-        let receipt = Receipt { senders_id, stored_id, cards_hash: cards_hash(&delivery.deck), edited_at };
-        // Without a receipt, the id is the hash of the cards as they were sent.
-        let is_unchanged =
-            last.map_or(receipt.stored_id == sent_id(&receipt.cards_hash), |it| it.cards_hash == receipt.cards_hash);
-        store(decks, delivery, &receipt.stored_id, is_unchanged);
-        receipts.retain(|it| it.senders_id != receipt.senders_id || it.stored_id != receipt.stored_id);
-        receipts.push(receipt);
+        accept(delivery, stored_id, decks, &mut receipts);
     }
+
     save(storage, &receipts);
     places.into_iter().flatten().collect()
+}
+
+/// Stores a deck under `stored_id` and records its receipt, unless a later version is there.
+fn accept(delivery: &Delivery, stored_id: String, decks: &mut DeckCollection, receipts: &mut Vec<Receipt>) {
+    let last = receipts.iter().rfind(|it| it.stored_id == stored_id);
+    let last_edited_at = last.map_or(0, |it| it.edited_at);
+    let edited_at = delivery.edited_at.unwrap_or(last_edited_at);
+    if edited_at < last_edited_at && decks.deck(&stored_id).is_some() {
+        return;
+    }
+
+    let cards_hash = cards_hash(&delivery.deck);
+    let is_unchanged = match last {
+        Some(last) => last.cards_hash == cards_hash,
+        // Without a receipt, the id is the hash of the cards as they were sent.
+        None => stored_id == sent_id(&cards_hash),
+    };
+    store(decks, delivery, &stored_id, is_unchanged);
+
+    receipts.retain(|it| it.senders_id != delivery.senders_id || it.stored_id != stored_id);
+    receipts.push(Receipt { senders_id: delivery.senders_id.clone(), stored_id, cards_hash, edited_at });
 }
 
 /// Returns the id under which an earlier version of the deck was stored.
@@ -133,17 +146,19 @@ fn store(decks: &mut DeckCollection, delivery: &Delivery, id: &str, is_unchanged
 
 fn load(storage: &dyn Storage) -> Vec<Receipt> {
     let text = storage.read(KEY).ok().flatten().unwrap_or_default();
-    let receipt = |line: &str| {
-        let mut cells = line.split(',').map(str::to_owned);
-        let receipt = Receipt {
-            senders_id: cells.next()?,
-            stored_id: cells.next()?,
-            cards_hash: cells.next()?,
-            edited_at: cells.next().and_then(|time| time.parse().ok()).unwrap_or_default(),
-        };
-        (slug(&receipt.stored_id, DECK_ID_MAX) == receipt.stored_id).then_some(receipt)
+    text.strip_prefix(HEADER).unwrap_or_default().lines().filter_map(parse_receipt).collect()
+}
+
+fn parse_receipt(line: &str) -> Option<Receipt> {
+    let mut cells = line.split(',').map(str::to_owned);
+    let receipt = Receipt {
+        senders_id: cells.next()?,
+        stored_id: cells.next()?,
+        cards_hash: cells.next()?,
+        edited_at: cells.next().and_then(|time| time.parse().ok()).unwrap_or_default(),
     };
-    text.strip_prefix(HEADER).unwrap_or_default().lines().filter_map(receipt).collect()
+    let has_valid_id = slug(&receipt.stored_id, DECK_ID_MAX) == receipt.stored_id;
+    has_valid_id.then_some(receipt)
 }
 
 fn save(storage: &dyn Storage, receipts: &[Receipt]) {

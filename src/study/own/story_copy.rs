@@ -41,13 +41,22 @@ fn step(shown: &Exercise) -> StoryStep {
         opened_by: shown.opened_by.clone(),
         ..StoryStep::default()
     };
-    match shown.answer.clone() {
+    copy_answer(&mut step, shown.answer.clone());
+    step
+}
+
+/// Sets the fields that say how a step is answered. Its outcomes must already be there.
+fn copy_answer(step: &mut StoryStep, answer: Answer) {
+    match answer {
         Answer::Choice { choices, .. } if step.outcomes.is_empty() => {
             step.choices = choices.iter().map(|text| Guess { text: plain(text), shows: String::new() }).collect();
         }
         Answer::Choice { .. } => step.answer = Some(AnswerKind::Prediction),
         Answer::Decision { .. } => step.answer = Some(AnswerKind::Decision),
-        Answer::Task { praise, .. } => (step.answer, step.praise) = (Some(AnswerKind::Task), plain(&praise)),
+        Answer::Task { praise, .. } => {
+            step.answer = Some(AnswerKind::Task);
+            step.praise = plain(&praise);
+        }
         Answer::Number { answer, tolerance } => {
             step.common = step.outcomes.drain(..).next().unwrap_or_default();
             step.number = Some(NumberAnswer { answer, tolerance });
@@ -56,7 +65,6 @@ fn step(shown: &Exercise) -> StoryStep {
         Answer::Count { of, needed } => step.count = Some(Count { of, needed }),
         Answer::None | Answer::Spoken => {}
     }
-    step
 }
 
 fn outcome(Outcome { shown, change, is_right, leads_to }: &Outcome, label: Option<&String>) -> StepOutcome {

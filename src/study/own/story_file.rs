@@ -2,6 +2,7 @@
 
 use faultline_content::compile_story::story_steps;
 use faultline_content::outcomes::{complete_outcomes, missing_from_outcomes};
+use faultline_content::story::StepOutcome;
 pub use faultline_content::story::{N_STEPS_MAX, Story, StoryStep};
 use serde::{Deserialize, Serialize};
 
@@ -131,39 +132,61 @@ pub fn check(story: &Story) -> Result<(), String> {
     if story.steps.is_empty() {
         return Err("This story has no steps.".to_owned());
     }
-    let is_long = |text: &String, max: usize| text.chars().count() > max;
-    if is_long(&story.title, TITLE_MAX) || is_long(&story.by, TITLE_MAX) {
+    if is_longer(&story.title, TITLE_MAX) || is_longer(&story.by, TITLE_MAX) {
         return Err(format!("A story’s title and its author’s name have at most {TITLE_MAX} characters."));
     }
-    if story.learned.len() > N_LEARNED_MAX || story.learned.iter().any(|sentence| is_long(sentence, TEXT_MAX)) {
+    if story.learned.len() > N_LEARNED_MAX || story.learned.iter().any(|sentence| is_longer(sentence, TEXT_MAX)) {
         return Err(format!("“What you learned” has at most {N_LEARNED_MAX} sentences of {TEXT_MAX} characters."));
     }
+
     for (index, step) in story.steps.iter().enumerate() {
-        let outcomes = complete_outcomes(step);
-        let n_next = story.steps.get(index + 1).map_or(0, |next| complete_outcomes(next).len());
-        let of_outcomes =
-            outcomes.iter().flat_map(|it| [&it.choice, &it.then].into_iter().chain(&it.say).chain(&it.next));
-        let of_choices = step.choices.iter().map(|choice| &choice.text);
-        let mut texts =
-            [&step.say, &step.ask, &step.then, &step.next, &step.hint].into_iter().chain(of_outcomes).chain(of_choices);
-        let mut scenes = outcomes.iter().map(|outcome| &outcome.scenario).chain([&step.scenario]).flatten();
-        let has_outcomes = step.answer.is_some() || !step.outcomes.is_empty();
-        let n_ways =
-            [has_outcomes, !step.choices.is_empty(), step.number.is_some()].into_iter().filter(|it| *it).count();
-        let needs = match () {
-            () if texts.any(|text| is_long(text, TEXT_MAX)) => Some("a shorter text"),
-            () if scenes.any(|scene| scene.len() > QUERY_MAX) => Some("a shorter `scenario`"),
-            () if n_ways > 1 => Some("only one of `outcomes`, `choices` and `number`"),
-            () if step.choices.len() == 1 || step.choices.len() > 4 => Some("two to four choices"),
-            () if outcomes.iter().any(|it| it.leads_to >= Some(n_next)) => Some("a `leads_to` that the next step has"),
-            () if has_outcomes => missing_from_outcomes(step),
-            () => story_step::number_problem(step).map(|_| "a number as its answer"),
-        };
-        if let Some(needs) = needs {
+        if let Some(needs) = step_needs(step, story.steps.get(index + 1)) {
             return Err(format!("Step {} of this story needs {}.", index + 1, needs.replace('`', "")));
         }
     }
     Ok(())
+}
+
+/// Returns the first thing that a step lacks to be played.
+fn step_needs(step: &StoryStep, next: Option<&StoryStep>) -> Option<&'static str> {
+    let outcomes = complete_outcomes(step);
+    if has_long_text(step, &outcomes) {
+        return Some("a shorter text");
+    }
+    let mut scenes = outcomes.iter().map(|outcome| &outcome.scenario).chain([&step.scenario]).flatten();
+    if scenes.any(|scene| scene.len() > QUERY_MAX) {
+        return Some("a shorter `scenario`");
+    }
+
+    let has_outcomes = step.answer.is_some() || !step.outcomes.is_empty();
+    let ways_to_answer = [has_outcomes, !step.choices.is_empty(), step.number.is_some()];
+    if ways_to_answer.into_iter().filter(|is_used| *is_used).count() > 1 {
+        return Some("only one of `outcomes`, `choices` and `number`");
+    }
+    if step.choices.len() == 1 || step.choices.len() > 4 {
+        return Some("two to four choices");
+    }
+
+    let n_next = next.map_or(0, |next| complete_outcomes(next).len());
+    if outcomes.iter().any(|outcome| outcome.leads_to >= Some(n_next)) {
+        return Some("a `leads_to` that the next step has");
+    }
+
+    if has_outcomes {
+        return missing_from_outcomes(step);
+    }
+    story_step::number_problem(step).map(|_| "a number as its answer")
+}
+
+fn has_long_text(step: &StoryStep, outcomes: &[StepOutcome]) -> bool {
+    let of_step = [&step.say, &step.ask, &step.then, &step.next, &step.hint];
+    let of_outcomes = outcomes.iter().flat_map(|it| [&it.choice, &it.then].into_iter().chain(&it.say).chain(&it.next));
+    let of_choices = step.choices.iter().map(|choice| &choice.text);
+    of_step.into_iter().chain(of_outcomes).chain(of_choices).any(|text| is_longer(text, TEXT_MAX))
+}
+
+fn is_longer(text: &str, n_chars: usize) -> bool {
+    text.chars().count() > n_chars
 }
 
 /// Compiles a checked story. `link` is its attachment's value, and `terms` are linked where it first names them.

@@ -78,18 +78,24 @@ impl StepKind {
 }
 
 pub fn kind(step: &StoryStep) -> StepKind {
-    let is_label =
-        |it: &StepOutcome| *it == StepOutcome { choice: it.choice.clone(), right: it.right, ..Default::default() };
-    let has_labels = step.answer == Some(AnswerKind::Prediction) && step.outcomes.iter().all(is_label);
-    let is_goal = !step.goal.is_empty() || step.count.is_some();
-    match () {
-        () if step.number.is_some() => StepKind::Number,
-        () if has_labels => StepKind::Choices,
-        () if !step.outcomes.is_empty() || !step.choices.is_empty() => StepKind::Scripted,
-        () if is_goal && step.control.is_empty() => StepKind::Goal,
-        () if is_goal => StepKind::Scripted,
-        () => StepKind::Sentence,
+    if step.number.is_some() {
+        return StepKind::Number;
     }
+    if step.answer == Some(AnswerKind::Prediction) && step.outcomes.iter().all(is_only_label) {
+        return StepKind::Choices;
+    }
+    if !step.outcomes.is_empty() || !step.choices.is_empty() {
+        return StepKind::Scripted;
+    }
+    if step.goal.is_empty() && step.count.is_none() {
+        return StepKind::Sentence;
+    }
+    if step.control.is_empty() { StepKind::Goal } else { StepKind::Scripted }
+}
+
+/// Returns whether an outcome has nothing but its choice's text, and whether that is correct.
+fn is_only_label(outcome: &StepOutcome) -> bool {
+    *outcome == StepOutcome { choice: outcome.choice.clone(), right: outcome.right, ..Default::default() }
 }
 
 /// Returns the query of the run at the end of a step.
@@ -109,34 +115,45 @@ pub fn sentence(step: &StoryStep) -> &str {
 /// A goal starts with `limit`.
 pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit: Option<&Limit>) -> StoryStep {
     let sentence = format!("{} {}", sentence(former), former.then).trim().to_owned();
-    let view = former.common.view.clone().unwrap_or_else(|| former.view.clone());
     let mut step = StoryStep {
         id: former.id.clone(),
         former_number: former.former_number,
         next: former.next.clone(),
         proposed: former.proposed.clone(),
-        view,
+        view: former.common.view.clone().unwrap_or_else(|| former.view.clone()),
         ..StoryStep::default()
     };
+
+    if kind == StepKind::Goal
+        && let Some(limit) = limit
+    {
+        add_limit(&mut step, limit);
+    }
     if !kind.is_question() {
-        limit.filter(|_| kind == StepKind::Goal).into_iter().for_each(|limit| add_limit(&mut step, limit));
         return StoryStep { say: sentence, ..step };
     }
+
     step.ask = if former.ask.is_empty() { proposal.question.clone() } else { former.ask.clone() };
-    (step.common.then, step.common.view) = (sentence, Some(step.view.clone()));
+    step.common.then = sentence;
+    step.common.view = Some(step.view.clone());
     step.view = format!("{} {}", step.view, ViewOption::write_all(&[QUESTION_VIEW])).trim().to_owned();
+
     if kind == StepKind::Number {
         step.number = Some(NumberAnswer { answer: proposal.number.clone(), tolerance: String::new() });
     } else {
-        let choice = |(nth, text): (usize, &&str)| StepOutcome {
-            choice: (*text).to_owned(),
-            right: nth == proposal.correct,
-            ..StepOutcome::default()
-        };
         step.answer = Some(AnswerKind::Prediction);
-        step.outcomes = proposal.choices.iter().enumerate().map(choice).collect();
+        step.outcomes = proposed_outcomes(proposal);
     }
     step
+}
+
+fn proposed_outcomes(proposal: &Proposal) -> Vec<StepOutcome> {
+    let outcomes = proposal.choices.iter().enumerate().map(|(nth, text)| StepOutcome {
+        choice: (*text).to_owned(),
+        right: nth == proposal.correct,
+        ..StepOutcome::default()
+    });
+    outcomes.collect()
 }
 
 /// Adds a limit to a goal. A goal has either conditions or one count.
@@ -178,34 +195,67 @@ pub fn propose(step: &mut StoryStep, proposed: String) {
 /// Returns whether a step's live run is not the one that the step `before` it has shown: it lacks one of that run's
 /// actions, or starts before it has ended.
 pub fn starts_new_run(before: &StoryStep, step: &StoryStep) -> bool {
-    let actions = |step| {
-        let lists = ["do", "set"].into_iter().filter_map(|key| query::value_of(scene(step), key));
-        lists.flat_map(|list| list.split(';')).filter(|action| !action.is_empty()).collect::<Vec<_>>()
-    };
     let is_live = |step| kind(step) != StepKind::Scripted && query::is_live(scene(step));
+    if !is_live(before) || !is_live(step) {
+        return false;
+    }
+
     let end = query::value_of(scene(before), "live").and_then(|end| parse_duration(end).ok());
     // A step's start is rounded down to a millisecond.
     let is_later = end.unwrap_or_default().0 / 1_000 <= step.from_ms.into();
     let goes_on = is_later && actions(before).iter().all(|action| actions(step).contains(action));
-    is_live(before) && is_live(step) && !goes_on
+    !goes_on
+}
+
+/// Returns the faults and the timed changes in a step's run.
+fn actions(step: &StoryStep) -> Vec<&str> {
+    let lists = ["do", "set"].into_iter().filter_map(|key| query::value_of(scene(step), key));
+    lists.flat_map(|list| list.split(';')).filter(|action| !action.is_empty()).collect()
 }
 
 /// Returns what a step needs before students may see it.
 pub fn problem(step: &StoryStep) -> Option<&'static str> {
-    let is_blank = |text: &str| text.trim().is_empty();
+    if step.changed {
+        return Some("Needs a check");
+    }
+
+    let kind = kind(step);
+    if kind.is_question() && is_blank(&step.ask) {
+        return Some("Needs a question");
+    }
+    if kind == StepKind::Choices
+        && let Some(problem) = choices_problem(step)
+    {
+        return Some(problem);
+    }
+    if kind == StepKind::Number && number_problem(step).is_some() {
+        return Some("Needs a number");
+    }
+    if kind == StepKind::Goal && is_blank(&step.say) {
+        return Some("Needs a task");
+    }
+
+    let lacks_sentence = kind != StepKind::Scripted && is_blank(sentence(step)) && is_blank(&step.then);
+    lacks_sentence.then_some("Needs a sentence")
+}
+
+fn choices_problem(step: &StoryStep) -> Option<&'static str> {
     let choices = || step.outcomes.iter().filter(|outcome| !is_blank(&outcome.choice));
     let is_repeated = |it: &StepOutcome| choices().filter(|other| other.choice.trim() == it.choice.trim()).count() > 1;
-    match kind(step) {
-        _ if step.changed => Some("Needs a check"),
-        StepKind::Choices | StepKind::Number if is_blank(&step.ask) => Some("Needs a question"),
-        StepKind::Choices if choices().count() < 2 => Some("Needs two choices"),
-        StepKind::Choices if choices().any(is_repeated) => Some("Needs different choices"),
-        StepKind::Choices if !choices().any(|outcome| outcome.right) => Some("Needs a correct choice"),
-        StepKind::Number if number_problem(step).is_some() => Some("Needs a number"),
-        StepKind::Goal if is_blank(&step.say) => Some("Needs a task"),
-        StepKind::Scripted => None,
-        _ => (is_blank(sentence(step)) && is_blank(&step.then)).then_some("Needs a sentence"),
+
+    if choices().count() < 2 {
+        Some("Needs two choices")
+    } else if choices().any(is_repeated) {
+        Some("Needs different choices")
+    } else if !choices().any(|outcome| outcome.right) {
+        Some("Needs a correct choice")
+    } else {
+        None
     }
+}
+
+fn is_blank(text: &str) -> bool {
+    text.trim().is_empty()
 }
 
 /// Returns what is wrong with the answer or the tolerance of a step that asks for a number.

@@ -54,31 +54,50 @@ impl Value {
     /// Returns the value and its absolute tolerance as plain numbers, for tools that grade numbers themselves, and a
     /// phrase that names their unit. A duration is in the unit that a person would choose.
     pub fn number(self, unit: Unit, tolerance: Tolerance) -> (String, String, &'static str) {
-        let deviation = |value: u64| match tolerance {
-            Tolerance::Relative(ppm) => (u128::from(value) * u128::from(ppm) / u128::from(MILLION)) as u64,
-            Tolerance::Absolute(deviation) => deviation,
-        };
         match self {
             Value::Time(Tick(us)) => {
-                // Six decimal places must be enough to give the answer within its tolerance.
-                let suits = |size: u64| us >= 2 * size && (us % size == 0 || deviation(us) >= size / 1_000);
-                let natural = TIME_UNITS.iter().find(|(size, _)| unit != Unit::Ms && suits(*size));
-                let (size, phrase) = natural.copied().unwrap_or((1_000, "in milliseconds"));
+                let deviation = deviation(us, tolerance);
+                let (size, phrase) = export_unit(us, deviation, unit);
                 let scaled = |us: u64| decimal((u128::from(us) * u128::from(MILLION) / u128::from(size)) as u64, 6);
-                (scaled(us), scaled(deviation(us)), phrase)
+                (scaled(us), scaled(deviation), phrase)
             }
-            Value::Count(value) => (decimal(value, 6), decimal(deviation(value), 6), "as a number"),
+            Value::Count(value) => (decimal(value, 6), decimal(deviation(value, tolerance), 6), "as a number"),
+            Value::Share(share) if unit == Unit::Percent => {
+                (share.percent(), share_deviation(share, 100.0, tolerance), "in per cent")
+            }
             Value::Share(share) => {
-                let (text, whole, phrase) = match unit {
-                    Unit::Percent => (share.percent(), 100.0, "in per cent"),
-                    _ => (percent_to_fraction(&share.percent()), 1.0, "as a decimal between 0 and 1"),
-                };
-                let ppm = if let Tolerance::Relative(ppm) = tolerance { ppm } else { 0 };
-                let billionths = share.up.min(share.down) * whole * f64::from(ppm) * 1e3;
-                (text, decimal((billionths + 0.5) as u64, 9), phrase)
+                let text = percent_to_fraction(&share.percent());
+                (text, share_deviation(share, 1.0, tolerance), "as a decimal between 0 and 1")
             }
         }
     }
+}
+
+/// Returns how far an answer may be from `value`, in the same unit.
+fn deviation(value: u64, tolerance: Tolerance) -> u64 {
+    match tolerance {
+        Tolerance::Relative(ppm) => (u128::from(value) * u128::from(ppm) / u128::from(MILLION)) as u64,
+        Tolerance::Absolute(deviation) => deviation,
+    }
+}
+
+/// Formats how far an answer may be from `share`, on a scale from 0 to `whole`.
+fn share_deviation(share: Probability, whole: f64, tolerance: Tolerance) -> String {
+    let ppm = if let Tolerance::Relative(ppm) = tolerance { ppm } else { 0 };
+    let billionths = share.up.min(share.down) * whole * f64::from(ppm) * 1e3;
+    decimal((billionths + 0.5) as u64, 9)
+}
+
+/// Chooses the unit in which a duration is exported, and returns its size and its phrase. All times are in microseconds.
+fn export_unit(us: u64, deviation: u64, unit: Unit) -> (u64, &'static str) {
+    const MILLISECONDS: (u64, &str) = (1_000, "in milliseconds");
+    if unit == Unit::Ms {
+        return MILLISECONDS;
+    }
+
+    // Six decimal places must be enough to give the answer within its tolerance.
+    let suits = |size: u64| us >= 2 * size && (us.is_multiple_of(size) || deviation >= size / 1_000);
+    TIME_UNITS.into_iter().find(|(size, _)| suits(*size)).unwrap_or(MILLISECONDS)
 }
 
 /// Formats a time in hours, such as `39996 h` or `49.5 h`.

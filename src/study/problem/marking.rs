@@ -17,6 +17,10 @@ use crate::study::question::{Response, has_same_words};
 const TOLERANCE: f64 = 0.01;
 const ROUNDED: &str = "That is rounded too much to mark.";
 
+/// Allowances for floating-point error.
+const ABSOLUTE_SLACK: f64 = 1e-14;
+const RELATIVE_SLACK: f64 = 1e-9;
+
 /// A student's work on one part.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Attempt {
@@ -198,21 +202,28 @@ fn numbers(text: &str, unit: Unit, microseconds: f64) -> Result<Vec<f64>, String
 
 fn compare(text: &str, values: &[f64], right: f64, mistakes: &[Mistake], tolerance: fn(f64) -> f64) -> Verdict {
     let distance = |to: f64| values.iter().map(|value| (value - to).abs()).fold(f64::INFINITY, f64::min);
-    let is_near = |to: f64| distance(to) <= tolerance(to) + 1e-14;
-    let nearest =
-        mistakes.iter().filter(|(value, _)| is_near(*value)).min_by(|a, b| distance(a.0).total_cmp(&distance(b.0)));
-    let is_rounded = values.iter().any(|value| (value - right).abs() <= value * rounding_error(text) * (1.0 + 1e-9));
-    match nearest {
-        _ if is_near(right) => Verdict::Right,
-        // A number that may be the right one rounded is a mistake only if it is that mistake to the last digit.
-        Some((value, mistake)) if !is_rounded || distance(*value) <= 1e-9 * value => {
-            Verdict::Wrong(Some(mistake.clone()))
-        }
-        _ if is_rounded => {
-            Verdict::Unmarked(format!("{ROUNDED} Give up to {} significant digits.", n_digits(right, tolerance(right))))
-        }
-        _ => Verdict::Wrong(None),
+    let is_near = |to: f64| distance(to) <= tolerance(to) + ABSOLUTE_SLACK;
+    if is_near(right) {
+        return Verdict::Right;
     }
+
+    let rounding = rounding_error(text);
+    let may_be_rounded = values.iter().any(|value| (value - right).abs() <= value * rounding * (1.0 + RELATIVE_SLACK));
+
+    let near_mistakes = mistakes.iter().filter(|(value, _)| is_near(*value));
+    let nearest = near_mistakes.min_by(|a, b| distance(a.0).total_cmp(&distance(b.0)));
+    // A number that may be the right one rounded is a mistake only if it is that mistake to the last digit.
+    if let Some((value, mistake)) = nearest
+        && (!may_be_rounded || distance(*value) <= RELATIVE_SLACK * value)
+    {
+        return Verdict::Wrong(Some(mistake.clone()));
+    }
+
+    if may_be_rounded {
+        let n_digits = n_digits(right, tolerance(right));
+        return Verdict::Unmarked(format!("{ROUNDED} Give up to {n_digits} significant digits."));
+    }
+    Verdict::Wrong(None)
 }
 
 /// Returns how many significant digits always keep a number within the tolerance.

@@ -79,24 +79,40 @@ impl SavedProgram {
 /// # Errors
 /// Returns a `StorageError`. No stored program is lost in that case.
 pub fn restore(storage: &dyn Storage, key: &str, text: &str) -> Result<Option<bool>, StorageError> {
-    let Some(name) = key.strip_prefix(KEY_PREFIX).filter(|_| !is_newer(text)) else { return Ok(None) };
-    let name = name.strip_suffix(&format!(".v{VERSION}")).unwrap_or(name);
-    let (id, suffix) = name.split_at(name.find(OTHER_INFIX).or(name.find(PREVIOUS_SUFFIX)).unwrap_or(name.len()));
-    let mut saved = SavedProgram::read(storage, id);
-    let (program, is_solved) = parse(text);
-    let is_known = |new: &Program| saved.program.iter().chain(&saved.previous).chain(&saved.others).any(|it| it == new);
-    // An empty editor takes the backup's current program, even if that is also an earlier version here.
-    let is_vacant = suffix.is_empty() && saved.program.is_none();
-    let program = program.filter(|program| is_vacant || !is_known(program));
-    let is_new = program.is_some();
-    match program {
-        Some(_) if is_vacant => saved.program = program,
-        Some(_) if suffix == PREVIOUS_SUFFIX && saved.previous.is_none() => saved.previous = program,
-        Some(program) => saved.keep(program),
-        None => {}
+    let Some(name) = key.strip_prefix(KEY_PREFIX) else { return Ok(None) };
+    if is_newer(text) {
+        return Ok(None);
     }
+
+    let name = name.strip_suffix(&format!(".v{VERSION}")).unwrap_or(name);
+    let id_length = name.find(OTHER_INFIX).or(name.find(PREVIOUS_SUFFIX)).unwrap_or(name.len());
+    let (id, suffix) = name.split_at(id_length);
+
+    let (program, is_solved) = parse(text);
+    let mut saved = SavedProgram::read(storage, id);
+    let is_new = program.is_some_and(|program| add_from_backup(&mut saved, program, suffix));
     saved.is_solved |= is_solved;
-    saved.write(storage, id).map(|()| Some(is_new))
+    saved.write(storage, id)?;
+    Ok(Some(is_new))
+}
+
+/// Adds a program whose key in the backup ends in `suffix`. Returns whether it was new.
+fn add_from_backup(saved: &mut SavedProgram, program: Program, suffix: &str) -> bool {
+    // An empty editor takes the backup's current program, even if that is also an earlier version here.
+    if suffix.is_empty() && saved.program.is_none() {
+        saved.program = Some(program);
+        return true;
+    }
+    if saved.program.iter().chain(&saved.previous).chain(&saved.others).any(|known| *known == program) {
+        return false;
+    }
+
+    if suffix == PREVIOUS_SUFFIX && saved.previous.is_none() {
+        saved.previous = Some(program);
+    } else {
+        saved.keep(program);
+    }
+    true
 }
 
 fn other_key(key: &str, n: usize) -> String {

@@ -35,7 +35,7 @@ pub struct ProgressHandle {
     pub is_backup_due: bool,
     /// Ids of the topics being studied. Empty until the student chooses some.
     pub selected_topics: Rc<SelectedTopics>,
-    state: UseReducerHandle<State>,
+    state: UseReducerHandle<ProviderState>,
 }
 
 impl ProgressHandle {
@@ -139,11 +139,11 @@ pub fn use_progress() -> ProgressHandle {
 thread_local! {
     /// The latest state, carried across navigation. Labs have no provider, so without this a visit to one would lose
     /// the answers when storage is unavailable.
-    static LAST_STATE: RefCell<Option<State>> = const { RefCell::new(None) };
+    static LAST_STATE: RefCell<Option<ProviderState>> = const { RefCell::new(None) };
 }
 
 #[derive(Clone, PartialEq)]
-struct State {
+struct ProviderState {
     tab: TabState,
     /// `None` until the browser has been asked for persistent storage.
     is_backup_due: Option<bool>,
@@ -165,7 +165,7 @@ enum Action {
     },
 }
 
-impl Reducible for State {
+impl Reducible for ProviderState {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
@@ -173,20 +173,23 @@ impl Reducible for State {
         let mut next = LAST_STATE.take().unwrap_or_else(|| (*self).clone());
         let mut added = Progress::default();
         let mut corrupt = String::new();
+
         match action {
             Action::Refresh => {
-                if let Some(selected_ids) = selected_topics::load(&LocalStorage)
-                    .ok()
-                    .filter(|selected_ids| *selected_ids != *next.selected_topics)
+                if let Ok(selected_ids) = selected_topics::load(&LocalStorage)
+                    && selected_ids != *next.selected_topics
                 {
                     next.selected_topics = Rc::new(selected_ids);
                 }
             }
-            Action::Join(progress, lines) => (added, corrupt) = (progress, lines),
+            Action::Join(progress, lines) => {
+                added = progress;
+                corrupt = lines;
+            }
             Action::Discard(document) => drop(storage::remove(&document.quarantine_key())),
             Action::DeleteAll => {
                 let tab = next.tab.delete_all(&LocalStorage, browser::local_time().at);
-                next = State { tab, is_backup_due: None, selected_topics: Rc::default() };
+                next = ProviderState { tab, is_backup_due: None, selected_topics: Rc::default() };
                 let _ = selected_topics::save(&LocalStorage, &next.selected_topics);
             }
             Action::SelectTopics(selected_ids) => {
@@ -200,6 +203,7 @@ impl Reducible for State {
             }
             Action::PersistenceChecked { is_backup_due } => next.is_backup_due = Some(is_backup_due),
         }
+
         next.tab = next.tab.sync(&LocalStorage, &added, &corrupt);
         LAST_STATE.set(Some(next.clone()));
         Rc::new(next)
@@ -229,13 +233,16 @@ pub struct ProgressProviderProps {
 /// tab writes to storage.
 #[component]
 pub fn ProgressProvider(props: &ProgressProviderProps) -> Html {
-    let initial = || State { tab: TabState::unloaded(), is_backup_due: None, selected_topics: Rc::default() };
+    let initial = || ProviderState { tab: TabState::unloaded(), is_backup_due: None, selected_topics: Rc::default() };
     let state = use_reducer_eq(|| LAST_STATE.with_borrow(Clone::clone).unwrap_or_else(initial));
     let dispatcher = state.dispatcher();
     use_storage_refresh(move || dispatcher.dispatch(Action::Refresh));
     use_backup_reminder(&state, props.banner.is_some());
-    let State { tab: TabState { progress, status, quarantined, .. }, is_backup_due, selected_topics: selected_ids } =
-        (*state).clone();
+    let ProviderState {
+        tab: TabState { progress, status, quarantined, .. },
+        is_backup_due,
+        selected_topics: selected_ids,
+    } = (*state).clone();
     let handle = ProgressHandle {
         progress,
         status,
@@ -254,7 +261,7 @@ pub fn ProgressProvider(props: &ProgressProviderProps) -> Html {
 
 /// If a backup would be due, requests persistent storage once per visit and enables the reminder if that is refused.
 #[hook]
-fn use_backup_reminder(state: &UseReducerHandle<State>, is_shown: bool) {
+fn use_backup_reminder(state: &UseReducerHandle<ProviderState>, is_shown: bool) {
     let should_check = is_shown && state.tab.status.is_persisted() && state.is_backup_due.is_none();
     let state = state.clone();
     use_effect_with(should_check, move |should_check| {

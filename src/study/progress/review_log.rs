@@ -82,11 +82,13 @@ impl Progress {
         if text.len() > TEXT_MAX {
             return Err(ProgressError::TooLong(text.len()));
         }
+
         let first = text.lines().next().unwrap_or_default();
         let version = first.strip_prefix(FORMAT).and_then(|rest| rest.strip_prefix(',')?.trim().parse::<u32>().ok());
         if let Some(version) = version.filter(|version| *version > VERSION) {
             return Err(ProgressError::TooNew(version));
         }
+
         let mut progress = Progress::default();
         let mut corrupt = String::new();
         for line in text.lines().filter(|line| !is_header(line)) {
@@ -94,12 +96,15 @@ impl Progress {
                 progress.add(&review);
             } else if let Some(settings) = StudySettings::parse(line) {
                 // Concatenated files have several settings lines. The latest wins.
-                progress.settings = if settings.at < progress.settings.at { progress.settings } else { settings };
+                if settings.at >= progress.settings.at {
+                    progress.settings = settings;
+                }
             } else {
                 corrupt += line;
                 corrupt.push('\n');
             }
         }
+
         if version.is_none() && progress == Progress::default() {
             return Err(ProgressError::OtherFormat(truncate(first)));
         }

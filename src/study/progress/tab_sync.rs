@@ -8,7 +8,9 @@
 use std::rc::Rc;
 
 use super::review_log::{Progress, ProgressError};
-use super::storage::{ACTIVITY, DECKS, EXAM, PROGRESS, Storage, StorageStatus, StoredDocument, StoredTexts};
+use super::storage::{
+    ACTIVITY, DECKS, EXAM, LoadReport, PROGRESS, Storage, StorageStatus, StoredDocument, StoredTexts,
+};
 use crate::platform::browser::storage::StorageError;
 
 /// Storage key for the time of the last "Delete all progress".
@@ -43,37 +45,36 @@ impl TabState {
     /// Merges this state, storage and `added`, quarantines `corrupt`, and writes back if storage lacks anything.
     pub fn sync(&self, storage: &dyn Storage, added: &Progress, corrupt: &str) -> TabState {
         let mut progress = (*self.progress).clone();
-        let (Ok(texts), Ok(deleted_at)) = (PROGRESS.read_all(storage), storage.read(DELETED_AT_KEY)) else {
+        let texts = PROGRESS.read_all(storage);
+        let deleted_at = storage.read(DELETED_AT_KEY);
+        let (Ok(texts), Ok(deleted_at)) = (texts, deleted_at) else {
             progress.join(added);
             let status = StorageStatus::MemoryOnly(StorageError::Blocked);
             return TabState { progress: Rc::new(progress), status: Rc::new(status), ..self.clone() };
         };
+
         let is_persisted = self.status.is_persisted();
         let has_new = *added != Progress::default() || !corrupt.is_empty();
-        if !has_new && is_persisted && texts == *self.texts && deleted_at == self.deleted_at {
+        let is_storage_unchanged = texts == *self.texts && deleted_at == self.deleted_at;
+        if !has_new && is_persisted && is_storage_unchanged {
             return TabState { quarantined: Rc::new(read_quarantined(storage)), ..self.clone() };
         }
-        if deleted_at.is_some() && deleted_at != self.deleted_at {
+
+        let is_newly_deleted = deleted_at.is_some() && deleted_at != self.deleted_at;
+        if is_newly_deleted {
             progress = Progress::default();
         }
         progress.join(added);
-        let mut stored = Progress::default();
-        let mut report = PROGRESS.load(&texts, &mut |text| match Progress::parse(text) {
-            Ok((parsed, corrupt)) => {
-                stored.join(&parsed);
-                Ok(corrupt)
-            }
-            Err(ProgressError::TooNew(version)) => Err(version),
-            Err(_) => Ok(text.to_owned()),
-        });
+
+        let (stored, mut report) = load_progress(&texts);
         report.corrupt += corrupt;
         progress.join(&stored);
+
         // If storage is empty, the user may have cleared site data on purpose. Write back only after a new answer.
         let is_missing = progress != stored && (has_new || !is_persisted || !texts.is_empty());
-        let mut written = Ok(());
-        if is_missing || report.needs_cleanup() {
-            written = PROGRESS.save(storage, &report, &progress.to_text());
-        }
+        let must_write = is_missing || report.needs_cleanup();
+        let written = if must_write { PROGRESS.save(storage, &report, &progress.to_text()) } else { Ok(()) };
+
         TabState {
             progress: Rc::new(progress),
             status: Rc::new(report.status(written)),
@@ -104,4 +105,18 @@ impl TabState {
 fn read_quarantined(storage: &dyn Storage) -> Quarantined {
     let lookup = |document: &'static StoredDocument| Some((document, storage.read(&document.quarantine_key()).ok()??));
     [&PROGRESS, &ACTIVITY, &DECKS, &EXAM].into_iter().filter_map(lookup).collect()
+}
+
+/// Parses the stored texts, and merges them into one.
+fn load_progress(texts: &StoredTexts) -> (Progress, LoadReport) {
+    let mut stored = Progress::default();
+    let report = PROGRESS.load(texts, &mut |text| match Progress::parse(text) {
+        Ok((parsed, corrupt)) => {
+            stored.join(&parsed);
+            Ok(corrupt)
+        }
+        Err(ProgressError::TooNew(version)) => Err(version),
+        Err(_) => Ok(text.to_owned()),
+    });
+    (stored, report)
 }

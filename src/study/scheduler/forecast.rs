@@ -51,42 +51,60 @@ impl Schedule<'_> {
     /// Forecasts [reviews, new cards] for each of `n_days`, starting today. Assumes that the student answers every card
     /// and rates it Good.
     pub fn forecast(&self, n_days: u32) -> Vec<[usize; 2]> {
-        let memories_where = |in_backlog| {
-            let cards = self.cards.iter().filter(move |(id, _)| self.backlog.contains(id) == in_backlog);
-            cards.filter_map(|(_, memory)| *memory).collect::<Vec<CardMemory>>()
-        };
-        let mut memories = memories_where(false);
-        let mut backlog = memories_where(true);
-        let mut n_unseen = self.cards.len() - memories.len() - backlog.len();
-        let day = |ahead: u32| {
-            let day = self.today.plus(ahead);
+        let mut memories = Vec::new();
+        let mut backlog = Vec::new();
+        let mut n_unseen = 0;
+        for (id, memory) in &self.cards {
+            match memory {
+                Some(memory) if self.backlog.contains(id) => backlog.push(*memory),
+                Some(memory) => memories.push(*memory),
+                None => n_unseen += 1,
+            }
+        }
+
+        let mut days = Vec::new();
+        for day in (0..n_days).map(|ahead| self.today.plus(ahead)) {
             let after_good = |memory: &CardMemory| self.scheduler.after_good(Some(memory), day).unwrap_or(*memory);
+
             let mut n_due = 0;
             for memory in memories.iter_mut().filter(|memory| self.scheduler.due(memory) <= day) {
                 n_due += 1;
                 *memory = after_good(memory);
             }
+
             let is_catching_up = !backlog.is_empty();
-            let n_from_backlog = match (ahead, self.returned_on) {
-                (0, _) => self.n_backlog_today,
-                (_, returned_on) => {
-                    backlog::daily_share(backlog.len(), returned_on.map_or(0, |returned_on| day.since(returned_on)))
-                }
-            };
+            let n_from_backlog = self.n_from_backlog(day, backlog.len());
             memories.extend(backlog.drain(..n_from_backlog).map(|memory| after_good(&memory)));
-            let n_new = match ahead {
-                0 => self.new_today.saturating_sub(self.n_started()),
-                _ if is_catching_up => 0,
-                _ => new_card_quota(self.settings, day, n_unseen),
-            };
-            let n_new = n_new.min(n_unseen);
+
+            let n_new = self.quota_left(day, n_unseen, is_catching_up).min(n_unseen);
             n_unseen -= n_new;
-            memories.extend(
-                self.scheduler.after_good(None, day).into_iter().flat_map(|new| std::iter::repeat_n(new, n_new)),
-            );
-            [n_due + n_from_backlog, n_new]
-        };
-        (0..n_days).map(day).collect()
+            if let Some(new) = self.scheduler.after_good(None, day) {
+                memories.extend(std::iter::repeat_n(new, n_new));
+            }
+
+            days.push([n_due + n_from_backlog, n_new]);
+        }
+        days
+    }
+
+    /// Returns how many of the `n_left` cards in the backlog are asked on `day`.
+    fn n_from_backlog(&self, day: Day, n_left: usize) -> usize {
+        if day == self.today {
+            return self.n_backlog_today;
+        }
+        let days_since_return = self.returned_on.map_or(0, |returned_on| day.since(returned_on));
+        backlog::daily_share(n_left, days_since_return)
+    }
+
+    /// Returns how many new cards may still be started on `day`.
+    fn quota_left(&self, day: Day, n_unseen: usize, is_catching_up: bool) -> usize {
+        if day == self.today {
+            self.new_today.saturating_sub(self.n_started())
+        } else if is_catching_up {
+            0
+        } else {
+            new_card_quota(self.settings, day, n_unseen)
+        }
     }
 }
 

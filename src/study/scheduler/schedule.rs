@@ -52,37 +52,32 @@ impl<'a> Schedule<'a> {
     pub fn with_reviews(mut ids: Vec<&'a str>, seen: &[&'a str], progress: &Progress, now: LocalTime) -> Schedule<'a> {
         let settings = progress.settings;
         let today = now.day();
-        let n_planned = ids.len();
         let scheduler = Scheduler::new(settings.retention_percent);
+
+        let n_planned = ids.len();
         ids.extend(seen);
-        let mut histories: Vec<Vec<ReviewStep>> = ids.iter().map(|_| Vec::new()).collect();
-        let order = sorted_indices(&ids);
-        for review in progress.reviews().iter().filter(|review| !now.is_far_before(review)) {
-            let index = order.binary_search_by(|at| ids[*at].cmp(&review.card));
-            if let (Ok(index), Some(rating)) = (index, review.rating) {
-                histories[order[index]].push(ReviewStep { day: now.day_of(review), at: review.at, rating });
-            }
-        }
+        let histories = review_histories(&ids, progress, now);
+
         let answered = progress.reviews().iter().filter(|review| review.rating.is_some() && !now.is_far_before(review));
         let returned_on = backlog::return_day(answered.map(|review| now.day_of(review)), today);
-        let overdue =
-            returned_on.map_or_else(Vec::new, |returned_on| overdue_cards(&scheduler, &ids, &histories, returned_on));
+        let overdue = returned_on.map_or_else(Vec::new, |day| overdue_cards(&scheduler, &ids, &histories, day));
+
         let cards = ids.into_iter().zip(histories).map(|(id, steps)| (id, scheduler.replay(&steps))).collect();
-        let backlog = Vec::new();
-        let n_backlog_today = 0;
-        let new_today = 0;
         let mut schedule = Schedule {
             scheduler,
             settings,
-            new_today,
+            new_today: 0,
             today,
             cards,
             n_planned,
-            backlog,
-            n_backlog_today,
+            backlog: Vec::new(),
+            n_backlog_today: 0,
             returned_on: None,
         };
-        if let Some(returned_on) = returned_on.filter(|_| overdue.len() > BACKLOG_PER_DAY_MAX) {
+
+        if let Some(returned_on) = returned_on
+            && overdue.len() > BACKLOG_PER_DAY_MAX
+        {
             schedule.catch_up(returned_on, overdue);
         }
         if schedule.returned_on.is_none() {
@@ -119,19 +114,16 @@ impl<'a> Schedule<'a> {
 
     /// Builds today's queue from the cards that pass `filter`. The quota of new cards is shared by all cards.
     pub fn plan(&self, filter: impl Fn(&str) -> bool) -> DailyPlan<'a> {
-        let n_started = self.n_started();
-        let mut n_new_left = self.new_today.saturating_sub(n_started);
+        let n_new_max = self.new_today.saturating_sub(self.n_started());
         let postponed = &self.backlog[self.n_backlog_today..];
+
         let mut plan = DailyPlan::default();
         let mut due = Vec::new();
         let mut new = Vec::new();
         let mut again = Vec::new();
         for (id, memory) in self.cards.iter().filter(|(id, _)| filter(id)) {
             match memory {
-                None if n_new_left > 0 => {
-                    n_new_left -= 1;
-                    new.push(*id);
-                }
+                None if new.len() < n_new_max => new.push(*id),
                 None => plan.n_unseen += 1,
                 Some(_) if postponed.contains(id) => plan.n_postponed += 1,
                 Some(memory) if memory.is_again && memory.last >= self.today => {
@@ -143,17 +135,27 @@ impl<'a> Schedule<'a> {
                 },
             }
         }
-        if plan.n_postponed > 0 {
-            let n_known = plan.next.filter(|(days, _)| *days == 1).map_or(0, |(_, n)| n);
-            plan.next = Some((1, n_known + backlog::daily_share(plan.n_postponed, 1)));
-        } else if plan.n_unseen > 0 && new_card_quota(self.settings, self.today.plus(1), plan.n_unseen) > 0 {
-            plan.next = Some(plan.next.filter(|(days, _)| *days == 1).unwrap_or((1, 0)));
-        }
+
+        plan.next = self.next_queue(&plan);
         plan.n_due = due.len() + again.len();
         plan.n_new = new.len();
-        let ids = |ranked: Vec<(Day, &'a str)>| ranked.into_iter().map(|(_, id)| id);
-        plan.queue = ids(due).chain(new).chain(again.into_iter().map(|(_, id)| id)).collect();
+
+        let due = due.into_iter().map(|(_, id)| id);
+        let again = again.into_iter().map(|(_, id)| id);
+        plan.queue = due.chain(new).chain(again).collect();
         plan
+    }
+
+    /// Returns a plan's next queue, which is tomorrow's if postponed or new cards are waiting.
+    fn next_queue(&self, plan: &DailyPlan) -> Option<(u32, usize)> {
+        let n_due_tomorrow = if let Some((1, n)) = plan.next { n } else { 0 };
+        if plan.n_postponed > 0 {
+            return Some((1, n_due_tomorrow + backlog::daily_share(plan.n_postponed, 1)));
+        }
+
+        let has_new_tomorrow =
+            plan.n_unseen > 0 && new_card_quota(self.settings, self.today.plus(1), plan.n_unseen) > 0;
+        if has_new_tomorrow { Some((1, n_due_tomorrow)) } else { plan.next }
     }
 
     /// Returns a card's next interval in days for each rating, from Again to Easy.
@@ -161,6 +163,20 @@ impl<'a> Schedule<'a> {
         let memory = self.cards.iter().find(|(id, _)| *id == card).and_then(|(_, memory)| memory.as_ref());
         self.scheduler.intervals(memory, self.today)
     }
+}
+
+/// Returns the rated reviews of each card in `ids`, in time order.
+fn review_histories(ids: &[&str], progress: &Progress, now: LocalTime) -> Vec<Vec<ReviewStep>> {
+    let order = sorted_indices(ids);
+    let mut histories: Vec<Vec<ReviewStep>> = ids.iter().map(|_| Vec::new()).collect();
+    for review in progress.reviews().iter().filter(|review| !now.is_far_before(review)) {
+        if let Some(rating) = review.rating
+            && let Ok(index) = order.binary_search_by(|at| ids[*at].cmp(&review.card))
+        {
+            histories[order[index]].push(ReviewStep { day: now.day_of(review), at: review.at, rating });
+        }
+    }
+    histories
 }
 
 /// A card that was due when the student returned from a break.

@@ -166,24 +166,11 @@ pub fn expand_cloze(mut row: Vec<Field>) -> Vec<Field> {
     let Some(at) = row.iter().position(|field| field.name == "question" && field.text.contains(CLOZE)) else {
         return row;
     };
-    let mut question = String::new();
-    let mut deletions = Vec::new();
-    let mut parts = row[at].text.split(CLOZE);
-    question += parts.next().unwrap_or_default();
-    for part in parts {
-        let cloze = part.split_once("}}").and_then(|(inner, after)| Some((inner.split_once("::")?.1, after)));
-        match cloze {
-            Some((inner, after)) => {
-                let (word, hint) = inner.split_once("::").unwrap_or((inner, "…"));
-                deletions.push(word.to_owned());
-                question.extend(["[", hint, "]", after]);
-            }
-            None => question.extend([CLOZE, part]),
-        }
-    }
+    let (question, deletions) = blank_deletions(&row[at].text);
     if deletions.is_empty() {
         return row;
     }
+
     for field in row.iter_mut().filter(|field| field.name == "answer") {
         field.name = "why";
     }
@@ -191,6 +178,26 @@ pub fn expand_cloze(mut row: Vec<Field>) -> Vec<Field> {
     row[at].text = question;
     row.push(answer);
     row
+}
+
+/// Replaces each cloze deletion with its hint in brackets. Returns the new text and the deleted words.
+fn blank_deletions(text: &str) -> (String, Vec<String>) {
+    let mut parts = text.split(CLOZE);
+    let mut question = parts.next().unwrap_or_default().to_owned();
+    let mut deletions = Vec::new();
+
+    for part in parts {
+        if let Some((cloze, after)) = part.split_once("}}")
+            && let Some((_number, content)) = cloze.split_once("::")
+        {
+            let (word, hint) = content.split_once("::").unwrap_or((content, "…"));
+            deletions.push(word.to_owned());
+            question.extend(["[", hint, "]", after]);
+        } else {
+            question.extend([CLOZE, part]);
+        }
+    }
+    (question, deletions)
 }
 
 #[cfg(test)]

@@ -41,16 +41,21 @@ impl KeyStyle {
         let mut n_by_text = 0;
         let mut n_both = 0;
         for row in rows {
+            let Some(key) = key(row) else { continue };
             let options = options(row);
-            if let Some(key) = key(row).filter(|_| !options.is_empty()) {
-                match KeyMatch::new(&key.text, &options) {
-                    KeyMatch { by_position, by_text: None } if !by_position.is_empty() => n_by_position += 1,
-                    KeyMatch { by_position, by_text: Some(_) } if by_position.is_empty() => n_by_text += 1,
-                    KeyMatch { by_text: Some(_), .. } => n_both += 1,
-                    KeyMatch { .. } => {}
-                }
+            if options.is_empty() {
+                continue;
+            }
+
+            let found = KeyMatch::new(&key.text, &options);
+            match (found.by_position.first(), found.by_text) {
+                (Some(_), None) => n_by_position += 1,
+                (None, Some(_)) => n_by_text += 1,
+                (Some(_), Some(_)) => n_both += 1,
+                (None, None) => {}
             }
         }
+
         match (n_by_position, n_by_text, n_both) {
             (0, 0, 0) => KeyStyle::Separate,
             (1.., 0, _) => KeyStyle::Position,
@@ -71,21 +76,22 @@ impl KeyStyle {
             KeyStyle::Separate => None,
             _ => Some(self.correct_option(&key, &options)?),
         };
+
         let mut fields: Vec<Field> =
             row.into_iter().filter(|field| ![OPTION, "answer"].contains(&field.name)).collect();
-        let n_wrong = fields.iter().filter(|field| field.name == "wrong #").map(|field| field.n).max();
         let answer = correct.map_or_else(|| key.clone(), |at| options[at].clone());
         fields.push(Field { name: "answer", n: 0, ..answer });
+
         let texts: Vec<&String> = options.iter().map(|option| &option.text).collect();
         if let Some(text) = answer_position::from_options(&texts, correct) {
             fields.push(Field { name: ANSWER_POSITION, text, ..key });
         }
+
+        let last_wrong = fields.iter().filter(|field| field.name == "wrong #").map(|field| field.n).max();
         let wrong = options.into_iter().enumerate().filter(|(at, _)| correct != Some(*at));
-        fields.extend(wrong.zip(n_wrong.unwrap_or_default() + 1..).map(|((_, field), n)| Field {
-            name: "wrong #",
-            n,
-            ..field
-        }));
+        for ((_, option), n) in wrong.zip(last_wrong.unwrap_or_default() + 1..) {
+            fields.push(Field { name: "wrong #", n, ..option });
+        }
         Ok(fields)
     }
 
@@ -129,19 +135,28 @@ impl KeyMatch {
     fn new(key: &str, options: &[&Field]) -> KeyMatch {
         let normalise = |text: &str| text.trim().to_lowercase();
         let by_text = options.iter().position(|option| normalise(&option.text) == normalise(key));
-        // `B`, `2`, `Option B`, `1, 3`
-        let position = |part: &str| {
-            let last = part.trim().trim_end_matches(['.', ')']).rsplit(' ').next()?.to_ascii_lowercase();
-            let n = match last.as_bytes() {
-                [letter @ b'a'..=b'h'] => usize::from(letter - b'a') + 1,
-                _ => last.parse().ok()?,
-            };
-            options.iter().position(|option| option.n == n)
-        };
-        let parts = key.split([',', ';', '&']).map(position).collect::<Option<Vec<usize>>>();
-        let may_be_position = key.split(' ').count() <= 2 || key.contains([',', ';', '&']);
-        KeyMatch { by_position: parts.filter(|_| may_be_position).unwrap_or_default(), by_text }
+        KeyMatch { by_position: named_positions(key, options).unwrap_or_default(), by_text }
     }
+}
+
+/// Returns the indices of the options that a key such as `B`, `2`, `Option B` or `1, 3` names.
+fn named_positions(key: &str, options: &[&Field]) -> Option<Vec<usize>> {
+    const LIST_SEPARATORS: [char; 3] = [',', ';', '&'];
+
+    let may_be_position = key.split(' ').count() <= 2 || key.contains(LIST_SEPARATORS);
+    if !may_be_position {
+        return None;
+    }
+    key.split(LIST_SEPARATORS).map(|part| named_position(part, options)).collect()
+}
+
+fn named_position(name: &str, options: &[&Field]) -> Option<usize> {
+    let last_word = name.trim().trim_end_matches(['.', ')']).rsplit(' ').next()?.to_ascii_lowercase();
+    let n = match last_word.as_bytes() {
+        [letter @ b'a'..=b'h'] => usize::from(letter - b'a') + 1,
+        _ => last_word.parse().ok()?,
+    };
+    options.iter().position(|option| option.n == n)
 }
 
 #[cfg(test)]

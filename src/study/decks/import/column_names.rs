@@ -38,12 +38,15 @@ const N_LISTED_MAX: usize = 4;
 /// Maps a header row to columns.
 pub fn parse_header(row: &Row) -> Vec<Column> {
     let mut columns: Vec<Column> = Vec::new();
-    row.iter().for_each(|(name, _)| columns.push(parse_column(name, &columns)));
-    let is_option = |column: &Column| matches!(column, Some((OPTION, _)));
+    for (name, _) in row {
+        columns.push(parse_column(name, &columns));
+    }
+
     // A single option column is really the answer, as with `A` next to `Q`.
-    if let [at] = columns.iter().enumerate().filter(|(_, it)| is_option(it)).map(|(at, _)| at).collect::<Vec<_>>()[..] {
+    let options: Vec<usize> = (0..columns.len()).filter(|at| matches!(columns[*at], Some((OPTION, _)))).collect();
+    if let [only] = options[..] {
         let answer = Some(("answer", 0));
-        columns[at] = answer.filter(|_| !columns.contains(&answer));
+        columns[only] = if columns.contains(&answer) { None } else { answer };
     }
     columns
 }
@@ -51,26 +54,43 @@ pub fn parse_header(row: &Row) -> Vec<Column> {
 /// Maps one header to a column. Repeated headers are numbered: the second `wrong answer` becomes `wrong 2`.
 pub fn parse_column(name: &str, before: &[Column]) -> Column {
     let name = name.trim().trim_start_matches("#columns:").to_ascii_lowercase();
-    // Strip suffixes that other tools add: `Answer 3 - max 75 characters`, `Answer 4 (Optional)`.
-    let bare = name.split(" - ").next().unwrap_or(&name);
-    let bare = bare.split(" (").next().unwrap_or(bare).trim_end_matches("(s)");
-    let mut letters: String = bare.chars().filter(char::is_ascii_lowercase).collect();
-    let digits: String = bare.chars().filter(char::is_ascii_digit).collect();
-    let last = bare.rsplit(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
-    let mut n = digits.parse().ok();
-    if let (None, &[letter @ b'a'..=b'h']) = (n, last.as_bytes()) {
-        n = Some(usize::from(letter - b'a') + 1);
-        letters.pop();
+    let bare = without_remarks(&name);
+    let (letters, n) = split_number(bare);
+
+    let is_among = |aliases: &str| aliases.split(' ').any(|alias| alias == letters);
+    let if_free = |column: (&'static str, usize)| (!before.contains(&Some(column))).then_some(column);
+
+    let is_lone_label = letters.is_empty() && bare.len() == 1;
+    if let Some(n @ 1..) = n
+        && (is_among(OPTION_ALIASES) || is_lone_label)
+    {
+        return if_free((OPTION, n));
     }
-    let is_in = |known: &str| known.split(' ').any(|known| known == letters);
-    let is_taken = |column: &(&'static str, usize)| before.contains(&Some(*column));
-    if let Some(n) = n.filter(|n| *n > 0 && (is_in(OPTION_ALIASES) || letters.is_empty() && bare.len() == 1)) {
-        return Some((OPTION, n)).filter(|column| !is_taken(column));
+
+    let field = FIELD_NAMES[ALIASES.iter().position(|aliases| is_among(aliases))?];
+    let n_before = before.iter().flatten().filter(|(known, _)| *known == field).count();
+    let n = if field.ends_with('#') { n.unwrap_or(n_before + 1) } else { 0 };
+    if_free((field, n))
+}
+
+/// Strips suffixes that other tools add: `Answer 3 - max 75 characters`, `Answer 4 (Optional)`.
+fn without_remarks(name: &str) -> &str {
+    let name = name.split(" - ").next().unwrap_or(name);
+    name.split(" (").next().unwrap_or(name).trim_end_matches("(s)")
+}
+
+/// Splits a lower-case header into its letters and its number. Both `option 2` and `option b` have the number 2.
+fn split_number(name: &str) -> (String, Option<usize>) {
+    let mut letters: String = name.chars().filter(char::is_ascii_lowercase).collect();
+    let digits: String = name.chars().filter(char::is_ascii_digit).collect();
+    if let Ok(n) = digits.parse() {
+        return (letters, Some(n));
     }
-    let at = ALIASES.iter().position(|aliases| is_in(aliases))?;
-    let n_before = before.iter().flatten().filter(|(known, _)| *known == FIELD_NAMES[at]).count();
-    let n = if FIELD_NAMES[at].ends_with('#') { n.unwrap_or(n_before + 1) } else { 0 };
-    Some((FIELD_NAMES[at], n)).filter(|column| !is_taken(column))
+
+    let last_word = name.rsplit(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
+    let &[letter @ b'a'..=b'h'] = last_word.as_bytes() else { return (letters, None) };
+    letters.pop();
+    (letters, Some(usize::from(letter - b'a') + 1))
 }
 
 /// Returns whether the columns include a question and some kind of answer.

@@ -11,41 +11,53 @@
 use super::anki::CellCleaner;
 use super::spreadsheet::{build_cards, escape_backslashes};
 use crate::study::decks::answer_position::{self, ANSWER_POSITION};
-use crate::study::decks::card_draft::{Field, N_STEPS, generated_id};
+use crate::study::decks::card_draft::{Field, N_STEPS};
 use crate::study::decks::numeric_card::numeric;
 use crate::study::decks::{ID_MAX, ImportError, ParsedDeck, Position, slug};
 
+const NO_ANSWERS: &str = "it has no answers in braces, such as `{=right ~wrong}`";
+/// The weight of an option that earns full marks.
+const FULL_WEIGHT: u8 = 100;
+
 /// Parses GIFT. Returns `None` if the text is in another format.
 pub fn parse(text: &str) -> Option<ParsedDeck> {
-    let questions = split_questions(text);
-    let is_gift =
-        |(_, text): &(usize, String)| GiftQuestion::parse(text).is_some_and(|question| question.is_clearly_gift());
-    let has_first =
-        questions.first().is_some_and(|(_, text)| is_description(text) || GiftQuestion::parse(text).is_some());
-    if !has_first || !questions.iter().any(is_gift) {
+    let items = split_questions(text);
+    if !is_gift(&items) {
         return None;
     }
-    let mut parsed = ParsedDeck::default();
-    let mut used_ids: Vec<String> = Vec::new();
+    let (descriptions, questions): (Vec<_>, Vec<_>) = items.into_iter().partition(|(_, text)| is_description(text));
+
     let cleaner = CellCleaner { is_html: true, ..CellCleaner::default() };
-    let (descriptions, questions): (Vec<_>, Vec<_>) = questions.into_iter().partition(|(_, text)| is_description(text));
-    let rows = questions.into_iter().map(|(line, text)| {
+    let mut used_ids = Vec::new();
+    let mut rows = Vec::new();
+    for (line, text) in questions {
         let position = Position { line, column: 1 };
-        let question = GiftQuestion::parse(&text).ok_or("it has no answers in braces, such as `{=right ~wrong}`");
-        let row = question.map(|question| question.fields(position, &mut used_ids, &cleaner));
-        (position, row.map_err(|message| ImportError { position, message: message.to_owned() }))
-    });
-    let rows = rows.collect();
+        let row = match GiftQuestion::parse(&text) {
+            Some(question) => Ok(question.fields(position, &mut used_ids, &cleaner)),
+            None => Err(ImportError { position, message: NO_ANSWERS.to_owned() }),
+        };
+        rows.push((position, row));
+    }
+
+    let mut parsed = ParsedDeck::default();
     // As in comma-separated files, numbers have a decimal point.
     build_cards(rows, ',', &mut parsed);
+
     parsed.notes.extend(cleaner.note());
     if !descriptions.is_empty() {
         let lines: Vec<String> = descriptions.iter().map(|(line, _)| line.to_string()).collect();
-        parsed
-            .notes
-            .push(format!("Descriptions have no answers in braces and were left out: line {}.", lines.join(", ")));
+        let lines = lines.join(", ");
+        parsed.notes.push(format!("Descriptions have no answers in braces and were left out: line {lines}."));
     }
     Some(parsed)
+}
+
+/// Returns whether the first item can be GIFT, and some item can be nothing else.
+fn is_gift(items: &[(usize, String)]) -> bool {
+    let Some((_, first)) = items.first() else { return false };
+    let starts_as_gift = is_description(first) || GiftQuestion::parse(first).is_some();
+    let mut questions = items.iter().filter_map(|(_, text)| GiftQuestion::parse(text));
+    starts_as_gift && questions.any(|question| question.is_clearly_gift())
 }
 
 /// Returns whether an item is a description: a named text without an answer block.
@@ -63,16 +75,21 @@ fn split_format(text: &str) -> Option<(&str, &str)> {
 fn split_questions(text: &str) -> Vec<(usize, String)> {
     let mut questions: Vec<(usize, String)> = Vec::new();
     let mut is_open = false;
-    for (line, text) in text.lines().enumerate() {
-        if text.trim().is_empty() {
+    for (number, line) in (1..).zip(text.lines()) {
+        if line.trim().is_empty() {
             is_open = false;
-        } else if !text.starts_with("//") && !text.starts_with("$CATEGORY:") {
-            match questions.last_mut().filter(|_| is_open) {
-                Some((_, question)) => question.extend(["\n", text]),
-                None => questions.push((line + 1, text.to_owned())),
-            }
-            is_open = true;
+            continue;
         }
+        if line.starts_with("//") || line.starts_with("$CATEGORY:") {
+            continue;
+        }
+
+        if is_open && let Some((_, question)) = questions.last_mut() {
+            question.extend(["\n", line]);
+        } else {
+            questions.push((number, line.to_owned()));
+        }
+        is_open = true;
     }
     questions
 }
@@ -116,75 +133,171 @@ impl<'a> GiftQuestion<'a> {
 
     /// Converts the question to card fields. Its name becomes the card id, unless already taken.
     fn fields(&self, position: Position, used_ids: &mut Vec<String>, cleaner: &CellCleaner) -> Vec<Field> {
-        let plain = |text: &str| self.plain_text(text, cleaner);
-        let gap = if self.after.trim().is_empty() { "" } else { " _____ " };
-        let prompt = plain(self.before) + gap + &plain(self.after);
-        let (answers, general) = match find_unescaped(self.answers, "####") {
-            Some(at) => (self.answers[..at].trim(), &self.answers[at + 4..]),
-            None => (self.answers, ""),
-        };
-        let mut fields = Vec::new();
-        let mut add = |name, n, text: String| fields.push(Field { name, n, text, position });
-        let id = if self.name.is_empty() { generated_id(&prompt) } else { slug(&unescape(self.name), ID_MAX) };
-        if !used_ids.contains(&id) && !self.name.is_empty() {
-            add("id", 0, id.clone());
-            used_ids.push(id);
+        let mut card = CardBuilder { question: self, cleaner, position, fields: Vec::new() };
+
+        if !self.name.is_empty() {
+            let id = slug(&unescape(self.name), ID_MAX);
+            if !used_ids.contains(&id) {
+                card.add("id", 0, id.clone());
+                used_ids.push(id);
+            }
         }
+
+        let (answers, general_feedback) = split_unescaped(self.answers, "####");
+        let answers = answers.trim();
         if answers.is_empty() {
-            add("question", 0, prompt);
-            add("answer", 0, plain(general));
-            return fields;
+            card.add("question", 0, card.prompt());
+            card.add_plain("answer", 0, general_feedback);
+            return card.fields;
         }
-        let number = answers.strip_prefix('#');
-        let options = GiftOption::parse_all(number.unwrap_or(answers));
-        let top_weight = options.iter().map(|option| option.weight).max().unwrap_or_default();
-        let has_choices = number.is_none() && options.iter().any(|option| option.is_choice);
-        // Where no choice earns full marks, the student has to tick all that earn some.
-        let weight_min = if has_choices && top_weight < 100 { 1 } else { top_weight.max(1) };
-        let (correct, wrong): (Vec<&GiftOption>, Vec<&GiftOption>) =
-            options.iter().partition(|option| option.weight >= weight_min);
-        let is_multiple = has_choices && correct.len() > 1;
-        let listed = options.iter().filter(|_| is_multiple).map(|option| format!("\n• {}", plain(option.text)));
-        add("question", 0, prompt + &listed.collect::<String>());
+
+        let block = AnswerBlock::parse(answers);
+        card.add_question(&block);
         if let Some((is_true, feedback)) = true_false(answers) {
-            let [answer, wrong] = if is_true { ["True", "False"] } else { ["False", "True"] };
-            add("why", 0, plain(general));
-            add("answer", 0, answer.to_owned());
-            add("wrong #", 1, wrong.to_owned());
-            add("why wrong #", 1, plain(find_unescaped(feedback, "#").map_or(feedback, |at| &feedback[..at])));
-            return fields;
+            card.add_plain("why", 0, general_feedback);
+            card.add_true_false(is_true, feedback);
+            return card.fields;
         }
-        let praise = correct.first().map_or("", |option| option.feedback);
-        add("why", 0, plain(if general.trim().is_empty() { praise } else { general }));
-        if number.is_some() {
-            let number = correct.first().map_or("", |option| option.text.trim());
-            let (number, tolerance) = number.split_once(':').unwrap_or((number, ""));
-            add("answer", 0, number.to_owned());
-            // Negative numbers and ranges become recall cards.
-            if numeric(number, "count", tolerance).is_ok() {
-                add("unit", 0, "count".to_owned());
-                add("tolerance", 0, tolerance.to_owned());
+
+        let first_correct = block.correct().next();
+        let praise = first_correct.map_or("", |option| option.feedback);
+        card.add_plain("why", 0, if general_feedback.trim().is_empty() { praise } else { general_feedback });
+
+        if block.is_numeric {
+            card.add_number(first_correct.map_or("", |option| option.text.trim()));
+        } else if let Some(steps) = steps(&block.options) {
+            for (n, step) in (1..).zip(steps) {
+                card.add_plain("step #", n, step);
             }
-        } else if let Some(steps) = steps(&options) {
-            steps.into_iter().zip(1..).for_each(|(step, n)| add("step #", n, plain(step)));
         } else {
-            let answer = |option: &GiftOption| match option.text.split_once(" -> ").filter(|_| !has_choices) {
-                // A pair without a left side is a distractor in a matching question.
-                Some((left, right)) => (!left.trim().is_empty()).then(|| format!("{}: {}", plain(left), plain(right))),
-                None => Some(plain(option.text)),
-            };
-            add("answer", 0, correct.into_iter().filter_map(answer).collect::<Vec<_>>().join("\n"));
-            let texts: Vec<String> = options.iter().map(|option| plain(option.text)).collect();
-            let correct_index = options.iter().position(|option| option.weight >= weight_min);
-            if let Some(text) = answer_position::from_options(&texts, correct_index) {
-                add(ANSWER_POSITION, 0, text);
-            }
-            for (option, n) in wrong.into_iter().filter(|_| has_choices && !is_multiple).zip(1..) {
-                add("wrong #", n, plain(option.text));
-                add("why wrong #", n, plain(option.feedback));
+            card.add_options(&block);
+        }
+        card.fields
+    }
+}
+
+/// The fields of a card, while they are collected from a question.
+struct CardBuilder<'a> {
+    question: &'a GiftQuestion<'a>,
+    cleaner: &'a CellCleaner,
+    position: Position,
+    fields: Vec<Field>,
+}
+
+impl CardBuilder<'_> {
+    fn plain(&self, text: &str) -> String {
+        self.question.plain_text(text, self.cleaner)
+    }
+
+    /// Returns the question's text, with a gap if its answers stand in the middle.
+    fn prompt(&self) -> String {
+        let GiftQuestion { before, after, .. } = self.question;
+        let gap = if after.trim().is_empty() { "" } else { " _____ " };
+        self.plain(before) + gap + &self.plain(after)
+    }
+
+    fn add(&mut self, name: &'static str, n: usize, text: String) {
+        self.fields.push(Field { name, n, text, position: self.position });
+    }
+
+    fn add_plain(&mut self, name: &'static str, n: usize, text: &str) {
+        self.add(name, n, self.plain(text));
+    }
+
+    /// Adds the question. If several choices are correct, it lists them all, since the card will not offer them.
+    fn add_question(&mut self, block: &AnswerBlock) {
+        let mut prompt = self.prompt();
+        if block.has_several_correct_choices() {
+            for option in &block.options {
+                prompt += &format!("\n• {}", self.plain(option.text));
             }
         }
-        fields
+        self.add("question", 0, prompt);
+    }
+
+    fn add_true_false(&mut self, is_true: bool, feedback: &str) {
+        let [answer, wrong] = if is_true { ["True", "False"] } else { ["False", "True"] };
+        let (why_wrong, _) = split_unescaped(feedback, "#");
+        self.add("answer", 0, answer.to_owned());
+        self.add("wrong #", 1, wrong.to_owned());
+        self.add_plain("why wrong #", 1, why_wrong);
+    }
+
+    /// Adds an answer of the form `number` or `number:tolerance`.
+    fn add_number(&mut self, answer: &str) {
+        let (number, tolerance) = answer.split_once(':').unwrap_or((answer, ""));
+        self.add("answer", 0, number.to_owned());
+
+        // Negative numbers and ranges become recall cards.
+        if numeric(number, "count", tolerance).is_ok() {
+            self.add("unit", 0, "count".to_owned());
+            self.add("tolerance", 0, tolerance.to_owned());
+        }
+    }
+
+    /// Adds the correct options as the answer and, if the card is multiple choice, the others as its distractors.
+    fn add_options(&mut self, block: &AnswerBlock) {
+        let lines: Vec<String> = block.correct().filter_map(|option| self.answer_line(option, block)).collect();
+        self.add("answer", 0, lines.join("\n"));
+
+        let texts: Vec<String> = block.options.iter().map(|option| self.plain(option.text)).collect();
+        let correct_index = block.options.iter().position(|option| block.is_correct(option));
+        if let Some(text) = answer_position::from_options(&texts, correct_index) {
+            self.add(ANSWER_POSITION, 0, text);
+        }
+
+        if block.has_choices && !block.has_several_correct_choices() {
+            let wrong = block.options.iter().filter(|option| !block.is_correct(option));
+            for (n, option) in (1..).zip(wrong) {
+                self.add_plain("wrong #", n, option.text);
+                self.add_plain("why wrong #", n, option.feedback);
+            }
+        }
+    }
+
+    fn answer_line(&self, option: &GiftOption, block: &AnswerBlock) -> Option<String> {
+        if !block.has_choices
+            && let Some((left, right)) = option.text.split_once(" -> ")
+        {
+            // A pair without a left side is a distractor in a matching question.
+            return (!left.trim().is_empty()).then(|| format!("{}: {}", self.plain(left), self.plain(right)));
+        }
+        Some(self.plain(option.text))
+    }
+}
+
+/// The options between a question's braces.
+struct AnswerBlock<'a> {
+    options: Vec<GiftOption<'a>>,
+    is_numeric: bool,
+    has_choices: bool,
+    /// The least weight of a correct option.
+    weight_min: u8,
+}
+
+impl<'a> AnswerBlock<'a> {
+    fn parse(answers: &'a str) -> AnswerBlock<'a> {
+        let numbers = answers.strip_prefix('#');
+        let is_numeric = numbers.is_some();
+        let options = GiftOption::parse_all(numbers.unwrap_or(answers));
+        let has_choices = !is_numeric && options.iter().any(|option| option.is_choice);
+
+        let top_weight = options.iter().map(|option| option.weight).max().unwrap_or_default();
+        // Where no choice earns full marks, the student has to tick all that earn some.
+        let weight_min = if has_choices && top_weight < FULL_WEIGHT { 1 } else { top_weight.max(1) };
+        AnswerBlock { options, is_numeric, has_choices, weight_min }
+    }
+
+    fn is_correct(&self, option: &GiftOption) -> bool {
+        option.weight >= self.weight_min
+    }
+
+    fn correct(&self) -> impl Iterator<Item = &GiftOption<'a>> {
+        self.options.iter().filter(|option| self.is_correct(option))
+    }
+
+    fn has_several_correct_choices(&self) -> bool {
+        self.has_choices && self.correct().count() > 1
     }
 }
 
@@ -206,23 +319,26 @@ impl<'a> GiftOption<'a> {
         while !answers.is_empty() {
             let is_choice = answers.starts_with('~');
             let rest = answers.strip_prefix(['=', '~']).unwrap_or(answers);
-            let end = [find_unescaped(rest, "="), find_unescaped(rest, "~")]
-                .into_iter()
-                .flatten()
-                .min()
-                .unwrap_or(rest.len());
-            let (text, feedback) = match find_unescaped(&rest[..end], "#") {
-                Some(at) => (&rest[..at], &rest[at + 1..end]),
-                None => (&rest[..end], ""),
-            };
-            // `~%50%text` gives partial credit.
-            let weighted = text.trim_start().strip_prefix('%').and_then(|text| text.split_once('%'));
-            let (weight, text) = weighted.unwrap_or((if is_choice { "0" } else { "100" }, text));
-            let weight = weight.split('.').next().and_then(|whole| whole.parse().ok()).unwrap_or(0);
-            options.push(GiftOption { text, feedback, is_choice, weight });
+            let next_markers = [find_unescaped(rest, "="), find_unescaped(rest, "~")];
+            let end = next_markers.into_iter().flatten().min().unwrap_or(rest.len());
+
+            options.push(GiftOption::parse(&rest[..end], is_choice));
             answers = &rest[end..];
         }
         options
+    }
+
+    /// Parses what follows an option's marker.
+    fn parse(option: &'a str, is_choice: bool) -> GiftOption<'a> {
+        let (text, feedback) = split_unescaped(option, "#");
+
+        // `~%50%text` gives partial credit.
+        let Some((percent, text)) = text.trim_start().strip_prefix('%').and_then(|text| text.split_once('%')) else {
+            let weight = if is_choice { 0 } else { FULL_WEIGHT };
+            return GiftOption { text, feedback, is_choice, weight };
+        };
+        let weight = percent.split('.').next().and_then(|whole| whole.parse().ok()).unwrap_or(0);
+        GiftOption { text, feedback, is_choice, weight }
     }
 }
 
@@ -259,17 +375,23 @@ fn unescape(text: &str) -> String {
     let mut plain = String::new();
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
-        match chars.peek().filter(|_| c == '\\') {
-            Some('n') => plain.push('\n'),
-            Some(&marker) if "~=#{}:\\".contains(marker) => plain.push(marker),
-            _ => {
-                plain.push(c);
-                continue;
-            }
+        if c == '\\'
+            && let Some(escaped) = chars.next_if(|next| "n~=#{}:\\".contains(*next))
+        {
+            plain.push(if escaped == 'n' { '\n' } else { escaped });
+        } else {
+            plain.push(c);
         }
-        chars.next();
     }
     plain
+}
+
+/// Returns the text before and after the first unescaped `marker`. Without one, all of it is before.
+fn split_unescaped<'a>(text: &'a str, marker: &str) -> (&'a str, &'a str) {
+    match find_unescaped(text, marker) {
+        Some(at) => (&text[..at], &text[at + marker.len()..]),
+        None => (text, ""),
+    }
 }
 
 #[cfg(test)]

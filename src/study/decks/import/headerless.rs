@@ -15,6 +15,7 @@ use super::spreadsheet::{HEADER_SEARCH_ROWS, escape_backslashes, parse_rows};
 use crate::platform::file_import::delimited::{Row, Rows, SEPARATORS, unescape_formula};
 use crate::platform::file_import::{Ambiguity, ImportBlocked, ImportOptions};
 use crate::platform::query::truncate;
+use crate::study::decks::csv::Column;
 use crate::study::decks::{ImportError, ParsedDeck, Position};
 
 /// Maximum length of a cell that could be a column header.
@@ -65,69 +66,112 @@ impl HeaderlessTable {
         if separator == '\t' {
             (rows, joined_note) = join_continuations(rows);
         }
-        let is_cloze = |row: &Row| header.is_anki && row[0].0.contains(CLOZE);
-        let is_wide = |row: &Result<Row, ImportError>| row.as_ref().is_ok_and(|row| row.len() > 1 || is_cloze(row));
-        let start = rows.iter().position(is_wide).filter(|start| *start < HEADER_SEARCH_ROWS)?;
-        // A single cell above multi-cell rows is a title. Requiring several such rows rules out prose with the odd
-        // comma.
-        if start > 0 && (rows.len() < start + 2 || !rows[start..].iter().take(N_SAMPLE_ROWS).all(is_wide)) {
+
+        let start = first_card_row(&rows, header)?;
+        let title = rows.drain(..start).flatten().next().map(|mut row| row.swap_remove(0).0);
+
+        let sample: Vec<usize> = (0..rows.len()).filter(|at| rows[*at].is_ok()).take(N_SAMPLE_ROWS).collect();
+        let valid = sampled_rows(&rows, &sample);
+        let filled = filled_columns(&valid, header);
+        // A cloze note has its answer inside its question.
+        let n_needed = if valid.first().is_some_and(|row| is_cloze(row, header)) { 1 } else { 2 };
+        if filled.len() < n_needed {
             return None;
         }
-        let title = rows.drain(..start).flatten().next().map(|mut row| row.swap_remove(0).0);
-        let sample: Vec<usize> = (0..rows.len()).filter(|at| rows[*at].is_ok()).take(N_SAMPLE_ROWS).collect();
-        let valid: Vec<&Row> = sample.iter().filter_map(|at| rows[*at].as_ref().ok()).collect();
-        let n = valid.iter().map(|row| row.len()).min().unwrap_or_default();
-        let has_text = |at: &usize| valid.iter().any(|row| !row[*at].0.trim().is_empty());
-        let filled: Vec<usize> = (0..n).filter(|at| !header.metadata_columns.contains(at)).filter(has_text).collect();
-        let has_cloze = valid.first().is_some_and(|row| is_cloze(row));
+
         let title_note =
             title.map(|title| format!("“{}” is above the cards, and was left out.", truncate(title.trim())));
-        (filled.len() > 1 || has_cloze && filled.len() == 1).then_some(HeaderlessTable {
-            separator,
-            rows,
-            sample,
-            filled,
-            notes: title_note.into_iter().chain(joined_note).collect(),
-        })
+        let notes = title_note.into_iter().chain(joined_note).collect();
+        Some(HeaderlessTable { separator, rows, sample, filled, notes })
     }
 
     fn parse(self, header: &FileHeader, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
-        let HeaderlessTable { separator, rows, sample, filled, notes } = self;
-        let valid: Vec<&Row> = sample.iter().filter_map(|at| rows[*at].as_ref().ok()).collect();
-        let is_header = |at: &usize| valid[0][*at].0.len() <= HEADER_LEN_MAX && !valid[0][*at].0.contains('?');
-        let is_unambiguous = header.is_anki || filled.len() == 2 && (valid.len() == 1 || !filled.iter().all(is_header));
-        let Some(choice) = options.selection.or(is_unambiguous.then_some(0)) else {
-            return Err(ImportBlocked::Ambiguous(first_card_prompt(&valid, &filled, options)));
+        let valid = sampled_rows(&self.rows, &self.sample);
+        let choice = match options.selection {
+            Some(choice) => choice,
+            None if header.is_anki || self.is_unambiguous(&valid) => 0,
+            None => return Err(ImportBlocked::Ambiguous(first_card_prompt(&valid, &self.filled, options))),
         };
-        let start = sample[(choice / HEADER_SEARCH_ROWS).min(sample.len() - 1)];
-        let pair = choice % HEADER_SEARCH_ROWS;
-        // With commas, an extra cell is an error in its row. With tabs or bars, extra cells are tags or page numbers.
-        let n_columns = match separator {
-            ',' | ';' if !header.is_anki => valid.iter().map(|row| row.len()).min(),
-            _ => rows.iter().flatten().map(Vec::len).max(),
-        };
-        let mut columns = vec![None; n_columns.unwrap_or_default()];
-        let question = filled[pair.min(filled.len().saturating_sub(2))];
-        columns[question] = Some(("question", 0));
-        if let Some(answer) = filled.get((pair + 1).min(filled.len() - 1)).filter(|answer| **answer != question) {
-            columns[*answer] = Some(("answer", 0));
-        }
-        let is_extra = |(at, (text, _)): &(usize, &(String, Position))| {
-            columns.get(*at) == Some(&None) && !header.metadata_columns.contains(at) && !text.trim().is_empty()
-        };
-        let extra = rows[start..].iter().flatten().find_map(|row| row.iter().enumerate().find(is_extra));
-        let extra = extra.map(|(_, (text, _))| format!("Further cells were left out, such as “{}”.", truncate(text)));
 
-        let mut parsed = ParsedDeck { notes: notes.into_iter().chain(extra).collect(), ..ParsedDeck::default() };
+        // The inverse of how `first_card_prompt` numbers its candidates.
+        let start = self.sample[(choice / HEADER_SEARCH_ROWS).min(self.sample.len() - 1)];
+        let columns = self.columns(&valid, choice % HEADER_SEARCH_ROWS, header);
+
+        let mut parsed = ParsedDeck { notes: self.notes, ..ParsedDeck::default() };
+        parsed.notes.extend(extra_cells_note(&self.rows[start..], &columns, header));
+
         let cleaner = CellCleaner { is_html: header.is_html, ..CellCleaner::default() };
         let decode = |cell| {
             let cell = unescape_formula(cell);
             escape_backslashes(if header.is_anki { cleaner.clean(&cell) } else { cell }, false)
         };
-        parse_rows(&mut rows.into_iter().skip(start), &columns, separator, &decode, &mut parsed);
+        parse_rows(&mut self.rows.into_iter().skip(start), &columns, self.separator, &decode, &mut parsed);
         parsed.notes.extend(cleaner.note());
         Ok(parsed)
     }
+
+    /// Returns whether there is only one pair of columns, and the first of the `valid` rows must be a card.
+    fn is_unambiguous(&self, valid: &[&Row]) -> bool {
+        let could_be_name = |text: &str| text.len() <= HEADER_LEN_MAX && !text.contains('?');
+        let could_be_header = |row: &Row| self.filled.iter().all(|at| could_be_name(&row[*at].0));
+        self.filled.len() == 2 && (valid.len() == 1 || !could_be_header(valid[0]))
+    }
+
+    /// Returns the columns, with the question in the filled column of index `pair`, and the answer in the next.
+    fn columns(&self, valid: &[&Row], pair: usize, header: &FileHeader) -> Vec<Column> {
+        // With commas, an extra cell is an error in its row. With tabs or bars, extra cells are tags or page numbers.
+        let n_columns = match self.separator {
+            ',' | ';' if !header.is_anki => valid.iter().map(|row| row.len()).min(),
+            _ => self.rows.iter().flatten().map(Vec::len).max(),
+        };
+        let mut columns = vec![None; n_columns.unwrap_or_default()];
+
+        let filled = &self.filled;
+        let question = filled[pair.min(filled.len().saturating_sub(2))];
+        let answer = filled[(pair + 1).min(filled.len() - 1)];
+        columns[question] = Some(("question", 0));
+        if answer != question {
+            columns[answer] = Some(("answer", 0));
+        }
+        columns
+    }
+}
+
+/// Returns the index of the first row that can be a card.
+fn first_card_row(rows: &[Result<Row, ImportError>], header: &FileHeader) -> Option<usize> {
+    let is_card = |row: &Result<Row, ImportError>| row.as_ref().is_ok_and(|row| row.len() > 1 || is_cloze(row, header));
+    let start = rows.iter().position(is_card).filter(|start| *start < HEADER_SEARCH_ROWS)?;
+    if start == 0 {
+        return Some(start);
+    }
+
+    // A single cell above multi-cell rows is a title. Requiring several such rows rules out prose with the odd comma.
+    let below = &rows[start..];
+    let is_table = below.len() >= 2 && below.iter().take(N_SAMPLE_ROWS).all(is_card);
+    is_table.then_some(start)
+}
+
+fn is_cloze(row: &Row, header: &FileHeader) -> bool {
+    header.is_anki && row[0].0.contains(CLOZE)
+}
+
+fn sampled_rows<'a>(rows: &'a [Result<Row, ImportError>], sample: &[usize]) -> Vec<&'a Row> {
+    sample.iter().filter_map(|at| rows[*at].as_ref().ok()).collect()
+}
+
+/// Returns the columns that all `rows` have and some fill, except those of metadata.
+fn filled_columns(rows: &[&Row], header: &FileHeader) -> Vec<usize> {
+    let n_columns = rows.iter().map(|row| row.len()).min().unwrap_or_default();
+    let has_text = |at: &usize| rows.iter().any(|row| !row[*at].0.trim().is_empty());
+    (0..n_columns).filter(|at| !header.metadata_columns.contains(at)).filter(has_text).collect()
+}
+
+/// Returns a note about the first text in an unused column.
+fn extra_cells_note(rows: &[Result<Row, ImportError>], columns: &[Column], header: &FileHeader) -> Option<String> {
+    let is_unused = |at: usize| columns.get(at) == Some(&None) && !header.metadata_columns.contains(&at);
+    let mut cells = rows.iter().flatten().flat_map(|row| row.iter().enumerate());
+    let (_, (text, _)) = cells.find(|(at, (text, _))| is_unused(*at) && !text.trim().is_empty())?;
+    Some(format!("Further cells were left out, such as “{}”.", truncate(text)))
 }
 
 /// Appends each line without a tab to the previous cell, which is how Quizlet writes multi-line definitions.
@@ -163,20 +207,24 @@ fn notes_to_table(text: &str) -> Option<String> {
     if text.contains(';') && text.split(';').all(|card| card.matches('\t').count() == 1) {
         return Some(text.replace(';', "\n"));
     }
+
     let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
     let is_table = SEPARATORS.iter().any(|separator| lines.iter().all(|line| line.contains(*separator)));
     // In a table, ` - ` is a minus sign.
-    let mut dashes = [" – ", " — ", " - "].into_iter().take(if is_table { 2 } else { 3 });
-    let is_separator = |dash: &&str| {
-        let has_dash = |line: &&&str| line.split(SEPARATORS).next().is_some_and(|start| start.contains(dash));
-        let n = lines.iter().filter(has_dash).count();
-        // A definition may span several lines.
-        let is_in_most_lines =
-            !text.contains('\t') && n > 1 && 2 * n > lines.len() && lines.first().is_some_and(|line| has_dash(&line));
-        n > 0 && n == lines.len() || is_in_most_lines
-    };
-    let dash = dashes.find(is_separator)?;
+    let dashes: &[&str] = if is_table { &[" – ", " — "] } else { &[" – ", " — ", " - "] };
+    let dash = dashes.iter().find(|dash| separates_notes(dash, text, &lines))?;
     Some(text.lines().map(|line| line.replacen(dash, "\t", 1) + "\n").collect())
+}
+
+/// Returns whether `dash` stands between terms and definitions. `lines` are those of `text` that are not blank.
+fn separates_notes(dash: &str, text: &str, lines: &[&str]) -> bool {
+    let has_dash = |line: &str| line.split(SEPARATORS).next().is_some_and(|start| start.contains(dash));
+    let n = lines.iter().filter(|line| has_dash(line)).count();
+
+    let is_in_all_lines = n > 0 && n == lines.len();
+    // A definition may span several lines.
+    let is_in_most_lines = n > 1 && 2 * n > lines.len() && has_dash(lines[0]) && !text.contains('\t');
+    is_in_all_lines || is_in_most_lines
 }
 
 /// Builds the prompt that asks which row and which columns hold the first card.

@@ -22,44 +22,61 @@ const LABEL_LEN_MAX: usize = 24;
 /// Parses a plain-text quiz. Returns `None` if the text is in another format.
 pub fn parse(text: &str) -> Option<ParsedDeck> {
     let format = QuizFormat::detect(text)?;
+    let cards = split_cards(text, format);
+    let rows = cards.into_iter().map(promote_single_option).map(require_key).collect();
+
+    let mut parsed = ParsedDeck::default();
+    build_cards(rows, '\t', &mut parsed);
+    Some(parsed)
+}
+
+/// Groups the lines into fields, and the fields into cards.
+fn split_cards(text: &str, format: QuizFormat) -> Vec<Vec<Field>> {
     let mut cards: Vec<Vec<Field>> = Vec::new();
     let mut is_after_blank = true;
-    for (line, text) in text.lines().enumerate().map(|(at, text)| (at + 1, text.trim())) {
+    for (line, text) in (1..).zip(text.lines().map(str::trim)) {
         if text.is_empty() {
             is_after_blank = true;
             continue;
         }
-        let position = Position { line, column: 1 };
+
         let card = cards.last().map_or(&[][..], Vec::as_slice);
         let (column, content) = format.parse_line(text, card);
-        let is_new = match column {
+        let starts_card = match column {
             Some((name, _)) => name == "question" || card.is_empty(),
             // Aiken questions have no label: one starts after an answer key or a blank line.
             None => format == QuizFormat::Aiken && (has(card, "answer") || has(card, OPTION) && is_after_blank),
         };
-        is_after_blank = false;
-        if is_new || cards.is_empty() {
+        if starts_card || cards.is_empty() {
             cards.push(Vec::new());
         }
-        let Some(card) = cards.last_mut() else { continue };
-        let name = column.or(card.is_empty().then_some(("question", 0)));
-        match (name, card.last_mut()) {
-            (Some((name, n)), _) => {
-                card.push(Field { name, n, text: escape_backslashes(content.to_owned(), false), position })
-            }
-            (None, Some(field)) => field.text.extend(["\n", &escape_backslashes(content.to_owned(), false)]),
-            (None, None) => {}
+
+        if let Some(card) = cards.last_mut() {
+            add_line(card, column, content, Position { line, column: 1 });
         }
+        is_after_blank = false;
     }
-    let mut parsed = ParsedDeck::default();
-    let row = |card: Vec<Field>| {
-        let position = card.first().map_or_else(Position::default, |field| field.position);
-        let lacks_key = !has(&card, "answer") && has(&card, OPTION);
+    cards
+}
+
+/// Adds a line to a card. One without a label continues the last field, or is the question if there is none.
+fn add_line(card: &mut Vec<Field>, column: Column, content: &str, position: Position) {
+    let text = escape_backslashes(content.to_owned(), false);
+    match (column, card.last_mut()) {
+        (Some((name, n)), _) => card.push(Field { name, n, text, position }),
+        (None, Some(field)) => field.text.extend(["\n", &text]),
+        (None, None) => card.push(Field { name: "question", n: 0, text, position }),
+    }
+}
+
+/// Returns a card with its position, or an error if it has options but no answer key.
+fn require_key(card: Vec<Field>) -> (Position, Result<Vec<Field>, ImportError>) {
+    let position = card.first().map_or_else(Position::default, |field| field.position);
+    if has(&card, OPTION) && !has(&card, "answer") {
         let message = "it does not say which answer is right; add a line such as `ANSWER: B`".to_owned();
-        (position, if lacks_key { Err(ImportError { position, message }) } else { Ok(card) })
-    };
-    build_cards(cards.into_iter().map(promote_single_option).map(row).collect(), '\t', &mut parsed);
-    Some(parsed)
+        return (position, Err(ImportError { position, message }));
+    }
+    (position, Ok(card))
 }
 
 fn has(card: &[Field], name: &str) -> bool {
@@ -85,15 +102,16 @@ enum QuizFormat {
 impl QuizFormat {
     fn detect(text: &str) -> Option<QuizFormat> {
         let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
+
         let is_key = |line: &str| line.split_once(':').is_some_and(|(label, _)| label.eq_ignore_ascii_case("answer"));
-        if lines().any(is_key) && lines().filter(|line| option_line(line).is_some()).count() > 1 {
+        if lines().any(is_key) && lines().filter_map(option_line).count() > 1 {
             return Some(QuizFormat::Aiken);
         }
-        let has_label =
-            |name: &'static str| lines().any(|line| labelled_line(line, &[]).is_some_and(|(it, _)| it.0 == name));
-        let is_first = lines().next().is_some_and(|line| labelled_line(line, &[]).is_some());
-        (is_first && has_label("question") && (has_label("answer") || has_label(OPTION)))
-            .then_some(QuizFormat::Labelled)
+
+        let starts_with_label = lines().next().and_then(field_name).is_some();
+        let has_field = |name: &str| lines().any(|line| field_name(line) == Some(name));
+        let is_labelled = starts_with_label && has_field("question") && (has_field("answer") || has_field(OPTION));
+        is_labelled.then_some(QuizFormat::Labelled)
     }
 
     /// Splits a line into the field that it starts, if any, and its text.
@@ -126,6 +144,12 @@ fn labelled_line<'a>(line: &'a str, card: &[Field]) -> Option<((&'static str, us
     let column = column_names::parse_column(label, &before)
         .or_else(|| column_names::parse_column(label, &[]).filter(|it| it.0 == "question"));
     Some((column?, text.trim()))
+}
+
+/// Returns the field that a line's label names.
+fn field_name(line: &str) -> Option<&'static str> {
+    let ((name, _), _) = labelled_line(line, &[])?;
+    Some(name)
 }
 
 #[cfg(test)]

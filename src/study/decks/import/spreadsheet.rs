@@ -50,32 +50,44 @@ pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlo
 /// Parses the sheets of a workbook.
 fn parse_workbook(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     let sheets = text.split(SHEET_MARKER).skip(1).map(|sheet| sheet.split_once('\n').unwrap_or((sheet, "")));
+
     let mut parsed = ParsedDeck::default();
-    let mut others = Vec::new();
-    let mut n_read = 0;
+    let mut without_header = Vec::new();
+    let mut has_table = false;
     for (name, text) in sheets.filter(|(_, text)| !text.trim().is_empty()) {
         let Some(table) = Table::detect(text) else {
-            others.push((name, text));
+            without_header.push((name, text));
             continue;
         };
+        has_table = true;
+
         let n_before = parsed.errors.len();
         table.parse_into(&mut parsed);
-        parsed.errors[n_before..]
-            .iter_mut()
-            .for_each(|error| error.message = format!("sheet “{name}”: {}", error.message));
-        n_read += 1;
-    }
-    if n_read > 0 {
-        let names: Vec<String> = others.iter().map(|(name, _)| format!("“{}”", truncate(name))).collect();
-        if !names.is_empty() {
-            parsed.notes.push(format!("Sheets without a column `question` were left out: {}.", names.join(", ")));
+        for error in &mut parsed.errors[n_before..] {
+            error.message = format!("sheet “{name}”: {}", error.message);
         }
-        return Ok(parsed);
     }
-    let has_cards =
-        |parsed: &Result<ParsedDeck, ImportBlocked>| parsed.as_ref().map_or(true, |parsed| !parsed.cards.is_empty());
-    let first = others.iter().map(|(_, text)| headerless::parse(text, options)).find(has_cards);
-    first.unwrap_or_else(|| headerless::parse("", options))
+
+    if !has_table {
+        return parse_first_with_cards(&without_header, options);
+    }
+    if !without_header.is_empty() {
+        let names: Vec<String> = without_header.iter().map(|(name, _)| format!("“{}”", truncate(name))).collect();
+        parsed.notes.push(format!("Sheets without a column `question` were left out: {}.", names.join(", ")));
+    }
+    Ok(parsed)
+}
+
+/// Parses the first of these sheets without a header row that has cards, or that the user must be asked about.
+fn parse_first_with_cards(sheets: &[(&str, &str)], options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
+    for (_, text) in sheets {
+        let parsed = headerless::parse(text, options)?;
+        if !parsed.cards.is_empty() {
+            return Ok(parsed);
+        }
+    }
+    // An empty text gives the error that there are no cards.
+    headerless::parse("", options)
 }
 
 /// A table with a header row.
@@ -140,17 +152,26 @@ pub fn parse_rows(
     decode: CellDecoder,
     parsed: &mut ParsedDeck,
 ) {
-    let mut extra = None;
-    let fields = rows.map(|row| {
-        // With commas, an extra cell is reported as an error instead.
-        if let (Ok(row), '\t' | '|', None) = (&row, separator, &extra) {
-            extra =
-                row.iter().skip(columns.len()).map(|(text, _)| text.trim()).find(|text| !text.is_empty()).map(truncate);
+    // With commas, an extra cell is reported as an error instead.
+    let ignores_extra_cells = matches!(separator, '\t' | '|');
+
+    let mut first_extra = None;
+    let mut fields = Vec::new();
+    for row in rows {
+        if ignores_extra_cells
+            && first_extra.is_none()
+            && let Ok(row) = &row
+        {
+            let mut extra = row.iter().skip(columns.len()).map(|(text, _)| text.trim());
+            first_extra = extra.find(|text| !text.is_empty()).map(truncate);
         }
-        csv::row_fields(row, columns, separator, decode)
-    });
-    build_cards(fields.collect(), separator, parsed);
-    parsed.notes.extend(extra.map(|text| format!("Cells beside the named columns were left out, such as “{text}”.")));
+        fields.push(csv::row_fields(row, columns, separator, decode));
+    }
+
+    build_cards(fields, separator, parsed);
+    if let Some(text) = first_extra {
+        parsed.notes.push(format!("Cells beside the named columns were left out, such as “{text}”."));
+    }
 }
 
 /// Builds cards from the rows' fields, using all rows to resolve ambiguous answer keys and decimal separators.

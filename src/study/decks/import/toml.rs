@@ -21,7 +21,7 @@ use toml::de::{DeTable, DeValue};
 
 use crate::platform::query::truncate;
 use crate::study::decks::answer_position::ANSWER_POSITION;
-use crate::study::decks::card_draft::{self, CardDraft, DraftKind, Field};
+use crate::study::decks::card_draft::{self, CardDraft, DraftDistractor, DraftKind, Field};
 use crate::study::decks::{DECK_ID_MAX, ImportError, ParsedDeck, Position, SAVED_BYTES_MAX, UserDeck, slug};
 
 pub const CARDS_HEADER: &str = "[[cards]]";
@@ -101,30 +101,22 @@ impl Section<'_> {
 
     fn read_table(&self, table: &DeTable, parsed: &mut ParsedDeck) {
         for (key, value) in table {
-            let position = self.position(key.span());
-            let result = match (key.get_ref().as_ref(), value.get_ref()) {
-                ("title", DeValue::String(title)) => {
-                    parsed.title = Some(title.clone().into_owned());
-                    Ok(())
-                }
-                ("id", DeValue::String(id)) => {
-                    parsed.id = Some(slug(id, DECK_ID_MAX));
-                    Ok(())
-                }
+            match (key.get_ref().as_ref(), value.get_ref()) {
+                ("title", DeValue::String(title)) => parsed.title = Some(title.clone().into_owned()),
+                ("id", DeValue::String(id)) => parsed.id = Some(slug(id, DECK_ID_MAX)),
                 ("cards", DeValue::Array(cards)) => {
                     for card in cards {
                         let position = self.position(card.span());
                         parsed.push_card(self.card(card, position), position);
                     }
-                    Ok(())
                 }
-                (other, _) => Err(format!(
-                    "a deck has `title`, `id` and `[[cards]]`, not `{}` as it stands here; it is passed over",
-                    truncate(other)
-                )),
-            };
-            if let Err(message) = result {
-                parsed.push_error(ImportError { position, message });
+                (other, _) => {
+                    let message = format!(
+                        "a deck has `title`, `id` and `[[cards]]`, not `{}` as it stands here; it is passed over",
+                        truncate(other)
+                    );
+                    parsed.push_error(ImportError { position: self.position(key.span()), message });
+                }
             }
         }
     }
@@ -304,14 +296,14 @@ fn one_line(message: &str) -> String {
 
 /// Suggests a fix for a TOML parser error.
 fn suggest_fix(message: &str) -> &'static str {
-    let is_about = |phrase: &str| message.contains(phrase);
-    match () {
-        () if is_about("duplicate") => "take one of the two away",
-        () if is_about("string") || is_about("quot") => {
-            "a text goes in quotes on one line, or in three quotes on several; a quote in it is written \\\""
-        }
-        () if is_about("array") || is_about("table") => "brackets and braces are closed, with commas between",
-        () => "a line is `name = \"text\"`",
+    if message.contains("duplicate") {
+        "take one of the two away"
+    } else if message.contains("string") || message.contains("quot") {
+        "a text goes in quotes on one line, or in three quotes on several; a quote in it is written \\\""
+    } else if message.contains("array") || message.contains("table") {
+        "brackets and braces are closed, with commas between"
+    } else {
+        "a line is `name = \"text\"`"
     }
 }
 
@@ -324,36 +316,12 @@ pub fn write(deck: &UserDeck) -> String {
 
 fn card_text(card: &CardDraft) -> String {
     let mut text = format!("\n{CARDS_HEADER}\n");
-    for (name, value) in [("id", &card.id), ("prompt", &card.prompt), ("answer", &card.answer), ("why", &card.why)] {
-        if !value.is_empty() {
-            text += &format!("{name} = {}\n", quoted(value));
-        }
+    for line in assignments(&[("id", &card.id), ("prompt", &card.prompt), ("answer", &card.answer), ("why", &card.why)])
+    {
+        text += &format!("{line}\n");
     }
-    match &card.kind {
-        DraftKind::Recall => {}
-        DraftKind::Choice(wrong) => {
-            text += "distractors = [\n";
-            for wrong in wrong {
-                text += &format!("  {{ text = {}", quoted(&wrong.text));
-                for (name, value) in [("belief", &wrong.misconception), ("wrong_because", &wrong.because)] {
-                    if !value.is_empty() {
-                        text += &format!(", {name} = {}", quoted(value));
-                    }
-                }
-                text += " },\n";
-            }
-            text += "]\n";
-        }
-        DraftKind::Number { unit, tolerance } => {
-            let values = [("unit", unit), ("tolerance", tolerance)].into_iter().filter(|(_, value)| !value.is_empty());
-            let pairs: Vec<String> = values.map(|(name, value)| format!("{name} = {}", quoted(value))).collect();
-            text += &format!("numeric = {{ {} }}\n", pairs.join(", "));
-        }
-        DraftKind::Order(steps) => {
-            let steps: Vec<String> = steps.iter().map(|step| format!("  {},\n", quoted(step))).collect();
-            text += &format!("order = [\n{}]\n", steps.concat());
-        }
-    }
+    text += &kind_text(&card.kind);
+
     if let Some(index) = card.answer_index {
         text += &format!("answer_position = {}\n", index + 1);
     }
@@ -361,6 +329,36 @@ fn card_text(card: &CardDraft) -> String {
         text += &format!("evidence = {{ lab = {}, scenario = {} }}\n", quoted(lab), quoted(scenario));
     }
     text
+}
+
+/// Formats the key that only this kind of card has.
+fn kind_text(kind: &DraftKind) -> String {
+    match kind {
+        DraftKind::Recall => String::new(),
+        DraftKind::Choice(distractors) => {
+            let lines: String = distractors.iter().map(distractor_line).collect();
+            format!("distractors = [\n{lines}]\n")
+        }
+        DraftKind::Number { unit, tolerance } => {
+            format!("numeric = {{ {} }}\n", assignments(&[("unit", unit), ("tolerance", tolerance)]).join(", "))
+        }
+        DraftKind::Order(steps) => {
+            let lines: Vec<String> = steps.iter().map(|step| format!("  {},\n", quoted(step))).collect();
+            format!("order = [\n{}]\n", lines.concat())
+        }
+    }
+}
+
+fn distractor_line(wrong: &DraftDistractor) -> String {
+    let mut pairs = vec![format!("text = {}", quoted(&wrong.text))];
+    pairs.extend(assignments(&[("belief", &wrong.misconception), ("wrong_because", &wrong.because)]));
+    format!("  {{ {} }},\n", pairs.join(", "))
+}
+
+/// Formats `name = "value"` for each value that is not empty.
+fn assignments(values: &[(&str, &str)]) -> Vec<String> {
+    let given = values.iter().filter(|(_, value)| !value.is_empty());
+    given.map(|(name, value)| format!("{name} = {}", quoted(value))).collect()
 }
 
 /// Formats a TOML basic string.

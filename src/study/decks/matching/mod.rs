@@ -33,7 +33,7 @@ pub struct CardMatch {
 impl CardMatch {
     /// Returns the index of the old card whose id it takes.
     pub fn continued(self) -> Option<usize> {
-        self.old.filter(|_| self.verdict == Verdict::Same)
+        if self.verdict == Verdict::Same { self.old } else { None }
     }
 }
 

@@ -105,19 +105,28 @@ impl AnswerKey {
     fn mark(&self, typed: &str) -> Result<bool, String> {
         let input = without_lead_in(typed).map_err(|error| error + ".")?;
         let unit = &self.answer.unit;
+
         let literal = Amount::parse(&input);
         let spellings = separator_spellings(&input, is_percent(unit));
         let amounts = spellings.iter().flat_map(|spelling| Amount::parse(spelling)).chain(literal.clone());
         let mut values: Vec<f64> = amounts.flat_map(|amount| self.conversions(&amount)).collect();
         values.extend(self.clock_or_nines(&input));
+
         let limit = self.tolerance + self.answer.value.abs() * FLOAT_ERROR;
-        match literal {
-            _ if values.iter().any(|value| (value - self.answer.value).abs() <= limit) => Ok(true),
-            Err(error) if values.is_empty() || input.contains(',') => Err(error),
-            _ if !values.is_empty() => Ok(false),
-            _ if unit.is_empty() => Err("Type the number alone.".to_owned()),
-            _ => Err(format!("Give it in {unit}.")),
+        if values.iter().any(|value| (value - self.answer.value).abs() <= limit) {
+            return Ok(true);
         }
+        if let Err(error) = literal
+            && (values.is_empty() || input.contains(','))
+        {
+            return Err(error);
+        }
+        if !values.is_empty() {
+            return Ok(false);
+        }
+
+        // It is a number, but its unit does not fit.
+        Err(if unit.is_empty() { "Type the number alone.".to_owned() } else { format!("Give it in {unit}.") })
     }
 
     /// Returns what a student's amount may mean in the answer's unit.
@@ -144,18 +153,25 @@ impl AnswerKey {
 
     /// Returns what `52:36` or `three nines` may mean in the answer's unit.
     fn clock_or_nines(&self, input: &str) -> Vec<f64> {
-        let kind = match input {
-            _ if input.contains(':') => Unit::Duration,
-            _ if input.contains("nine") => Unit::Percent,
-            _ => return Vec::new(),
+        let kind = if input.contains(':') {
+            Unit::Duration
+        } else if input.contains("nine") {
+            Unit::Percent
+        } else {
+            return Vec::new();
         };
-        let convert = |value| match value {
+
+        let Ok(readings) = readings(input, kind) else { return Vec::new() };
+        readings.values.into_iter().filter_map(|value| self.in_answer_unit(value)).collect()
+    }
+
+    fn in_answer_unit(&self, value: Value) -> Option<f64> {
+        match value {
             Value::Time(time) => Some(in_units(time, time_length(&self.answer.unit)?)),
             Value::Share(share) if is_percent(&self.answer.unit) => Some(share.up * 100.0),
             Value::Share(share) => self.is_probability().then_some(share.up),
             Value::Count(_) => None,
-        };
-        readings(input, kind).into_iter().flat_map(|readings| readings.values).filter_map(convert).collect()
+        }
     }
 }
 
@@ -180,7 +196,10 @@ fn first_word(text: &str) -> &str {
 /// Returns the length of a unit of time, such as `h` or `hours a year`.
 fn time_length(unit: &str) -> Option<Tick> {
     // In `5 a day`, the word is no year.
-    unit_length(first_word(&fold_case(unit))).filter(|_| !unit.starts_with("a "))
+    if unit.starts_with("a ") {
+        return None;
+    }
+    unit_length(first_word(&fold_case(unit)))
 }
 
 fn in_units(time: Tick, unit: Tick) -> f64 {

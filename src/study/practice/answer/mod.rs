@@ -58,37 +58,49 @@ pub struct Readings {
 /// Returns a message that explains the accepted formats.
 pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
     let input = normalise(text)?;
-    let first = parse(&input, unit);
-    let (digits_part, name) = input.split_at(input.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(input.len()));
+    let likeliest = parse(&input, unit);
+    let is_bare = !input.contains(|c: char| c.is_ascii_alphabetic() || c == '%' || c == '/');
+
     let mut spellings = separator_spellings(&input, matches!(unit, Unit::Percent | Unit::Share));
-    let is_bare = name.is_empty() && !input.contains(['%', '/']);
     match unit {
         Unit::Percent if is_bare => spellings.push(format!("{input} %")),
-        Unit::Duration if input.matches(':').count() == 1 => match unit_length(name) {
-            None if name.is_empty() => spellings.push(format!("{input}:00")),
-            Some(Tick::HOUR) => spellings.push(format!("{}:00", digits_part.trim_end())),
-            Some(Tick::MINUTE) => spellings.push(digits_part.trim_end().to_owned()),
-            _ => {}
-        },
-        Unit::Duration if is_bare && first.is_err() => {
+        Unit::Duration if input.matches(':').count() == 1 => spellings.extend(clock_spelling(&input)),
+        Unit::Duration if is_bare && likeliest.is_err() => {
             let number = strip_thousands_separators(&input);
             spellings.extend(["min", "s", "h", "d"].map(|unit| format!("{number} {unit}")));
         }
         _ => {}
     }
-    let mut values: Vec<Value> = first.iter().copied().collect();
+
+    let mut values: Vec<Value> = likeliest.iter().copied().collect();
     for value in spellings.iter().filter_map(|spelling| parse(spelling, unit).ok()) {
         if !values.contains(&value) {
             values.push(value);
         }
     }
-    match first {
+
+    let lacks_time_unit = is_bare && unit == Unit::Duration && !input.contains(':');
+    match likeliest {
         Err(error) if values.is_empty() => Err(error),
-        Err(error) if is_bare && unit == Unit::Duration && !input.contains(':') => {
-            Ok(Readings { values, ambiguity: Some(error) })
-        }
+        Err(error) if lacks_time_unit => Ok(Readings { values, ambiguity: Some(error) }),
         _ => Ok(Readings { values, ambiguity: None }),
     }
+}
+
+/// Rewrites `8:45` and `8:45 h` as hours and minutes, and `8:45 min` as minutes and seconds.
+fn clock_spelling(input: &str) -> Option<String> {
+    let (digits, name) = split_before(input, |c| c.is_ascii_alphabetic());
+    match unit_length(name) {
+        None if name.is_empty() => Some(format!("{input}:00")),
+        Some(Tick::HOUR) => Some(format!("{}:00", digits.trim_end())),
+        Some(Tick::MINUTE) => Some(digits.trim_end().to_owned()),
+        _ => None,
+    }
+}
+
+/// Splits a text before the first character that matches, or else at its end.
+fn split_before(text: &str, is_match: fn(char) -> bool) -> (&str, &str) {
+    text.split_at(text.find(is_match).unwrap_or(text.len()))
 }
 
 /// Rewrites the input once for each plausible meaning of its separators.
@@ -202,17 +214,23 @@ fn split_magnitude(unit: &str) -> (i32, &str) {
 /// Parses clock notation such as `43:50` or `1:02:03`. All parts but the first must be below 60.
 fn clock(text: &str) -> Option<Tick> {
     let parts: Vec<&str> = text.split(':').collect();
-    let is_part = |(at, part): (usize, &&str)| {
-        let digits = part.split_once('.').map_or(*part, |(whole, _)| whole);
-        (1..=6).contains(&digits.len()) && (at == 0 || digits.len() == 2 && digits < "60")
-    };
-    let (last, first) = parts.split_last().filter(|_| (2..=3).contains(&parts.len()))?;
-    if !parts.iter().enumerate().all(is_part) || !first.iter().all(|part| part.bytes().all(|b| b.is_ascii_digit())) {
+    if !(2..=3).contains(&parts.len()) || !parts.iter().enumerate().all(|(at, part)| is_clock_part(at, part)) {
         return None;
     }
-    let seconds = number(last).ok().filter(|(_, rest)| rest.is_empty()).map(|(seconds, _)| seconds)?;
-    let before = first.iter().try_fold(0u64, |sum, part| Some(sum * 60 + part.parse::<u64>().ok()?))?;
-    Some(Tick(before * 60 * Tick::SECOND.0 + seconds.times(Tick::SECOND.0)?))
+
+    let (last, leading) = parts.split_last()?;
+    if !leading.iter().all(|part| part.bytes().all(|b| b.is_ascii_digit())) {
+        return None;
+    }
+    let Ok((seconds, "")) = number(last) else { return None };
+
+    let minutes = leading.iter().try_fold(0u64, |sum, part| Some(sum * 60 + part.parse::<u64>().ok()?))?;
+    Some(Tick(minutes * 60 * Tick::SECOND.0 + seconds.times(Tick::SECOND.0)?))
+}
+
+fn is_clock_part(index: usize, part: &str) -> bool {
+    let digits = part.split_once('.').map_or(part, |(whole, _)| whole);
+    if index == 0 { (1..=6).contains(&digits.len()) } else { digits.len() == 2 && digits < "60" }
 }
 
 fn time(text: &str, unit: Unit) -> Result<Tick, AnswerError> {
@@ -222,31 +240,39 @@ fn time(text: &str, unit: Unit) -> Result<Tick, AnswerError> {
     if text.contains('%') || text.contains("nine") {
         return Err(mismatch(text, "a share", unit));
     }
+
     let mut rest = text;
     let mut total = Tick::ZERO;
-    let mut before = Tick::ZERO;
+    let mut previous_length = Tick::ZERO;
     while !rest.is_empty() {
-        let (number, after) = number(rest)?;
-        let end = after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len());
-        let name = &after[..end];
-        let length = match (name, unit) {
-            ("", Unit::Ms) if rest == text && after.is_empty() => Tick::MILLISECOND,
-            ("", _) if number.digits == 0 && after.is_empty() => Tick::SECOND,
-            // `8h45` and `43m50`
-            ("", _) if after.is_empty() && before == Tick::HOUR => Tick::MINUTE,
-            ("", _) if after.is_empty() && before == Tick::MINUTE => Tick::SECOND,
-            ("", _) if after.is_empty() => {
-                let sentence = "A time needs its unit: d, h, min or s";
-                return Err(AnswerError::Message(sentence.to_owned()));
-            }
-            (name, _) => unit_length(name).ok_or(AnswerError::Invalid)?,
+        let (number, after_number) = number(rest)?;
+        let (name, after_name) = split_before(after_number, |c| !c.is_ascii_alphabetic());
+        let length = if !after_number.is_empty() {
+            unit_length(name).ok_or(AnswerError::Invalid)?
+        } else if unit == Unit::Ms && rest == text {
+            Tick::MILLISECOND
+        } else {
+            implied_length(number, previous_length)?
         };
-        before = length;
+
         total = total + Tick(number.times(length.0).ok_or(AnswerError::Invalid)?);
-        rest = after[end..].trim_start().trim_start_matches([',', '.']).trim_start();
+        previous_length = length;
+        rest = after_name.trim_start().trim_start_matches([',', '.']).trim_start();
         rest = rest.strip_prefix("and ").unwrap_or(rest);
     }
     Ok(total)
+}
+
+/// Returns the length of the unit that a time's last number leaves out, as in `0`, `8h45` and `43m50`.
+fn implied_length(number: Number, previous_length: Tick) -> Result<Tick, AnswerError> {
+    if number.digits == 0 {
+        return Ok(Tick::SECOND);
+    }
+    match previous_length {
+        Tick::HOUR => Ok(Tick::MINUTE),
+        Tick::MINUTE => Ok(Tick::SECOND),
+        _ => Err(AnswerError::Message("A time needs its unit: d, h, min or s".to_owned())),
+    }
 }
 
 fn unit_length(name: &str) -> Option<Tick> {
@@ -268,23 +294,40 @@ fn share(text: &str) -> Result<Probability, AnswerError> {
     if let Some(nines) = text.strip_suffix("nines").or(text.strip_suffix("nine")) {
         return nines_of(nines.trim_end()).ok_or(AnswerError::Invalid);
     }
+
     let (first, rest) = number(text)?;
-    let too_much = || AnswerError::Message(format!("“{text}” is more than the whole: a share is at most 100 %, or 1"));
-    if let Some(denominator) = rest.strip_prefix('/') {
-        let (whole, after) = number(denominator.trim_start())?;
-        let (up, total) = ratio(first, whole).filter(|_| after.is_empty()).ok_or(AnswerError::Invalid)?;
-        return Ok(Probability::from_parts(up, total.checked_sub(up).ok_or_else(too_much)?));
-    }
-    let exponent = match rest {
-        _ if PERCENT.contains(&rest) => first.exponent - 2,
-        "" if first.is_above_one() => first.exponent - 2,
-        "" => first.exponent,
-        _ if unit_length(rest).is_some() => return Err(mismatch(text, "a time", Unit::Percent)),
-        _ => return Err(AnswerError::Invalid),
+    let (part, whole) = if let Some(denominator) = rest.strip_prefix('/') {
+        fraction(first, denominator)?
+    } else if PERCENT.contains(&rest) || rest.is_empty() && first.is_above_one() {
+        decimal_fraction(Number { exponent: first.exponent - 2, ..first })?
+    } else if rest.is_empty() {
+        decimal_fraction(first)?
+    } else if unit_length(rest).is_some() {
+        return Err(mismatch(text, "a time", Unit::Percent));
+    } else {
+        return Err(AnswerError::Invalid);
     };
-    let whole = 10u128.checked_pow(exponent.min(0).unsigned_abs()).ok_or(AnswerError::Invalid)?;
-    let up = Number { exponent: exponent.max(0), ..first }.to_integer().ok_or(AnswerError::Invalid)?;
-    Ok(Probability::from_parts(up, whole.checked_sub(up).ok_or_else(too_much)?))
+
+    let Some(complement) = whole.checked_sub(part) else {
+        return Err(AnswerError::Message(format!("“{text}” is more than the whole: a share is at most 100 %, or 1")));
+    };
+    Ok(Probability::from_parts(part, complement))
+}
+
+/// Returns a fraction as two integers. `denominator` is all the text after its slash.
+fn fraction(numerator: Number, denominator: &str) -> Result<(u128, u128), AnswerError> {
+    let (denominator, rest) = number(denominator.trim_start())?;
+    if !rest.is_empty() {
+        return Err(AnswerError::Invalid);
+    }
+    ratio(numerator, denominator).ok_or(AnswerError::Invalid)
+}
+
+/// Returns a number as an integer over a power of ten.
+fn decimal_fraction(number: Number) -> Result<(u128, u128), AnswerError> {
+    let denominator = 10u128.checked_pow(number.exponent.min(0).unsigned_abs()).ok_or(AnswerError::Invalid)?;
+    let numerator = Number { exponent: number.exponent.max(0), ..number }.to_integer().ok_or(AnswerError::Invalid)?;
+    Ok((numerator, denominator))
 }
 
 /// Parses a number of nines, in digits or as a word, as 1 − 10⁻ⁿ.
@@ -299,12 +342,11 @@ fn count(text: &str) -> Result<u64, AnswerError> {
     }
     let (first, rest) = number(text)?;
     if let Some(denominator) = rest.strip_prefix('/') {
-        let (whole, after) = number(denominator.trim_start())?;
-        let (up, total) =
-            ratio(first, whole).filter(|(_, total)| after.is_empty() && *total > 0).ok_or(AnswerError::Invalid)?;
-        let millionths = up.checked_mul(MILLION.into()).ok_or(AnswerError::Invalid)? / total;
-        return u64::try_from(millionths).map_err(|_| AnswerError::Invalid);
+        let (part, whole) = fraction(first, denominator)?;
+        let millionths = part.checked_mul(MILLION.into()).and_then(|scaled| scaled.checked_div(whole));
+        return millionths.and_then(|millionths| u64::try_from(millionths).ok()).ok_or(AnswerError::Invalid);
     }
+
     let (power, counted) = split_magnitude(rest);
     let first = first.shifted(power);
     match counted {

@@ -54,17 +54,14 @@ impl Activity {
     pub fn lab(&self, lab: &Lab) -> LabProgress {
         let index = lab_index(lab.id);
         let n_steps = usize::from(STORY_LENGTHS[index]);
-        let listed = LISTED_CHALLENGES[index];
         let is_finished = self.contains(Kind::Story, lab.id, "");
-        let step = self.entry(Kind::Step, lab.id, "").and_then(|entry| entry.item.parse::<usize>().ok());
+        let last_step = self.entry(Kind::Step, lab.id, "").and_then(|entry| entry.item.parse::<usize>().ok());
+        let step = if is_finished { None } else { last_step.map(|step| step.min(n_steps)) };
+
+        let listed = LISTED_CHALLENGES[index];
         let is_solved = |id: &str| self.contains(Kind::Goal, lab.id, id) || self.contains(Kind::Prediction, lab.id, id);
-        LabProgress {
-            is_finished,
-            step: step.filter(|_| !is_finished).map(|step| step.min(n_steps)),
-            n_steps,
-            n_solved: listed.iter().filter(|id| is_solved(id)).count(),
-            n_challenges: listed.len(),
-        }
+        let n_solved = listed.iter().filter(|id| is_solved(id)).count();
+        LabProgress { is_finished, step, n_steps, n_solved, n_challenges: listed.len() }
     }
 
     /// Returns the number of labs whose story has been finished.
@@ -87,52 +84,76 @@ impl Activity {
         let path: Vec<Route> = course_path::steps().collect();
         let place = |entry: &Entry| Some((entry.at, path.iter().position(|route| is_about(entry, route))?));
         let latest = self.entries.iter().filter_map(place).max();
-        let onward = |(_, start): (u64, usize)| {
-            path[start..].iter().chain(&path[..start]).find_map(|route| self.resume_at(route, progress))
-        };
-        let daily = || ResumePoint::new(Route::Study, None, "Today’s cards", "Keep up your revision".to_owned());
-        latest.and_then(onward).or_else(|| (latest.is_some() || !progress.reviews().is_empty()).then(daily))
+
+        if let Some((_, start)) = latest {
+            let mut onward = path[start..].iter().chain(&path[..start]);
+            if let Some(unfinished) = onward.find_map(|route| self.resume_at(route, progress)) {
+                return Some(unfinished);
+            }
+        }
+
+        if latest.is_none() && progress.reviews().is_empty() {
+            return None;
+        }
+        Some(ResumePoint::new(Route::Study, None, "Today’s cards", "Keep up your revision".to_owned()))
     }
 
     /// Returns where to resume a part of the course, or `None` if it is finished.
     fn resume_at(&self, route: &Route, progress: &Progress) -> Option<ResumePoint> {
-        let point = |topic, title, note| ResumePoint::new(route.clone(), topic, title, note);
         match *route {
-            Route::Topic(topic) if !self.has_read(topic) => {
-                let is_started = self.contains(Kind::Reading, topic.id, "");
-                let note = if is_started { "You were reading this lesson" } else { "Next lesson" };
-                Some(point(Some(topic), topic.title, note.to_owned()))
-            }
-            Route::Lab(lab) => {
-                let done = Some(self.lab(lab)).filter(|done| !done.is_finished)?;
-                let note = match done.step {
-                    Some(step) => format!("You stopped at step {step} of {}", done.n_steps),
-                    None => "Next lab".to_owned(),
-                };
-                let point = point(content::topic_of_lab(lab.id), lab.title, note);
-                Some(ResumePoint { lab: Some(lab), query: done.query(), ..point })
-            }
-            Route::TopicCards(topic) => {
-                // The cards test the topic's stories and its lesson, which the student may have skipped.
-                let mut earlier = course_path::steps_of(topic).take_while(|step| step != route);
-                if let Some(skipped) = earlier.find_map(|step| self.resume_at(&step, progress)) {
-                    return Some(skipped);
-                }
-                // Knowing a card takes days of reviews, so the course moves on once each has been tried.
-                let cards = content::essential_cards(topic);
-                let masteries = progress.masteries(cards);
-                let first_new = masteries.iter().position(|mastery| *mastery == Mastery::New)?;
-                let note = match masteries.iter().filter(|mastery| **mastery != Mastery::New).count() {
-                    0 => format!("Next: {} cards", cards.len()),
-                    n_tried => format!("You have tried {n_tried} of {} cards", cards.len()),
-                };
-                Some(ResumePoint {
-                    query: format!("card={}", cards[first_new]),
-                    ..point(Some(topic), topic.title, note)
-                })
-            }
+            Route::Topic(topic) => self.resume_lesson(topic),
+            Route::Lab(lab) => self.resume_lab(lab),
+            Route::TopicCards(topic) => self.resume_cards(topic, progress),
             _ => None,
         }
+    }
+
+    fn resume_lesson(&self, topic: &'static Topic) -> Option<ResumePoint> {
+        if self.has_read(topic) {
+            return None;
+        }
+
+        let is_started = self.contains(Kind::Reading, topic.id, "");
+        let note = if is_started { "You were reading this lesson" } else { "Next lesson" };
+        Some(ResumePoint::new(Route::Topic(topic), Some(topic), topic.title, note.to_owned()))
+    }
+
+    fn resume_lab(&self, lab: &'static Lab) -> Option<ResumePoint> {
+        let done = self.lab(lab);
+        if done.is_finished {
+            return None;
+        }
+
+        let note = match done.step {
+            Some(step) => format!("You stopped at step {step} of {}", done.n_steps),
+            None => "Next lab".to_owned(),
+        };
+        let point = ResumePoint::new(Route::Lab(lab), content::topic_of_lab(lab.id), lab.title, note);
+        Some(ResumePoint { lab: Some(lab), query: done.query(), ..point })
+    }
+
+    fn resume_cards(&self, topic: &'static Topic, progress: &Progress) -> Option<ResumePoint> {
+        let route = Route::TopicCards(topic);
+
+        // The cards test the topic's stories and its lesson, which the student may have skipped.
+        let earlier = course_path::steps_of(topic).take_while(|step| *step != route);
+        for step in earlier {
+            if let Some(skipped) = self.resume_at(&step, progress) {
+                return Some(skipped);
+            }
+        }
+
+        // Knowing a card takes days of reviews, so the course moves on once each has been tried.
+        let cards = content::essential_cards(topic);
+        let masteries = progress.masteries(cards);
+        let first_new = masteries.iter().position(|mastery| *mastery == Mastery::New)?;
+
+        let note = match masteries.iter().filter(|mastery| **mastery != Mastery::New).count() {
+            0 => format!("Next: {} cards", cards.len()),
+            n_tried => format!("You have tried {n_tried} of {} cards", cards.len()),
+        };
+        let point = ResumePoint::new(route, Some(topic), topic.title, note);
+        Some(ResumePoint { query: format!("card={}", cards[first_new]), ..point })
     }
 }
 

@@ -39,14 +39,17 @@ impl ActivityState {
     /// Merges this state, storage, the `recorded` lines and any imported text, and writes back if storage lacks
     /// anything. `now` is Unix time in milliseconds.
     pub fn sync(&self, storage: &dyn Storage, recorded: &Recorded, trigger: Trigger, now: u64) -> ActivityState {
-        let imported = if let Trigger::Import(text) = trigger { text } else { "" };
         let mut activity = (*self.activity).clone();
         let _ = activity.merge_text(&recorded.lines);
+
         let deleted_at = storage.read(DELETED_AT_KEY).ok().flatten().and_then(|at| at.parse::<u64>().ok());
         if deleted_at != self.deleted_at {
             activity.entries.retain(|entry| Some(entry.at) > deleted_at);
         }
+
+        let imported = if let Trigger::Import(text) = trigger { text } else { "" };
         let corrupt = activity.merge_text(imported).unwrap_or_default();
+
         let Ok(texts) = ACTIVITY.read_all(storage) else {
             let status = StorageStatus::MemoryOnly(StorageError::Blocked);
             return ActivityState { activity: Rc::new(activity), status, deleted_at };
@@ -55,16 +58,19 @@ impl ActivityState {
         let mut report = ACTIVITY.load(&texts, &mut |text| stored.merge_text(text));
         report.corrupt += &corrupt;
         activity.join(&stored);
+
         // An entry from a clock that was ahead would otherwise hold "Continue" in place until that time.
-        activity.entries.iter_mut().for_each(|entry| entry.at = entry.at.min(now));
+        for entry in &mut activity.entries {
+            entry.at = entry.at.min(now);
+        }
+
         // If storage is empty, the user may have cleared site data on purpose. Write back only after new activity.
         let has_new =
             recorded.has_unsaved || !imported.is_empty() || matches!(self.status, StorageStatus::MemoryOnly(_));
         let is_missing = activity != stored && (has_new || !texts.is_empty());
-        let mut written = Ok(());
-        if is_missing || report.needs_cleanup() && trigger != Trigger::OtherTab {
-            written = ACTIVITY.save(storage, &report, &activity.to_text());
-        }
+        let cleans_up = report.needs_cleanup() && trigger != Trigger::OtherTab;
+        let written =
+            if is_missing || cleans_up { ACTIVITY.save(storage, &report, &activity.to_text()) } else { Ok(()) };
         ActivityState { activity: Rc::new(activity), status: report.status(written), deleted_at }
     }
 }

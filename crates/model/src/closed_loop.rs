@@ -210,7 +210,8 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
     /// Starts a round. Returns the due time and index of each of its first requests.
     pub fn start_round(&mut self, now: Tick) -> Vec<(Tick, u8)> {
         self.round = self.next.1;
-        (self.started_at, self.number) = (now, self.number + 1);
+        self.started_at = now;
+        self.number += 1;
         self.requests = vec![Progress::Waiting; self.round.turns.len()];
         self.handled.fill(0);
         self.successors(now, None)

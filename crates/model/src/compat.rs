@@ -166,6 +166,7 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
     if let Some(bad) = bad.first() {
         return Err(error_text(&bad.error));
     }
+
     let network = NetworkSetup { latency, loss_ppm: 20_000, duplication_ppm: 20_000, ..NetworkSetup::default() };
     let settle = Tick::from_millis(200);
     let setup = Setup {
@@ -178,17 +179,18 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
         steps,
         ..Setup::default()
     };
+
     let timeout = Tick::from_millis(50);
     let leaderless = Leaderless { spares: 2, has_hints: true, anti_entropy: Some(timeout), ..Leaderless::new(3, 2, 2) };
     Ok(match protocol {
-        "consensus" => run(&CasPaxos { timeout, retry_pause_max: Tick::from_millis(9), n_tries_max: 9 }, &setup)
-            .trace
-            .fingerprint(),
+        "consensus" => {
+            let consensus = CasPaxos { timeout, retry_pause_max: Tick::from_millis(9), n_tries_max: 9 };
+            run(&consensus, &setup).trace.fingerprint()
+        }
         "last-write-wins" => run(&Leaderless { repair: Repair::Async, ..leaderless }, &setup).trace.fingerprint(),
         "siblings" => {
-            let repair = Repair::WriteBack;
-            let conflicts = Conflicts::Siblings;
-            run(&Leaderless { repair, conflicts, ..leaderless }, &setup).trace.fingerprint()
+            let siblings = Leaderless { repair: Repair::WriteBack, conflicts: Conflicts::Siblings, ..leaderless };
+            run(&siblings, &setup).trace.fingerprint()
         }
         "all-to-all" => multi_leader_fingerprint(Topology::AllToAll, Conflicts::LastWriteWins, setup),
         "ring" => multi_leader_fingerprint(Topology::Ring, Conflicts::Siblings, setup),

@@ -33,9 +33,7 @@ impl Decimal {
     pub const ZERO: Decimal = Decimal { digits: 0, scale: 0 };
 
     /// Returns `digits` · 10^−`scale`, or `None` if that needs more than [`DIGITS_MAX`] digits.
-    pub fn new(digits: u64, scale: u8) -> Option<Decimal> {
-        let mut digits = digits;
-        let mut scale = scale;
+    pub fn new(mut digits: u64, mut scale: u8) -> Option<Decimal> {
         while scale > 0 && digits.is_multiple_of(10) {
             digits /= 10;
             scale -= 1;
@@ -108,20 +106,21 @@ impl FromStr for Decimal {
     type Err = DecimalError;
 
     fn from_str(text: &str) -> Result<Decimal, DecimalError> {
-        let not_a_number = || DecimalError::NotANumber(text.into());
-        let too_long = || DecimalError::TooLong(text.into());
         let (whole, places) = text.split_once('.').unwrap_or((text, ""));
         let is_point_bare = text.contains('.') && places.is_empty();
-        let all = || whole.bytes().chain(places.bytes());
-        if whole.is_empty() || is_point_bare || !all().all(|byte| byte.is_ascii_digit()) {
-            return Err(not_a_number());
+        let is_all_digits = whole.bytes().chain(places.bytes()).all(|byte| byte.is_ascii_digit());
+        if whole.is_empty() || is_point_bare || !is_all_digits {
+            return Err(DecimalError::NotANumber(text.into()));
         }
+
         let places = places.trim_end_matches('0');
         let digits = format!("{whole}{places}");
         let digits = match digits.trim_start_matches('0') {
             "" => "0",
             digits => digits,
         };
+
+        let too_long = || DecimalError::TooLong(text.into());
         if digits.len() > DIGITS_MAX || places.len() > DIGITS_MAX {
             return Err(too_long());
         }

@@ -165,24 +165,20 @@ pub fn run(plan: &Plan, crash: Option<usize>) -> DeliveryRun {
         has_tried: false,
         run: DeliveryRun { crash, n_paid: 0, events: Vec::new() },
     };
+
     let mut n_deliveries = 0;
     loop {
         let next_delivery = Tick(plan.hidden.0 * u64::from(n_deliveries));
-        let next = (0..sim.tasks.len()).min_by_key(|at| (sim.tasks[*at].at, sim.tasks[*at].server));
-        match next.filter(|at| sim.is_dequeued || sim.tasks[*at].at <= next_delivery) {
-            Some(next) => {
-                let task = sim.tasks.remove(next);
-                sim.finish(&task);
-            }
-            None if sim.is_dequeued => return sim.run,
-            None if n_deliveries == plan.tries_max => {
-                sim.record(next_delivery, n_deliveries - 1, DeliveryEventKind::PutAside);
-                sim.is_dequeued = true;
-            }
-            None => {
-                sim.deliver(next_delivery, n_deliveries);
-                n_deliveries += 1;
-            }
+        if let Some(task) = sim.take_task_before(next_delivery) {
+            sim.finish(&task);
+        } else if sim.is_dequeued {
+            return sim.run;
+        } else if n_deliveries == plan.tries_max {
+            sim.record(next_delivery, n_deliveries - 1, DeliveryEventKind::PutAside);
+            sim.is_dequeued = true;
+        } else {
+            sim.deliver(next_delivery, n_deliveries);
+            n_deliveries += 1;
         }
     }
 }
@@ -268,19 +264,26 @@ impl Simulation<'_> {
             self.is_dequeued = true;
             return self.record(at, server, DeliveryEventKind::Did(Step::Confirm));
         }
+
         let steps = self.units[unit].clone();
-        let is_first = steps.contains(&Step::Pay) && !std::mem::replace(&mut self.has_tried, true);
-        if is_first && self.plan.first_try != FirstTry::Works {
-            return self.fail(at, server);
+        if steps.contains(&Step::Pay) && !self.has_tried {
+            self.has_tried = true;
+            if self.plan.first_try != FirstTry::Works {
+                return self.fail(at, server);
+            }
         }
+
         let is_known = steps.contains(&Step::Note) && self.look_up_key(at, server).is_some();
-        if is_known || steps.len() > 1 && steps.contains(&Step::Confirm) && self.is_dequeued {
+        let is_transaction = steps.len() > 1;
+        let confirms_too_late = steps.contains(&Step::Confirm) && self.is_dequeued;
+        if is_known || is_transaction && confirms_too_late {
             self.record(at, server, DeliveryEventKind::Undone);
             if !self.is_dequeued {
                 self.ack_duplicate(at, server);
             }
             return;
         }
+
         for step in steps {
             match step {
                 Step::Pay => self.run.n_paid += 1,
@@ -290,6 +293,13 @@ impl Simulation<'_> {
             self.record(at, server, DeliveryEventKind::Did(step));
         }
         self.begin(at, server, unit + 1);
+    }
+
+    /// Removes the earliest task, unless the queue would first deliver the message again.
+    fn take_task_before(&mut self, next_delivery: Tick) -> Option<Task> {
+        let (index, task) = self.tasks.iter().enumerate().min_by_key(|(_, task)| (task.at, task.server))?;
+        let comes_first = self.is_dequeued || task.at <= next_delivery;
+        comes_first.then(|| self.tasks.remove(index))
     }
 
     /// Abandons the attempt after a failed charge; the queue will redeliver.

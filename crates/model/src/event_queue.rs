@@ -93,8 +93,12 @@ impl EventQueue {
     /// Removes the earliest event.
     pub fn remove_first(&mut self) {
         let heap = &mut self.heaps[self.earliest_heap()];
-        let Some(last) = heap.pop().filter(|_| !heap.is_empty()) else { return };
+        let Some(last) = heap.pop() else { return };
+        if heap.is_empty() {
+            return;
+        }
         let heap = heap.as_mut_slice();
+
         // Sift the hole all the way down first, because the last entry usually belongs near the bottom.
         let mut hole = 0;
         let mut child = 1;

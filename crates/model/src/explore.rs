@@ -285,73 +285,93 @@ impl<P: Explorable> State<P> {
     }
 
     fn choices(&self, scope: &Scope) -> Vec<Choice> {
-        let is_open = |op: &Operation| op.returned.is_none();
-        let is_idle = |client: &usize| {
-            let has_more = self.n_issued[*client] < scope.scripts[*client].len();
-            has_more && !self.history().iter().any(|op| usize::from(op.client) == *client && is_open(op))
-        };
-        let mut choices: Vec<Choice> = (0..scope.scripts.len()).filter(is_idle).map(Choice::Invoke).collect();
+        let ready_clients = (0..scope.scripts.len()).filter(|client| self.can_invoke(scope, *client));
+        let mut choices: Vec<Choice> = ready_clients.map(Choice::Invoke).collect();
         choices.extend((0..self.in_flight.len()).map(Choice::Deliver));
-        let Faults { n_losses, n_timers, n_crashes } = self.faults;
-        let up_to = |count: usize, n_left: u8| 0..if n_left > 0 { count } else { 0 };
-        choices.extend(up_to(self.in_flight.len(), n_losses).map(Choice::Lose));
-        if scope.has_instant_replies {
-            choices.extend(up_to(self.in_flight.len(), n_losses).map(Choice::LoseReply));
+
+        if self.faults.n_losses > 0 {
+            choices.extend((0..self.in_flight.len()).map(Choice::Lose));
+            if scope.has_instant_replies {
+                choices.extend((0..self.in_flight.len()).map(Choice::LoseReply));
+            }
         }
-        choices.extend(up_to(self.timers.len(), n_timers).map(Choice::FireTimer));
-        choices.extend(up_to(self.replicas.len(), n_crashes).map(|id| Choice::Crash(id as u8)));
+        if self.faults.n_timers > 0 {
+            choices.extend((0..self.timers.len()).map(Choice::FireTimer));
+        }
+        if self.faults.n_crashes > 0 {
+            choices.extend((0..self.replicas.len()).map(|id| Choice::Crash(id as u8)));
+        }
         choices
+    }
+
+    /// Returns whether a client has a request left in its script, and awaits no response.
+    fn can_invoke(&self, scope: &Scope, client: usize) -> bool {
+        let has_more = self.n_issued[client] < scope.scripts[client].len();
+        has_more && !self.history().iter().any(|op| usize::from(op.client) == client && op.returned.is_none())
     }
 
     /// Applies a transition. Returns `false` for a timer that has no effect, since it could equally fire later.
     fn apply(&mut self, protocol: &P, scope: &Scope, choice: Choice) -> bool {
         match choice {
             Choice::Invoke(client) => self.invoke(protocol, scope, client),
-            Choice::Deliver(at) => {
-                let envelope = self.in_flight.swap_remove(at);
-                let n_before = self.in_flight.len();
-                self.record(Transition::Delivered(envelope.0.clone()));
-                self.deliver(protocol, &envelope);
-                if scope.has_instant_replies {
-                    let replies = self.take_replies(n_before, &envelope);
-                    replies.iter().for_each(|reply| self.deliver(protocol, reply));
-                }
-            }
-            Choice::LoseReply(at) => {
-                let envelope = self.in_flight.swap_remove(at);
-                let n_before = self.in_flight.len();
-                self.record(Transition::ReplyLost(envelope.0.clone()));
-                self.deliver(protocol, &envelope);
-                self.take_replies(n_before, &envelope);
-                self.faults.n_losses -= 1;
-            }
-            Choice::Lose(at) => {
-                let envelope = self.in_flight.swap_remove(at);
-                self.record(Transition::Lost(envelope.0));
-                self.faults.n_losses -= 1;
-            }
-            Choice::FireTimer(at) => {
-                let fired = self.timers.swap_remove(at).0;
-                self.record(Transition::TimerFired(fired.clone()));
-                let (id, timer) = &*fired;
-                let before = self.hash();
-                self.handle(*id, |replica, out| protocol.on_timer(replica, timer.clone(), out));
-                if self.hash() == before {
-                    return false;
-                }
-                self.faults.n_timers -= 1;
-            }
-            Choice::Crash(id) => {
-                self.faults.n_crashes -= 1;
-                self.record(Transition::Crashed(id));
-                self.timers.retain(|timer| timer.0.0 != id);
-                self.handle(id, |replica, out| {
-                    protocol.on_crash(replica);
-                    protocol.on_start(replica, out);
-                });
-            }
+            Choice::Deliver(at) => self.deliver_message(protocol, scope, at),
+            Choice::LoseReply(at) => self.lose_reply(protocol, at),
+            Choice::Lose(at) => self.lose_message(at),
+            Choice::FireTimer(at) => return self.fire_timer(protocol, at),
+            Choice::Crash(id) => self.crash_and_restart(protocol, id),
         }
         true
+    }
+
+    fn deliver_message(&mut self, protocol: &P, scope: &Scope, at: usize) {
+        let envelope = self.in_flight.swap_remove(at);
+        let n_before = self.in_flight.len();
+        self.record(Transition::Delivered(envelope.0.clone()));
+        self.deliver(protocol, &envelope);
+        if scope.has_instant_replies {
+            let replies = self.take_replies(n_before, &envelope);
+            replies.iter().for_each(|reply| self.deliver(protocol, reply));
+        }
+    }
+
+    fn lose_reply(&mut self, protocol: &P, at: usize) {
+        let envelope = self.in_flight.swap_remove(at);
+        let n_before = self.in_flight.len();
+        self.record(Transition::ReplyLost(envelope.0.clone()));
+        self.deliver(protocol, &envelope);
+        self.take_replies(n_before, &envelope);
+        self.faults.n_losses -= 1;
+    }
+
+    fn lose_message(&mut self, at: usize) {
+        let envelope = self.in_flight.swap_remove(at);
+        self.record(Transition::Lost(envelope.0));
+        self.faults.n_losses -= 1;
+    }
+
+    /// Fires a timer, and returns whether that had an effect.
+    fn fire_timer(&mut self, protocol: &P, at: usize) -> bool {
+        let fired = self.timers.swap_remove(at).0;
+        self.record(Transition::TimerFired(fired.clone()));
+
+        let (id, timer) = &*fired;
+        let before = self.hash();
+        self.handle(*id, |replica, out| protocol.on_timer(replica, timer.clone(), out));
+        if self.hash() == before {
+            return false;
+        }
+        self.faults.n_timers -= 1;
+        true
+    }
+
+    fn crash_and_restart(&mut self, protocol: &P, id: u8) {
+        self.faults.n_crashes -= 1;
+        self.record(Transition::Crashed(id));
+        self.timers.retain(|timer| timer.0.0 != id);
+        self.handle(id, |replica, out| {
+            protocol.on_crash(replica);
+            protocol.on_start(replica, out);
+        });
     }
 
     fn deliver(&mut self, protocol: &P, envelope: &Hashed<Envelope<P::Message>>) {
@@ -374,16 +394,18 @@ impl<P: Explorable> State<P> {
     fn invoke(&mut self, protocol: &P, scope: &Scope, number: usize) {
         let queued = scope.scripts[number][self.n_issued[number]].clone();
         self.n_issued[number] += 1;
+
         let op = OpId(self.history().len() as u32);
-        let action = queued.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
         let client = number as u8;
-        let key = queued.key;
-        let context = self.contexts.0[number];
-        let now = self.now();
         let replica = queued.replica.unwrap_or(client) % scope.n_replicas;
-        let is_own_write =
-            |earlier: &Operation| (earlier.client, earlier.key) == (client, key) && earlier.action.is_write();
-        let has_written = self.history().iter().any(is_own_write);
+        let key = queued.key;
+        let action = queued.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
+        let has_written = self
+            .history()
+            .iter()
+            .any(|earlier| earlier.client == client && earlier.key == key && earlier.action.is_write());
+
+        let now = self.now();
         let operation = Operation {
             id: op,
             client,
@@ -397,8 +419,9 @@ impl<P: Explorable> State<P> {
             after: Vec::new(),
         };
         self.history.change(|history| history.push(operation));
-        let request = Request { op, client, key, action, context, has_written };
         self.record(Transition::Invoked(op));
+
+        let request = Request { op, client, key, action, context: self.contexts.0[number], has_written };
         self.handle(replica, |replica, out| protocol.on_request(replica, &request, out));
     }
 

@@ -112,6 +112,25 @@ struct Link {
     last_arrival: Tick,
 }
 
+impl Link {
+    /// Creates the link between the replicas with these stream IDs.
+    fn new(setup: &NetworkSetup, seed: u64, from: u8, to: u8) -> Link {
+        let new_rng = |purpose| node_rng(seed, purpose, from, Some(to));
+        Link {
+            latency: new_rng("latency"),
+            loss: (setup.loss_ppm > 0).then(|| new_rng("loss")),
+            duplication: (setup.duplication_ppm > 0).then(|| new_rng("duplication")),
+            last_arrival: Tick::ZERO,
+        }
+    }
+
+    /// Lengthens the delay of a message sent at `now`, so that it overtakes no earlier message.
+    fn keep_in_order(&mut self, now: Tick, delay: Tick) -> Tick {
+        self.last_arrival = self.last_arrival.max(now + delay);
+        self.last_arrival - now
+    }
+}
+
 /// State of all network links.
 #[derive(Debug)]
 pub(crate) struct Network {
@@ -150,30 +169,23 @@ impl Network {
         let (Endpoint::Replica(sender), Endpoint::Replica(receiver)) = (from, to) else {
             return Transmission { delay: self.setup.client_delay + extra_delay, is_lost: false, duplicate: None };
         };
+
         let setup = &self.setup;
-        let seed = self.seed;
-        let is_remote = sender != receiver;
-        let link = &mut self.links[usize::from(sender) * self.n_replicas + usize::from(receiver)];
-        let Link { latency, loss, duplication, last_arrival } = &mut **link.get_or_insert_with(|| {
-            let new_rng = |purpose| node_rng(seed, purpose, (self.stream_id)(sender), Some((self.stream_id)(receiver)));
-            Box::new(Link {
-                latency: new_rng("latency"),
-                loss: (setup.loss_ppm > 0).then(|| new_rng("loss")),
-                duplication: (setup.duplication_ppm > 0).then(|| new_rng("duplication")),
-                last_arrival: Tick::ZERO,
-            })
+        let slot = &mut self.links[usize::from(sender) * self.n_replicas + usize::from(receiver)];
+        let link = slot.get_or_insert_with(|| {
+            Box::new(Link::new(setup, self.seed, (self.stream_id)(sender), (self.stream_id)(receiver)))
         });
-        let mut in_order = |delay: Tick| {
-            if !setup.is_fifo {
-                return delay;
-            }
-            *last_arrival = (*last_arrival).max(now + delay);
-            *last_arrival - now
-        };
-        let delay = in_order(setup.latency.draw(leg, is_remote, latency) + extra_delay);
-        let is_lost = bernoulli(setup.loss_ppm, loss).is_some();
-        let duplicate = bernoulli(setup.duplication_ppm, duplication)
-            .map(|stream| in_order(setup.latency.draw(leg, is_remote, stream) + extra_delay));
+
+        let is_remote = sender != receiver;
+        let mut delay = setup.latency.draw(leg, is_remote, &mut link.latency) + extra_delay;
+        let is_lost = bernoulli(setup.loss_ppm, &mut link.loss).is_some();
+        let mut duplicate = bernoulli(setup.duplication_ppm, &mut link.duplication)
+            .map(|stream| setup.latency.draw(leg, is_remote, stream) + extra_delay);
+
+        if setup.is_fifo {
+            delay = link.keep_in_order(now, delay);
+            duplicate = duplicate.map(|delay| link.keep_in_order(now, delay));
+        }
         Transmission { delay, is_lost, duplicate }
     }
 

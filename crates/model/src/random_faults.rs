@@ -75,19 +75,13 @@ impl Fault {
         if self.is_crash || n_replicas < 2 {
             return vec![Step::once(from, Action::Crash(replica)), Step::once(to, Action::Restart(replica))];
         }
-        let links_to = |others: Vec<u8>| {
-            let others = others.into_iter().map(Endpoint::Replica).collect();
-            Links::Between(vec![vec![Endpoint::Replica(replica)], others])
-        };
-        let others = || (0..n_replicas).filter(|other| *other != replica);
-        let is_isolated = |other: &u8| {
-            let mut own = all.iter().filter(|fault| fault.replica == *other && !fault.is_crash);
-            own.any(|fault| fault.from <= to && to < fault.to)
-        };
-        let reachable: Vec<u8> = others().filter(|other| !is_isolated(other)).collect();
-        let mut steps = vec![Step::once(from, Action::Partition(links_to(others().collect())))];
+
+        let others: Vec<u8> = (0..n_replicas).filter(|other| *other != replica).collect();
+        let mut steps = vec![Step::once(from, Action::Partition(links_between(replica, &others)))];
+
+        let reachable: Vec<u8> = others.into_iter().filter(|other| !is_isolated(*other, to, all)).collect();
         if !reachable.is_empty() {
-            steps.push(Step::once(to, Action::Heal(Some(links_to(reachable)))));
+            steps.push(Step::once(to, Action::Heal(Some(links_between(replica, &reachable)))));
         }
         steps
     }
@@ -96,6 +90,16 @@ impl Fault {
 /// Samples a duration in whole milliseconds, which keeps the steps' text short.
 fn sample_between((min, max): (Tick, Tick), rng: &mut SimRng) -> Tick {
     Tick(min.0 + rng.next_u64() % ((max.0 - min.0) / 1_000 + 1) * 1_000)
+}
+
+fn links_between(replica: u8, others: &[u8]) -> Links {
+    let others = others.iter().copied().map(Endpoint::Replica).collect();
+    Links::Between(vec![vec![Endpoint::Replica(replica)], others])
+}
+
+fn is_isolated(replica: u8, at: Tick, faults: &[Fault]) -> bool {
+    let mut partitions = faults.iter().filter(|fault| fault.replica == replica && !fault.is_crash);
+    partitions.any(|fault| fault.from <= at && at < fault.to)
 }
 
 #[cfg(test)]

@@ -99,30 +99,34 @@ impl RecordedRun {
     pub fn record<C: Cluster>(cluster: &C, setup: &Setup) -> RecordedRun {
         let run = run(cluster, setup);
         let mut recorded = RecordedRun::from_trace(&run.trace);
-        let mut world = World::new(cluster, setup);
-        let mut times: Vec<Tick> = run.trace.events.iter().map(|event| event.at).collect();
-        times.insert(0, Tick::ZERO);
-        times.dedup();
-        let mut last: Vec<Option<Vec<StoredValue>>> = vec![None; usize::from(run.trace.n_replicas)];
-        for at in times {
-            world.advance(at);
-            for ((replica, _), (number, last)) in world.replicas().zip((0..).zip(&mut last)) {
-                let now = cluster.holdings(replica);
-                if last.as_ref() != Some(&now) {
-                    let line = |value: &StoredValue| {
-                        format!("{}={}{}", value.key, value.value, if value.is_hint { " *" } else { "" })
-                    };
-                    recorded.stored.push((at, number, now.iter().map(line).collect()));
-                    *last = Some(now);
-                }
-            }
-        }
+        recorded.record_stored(cluster, setup);
+
         let verdicts = run.check(cluster);
         recorded.verdicts = verdicts.iter().map(|verdict| verdict.sentence(&run.trace.operations)).collect();
         let violations = verdicts.iter().flat_map(|verdict| &verdict.violations);
         recorded.wrong =
             violations.filter_map(|violation| Some((*violation.operations.first()?, violation.at))).collect();
         recorded
+    }
+
+    /// Replays the run, and records each replica's stored values at the start and whenever they change.
+    fn record_stored<C: Cluster>(&mut self, cluster: &C, setup: &Setup) {
+        let mut times: Vec<Tick> = self.events.iter().map(|event| event.at).collect();
+        times.insert(0, Tick::ZERO);
+        times.dedup();
+
+        let mut world = World::new(cluster, setup);
+        let mut last: Vec<Option<Vec<StoredValue>>> = vec![None; usize::from(self.n_replicas)];
+        for at in times {
+            world.advance(at);
+            for ((replica, _), (number, last)) in world.replicas().zip((0..).zip(&mut last)) {
+                let now = cluster.holdings(replica);
+                if last.as_ref() != Some(&now) {
+                    self.stored.push((at, number, now.iter().map(stored_text).collect()));
+                    *last = Some(now);
+                }
+            }
+        }
     }
 
     /// Records a trace without stored values or verdicts.
@@ -163,25 +167,15 @@ impl RecordedRun {
     pub fn to_text(&self) -> String {
         let RecordedRun { n_replicas, n_clients, end, is_truncated, .. } = self;
         let mut text = format!("{FORMAT} {VERSION} {n_replicas} {n_clients} {} {is_truncated}\n", end.0);
+
         for step in &self.steps {
             let _ = writeln!(text, "s {step}");
         }
         for (record, message) in self.message_records.iter().zip(&self.messages) {
-            let MessageRecord { from, to, sent, due, ended, fate, was_held } = record;
-            let ended = ended.map_or("-".into(), |ended| ended.0.to_string());
-            let fate = *fate as u8;
-            let sent = sent.0;
-            let due = due.0;
-            let MessageLabel { label, is_routine } = message;
-            let _ = writeln!(text, "m {from} {to} {sent} {due} {ended} {fate} {was_held} {is_routine} {label}");
+            write_message(&mut text, record, message);
         }
         for operation in &self.operations {
-            let Operation { client, replica, key, action, invoked, received, returned, outcome, .. } = operation;
-            let [received, returned] = [received, returned].map(|at| at.map_or("-".into(), |at| at.0.to_string()));
-            let invoked = invoked.0;
-            let outcome = outcome_text(outcome);
-            let command = action.describe(*key);
-            let _ = writeln!(text, "o {client} {replica} {invoked} {received} {returned} {outcome} {command}");
+            write_operation(&mut text, operation);
         }
         for note in &self.notes {
             let _ = writeln!(text, "n {note}");
@@ -233,71 +227,94 @@ impl RecordedRun {
         let (kind, rest) = line.split_once(' ').unwrap_or((line, ""));
         match kind {
             "s" => self.steps.push(rest.parse().ok()?),
-            "e" => {
-                let (at, event_text) = rest.split_once(' ')?;
-                let event = Event { at: Tick(at.parse().ok()?), what: parse_event(event_text)? };
-                let is_in_order = self.events.last().is_none_or(|last| last.at <= event.at);
-                (is_in_order && self.is_valid_event(event.what)).then(|| self.events.push(event))?;
-            }
-            "m" => {
-                let mut fields = rest.splitn(9, ' ');
-                let from = parse_field::<Endpoint>(fields.next())?;
-                let to = parse_field::<Endpoint>(fields.next())?;
-                let sent = Tick(parse_field(fields.next())?);
-                let due = Tick(parse_field(fields.next())?);
-                let ended = parse_optional_time(fields.next())?;
-                let fate = parse_status(fields.next()?)?;
-                let was_held = parse_field(fields.next())?;
-                let is_routine = parse_field(fields.next())?;
-                let label = fields.next()?.to_string();
-                (self.has_endpoint(from) && self.has_endpoint(to)).then_some(())?;
-                self.message_records.push(MessageRecord { from, to, sent, due, ended, fate, was_held });
-                self.messages.push(MessageLabel { label, is_routine });
-            }
-            "o" => {
-                let mut fields = rest.splitn(7, ' ');
-                let client = parse_field(fields.next())?;
-                let replica = parse_field(fields.next())?;
-                let invoked = Tick(parse_field(fields.next())?);
-                let received = parse_optional_time(fields.next())?;
-                let returned = parse_optional_time(fields.next())?;
-                let outcome = parse_outcome(fields.next()?)?;
-                let Action::Ask(request) = fields.next()?.parse().ok()? else { return None };
-                (client < self.n_clients && replica < self.n_replicas).then_some(())?;
-                let id = OpId(self.operations.len() as u32);
-                let key = request.key;
-                let action = request.action?;
-                let after = Vec::new();
-                self.operations.push(Operation {
-                    id,
-                    client,
-                    replica,
-                    key,
-                    action,
-                    invoked,
-                    received,
-                    returned,
-                    outcome,
-                    after,
-                });
-            }
+            "e" => self.add_event(rest)?,
+            "m" => self.add_message(rest)?,
+            "o" => self.add_operation(rest)?,
             "n" => self.notes.push(rest.into()),
-            "h" => {
-                let mut fields = rest.splitn(3, ' ');
-                let at = Tick(parse_field(fields.next())?);
-                let replica = parse_field(fields.next())?;
-                let values = fields.next()?.split('\t').filter(|line| !line.is_empty()).map(String::from).collect();
-                self.stored.push((at, replica, values));
-            }
+            "h" => self.add_stored(rest)?,
             "v" => self.verdicts.push(rest.into()),
-            "w" => {
-                let (op, at) = rest.split_once(' ')?;
-                let op = OpId(op.parse().ok()?);
-                self.operations.get(op.0 as usize)?;
-                self.wrong.push((op, Tick(at.parse().ok()?)));
-            }
+            "w" => self.add_wrong(rest)?,
             _ => return None,
         }
+        Some(())
+    }
+
+    fn add_event(&mut self, text: &str) -> Option<()> {
+        let (at, what) = text.split_once(' ')?;
+        let event = Event { at: Tick(at.parse().ok()?), what: parse_event(what)? };
+        let is_in_order = self.events.last().is_none_or(|last| last.at <= event.at);
+        if !is_in_order || !self.is_valid_event(event.what) {
+            return None;
+        }
+
+        self.events.push(event);
+        Some(())
+    }
+
+    fn add_message(&mut self, text: &str) -> Option<()> {
+        let mut fields = text.splitn(9, ' ');
+        let from = parse_field::<Endpoint>(fields.next())?;
+        let to = parse_field::<Endpoint>(fields.next())?;
+        let sent = Tick(parse_field(fields.next())?);
+        let due = Tick(parse_field(fields.next())?);
+        let ended = parse_optional_time(fields.next())?;
+        let fate = parse_status(fields.next()?)?;
+        let was_held = parse_field(fields.next())?;
+        let is_routine = parse_field(fields.next())?;
+        let label = fields.next()?.to_string();
+        if !self.has_endpoint(from) || !self.has_endpoint(to) {
+            return None;
+        }
+
+        self.message_records.push(MessageRecord { from, to, sent, due, ended, fate, was_held });
+        self.messages.push(MessageLabel { label, is_routine });
+        Some(())
+    }
+
+    fn add_operation(&mut self, text: &str) -> Option<()> {
+        let mut fields = text.splitn(7, ' ');
+        let client = parse_field(fields.next())?;
+        let replica = parse_field(fields.next())?;
+        let invoked = Tick(parse_field(fields.next())?);
+        let received = parse_optional_time(fields.next())?;
+        let returned = parse_optional_time(fields.next())?;
+        let outcome = parse_outcome(fields.next()?)?;
+        let Action::Ask(request) = fields.next()?.parse().ok()? else { return None };
+        if client >= self.n_clients || replica >= self.n_replicas {
+            return None;
+        }
+
+        self.operations.push(Operation {
+            id: OpId(self.operations.len() as u32),
+            client,
+            replica,
+            key: request.key,
+            action: request.action?,
+            invoked,
+            received,
+            returned,
+            outcome,
+            after: Vec::new(),
+        });
+        Some(())
+    }
+
+    fn add_stored(&mut self, text: &str) -> Option<()> {
+        let mut fields = text.splitn(3, ' ');
+        let at = Tick(parse_field(fields.next())?);
+        let replica = parse_field(fields.next())?;
+        let values = fields.next()?.split('\t').filter(|line| !line.is_empty()).map(String::from).collect();
+        self.stored.push((at, replica, values));
+        Some(())
+    }
+
+    fn add_wrong(&mut self, text: &str) -> Option<()> {
+        let (op, at) = text.split_once(' ')?;
+        let op = OpId(op.parse().ok()?);
+        if op.0 as usize >= self.operations.len() {
+            return None;
+        }
+        self.wrong.push((op, Tick(at.parse().ok()?)));
         Some(())
     }
 
@@ -339,6 +356,32 @@ fn parse_optional_time(field: Option<&str>) -> Option<Option<Tick>> {
         "-" => Some(None),
         time => Some(Some(Tick(time.parse().ok()?))),
     }
+}
+
+fn optional_time_text(at: Option<Tick>) -> String {
+    at.map_or("-".into(), |at| at.0.to_string())
+}
+
+fn stored_text(value: &StoredValue) -> String {
+    let hint_mark = if value.is_hint { " *" } else { "" };
+    format!("{}={}{hint_mark}", value.key, value.value)
+}
+
+fn write_message(text: &mut String, record: &MessageRecord, message: &MessageLabel) {
+    let MessageRecord { from, to, sent: Tick(sent), due: Tick(due), ended, fate, was_held } = record;
+    let MessageLabel { label, is_routine } = message;
+    let ended = optional_time_text(*ended);
+    let fate = *fate as u8;
+    let _ = writeln!(text, "m {from} {to} {sent} {due} {ended} {fate} {was_held} {is_routine} {label}");
+}
+
+fn write_operation(text: &mut String, operation: &Operation) {
+    let Operation { client, replica, invoked: Tick(invoked), .. } = operation;
+    let received = optional_time_text(operation.received);
+    let returned = optional_time_text(operation.returned);
+    let outcome = outcome_text(&operation.outcome);
+    let command = operation.action.describe(operation.key);
+    let _ = writeln!(text, "o {client} {replica} {invoked} {received} {returned} {outcome} {command}");
 }
 
 fn event_text(event: EventKind) -> String {

@@ -282,16 +282,8 @@ impl FromStr for Action {
             "crash" => Action::Crash(parse_replica(rest, "crash r2")?),
             "restart" => Action::Restart(parse_replica(rest, "restart r2")?),
             "stand" => Action::Stand(parse_replica(rest, "stand r2")?),
-            "slow" => {
-                let (replica, by) = rest.split_once(' ').ok_or(StepError::Shape("slow r1 30"))?;
-                Action::Slow(parse_replica(replica, "slow r1 30")?, parse_ms(by.trim())?)
-            }
-            "skew" => {
-                let (replica, by) = rest.split_once(' ').ok_or(StepError::Shape("skew r1 -50"))?;
-                let by = by.trim();
-                let size = i64::try_from(parse_ms(by.trim_start_matches(['-', '+']))?.0).unwrap_or_default();
-                Action::Skew(parse_replica(replica, "skew r1 -50")?, if by.starts_with('-') { -size } else { size })
-            }
+            "slow" => parse_slow(rest)?,
+            "skew" => parse_skew(rest)?,
             "partition" => Action::Partition(parse_links(rest, "partition r0 r1 | r2")?),
             "heal" if rest.is_empty() => Action::Heal(None),
             "heal" => Action::Heal(Some(parse_links(rest, "heal r0 r1 | r2")?)),
@@ -304,6 +296,22 @@ impl FromStr for Action {
             _ => return Err(StepError::Deed(name.into())),
         })
     }
+}
+
+fn parse_slow(text: &str) -> Result<Action, StepError> {
+    const EXAMPLE: &str = "slow r1 30";
+    let (replica, by) = text.split_once(' ').ok_or(StepError::Shape(EXAMPLE))?;
+    Ok(Action::Slow(parse_replica(replica, EXAMPLE)?, parse_ms(by.trim())?))
+}
+
+fn parse_skew(text: &str) -> Result<Action, StepError> {
+    const EXAMPLE: &str = "skew r1 -50";
+    let (replica, by) = text.split_once(' ').ok_or(StepError::Shape(EXAMPLE))?;
+    let by = by.trim();
+    let size = parse_ms(by.trim_start_matches(['-', '+']))?;
+    let size = i64::try_from(size.0).unwrap_or_default();
+    let skew_us = if by.starts_with('-') { -size } else { size };
+    Ok(Action::Skew(parse_replica(replica, EXAMPLE)?, skew_us))
 }
 
 fn parse_endpoint(text: &str) -> Result<Endpoint, StepError> {
@@ -354,6 +362,7 @@ fn parse_request(name: &str, text: &str) -> Result<ClientRequest, StepError> {
         "increment" => "increment c0 likes=1",
         _ => "withdraw c0 balance=80",
     };
+
     // The operand is the last word, except that a set may contain spaces.
     let before_set = text.split('{').next().unwrap_or(text);
     let endpoints = before_set.trim_end_matches(|c: char| !c.is_whitespace());
@@ -361,15 +370,8 @@ fn parse_request(name: &str, text: &str) -> Result<ClientRequest, StepError> {
     if operand.is_empty() {
         return Err(StepError::Shape(example));
     }
-    let mut client = None;
-    let mut replica = None;
-    for word in endpoints.split_whitespace() {
-        match parse_endpoint(word)? {
-            Endpoint::Client(c) if client.is_none() && replica.is_none() => client = Some(c),
-            Endpoint::Replica(r) if replica.is_none() => replica = Some(r),
-            _ => return Err(StepError::Shape(example)),
-        }
-    }
+    let (client, replica) = parse_client_and_replica(endpoints, example)?;
+
     let (key, value) = operand.split_once('=').map_or((operand, None), |(key, value)| (key, Some(value)));
     let word = |text: &str| text.parse::<ShortStr>().map_err(StepError::Id);
     let amount = |text: &str| text.parse().map_err(|_| StepError::Shape(example));
@@ -382,7 +384,21 @@ fn parse_request(name: &str, text: &str) -> Result<ClientRequest, StepError> {
         ("increment", Some(value)) => Some(Command::Increment(amount(value)?)),
         _ => return Err(StepError::Shape(example)),
     };
-    Ok(ClientRequest { client: client.unwrap_or(0), replica, key: word(key)?, action })
+    Ok(ClientRequest { client, replica, key: word(key)?, action })
+}
+
+/// Parses `[c0] [r0]`. The client defaults to the first.
+fn parse_client_and_replica(text: &str, example: &'static str) -> Result<(u8, Option<u8>), StepError> {
+    let mut client = None;
+    let mut replica = None;
+    for word in text.split_whitespace() {
+        match parse_endpoint(word)? {
+            Endpoint::Client(c) if client.is_none() && replica.is_none() => client = Some(c),
+            Endpoint::Replica(r) if replica.is_none() => replica = Some(r),
+            _ => return Err(StepError::Shape(example)),
+        }
+    }
+    Ok((client.unwrap_or(0), replica))
 }
 
 /// Parses the rest of a set after its opening brace: `eggs, milk}`.

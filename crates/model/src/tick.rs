@@ -225,32 +225,38 @@ impl fmt::Display for Tick {
         } else if ms_rounded < Tick::SECOND.0 {
             write!(f, "{} ms", format_tenths(ms_rounded, us, 1_000))
         } else if s_rounded < Tick::DAY.0 {
-            let seconds = s_rounded % Tick::MINUTE.0;
-            let mut parts = split_into_units(s_rounded - seconds, &[(Tick::HOUR, "h"), (Tick::MINUTE, "min")]);
-            if seconds > 0 || s_rounded != us {
-                if s_rounded >= Tick::HOUR.0 && parts.len() == 1 {
-                    parts.push("0 min".into());
-                }
-                let tail = if s_rounded == us { us % Tick::MINUTE.0 } else { us };
-                parts.push(format!("{} s", format_tenths(seconds, tail, Tick::SECOND.0)));
-            }
-            f.write_str(&parts.join(" "))
+            write_hours_to_seconds(f, s_rounded, us)
         } else if us < 2 * Tick::YEAR.0 {
             let list = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min")];
             f.write_str(&split_into_units(round_to(us, Tick::MINUTE.0), &list).join(" "))
         } else {
-            // Rounded to a day within the year, so that 11 years less a second reads as 11 years.
-            let mut years = us / Tick::YEAR.0;
-            let mut days = round_to(us % Tick::YEAR.0, Tick::DAY.0) / Tick::DAY.0;
-            if days == 365 {
-                years += 1;
-                days = 0;
-            }
-            match days {
-                0 => write!(f, "{years} y"),
-                _ => write!(f, "{years} y {days} d"),
-            }
+            write_years_and_days(f, us)
         }
+    }
+}
+
+/// Writes a time of less than a day. `rounded` is `exact` to a tenth of a second, both in microseconds.
+fn write_hours_to_seconds(f: &mut fmt::Formatter<'_>, rounded: u64, exact: u64) -> fmt::Result {
+    let seconds = rounded % Tick::MINUTE.0;
+    let mut parts = split_into_units(rounded - seconds, &[(Tick::HOUR, "h"), (Tick::MINUTE, "min")]);
+    if seconds > 0 || rounded != exact {
+        let has_only_hours = rounded >= Tick::HOUR.0 && parts.len() == 1;
+        if has_only_hours {
+            parts.push("0 min".into());
+        }
+        let tail = if rounded == exact { exact % Tick::MINUTE.0 } else { exact };
+        parts.push(format!("{} s", format_tenths(seconds, tail, Tick::SECOND.0)));
+    }
+    f.write_str(&parts.join(" "))
+}
+
+fn write_years_and_days(f: &mut fmt::Formatter<'_>, us: u64) -> fmt::Result {
+    // Rounded to a day within the year, so that 11 years less a second reads as 11 years.
+    let years = us / Tick::YEAR.0;
+    match round_to(us % Tick::YEAR.0, Tick::DAY.0) / Tick::DAY.0 {
+        0 => write!(f, "{years} y"),
+        365 => write!(f, "{} y", years + 1),
+        days => write!(f, "{years} y {days} d"),
     }
 }
 

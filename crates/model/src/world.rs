@@ -233,24 +233,15 @@ impl<'a, P: Protocol> World<'a, P> {
             closed_loop: None,
             leader: (0, 0),
             touched: 0,
-            trace: Trace {
-                events: Vec::with_capacity(2 * INITIAL_CAPACITY),
-                journeys: Vec::with_capacity(INITIAL_CAPACITY),
-                parcels: Vec::with_capacity(INITIAL_CAPACITY),
-                notes: Vec::new(),
-                operations: Vec::new(),
-                steps: setup.steps.clone(),
-                n_replicas: setup.n_replicas,
-                n_clients: setup.n_clients,
-                end: Tick::ZERO,
-                is_cut_short: false,
-            },
+            trace: empty_trace(setup),
         };
+
         for (number, step) in (0..).zip(&setup.steps) {
             world.queue.push(step.at, Scheduled::Step(number));
         }
-        (0..setup.n_replicas)
-            .for_each(|replica| world.handle(replica, |protocol, state, out| protocol.on_start(state, out)));
+        for replica in 0..setup.n_replicas {
+            world.handle(replica, |protocol, state, out| protocol.on_start(state, out));
+        }
         world
     }
 
@@ -284,7 +275,8 @@ impl<'a, P: Protocol> World<'a, P> {
             return true;
         }
         if at > TIME_MAX || self.trace.events.len() >= self.setup.n_events_max.min(EVENTS_MAX) {
-            (self.trace.is_cut_short, self.until) = (true, self.now);
+            self.trace.is_cut_short = true;
+            self.until = self.now;
             return false;
         }
         self.queue.remove_first();
@@ -402,6 +394,21 @@ impl<'a, P: Protocol> World<'a, P> {
     }
 }
 
+fn empty_trace<P: Protocol>(setup: &Setup) -> Trace<P> {
+    Trace {
+        events: Vec::with_capacity(2 * INITIAL_CAPACITY),
+        journeys: Vec::with_capacity(INITIAL_CAPACITY),
+        parcels: Vec::with_capacity(INITIAL_CAPACITY),
+        notes: Vec::new(),
+        operations: Vec::new(),
+        steps: setup.steps.clone(),
+        n_replicas: setup.n_replicas,
+        n_clients: setup.n_clients,
+        end: Tick::ZERO,
+        is_cut_short: false,
+    }
+}
+
 impl<P: Protocol> EffectSink<P> for World<'_, P> {
     fn apply_effect(&mut self, replica: u8, effect: Effect<P>) {
         let me = Endpoint::Replica(replica);
@@ -459,20 +466,20 @@ impl<P: Protocol> World<'_, P> {
         if let (Some(closed_loop), Endpoint::Replica(replica)) = (&self.closed_loop, from) {
             transmission.delay = transmission.delay + closed_loop.delay(replica);
         }
+
         let message = self.record_send(from, to, transmission.delay, payload);
-        let status = match (self.network.is_partitioned(from, to), transmission.is_lost) {
-            (true, _) => DeliveryStatus::Cut,
-            (_, true) => DeliveryStatus::Lost,
-            _ => {
-                self.schedule_arrival(message, transmission.delay);
-                if let Some(delay) = transmission.duplicate {
-                    let copy = self.record_send(from, to, delay, Payload::Copy(message));
-                    self.schedule_arrival(copy, delay);
-                }
-                return;
-            }
-        };
-        self.finish_message(message, status);
+        if self.network.is_partitioned(from, to) {
+            return self.finish_message(message, DeliveryStatus::Cut);
+        }
+        if transmission.is_lost {
+            return self.finish_message(message, DeliveryStatus::Lost);
+        }
+
+        self.schedule_arrival(message, transmission.delay);
+        if let Some(delay) = transmission.duplicate {
+            let copy = self.record_send(from, to, delay, Payload::Copy(message));
+            self.schedule_arrival(copy, delay);
+        }
     }
 
     #[inline(always)]
@@ -500,12 +507,14 @@ impl<P: Protocol> World<'_, P> {
         if self.network.is_partitioned(from, to) {
             return self.finish_message(message, DeliveryStatus::Cut);
         }
+
         let is_held_by_id = !self.held_ids.is_empty() && self.held_ids.contains(&message);
         if is_held_by_id || self.network.is_held(from, to) {
             self.trace.journeys[message.0 as usize].was_held = true;
             self.buffered.push(message);
             return self.record_event(EventKind::Held(message));
         }
+
         match to {
             Endpoint::Replica(replica) if !self.nodes[usize::from(replica)].is_up => {
                 self.finish_message(message, DeliveryStatus::Down);
@@ -588,35 +597,30 @@ fn push_message(
 // Clients.
 impl<P: Protocol> World<'_, P> {
     fn invoke(&mut self, client_request: ClientRequest) {
-        for client in self.sessions.len() as u8..client_request.client + 1 {
-            self.sessions.push(Session::new(self.setup.own_replica(client)));
+        let ClientRequest { client, key, .. } = client_request;
+        for new_client in self.sessions.len() as u8..client + 1 {
+            self.sessions.push(Session::new(self.setup.own_replica(new_client)));
         }
-        let session = &mut self.sessions[usize::from(client_request.client)];
+        let session = &mut self.sessions[usize::from(client)];
         if session.pending.is_some() {
             return session.queued.push_back(client_request);
         }
+
         let op = OpId(self.trace.operations.len() as u32);
         session.pending = Some(op);
-        let key_context = session.key_context(client_request.key);
         let action = client_request.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
-        let context = key_context.context;
-        let has_written = key_context.has_written;
+        let key_context = session.key_context(key);
+        let KeyContext { context, has_written, .. } = *key_context;
+        let request = Request { op, client, key, action: action.clone(), context, has_written };
         let after = if action.is_write() { key_context.writes.clone() } else { Vec::new() };
         key_context.has_written |= action.is_write();
-        let replica = client_request.replica.unwrap_or_else(|| self.route(client_request.client));
-        let request = Request {
-            op,
-            client: client_request.client,
-            key: client_request.key,
-            action: action.clone(),
-            context,
-            has_written,
-        };
+
+        let replica = client_request.replica.unwrap_or_else(|| self.route(client));
         self.trace.operations.push(Operation {
             id: op,
-            client: client_request.client,
+            client,
             replica,
-            key: client_request.key,
+            key,
             action,
             invoked: self.now,
             received: None,
@@ -627,9 +631,8 @@ impl<P: Protocol> World<'_, P> {
         self.queue.n_alive += 1;
         self.n_pending += 1;
         self.record_event(EventKind::Invoked(op));
-        let from = Endpoint::Client(client_request.client);
-        let to = Endpoint::Replica(replica);
-        self.send(from, to, Leg::Read, Payload::Request(request.into()));
+
+        self.send(Endpoint::Client(client), Endpoint::Replica(replica), Leg::Read, Payload::Request(request.into()));
         self.queue.push(self.now + self.setup.patience, Scheduled::ClientTimeout(op));
     }
 
@@ -647,27 +650,19 @@ impl<P: Protocol> World<'_, P> {
         let operation = &mut self.trace.operations[op.0 as usize];
         operation.returned = Some(self.now);
         operation.outcome = outcome;
+
         let session = &mut self.sessions[usize::from(operation.client)];
-        let key_context = session.key_context(operation.key);
-        if let Some(context) = context {
-            key_context.context.join(&context);
-        }
-        let own_write = (operation.action.is_write() && operation.outcome.is_done()).then_some(op);
-        for write in operation.outcome.seen().iter().map(|seen| seen.write).chain(own_write) {
-            // The list is long, so skip the search for a write that is newer than everything in it, as most are.
-            if key_context.newest < Some(write) || !key_context.writes.iter().rev().any(|known| *known == write) {
-                key_context.writes.push(write);
-                key_context.newest = key_context.newest.max(Some(write));
-            }
-        }
+        session.key_context(operation.key).observe(operation, context);
         session.pending = None;
         // A replica that times out is suspected to be down.
         session.suspects_replica = operation.outcome == Outcome::TimedOut && operation.replica == session.replica;
+        let next = session.queued.pop_front();
+
         self.queue.n_alive -= 1;
         self.n_pending -= 1;
         self.quiet_since = self.now;
-        let next = session.queued.pop_front();
         self.record_event(EventKind::Returned(op));
+
         if let Some(client_request) = next {
             self.invoke(client_request);
         }
@@ -707,7 +702,9 @@ impl<'a, P: Protocol> World<'a, P> {
     /// Switches to the next protocol settings if no operation is pending, so that every request is served under the
     /// settings it started with.
     fn apply_next_settings(&mut self) {
-        if let Some(closed_loop) = self.closed_loop.as_ref().filter(|_| !self.has_pending_ops()) {
+        if let Some(closed_loop) = &self.closed_loop
+            && !self.has_pending_ops()
+        {
             self.protocol = closed_loop.next.0;
         }
     }
@@ -734,32 +731,34 @@ impl<P: Protocol> World<'_, P> {
     fn route(&mut self, client: u8) -> u8 {
         let session = &mut self.sessions[usize::from(client)];
         let suspects_replica = std::mem::take(&mut session.suspects_replica);
-        let at = session.replica;
+        let current = session.replica;
         let n = self.setup.n_replicas;
-        let round_robin = |first: u8| (first..n).chain(0..first);
-        let is_up = |replica: &u8| self.nodes[usize::from(*replica)].is_up;
-        let next_up = |first: u8| round_robin(first).find(is_up).unwrap_or(at);
-        // A client that fails over takes the first reachable replica, which may be the same one again.
-        let is_reachable = |replica: &u8| {
-            let client = Endpoint::Client(client);
-            let replica = Endpoint::Replica(*replica);
-            !self.network.is_partitioned(client, replica) && !self.network.is_partitioned(replica, client)
-        };
-        let next_reachable =
-            |first: u8| round_robin(first).find(|it| is_up(it) && is_reachable(it)).unwrap_or(next_up(first));
-        let (target, next) = match self.setup.routing {
-            Routing::Own => (at, at),
-            Routing::Sticky => {
-                let target = if suspects_replica { next_reachable((at + 1) % n) } else { next_up(at) };
-                (target, target)
+
+        let target = match self.setup.routing {
+            Routing::Own => current,
+            // A client that fails over takes the first reachable replica, which may be the same one again.
+            Routing::Sticky if suspects_replica => {
+                let next = (current + 1) % n;
+                let reachable = self.live_replicas_from(next).find(|replica| self.is_connected(client, *replica));
+                reachable.or_else(|| self.live_replicas_from(next).next()).unwrap_or(current)
             }
-            Routing::Rotate => {
-                let target = next_up(at);
-                (target, (target + 1) % n)
-            }
+            Routing::Sticky | Routing::Rotate => self.live_replicas_from(current).next().unwrap_or(current),
         };
-        session.replica = next;
+
+        let rotates = self.setup.routing == Routing::Rotate;
+        self.sessions[usize::from(client)].replica = if rotates { (target + 1) % n } else { target };
         target
+    }
+
+    /// Returns the replicas that are up, in round-robin order from `first`.
+    fn live_replicas_from(&self, first: u8) -> impl Iterator<Item = u8> {
+        (first..self.setup.n_replicas).chain(0..first).filter(|replica| self.nodes[usize::from(*replica)].is_up)
+    }
+
+    fn is_connected(&self, client: u8, replica: u8) -> bool {
+        let client = Endpoint::Client(client);
+        let replica = Endpoint::Replica(replica);
+        !self.network.is_partitioned(client, replica) && !self.network.is_partitioned(replica, client)
     }
 }
 
@@ -769,6 +768,25 @@ impl Setup {
         match self.network.sites {
             None => client % self.n_replicas,
             Some(sites) => sites.of_client(client) * sites.size % self.n_replicas,
+        }
+    }
+}
+
+impl KeyContext {
+    /// Adds what the client has learnt from a completed operation, and from the `context` of its response.
+    #[inline]
+    fn observe(&mut self, operation: &Operation, context: Option<VersionVector>) {
+        if let Some(context) = context {
+            self.context.join(&context);
+        }
+
+        let own_write = (operation.action.is_write() && operation.outcome.is_done()).then_some(operation.id);
+        for write in operation.outcome.seen().iter().map(|seen| seen.write).chain(own_write) {
+            // The list is long, so skip the search for a write that is newer than everything in it, as most are.
+            if self.newest < Some(write) || !self.writes.iter().rev().any(|known| *known == write) {
+                self.writes.push(write);
+                self.newest = self.newest.max(Some(write));
+            }
         }
     }
 }
@@ -796,6 +814,7 @@ impl<P: Protocol> World<'_, P> {
             self.queue.push(next, Scheduled::Step(number));
         }
         self.record_event(EventKind::Step(number));
+
         match step.deed {
             Action::Crash(replica) => self.crash(replica),
             Action::Restart(replica) => self.restart(replica),

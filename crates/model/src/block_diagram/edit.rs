@@ -174,12 +174,12 @@ struct Node {
 enum Shape {
     Component(Name),
     /// A series, parallel or k-of-n group.
-    Group(Kind, Vec<Node>),
+    Group(GroupKind, Vec<Node>),
     Replicas(u8, u8, Box<Node>),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum GroupKind {
     Series,
     Parallel,
     KOfN(u8),
@@ -203,7 +203,11 @@ pub(super) fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, EditError>
 }
 
 pub(super) fn add_cold_spare(diagram: &Diagram, path: &BlockPath) -> Option<Edited> {
-    let block = diagram.block(path).filter(|_| diagram.enclosing_bridge(path).is_none())?;
+    let block = diagram.block(path)?;
+    if diagram.enclosing_bridge(path).is_some() {
+        return None;
+    }
+
     let (name, n) = match block {
         Block::Component(name) if diagram.standby_units(name).is_some() => {
             return add_cold_spare(diagram, &path.parent()?.0);
@@ -211,6 +215,7 @@ pub(super) fn add_cold_spare(diagram: &Diagram, path: &BlockPath) -> Option<Edit
         Block::Component(name) => (name, 1),
         _ => diagram.as_standby(block).filter(|(_, n)| *n < STANDBY_UNITS_MAX)?,
     };
+
     let mut root = Node::from_block(diagram.root().clone());
     let mut specs = diagram.specs().clone();
     replicate(root.at(path).ok()?, 1, n + 1).ok()?;
@@ -242,29 +247,24 @@ fn apply_boxed(diagram: &Diagram, edit: &Edit) -> EditResult<Edited> {
     let mut root = Node::from_block(diagram.root().clone());
     let mut specs = diagram.specs().clone();
     match edit {
-        Edit::SetSpec { name, spec } => {
-            spec.check().map_err(EditError::Spec)?;
-            if !specs.contains_key(name) {
-                return Err(EditError::NoComponent(name.clone()).into());
-            }
-            specs.insert(name.clone(), spec.clone());
-            root.select_first(name);
-        }
+        Edit::SetSpec { name, spec } => set_spec(&mut root, &mut specs, name, spec)?,
         Edit::Rename { from, to } => rename(&mut root, &mut specs, from, to)?,
         Edit::Replace { path, with } => *root.at(path)? = new_leaf(&mut specs, with)?,
         Edit::InsertAfter { path, part: component } => {
             let component = new_leaf(&mut specs, component)?;
-            root.at(path)?.join(Kind::Series, component, Toward::End);
+            root.at(path)?.join(GroupKind::Series, component, Toward::End);
         }
         Edit::InsertBefore { path, part: component } => {
             let component = new_leaf(&mut specs, component)?;
-            root.at(path)?.join(Kind::Series, component, Toward::Start);
+            root.at(path)?.join(GroupKind::Series, component, Toward::Start);
         }
         Edit::AddBeside { path, part: component } => {
             let component = new_leaf(&mut specs, component)?;
-            match diagram.block(path).and_then(Block::as_bridge) {
-                Some(_) => root.at(path)?.join(Kind::Parallel, component, Toward::End),
-                None => add_beside(&mut root, path, component)?,
+            let is_bridge = diagram.block(path).and_then(Block::as_bridge).is_some();
+            if is_bridge {
+                root.at(path)?.join(GroupKind::Parallel, component, Toward::End);
+            } else {
+                add_beside(&mut root, path, component)?;
             }
         }
         Edit::Replicate { path, k, n } => replicate(root.at(path)?, *k, *n)?,
@@ -274,6 +274,17 @@ fn apply_boxed(diagram: &Diagram, edit: &Edit) -> EditResult<Edited> {
         Edit::Move { path, toward } => move_block(&mut root, path, *toward)?,
     }
     finish(root, specs)
+}
+
+fn set_spec(root: &mut Node, specs: &mut Specs, name: &Name, spec: &Spec) -> EditResult<()> {
+    spec.check().map_err(EditError::Spec)?;
+    if !specs.contains_key(name) {
+        return Err(EditError::NoComponent(name.clone()).into());
+    }
+
+    specs.insert(name.clone(), spec.clone());
+    root.select_first(name);
+    Ok(())
 }
 
 fn finish(root: Node, specs: Specs) -> EditResult<Edited> {
@@ -314,17 +325,19 @@ fn new_leaf(specs: &mut Specs, component: &ComponentRef) -> EditResult<Node> {
 
 fn add_beside(root: &mut Node, path: &BlockPath, component: Node) -> EditResult<()> {
     // Adding beside a k-of-n group, or beside one of its members, adds a member to that group.
-    let is_k_of_n = matches!(root.at(path)?.shape, Shape::Group(Kind::KOfN(_), _));
-    if let (false, Some((parent, i))) = (is_k_of_n, path.parent())
-        && let Shape::Group(Kind::KOfN(_), members) = &mut root.at(&parent)?.shape
+    let is_k_of_n = matches!(root.at(path)?.shape, Shape::Group(GroupKind::KOfN(_), _));
+    if !is_k_of_n
+        && let Some((parent, i)) = path.parent()
+        && let Shape::Group(GroupKind::KOfN(_), members) = &mut root.at(&parent)?.shape
     {
         members.insert(i + 1, component);
         return Ok(());
     }
+
     let node = root.at(path)?;
     match &mut node.shape {
-        Shape::Group(Kind::Parallel | Kind::KOfN(_), members) => members.push(component),
-        _ => node.join(Kind::Parallel, component, Toward::End),
+        Shape::Group(GroupKind::Parallel | GroupKind::KOfN(_), members) => members.push(component),
+        _ => node.join(GroupKind::Parallel, component, Toward::End),
     }
     Ok(())
 }
@@ -354,8 +367,8 @@ fn set_k(node: &mut Node, k: u8) -> EditResult<()> {
         return Err(EditError::Diagram(DiagramError::BadK(k.into(), n)).into());
     }
     match &mut node.shape {
-        Shape::Group(Kind::Series, _) => return Err(EditError::NoCount.into()),
-        Shape::Group(kind, _) => *kind = Kind::KOfN(k),
+        Shape::Group(GroupKind::Series, _) => return Err(EditError::NoCount.into()),
+        Shape::Group(kind, _) => *kind = GroupKind::KOfN(k),
         Shape::Replicas(old_k, _, _) => *old_k = k,
         Shape::Component(_) => {}
     }
@@ -367,9 +380,9 @@ fn unwrap(root: &mut Node, path: &BlockPath) -> EditResult<()> {
     let node = root.at(path)?;
     match node.take().shape {
         Shape::Component(_) => Err(EditError::NothingToUnwrap.into()),
-        Shape::Group(Kind::Series, members) => unwrap_series(root, path, members),
+        Shape::Group(GroupKind::Series, members) => unwrap_series(root, path, members),
         Shape::Group(_, members) => {
-            *node = Node { is_selected: true, shape: Shape::Group(Kind::Series, members) };
+            *node = Node { is_selected: true, shape: Shape::Group(GroupKind::Series, members) };
             Ok(())
         }
         Shape::Replicas(_, _, inner) => {
@@ -397,7 +410,7 @@ fn remove(root: &mut Node, path: &BlockPath) -> EditResult<()> {
     match &mut parent.shape {
         Shape::Group(kind, members) => {
             members.remove(i);
-            if let Kind::KOfN(k) = kind {
+            if let GroupKind::KOfN(k) = kind {
                 *k = (*k).min(u8::try_from(members.len()).unwrap_or(u8::MAX));
             }
             let neighbour = i.min(members.len().saturating_sub(1));
@@ -437,9 +450,9 @@ impl Node {
         let nodes = |members: Vec<Block>| members.into_iter().map(Node::from_block).collect();
         let shape = match block {
             Block::Component(name) => Shape::Component(name),
-            Block::Series(members) => Shape::Group(Kind::Series, nodes(members)),
-            Block::Parallel(members) => Shape::Group(Kind::Parallel, nodes(members)),
-            Block::KOfN { k, members } => Shape::Group(Kind::KOfN(k), nodes(members)),
+            Block::Series(members) => Shape::Group(GroupKind::Series, nodes(members)),
+            Block::Parallel(members) => Shape::Group(GroupKind::Parallel, nodes(members)),
+            Block::KOfN { k, members } => Shape::Group(GroupKind::KOfN(k), nodes(members)),
             Block::Replicas { k, n, of } => Shape::Replicas(k, n, Box::new(Node::from_block(*of))),
         };
         Node { is_selected: false, shape }
@@ -449,9 +462,9 @@ impl Node {
         let blocks = |members: Vec<Node>| members.into_iter().map(Node::into_block).collect();
         match self.shape {
             Shape::Component(name) => Block::Component(name),
-            Shape::Group(Kind::Series, members) => Block::Series(blocks(members)),
-            Shape::Group(Kind::Parallel, members) => Block::Parallel(blocks(members)),
-            Shape::Group(Kind::KOfN(k), members) => Block::KOfN { k, members: blocks(members) },
+            Shape::Group(GroupKind::Series, members) => Block::Series(blocks(members)),
+            Shape::Group(GroupKind::Parallel, members) => Block::Parallel(blocks(members)),
+            Shape::Group(GroupKind::KOfN(k), members) => Block::KOfN { k, members: blocks(members) },
             Shape::Replicas(k, n, of) => Block::Replicas { k, n, of: Box::new(of.into_block()) },
         }
     }
@@ -466,11 +479,11 @@ impl Node {
 
     /// Takes the node, leaving an empty group for the caller to fill.
     fn take(&mut self) -> Node {
-        std::mem::replace(self, Node { is_selected: false, shape: Shape::Group(Kind::Series, Vec::new()) })
+        std::mem::replace(self, Node { is_selected: false, shape: Shape::Group(GroupKind::Series, Vec::new()) })
     }
 
     /// Wraps this node and another in a new group; `toward` gives the other's position.
-    fn join(&mut self, kind: Kind, component: Node, toward: Toward) {
+    fn join(&mut self, kind: GroupKind, component: Node, toward: Toward) {
         let node = self.take();
         let members = match toward {
             Toward::Start => vec![component, node],
@@ -548,18 +561,18 @@ fn normalise_replicas(k: u8, n: u8, of: Node) -> Result<Node, DiagramError> {
     }
 }
 
-fn normalise_group(kind: Kind, members: Vec<Node>) -> Result<Node, DiagramError> {
+fn normalise_group(kind: GroupKind, members: Vec<Node>) -> Result<Node, DiagramError> {
     let n = members.len() as u64;
     let kind = match kind {
-        Kind::KOfN(k) if k < 1 || u64::from(k) > n => return Err(DiagramError::BadK(k.into(), n)),
-        Kind::KOfN(1) => Kind::Parallel,
+        GroupKind::KOfN(k) if k < 1 || u64::from(k) > n => return Err(DiagramError::BadK(k.into(), n)),
+        GroupKind::KOfN(1) => GroupKind::Parallel,
         kind => kind,
     };
     let mut flat: Vec<Node> = Vec::new();
     for member in members {
         let member = member.normalise()?;
         match member.shape {
-            Shape::Group(inner, grandchildren) if inner == kind && !matches!(kind, Kind::KOfN(_)) => {
+            Shape::Group(inner, grandchildren) if inner == kind && !matches!(kind, GroupKind::KOfN(_)) => {
                 let first = flat.len();
                 flat.extend(grandchildren);
                 // If a selected group is flattened, its first member takes the selection.

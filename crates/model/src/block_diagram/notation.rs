@@ -150,6 +150,10 @@ fn error_at(at: Range<usize>, kind: NotationErrorKind) -> Box<NotationError> {
     Box::new(NotationError { at, kind })
 }
 
+fn expected_instead_of(found: &str, at: Range<usize>, expected: &'static str) -> Box<NotationError> {
+    error_at(at, NotationErrorKind::Expected { expected, found: Some(truncate(found.trim())) })
+}
+
 impl Parser {
     fn new(text: &str) -> ParseResult<Parser> {
         let chars: Vec<char> = text.chars().take(TEXT_CHARS_MAX + 1).collect();
@@ -182,14 +186,19 @@ impl Parser {
     }
 
     fn item(&mut self, depth: usize) -> ParseResult<Block> {
-        match self.peek() {
-            Some(c) if c.is_ascii_digit() => self.k_of(depth),
-            _ if self.is_at_standby() => self.standby(),
-            _ if self.after_word(self.pos, "bridge").is_some_and(|at| self.chars.get(at) == Some(&'(')) => {
-                self.bridge()
-            }
-            _ => self.primary(depth, "a component such as `app 99.9%`, a group in parentheses, or `2 of 3 app 99.9%`"),
+        if self.peek().is_some_and(|c| c.is_ascii_digit()) {
+            self.k_of(depth)
+        } else if self.is_at_standby() {
+            self.standby()
+        } else if self.is_at_bridge() {
+            self.bridge()
+        } else {
+            self.primary(depth, "a component such as `app 99.9%`, a group in parentheses, or `2 of 3 app 99.9%`")
         }
+    }
+
+    fn is_at_bridge(&self) -> bool {
+        self.after_word(self.pos, "bridge").is_some_and(|at| self.chars.get(at) == Some(&'('))
     }
 
     /// Parses a component or a parenthesised group.
@@ -216,12 +225,14 @@ impl Parser {
         if !self.eat_word("of") {
             return Err(self.expected_here("`of` after the number, such as `2 of 3 app`"));
         }
+
         let is_list = self.peek() == Some('(');
         if is_list {
             let members = self.parentheses(depth)?;
             let k = self.checked_k(start, k, members.len() as u64)?;
             return Ok(Block::KOfN { k, members });
         }
+
         if !self.peek().is_some_and(|c| c.is_ascii_digit()) {
             return Err(
                 self.expected_here("the number of replicas such as `3 app`, or members such as `(a 99% | b 99%)`")
@@ -233,6 +244,7 @@ impl Parser {
             return Err(error_at(n_start..self.pos, DiagramError::TooManyReplicas(n).into()));
         }
         let k = self.checked_k(start, k, n)?;
+
         self.skip_whitespace();
         let of =
             self.primary(depth, "what is replicated: a component such as `app 99.9%`, or a group in parentheses")?;
@@ -349,18 +361,19 @@ impl Parser {
     fn outage_log(&mut self, list: Range<usize>) -> ParseResult<OutageLog> {
         const COMMAS: &str = "commas between the outages, such as `down 1h, 2h, 5h in 200h`";
         const OBSERVED: &str = "an observed time that is longer than all the outages together";
+
+        // Backwards, because an outage without a unit takes that of the next.
         let text: String = self.chars[list.clone()].iter().collect();
-        let expected = |expected, at: Range<usize>, found: &str| {
-            error_at(at, NotationErrorKind::Expected { expected, found: Some(truncate(found.trim())) })
-        };
         let mut outages = Vec::new();
         let mut next_unit = String::new();
         for item in split_outages(&text).iter().rev() {
             let units: Vec<&str> = item.split(|c: char| !c.is_alphabetic()).filter(|it| !it.is_empty()).collect();
             // `1h 2h` would add up to one outage.
-            if (1..units.len()).any(|nth| units[..nth].contains(&units[nth])) {
-                return Err(expected(COMMAS, list, item));
+            let repeats_a_unit = (1..units.len()).any(|nth| units[..nth].contains(&units[nth]));
+            if repeats_a_unit {
+                return Err(expected_instead_of(item, list, COMMAS));
             }
+
             let with_unit = if units.is_empty() { format!("{item}{next_unit}") } else { item.clone() };
             let outage =
                 with_unit.parse().map_err(|error| error_at(list.clone(), NotationErrorKind::Duration(error)))?;
@@ -369,10 +382,11 @@ impl Parser {
                 next_unit = (*unit).to_owned();
             }
         }
+
         self.pos = self.after_in(list.end).unwrap_or(list.end);
         let (at, observed) = self.duration_text()?;
         let span = observed.parse().map_err(|error| error_at(at.clone(), NotationErrorKind::Duration(error)))?;
-        OutageLog::new(outages, span).ok_or_else(|| expected(OBSERVED, at, &observed))
+        OutageLog::new(outages, span).ok_or_else(|| expected_instead_of(&observed, at, OBSERVED))
     }
 
     /// Parses what follows `rate`.

@@ -50,7 +50,8 @@ impl KeyList {
     /// Appends a key as the newest. It must not be in the list.
     pub fn push(&mut self, key: u32) {
         let next = self.older[self.sentinel as usize];
-        (self.older[key as usize], self.newer[key as usize]) = (next, self.sentinel);
+        self.older[key as usize] = next;
+        self.newer[key as usize] = self.sentinel;
         self.newer[next as usize] = key;
         self.older[self.sentinel as usize] = key;
         self.len += 1;

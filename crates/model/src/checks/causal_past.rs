@@ -39,17 +39,22 @@ impl<'a> CausalPast<'a> {
     /// Returns the writes that `write` had seen directly.
     pub fn seen(&self, write: &Operation) -> Vec<OpId> {
         let replaces = matches!(write.action, Command::Write(_));
-        let older = || self.write_order.writes_to(write).map(|old| old.id);
+        let same_key = self.write_order.writes_to(write).map(|old| old.id);
         let origins = &self.origins[write.id.0 as usize];
         if origins.is_empty() {
             // The value read by an add or withdrawal without a response is unknown.
             let is_blind = replaces || !write.outcome.is_answer();
             let found = write.outcome.seen().iter().map(|seen| seen.write);
-            return found.chain(older().filter(|old| is_blind && self.write_order.is_newer(write.id, *old))).collect();
+            return found.chain(same_key.filter(|old| is_blind && self.write_order.is_newer(write.id, *old))).collect();
         }
+
         let found = origins.iter().flat_map(|origin| &origin.found).copied();
-        let known = write.after.iter().copied().filter(|_| replaces);
-        found.chain(known).chain(older().filter(|old| replaces && self.quorums_overlap(write.id, *old))).collect()
+        if !replaces {
+            return found.collect();
+        }
+        let known = write.after.iter().copied();
+        let overlapped = same_key.filter(|old| self.quorums_overlap(write.id, *old));
+        found.chain(known).chain(overlapped).collect()
     }
 
     /// Returns whether `old` completed before `new` began and some replica acknowledged both.

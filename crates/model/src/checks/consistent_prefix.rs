@@ -40,6 +40,7 @@ pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
     let mut sessions: Vec<Session> = Vec::new();
     // The causes of each write, indexed by operation.
     let mut causes: Vec<OpSet> = Vec::new();
+
     for operation in write_order.operations {
         let client = usize::from(operation.client);
         if sessions.len() <= client {
@@ -49,12 +50,9 @@ pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
         if let Some(last) = session.last.replace(operation.id).and_then(|last| write_order.get(last)) {
             session.observe(write_order, last, &causes);
         }
-        let mut own_causes = OpSet::default();
-        if operation.action.is_write() {
-            own_causes = session.known.clone();
-            own_causes.add_seen(operation, &causes);
-        }
-        causes.push(own_causes);
+
+        causes.push(session.causes_of_write(operation, &causes));
+
         if has_read(operation) {
             let causes = session.causes(write_order, operation);
             n_checked += usize::from(!causes.is_empty());
@@ -71,8 +69,11 @@ impl Session {
             self.known.insert(done.id);
             self.known.join(&causes[done.id.0 as usize]);
         }
-        let seen = done.outcome.seen().iter().filter(|_| has_read(done));
-        for write_causes in seen.filter_map(|seen| causes.get(seen.write.0 as usize)) {
+        if !has_read(done) {
+            return;
+        }
+
+        for write_causes in done.outcome.seen().iter().filter_map(|seen| causes.get(seen.write.0 as usize)) {
             for cause in write_causes.without(&self.causes_seen).iter() {
                 if write_order.get(cause).is_some_and(|cause| cause.key != done.key) {
                     self.causes_seen.insert(cause);
@@ -80,6 +81,16 @@ impl Session {
                 }
             }
         }
+    }
+
+    /// Returns the causes of the session's next operation, which has none unless it is a write.
+    fn causes_of_write(&self, operation: &Operation, causes: &[OpSet]) -> OpSet {
+        if !operation.action.is_write() {
+            return OpSet::default();
+        }
+        let mut own_causes = self.known.clone();
+        own_causes.add_seen(operation, causes);
+        own_causes
     }
 
     /// Returns the writes to the read's key that the client must see, given what it has read under other keys.
@@ -125,7 +136,10 @@ impl OpSet {
 
     /// Adds the writes that an operation read, and their causes.
     fn add_seen(&mut self, operation: &Operation, causes: &[OpSet]) {
-        for seen in operation.outcome.seen().iter().filter(|_| has_read(operation)) {
+        if !has_read(operation) {
+            return;
+        }
+        for seen in operation.outcome.seen() {
             self.insert(seen.write);
             if let Some(more) = causes.get(seen.write.0 as usize) {
                 self.join(more);

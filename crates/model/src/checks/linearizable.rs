@@ -150,21 +150,18 @@ struct RegisterSearch<'a> {
 impl<'a> RegisterSearch<'a> {
     fn new(write_order: &WriteOrder<'a>, key: ShortStr) -> RegisterSearch<'a> {
         let all = || write_order.operations.iter().filter(move |operation| operation.key == key);
-        let is_indeterminate = |operation: &&Operation| {
-            operation.action.is_write() && operation.outcome.may_have_effect() && !operation.outcome.is_answer()
-        };
-        let is_update = |operation: &Operation| !matches!(operation.action, Command::Write(_));
-        let has_indeterminate_update = all().filter(is_indeterminate).any(is_update);
-        let saw = |operation: &Operation, value: &Value| {
-            has_read(operation) && operation.outcome.seen().iter().any(|seen| seen.value == *value)
-        };
-        let matters = |operation: &&Operation| match &operation.action {
-            Command::Write(value) => has_indeterminate_update || all().any(|other| saw(other, value)),
+        let indeterminate = || all().filter(|operation| is_indeterminate(operation));
+
+        // A write without a response matters only if an operation saw its value, or may have seen it.
+        let has_indeterminate_update = indeterminate().any(|operation| !matches!(operation.action, Command::Write(_)));
+        let mattering = indeterminate().filter(|operation| match &operation.action {
+            Command::Write(value) => has_indeterminate_update || all().any(|other| has_seen(other, value)),
             _ => true,
-        };
+        });
+
         RegisterSearch {
             completed: all().filter(|operation| operation.outcome.is_answer()).collect(),
-            indeterminate: all().filter(is_indeterminate).filter(matters).collect(),
+            indeterminate: mattering.collect(),
             states: vec![None],
             order: Vec::new(),
             visited: LookupSet::default(),
@@ -357,16 +354,23 @@ impl<'a> RegisterSearch<'a> {
         if let Some(write) = stale_read::missed_write(write_order, read) {
             return Some((Reason::OldAfterWrite, vec![read.id, write.id]));
         }
+
         let others = || self.completed.iter().copied().filter(|other| has_read(other) && other.id != read.id);
-        let is_newer = |other: &&Operation| monotonic_reads::newer_read(write_order, read, &[*other]).is_some();
-        if let Some(other) =
-            others().find(|other| is_before(other, read) && self.is_unambiguous(other) && is_newer(other))
-        {
+        let newer_read = others().find(|other| {
+            is_before(other, read)
+                && self.is_unambiguous(other)
+                && monotonic_reads::newer_read(write_order, read, &[*other]).is_some()
+        });
+        if let Some(other) = newer_read {
             return Some((Reason::OldAfterNew, vec![read.id, other.id]));
         }
-        let found_the_same = |other: &&Operation| other.outcome.seen() == read.outcome.seen();
-        let other = others().take_while(|other| other.id < read.id).filter(found_the_same).find(changes)?;
-        changes(&read).then(|| (Reason::SameBefore, vec![read.id, other.id]))
+
+        if !changes(&read) {
+            return None;
+        }
+        let earlier_reads = others().take_while(|other| other.id < read.id);
+        let other = earlier_reads.filter(|other| other.outcome.seen() == read.outcome.seen()).find(changes)?;
+        Some((Reason::SameBefore, vec![read.id, other.id]))
     }
 
     /// Returns whether no other write stores the value read, so that the value identifies its write.
@@ -410,6 +414,15 @@ fn changes(operation: &&Operation) -> bool {
     };
     let after = operation.action.apply(before);
     operation.outcome.is_done() && after.is_some() && after.as_ref() != before
+}
+
+/// Returns whether `operation` is a write that may or may not have taken effect.
+fn is_indeterminate(operation: &Operation) -> bool {
+    operation.action.is_write() && operation.outcome.may_have_effect() && !operation.outcome.is_answer()
+}
+
+fn has_seen(operation: &Operation, value: &Value) -> bool {
+    has_read(operation) && operation.outcome.seen().iter().any(|seen| seen.value == *value)
 }
 
 #[cfg(test)]

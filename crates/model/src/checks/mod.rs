@@ -221,7 +221,8 @@ impl ViolationKind {
         let seen_text = first.map(|first| format_seen(first.outcome.seen())).unwrap_or_default();
         let missed = second.map(|write| format!("{write} was done at {}", return_time(write))).unwrap_or_default();
         let earlier = second.map(|read| format!("{read} at {} saw", ms(read.invoked))).unwrap_or_default();
-        let other = second.map(|read| self::format_seen(read.outcome.seen())).unwrap_or_default();
+        let other = second.map(|read| format_seen(read.outcome.seen())).unwrap_or_default();
+
         match self {
             ViolationKind::AckedWriteLost { held } => {
                 write!(text, " was done, and is lost: the replicas that are up hold {}", join_and(held.iter()))
@@ -232,9 +233,7 @@ impl ViolationKind {
             ViolationKind::Diverged { key, left, right } => {
                 let left_values = join_and(left.values.iter());
                 let right_values = join_and(right.values.iter());
-                let left = left.replica;
-                let right = right.replica;
-                write!(text, "{key} is {left_values} at r{left}, and {right_values} at r{right}")
+                write!(text, "{key} is {left_values} at r{}, and {right_values} at r{}", left.replica, right.replica)
             }
             ViolationKind::Unanswered => {
                 let outcome = first.map(|first| first.outcome.to_string()).unwrap_or_default();

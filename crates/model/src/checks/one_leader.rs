@@ -23,6 +23,12 @@ struct Ack<'a> {
     at: Tick,
 }
 
+impl Ack<'_> {
+    fn is_during(&self, interval: &LeadershipInterval) -> bool {
+        self.replica == interval.replica && interval.is_at(self.at)
+    }
+}
+
 /// Checks every write that a leader acknowledged. The witnesses for two overlapping leaders are the first write of each
 /// during the overlap.
 pub fn check(recording: &dyn Recording) -> Verdict {
@@ -33,23 +39,27 @@ pub fn check(recording: &dyn Recording) -> Verdict {
 pub(crate) fn check_in(recording: &(impl Recording + ?Sized)) -> Verdict {
     let intervals = leadership_intervals_in(recording);
     let acks = acks(recording);
-    let is_during =
-        |ack: &Ack<'_>, interval: &LeadershipInterval| ack.replica == interval.replica && interval.is_at(ack.at);
+
     let mut found = Vec::new();
     for (i, right) in intervals.iter().enumerate() {
         for left in intervals[..i].iter().filter(|left| left.replica != right.replica && left.overlaps(right)) {
-            let first = |own: &LeadershipInterval, other: &LeadershipInterval| {
-                acks.iter().find(|ack| is_during(ack, own) && other.is_at(ack.at))
-            };
-            if let (Some(one), Some(other)) = (first(left, right), first(right, left)) {
-                let at = one.write.returned.max(other.write.returned).unwrap_or_default();
-                let kind = ViolationKind::TwoLeaders { left: one.replica, right: other.replica };
-                found.push(Violation { at, operations: vec![one.write.id, other.write.id], kind });
-            }
+            found.extend(violation(&acks, left, right));
         }
     }
-    let n_checked = acks.iter().filter(|ack| intervals.iter().any(|interval| is_during(ack, interval))).count();
+
+    let n_checked = acks.iter().filter(|ack| intervals.iter().any(|interval| ack.is_during(interval))).count();
     Verdict::new(Property::OneLeader, n_checked, found)
+}
+
+/// Returns a violation if each of two leaders acknowledged a write while the other led.
+fn violation(acks: &[Ack<'_>], left: &LeadershipInterval, right: &LeadershipInterval) -> Option<Violation> {
+    let one = acks.iter().find(|ack| ack.is_during(left) && right.is_at(ack.at))?;
+    let other = acks.iter().find(|ack| ack.is_during(right) && left.is_at(ack.at))?;
+    Some(Violation {
+        at: one.write.returned.max(other.write.returned).unwrap_or_default(),
+        operations: vec![one.write.id, other.write.id],
+        kind: ViolationKind::TwoLeaders { left: one.replica, right: other.replica },
+    })
 }
 
 /// Returns the acknowledged writes in response order. The delivery that completes an operation immediately precedes its

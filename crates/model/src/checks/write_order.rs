@@ -83,7 +83,11 @@ impl<'a> WriteOrder<'a> {
     /// Updates `superseded_at` for the dependencies of an acknowledged write.
     fn supersede(&mut self, index: usize, row: &[u64]) {
         let write = &self.operations[self.writes[index].0 as usize];
-        let Some(end) = write.returned.filter(|_| write.outcome.is_done()) else { return };
+        if !write.outcome.is_done() {
+            return;
+        }
+        let Some(end) = write.returned else { return };
+
         for (_, first) in self.superseded_at[..index].iter_mut().enumerate().filter(|(old, _)| has_bit(row, *old)) {
             *first = Some(first.map_or(end, |first| first.min(end)));
         }

@@ -28,30 +28,45 @@ pub(super) fn conflict(history: &History, crossing: &[usize]) -> Option<Conflict
     let ops = &history.ops;
     let from = crossing.iter().map(|op| ops[*op].start).min()?;
     let to = crossing.iter().map(|op| if ops[*op].is_timed_out() { u32::MAX } else { ops[*op].end }).max()?;
+
     // Each key's last write before the crossing hides the writes that ended before it started.
-    let last_write = |op: &usize| {
-        let is_earlier = |it: &Op| it.end < from && it.writes() && !it.is_timed_out() && it.key == ops[*op].key;
-        (0..ops.len()).filter(|write| is_earlier(&ops[*write])).max_by_key(|write| ops[*write].start)
-    };
-    let last_writes: Vec<usize> = crossing.iter().filter_map(last_write).collect();
+    let last_writes: Vec<usize> = crossing.iter().filter_map(|op| last_write(ops, &ops[*op].key, from)).collect();
     let is_visible = |write: &Op| {
-        let is_hidden = || last_writes.iter().any(|last| write.end < ops[*last].start && ops[*last].key == write.key);
         write.start <= to
-            && (write.is_timed_out() || !is_hidden())
+            && !is_hidden(write, ops, &last_writes)
             && crossing.iter().any(|read| ops[*read].can_read_from(write))
     };
     let is_needed = |op: &usize| crossing.contains(op) || last_writes.contains(op) || is_visible(&ops[*op]);
     let needed: Vec<usize> = (0..ops.len()).filter(is_needed).collect();
-    let unconditional = |op: &usize| {
-        if crossing.contains(op) { ops[*op].clone() } else { Op { kind: OpKind::Write, ..ops[*op].clone() } }
-    };
-    let clients = history.clients.clone();
-    let initial = history.initial.clone();
-    let window = History { clients, ops: needed.iter().map(unconditional).collect(), initial, is_timed: true };
-    let assessment = (!window.is_long()).then(|| assess_short(&window, Model::Linearizable, QUICK_BUDGET))?;
+
+    let window = window(history, crossing, &needed);
+    if window.is_long() {
+        return None;
+    }
+    let assessment = assess_short(&window, Model::Linearizable, QUICK_BUDGET);
     let found = assessment.conflict()?;
+
     let is_involved = |nth: &usize| found.ops.contains(nth) || last_writes.contains(&needed[*nth]);
     let involved: Vec<usize> = (0..needed.len()).filter(is_involved).map(|nth| needed[nth]).collect();
     let is_minimal = found.is_minimal && involved.len() == found.ops.len();
     Some(explain::conflict(history, Model::Linearizable, &involved, needed[found.culprit], is_minimal))
+}
+
+/// Returns the write to `key` that started last, among those that responded before `before`.
+fn last_write(ops: &[Op], key: &str, before: u32) -> Option<usize> {
+    let is_earlier = |op: &Op| op.end < before && op.writes() && !op.is_timed_out() && op.key == key;
+    (0..ops.len()).filter(|write| is_earlier(&ops[*write])).max_by_key(|write| ops[*write].start)
+}
+
+fn is_hidden(write: &Op, ops: &[Op], last_writes: &[usize]) -> bool {
+    !write.is_timed_out() && last_writes.iter().any(|last| write.end < ops[*last].start && ops[*last].key == write.key)
+}
+
+/// Returns the history of the `needed` operations, in which those outside the crossing are unconditional writes.
+fn window(history: &History, crossing: &[usize], needed: &[usize]) -> History {
+    let ops = needed.iter().map(|index| {
+        let op = history.ops[*index].clone();
+        if crossing.contains(index) { op } else { Op { kind: OpKind::Write, ..op } }
+    });
+    History { clients: history.clients.clone(), ops: ops.collect(), initial: history.initial.clone(), is_timed: true }
 }

@@ -5,7 +5,7 @@ use super::{Completion, Conflict, History, Model, OpKind, SHORT_MAX, Time};
 
 /// Where the value that an operation read came from.
 #[derive(Clone, Copy, PartialEq)]
-enum Source {
+enum ReadSource {
     Initial,
     Write(usize),
     /// There is no possible source, or there are several.
@@ -40,14 +40,14 @@ impl<'a> Explainer<'a> {
         (0..ops.len()).filter(move |write| ops[read].can_read_from(&ops[*write]))
     }
 
-    fn source(&self, read: usize) -> Source {
+    fn source(&self, read: usize) -> ReadSource {
         let op = &self.history.ops[read];
         let mut suppliers = self.suppliers(read);
         match (op.accepts(&self.history.initial), suppliers.next(), suppliers.next()) {
-            _ if !op.reads() => Source::Unknown,
-            (true, None, _) => Source::Initial,
-            (false, Some(write), None) => Source::Write(write),
-            _ => Source::Unknown,
+            _ if !op.reads() => ReadSource::Unknown,
+            (true, None, _) => ReadSource::Initial,
+            (false, Some(write), None) => ReadSource::Write(write),
+            _ => ReadSource::Unknown,
         }
     }
 
@@ -58,7 +58,7 @@ impl<'a> Explainer<'a> {
             let has_value = self.model == Model::Linearizable && ops[read].completion != Completion::Failed;
             let in_time = self.suppliers(read).filter(|write| has_value && ops[*write].start <= ops[read].end);
             let source = match self.source(read) {
-                Source::Write(write) => Some(write),
+                ReadSource::Write(write) => Some(write),
                 _ => in_time.max_by_key(|write| ops[*write].start),
             };
             self.sources.extend(source.filter(|write| !self.ops.contains(write) && !self.sources.contains(write)));
@@ -69,7 +69,8 @@ impl<'a> Explainer<'a> {
         let ops = || self.ops.iter().map(|op| &self.history.ops[*op]);
         let key = ops().next().map_or("", |op| &op.key);
         let is_one_key = ops().all(|op| op.key == key);
-        let simple = match self.ops[..] {
+
+        let mut pattern = match self.ops[..] {
             [only] => Some(self.single(only)),
             [a, b] if is_one_key && self.precedes(b, a) => self.pair(b, a),
             [a, b] if is_one_key => self.pair(a, b),
@@ -77,28 +78,29 @@ impl<'a> Explainer<'a> {
             _ => None,
         };
         let has_cas = ops().any(|op| op.kind == OpKind::Cas);
-        let pattern = simple.or_else(|| (!has_cas).then(|| self.missed_cause().or_else(|| self.disagreement()))?);
-        pattern.unwrap_or_else(|| {
-            let rule = match self.model {
-                Model::Linearizable => "real time",
-                Model::Sequential => "program order",
-                Model::Causal => "causal order",
-                Model::Pram => "each writer’s order",
-                Model::ReadYourWrites => {
-                    return format!(
-                        "No order of the writes to {key} explains these results and keeps read-your-writes."
-                    );
-                }
-                Model::MonotonicReads => {
-                    return format!(
-                        "No order of the writes to {key} explains these results and keeps reads monotonic."
-                    );
-                }
-            };
-            let n = self.ops.len();
-            let writes = if self.sources.is_empty() { "" } else { " and the writes that they read" };
-            format!("No order of these {n} operations{writes} respects {rule} and explains every result.")
-        })
+        if pattern.is_none() && !has_cas {
+            pattern = self.missed_cause().or_else(|| self.disagreement());
+        }
+        pattern.unwrap_or_else(|| self.no_order(key))
+    }
+
+    /// Describes a conflict that fits no known pattern.
+    fn no_order(&self, key: &str) -> String {
+        let rule = match self.model {
+            Model::Linearizable => "real time",
+            Model::Sequential => "program order",
+            Model::Causal => "causal order",
+            Model::Pram => "each writer’s order",
+            Model::ReadYourWrites => {
+                return format!("No order of the writes to {key} explains these results and keeps read-your-writes.");
+            }
+            Model::MonotonicReads => {
+                return format!("No order of the writes to {key} explains these results and keeps reads monotonic.");
+            }
+        };
+        let n = self.ops.len();
+        let writes = if self.sources.is_empty() { "" } else { " and the writes that they read" };
+        format!("No order of these {n} operations{writes} respects {rule} and explains every result.")
     }
 
     fn client(&self, op: usize) -> &str {
@@ -166,6 +168,7 @@ impl<'a> Explainer<'a> {
         let second = &self.history.ops[b];
         let [whose_a, whose_b] = [a, b].map(|op| self.history.describe(op));
         let key = &first.key;
+
         let both_swap = [first, second].iter().all(|op| (op.kind, op.completion) == (OpKind::Cas, Completion::Ok));
         if both_swap && first.expected == second.expected {
             let equation = self.equation(a, &first.expected);
@@ -176,6 +179,7 @@ impl<'a> Explainer<'a> {
         if !self.precedes(a, b) || !second.reads() {
             return None;
         }
+
         let older = self.seen(b);
         let is_cas = second.kind == OpKind::Cas;
         Some(match (first.completion, second.completion) {
@@ -213,7 +217,7 @@ impl<'a> Explainer<'a> {
             (OpKind::Read, OpKind::Write, OpKind::Read) => "overwrites it with",
             _ => return None,
         };
-        (first.client == last.client && first.value == last.value && self.source(a) != Source::Unknown).then(|| {
+        (first.client == last.client && first.value == last.value && self.source(a) != ReadSource::Unknown).then(|| {
             let finds = self.finds(a);
             let other = &between.value;
             let value = &first.value;
@@ -226,106 +230,147 @@ impl<'a> Explainer<'a> {
         if let Model::ReadYourWrites | Model::MonotonicReads = self.model {
             return None;
         }
-        let history = self.history;
-        let is_causal = self.model != Model::Pram;
+
         let all = [&self.ops[..], &self.sources[..]].concat();
-        let causes = self.causal_order(&all);
-        if is_causal && all.iter().any(|op| causes(*op, *op)) {
+        let order = self.causal_order(&all);
+        if self.model != Model::Pram && all.iter().any(|op| order.causes(*op, *op)) {
             let cycle =
                 "These reads return writes that depend on the reads themselves, so cause and effect form a cycle.";
             return Some(cycle.to_owned());
         }
-        let explain = |read: usize, missed: usize| {
-            let source = self.source(read);
-            let is_overwritten = match source {
-                Source::Initial => true,
-                Source::Write(source) => source != missed && causes(source, missed),
-                Source::Unknown => false,
-            };
-            let write = &history.ops[missed];
-            (is_overwritten && write.writes() && write.key == history.ops[read].key).then_some(())?;
-            let earlier_reads = self.ops.iter().filter(|other| history.in_program_order(**other, read));
-            let mut seen = earlier_reads.filter_map(|other| self.source(*other).write());
-            let via = seen.find(|via| *via == missed || causes(missed, *via))?;
-            let sees = format!("{} sees {}", self.client(read), history.describe(via));
-            let is_one_writer = source.write().is_none_or(|source| history.in_program_order(source, missed));
-            if is_one_writer && history.in_program_order(missed, via) {
-                return Some(format!("{sees} but then misses {write}, which {} wrote first.", self.client(missed)));
-            }
-            let then = if via == missed {
-                format!("and only then {}", history.describe(source.write()?))
-            } else {
-                format!("but then misses {}", history.describe(missed))
-            };
-            is_causal.then(|| format!("{sees} {then}, which causally precedes it."))
+        self.ops.iter().find_map(|read| all.iter().find_map(|missed| self.missed_write(&order, *read, *missed)))
+    }
+
+    /// Describes how `read` misses the write `missed`, if an earlier read of its client saw that write or an effect.
+    fn missed_write(&self, order: &CausalOrder<'_>, read: usize, missed: usize) -> Option<String> {
+        let history = self.history;
+        let write = &history.ops[missed];
+        let source = self.source(read);
+        let is_overwritten = match source {
+            ReadSource::Initial => true,
+            ReadSource::Write(source) => source != missed && order.causes(source, missed),
+            ReadSource::Unknown => false,
         };
-        self.ops.iter().find_map(|read| all.iter().find_map(|missed| explain(*read, *missed)))
+        if !is_overwritten || !write.writes() || write.key != history.ops[read].key {
+            return None;
+        }
+
+        let earlier_reads = self.ops.iter().filter(|other| history.in_program_order(**other, read));
+        let mut seen = earlier_reads.filter_map(|other| self.source(*other).write());
+        let via = seen.find(|via| *via == missed || order.causes(missed, *via))?;
+        let sees = format!("{} sees {}", self.client(read), history.describe(via));
+
+        let is_one_writer = source.write().is_none_or(|source| history.in_program_order(source, missed));
+        if is_one_writer && history.in_program_order(missed, via) {
+            return Some(format!("{sees} but then misses {write}, which {} wrote first.", self.client(missed)));
+        }
+        if self.model == Model::Pram {
+            return None;
+        }
+
+        let then = if via == missed {
+            format!("and only then {}", history.describe(source.write()?))
+        } else {
+            format!("but then misses {}", history.describe(missed))
+        };
+        Some(format!("{sees} {then}, which causally precedes it."))
     }
 
     /// Returns the causal order among at most 32 operations, using only the sources that are certain.
-    fn causal_order<'b>(&self, all: &'b [usize]) -> impl Fn(usize, usize) -> bool + use<'b> {
-        let direct = |&b: &usize| {
-            let source = self.source(b).write();
-            let is_cause = |a: usize| self.history.in_program_order(a, b) || source == Some(a);
-            all.iter().enumerate().fold(0, |set, (nth, a)| set | u32::from(is_cause(*a)) << nth)
-        };
-        let mut before: Vec<u32> = all.iter().map(direct).collect();
-        for via in 0..all.len() {
+    fn causal_order<'b>(&self, ops: &'b [usize]) -> CausalOrder<'b> {
+        let mut before: Vec<u32> = ops.iter().map(|op| self.direct_causes(ops, *op)).collect();
+
+        // Warshall's algorithm for the transitive closure.
+        for via in 0..ops.len() {
             let inherited = before[via];
             before.iter_mut().filter(|set| **set >> via & 1 == 1).for_each(|set| *set |= inherited);
         }
-        let place = |op: usize| all.iter().position(|it| *it == op);
-        move |a, b| place(a).zip(place(b)).is_some_and(|(a, b)| before[b] >> a & 1 == 1)
+        CausalOrder { ops, before }
+    }
+
+    /// Returns the source of `op` and its client's earlier operations, as a bit for each of `ops`.
+    fn direct_causes(&self, ops: &[usize], op: usize) -> u32 {
+        let source = self.source(op).write();
+        let is_cause = |other: usize| self.history.in_program_order(other, op) || source == Some(other);
+        ops.iter().enumerate().fold(0, |set, (nth, other)| set | u32::from(is_cause(*other)) << nth)
     }
 
     /// Describes two clients, with two operations each, that no single order satisfies.
     fn disagreement(&self) -> Option<String> {
-        let ops = match self.ops[..] {
-            // Each of two reads may follow the write that the other returns.
-            [b, d] => {
-                let a = self.source(d).write()?;
-                let c = self.source(b).write()?;
-                (self.history.in_program_order(a, b) && self.history.in_program_order(c, d)).then_some([a, b, c, d])?
-            }
-            [a, b, c, d] => [a, b, c, d],
-            _ => return None,
-        };
-        let ([a, b, c, d], Model::Linearizable | Model::Sequential) = (&ops, self.model) else { return None };
-        let [p0, p1, q0, q1] = [a, b, c, d].map(|op| &self.history.ops[*op]);
+        if !matches!(self.model, Model::Linearizable | Model::Sequential) {
+            return None;
+        }
+        let [a, b, c, d] = self.two_pairs()?;
+        let [p0, p1, q0, q1] = [a, b, c, d].map(|op| &self.history.ops[op]);
         if p0.client != p1.client || q0.client != q1.client || p0.client == q0.client {
             return None;
         }
-        let p = self.client(*a);
-        let q = self.client(*c);
-        if [p1, q0, q1].iter().all(|op| op.key == p0.key) {
+        let p = self.client(a);
+        let q = self.client(c);
+
+        let is_one_key = [p1, q0, q1].iter().all(|op| op.key == p0.key);
+        if is_one_key {
             let first = &p0.value;
             let second = &p1.value;
-            return (*first == q1.value && *second == q0.value).then(|| {
-                format!(
-                    "{p} sees {first} and then {second}, while {q} sees {second} and then {first}. No single order of \
-                     the writes explains both."
-                )
-            });
+            if *first != q1.value || *second != q0.value {
+                return None;
+            }
+            return Some(format!(
+                "{p} sees {first} and then {second}, while {q} sees {second} and then {first}. No single order of \
+                 the writes explains both."
+            ));
         }
+
         let both_miss =
-            p0.key == q1.key && p1.key == q0.key && [b, d].iter().all(|op| self.source(**op) == Source::Initial);
-        match (both_miss, p0.kind, q0.kind) {
-            (true, OpKind::Write, OpKind::Write) => Some(format!(
+            p0.key == q1.key && p1.key == q0.key && [b, d].iter().all(|op| self.source(*op) == ReadSource::Initial);
+        if !both_miss {
+            return None;
+        }
+        match (p0.kind, q0.kind) {
+            (OpKind::Write, OpKind::Write) => Some(format!(
                 "{p} and {q} each write and then miss the other’s write, but in a single order one of the writes comes \
                  first."
             )),
-            (true, OpKind::Read, OpKind::Read) => Some(format!(
+            (OpKind::Read, OpKind::Read) => Some(format!(
                 "{p} sees the write to {} first, and {q} sees the write to {} first. No single order explains both.",
                 p0.key, q0.key
             )),
             _ => None,
         }
     }
+
+    /// Returns the four operations that may make up a disagreement.
+    fn two_pairs(&self) -> Option<[usize; 4]> {
+        match self.ops[..] {
+            // Each of two reads may follow the write that the other returns.
+            [b, d] => {
+                let a = self.source(d).write()?;
+                let c = self.source(b).write()?;
+                (self.history.in_program_order(a, b) && self.history.in_program_order(c, d)).then_some([a, b, c, d])
+            }
+            [a, b, c, d] => Some([a, b, c, d]),
+            _ => None,
+        }
+    }
 }
 
-impl Source {
+/// The causal order among some operations.
+struct CausalOrder<'a> {
+    ops: &'a [usize],
+    /// The causes of each of `ops`, as a bit for each of `ops`.
+    before: Vec<u32>,
+}
+
+impl CausalOrder<'_> {
+    fn causes(&self, cause: usize, effect: usize) -> bool {
+        let place = |op: usize| self.ops.iter().position(|it| *it == op);
+        place(cause).zip(place(effect)).is_some_and(|(cause, effect)| self.before[effect] >> cause & 1 == 1)
+    }
+}
+
+impl ReadSource {
     fn write(self) -> Option<usize> {
-        if let Source::Write(write) = self { Some(write) } else { None }
+        if let ReadSource::Write(write) = self { Some(write) } else { None }
     }
 }
 

@@ -9,6 +9,10 @@ const END: u32 = 16;
 /// The resolution of the instants at which operations take effect.
 const INSTANTS_PER_TICK: u32 = 64;
 
+/// The bounds on how many ticks an operation of a short history takes.
+const DURATION_MIN: u32 = 3;
+const DURATION_MAX: u32 = 5;
+
 /// The shape of a short random history.
 #[derive(Clone, Copy, Debug)]
 pub struct Recipe<'a> {
@@ -39,23 +43,36 @@ fn by_random_instant(rng: &mut SimRng, ops: &[Op]) -> Vec<usize> {
 /// Draws a history that ends by tick 16, and in which no value is written twice to a key. Operations for which there
 /// is no time left are dropped.
 pub fn short_history(rng: &mut SimRng, recipe: &Recipe) -> History {
+    let (mut ops, letters) = schedule_ops(rng, recipe);
+    execute_ops(rng, recipe, &mut ops, &letters);
+    add_noise(rng, recipe.noise_percent, &mut ops);
+    History { clients: client_names(recipe.clients.len()), ops, initial: "0".to_owned(), is_timed: true }
+}
+
+/// Draws the key and the times of each operation. Returns the operations, and their letters in the recipe.
+fn schedule_ops(rng: &mut SimRng, recipe: &Recipe) -> (Vec<Op>, Vec<char>) {
     let mut ops = Vec::new();
     let mut letters = Vec::new();
     for (client, program) in recipe.clients.iter().enumerate() {
         let mut start = between(rng, 0, 3) + client as u32 % 3 * between(rng, 0, 2);
         for letter in program.chars() {
-            if start + 3 > END {
+            if start + DURATION_MIN > END {
                 break;
             }
-            let end = END.min(start + between(rng, 3, 5));
+            let end = END.min(start + between(rng, DURATION_MIN, DURATION_MAX));
             ops.push(Op { client, key: pick(rng, recipe.keys).to_owned(), start, end, ..Op::default() });
             letters.push(letter);
             start = end + between(rng, 1, 2);
         }
     }
+    (ops, letters)
+}
+
+/// Draws each operation's kind, and gives it the result that it has at a random instant between its start and end.
+fn execute_ops(rng: &mut SimRng, recipe: &Recipe, ops: &mut [Op], letters: &[char]) {
     // Each key's current value, and the largest that has been proposed.
     let mut registers = vec![[0, 0]; recipe.keys.len()];
-    for (nth, index) in by_random_instant(rng, &ops).into_iter().enumerate() {
+    for (nth, index) in by_random_instant(rng, ops).into_iter().enumerate() {
         let op = &mut ops[index];
         let [current, largest] = &mut registers[recipe.keys.iter().position(|key| *key == op.key).unwrap_or_default()];
         op.kind = match letters[index] {
@@ -64,24 +81,34 @@ pub fn short_history(rng: &mut SimRng, recipe: &Recipe) -> History {
             '?' if nth > 0 && recipe.has_cas && chance(rng, 60) => OpKind::Cas,
             _ => OpKind::Write,
         };
+
+        if op.kind == OpKind::Read {
+            op.value = current.to_string();
+            continue;
+        }
         if op.kind == OpKind::Cas {
             let expected = if chance(rng, 70) { *current } else { between(rng, 0, *largest) };
             op.expected = expected.to_string();
             op.completion = if expected == *current { Completion::Ok } else { Completion::Failed };
         }
-        *largest += u32::from(op.kind != OpKind::Read);
-        *current = if op.writes() { *largest } else { *current };
-        op.value = if op.kind == OpKind::Read { *current } else { *largest }.to_string();
+        *largest += 1;
+        op.value = largest.to_string();
+        if op.writes() {
+            *current = *largest;
+        }
     }
+}
+
+/// Makes some reads return the initial value, or that of any write that starts before they end.
+fn add_noise(rng: &mut SimRng, percent: u32, ops: &mut [Op]) {
     for index in 0..ops.len() {
-        if ops[index].kind == OpKind::Read && chance(rng, recipe.noise_percent) {
+        if ops[index].kind == OpKind::Read && chance(rng, percent) {
             let read = &ops[index];
             let written = ops.iter().filter(|op| op.writes() && op.key == read.key && op.start < read.end);
             let values: Vec<&str> = written.map(|op| op.value.as_str()).chain(["0"]).collect();
             ops[index].value = pick(rng, &values).to_owned();
         }
     }
-    History { clients: client_names(recipe.clients.len()), ops, initial: "0".to_owned(), is_timed: true }
 }
 
 /// Simulates five clients of one correct register, who read it and write the values 1 to 9 in turn. If `has_bad_read`,

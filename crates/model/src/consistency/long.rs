@@ -91,26 +91,29 @@ impl LongCheck {
 
     /// Once the keys are done, checks the next instant across keys. Returns the result if it is then known.
     fn check_a_crossing(&mut self) -> Option<Assessment> {
-        let Some(crossing) = self.crossings.pop().filter(|_| self.violation.is_none()) else {
-            return Some(self.assessment());
-        };
-        across_keys::conflict(&self.history, &crossing).map(forbidden)
+        match self.crossings.pop() {
+            Some(crossing) if self.violation.is_none() => {
+                across_keys::conflict(&self.history, &crossing).map(forbidden)
+            }
+            _ => Some(self.assessment()),
+        }
     }
 
     fn assessment(&mut self) -> Assessment {
         let model = Model::Linearizable;
-        let mut verdicts = [Verdict::Undecided(Obstacle::TooLong); 6];
-        let mut evidence = Evidence::None;
         if let (Some((key, culprit)), Some(shrinker)) = (self.violation, &self.shrinker) {
             let ops: Vec<usize> = shrinker.conflict().into_iter().map(|nth| self.keys[key][nth].op).collect();
             return forbidden(explain::conflict(&self.history, model, &ops, culprit.op, shrinker.is_minimal));
-        } else if let Some(obstacle) = self.obstacle {
-            verdicts[0] = Verdict::Undecided(obstacle);
-        } else {
-            verdicts = [Verdict::Allowed; 6];
-            evidence = Evidence::KeyOrders(std::mem::take(&mut self.orders));
         }
-        Assessment { verdicts, model, evidence }
+
+        if let Some(obstacle) = self.obstacle {
+            let mut verdicts = [Verdict::Undecided(Obstacle::TooLong); 6];
+            verdicts[model as usize] = Verdict::Undecided(obstacle);
+            return Assessment { verdicts, model, evidence: Evidence::None };
+        }
+
+        let evidence = Evidence::KeyOrders(std::mem::take(&mut self.orders));
+        Assessment { verdicts: [Verdict::Allowed; 6], model, evidence }
     }
 }
 
@@ -132,9 +135,13 @@ impl Job for LongCheck {
     }
 
     fn done_permille(&self) -> u16 {
+        let current_key = match &self.search {
+            Some(search) if self.shrinker.is_none() => search.done_permille(),
+            _ => 0,
+        };
+        let all_keys = self.n_checked as u64 * 1_000 + current_key;
         // The keys make up the first nine tenths.
-        let current = self.search.as_ref().filter(|_| self.shrinker.is_none()).map_or(0, RegisterSearch::done_permille);
-        ((self.n_checked as u64 * 1_000 + current) * 9 / (10 * self.keys.len().max(1) as u64)) as u16
+        (all_keys * 9 / (10 * self.keys.len().max(1) as u64)) as u16
     }
 }
 
@@ -149,30 +156,33 @@ fn accesses_by_key(history: &History) -> Vec<Vec<Access>> {
     let mut key_ids = Interner::default();
     let mut keys = Vec::<(Interner, Vec<Access>)>::new();
     for index in sorted_by(intervals.len(), &|index| (0, intervals[index][0])) {
-        let op = &history.ops[index];
-        let [from, to] = intervals[index];
-        let key = key_ids.id(&op.key);
+        let key = key_ids.id(&history.ops[index].key);
         if key == keys.len() {
             let mut values = Interner::default();
             assert_eq!(values.id(&history.initial), INITIAL as usize);
             keys.push((values, Vec::new()));
         }
         let (values, accesses) = &mut keys[key];
-        let test = match (op.kind, op.completion) {
-            (OpKind::Write, _) => Test::Any,
-            (OpKind::Read, _) => Test::Is(values.id(&op.value) as u32),
-            (OpKind::Cas, Completion::Failed) => Test::IsNot(values.id(&op.expected) as u32),
-            (OpKind::Cas, _) => Test::Is(values.id(&op.expected) as u32),
-        };
-        let write = op.writes().then(|| values.id(&op.value) as u32);
-        let client = op.client as u32;
-        let is_optional = op.is_timed_out();
-        let is_tied = index
-            .checked_sub(1)
-            .is_some_and(|last| history.ops[last].end == op.start && history.ops[last].client == op.client);
-        accesses.push(Access { op: index, client, test, write, from, to, is_optional, is_tied, has_follower: false });
+        accesses.push(access(history, index, intervals[index], values));
     }
     keys.into_iter().map(|(_, accesses)| accesses).collect()
+}
+
+/// Converts operation `index` for the search. `values` numbers the values of its key.
+fn access<'a>(history: &'a History, index: usize, [from, to]: [u64; 2], values: &mut Interner<'a>) -> Access {
+    let op = &history.ops[index];
+    let test = match (op.kind, op.completion) {
+        (OpKind::Write, _) => Test::Any,
+        (OpKind::Read, _) => Test::Is(values.id(&op.value) as u32),
+        (OpKind::Cas, Completion::Failed) => Test::IsNot(values.id(&op.expected) as u32),
+        (OpKind::Cas, _) => Test::Is(values.id(&op.expected) as u32),
+    };
+    let write = op.writes().then(|| values.id(&op.value) as u32);
+
+    let previous = history.ops[..index].last();
+    let is_tied = previous.is_some_and(|previous| previous.end == op.start && previous.client == op.client);
+    let client = op.client as u32;
+    Access { op: index, client, test, write, from, to, is_optional: op.is_timed_out(), is_tied, has_follower: false }
 }
 
 /// Relaxes the accesses whose indices are not in `kept`, which is sorted.

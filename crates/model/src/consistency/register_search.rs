@@ -89,7 +89,7 @@ struct Alike {
 }
 
 #[derive(Clone, Copy)]
-struct State {
+struct SearchState {
     response: usize,
     value: u32,
     /// For each open lane, the number of its operations that have taken effect (see [`OpenLane`]).
@@ -100,8 +100,8 @@ struct State {
     is_unread: bool,
 }
 
-struct Frame {
-    state: State,
+struct SearchFrame {
+    state: SearchState,
     /// The number of moves that have been tried.
     n_tried: usize,
     /// The length of `order` in this state.
@@ -122,7 +122,7 @@ pub(super) struct RegisterSearch {
     /// The response at which the first pass got stuck.
     bound: Option<usize>,
     deepest: usize,
-    stack: Vec<Frame>,
+    stack: Vec<SearchFrame>,
     order: Vec<usize>,
     visited: Visited,
     counts: Vec<u16>,
@@ -159,16 +159,12 @@ impl RegisterSearch {
 
     fn list_responses(&mut self, until: u64) {
         let Lanes { accesses, by_start, .. } = &self.lanes;
+        let ends: Vec<u64> =
+            accesses.iter().map(|access| access.to).filter(|to| *to <= until.min(u64::MAX - 1)).collect();
         let mut in_progress = Vec::<OpenLane>::new();
         let mut taken = 0_u64;
         let mut n_started = 0;
-        // The lanes that respond soonest most likely took effect first.
-        let insert = |in_progress: &mut Vec<OpenLane>, lane: OpenLane| {
-            let to = accesses[lane.first as usize].to;
-            in_progress.insert(in_progress.partition_point(|other| accesses[other.first as usize].to <= to), lane);
-        };
-        let ends: Vec<u64> =
-            accesses.iter().map(|access| access.to).filter(|to| *to <= until.min(u64::MAX - 1)).collect();
+
         for at in sorted_by(ends.len(), &|nth| (0, ends[nth])).into_iter().map(|nth| ends[nth]) {
             while let Some(&started) = by_start.get(n_started).filter(|started| accesses[**started].from <= at) {
                 n_started += 1;
@@ -180,19 +176,24 @@ impl RegisterSearch {
                     in_progress.iter_mut().find(is_own).expect("a leader is open until its followers start").len += 1;
                 } else if let Some(lane) = self.lanes.open(started, taken) {
                     taken |= lane.mask();
-                    insert(&mut in_progress, lane);
+                    insert_by_response(&mut in_progress, lane, accesses);
                 } else {
                     self.is_truncated = true;
                     return;
                 }
             }
+
             let has_tests =
                 in_progress.iter().any(|lane| lane.len > 1 || accesses[lane.first as usize].test != Test::Any);
             self.responses.push(Response { open: self.open.len()..self.open.len() + in_progress.len(), has_tests });
             self.open.extend(&in_progress);
-            match in_progress.remove(0) {
-                lane @ OpenLane { len: 1, .. } => taken &= !lane.mask(),
-                lane => insert(&mut in_progress, OpenLane { first: lane.first + 1, len: lane.len - 1, ..lane }),
+
+            let responder = in_progress.remove(0);
+            if responder.len == 1 {
+                taken &= !responder.mask();
+            } else {
+                let rest = OpenLane { first: responder.first + 1, len: responder.len - 1, ..responder };
+                insert_by_response(&mut in_progress, rest, accesses);
             }
         }
     }
@@ -224,7 +225,7 @@ impl RegisterSearch {
         self.counts = vec![0; self.timeouts.len()];
         self.stack.clear();
         self.order.clear();
-        self.enter(State { response: 0, value: INITIAL, done: 0, used: 0, is_unread: false });
+        self.enter(SearchState { response: 0, value: INITIAL, done: 0, used: 0, is_unread: false });
     }
 
     /// Returns the progress in thousandths.
@@ -265,12 +266,12 @@ impl RegisterSearch {
         self.lanes.accesses[self.open[self.responses[response].open.start].first as usize]
     }
 
-    fn open_lanes(&self, state: State) -> &[OpenLane] {
+    fn open_lanes(&self, state: SearchState) -> &[OpenLane] {
         &self.open[self.responses[state.response].open.clone()]
     }
 
     /// Returns the `nth` open lane's next operation, and the value of `done` once it has taken effect.
-    fn next_in_lane(&self, state: State, nth: usize) -> Option<(&Access, u64)> {
+    fn next_in_lane(&self, state: SearchState, nth: usize) -> Option<(&Access, u64)> {
         let lane = self.open[self.responses[state.response].open.start + nth];
         Some((&self.lanes.accesses[lane.pending(state.done).next()?], state.done + (1 << lane.shift)))
     }
@@ -303,27 +304,32 @@ impl RegisterSearch {
     }
 
     /// Passes over the `nth` lane's next operation, if it is optional and responds now or holds up another.
-    fn skip(&self, state: State, nth: usize) -> Option<State> {
+    fn skip(&self, state: SearchState, nth: usize) -> Option<SearchState> {
         let (access, done) = self.next_in_lane(state, nth)?;
-        (access.is_optional && (access.has_follower || nth == 0 && !state.is_unread)).then_some(State { done, ..state })
+        (access.is_optional && (access.has_follower || nth == 0 && !state.is_unread))
+            .then_some(SearchState { done, ..state })
     }
 
     /// Lets the `nth` lane's next operation take effect, if it is a write that fits.
-    fn apply_open(&mut self, state: State, nth: usize) -> Option<State> {
+    fn apply_open(&mut self, state: SearchState, nth: usize) -> Option<SearchState> {
         let (access, done) = self.next_in_lane(state, nth)?;
-        let value = access.write.filter(|_| fits(access.test, state))?;
+        let value = access.write?;
+        if !fits(access.test, state) {
+            return None;
+        }
         let op = access.op;
+
         // The operation that responds may be read by one that starts later.
         let is_unread = access.is_optional && nth > 0;
         if is_unread && (value == state.value || !self.is_wanted(state, value) && !is_marked(&self.is_awaited, value)) {
             return None;
         }
         self.order.push(op);
-        Some(State { value, done, is_unread, ..state })
+        Some(SearchState { value, done, is_unread, ..state })
     }
 
     /// Lets a timed-out operation take effect: for an open operation if `is_direct`, and otherwise for a timed-out CAS.
-    fn apply_timeout(&mut self, state: State, nth: usize, is_direct: bool) -> Option<State> {
+    fn apply_timeout(&mut self, state: SearchState, nth: usize, is_direct: bool) -> Option<SearchState> {
         let Alike { test, value, ref members } = self.timeouts[nth];
         let is_useful =
             || self.is_wanted(state, value) == is_direct && (is_direct || is_marked(&self.is_awaited, value));
@@ -345,11 +351,11 @@ impl RegisterSearch {
             self.counts[used as usize + nth] += 1;
             self.n_steps += (self.timeouts.len() / CHECKS_PER_STEP) as u64;
         }
-        Some(State { value, used, is_unread: true, ..state })
+        Some(SearchState { value, used, is_unread: true, ..state })
     }
 
     /// Returns whether an open operation that has not taken effect could read `value`.
-    fn is_wanted(&self, state: State, value: u32) -> bool {
+    fn is_wanted(&self, state: SearchState, value: u32) -> bool {
         self.open_lanes(state).iter().any(|lane| {
             let reads = |access: &Access| access.test != Test::Any && access.test.accepts(value);
             let mut pending = self.lanes.accesses[lane.pending(state.done)].iter();
@@ -358,7 +364,16 @@ impl RegisterSearch {
     }
 
     /// Lets the reads that fit take effect, passes the responses that are explained, and pushes the state if it is new.
-    fn enter(&mut self, mut state: State) {
+    fn enter(&mut self, state: SearchState) {
+        let state = self.settle(state);
+        self.deepest = self.deepest.max(state.response);
+        if self.visit(state) {
+            self.stack.push(SearchFrame { state, n_tried: 0, n_ordered: self.order.len() });
+        }
+    }
+
+    /// Returns the state after the reads that fit, at the first response that is not yet explained.
+    fn settle(&mut self, mut state: SearchState) -> SearchState {
         while let Some(response) = self.responses.get(state.response) {
             let open = &self.open[response.open.clone()];
             for lane in open {
@@ -371,12 +386,19 @@ impl RegisterSearch {
                     self.order.push(access.op);
                 }
             }
-            if state.done & open[0].mask() == 0 {
+
+            let responder = &open[0];
+            if state.done & responder.mask() == 0 {
                 break;
             }
-            (state.response, state.done) = (state.response + 1, state.done - (1 << open[0].shift));
+            state.response += 1;
+            state.done -= 1 << responder.shift;
         }
-        self.deepest = self.deepest.max(state.response);
+        state
+    }
+
+    /// Marks `state` as visited. Returns `false` if an earlier visit covers it, by having used no more timeouts.
+    fn visit(&mut self, state: SearchState) -> bool {
         let counts = &self.counts;
         let n = self.timeouts.len();
         let n_steps = &mut self.n_steps;
@@ -384,17 +406,16 @@ impl RegisterSearch {
             *n_steps += (n / CHECKS_PER_STEP) as u64 + u64::from(other != state.used);
             counts[other as usize..][..n].iter().zip(&counts[state.used as usize..]).all(|(other, own)| other <= own)
         };
+
         // Skips can carry an unread write past a response, and such a state allows fewer moves than its twin.
         let is_restricted = state.is_unread && self.lanes.has_ties();
         let key = (state.done, u64::from(is_restricted) << 62 | (state.response as u64) << 32 | u64::from(state.value));
-        if self.visited.insert(key, state.used, covers) {
-            self.stack.push(Frame { state, n_tried: 0, n_ordered: self.order.len() });
-        }
+        self.visited.insert(key, state.used, covers)
     }
 }
 
 /// Returns whether a write with this test may come next. A plain write would make an unread one pointless.
-fn fits(test: Test, state: State) -> bool {
+fn fits(test: Test, state: SearchState) -> bool {
     test.accepts(state.value) && !(state.is_unread && test == Test::Any)
 }
 
@@ -418,4 +439,11 @@ pub(super) fn merge_unobserved(accesses: &mut [Access]) {
     for value in accesses.iter_mut().filter_map(|access| access.write.as_mut()) {
         *value = if is_marked(&is_observed, *value) { *value } else { UNOBSERVED };
     }
+}
+
+/// Inserts `lane` in order of response, because the lanes that respond soonest most likely took effect first.
+fn insert_by_response(lanes: &mut Vec<OpenLane>, lane: OpenLane, accesses: &[Access]) {
+    let to = accesses[lane.first as usize].to;
+    let place = lanes.partition_point(|other| accesses[other.first as usize].to <= to);
+    lanes.insert(place, lane);
 }

@@ -46,6 +46,21 @@ impl Clock {
             op.end = self.now;
         }
     }
+
+    /// Places the events of one instant: the free starts, then the events that touch, then the free ends.
+    fn place_tied(&mut self, ops: &mut [Op], instant: &[usize], is_touching: &[bool]) {
+        let in_order = sorted_by(instant.len(), &|nth| (0, instant[nth] as u64)).into_iter().map(|nth| instant[nth]);
+        let (touching, free): (Vec<usize>, Vec<usize>) = in_order.partition(|event| is_touching[*event]);
+        let is_one_client = touching.iter().all(|event| ops[event / 2].client == ops[touching[0] / 2].client);
+
+        free.iter().filter(|event| !is_end(**event)).for_each(|event| self.place(ops, *event));
+        if is_one_client {
+            touching.iter().for_each(|event| self.place(ops, *event));
+        } else {
+            self.place_together(ops, &touching);
+        }
+        free.iter().filter(|event| is_end(**event)).for_each(|event| self.place(ops, *event));
+    }
 }
 
 fn is_end(event: usize) -> bool {
@@ -56,27 +71,21 @@ impl History {
     pub(super) fn respace(&mut self, spans: &[[Time; 2]], ties: Ties) {
         let (turns, is_touching) = self.turns(spans);
         let time = |event: usize| spans[event / 2][event % 2];
+
         // Within a turn, starts come first.
         let mut events = sorted_by(turns.len(), &|event| (time(event).0, turns[event] * 2 + event as u64 % 2));
         // An operation without a response has no end.
         events.retain(|&event| !is_end(event) || time(event - 1) < time(event) || !self.ops[event / 2].is_timed_out());
+
         let mut clock = Clock::default();
         for instant in events.chunk_by(|a, b| time(*a) == time(*b)) {
-            if ties == Ties::Break || !instant.iter().any(|event| is_touching[*event]) {
-                instant.iter().for_each(|event| clock.place(&mut self.ops, *event));
-                continue;
-            }
-            let in_order =
-                sorted_by(instant.len(), &|nth| (0, instant[nth] as u64)).into_iter().map(|nth| instant[nth]);
-            let (touching, free): (Vec<usize>, Vec<usize>) = in_order.partition(|event| is_touching[*event]);
-            free.iter().filter(|event| !is_end(**event)).for_each(|event| clock.place(&mut self.ops, *event));
-            if touching.iter().all(|event| self.ops[event / 2].client == self.ops[touching[0] / 2].client) {
-                touching.iter().for_each(|event| clock.place(&mut self.ops, *event));
+            if ties == Ties::Keep && instant.iter().any(|event| is_touching[*event]) {
+                clock.place_tied(&mut self.ops, instant, &is_touching);
             } else {
-                clock.place_together(&mut self.ops, &touching);
+                instant.iter().for_each(|event| clock.place(&mut self.ops, *event));
             }
-            free.iter().filter(|event| is_end(**event)).for_each(|event| clock.place(&mut self.ops, *event));
         }
+
         // A client may time out and go on at the same instant.
         for next in 1..self.ops.len() {
             if self.ops[next - 1].client == self.ops[next].client {

@@ -31,13 +31,17 @@ pub fn assess_short(history: &History, model: Model, budget: u64) -> Assessment 
     let mut checker = Checker::new(history);
     let mut verdicts = [Verdict::Undecided(Obstacle::NoTimes); 6];
     let mut evidence = Evidence::None;
+
+    // The first model, linearizability, needs times.
     for each in Model::ALL.into_iter().skip(usize::from(!history.is_timed)) {
         let is_implied = Model::ALL.iter().any(|it| it.implies(each) && verdicts[*it as usize] == Verdict::Allowed);
         checker.steps_left = budget;
         let found = if is_implied && each != model { Err(GaveUp) } else { checker.witness(each, EVERYTHING) };
         verdicts[each as usize] = match found {
             Ok(Some(witness)) => {
-                evidence = if each == model { witness } else { evidence };
+                if each == model {
+                    evidence = witness;
+                }
                 Verdict::Allowed
             }
             Ok(None) => Verdict::Forbidden,
@@ -45,19 +49,26 @@ pub fn assess_short(history: &History, model: Model, budget: u64) -> Assessment 
             Err(GaveUp) => Verdict::Undecided(Obstacle::Budget),
         };
     }
-    let searched = verdicts;
+
     // A model that is undecided by itself forbids whatever a weaker one forbids.
-    let forbidder = |of: Model| {
-        Model::ALL.into_iter().find(|it| (*it == of || of.implies(*it)) && searched[*it as usize] == Verdict::Forbidden)
-    };
-    for each in Model::ALL.into_iter().filter(|each| forbidder(*each).is_some()) {
-        verdicts[each as usize] = Verdict::Forbidden;
+    let searched = verdicts;
+    for each in Model::ALL {
+        if forbidder(each, &searched).is_some() {
+            verdicts[each as usize] = Verdict::Forbidden;
+        }
     }
-    if let Some(forbidder) = forbidder(model) {
+
+    if let Some(forbidder) = forbidder(model, &searched) {
         checker.steps_left = budget;
         evidence = checker.conflict(forbidder);
     }
     Assessment { verdicts, model, evidence }
+}
+
+/// Returns the first model that forbids the history, among `model` and those that it implies.
+fn forbidder(model: Model, verdicts: &[Verdict; 6]) -> Option<Model> {
+    let mut implied = Model::ALL.into_iter().filter(|other| *other == model || model.implies(*other));
+    implied.find(|other| verdicts[*other as usize] == Verdict::Forbidden)
 }
 
 fn members(mut set: Set) -> impl Iterator<Item = usize> {
@@ -168,9 +179,8 @@ impl<'a> Checker<'a> {
         skippable: Set,
     ) -> Result<Option<Vec<usize>>, GaveUp> {
         // Most searches are so short that growing an empty table would be a large part of their cost.
-        let order = Vec::new();
         let visited = LookupSet::with_capacity(64);
-        let mut search = OrderSearch { ops, predecessors, latest_allowed, skippable, order, visited };
+        let mut search = OrderSearch { ops, predecessors, latest_allowed, skippable, order: Vec::new(), visited };
         Ok(self.extend(&mut search, ops, 0)?.then_some(search.order))
     }
 
@@ -183,25 +193,32 @@ impl<'a> Checker<'a> {
             return Ok(false);
         }
         self.spend(1)?;
+
         for nth in 0..self.by_start.len() {
             let op = self.by_start[nth];
-            if !has(left, op) || search.predecessors[op] & search.ops & left != 0 {
+            let is_ready = has(left, op) && search.predecessors[op] & search.ops & left == 0;
+            if !is_ready {
                 continue;
             }
             let rest = left & !(1 << op);
-            let current = latest & self.same_key[op];
             if has(search.skippable, op) && self.extend(search, rest, latest)? {
                 return Ok(true);
             }
-            if search.latest_allowed[op] & if current == 0 { INITIAL } else { current } == 0 {
+
+            let current = latest & self.same_key[op];
+            let source = if current == 0 { INITIAL } else { current };
+            if search.latest_allowed[op] & source == 0 {
                 continue;
             }
+
             let is_write = has(self.writes, op);
+            let latest_after = if is_write { latest & !current | 1 << op } else { latest };
             search.order.push(op);
-            if self.extend(search, rest, if is_write { latest & !current | 1 << op } else { latest })? {
+            if self.extend(search, rest, latest_after)? {
                 return Ok(true);
             }
             search.order.pop();
+
             // A read that fits now gains nothing by waiting.
             if !is_write {
                 break;
@@ -213,6 +230,7 @@ impl<'a> Checker<'a> {
     /// Gives a source to each read in `ops` that has none in `sources`, and returns the views that result.
     fn choose_sources(&mut self, model: Model, ops: Set, sources: &mut Relation) -> Result<Option<Vec<View>>, GaveUp> {
         self.spend(SOURCE_STEPS)?;
+
         // An optional write takes effect only if somebody reads it.
         let effective = ops & sources.iter().fold(!self.optional, |set, source| set | source);
         let sourced = members(effective).filter(|op| sources[*op] != 0).fold(0, |set, op| set | 1 << op);
@@ -220,9 +238,13 @@ impl<'a> Checker<'a> {
             Model::Causal | Model::Pram => self.views(model, effective, sourced, sources)?,
             _ => self.version_orders(model, effective, sourced, sources),
         };
+        if views.is_none() {
+            return Ok(None);
+        }
+
         // The read with the fewest candidates fails soonest.
         let next = members(effective & self.reads & !sourced).min_by_key(|read| self.candidates[*read].count_ones());
-        let Some(read) = next.filter(|_| views.is_some()) else { return Ok(views) };
+        let Some(read) = next else { return Ok(views) };
         let candidates = self.candidates[read];
         for source in members(candidates & INITIAL).chain(members(candidates & !INITIAL)) {
             sources[read] = 1 << source;
@@ -268,34 +290,49 @@ impl<'a> Checker<'a> {
     /// Orders the writes to one key for each client, under a session guarantee.
     fn version_orders(&self, model: Model, ops: Set, reads: Set, sources: &Relation) -> Option<Vec<View>> {
         let writes = ops & self.writes;
-        let version_order = |(client, own): (usize, Set)| {
-            let mut older = self.program_order;
-            for read in members(own) {
-                let source = sources[read];
-                let earlier = self.program_order[read];
-                for write in members(writes).filter(|write| *write == read || has(self.program_order[*write], read)) {
-                    older[write] |= source;
-                }
-                let seen = match model {
-                    Model::ReadYourWrites => earlier & writes,
-                    _ => members(earlier & own).fold(0, |seen, other| seen | sources[other]),
-                };
-                match source {
-                    INITIAL if seen & !INITIAL != 0 => return None,
-                    INITIAL => {}
-                    _ => older[source.trailing_zeros() as usize] |= seen & !source,
-                }
+        let views = self.by_client(reads).into_iter().map(|(client, own)| {
+            let older = self.older_versions(model, writes, own, sources)?;
+            let order = self.oldest_first(writes, &older)?;
+            let key = self.history.ops[own.trailing_zeros() as usize].key.clone();
+            Some(View { client, key: Some(key), order })
+        });
+        views.collect()
+    }
+
+    /// Returns what must be older than each write, given one client's `reads`. Returns `None` if a read returns the
+    /// initial value although the guarantee requires a write.
+    fn older_versions(&self, model: Model, writes: Set, reads: Set, sources: &Relation) -> Option<Relation> {
+        let mut older = self.program_order;
+        for read in members(reads) {
+            let source = sources[read];
+            for write in members(writes).filter(|write| *write == read || has(self.program_order[*write], read)) {
+                older[write] |= source;
             }
-            let mut order = Vec::new();
-            let mut left = writes;
-            while left != 0 {
-                let oldest = *self.by_start.iter().find(|write| has(left, **write) && older[**write] & left == 0)?;
-                order.push(oldest);
-                left &= !(1 << oldest);
+
+            let earlier = self.program_order[read];
+            let seen = match model {
+                Model::ReadYourWrites => earlier & writes,
+                _ => members(earlier & reads).fold(0, |seen, other| seen | sources[other]),
+            };
+            if source != INITIAL {
+                older[source.trailing_zeros() as usize] |= seen & !source;
+            } else if seen & !INITIAL != 0 {
+                return None;
             }
-            Some(View { client, key: Some(self.history.ops[own.trailing_zeros() as usize].key.clone()), order })
-        };
-        self.by_client(reads).into_iter().map(version_order).collect()
+        }
+        Some(older)
+    }
+
+    /// Sorts `writes` topologically. Returns `None` if `older` has a cycle among them.
+    fn oldest_first(&self, writes: Set, older: &Relation) -> Option<Vec<usize>> {
+        let mut order = Vec::new();
+        let mut left = writes;
+        while left != 0 {
+            let oldest = *self.by_start.iter().find(|write| has(left, **write) && older[**write] & left == 0)?;
+            order.push(oldest);
+            left &= !(1 << oldest);
+        }
+        Some(order)
     }
 
     /// Finds a minimal conflict in a history that `model` forbids. Late reads are relaxed first, and writes last.

@@ -70,7 +70,8 @@ pub(super) fn sorted_by(n: usize, key: &dyn Fn(usize) -> (i128, u64)) -> Vec<usi
             keyed.swap(at - 1, at);
             at -= 1;
         }
-        (next, swaps_left) = (next + 1, swaps_left.saturating_sub(next - at));
+        swaps_left = swaps_left.saturating_sub(next - at);
+        next += 1;
     }
     let sorted = if next < n { BinaryHeap::from(keyed).into_sorted_vec() } else { keyed };
     sorted.into_iter().map(|(_, index)| index).collect()
@@ -97,19 +98,11 @@ impl History {
     /// # Errors
     /// Fails if one client's operations overlap.
     pub fn from_records(first: &[&str], records: &[Record], initial: &str) -> Result<History, ParseError> {
-        let mut ids = Interner::default();
-        let mut clients = Vec::new();
-        let names = first.iter().copied().chain(records.iter().map(|record| record.client.as_str()));
-        let mut client_of = Vec::new();
-        for name in names {
-            let id = ids.id(name);
-            clients.extend((id == clients.len()).then(|| name.to_owned()));
-            client_of.push(id);
-        }
-        let client_of = &client_of[first.len()..];
+        let (clients, client_of) = number_clients(first, records);
         let mut history = History { clients, ops: Vec::new(), initial: initial.to_owned(), is_timed: true };
         let mut spans = Vec::<[Time; 2]>::new();
         let mut are_ticks = true;
+
         for index in sorted_by(records.len(), &|index| (0, client_of[index] as u64)) {
             let Record { client: name, op, start, end } = &records[index];
             let client = client_of[index];
@@ -117,18 +110,16 @@ impl History {
                 && last.client == client
                 && last_end > start
             {
-                let message = format!(
-                    "{name} starts {op} before {last} has ended; a client does one thing at a time, so correct the \
-                     times or give one of them to another client"
-                );
-                return Err(ParseError { line: op.line, message });
+                return Err(overlap_error(name, op, last));
             }
+
             let ticks = start.tick().zip(end.tick()).filter(|(start, end)| start <= end);
             are_ticks &= ticks.is_some();
-            let ticks = ticks.unwrap_or_default();
-            history.ops.push(Op { client, start: ticks.0, end: ticks.1, ..op.clone() });
+            let (start_tick, end_tick) = ticks.unwrap_or_default();
+            history.ops.push(Op { client, start: start_tick, end: end_tick, ..op.clone() });
             spans.push([*start, *end]);
         }
+
         if !are_ticks || history.has_instantaneous_ops() {
             let mut respaced = history.clone();
             respaced.respace(&spans, Ties::Keep);
@@ -191,4 +182,28 @@ impl History {
         };
         order.iter().enumerate().map(point).collect()
     }
+}
+
+/// Returns the clients' names in order of first mention, and the index of each record's client among them.
+fn number_clients(first: &[&str], records: &[Record]) -> (Vec<String>, Vec<usize>) {
+    let mut ids = Interner::default();
+    let mut clients = Vec::new();
+    let mut client_of = Vec::new();
+    for name in first.iter().copied().chain(records.iter().map(|record| record.client.as_str())) {
+        let id = ids.id(name);
+        if id == clients.len() {
+            clients.push(name.to_owned());
+        }
+        client_of.push(id);
+    }
+    client_of.drain(..first.len());
+    (clients, client_of)
+}
+
+fn overlap_error(client: &str, op: &Op, last: &Op) -> ParseError {
+    let message = format!(
+        "{client} starts {op} before {last} has ended; a client does one thing at a time, so correct the times or \
+         give one of them to another client"
+    );
+    ParseError { line: op.line, message }
 }

@@ -83,7 +83,11 @@ impl<P: Protocol> Debug for DeepSearch<P> {
 impl<P: Protocol> SearchSpec<P> {
     /// Starts the deep search, if it is enabled and in scope.
     pub fn deep_search(&self) -> Option<Box<dyn DeepSearchJob<P>>> {
-        self.long.as_ref().filter(|_| self.scope.n_long > 0).map(|deep| (deep.start)(self, deep.heartbeat))
+        if self.scope.n_long == 0 {
+            return None;
+        }
+        let deep = self.long.as_ref()?;
+        Some((deep.start)(self, deep.heartbeat))
     }
 }
 
@@ -153,25 +157,14 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchState<P> {
         let mut n_left = TIMINGS_MAX;
         spec.find_timing(&Schedule::new(spec.scope), &moves, self.heartbeat, &mut n_left)
     }
-}
 
-impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchJob<P> for DeepSearchState<P> {
-    fn go_on(&mut self, spec: &SearchSpec<P>) -> ControlFlow<Result<Counterexample, u8>> {
-        let n_steps_max = spec.scope.n_long;
-        if self.next == self.end {
-            let is_last = self.n_steps == n_steps_max || self.end == self.parents.len();
-            if is_last || self.n_unreproduced > 0 {
-                return ControlFlow::Break(Err(self.n_steps - u8::from(self.n_unreproduced > 0)));
-            }
-            (self.end, self.n_steps) = (self.parents.len(), self.n_steps + 1);
-        }
-        if self.visited.len() > STATES_MAX || self.n_unreproduced > UNREPRODUCED_MAX {
-            return ControlFlow::Break(Err(self.n_steps - 1));
-        }
+    /// Tries every move from the next queued state, and queues the new states. Stops at a counterexample.
+    fn expand_next(&mut self, spec: &SearchSpec<P>) -> Option<Counterexample> {
         let cluster = QuiescentCluster { spec, heartbeat: self.heartbeat, scratch: std::mem::take(&mut self.scratch) };
         let from = self.next as u32;
         self.next += 1;
         self.walk(&cluster, from);
+
         let mut found = None;
         for next_move in cluster.moves(self.last()) {
             self.n_runs += 1;
@@ -179,6 +172,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchJob<P> for DeepSearchS
             let is_new = self.visited.insert(reached.fingerprint());
             let is_violated = is_new && cluster.is_violated(&reached);
             cluster.recycle(reached);
+
             if is_violated {
                 found = self.replay(spec, next_move);
                 if found.is_some() {
@@ -186,12 +180,38 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchJob<P> for DeepSearchS
                 }
                 self.n_unreproduced += 1;
             }
-            if is_new && self.n_steps < n_steps_max {
+            if is_new && self.n_steps < spec.scope.n_long {
                 self.parents.push((from, next_move));
             }
         }
+
         self.scratch = cluster.scratch;
-        found.map_or(ControlFlow::Continue(()), |found| ControlFlow::Break(Ok(found)))
+        found
+    }
+}
+
+impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchJob<P> for DeepSearchState<P> {
+    fn go_on(&mut self, spec: &SearchSpec<P>) -> ControlFlow<Result<Counterexample, u8>> {
+        let is_level_done = self.next == self.end;
+        if is_level_done {
+            // A level with a violation that could not be reproduced does not count as covered.
+            if self.n_unreproduced > 0 {
+                return ControlFlow::Break(Err(self.n_steps - 1));
+            }
+            if self.n_steps == spec.scope.n_long || self.end == self.parents.len() {
+                return ControlFlow::Break(Err(self.n_steps));
+            }
+            self.end = self.parents.len();
+            self.n_steps += 1;
+        }
+        if self.visited.len() > STATES_MAX || self.n_unreproduced > UNREPRODUCED_MAX {
+            return ControlFlow::Break(Err(self.n_steps - 1));
+        }
+
+        match self.expand_next(spec) {
+            Some(found) => ControlFlow::Break(Ok(found)),
+            None => ControlFlow::Continue(()),
+        }
     }
 
     fn n_runs(&self) -> (u32, u32) {

@@ -129,12 +129,19 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         if spec.long.is_some() && deep_search::supports(spec.property) && scope.n_steps >= N_STEPS_SHORT {
             let has_reads = spec.property != Property::NoAckedWriteLost;
             let n_more = if has_reads { N_STEPS_EXTRA.1 } else { N_STEPS_EXTRA.0 };
-            (scope.n_late, scope.n_long) = (scope.n_steps - N_STEPS_SHORT + 1, scope.n_steps + n_more);
+            scope.n_late = scope.n_steps - N_STEPS_SHORT + 1;
+            scope.n_long = scope.n_steps + n_more;
             scope.n_steps = N_STEPS_SHORT;
         }
-        let visited = LookupSet::default();
-        let frontier = BTreeMap::new();
-        let mut search = Search { spec, visited, frontier, n_queued: 0, n_runs: 0, deep: None };
+
+        let mut search = Search {
+            spec,
+            visited: LookupSet::default(),
+            frontier: BTreeMap::new(),
+            n_queued: 0,
+            n_runs: 0,
+            deep: None,
+        };
         search.push(Schedule::new(search.spec.scope));
         search
     }
@@ -168,21 +175,28 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
     fn try_schedule(&mut self, schedule: &Schedule) -> Option<Counterexample> {
         self.n_runs += 1;
         let spec = &self.spec;
-        let is_prefix_checkable = check::is_prefix_checkable(self.spec.property);
         let setup = spec.setup_with(schedule.steps(spec.setup.n_replicas));
         let mut world = World::new(&spec.protocol, &setup);
         world.advance_until_quiescent();
-        let is_violated = is_prefix_checkable && check::is_violated_so_far(spec.property, world.trace());
+
+        let is_prefix_checkable = check::is_prefix_checkable(spec.property);
+        let may_violate = if is_prefix_checkable {
+            check::is_violated_so_far(spec.property, world.trace())
+        } else {
+            schedule.has_enough_requests(spec.property)
+        };
         let mut next = Successors { spec, schedule, schedules: Vec::new() };
         next.add_delays(world.trace());
+
         // After the last step, only delaying a message can change a property that is checked on prefixes.
         let is_last_step = is_prefix_checkable && schedule.n_steps == spec.scope.n_steps;
         let is_new = is_last_step || self.visited.insert(state_hash::fingerprint(&world, schedule.state_key()));
         let points = if is_new { branch_points(&mut world, schedule.has_faults(), is_last_step) } else { Vec::new() };
-        if is_violated || !is_prefix_checkable && schedule.has_enough_requests(spec.property) {
+
+        if may_violate && !points.is_empty() {
             let found = if schedule.is_healed() {
                 // With nothing to heal or release, this run is already the complete one.
-                points.first().and_then(|_| spec.check_run(schedule, world.run_to_end()))
+                spec.check_run(schedule, world.run_to_end())
             } else {
                 points.iter().find_map(|(at, _)| spec.check_healed(schedule, *at))
             };
@@ -190,9 +204,42 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
                 return found;
             }
         }
+
         next.add_phases(&points);
         next.schedules.into_iter().for_each(|schedule| self.push(schedule));
         None
+    }
+
+    /// Advances the search over schedules by one run. Returns the result if that run is a counterexample.
+    fn advance_with(&mut self, schedule: &Schedule) -> Option<SearchResult> {
+        if let Some(found) = self.try_schedule(schedule) {
+            return Some(self.result(Some(found), 0));
+        }
+        if self.n_queued > SCHEDULES_MAX {
+            // More would not fit in a phone's memory. Only the shorter schedules have then been fully covered.
+            self.spec.scope.n_steps = schedule.n_steps.saturating_sub(1);
+            self.frontier = BTreeMap::new();
+            self.n_queued = 0;
+        }
+        None
+    }
+
+    /// Starts or continues the deep search. Returns the result once it has ended, or if there is no deep search.
+    fn advance_deep(&mut self) -> Option<SearchResult> {
+        if self.deep.is_none() {
+            self.visited = LookupSet::default();
+            self.deep = self.spec.deep_search();
+        }
+        let Some(deep) = &mut self.deep else { return Some(self.result(None, 0)) };
+
+        match deep.go_on(&self.spec) {
+            ControlFlow::Continue(()) => None,
+            ControlFlow::Break(Ok(found)) => {
+                let n_long = found.n_steps;
+                Some(self.result(Some(found), n_long))
+            }
+            ControlFlow::Break(Err(n_long)) => Some(self.result(None, n_long)),
+        }
     }
 }
 
@@ -236,31 +283,12 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
 
     fn advance(&mut self, units: u32) -> Option<SearchResult> {
         for _ in 0..(units / UNITS_PER_RUN).max(1) {
-            if let Some(schedule) = self.pop() {
-                let found = self.try_schedule(&schedule);
-                if found.is_some() {
-                    return Some(self.result(found, 0));
-                }
-                if self.n_queued > SCHEDULES_MAX {
-                    // More would not fit in a phone's memory. Only the shorter schedules have then been fully covered.
-                    self.spec.scope.n_steps = schedule.n_steps.saturating_sub(1);
-                    self.frontier = BTreeMap::new();
-                    self.n_queued = 0;
-                }
-                continue;
-            }
-            if self.deep.is_none() {
-                self.visited = LookupSet::default();
-                self.deep = self.spec.deep_search();
-            }
-            match self.deep.as_mut().map(|deep| deep.go_on(&self.spec)) {
-                None => return Some(self.result(None, 0)),
-                Some(ControlFlow::Continue(())) => {}
-                Some(ControlFlow::Break(Ok(found))) => {
-                    let n_long = found.n_steps;
-                    return Some(self.result(Some(found), n_long));
-                }
-                Some(ControlFlow::Break(Err(n_long))) => return Some(self.result(None, n_long)),
+            let result = match self.pop() {
+                Some(schedule) => self.advance_with(&schedule),
+                None => self.advance_deep(),
+            };
+            if result.is_some() {
+                return result;
             }
         }
         None
@@ -276,34 +304,49 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
 /// all clients have responses but messages are still in flight; when all messages have arrived; and when all timeouts
 /// have fired and background activity has settled.
 fn branch_points<P: Protocol>(world: &mut World<'_, P>, has_faults: bool, is_last_step: bool) -> Vec<(Tick, u32)> {
-    let sent_by = |trace: &Trace<P>, at: Tick| trace.journeys.partition_point(|it| it.sent < next_ms(at)) as u32;
-    let answered = |trace: &Trace<P>| trace.operations.iter().filter_map(|operation| operation.returned).max();
+    let has_pending_ops = world.has_pending_ops();
     let trace = world.trace();
     let quiescent_at = trace.events.last().map_or(Tick::ZERO, |event| event.at);
-    let last = trace
-        .events
-        .iter()
-        .rfind(|event| matches!(event.what, EventKind::Step(_)))
-        .map_or(quiescent_at, |step| step.at);
-    let is_in_flight = |at: Tick| {
-        let requests = schedule::sent_messages(trace, 0).into_iter().filter(|(_, is_reply)| !is_reply);
-        requests.map(|(message, _)| trace.journeys[message.0 as usize]).any(|it| it.sent <= at && it.due > next_ms(at))
-    };
+    let last_step = trace.events.iter().rfind(|event| matches!(event.what, EventKind::Step(_)));
+    let last_step_at = last_step.map_or(quiescent_at, |step| step.at);
+
     let mut points = Vec::new();
-    let has_pending_ops = world.has_pending_ops();
-    if !is_last_step && !has_pending_ops {
-        points.extend(answered(trace).filter(|at| is_in_flight(*at)).map(|at| (at, sent_by(trace, at))));
+    if !is_last_step
+        && !has_pending_ops
+        && let Some(at) = last_response(&trace.operations)
+        && has_request_in_flight(trace, at)
+    {
+        points.push(branch_point(trace, at));
     }
-    points.push((quiescent_at, sent_by(trace, quiescent_at)));
+    points.push(branch_point(trace, quiescent_at));
+
     if !is_last_step && (has_faults || has_pending_ops) {
         world.advance(TIME_MAX);
-        let done = world.trace();
-        let later = answered(done).filter(|_| has_pending_ops).into_iter().chain([world.end()]);
-        points.extend(later.map(|at| (at, sent_by(done, at))));
+        let trace = world.trace();
+        if has_pending_ops && let Some(at) = last_response(&trace.operations) {
+            points.push(branch_point(trace, at));
+        }
+        points.push(branch_point(trace, world.end()));
     }
+
     // The next step cannot precede the last one, and a time beyond `AT_MAX` cannot be written in a URL.
-    points.retain(|(at, _)| *at >= last && next_ms(*at) <= AT_MAX);
+    points.retain(|(at, _)| *at >= last_step_at && next_ms(*at) <= AT_MAX);
     points
+}
+
+/// Returns `at` with the number of messages sent before the next whole millisecond.
+fn branch_point<P: Protocol>(trace: &Trace<P>, at: Tick) -> (Tick, u32) {
+    (at, trace.journeys.partition_point(|record| record.sent < next_ms(at)) as u32)
+}
+
+fn last_response(operations: &[Operation]) -> Option<Tick> {
+    operations.iter().filter_map(|operation| operation.returned).max()
+}
+
+fn has_request_in_flight<P: Protocol>(trace: &Trace<P>, at: Tick) -> bool {
+    let requests = schedule::sent_messages(trace, 0).into_iter().filter(|(_, is_reply)| !is_reply);
+    let mut records = requests.map(|(message, _)| trace.journeys[message.0 as usize]);
+    records.any(|record| record.sent <= at && record.due > next_ms(at))
 }
 
 #[cfg(test)]

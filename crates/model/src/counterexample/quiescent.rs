@@ -134,6 +134,8 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
         let client = env.operations.len() as u8;
         // Reads cannot affect durability, and are pointless before the first write.
         let has_reads = *property != Property::NoAckedWriteLost && client > 0;
+        let can_crash = env.down.count_ones() < u32::from(n_down_max(setup.n_replicas));
+
         let mut moves = Vec::with_capacity(5 * usize::from(setup.n_replicas));
         let candidates = representatives(env.touched, *n_homes, setup.n_replicas);
         for replica in (0..setup.n_replicas).filter(|it| candidates >> it & 1 == 1) {
@@ -143,15 +145,18 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
             }
             if client < CLIENTS_MAX {
                 moves.push(Move::Write { client, replica, key: 0 });
-                moves.extend(has_reads.then_some(Move::Read { client, replica, key: 0 }));
+                if has_reads {
+                    moves.push(Move::Read { client, replica, key: 0 });
+                }
             }
-            if env.down.count_ones() < u32::from(n_down_max(setup.n_replicas)) {
+            if can_crash {
                 moves.push(Move::Crash(replica));
             }
             if env.leaders >> replica & 1 == 0 {
                 moves.push(Move::ElectionTimeout(replica));
             }
         }
+
         match env.partition {
             0 => moves.extend(partition_sides(setup, env.touched).into_iter().map(Move::Partition)),
             _ => moves.push(Move::Heal),
@@ -181,6 +186,7 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
         env.now = env.now + PAUSE;
         env.revision = self.next_revision();
         env.touched |= next_move.touches();
+
         match next_move {
             Move::Write { client, replica, key } | Move::Read { client, replica, key } => {
                 let request = env.invoke(client, replica, key_name(key), matches!(next_move, Move::Write { .. }));
@@ -189,7 +195,8 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
                 }
             }
             Move::Crash(id) => {
-                (env.down, env.leaders) = (env.down | 1 << id, env.leaders & !(1 << id));
+                env.down |= 1 << id;
+                env.leaders &= !(1 << id);
                 env.timers.retain(|(owner, _)| *owner != id);
                 self.handle(servers, env, id, |it, server, _| it.on_crash(server));
             }

@@ -113,13 +113,16 @@ impl Code {
     /// can recover erasures.
     #[doc(alias = "decode")]
     pub fn read(self, block: Block, n_lost: u32) -> DecodeResult {
-        match self {
-            Code::ReedSolomon => reed_solomon::read(block, n_lost),
-            _ if n_lost > 0 => DecodeResult::Wrong,
-            Code::Hamming => hamming::read(block),
-            _ if self.check(block.message) == block.check => DecodeResult::Fine,
-            _ => DecodeResult::Wrong,
+        if self == Code::ReedSolomon {
+            return reed_solomon::read(block, n_lost);
         }
+        if n_lost > 0 {
+            return DecodeResult::Wrong;
+        }
+        if self == Code::Hamming {
+            return hamming::read(block);
+        }
+        if self.check(block.message) == block.check { DecodeResult::Fine } else { DecodeResult::Wrong }
     }
 
     /// Simulates sending a message with the given bit flips and its last `n_lost` bytes erased. Returns the outcome and

@@ -1,7 +1,7 @@
 //! The anomalies of a run, as the checks find them.
 
 use super::RunFacts;
-use crate::checks::{WriteOrder, monotonic_reads, stale_read};
+use crate::checks::{Violation, WriteOrder, monotonic_reads, stale_read};
 use crate::history::{Command, Operation};
 use crate::ids::OpId;
 use crate::tick::Tick;
@@ -81,37 +81,59 @@ impl Anomaly {
 
 /// Returns the anomalies in the order of [`RunFacts::anomalies`].
 pub(super) fn find(facts: &RunFacts) -> Vec<Anomaly> {
-    let mut all: Vec<Anomaly> = Vec::new();
-    let mut add = |new: Anomaly| {
-        let order = |anomaly: &Anomaly| (anomaly.at, std::cmp::Reverse(anomaly.op));
-        all.insert(all.partition_point(|other| order(other) <= order(&new)), new);
-    };
     let write_order = WriteOrder::new(facts.operations());
-    let mut missed = vec![None; facts.operations().len()];
-    let mut earlier = missed.clone();
-    for violation in stale_read::check(&write_order).violations {
-        missed[violation.operations[0].0 as usize] = Some(violation.operations[1]);
-    }
-    for [read, other] in monotonic_reads::inversions(&write_order) {
-        earlier[read.0 as usize] = Some(other);
-    }
-    for violation in monotonic_reads::check(&write_order).violations {
-        earlier[violation.operations[0].0 as usize] = Some(violation.operations[1]);
-    }
+    let missed = missed_writes(&write_order);
+    let earlier = newer_earlier_reads(&write_order);
+
+    let mut all = Vec::new();
     for ((operation, missed), earlier) in facts.operations().iter().zip(missed).zip(earlier) {
-        of_result(facts, operation, missed, earlier).into_iter().for_each(&mut add);
+        if let Some(anomaly) = of_result(facts, operation, missed, earlier) {
+            insert_in_order(&mut all, anomaly);
+        }
     }
     for loss in &facts.losses {
-        add(Anomaly::new(AnomalyKind::LostWrite, loss.at, loss.write));
+        insert_in_order(&mut all, Anomaly::new(AnomalyKind::LostWrite, loss.at, loss.write));
     }
     for violation in facts.source.split_brains() {
-        let mut writes = [violation.operations[0], violation.operations[1]];
-        if facts.operation(writes[0]).returned > facts.operation(writes[1]).returned {
-            writes.reverse();
-        }
-        add(Anomaly { witness: Some(writes[0]), ..Anomaly::new(AnomalyKind::TwoLeaders, violation.at, writes[1]) });
+        insert_in_order(&mut all, of_split_brain(facts, &violation));
     }
     all
+}
+
+fn insert_in_order(anomalies: &mut Vec<Anomaly>, new: Anomaly) {
+    let order = |anomaly: &Anomaly| (anomaly.at, std::cmp::Reverse(anomaly.op));
+    anomalies.insert(anomalies.partition_point(|other| order(other) <= order(&new)), new);
+}
+
+/// Returns the write that each operation missed, if it is a stale read.
+fn missed_writes(write_order: &WriteOrder<'_>) -> Vec<Option<OpId>> {
+    let mut missed = vec![None; write_order.operations.len()];
+    for violation in stale_read::check(write_order).violations {
+        missed[violation.operations[0].0 as usize] = Some(violation.operations[1]);
+    }
+    missed
+}
+
+/// Returns for each operation an earlier read that saw something newer, preferably one by the same client.
+fn newer_earlier_reads(write_order: &WriteOrder<'_>) -> Vec<Option<OpId>> {
+    let mut earlier = vec![None; write_order.operations.len()];
+    for [read, other] in monotonic_reads::inversions(write_order) {
+        earlier[read.0 as usize] = Some(other);
+    }
+    for violation in monotonic_reads::check(write_order).violations {
+        earlier[violation.operations[0].0 as usize] = Some(violation.operations[1]);
+    }
+    earlier
+}
+
+/// Returns the anomaly of whichever write was acknowledged later. The other is its witness.
+fn of_split_brain(facts: &RunFacts, violation: &Violation) -> Anomaly {
+    let mut writes = [violation.operations[0], violation.operations[1]];
+    if facts.operation(writes[0]).returned > facts.operation(writes[1]).returned {
+        writes.reverse();
+    }
+    let [earlier, later] = writes;
+    Anomaly { witness: Some(earlier), ..Anomaly::new(AnomalyKind::TwoLeaders, violation.at, later) }
 }
 
 /// Returns the anomaly in a response, given the write that it `missed` and an `earlier` read that saw more.

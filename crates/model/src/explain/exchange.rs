@@ -116,14 +116,8 @@ impl RunFacts {
 
     /// Returns the replies that counted, with a coordinating replica's own in first place.
     pub(super) fn counted(&self, exchange: &Exchange) -> Vec<Reply> {
-        let is_home = |(replica, _): &(u8, Tick)| exchange.rules.homes >> replica & 1 == 1;
-        let own = exchange.coordinator.filter(is_home).map(|(replica, received)| {
-            // A server that answers alone may first wait for an entry.
-            let alone = exchange.answer.filter(|_| exchange.asked.is_empty());
-            Reply { replica, owner: replica, sent: alone.map_or(received, |answer| answer.sent) }
-        });
         let mut counted: Vec<Reply> = Vec::new();
-        for reply in own.into_iter().chain(exchange.replies.iter().copied()) {
+        for reply in exchange.own_reply().into_iter().chain(exchange.replies.iter().copied()) {
             let is_new = counted.iter().all(|other| other.owner != reply.owner);
             if is_new && !exchange.is_met_by(&counted) {
                 counted.push(reply);
@@ -148,19 +142,29 @@ impl RunFacts {
     }
 
     pub(super) fn shortfall(&self, operation: &Operation, exchange: &Exchange) -> Shortfall {
-        let Some((coordinator, received)) = exchange.coordinator.filter(|_| exchange.undelivered.is_none()) else {
+        let Some((coordinator, received)) = exchange.coordinator else { return Shortfall::NotReceived };
+        if exchange.undelivered.is_some() {
             return Shortfall::NotReceived;
-        };
+        }
+
+        let has_answered = exchange.answer.is_some();
         let gave_up = operation.returned.unwrap_or(received);
-        let has_crashed = self.crash_between(coordinator, received, gave_up).is_some();
-        match (exchange.answer.is_some(), &operation.outcome) {
-            (true, Outcome::TimedOut) => Shortfall::AnswerMissed,
-            (false, _) if has_crashed => Shortfall::Crashed,
-            (true, _) if exchange.asked.is_empty() => Shortfall::Unreachable,
-            (false, _) if exchange.asked.is_empty() => Shortfall::NotServed,
-            _ if exchange.is_met_by(&self.counted(exchange)) => Shortfall::FurtherRound,
-            _ if exchange.was_rejected => Shortfall::Preempted,
-            _ => Shortfall::TooFewReplies,
+        if has_answered && matches!(operation.outcome, Outcome::TimedOut) {
+            return Shortfall::AnswerMissed;
+        }
+        if !has_answered && self.crash_between(coordinator, received, gave_up).is_some() {
+            return Shortfall::Crashed;
+        }
+        if exchange.asked.is_empty() {
+            return if has_answered { Shortfall::Unreachable } else { Shortfall::NotServed };
+        }
+
+        if exchange.is_met_by(&self.counted(exchange)) {
+            Shortfall::FurtherRound
+        } else if exchange.was_rejected {
+            Shortfall::Preempted
+        } else {
+            Shortfall::TooFewReplies
         }
     }
 }
@@ -170,6 +174,20 @@ fn owners(replies: &[Reply]) -> u32 {
 }
 
 impl Exchange {
+    /// Returns the reply that the coordinator gives to itself, if it is a home replica.
+    fn own_reply(&self) -> Option<Reply> {
+        let (replica, received) = self.coordinator?;
+        if self.rules.homes >> replica & 1 == 0 {
+            return None;
+        }
+        let sent = match self.answer {
+            // A server that answers alone may first wait for an entry.
+            Some(answer) if self.asked.is_empty() => answer.sent,
+            _ => received,
+        };
+        Some(Reply { replica, owner: replica, sent })
+    }
+
     fn new(rules: Rules) -> Exchange {
         Exchange {
             rules,

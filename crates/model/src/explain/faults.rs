@@ -21,18 +21,23 @@ pub fn is_fault(action: &Action) -> bool {
 pub fn without_fault(steps: &[Step], index: usize) -> Vec<Step> {
     let mut rest = steps.to_vec();
     let fault = rest.remove(index);
-    let repair_of = |fault: &Step| {
-        let repairs =
-            rest.iter().enumerate().filter(|(_, step)| step.at >= fault.at && repairs(&step.deed, &fault.deed));
-        repairs.min_by_key(|(_, step)| step.at).map(|(index, _)| index)
-    };
-    let repair = repair_of(&fault).filter(|repair| rest.iter().all(|other| repair_of(other) != Some(*repair)));
+    let Some(repair) = first_repair(&rest, &fault) else { return rest };
+
+    let is_shared = rest.iter().any(|other| first_repair(&rest, other) == Some(repair));
     // Healing some links may also end a part of a larger partition.
-    let has_other_cut = rest.iter().any(|step| matches!(step.deed, Action::Partition(_)) && step.at <= fault.at);
-    if let Some(repair) = repair.filter(|_| !(has_other_cut && matches!(fault.deed, Action::Partition(_)))) {
+    let is_partition = |step: &Step| matches!(step.deed, Action::Partition(_));
+    let may_heal_another = is_partition(&fault) && rest.iter().any(|step| is_partition(step) && step.at <= fault.at);
+    if !is_shared && !may_heal_another {
         rest.remove(repair);
     }
     rest
+}
+
+/// Returns the index of the earliest step that ends `fault`.
+fn first_repair(steps: &[Step], fault: &Step) -> Option<usize> {
+    let later = steps.iter().enumerate().filter(|(_, step)| step.at >= fault.at);
+    let repairing = later.filter(|(_, step)| repairs(&step.deed, &fault.deed));
+    repairing.min_by_key(|(_, step)| step.at).map(|(index, _)| index)
 }
 
 fn repairs(repair: &Action, fault: &Action) -> bool {

@@ -54,6 +54,12 @@ struct Election {
     logged: Vec<OpId>,
 }
 
+impl Election {
+    fn lacks(&self, write: &Operation) -> bool {
+        self.logged.binary_search(&write.id).is_err()
+    }
+}
+
 /// The leaders of a run with their logs, which a trace does not record.
 #[derive(Default)]
 pub struct Elections(Vec<Election>);
@@ -61,11 +67,15 @@ pub struct Elections(Vec<Election>);
 impl Elections {
     /// Records a replica's state, if it has just become a leader. Call this after every event.
     pub fn observe<P: Explainable>(&mut self, snapshot: &ReplicaSnapshot<P>) {
-        let Some(rank) = P::leadership(snapshot.state).filter(|_| snapshot.is_up) else { return };
+        if !snapshot.is_up {
+            return;
+        }
+        let Some(rank) = P::leadership(snapshot.state) else { return };
         let own = self.0.iter().rfind(|election| election.leader == snapshot.replica);
         if own.is_some_and(|election| election.rank == rank) {
             return;
         }
+
         let mut logged: Vec<OpId> = Vec::new();
         for op in P::logged(snapshot.state) {
             logged.insert(logged.partition_point(|other| *other < op), op);
@@ -92,15 +102,14 @@ impl Elections {
 impl RunFacts {
     /// Returns the writes that no leader has had since some election.
     pub(super) fn lost_in_elections(&self) -> Vec<Loss> {
-        let Some(last) =
-            self.elections.0.iter().max_by_key(|election| election.rank).filter(|_| self.elections.0.len() > 1)
-        else {
+        let elections = &self.elections.0;
+        if elections.len() < 2 {
             return Vec::new();
-        };
-        let is_acknowledged = |write: &&Operation| write.action.is_write() && write.outcome.is_done();
-        let lacked =
-            self.operations().iter().filter(is_acknowledged).filter(|it| last.logged.binary_search(&it.id).is_err());
-        lacked.filter_map(|write| self.lost_in_election(write)).collect()
+        }
+        let Some(last) = elections.iter().max_by_key(|election| election.rank) else { return Vec::new() };
+
+        let acknowledged = self.operations().iter().filter(|write| write.action.is_write() && write.outcome.is_done());
+        acknowledged.filter(|write| last.lacks(write)).filter_map(|write| self.lost_in_election(write)).collect()
     }
 
     fn lost_in_election(&self, write: &Operation) -> Option<Loss> {
@@ -108,13 +117,17 @@ impl RunFacts {
         let (server, accepted) = exchange.coordinator?;
         let elections = &self.elections.0;
         let own = self.elections.latest_of(server, exchange.answer?.sent)?;
-        // A leader that has been deposed may not know it yet, so the election can precede the write.
-        let deposes = |election: &Election| exchange.rules.has_fencing && election.rank > elections[own].rank;
-        // A deposed leader that restarts may resume its old term, which takes over nothing.
-        let succeeds = |election: &Election| election.at >= accepted && election.rank >= elections[own].rank;
-        let is_later = |(nth, election): &(usize, &Election)| *nth > own && succeeds(election) || deposes(election);
-        let later = elections.iter().enumerate().filter(is_later).map(|(_, election)| election);
-        let first = later.rev().take_while(|election| election.logged.binary_search(&write.id).is_err()).last()?;
+        let own_rank = elections[own].rank;
+
+        let later = elections.iter().enumerate().filter(|(nth, election)| {
+            // A leader that has been deposed may not know it yet, so the election can precede the write.
+            let deposes = exchange.rules.has_fencing && election.rank > own_rank;
+            // A deposed leader that restarts may resume its old term, which takes over nothing.
+            let succeeds = *nth > own && election.at >= accepted && election.rank >= own_rank;
+            deposes || succeeds
+        });
+        let (_, first) = later.rev().take_while(|(_, election)| election.lacks(write)).last()?;
+
         let at = first.at.max(write.returned?);
         Some(Loss { write: write.id, at, election: Some((first.leader, first.at)), last_copy: None })
     }
@@ -122,7 +135,10 @@ impl RunFacts {
     /// Converts a write that last write wins has dropped.
     pub(super) fn lost_to_timestamp(&self, loss: &multi_leader::Loss) -> Option<Loss> {
         let write = self.operation(loss.lost);
-        let acknowledged = write.returned.filter(|_| write.outcome.is_done())?;
+        if !write.outcome.is_done() {
+            return None;
+        }
+        let acknowledged = write.returned?;
         let (server, _) = self.exchange(write).coordinator?;
         let last_copy = LastCopy { server, at: loss.at, has_crashed: false, replaced_by: Some(loss.kept) };
         Some(Loss { write: write.id, at: loss.at.max(acknowledged), election: None, last_copy: Some(last_copy) })
@@ -173,16 +189,18 @@ impl<'a> Copies<'a> {
 
     fn observe(&mut self, at: Tick, server: u8, is_up: bool, served: &[StoredValue]) {
         let mut values = served.iter().filter(|value| value.key == self.write.key);
-        let has_write = |value: &StoredValue| {
-            self.is_heir.get(value.write.0 as usize) == Some(&true) || has_effect_of(&value.value, self.write)
-        };
-        if is_up && values.clone().any(has_write) {
+        if is_up && values.clone().any(|value| self.is_copy(value)) {
             self.holders |= 1 << server;
         } else if self.holders >> server & 1 == 1 {
             self.holders &= !(1 << server);
-            let replaced_by = values.next().filter(|_| is_up).map(|value| value.write);
+            let replaced_by = if is_up { values.next().map(|value| value.write) } else { None };
             self.last = Some(LastCopy { server, at, has_crashed: !is_up, replaced_by });
         }
+    }
+
+    /// Returns whether `value` comes from an heir of the write, or contains the write's effect.
+    fn is_copy(&self, value: &StoredValue) -> bool {
+        self.is_heir.get(value.write.0 as usize) == Some(&true) || has_effect_of(&value.value, self.write)
     }
 
     fn loss(&self) -> Option<Loss> {

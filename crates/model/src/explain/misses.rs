@@ -93,34 +93,14 @@ impl RunFacts {
         exchange: &Exchange,
         at: Tick,
     ) -> Option<TimedMiss> {
-        let on = Context { facts: self, operation: write, exchange };
+        let on = MissContext { facts: self, operation: write, exchange };
         if let Some(received) = self.received(replica, write, exchange, at) {
-            let erased = self.crash_between(replica, received, at).filter(|_| exchange.rules.erases_logs);
-            return Some(match erased {
-                Some(crashed) => on.miss(replica, Reason::Erased, None, crashed),
-                None if self.may_be_outranked(write) => on.miss(replica, Reason::Outranked, None, received),
-                None => on.miss(replica, Reason::Unapplied, None, at),
-            });
+            return Some(on.received_in_vain(replica, received, at));
         }
         if let Some(first) = self.carriers(write, at).find(|record| record.to == Endpoint::Replica(replica)) {
             return Some(on.undelivered(replica, &first, at));
         }
-        let (origin, accepted) = exchange.coordinator.filter(|(_, accepted)| *accepted <= at)?;
-        let peer = Some(on.endpoint(Endpoint::Replica(origin)));
-        let is_ever_sent = self.carriers(write, Tick(u64::MAX)).any(|record| record.from == Endpoint::Replica(origin));
-        let server = self.source.server(origin);
-        Some(match (self.crash_between(origin, accepted, at), server) {
-            _ if exchange.rules.servers >> replica & 1 == 0 => on.miss(replica, Reason::NotAReplica, None, accepted),
-            (Some(crashed), Some(server)) if !is_ever_sent || exchange.asked.is_empty() => {
-                on.miss(replica, Reason::Unsent(server), peer, crashed)
-            }
-            _ => match (on.unreachable(replica, origin, accepted), server) {
-                (Some(miss), _) => miss,
-                _ if exchange.rules.quorum.is_some() => on.miss(replica, Reason::NotAReplica, None, accepted),
-                (None, Some(server)) => on.miss(replica, Reason::Pending(server), peer, at),
-                (None, None) => on.miss(replica, Reason::Late, peer, at),
-            },
-        })
+        on.unsent(replica, at)
     }
 
     /// Returns whether a server that has received a write may prefer one that is not newer.
@@ -131,48 +111,106 @@ impl RunFacts {
 
     /// Explains the silence of the servers that a failed request needed.
     pub(super) fn silences(&self, operation: &Operation, exchange: &Exchange, shortfall: Shortfall) -> Vec<TimedMiss> {
-        let on = Context { facts: self, operation, exchange };
+        let on = MissContext { facts: self, operation, exchange };
         let gave_up = exchange.answer.map(|answer| answer.sent).or(operation.returned).unwrap_or(operation.invoked);
-        let of_request = |record: &MessageRecord| Some(on.undelivered(record.to.replica()?, record, gave_up));
-        let of_reply = |record: &MessageRecord, at: Tick| {
-            let mut timed = on.undelivered(record.from.replica()?, record, at);
-            timed.miss.is_reply = true;
-            Some(timed)
-        };
-        let silent = |asked: &MessageRecord| {
-            let replica = asked.to.replica()?;
-            if exchange.replies.iter().any(|reply| reply.replica == replica) {
-                return None;
-            }
-            let has_arrived = asked.fate == DeliveryStatus::Delivered && asked.ended <= Some(gave_up);
-            match exchange.sent_replies.iter().find(|reply| reply.from == asked.to) {
-                Some(reply) => of_reply(reply, gave_up),
-                None if has_arrived => Some(on.miss(replica, Reason::Unconfirmed, None, asked.ended?)),
-                None => of_request(asked),
-            }
-        };
+
         match (shortfall, exchange.coordinator) {
-            (Shortfall::NotReceived, _) => exchange.undelivered.iter().filter_map(of_request).collect(),
+            (Shortfall::NotReceived, _) => {
+                exchange.undelivered.iter().filter_map(|request| on.undelivered_request(request, gave_up)).collect()
+            }
             (Shortfall::AnswerMissed, _) => {
-                exchange.answer.iter().filter_map(|answer| of_reply(answer, operation.returned?)).collect()
+                exchange.answer.iter().filter_map(|answer| on.undelivered_reply(answer, operation.returned?)).collect()
             }
             (Shortfall::Unreachable, Some((coordinator, at))) => {
                 members(exchange.rules.homes).filter_map(|replica| on.unreachable(replica, coordinator, at)).collect()
             }
-            (Shortfall::TooFewReplies, _) => exchange.asked.iter().filter_map(silent).collect(),
+            (Shortfall::TooFewReplies, _) => {
+                exchange.asked.iter().filter_map(|asked| on.silence(asked, gave_up)).collect()
+            }
             _ => Vec::new(),
         }
     }
 }
 
 /// The operation whose messages are explained.
-struct Context<'a> {
+struct MissContext<'a> {
     facts: &'a RunFacts,
     operation: &'a Operation,
     exchange: &'a Exchange,
 }
 
-impl Context<'_> {
+impl MissContext<'_> {
+    /// Explains why a replica lacked the write at `at`, although it had received it.
+    fn received_in_vain(&self, replica: u8, received: Tick, at: Tick) -> TimedMiss {
+        if self.exchange.rules.erases_logs
+            && let Some(crashed) = self.facts.crash_between(replica, received, at)
+        {
+            self.miss(replica, Reason::Erased, None, crashed)
+        } else if self.facts.may_be_outranked(self.operation) {
+            self.miss(replica, Reason::Outranked, None, received)
+        } else {
+            self.miss(replica, Reason::Unapplied, None, at)
+        }
+    }
+
+    /// Explains why nobody had sent the write to a replica by `at`. Returns `None` if it was not yet accepted.
+    fn unsent(&self, replica: u8, at: Tick) -> Option<TimedMiss> {
+        let rules = &self.exchange.rules;
+        let (origin, accepted) = self.exchange.coordinator.filter(|(_, accepted)| *accepted <= at)?;
+        if rules.servers >> replica & 1 == 0 {
+            return Some(self.miss(replica, Reason::NotAReplica, None, accepted));
+        }
+
+        let peer = Some(self.endpoint(Endpoint::Replica(origin)));
+        let server = self.facts.source.server(origin);
+        if let Some(server) = server
+            && let Some(crashed) = self.facts.crash_between(origin, accepted, at)
+            && (!self.is_ever_sent_by(origin) || self.exchange.asked.is_empty())
+        {
+            return Some(self.miss(replica, Reason::Unsent(server), peer, crashed));
+        }
+
+        if let Some(miss) = self.unreachable(replica, origin, accepted) {
+            return Some(miss);
+        }
+        if rules.quorum.is_some() {
+            return Some(self.miss(replica, Reason::NotAReplica, None, accepted));
+        }
+        Some(self.miss(replica, server.map_or(Reason::Late, Reason::Pending), peer, at))
+    }
+
+    fn is_ever_sent_by(&self, replica: u8) -> bool {
+        self.facts.carriers(self.operation, Tick(u64::MAX)).any(|record| record.from == Endpoint::Replica(replica))
+    }
+
+    /// Explains why the message `asked` had no reply when the coordinator gave up. Returns `None` if it had one.
+    fn silence(&self, asked: &MessageRecord, gave_up: Tick) -> Option<TimedMiss> {
+        let replica = asked.to.replica()?;
+        if self.exchange.replies.iter().any(|reply| reply.replica == replica) {
+            return None;
+        }
+        if let Some(reply) = self.exchange.sent_replies.iter().find(|reply| reply.from == asked.to) {
+            return self.undelivered_reply(reply, gave_up);
+        }
+
+        let has_arrived = asked.fate == DeliveryStatus::Delivered && asked.ended <= Some(gave_up);
+        if has_arrived {
+            Some(self.miss(replica, Reason::Unconfirmed, None, asked.ended?))
+        } else {
+            self.undelivered_request(asked, gave_up)
+        }
+    }
+
+    fn undelivered_request(&self, request: &MessageRecord, at: Tick) -> Option<TimedMiss> {
+        Some(self.undelivered(request.to.replica()?, request, at))
+    }
+
+    fn undelivered_reply(&self, reply: &MessageRecord, at: Tick) -> Option<TimedMiss> {
+        let mut timed = self.undelivered(reply.from.replica()?, reply, at);
+        timed.miss.is_reply = true;
+        Some(timed)
+    }
+
     /// Converts one of the simulator's endpoints to a server, or to the client for which it coordinates.
     fn endpoint(&self, endpoint: Endpoint) -> Endpoint {
         match endpoint.replica().map(|replica| self.facts.source.server(replica)) {

@@ -1,6 +1,7 @@
 //! The few moments that caused an anomaly.
 
-use super::exchange::{Replies, Shortfall};
+use super::exchange::{Exchange, Replies, Shortfall};
+use super::losses::LastCopy;
 use super::misses::{Miss, TimedMiss};
 use super::{Anomaly, AnomalyKind, Loss, RunFacts};
 use crate::history::Operation;
@@ -88,7 +89,11 @@ impl Moment {
                 None => misses.insert(misses.partition_point(|other| lowest(other) < lowest(miss)), *miss),
             }
         }
-        let at = timed.iter().map(|timed| timed.at).max().filter(|_| !misses.is_empty())?;
+        if misses.is_empty() {
+            return None;
+        }
+
+        let at = timed.iter().map(|timed| timed.at).max()?;
         let shown_at = timed.iter().map(|timed| timed.shown_at).max()?;
         Some(Moment { at, shown_at, op, fact: Fact::Missed(misses) })
     }
@@ -227,37 +232,46 @@ impl RunFacts {
     fn of_loss(&self, loss: &Loss) -> Vec<Option<Moment>> {
         let write = self.operation(loss.write);
         let exchange = self.exchange(write);
-        let lacks_at = |replica: &u8, at: Tick| self.received(*replica, write, &exchange, at).is_none();
+        let lacks_at = |replica: u8, at: Tick| self.received(replica, write, &exchange, at).is_none();
+
         let mut moments = vec![self.result(write)];
         let mut last_copy = loss.last_copy;
         if let Some((leader, at)) = loss.election {
-            let is_erased =
-                |replica: &u8| exchange.rules.erases_logs && self.crash_between(*replica, write.invoked, at).is_some();
-            let is_own = |replica: &u8| exchange.coordinator.is_some_and(|(own, _)| own == *replica && own != leader);
-            let others = members(exchange.rules.homes).filter(|replica| !is_own(replica));
-            let lacking = others.filter(|replica| lacks_at(replica, loss.at) || is_erased(replica));
-            // Only the new leader's reason matters, and those who share it.
-            let reason = |replica| self.missed_write(replica, write, &exchange, loss.at).map(|timed| timed.miss.reason);
-            let alike = lacking.filter(|replica| reason(*replica) == reason(leader));
-            moments.push(self.missed_by(write, alike.map(|replica| (replica, loss.at))));
+            moments.push(self.missed_by_new_leader(loss, &exchange, leader, at));
             moments.push(Some(Moment::new(at, write.id, Fact::Elected { leader, lacks: write.invoked < at })));
             last_copy = last_copy.filter(|last| last.at > at);
         } else if let Some(winner) = last_copy.and_then(|last| last.replaced_by) {
             let origin = self.exchange(self.operation(winner)).coordinator;
-            moments.push(self.missed_by(write, origin.filter(|(replica, at)| lacks_at(replica, *at))));
+            moments.push(self.missed_by(write, origin.filter(|(replica, at)| lacks_at(*replica, *at))));
         } else {
-            let lacking = members(exchange.rules.homes).filter(|replica| lacks_at(replica, loss.at));
+            let lacking = members(exchange.rules.homes).filter(|replica| lacks_at(*replica, loss.at));
             moments.push(self.missed_by(write, lacking.map(|replica| (replica, loss.at))));
         }
-        moments.push(last_copy.map(|last| {
-            let by = last.replaced_by.filter(|_| self.elections.is_empty());
-            let server = last.server;
-            Moment::new(
-                last.at,
-                write.id,
-                if last.has_crashed { Fact::Crashed { server } } else { Fact::Overwritten { server, by } },
-            )
-        }));
+        moments.push(last_copy.map(|last| Moment::new(last.at, write.id, self.fate_of(last))));
         moments
+    }
+
+    /// Explains why `leader`, which was elected at `elected`, lacked the lost write. `exchange` is the write's.
+    fn missed_by_new_leader(&self, loss: &Loss, exchange: &Exchange, leader: u8, elected: Tick) -> Option<Moment> {
+        let write = self.operation(loss.write);
+        let is_old_leader = |replica: u8| exchange.coordinator.is_some_and(|(own, _)| own == replica && own != leader);
+        let others = members(exchange.rules.homes).filter(|replica| !is_old_leader(*replica));
+        let lacking = others.filter(|replica| {
+            self.received(*replica, write, exchange, loss.at).is_none()
+                || exchange.rules.erases_logs && self.crash_between(*replica, write.invoked, elected).is_some()
+        });
+
+        // Only the new leader's reason matters, and those who share it.
+        let reason = |replica| self.missed_write(replica, write, exchange, loss.at).map(|timed| timed.miss.reason);
+        let alike = lacking.filter(|replica| reason(*replica) == reason(leader));
+        self.missed_by(write, alike.map(|replica| (replica, loss.at)))
+    }
+
+    fn fate_of(&self, copy: LastCopy) -> Fact {
+        if copy.has_crashed {
+            return Fact::Crashed { server: copy.server };
+        }
+        let by = if self.elections.is_empty() { copy.replaced_by } else { None };
+        Fact::Overwritten { server: copy.server, by }
     }
 }

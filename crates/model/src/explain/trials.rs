@@ -60,6 +60,17 @@ pub enum Verdict {
 }
 
 impl Verdict {
+    /// Returns the verdict once the anomaly has occurred with `timing`. Timing 0 is that of the original run.
+    fn after_occurrence(self, timing: u8) -> Verdict {
+        if timing == 0 {
+            return Verdict::NotEnough;
+        }
+        match self {
+            Verdict::Luck { recurs, first } => Verdict::Luck { recurs: recurs + 1, first },
+            _ => Verdict::Luck { recurs: 1, first: timing },
+        }
+    }
+
     /// Returns the verdict's name in reports.
     pub fn name(self) -> &'static str {
         match self {
@@ -156,13 +167,12 @@ impl<F: FnMut(Trial) -> Vec<Anomaly>> Trials<F> {
             let verdict = if has_theorem { Verdict::Guaranteed } else { Verdict::Held };
             self.outcomes.push(Outcome { verdict, price: price(&self.unchanged, anomalies) });
         }
+
         let verdict = &mut self.outcomes[index].verdict;
-        match *verdict {
-            _ if !occurs => {}
-            _ if timing == 0 => *verdict = Verdict::NotEnough,
-            Verdict::Luck { recurs, first } => *verdict = Verdict::Luck { recurs: recurs + 1, first },
-            _ => *verdict = Verdict::Luck { recurs: 1, first: timing },
+        if occurs {
+            *verdict = verdict.after_occurrence(timing);
         }
+
         if *verdict == Verdict::NotEnough || timing == N_TIMINGS {
             self.next_variation()
         } else {
@@ -211,13 +221,16 @@ impl<F: FnMut(Trial) -> Vec<Anomaly>> Job for Trials<F> {
 
 /// Keeps those `changed` anomalies whose kind is more frequent than among the `unchanged`.
 fn price(unchanged: &[Anomaly], changed: Vec<Anomaly>) -> Vec<Anomaly> {
-    let has_risen = |matches: &dyn Fn(&Anomaly) -> bool| {
-        let count = |anomalies: &[Anomaly]| anomalies.iter().filter(|anomaly| matches(anomaly)).count();
-        count(&changed) > count(unchanged)
-    };
-    let has_more_failures = has_risen(&|anomaly| anomaly.kind.is_failure());
-    let is_price =
-        |kind: &AnomalyKind| has_risen(&|anomaly| anomaly.kind == *kind) && (has_more_failures || !kind.is_failure());
-    let kinds: Vec<AnomalyKind> = AnomalyKind::ALL.into_iter().filter(is_price).collect();
+    let has_more_failures = count_failures(&changed) > count_failures(unchanged);
+    let risen = AnomalyKind::ALL.into_iter().filter(|kind| count_kind(&changed, *kind) > count_kind(unchanged, *kind));
+    let kinds: Vec<AnomalyKind> = risen.filter(|kind| has_more_failures || !kind.is_failure()).collect();
     changed.iter().filter(|anomaly| kinds.contains(&anomaly.kind)).copied().collect()
+}
+
+fn count_kind(anomalies: &[Anomaly], kind: AnomalyKind) -> usize {
+    anomalies.iter().filter(|anomaly| anomaly.kind == kind).count()
+}
+
+fn count_failures(anomalies: &[Anomaly]) -> usize {
+    anomalies.iter().filter(|anomaly| anomaly.kind.is_failure()).count()
 }

@@ -77,7 +77,7 @@ struct Pod {
     id: u16,
     node: u8,
     is_new: bool,
-    state: State,
+    state: ContainerState,
     /// Consecutive liveness probe failures.
     n_failures: u8,
     n_restarts: u16,
@@ -86,7 +86,7 @@ struct Pod {
 }
 
 #[derive(Clone, Copy)]
-enum State {
+enum ContainerState {
     /// Starting until the given second; `None` if it never becomes ready.
     Starting(Option<u32>),
     /// Working since the given second.
@@ -96,8 +96,29 @@ enum State {
 }
 
 impl Pod {
-    fn new(id: u16, node: u8, is_new: bool, state: State) -> Pod {
+    fn new(id: u16, node: u8, is_new: bool, state: ContainerState) -> Pod {
         Pod { id, node, is_new, state, n_failures: 0, n_restarts: 0, backoff: None }
+    }
+
+    /// Restarts the container that exited at `second`, or backs off first. Returns the pause in seconds.
+    fn end_container(&mut self, second: u32, start_s: u32) -> u32 {
+        self.n_failures = 0;
+        if let Some((pause_s, set_s)) = self.backoff
+            && second - set_s <= 2 * BACKOFF_MAX_S
+        {
+            self.state = ContainerState::BackingOff(second + pause_s);
+            return pause_s;
+        }
+
+        // The backoff resets once a container has run for long enough.
+        self.backoff = Some((BACKOFF_S, second));
+        self.restart(second + start_s);
+        0
+    }
+
+    fn restart(&mut self, started_s: u32) {
+        self.state = ContainerState::Starting(Some(started_s));
+        self.n_restarts += 1;
     }
 }
 
@@ -117,7 +138,7 @@ impl<'a> Cluster<'a> {
             events: Vec::new(),
         };
         for _ in 0..settings.n_pods {
-            cluster.create_pod(false, State::Working(0));
+            cluster.create_pod(false, ContainerState::Working(0));
         }
         cluster
     }
@@ -216,6 +237,7 @@ impl<'a> Cluster<'a> {
         let second = self.second;
         let started_s = self.second + u32::from(self.settings.start_s);
         let has_bug = self.is_active(Incident::Bug);
+
         let mut n_working = 0;
         let mut crashed = Vec::new();
         for at in 0..self.pods.len() {
@@ -224,20 +246,20 @@ impl<'a> Cluster<'a> {
             }
             let pod = &mut self.pods[at];
             match pod.state {
-                State::Starting(Some(until)) if until <= second && has_bug => crashed.push(at),
-                State::Starting(Some(until)) if until <= second => {
-                    pod.state = State::Working(second);
+                ContainerState::Starting(Some(until)) if until <= second && has_bug => crashed.push(at),
+                ContainerState::Starting(Some(until)) if until <= second => {
+                    pod.state = ContainerState::Working(second);
                     n_working += 1;
                 }
-                State::BackingOff(until) if until <= second => {
-                    let before = pod.backoff.map_or(BACKOFF_S, |(backoff_s, _)| backoff_s);
-                    pod.backoff = Some(((2 * before).min(BACKOFF_MAX_S), second));
-                    pod.state = State::Starting(Some(started_s));
-                    pod.n_restarts += 1;
+                ContainerState::BackingOff(until) if until <= second => {
+                    let last_pause_s = pod.backoff.map_or(BACKOFF_S, |(pause_s, _)| pause_s);
+                    pod.backoff = Some(((2 * last_pause_s).min(BACKOFF_MAX_S), second));
+                    pod.restart(started_s);
                 }
                 _ => {}
             }
         }
+
         self.record_if_any(n_working, |n| EventKind::Started { n });
         if n_working > 0 && self.last_progress_s.is_some() {
             self.last_progress_s = Some(second);
@@ -256,7 +278,7 @@ impl<'a> Cluster<'a> {
         for (at, pod) in self.pods.iter_mut().enumerate() {
             let is_due = (self.second + u32::from(pod.id)).is_multiple_of(period_s);
             let has_power = self.nodes[usize::from(pod.node)].failed_s.is_none();
-            if !is_due || !has_power || !matches!(pod.state, State::Working(_)) {
+            if !is_due || !has_power || !matches!(pod.state, ContainerState::Working(_)) {
                 continue;
             }
             pod.n_failures = if is_slow { pod.n_failures + 1 } else { 0 };
@@ -270,30 +292,17 @@ impl<'a> Cluster<'a> {
     /// Records that these containers exited, and schedules their restarts.
     fn end_containers(&mut self, ended: Vec<usize>, kind_of: fn(u8) -> EventKind) {
         self.record_if_any(ended.len(), kind_of);
-        let second = self.second;
-        let start_s = u32::from(self.settings.start_s);
-        let mut backoffs: Vec<(u16, u8)> = Vec::new();
+
+        let mut n_by_pause: Vec<(u16, u8)> = Vec::new();
         for at in ended {
-            let pod = &mut self.pods[at];
-            pod.n_failures = 0;
-            // The backoff resets once a container has run for long enough.
-            let pause_s =
-                pod.backoff.filter(|(_, set_s)| second - set_s <= 2 * BACKOFF_MAX_S).map(|(pause_s, _)| pause_s);
-            match pause_s {
-                Some(pause_s) => pod.state = State::BackingOff(second + pause_s),
-                None => {
-                    pod.backoff = Some((BACKOFF_S, second));
-                    pod.state = State::Starting(Some(second + start_s));
-                    pod.n_restarts += 1;
-                }
-            }
-            let pause_s = pause_s.unwrap_or_default() as u16;
-            match backoffs.iter_mut().find(|(other, _)| *other == pause_s) {
+            let pause_s = self.pods[at].end_container(self.second, self.settings.start_s.into()) as u16;
+            match n_by_pause.iter_mut().find(|(other, _)| *other == pause_s) {
                 Some((_, n)) => *n += 1,
-                None => backoffs.push((pause_s, 1)),
+                None => n_by_pause.push((pause_s, 1)),
             }
         }
-        for (pause_s, n) in backoffs {
+
+        for (pause_s, n) in n_by_pause {
             self.record(EventKind::Pausing { n, pause_s });
         }
     }
@@ -342,9 +351,9 @@ impl<'a> Cluster<'a> {
     /// Returns whether Kubernetes considers the pod ready, and so sends it requests.
     fn is_ready(&self, pod: &Pod) -> bool {
         let is_ready = match pod.state {
-            State::Working(_) => true,
-            State::Starting(_) => !self.settings.has_readiness,
-            State::BackingOff(_) => false,
+            ContainerState::Working(_) => true,
+            ContainerState::Starting(_) => !self.settings.has_readiness,
+            ContainerState::BackingOff(_) => false,
         };
         is_ready && self.nodes[usize::from(pod.node)].is_ready
     }
@@ -359,38 +368,40 @@ impl<'a> Cluster<'a> {
     fn serve(&mut self) {
         let load = self.settings.offered_load(self.second);
         let n_ready = self.pods.iter().filter(|pod| self.is_ready(pod)).count() as u32;
+
         let mut answered = 0;
-        let mut nth = 0;
-        let pods = self.pods.iter().map(|pod| {
-            let phase = match pod.state {
-                _ if self.is_unreachable(pod) => PodPhase::Unreachable,
-                State::Starting(_) => PodPhase::Starting,
-                State::Working(_) => PodPhase::Working,
-                State::BackingOff(_) => PodPhase::Paused,
-            };
-            let is_ready = self.is_ready(pod);
-            let capacity = self.capacity(pod);
+        let mut nth_ready = 0;
+        let mut pods = Vec::with_capacity(self.pods.len());
+        for pod in &self.pods {
+            let is_asked = self.is_ready(pod);
             let mut share = 0;
-            if is_ready {
+            if is_asked {
                 // The first pods take the remainder.
-                share = load / n_ready + u32::from(nth < load % n_ready);
-                nth += 1;
+                share = load / n_ready + u32::from(nth_ready < load % n_ready);
+                nth_ready += 1;
             }
-            if phase == PodPhase::Working {
+
+            let stage = self.phase(pod);
+            let capacity = self.capacity(pod);
+            if stage == PodPhase::Working {
                 answered += share.min(capacity);
             }
             let load_percent = (share * 100 / capacity) as u16;
-            PodSnapshot {
-                id: pod.id,
-                node: pod.node,
-                stage: phase,
-                is_asked: is_ready,
-                is_new: pod.is_new,
-                load_percent,
-            }
-        });
-        let pods: Vec<PodSnapshot> = pods.collect();
+            pods.push(PodSnapshot { id: pod.id, node: pod.node, stage, is_asked, is_new: pod.is_new, load_percent });
+        }
+
         self.snapshots.push(Snapshot { asked: load, failed: load - answered, n_wanted: self.n_wanted as u8, pods });
+    }
+
+    fn phase(&self, pod: &Pod) -> PodPhase {
+        if self.is_unreachable(pod) {
+            return PodPhase::Unreachable;
+        }
+        match pod.state {
+            ContainerState::Starting(_) => PodPhase::Starting,
+            ContainerState::Working(_) => PodPhase::Working,
+            ContainerState::BackingOff(_) => PodPhase::Paused,
+        }
     }
 
     /// Records the timers behind the latest snapshot. The Deployment controller adds its decisions.
@@ -416,17 +427,17 @@ impl<'a> Cluster<'a> {
         NodeStatus {
             silent_s,
             is_ready: node.is_ready,
-            detection_in_s: time_until(self.detection_after_s()).filter(|_| node.is_ready),
-            eviction_in_s: time_until(self.eviction_after_s()).filter(|_| awaits_eviction),
+            detection_in_s: if node.is_ready { time_until(self.detection_after_s()) } else { None },
+            eviction_in_s: if awaits_eviction { time_until(self.eviction_after_s()) } else { None },
         }
     }
 
     fn pod_status(&self, pod: &Pod) -> PodStatus {
         let (started_s, backoff) = match pod.state {
             _ if self.is_unreachable(pod) => (None, None),
-            State::Starting(until_s) => (until_s, None),
-            State::BackingOff(_) => (None, pod.backoff),
-            State::Working(_) => (None, None),
+            ContainerState::Starting(until_s) => (until_s, None),
+            ContainerState::BackingOff(_) => (None, pod.backoff),
+            ContainerState::Working(_) => (None, None),
         };
         PodStatus {
             started_in_s: started_s.map(|started_s| started_s.saturating_sub(self.second) as u16),
@@ -448,7 +459,8 @@ impl<'a> Cluster<'a> {
             return;
         }
         let Some(snapshot) = self.snapshots.last() else { return };
-        let is_counted = |pod: &Pod| matches!(pod.state, State::Working(since) if since + SCALE_S <= self.second);
+        let is_counted =
+            |pod: &Pod| matches!(pod.state, ContainerState::Working(since) if since + SCALE_S <= self.second);
         let counted =
             self.pods.iter().zip(&snapshot.pods).filter(|(pod, now)| is_counted(pod) && now.stage == PodPhase::Working);
         let used: Vec<u32> = counted.map(|(_, now)| self.cpu_percent(now)).collect();
@@ -527,19 +539,24 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns the state of a container that begins to start now.
-    fn starting(&self, is_new: bool) -> State {
+    fn starting(&self, is_new: bool) -> ContainerState {
         let is_broken = is_new && self.settings.version == Version::Broken;
-        State::Starting((!is_broken).then_some(self.second + u32::from(self.settings.start_s)))
+        ContainerState::Starting((!is_broken).then_some(self.second + u32::from(self.settings.start_s)))
     }
 
     fn create_pods(&mut self, n: u32, is_new: bool) {
         let state = self.starting(is_new);
-        let n_created = (0..n).filter(|_| self.create_pod(is_new, state)).count();
+        let mut n_created = 0;
+        for _ in 0..n {
+            if self.create_pod(is_new, state) {
+                n_created += 1;
+            }
+        }
         self.record_if_any(n_created, |n| EventKind::Made { n });
     }
 
     /// Creates a pod on the ready node with the fewest pods. Returns whether there was such a node.
-    fn create_pod(&mut self, is_new: bool, state: State) -> bool {
+    fn create_pod(&mut self, is_new: bool, state: ContainerState) -> bool {
         let is_free = |node: &u8| self.nodes[usize::from(*node)].is_ready;
         let n_on = |node: &u8| self.pods.iter().filter(|pod| pod.node == *node).count();
         let Some(node) = (0..self.settings.n_nodes).filter(is_free).min_by_key(n_on) else { return false };

@@ -72,33 +72,37 @@ struct Simulation {
 impl Diagram {
     /// Delivers the broadcasts, each as early as `order` allows.
     pub fn deliver(&self, order: DeliveryOrder) -> BroadcastRun {
-        let queues = vec![Vec::new(); self.processes.len()];
-        let lists = vec![Vec::new(); self.events.len()];
-        let mut run =
-            Simulation { order, deliveries: queues.clone(), held: queues, earlier: lists.clone(), causes: lists };
+        let mut run = Simulation {
+            order,
+            deliveries: vec![Vec::new(); self.processes.len()],
+            held: vec![Vec::new(); self.processes.len()],
+            earlier: vec![Vec::new(); self.events.len()],
+            causes: vec![Vec::new(); self.events.len()],
+        };
+
         for tick in 1..=LAST_TICK + 1 {
             for process in 0..self.processes.len() {
                 run.release(process, tick);
                 let Some(event) = self.at(process, tick) else { continue };
                 let Some(message) = self.origin(&self.events[event].message) else { continue };
                 if event == message {
-                    let is_broadcast = |event: &usize| self.events[*event].kind == EventKind::Broadcast;
-                    run.record_causes(
-                        process,
-                        message,
-                        (self.lane(process).start..event).filter(is_broadcast).collect(),
-                    );
+                    run.record_causes(process, message, self.earlier_broadcasts(process, event));
                 }
                 run.held[process].push(Delivery { message, arrived: tick, delivered: tick, awaited: None });
                 run.release(process, tick);
             }
         }
+
         BroadcastRun {
             against_fifo: run.inversion(&|message| run.earlier[message].clone()),
             against_causal: run.inversion(&|message| run.causes[message].clone()),
             against_total: run.inversion(&|message| run.numbered_before(message)),
             deliveries: run.deliveries,
         }
+    }
+
+    fn earlier_broadcasts(&self, process: usize, event: usize) -> Vec<usize> {
+        (self.lane(process).start..event).filter(|earlier| self.events[*earlier].kind == EventKind::Broadcast).collect()
     }
 }
 

@@ -71,30 +71,47 @@ impl Diagram {
     /// Fails if a channel is not FIFO.
     pub fn snapshot(&self, initiator: usize, start: u8) -> Result<Snapshot, Overtaking> {
         let arrows = self.arrows();
+        self.check_fifo(&arrows)?;
+
         let n = self.processes.len();
-        let channel = |arrow: &[usize; 2]| arrow.map(|event| self.events[event].process);
-        for (nth, fast) in arrows.iter().enumerate() {
-            if let Some(slow) = arrows[nth..].iter().find(|slow| channel(slow) == channel(fast) && slow[0] < fast[0]) {
-                return Err(Overtaking { fast: fast[1], slow: slow[1] });
-            }
-        }
         let mut cut = vec![u8::MAX; n];
-        let mut waiting = (0..n).collect::<Vec<_>>();
+        let mut waiting: Vec<usize> = (0..n).collect();
         let mut markers = Vec::new();
         cut[initiator] = start.min(LAST_TICK);
         while let Some(from) = waiting.iter().copied().min_by_key(|process| cut[*process]) {
             waiting.retain(|process| *process != from);
             let sent = cut[from];
             for to in (0..n).filter(|to| *to != from) {
-                let mut received = (sent + MARKER_TICKS).min(LAST_TICK);
-                for arrow in arrows.iter().filter(|arrow| channel(arrow) == [from, to]) {
-                    let [left, arrived] = arrow.map(|event| self.events[event].tick);
-                    received = if left <= sent { received.max(arrived) } else { received.min(arrived - 1) };
-                }
+                let received = self.marker_arrival(&arrows, [from, to], sent);
                 markers.push(Marker { from, to, sent, received });
                 cut[to] = cut[to].min(received);
             }
         }
         Ok(Snapshot { cut, markers })
+    }
+
+    /// Returns an arrow's sending and receiving process.
+    fn channel(&self, arrow: &[usize; 2]) -> [usize; 2] {
+        arrow.map(|event| self.events[event].process)
+    }
+
+    fn check_fifo(&self, arrows: &[[usize; 2]]) -> Result<(), Overtaking> {
+        for (nth, fast) in arrows.iter().enumerate() {
+            let is_overtaken = |slow: &&[usize; 2]| self.channel(slow) == self.channel(fast) && slow[0] < fast[0];
+            if let Some(slow) = arrows[nth..].iter().find(is_overtaken) {
+                return Err(Overtaking { fast: fast[1], slow: slow[1] });
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns when a marker arrives: after the channel's earlier messages, and before its later ones.
+    fn marker_arrival(&self, arrows: &[[usize; 2]], channel: [usize; 2], sent: u8) -> u8 {
+        let mut received = (sent + MARKER_TICKS).min(LAST_TICK);
+        for arrow in arrows.iter().filter(|arrow| self.channel(arrow) == channel) {
+            let [left, arrived] = arrow.map(|event| self.events[event].tick);
+            received = if left <= sent { received.max(arrived) } else { received.min(arrived - 1) };
+        }
+        received
     }
 }

@@ -18,15 +18,17 @@ fn attempt(rng: &mut SimRng, is_broadcast: bool) -> Option<Diagram> {
         let is_exact = is_broadcast || name == 'A';
         Process { name, skew_ms: if is_exact { 0 } else { i32::from(draw(0, 8)) * 10 - 40 } }
     });
-    let (kind, n_messages, delay_max) =
-        if is_broadcast { (EventKind::Broadcast, 3, 10) } else { (EventKind::Send, 4, 4) };
+    let kind = if is_broadcast { EventKind::Broadcast } else { EventKind::Send };
+    let n_messages = if is_broadcast { 3 } else { 4 };
+    let delay_max = if is_broadcast { 10 } else { 4 };
+
     let mut events = Vec::new();
     let mut tick = draw(1, 2);
     for nth in 1..=n_messages {
         let sender = usize::from(draw(0, 2));
         let message = format!("m{nth}");
-        let only = usize::from(draw(1, 2));
-        for offset in (1..=2).filter(|offset| is_broadcast || *offset == only) {
+        let receiver_offset = usize::from(draw(1, 2));
+        for offset in (1..=2).filter(|offset| is_broadcast || *offset == receiver_offset) {
             let process = (sender + offset) % 3;
             let tick = tick + draw(2, delay_max);
             events.push(Event { process, tick, kind: EventKind::Receive, message: message.clone() });
@@ -34,8 +36,11 @@ fn attempt(rng: &mut SimRng, is_broadcast: bool) -> Option<Diagram> {
         events.push(Event { process: sender, tick, kind, message });
         tick += draw(2, 4);
     }
-    for process in (0..3).filter(|_| !is_broadcast) {
-        events.push(Event { process, tick: draw(1, LAST_TICK), kind: EventKind::Local, message: String::new() });
+
+    if !is_broadcast {
+        for process in 0..3 {
+            events.push(Event { process, tick: draw(1, LAST_TICK), kind: EventKind::Local, message: String::new() });
+        }
     }
     Diagram::new(processes.to_vec(), events).ok()
 }

@@ -121,59 +121,72 @@ impl Diagram {
         if let Some(at) = processes.iter().position(|it| it.skew_ms.unsigned_abs() > SKEW_MAX_MS as u32) {
             return Err(format!("{}’s clock can be off by at most {SKEW_MAX_MS} ms", names[at]));
         }
+
         let mut events = Vec::<Event>::new();
         let mut labels = Vec::new();
         for (nth, event) in unsorted.into_iter().enumerate() {
             if !(1..=LAST_TICK).contains(&event.tick) {
                 return Err(format!("times run from 1 to {LAST_TICK}"));
             }
-            match events.binary_search_by_key(&(event.process, event.tick), |it| (it.process, it.tick)) {
-                Ok(_) => {
-                    let name = &names[event.process];
-                    let tick = event.tick;
-                    return Err(format!("{name} has two events at time {tick}; move one of them"));
-                }
-                Err(at) => {
-                    events.insert(at, event);
-                    labels.insert(at, given.get(nth).cloned().unwrap_or_default());
-                }
-            }
+            let Err(at) = events.binary_search_by_key(&(event.process, event.tick), |it| (it.process, it.tick)) else {
+                return Err(format!(
+                    "{} has two events at time {}; move one of them",
+                    names[event.process], event.tick
+                ));
+            };
+            events.insert(at, event);
+            labels.insert(at, given.get(nth).cloned().unwrap_or_default());
         }
+
         let diagram = Diagram { processes, names, events, labels };
         (0..diagram.events.len()).try_for_each(|event| diagram.check_message(event))?;
         Ok(diagram)
     }
 
     fn check_message(&self, index: usize) -> Result<(), String> {
-        let Event { process, tick, kind, message } = &self.events[index];
+        let event = &self.events[index];
+        let Event { kind, message, .. } = event;
         if self.is_broadcast() && matches!(kind, EventKind::Local | EventKind::Send) {
             return Err("a diagram with `bcast` can have only `bcast` and `recv` events".to_owned());
         }
         if *kind == EventKind::Local {
             return Ok(());
         }
+
         let Some(origin) = self.origin(message) else {
             return Err(format!("nobody sends {message}; add `send({message})` to another process"));
         };
-        let sent = &self.events[origin];
+        let checked = if *kind == EventKind::Receive {
+            check_receipt(&self.events[origin], event)
+        } else if origin != index {
+            Err("is sent twice; give each message its own name")
+        } else {
+            self.check_arrivals(event)
+        };
+        checked.map_err(|problem| format!("{message} {problem}"))
+    }
+
+    /// Checks that a message arrives as often as it should. An error continues a sentence that names the message.
+    fn check_arrivals(&self, sent: &Event) -> Result<(), &'static str> {
+        let message = &sent.message;
         let n_receipts = self.receipts(message).count();
+        if sent.kind == EventKind::Send {
+            return match n_receipts {
+                0 => Err(
+                    "never arrives; add its `recv`, or write a lost message as `local`, which has the same timestamps",
+                ),
+                1 => Ok(()),
+                _ => Err("arrives twice; send one message to each receiver, or use `bcast`"),
+            };
+        }
+
         let reaches = |other: usize| self.receipts(message).any(|receipt| self.events[receipt].process == other);
         let n_reached = (0..self.processes.len()).filter(|other| reaches(*other)).count();
-        let problem = match kind {
-            EventKind::Receive if sent.process == *process => "must go to another process",
-            EventKind::Receive if *tick <= sent.tick => "must arrive after it is sent",
-            EventKind::Receive => return Ok(()),
-            _ if origin != index => "is sent twice; give each message its own name",
-            EventKind::Send if n_receipts == 0 => {
-                "never arrives; add its `recv`, or write a lost message as `local`, which has the same timestamps"
-            }
-            EventKind::Send if n_receipts > 1 => "arrives twice; send one message to each receiver, or use `bcast`",
-            EventKind::Broadcast if [n_receipts, n_reached] != [self.processes.len() - 1; 2] => {
-                "needs one `recv` at every other process"
-            }
-            _ => return Ok(()),
-        };
-        Err(format!("{message} {problem}"))
+        let n_others = self.processes.len() - 1;
+        if n_receipts != n_others || n_reached != n_others {
+            return Err("needs one `recv` at every other process");
+        }
+        Ok(())
     }
 
     pub fn processes(&self) -> &[Process] {
@@ -246,4 +259,15 @@ impl Diagram {
     pub fn find(&self, name: &str) -> Option<usize> {
         (0..self.events.len()).find(|event| self.name(*event) == name)
     }
+}
+
+/// Checks where and when a message arrives. An error continues a sentence that names the message.
+fn check_receipt(sent: &Event, received: &Event) -> Result<(), &'static str> {
+    if received.process == sent.process {
+        return Err("must go to another process");
+    }
+    if received.tick <= sent.tick {
+        return Err("must arrive after it is sent");
+    }
+    Ok(())
 }

@@ -42,6 +42,7 @@ impl FromStr for Diagram {
         let mut events = Vec::new();
         let mut labels = Vec::new();
         let is_timed = text.contains('@');
+
         for line in text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty()) {
             let Some((head, rest)) = line.split_once(':') else {
                 return Err(format!("`{}` needs a process and a colon in front, as in `A: local@1`", quote(line)));
@@ -50,6 +51,7 @@ impl FromStr for Diagram {
             if names.contains(&name) {
                 return Err(format!("{name} has two lines; join them"));
             }
+
             let rest = rest.replace(" = ", "=");
             for word in rest.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty()) {
                 let (label, unnamed) = split_label(word);
@@ -57,23 +59,15 @@ impl FromStr for Diagram {
                     return Err(format!("two events are called {label}; rename one"));
                 }
                 labels.push(label);
-                events.push(event(&unnamed, names.len()).ok_or_else(|| {
-                    format!(
-                        "`{}` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to \
-                         {NAME_MAX} characters for a message and {LABEL_MAX} for an event’s name, as in `b=send(m1)`",
-                        quote(word)
-                    )
-                })?);
+                events.push(event(&unnamed, names.len()).ok_or_else(|| not_an_event(word))?);
                 if is_timed && !word.contains('@') {
-                    return Err(format!(
-                        "`{}` has no tick; give one such as `@2` to all events or to none",
-                        quote(word)
-                    ));
+                    return Err(missing_tick(word));
                 }
             }
             names.push(name);
             skews.push(skew_ms);
         }
+
         if !is_timed {
             schedule(&mut events)?;
         }
@@ -82,16 +76,22 @@ impl FromStr for Diagram {
     }
 }
 
+fn not_an_event(word: &str) -> String {
+    format!(
+        "`{}` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to {NAME_MAX} characters for a \
+         message and {LABEL_MAX} for an event’s name, as in `b=send(m1)`",
+        quote(word)
+    )
+}
+
+fn missing_tick(word: &str) -> String {
+    format!("`{}` has no tick; give one such as `@2` to all events or to none", quote(word))
+}
+
 /// Gives each event the first tick after its process's previous event and its message's sending, and then spreads the
 /// ticks over the diagram.
 fn schedule(events: &mut [Event]) -> Result<(), String> {
-    let cause = |(nth, event): (usize, &Event)| {
-        let previous = nth.checked_sub(1).filter(|previous| events[*previous].process == event.process);
-        let is_origin =
-            |it: &Event| it.kind != EventKind::Receive && it.message == event.message && it.process != event.process;
-        [previous, (event.kind == EventKind::Receive).then(|| events.iter().position(is_origin)).flatten()]
-    };
-    let causes: Vec<[Option<usize>; 2]> = events.iter().enumerate().map(cause).collect();
+    let causes: Vec<[Option<usize>; 2]> = (0..events.len()).map(|nth| direct_causes(events, nth)).collect();
     // Each pass settles one more tick.
     for _ in 0..=LAST_TICK {
         for (nth, causes) in causes.iter().enumerate() {
@@ -99,6 +99,7 @@ fn schedule(events: &mut [Event]) -> Result<(), String> {
             events[nth].tick = latest.unwrap_or_default().saturating_add(1);
         }
     }
+
     let last = events.iter().map(|event| usize::from(event.tick)).max().unwrap_or(1);
     if last > usize::from(LAST_TICK) {
         return Err(if last > events.len() {
@@ -107,9 +108,26 @@ fn schedule(events: &mut [Event]) -> Result<(), String> {
             format!("more than {LAST_TICK} events must follow one another; remove some")
         });
     }
-    let spread = |tick: u8| (usize::from(2 * tick - 1) * usize::from(LAST_TICK) / (2 * last) + 1) as u8;
-    events.iter_mut().for_each(|event| event.tick = spread(event.tick));
+
+    // Each tick moves to the middle of its equal share of the diagram.
+    for event in events {
+        event.tick = (usize::from(2 * event.tick - 1) * usize::from(LAST_TICK) / (2 * last) + 1) as u8;
+    }
     Ok(())
+}
+
+/// Returns the previous event of the same process and, for a receipt, the sending of its message.
+fn direct_causes(events: &[Event], nth: usize) -> [Option<usize>; 2] {
+    let event = &events[nth];
+    let previous = nth.checked_sub(1).filter(|previous| events[*previous].process == event.process);
+    if event.kind != EventKind::Receive {
+        return [previous, None];
+    }
+
+    let sending = events.iter().position(|other| {
+        other.kind != EventKind::Receive && other.message == event.message && other.process != event.process
+    });
+    [previous, sending]
 }
 
 fn quote(text: &str) -> String {
@@ -142,20 +160,29 @@ fn process(text: &str) -> Result<(String, i32), String> {
 
 /// Chooses a different capital letter for each process: its initial if all have one, or else the first free one.
 fn letters(names: &[String]) -> Vec<char> {
-    let initial = |name: &String| name.chars().next().map(|c| c.to_ascii_uppercase()).filter(char::is_ascii_uppercase);
-    let own = |name: &String| {
-        let is_unique = names.iter().filter(|other| initial(other) == initial(name)).count() == 1;
-        let is_capital = matches!(name.as_bytes(), [b'A'..=b'Z']);
-        // The second event of P1 must not be called p2.
-        initial(name).filter(|_| is_capital || is_unique && !name.contains(char::is_numeric))
-    };
     // A mix of initials and free letters would look arbitrary.
-    let has_initials = names.iter().all(|name| own(name).is_some());
-    let taken: Vec<Option<char>> =
-        names.iter().map(|name| own(name).filter(|_| has_initials || name.len() == 1)).collect();
+    let has_initials = names.iter().all(|name| usable_initial(name, names).is_some());
+    let taken: Vec<Option<char>> = names
+        .iter()
+        .map(|name| if has_initials || name.len() == 1 { usable_initial(name, names) } else { None })
+        .collect();
+
     let mut free = ('A'..='Z').filter(|letter| !taken.contains(&Some(*letter)));
     // The letters run out only for far more processes than a diagram may have.
     taken.iter().map(|own| own.or_else(|| free.next()).unwrap_or('Z')).collect()
+}
+
+/// Returns the initial of `name`, if it can stand for that process among `names`.
+fn usable_initial(name: &str, names: &[String]) -> Option<char> {
+    let is_capital = matches!(name.as_bytes(), [b'A'..=b'Z']);
+    let is_unique = names.iter().filter(|other| initial(other) == initial(name)).count() == 1;
+    // The second event of P1 must not be called p2.
+    let has_number = name.contains(char::is_numeric);
+    if is_capital || is_unique && !has_number { initial(name) } else { None }
+}
+
+fn initial(name: &str) -> Option<char> {
+    name.chars().next().map(|c| c.to_ascii_uppercase()).filter(char::is_ascii_uppercase)
 }
 
 /// Splits a word into the event's name, which may be empty, and the event without it.

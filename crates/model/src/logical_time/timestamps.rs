@@ -51,10 +51,13 @@ impl Diagram {
         for index in self.in_time_order() {
             let event = &self.events[index];
             let mut now = if index > self.lane(event.process).start { stamps[index - 1].clone() } else { zero.clone() };
-            if let Some(origin) = self.origin(&event.message).filter(|_| event.kind == EventKind::Receive) {
+            if event.kind == EventKind::Receive
+                && let Some(origin) = self.origin(&event.message)
+            {
                 now.lamport = now.lamport.max(stamps[origin].lamport);
                 now.vector.iter_mut().zip(&stamps[origin].vector).for_each(|(own, sent)| *own = *sent.max(own));
             }
+
             now.lamport += 1;
             now.vector[event.process] += 1;
             now.wall_ms = START_MS + i32::from(event.tick) * TICK_MS + self.processes[event.process].skew_ms;

@@ -24,38 +24,57 @@ impl Binomial {
         let mode = (u64::from(n) + 1) * u64::from(ppm) / 1_000_000;
         let mode = (mode as u32).min(n);
         let odds = f64::from(ppm) / f64::from(1_000_000 - ppm);
-        let mut weights = Vec::new();
-        let mut weight = 1.0;
-        let mut first = mode;
-        while first > 0 && weight > WEIGHT_MIN {
-            weight *= f64::from(first) / f64::from(n - first + 1) / odds;
-            weights.push(weight);
-            first -= 1;
-        }
-        weights.reverse();
+
+        let mut weights = weights_below(mode, n, odds);
+        let first = mode - weights.len() as u32;
         weights.push(1.0);
-        let mut weight = 1.0;
-        let mut last = mode;
-        while last < n && weight > WEIGHT_MIN {
-            weight *= f64::from(n - last) / f64::from(last + 1) * odds;
-            weights.push(weight);
-            last += 1;
-        }
-        let all: f64 = weights.iter().sum();
-        let mut sum = 0.0;
-        weights.pop();
-        let cdf = weights.iter().map(|weight| {
-            sum += weight;
-            // Scale to 2^64; the cast saturates.
-            (sum / all * 18_446_744_073_709_551_616.0) as u64
-        });
-        Binomial { first, cdf: cdf.collect() }
+        push_weights_above(&mut weights, mode, n, odds);
+        Binomial { first, cdf: cumulative(weights) }
     }
 
     /// Maps a uniformly random word to a number of successes.
     pub fn draw(&self, word: u64) -> u32 {
         self.first + self.cdf.partition_point(|limit| *limit <= word) as u32
     }
+}
+
+/// Returns the weights of the counts below `mode`, relative to the mode's, in ascending order of count.
+fn weights_below(mode: u32, n: u32, odds: f64) -> Vec<f64> {
+    let mut weights = Vec::new();
+    let mut weight = 1.0;
+    let mut count = mode;
+    while count > 0 && weight > WEIGHT_MIN {
+        weight *= f64::from(count) / f64::from(n - count + 1) / odds;
+        weights.push(weight);
+        count -= 1;
+    }
+    weights.reverse();
+    weights
+}
+
+/// Appends the weights of the counts above `mode`, relative to the mode's.
+fn push_weights_above(weights: &mut Vec<f64>, mode: u32, n: u32, odds: f64) {
+    let mut weight = 1.0;
+    let mut count = mode;
+    while count < n && weight > WEIGHT_MIN {
+        weight *= f64::from(n - count) / f64::from(count + 1) * odds;
+        weights.push(weight);
+        count += 1;
+    }
+}
+
+/// Returns the cumulative probabilities scaled to 2^64, without the last, which is 1.
+fn cumulative(mut weights: Vec<f64>) -> Vec<u64> {
+    let all: f64 = weights.iter().sum();
+    weights.pop();
+
+    let mut sum = 0.0;
+    let cdf = weights.iter().map(|weight| {
+        sum += weight;
+        // The cast saturates.
+        (sum / all * 18_446_744_073_709_551_616.0) as u64
+    });
+    cdf.collect()
 }
 
 #[cfg(test)]

@@ -31,31 +31,59 @@ pub fn hit_ratio(policy: EvictionPolicy, capacity: u32, n_keys: u32, zipf: u16) 
     let weights = || (1..=n_keys.max(1)).map(|rank| f64::from(zipf::weight(rank, zipf)));
     let sum: f64 = weights().sum();
     let probabilities: Vec<f64> = weights().map(|weight| weight / sum).collect();
-    // The probability that a key of popularity p is cached for characteristic time T, and its derivative in T.
-    let occupancy: fn(f64, f64) -> (f64, f64) = match policy {
-        EvictionPolicy::Lru => |p, time| {
-            let absent = libm::exp(-p * time);
-            (1.0 - absent, p * absent)
-        },
-        EvictionPolicy::Fifo => |p, time| (p * time / (1.0 + p * time), p / ((1.0 + p * time) * (1.0 + p * time))),
+
+    let occupancy: OccupancyFn = match policy {
+        EvictionPolicy::Lru => lru_occupancy,
+        EvictionPolicy::Fifo => fifo_occupancy,
         EvictionPolicy::Lfu => return Some(probabilities.iter().take(capacity as usize).sum()),
         _ => return None,
     };
     if capacity >= n_keys {
         return Some(1.0);
     }
+
+    let time = characteristic_time(&probabilities, capacity, occupancy);
+    Some(probabilities.iter().map(|p| p * occupancy(*p, time).probability).sum())
+}
+
+/// The probability that a key is cached, and its derivative in the characteristic time.
+struct Occupancy {
+    probability: f64,
+    growth: f64,
+}
+
+/// A policy's occupancy for a key of popularity `p`, at a characteristic time.
+type OccupancyFn = fn(p: f64, time: f64) -> Occupancy;
+
+fn lru_occupancy(p: f64, time: f64) -> Occupancy {
+    let absent = libm::exp(-p * time);
+    Occupancy { probability: 1.0 - absent, growth: p * absent }
+}
+
+fn fifo_occupancy(p: f64, time: f64) -> Occupancy {
+    let cycle = 1.0 + p * time;
+    Occupancy { probability: p * time / cycle, growth: p / (cycle * cycle) }
+}
+
+/// Returns the characteristic time at which the keys' occupancies add up to `capacity`.
+fn characteristic_time(probabilities: &[f64], capacity: u32, occupancy: OccupancyFn) -> f64 {
     // The sum is concave, so Newton's method converges from below without overshooting.
     let mut time = f64::from(capacity);
     for _ in 0..STEPS_MAX {
-        let (filled, growth) =
-            probabilities.iter().map(|p| occupancy(*p, time)).fold((0.0, 0.0), |a, b| (a.0 + b.0, a.1 + b.1));
+        let mut filled = 0.0;
+        let mut growth = 0.0;
+        for key in probabilities.iter().map(|p| occupancy(*p, time)) {
+            filled += key.probability;
+            growth += key.growth;
+        }
+
         let missing = f64::from(capacity) - filled;
         if missing < TOLERANCE || growth <= 0.0 {
             break;
         }
         time += missing / growth;
     }
-    Some(probabilities.iter().map(|p| p * occupancy(*p, time).0).sum())
+    time
 }
 
 /// Returns the smallest LRU capacity that reaches a hit ratio, by Che's approximation. Caching all keys reaches any

@@ -103,7 +103,10 @@ impl Service {
     }
 
     fn responses(&self) -> Option<ClosedForm> {
-        let servers = u16::try_from(self.servers).ok().filter(|_| self.is_stable())?;
+        let servers = u16::try_from(self.servers).ok()?;
+        if !self.is_stable() {
+            return None;
+        }
         Some(response(servers, f64::from(self.load), self.work))
     }
 

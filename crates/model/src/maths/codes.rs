@@ -7,11 +7,14 @@
 use crate::error_codes::{Block, CheckOutcome, Code, N_BITS, crc, hamming};
 use crate::maths::confidence::Share;
 pub use crate::maths::deprecated::in_maths_codes::*;
-use crate::prng::stream;
+use crate::prng::{SimRng, stream};
 use rand_xoshiro::rand_core::Rng;
 
 /// Number of random error patterns sampled when exact counting is not possible.
 pub const N_SAMPLED: u32 = 10_000;
+
+/// The check bytes of the Reed–Solomon code. Repairing an erasure takes one, and repairing an error takes two.
+const N_CHECK_BYTES: u32 = 4;
 
 /// A fraction of all error patterns.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -38,26 +41,43 @@ pub struct OutcomeRates {
 /// Returns the outcome rates when the last `n_lost` message bytes are erased and `n_flips` (at least 1) of the other
 /// bits flip.
 pub fn outcome_rates(code: Code, message: u64, n_flips: u32, n_lost: u32) -> OutcomeRates {
-    let always = |outcome| exact(|other| if other == outcome { 1.0 } else { 0.0 });
+    if n_lost > 0 && code != Code::ReedSolomon {
+        return always(CheckOutcome::Noticed);
+    }
     match code {
-        Code::ReedSolomon if 2 * n_flips + n_lost <= 4 => always(CheckOutcome::Repaired),
-        Code::ReedSolomon if n_lost > 4 => always(CheckOutcome::Noticed),
+        Code::ReedSolomon if 2 * n_flips + n_lost <= N_CHECK_BYTES => always(CheckOutcome::Repaired),
+        Code::ReedSolomon if n_lost > N_CHECK_BYTES => always(CheckOutcome::Noticed),
         Code::ReedSolomon => sampled(code, message, n_flips, n_lost),
-        _ if n_lost > 0 => always(CheckOutcome::Noticed),
         Code::Parity if n_flips % 2 == 1 => always(CheckOutcome::Noticed),
         Code::Parity => always(CheckOutcome::Unnoticed),
-        Code::Sum => counted(&counts(sum_effects(message), n_flips, u8::wrapping_add), |sum| match sum {
-            0 => CheckOutcome::Unnoticed,
-            _ => CheckOutcome::Noticed,
-        }),
-        Code::Hamming => counted(&counts(hamming_effects(), n_flips, |a, b| a ^ b), |syndrome| match syndrome {
-            _ if n_flips == 1 => CheckOutcome::Repaired,
-            0 if n_flips.is_multiple_of(2) => CheckOutcome::Unnoticed,
-            syndrome if n_flips % 2 == 1 && u32::from(syndrome) <= hamming::PLACES => CheckOutcome::Misrepaired,
-            _ => CheckOutcome::Noticed,
-        }),
+        Code::Sum => counted(&counts(sum_effects(message), n_flips, u8::wrapping_add), sum_outcome),
+        Code::Hamming => {
+            let syndromes = counts(hamming_effects(), n_flips, |a, b| a ^ b);
+            counted(&syndromes, |syndrome| hamming_outcome(syndrome, n_flips))
+        }
         Code::Crc if n_flips < crc::DISTANCE => always(CheckOutcome::Noticed),
         Code::Crc => sampled(code, message, n_flips, 0),
+    }
+}
+
+fn always(outcome: CheckOutcome) -> OutcomeRates {
+    exact(|other| if other == outcome { 1.0 } else { 0.0 })
+}
+
+fn sum_outcome(difference: u8) -> CheckOutcome {
+    if difference == 0 { CheckOutcome::Unnoticed } else { CheckOutcome::Noticed }
+}
+
+fn hamming_outcome(syndrome: u8, n_flips: u32) -> CheckOutcome {
+    let is_odd = n_flips % 2 == 1;
+    if n_flips == 1 {
+        CheckOutcome::Repaired
+    } else if !is_odd && syndrome == 0 {
+        CheckOutcome::Unnoticed
+    } else if is_odd && u32::from(syndrome) <= hamming::PLACES {
+        CheckOutcome::Misrepaired
+    } else {
+        CheckOutcome::Noticed
     }
 }
 
@@ -109,22 +129,11 @@ fn counted(counts: &[f64; 256], outcome: impl Fn(u8) -> CheckOutcome) -> Outcome
 
 fn sampled(code: Code, message: u64, n_flips: u32, n_lost: u32) -> OutcomeRates {
     let mut rng = stream(1, "codes", "flips");
-    // The lowest bits belong to the last bytes, which are erased.
-    let first = u64::from(8 * n_lost);
-    let n_bits = u64::from(N_BITS + code.n_check()) - first;
-    let mut flips = || {
-        let mut flips = Block::default();
-        while flips.message.count_ones() + flips.check.count_ones() < n_flips {
-            match first + rng.next_u64() % n_bits {
-                bit @ 0..64 => flips.message |= 1 << bit,
-                bit => flips.check |= 1 << (bit - 64),
-            }
-        }
-        flips
-    };
     let [mut repaired, mut detected, mut corrupted] = [Share { hits: 0, trials: N_SAMPLED }; 3];
     for _ in 0..N_SAMPLED {
-        let share = match code.transmit(message, flips(), n_lost).0 {
+        let flips = random_flips(&mut rng, code, n_flips, n_lost);
+        let (outcome, _) = code.transmit(message, flips, n_lost);
+        let share = match outcome {
             CheckOutcome::Unchanged | CheckOutcome::Repaired => &mut repaired,
             CheckOutcome::Noticed => &mut detected,
             CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => &mut corrupted,
@@ -136,6 +145,22 @@ fn sampled(code: Code, message: u64, n_flips: u32, n_lost: u32) -> OutcomeRates 
         noticed: Fraction::Sampled(detected),
         fooled: Fraction::Sampled(corrupted),
     }
+}
+
+/// Draws `n_flips` different bits of a block, outside its erased bytes.
+fn random_flips(rng: &mut SimRng, code: Code, n_flips: u32, n_lost: u32) -> Block {
+    // The lowest bits belong to the last bytes, which are erased.
+    let first = u64::from(8 * n_lost);
+    let n_bits = u64::from(N_BITS + code.n_check()) - first;
+
+    let mut flips = Block::default();
+    while flips.message.count_ones() + flips.check.count_ones() < n_flips {
+        match first + rng.next_u64() % n_bits {
+            bit @ 0..64 => flips.message |= 1 << bit,
+            bit => flips.check |= 1 << (bit - 64),
+        }
+    }
+    flips
 }
 
 #[cfg(test)]

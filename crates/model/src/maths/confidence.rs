@@ -81,7 +81,9 @@ pub fn wilson(hits: u32, trials: u32) -> (Probability, Probability) {
         return (Probability::DOWN, Probability::UP);
     }
     let n = f64::from(trials);
-    let (hits, misses) = (f64::from(hits.min(trials)), f64::from(trials.saturating_sub(hits)));
+    let misses = f64::from(trials.saturating_sub(hits));
+    let hits = f64::from(hits.min(trials));
+
     let square = Z_975 * Z_975;
     let spread = Z_975 * (hits * misses / n + square / 4.0).sqrt();
     let upper = |count: f64| ((count + (square / 2.0 + spread)) / (n + square)).min(1.0);

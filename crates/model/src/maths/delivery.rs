@@ -48,8 +48,9 @@ pub fn sample_deliveries(loss_percent: u8, n_messages: u32, seed: u64) -> Option
 /// Simulates messages with exponential processing times, and counts those that are redelivered.
 pub fn sample_redeliveries(visibility_timeout: Tick, work: Tick, n_messages: u32, seed: u64) -> Share {
     let mut times = stream(seed, "delivery", "work");
-    let mut is_slow = || exponential_f64(work.0 as f64, &mut times) > visibility_timeout.0 as f64;
-    Share { hits: (0..n_messages).filter(|_| is_slow()).count() as u32, trials: n_messages }
+    let durations = (0..n_messages).map(|_| exponential_f64(work.0 as f64, &mut times));
+    let n_slow = durations.filter(|duration| *duration > visibility_timeout.0 as f64).count();
+    Share { hits: n_slow as u32, trials: n_messages }
 }
 
 #[cfg(test)]

@@ -131,33 +131,49 @@ impl Deriver<'_> {
             self.steps.push(Step { path: path.clone(), given: Vec::new(), rule, value });
             return Some(Term::Known(path, value));
         }
-        let term = match (block, block.as_bridge()) {
-            (Block::Component(name), _) => return Some(self.leaf(name, path)),
-            (_, Some(names)) => {
-                let [a, b, c, d] = [0, 1, 2, 3].map(|i| self.leaf(&names[i], path.child(i)));
-                let pair = |k, one: &Term, other: &Term| Term::AtLeast(k, vec![one.clone(), other.clone()]);
-                let cases = [pair(2, &pair(1, &a, &b), &pair(1, &c, &d)), pair(1, &pair(2, &a, &c), &pair(2, &b, &d))];
-                Term::Bridge(names[4].clone(), Box::new(cases))
-            }
-            (Block::Replicas { k, n, of }, _) => {
-                Term::AtLeast((*k).into(), vec![self.reduce(of, path.child(0))?; (*n).into()])
-            }
-            _ => {
-                let members = block.children().iter().enumerate().map(|(i, member)| self.reduce(member, path.child(i)));
-                let members: Vec<Term> = members.collect::<Option<_>>()?;
-                match block {
-                    Block::Parallel(_) => Term::AtLeast(1, members),
-                    Block::KOfN { k, .. } => Term::AtLeast((*k).into(), members),
-                    _ => Term::AtLeast(members.len(), members),
-                }
-            }
+        if let Block::Component(name) = block {
+            return Some(self.leaf(name, path));
+        }
+        let term = match block.as_bridge() {
+            Some(names) => self.bridge_term(&names, &path),
+            None => self.group_term(block, &path)?,
         };
+
         let inside = block.drawn_components();
-        if inside.iter().any(|name| count(&inside, name) < count(&self.drawn, name)) {
+        let shares_a_component = inside.iter().any(|name| count(&inside, name) < count(&self.drawn, name));
+        if shares_a_component {
             return Some(term);
         }
         let value = self.solve(&term, &path, &[])?;
         Some(Term::Known(path, value))
+    }
+
+    /// Returns a bridge's two cases: with its fifth component up, and with it down.
+    fn bridge_term(&self, names: &[Name; 5], path: &BlockPath) -> Term {
+        let [a, b, c, d] = [0, 1, 2, 3].map(|i| self.leaf(&names[i], path.child(i)));
+        let both = |one: &Term, other: &Term| Term::AtLeast(2, vec![one.clone(), other.clone()]);
+        let either = |one: &Term, other: &Term| Term::AtLeast(1, vec![one.clone(), other.clone()]);
+
+        let if_up = both(&either(&a, &b), &either(&c, &d));
+        let if_down = either(&both(&a, &c), &both(&b, &d));
+        Term::Bridge(names[4].clone(), Box::new([if_up, if_down]))
+    }
+
+    /// Reduces the members of a group, and returns the term that combines them.
+    fn group_term(&mut self, block: &Block, path: &BlockPath) -> Option<Term> {
+        if let Block::Replicas { k, n, of } = block {
+            let replica = self.reduce(of, path.child(0))?;
+            return Some(Term::AtLeast((*k).into(), vec![replica; (*n).into()]));
+        }
+
+        let members = block.children().iter().enumerate().map(|(i, member)| self.reduce(member, path.child(i)));
+        let members: Vec<Term> = members.collect::<Option<_>>()?;
+        let k = match block {
+            Block::Parallel(_) => 1,
+            Block::KOfN { k, .. } => (*k).into(),
+            _ => members.len(),
+        };
+        Some(Term::AtLeast(k, members))
     }
 
     /// Returns the step for a standby group. Units with a fixed probability are simply in parallel.
@@ -253,16 +269,28 @@ impl Term {
     fn group(k: usize, mut members: Vec<Term>) -> Term {
         let k = k.saturating_sub(members.iter().filter(|member| **member == Term::Certain(true)).count());
         members.retain(|member| !matches!(member, Term::Certain(_)));
-        for i in (0..members.len()).rev().filter(|_| k == 1) {
-            let needs_all_of = |other: &Term| other.stages().iter().all(|stage| members[i].stages().contains(stage));
-            if members.iter().enumerate().any(|(j, other)| j != i && needs_all_of(other)) {
-                members.remove(i);
-            }
+        if k == 1 {
+            Term::remove_redundant(&mut members);
         }
-        match members.len() {
-            n if k == 0 || k > n => Term::Certain(k == 0),
-            1 => members.remove(0),
-            _ => Term::AtLeast(k, members),
+
+        if k == 0 {
+            Term::Certain(true)
+        } else if k > members.len() {
+            Term::Certain(false)
+        } else if members.len() == 1 {
+            members.remove(0)
+        } else {
+            Term::AtLeast(k, members)
+        }
+    }
+
+    /// Removes each parallel branch that has all the stages of another.
+    fn remove_redundant(branches: &mut Vec<Term>) {
+        for i in (0..branches.len()).rev() {
+            let needs_all_of = |other: &Term| other.stages().iter().all(|stage| branches[i].stages().contains(stage));
+            if branches.iter().enumerate().any(|(j, other)| j != i && needs_all_of(other)) {
+                branches.remove(i);
+            }
         }
     }
 

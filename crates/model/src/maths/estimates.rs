@@ -46,8 +46,10 @@ pub fn retries_in_layers(attempts: u32, layers: u32) -> Option<u64> {
 /// Total delay of exponential backoff without jitter, d·(2ʳ − 1), for `retries` retries whose delay starts at `first`
 /// and doubles (Metcalfe and Boggs 1976). Returns `None` on overflow.
 pub fn backoff(first: Tick, retries: u32) -> Option<Tick> {
-    let doubled = 1u64.checked_shl(retries).filter(|_| retries < 63)?;
-    first.0.checked_mul(doubled - 1).map(Tick)
+    if retries >= 63 {
+        return None;
+    }
+    first.0.checked_mul((1 << retries) - 1).map(Tick)
 }
 
 /// Token bucket bound, b + r·t: the most requests admitted in `time` by an initially full bucket of size b with refill

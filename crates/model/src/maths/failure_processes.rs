@@ -67,21 +67,18 @@ impl Processes {
         common_cause: CommonCause,
         replaced: Option<(&Name, Probability)>,
     ) -> Processes {
-        // A valid diagram has a spec for every name.
-        let parameters = |i: usize| {
-            let name = &structure.instances[i].name;
-            let spec = diagram.spec(name);
-            let own = || spec.map_or(Probability::UP, Probability::from_spec);
-            (replaced.filter(|(other, _)| *other == name).map_or_else(own, |it| it.1), spec.and_then(|it| it.mttr()))
-        };
+        let parameters = |i: usize| availability_and_mttr(diagram, &structure.instances[i].name, replaced);
+        let has_common_cause = common_cause != CommonCause::NONE;
+
         let n = structure.instances.len();
         let mut processes = Processes { all: Vec::new(), own: Vec::new(), shared: vec![None; n] };
-        let has_common_cause = common_cause != CommonCause::NONE;
         for (i, instance) in structure.instances.iter().enumerate() {
             let (probability, mttr) = parameters(i);
-            let group = structure.groups.iter().find(|group| has_common_cause && group.contains(&i));
             let process =
                 Process { id: instance.id.clone(), is_shared: false, probability, mttrs: vec![mttr], n_repairs: 1 };
+            let group = structure.groups.iter().find(|group| has_common_cause && group.contains(&i));
+
+            // A group's shared process goes just before that of its first member.
             if let Some(group) = group
                 && group.first() == Some(&i)
             {
@@ -92,6 +89,7 @@ impl Processes {
                 let probability = common_cause.shared_part(&members);
                 processes.all.push(Process { is_shared: true, probability, mttrs, ..process.clone() });
             }
+
             processes.own.push(processes.all.len());
             processes.all.push(match group {
                 Some(_) => Process { probability: common_cause.independent_part(probability), ..process },
@@ -128,6 +126,20 @@ pub(super) fn geometric_mean(members: &[Probability]) -> Probability {
     // This is −∞ if a member never fails, in which case there is no common-cause failure.
     let mean = members.iter().map(logarithm).sum::<f64>() / members.len() as f64;
     Probability { up: -libm::expm1(mean), down: libm::exp(mean) }
+}
+
+fn availability_and_mttr(
+    diagram: &Diagram,
+    name: &Name,
+    replaced: Option<(&Name, Probability)>,
+) -> (Probability, Option<Tick>) {
+    let spec = diagram.spec(name);
+    let availability = match replaced {
+        Some((other, availability)) if other == name => availability,
+        // A valid diagram has a spec for every name.
+        _ => spec.map_or(Probability::UP, Probability::from_spec),
+    };
+    (availability, spec.and_then(|spec| spec.mttr()))
 }
 
 #[cfg(test)]

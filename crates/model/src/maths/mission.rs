@@ -155,19 +155,24 @@ impl Mission {
 
     /// Returns the first time at which the system falls from above one component's reliability to below it.
     pub fn crossover(&self, component: Life) -> Option<f64> {
-        // Odds keep their precision at both ends. The margin ignores rounding error between equal curves.
-        let beats = |a: Probability, b: Probability, margin: f64| a.up * b.down > b.up * a.down * (1.0 + margin);
+        const NEGLIGIBLE: f64 = 1e-12;
+        // The margin ignores rounding error between equal curves.
+        const MARGIN: f64 = 1e-9;
+
         let mut ahead_at = None;
         for t in self.times(0.1) {
             let system = self.reliability(t);
             let one = component.reliability(t);
-            match ahead_at {
-                _ if one.up < 1e-12 => break,
-                _ if beats(system, one, 1e-9) => ahead_at = Some(t),
-                Some(from) if beats(one, system, 1e-9) => {
-                    return Some(bisect(from, t, |t| beats(component.reliability(t), self.reliability(t), 0.0)));
-                }
-                _ => {}
+            if one.up < NEGLIGIBLE {
+                break;
+            }
+
+            if beats(system, one, MARGIN) {
+                ahead_at = Some(t);
+            } else if let Some(from) = ahead_at
+                && beats(one, system, MARGIN)
+            {
+                return Some(bisect(from, t, |t| beats(component.reliability(t), self.reliability(t), 0.0)));
             }
         }
         None
@@ -223,4 +228,9 @@ impl Mission {
         terms.retain(|(coefficient, _)| *coefficient != 0);
         Some(terms)
     }
+}
+
+/// Returns whether `a` exceeds `b` by a relative `margin`. It compares odds, which keep their precision at both ends.
+fn beats(a: Probability, b: Probability, margin: f64) -> bool {
+    a.up * b.down > b.up * a.down * (1.0 + margin)
 }

@@ -271,27 +271,37 @@ impl EventSource {
         if self.probability.down <= 0.0 || self.probability.up <= 0.0 {
             return vec![(self.probability.down <= 0.0, Vec::new()); self.n_units];
         }
+
         let weights: Vec<f64> = poisson_terms(self.mttr / self.mtbf).take(self.n_units + 1).collect();
         let n_broken = self.choose(&weights);
         let mut units: Vec<_> = (0..self.n_units).map(|unit| (unit >= n_broken, Vec::new())).collect();
         let mut is_working: Vec<bool> = units.iter().map(|unit| unit.0).collect();
+
         let mut active = None;
         let mut tick = 0;
         loop {
             active = active.filter(|unit| is_working[*unit]).or_else(|| is_working.iter().position(|works| *works));
-            let rate = |unit: usize| match is_working[unit] {
-                true if active == Some(unit) => 1.0 / self.mtbf,
-                true => 0.0,
-                false => 1.0 / self.mttr,
-            };
-            let rates: Vec<f64> = (0..self.n_units).map(rate).collect();
+            let rates: Vec<f64> =
+                (0..self.n_units).map(|unit| self.standby_rate(is_working[unit], active == Some(unit))).collect();
             tick += self.exponential(1.0 / rates.iter().sum::<f64>());
             if tick >= Tick::YEAR.0 {
                 return units;
             }
+
             let unit = self.choose(&rates);
             is_working[unit] = !is_working[unit];
             units[unit].1.push(tick);
+        }
+    }
+
+    /// Returns the rate at which a unit of a standby group fails or is repaired. An idle spare does not fail.
+    fn standby_rate(&self, is_working: bool, is_active: bool) -> f64 {
+        if !is_working {
+            1.0 / self.mttr
+        } else if is_active {
+            1.0 / self.mtbf
+        } else {
+            0.0
         }
     }
 

@@ -208,23 +208,28 @@ impl Job for SamplingJob {
 
 impl SamplingJob {
     fn statistics(&self) -> PlacementSample {
-        let column = |at: usize| self.samples.iter().map(move |sample| f64::from(sample[at]) / 1e6);
-        let mean = |at: usize| Mean::from_samples(column(at)).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
-        let rms = |at: usize| {
-            let squares =
-                Mean::from_samples(column(at).map(|cv| cv * cv)).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
-            let root = |square: f64| square.max(0.0).sqrt();
-            (root(squares.value), root(squares.value - squares.half), root(squares.value + squares.half))
-        };
+        let [moved, cv_before, cv_after] =
+            [0, 1, 2].map(|column| self.samples.iter().map(move |sample| f64::from(sample[column]) / 1e6));
         PlacementSample {
-            moved: mean(0),
-            cv_before: mean(1),
-            cv_before_rms: rms(1),
-            cv_after: mean(2),
-            cv_after_rms: rms(2),
+            moved: mean_or_zero(moved),
+            cv_before: mean_or_zero(cv_before.clone()),
+            cv_before_rms: root_mean_square(cv_before),
+            cv_after: mean_or_zero(cv_after.clone()),
+            cv_after_rms: root_mean_square(cv_after),
             n_keys: self.setup.n_keys,
         }
     }
+}
+
+fn mean_or_zero(values: impl Iterator<Item = f64> + Clone) -> Mean {
+    Mean::from_samples(values).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
+}
+
+/// Returns the root mean square, and the lower and upper ends of its confidence interval.
+fn root_mean_square(values: impl Iterator<Item = f64> + Clone) -> (f64, f64, f64) {
+    let squares = mean_or_zero(values.map(|value| value * value));
+    let root = |square: f64| square.max(0.0).sqrt();
+    (root(squares.value), root(squares.value - squares.half), root(squares.value + squares.half))
 }
 
 #[cfg(test)]

@@ -174,11 +174,13 @@ impl Samples {
         let n = n.clamp(1, N_MAX);
         let r = usize::from(r.clamp(1, n));
         let w = usize::from(w.clamp(1, n));
+
         let mut replicas: [&[Legs]; N_MAX as usize] = [&[]; N_MAX as usize];
         let replicas = &mut replicas[..n.into()];
         for (trials, replica) in replicas.iter_mut().zip(&self.replicas) {
             *trials = &replica.trials[..n_trials];
         }
+
         let mut thresholds = Vec::new();
         let mut writes = Vec::with_capacity(n_trials);
         let mut reads = Vec::with_capacity(n_trials);
@@ -190,11 +192,11 @@ impl Samples {
             writes.push(write);
             reads.push(read);
         }
+
         let mut scratch = vec![OrderedF32::MIN; n_trials];
-        let mut sorted = |all| SortedTimes::new(all, &mut scratch);
-        let writes = sorted(writes);
-        let reads = sorted(reads);
-        let thresholds = sorted(thresholds);
+        let writes = SortedTimes::new(writes, &mut scratch);
+        let reads = SortedTimes::new(reads, &mut scratch);
+        let thresholds = SortedTimes::new(thresholds, &mut scratch);
         Some(Evaluated { n_trials: n_trials as u32, thresholds, writes, reads })
     }
 }

@@ -73,33 +73,32 @@ pub(super) fn has_first_part(key: &[u8], name: &[u8]) -> bool {
 /// Starts a job that distributes a day's requests over the keys, at up to two units of work per key. `kind` is `None`
 /// for imported keys, which count as mutable records.
 pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64) -> TrafficJob {
-    let n = keys.len() as u32;
-    let order = Shuffle::new(n, seed, "ranks");
-    let is_appended = kind.is_some_and(DataKind::is_appended);
-    let celebrity = match access {
-        Access::Celebrity { .. } if n > 0 => match kind {
-            Some(DataKind::Posts) => Celebrity::Name(first_part(keys.get(order.at(0) as usize)).to_vec()),
-            Some(DataKind::Sensors) => Celebrity::Name(first_part(keys.get(n as usize - 1)).to_vec()),
-            _ => Celebrity::At(order.at(0)),
-        },
-        _ => Celebrity::Absent,
-    };
-    let has_comments = kind != Some(DataKind::Sensors);
-    let traffic = Traffic { reads: vec![0; n as usize], writes: vec![0; n as usize] };
-    let phase = if n == 0 { Phase::Done } else { Phase::Weigh };
-    let groups = Groups::default();
+    let n = keys.len();
+    let order = Shuffle::new(n as u32, seed, "ranks");
+    let has_celebrity = matches!(access, Access::Celebrity { .. }) && n > 0;
+    let celebrity = if has_celebrity { choose_celebrity(kind, &keys, &order) } else { Celebrity::Absent };
+
     TrafficJob {
         access,
         keys,
         order,
-        is_appended,
-        has_comments,
+        is_appended: kind.is_some_and(DataKind::is_appended),
+        has_comments: kind != Some(DataKind::Sensors),
         celebrity,
         weights: Vec::new(),
-        groups,
-        phase,
+        groups: Groups::default(),
+        phase: if n == 0 { TrafficPhase::Done } else { TrafficPhase::Weigh },
         at: 0,
-        traffic,
+        traffic: Traffic { reads: vec![0; n], writes: vec![0; n] },
+    }
+}
+
+/// Chooses the celebrity among `keys`, which must not be empty.
+fn choose_celebrity(kind: Option<DataKind>, keys: &Keys, order: &Shuffle) -> Celebrity {
+    match kind {
+        Some(DataKind::Posts) => Celebrity::Name(first_part(keys.get(order.at(0) as usize)).to_vec()),
+        Some(DataKind::Sensors) => Celebrity::Name(first_part(keys.get(keys.len() - 1)).to_vec()),
+        _ => Celebrity::At(order.at(0)),
     }
 }
 
@@ -116,7 +115,7 @@ pub struct TrafficJob {
     /// The Zipf weight of each rank.
     weights: Vec<u32>,
     groups: Groups,
-    phase: Phase,
+    phase: TrafficPhase,
     /// Number of keys processed in the current phase.
     at: u32,
     traffic: Traffic,
@@ -130,7 +129,7 @@ enum Celebrity {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Phase {
+enum TrafficPhase {
     /// Computes the rank weights, or counts the celebrity's keys.
     Weigh,
     Distribute,
@@ -169,11 +168,11 @@ impl Job for TrafficJob {
     fn advance(&mut self, units: u32) -> Option<Traffic> {
         let n = self.keys.len() as u32;
         let mut left = units.max(1);
-        while left > 0 && self.phase != Phase::Done {
+        while left > 0 && self.phase != TrafficPhase::Done {
             let end = self.at.saturating_add(left).min(n);
             left -= end - self.at;
             match self.phase {
-                Phase::Weigh => (self.at..end).for_each(|at| self.weigh(at)),
+                TrafficPhase::Weigh => (self.at..end).for_each(|at| self.weigh(at)),
                 _ => (self.at..end).for_each(|at| self.distribute(at)),
             }
             self.at = end;
@@ -181,11 +180,11 @@ impl Job for TrafficJob {
                 self.begin_next_phase();
             }
         }
-        (self.phase == Phase::Done).then(|| std::mem::take(&mut self.traffic))
+        (self.phase == TrafficPhase::Done).then(|| std::mem::take(&mut self.traffic))
     }
 
     fn done_permille(&self) -> u16 {
-        let n_before = if self.phase == Phase::Weigh { 0 } else { self.keys.len() as u64 };
+        let n_before = if self.phase == TrafficPhase::Weigh { 0 } else { self.keys.len() as u64 };
         ((n_before + u64::from(self.at)) * 500 / (self.keys.len() as u64).max(1)) as u16
     }
 }
@@ -200,8 +199,8 @@ impl TrafficJob {
 
     fn begin_next_phase(&mut self) {
         self.at = 0;
-        self.phase = if self.phase == Phase::Weigh { Phase::Distribute } else { Phase::Done };
-        if self.phase == Phase::Done {
+        self.phase = if self.phase == TrafficPhase::Weigh { TrafficPhase::Distribute } else { TrafficPhase::Done };
+        if self.phase == TrafficPhase::Done {
             return;
         }
         let n = self.keys.len() as u64;

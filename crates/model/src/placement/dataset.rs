@@ -248,6 +248,8 @@ impl NameGenerator {
         add(b".");
         // Offset by the surname, or every surname would start with Anna.
         add(GIVEN[(n_before as usize * 5 + surname) % GIVEN.len()].as_bytes());
+
+        // A number keeps the key unique once the surname has had every given name.
         let round = n_before / GIVEN.len() as u32 + 1;
         if round > 1 {
             let mut digits = [0; 6];

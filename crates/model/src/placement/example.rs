@@ -267,20 +267,10 @@ pub fn place(keys: KeySet, ranges: Ranges, workload: Workload) -> ExampleOutcome
 /// Returns a key's record, or those of its sub-keys.
 fn records_of(keys: KeySet, key: usize, ranges: Ranges, workload: Workload) -> impl Iterator<Item = Record> {
     let text = keys.keys()[key].as_bytes();
-    let clamped = |key: usize| key.min(N_KEYS - 1);
-    let (writes, n_parts) = match (workload, keys) {
-        (Workload::HotKey { key: hot, n_sub_keys }, _) if clamped(hot) == key => {
-            (HOT_WRITES, n_sub_keys.clamp(1, SUB_KEYS_MAX))
-        }
-        (Workload::HotKey { .. }, _) => ((TOTAL_WRITES - HOT_WRITES) / (N_KEYS as u32 - 1), 1),
-        (_, KeySet::Names) => (TOTAL_WRITES / N_KEYS as u32, 1),
-        (_, KeySet::Timestamps) if key >= N_KEYS - N_NEWEST => (TOTAL_WRITES / N_NEWEST as u32, 1),
-        (_, KeySet::Timestamps) => (0, 1),
-    };
-    let is_match = match workload {
-        Workload::RangeQuery([one, other]) => (clamped(one.min(other))..=other.max(one)).contains(&key),
-        _ => false,
-    };
+    let writes = workload.writes_to(keys, key);
+    let n_parts = workload.n_sub_keys_if_hot(key).unwrap_or(1);
+    let is_match = workload.is_in_range(key);
+
     (0..n_parts).map(move |part| {
         let salt = (n_parts > 1).then_some(part);
         let name = salt.map_or_else(|| text.to_vec(), |salt| sub_key(text, text, salt.into(), SaltPosition::Behind));
@@ -296,6 +286,33 @@ fn records_of(keys: KeySet, key: usize, ranges: Ranges, workload: Workload) -> i
             is_match,
         }
     })
+}
+
+impl Workload {
+    /// Returns the number of sub-keys, if `key` is the hot key.
+    fn n_sub_keys_if_hot(self, key: usize) -> Option<u8> {
+        let Workload::HotKey { key: hot, n_sub_keys } = self else { return None };
+        (hot.min(N_KEYS - 1) == key).then(|| n_sub_keys.clamp(1, SUB_KEYS_MAX))
+    }
+
+    fn writes_to(self, keys: KeySet, key: usize) -> u32 {
+        if let Workload::HotKey { .. } = self {
+            let is_hot = self.n_sub_keys_if_hot(key).is_some();
+            return if is_hot { HOT_WRITES } else { (TOTAL_WRITES - HOT_WRITES) / (N_KEYS as u32 - 1) };
+        }
+        match keys {
+            KeySet::Names => TOTAL_WRITES / N_KEYS as u32,
+            KeySet::Timestamps if key >= N_KEYS - N_NEWEST => TOTAL_WRITES / N_NEWEST as u32,
+            KeySet::Timestamps => 0,
+        }
+    }
+
+    /// Returns whether this is a range query that matches `key`.
+    fn is_in_range(self, key: usize) -> bool {
+        let Workload::RangeQuery([one, other]) = self else { return false };
+        let first = one.min(other).min(N_KEYS - 1);
+        (first..=one.max(other)).contains(&key)
+    }
 }
 
 #[cfg(test)]

@@ -179,32 +179,41 @@ impl FanOutJob {
     }
 
     fn fan_out(&mut self, strategy: Strategy) -> FanOut {
+        let asked = self.queried_shards(strategy);
+        let mut read = std::mem::take(&mut self.read[strategy as usize]);
+        if !matches!(self.request, Request::Next(..)) {
+            return FanOut { strategy, asked, read, n_returned: self.n_found };
+        }
+
+        if is_by_range(strategy) {
+            // Shards are queried in turn, so each reads only the keys that are still missing.
+            read = vec![0; self.placer.n_shards() as usize];
+            for &at in &self.first {
+                read[self.placer.shard_of(strategy, 0, self.keys.get(at as usize)) as usize] += 1;
+            }
+        }
+        FanOut { strategy, asked, read, n_returned: self.first.len() as u32 }
+    }
+
+    fn queried_shards(&self, strategy: Strategy) -> Range<u32> {
         let n_shards = self.placer.n_shards();
         let shard_of = |key: &[u8]| self.placer.shard_of(strategy, 0, key);
-        let is_range = matches!(strategy, Strategy::RangeFixed | Strategy::RangeAdapted);
-        let has_known_shard = is_range || strategy == Strategy::Compound && self.request.has_one_partition_key();
-        let queried = match &self.request {
+        let has_known_shard = strategy == Strategy::Compound && self.request.has_one_partition_key();
+
+        match &self.request {
             Request::Point(key) if strategy != Strategy::Random => shard_of(key)..shard_of(key) + 1,
-            Request::Range(from, to) if is_range => self.between(strategy, from, to),
+            Request::Range(from, to) if is_by_range(strategy) => self.between(strategy, from, to),
             Request::Range(from, _) if has_known_shard => shard_of(from)..shard_of(from) + 1,
-            Request::Next(from, n) if is_range => {
-                // If fewer than n keys match, the scan continues to the last shard.
-                let last = self.first.last().filter(|_| self.first.len() == usize::from(*n));
-                shard_of(from)..last.map_or(n_shards, |&at| shard_of(self.keys.get(at as usize)) + 1)
+            Request::Next(from, n) if is_by_range(strategy) => {
+                let has_enough = self.first.len() == usize::from(*n);
+                match self.first.last() {
+                    Some(&last) if has_enough => shard_of(from)..shard_of(self.keys.get(last as usize)) + 1,
+                    // If fewer than n keys match, the scan continues to the last shard.
+                    _ => shard_of(from)..n_shards,
+                }
             }
             _ => 0..n_shards,
-        };
-        let mut read = std::mem::take(&mut self.read[strategy as usize]);
-        if is_range && matches!(self.request, Request::Next(..)) {
-            // Shards are queried in turn, so each reads only the keys that are still missing.
-            read = vec![0; n_shards as usize];
-            self.first.iter().for_each(|&at| read[shard_of(self.keys.get(at as usize)) as usize] += 1);
         }
-        let n_returned = match self.request {
-            Request::Next(..) => self.first.len() as u32,
-            _ => self.n_found,
-        };
-        FanOut { strategy, asked: queried, read, n_returned }
     }
 
     /// Returns the shards that overlap a range. Even an empty range queries one.
@@ -213,6 +222,10 @@ impl FanOutJob {
         let boundaries = self.placer.boundaries(strategy).map_or(0, |keys| keys.iter().filter(|key| *key < to).count());
         first..(boundaries as u32).max(first) + 1
     }
+}
+
+fn is_by_range(strategy: Strategy) -> bool {
+    matches!(strategy, Strategy::RangeFixed | Strategy::RangeAdapted)
 }
 
 #[cfg(test)]

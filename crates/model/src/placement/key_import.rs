@@ -272,7 +272,8 @@ impl Reader {
             return;
         }
         if is_line_end && self.state != CsvState::Quoted {
-            (self.is_after_cr, self.line) = (byte == b'\r', self.line + 1);
+            self.is_after_cr = byte == b'\r';
+            self.line += 1;
             return self.end_row();
         }
         if self.is_skipping {
@@ -307,7 +308,8 @@ impl Reader {
             row.clear();
             self.row = row;
         }
-        (self.state, self.row_line) = (CsvState::Start, self.line);
+        self.state = CsvState::Start;
+        self.row_line = self.line;
     }
 
     /// Recovers from a line that is too long or a quote that is not closed. In the second case, re-parses the buffered
@@ -373,41 +375,38 @@ impl Reader {
     }
 
     fn add(&mut self, row: &[u8], layout: Layout) -> Result<(), RowError> {
-        let mut numbers = [0; 3];
         self.key.clear();
         if layout.format == Format::Lines {
             self.key.extend_from_slice(row);
-        } else {
-            let mut found = 0;
-            let mut bad = None;
-            for field in Cells::new(row, layout.dialect()) {
-                let field = field?;
-                if found == layout.key {
-                    unquote(field, layout.dialect(), &mut self.key);
-                }
-                if let Some(column_index) = layout.numbers.iter().position(|&column| column == Some(found)) {
-                    // Most numbers have no quotes, and need no copy.
-                    let mut text = Vec::new();
-                    if field.starts_with(b"\"") {
-                        unquote(field, layout.dialect(), &mut text);
-                    }
-                    let text = if text.is_empty() { field } else { &text };
-                    match parse_number(text, layout.comma) {
-                        Some(number) => numbers[column_index] = number,
-                        None => bad = bad.or(Some((NUMBERS[column_index], text.to_vec()))),
-                    }
-                }
-                found += 1;
-            }
-            if found != layout.n_fields {
-                return Err(RowError::Fields { expected: layout.n_fields, found });
-            }
-            if let Some((name, text)) = bad {
-                let text = String::from_utf8_lossy(&text).chars().take(20).collect();
-                return Err(RowError::NotANumber(name, text));
-            }
+            return self.upsert([0; 3]);
         }
+        let numbers = self.read_fields(row, layout)?;
         self.upsert(numbers)
+    }
+
+    /// Reads a table's row. Appends its key to `self.key`, and returns its numbers.
+    fn read_fields(&mut self, row: &[u8], layout: Layout) -> Result<[u32; 3], RowError> {
+        let mut numbers = [0; 3];
+        let mut found = 0;
+        let mut first_error = None;
+        for field in Cells::new(row, layout.dialect()) {
+            let field = field?;
+            if found == layout.key {
+                unquote(field, layout.dialect(), &mut self.key);
+            }
+            if let Some(column_index) = layout.numbers.iter().position(|&column| column == Some(found)) {
+                match parse_number_field(field, layout, column_index) {
+                    Ok(number) => numbers[column_index] = number,
+                    Err(error) => first_error = first_error.or(Some(error)),
+                }
+            }
+            found += 1;
+        }
+
+        if found != layout.n_fields {
+            return Err(RowError::Fields { expected: layout.n_fields, found });
+        }
+        first_error.map_or(Ok(numbers), Err)
     }
 
     /// Inserts the current key, or merges its numbers into those of an earlier row with the same key.
@@ -420,6 +419,7 @@ impl Reader {
             return Err(RowError::LongKey(key.len()));
         }
         str::from_utf8(key).map_err(|_| RowError::NotUtf8)?;
+
         let imported = &mut self.imported;
         let columns = [&mut imported.reads, &mut imported.writes, &mut imported.bytes];
         if let Some(at) = self.index.find_or_insert(key, &imported.keys)? {
@@ -427,16 +427,20 @@ impl Reader {
             for (column_index, (column, number)) in columns.into_iter().zip(numbers).enumerate() {
                 if let Some(column) = column {
                     let before = column[at];
-                    column[at] = if column_index == 2 { before.max(number) } else { before.saturating_add(number) };
+                    column[at] =
+                        if column_index == BYTES_COLUMN { before.max(number) } else { before.saturating_add(number) };
                 }
             }
             return Ok(());
         }
+
         if !imported.keys.push(key) {
             return Err(RowError::ManyKeys);
         }
         for (column, number) in columns.into_iter().zip(numbers) {
-            column.iter_mut().for_each(|column| column.push(number));
+            if let Some(column) = column {
+                column.push(number);
+            }
         }
         Ok(())
     }
@@ -488,6 +492,9 @@ fn dialect(separator: u8) -> CsvDialect {
 /// Names of the optional numeric columns.
 pub const NUMBERS: [&str; 3] = ["reads", "writes", "bytes"];
 
+/// The index of `bytes` in [`NUMBERS`].
+const BYTES_COLUMN: usize = 2;
+
 /// Column layout of the input. By default it is detected from the first row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Layout {
@@ -538,18 +545,42 @@ impl Layout {
     }
 }
 
+/// Parses a field, which may be quoted, of the column with this index in [`NUMBERS`].
+fn parse_number_field(field: &[u8], layout: Layout, column_index: usize) -> Result<u32, RowError> {
+    const QUOTED_CHARS_MAX: usize = 20;
+
+    // Most numbers have no quotes, and need no copy.
+    let mut unquoted = Vec::new();
+    if field.starts_with(b"\"") {
+        unquote(field, layout.dialect(), &mut unquoted);
+    }
+    let text = if unquoted.is_empty() { field } else { &unquoted };
+
+    parse_number(text, layout.comma).ok_or_else(|| {
+        let start = String::from_utf8_lossy(text).chars().take(QUOTED_CHARS_MAX).collect();
+        RowError::NotANumber(NUMBERS[column_index], start)
+    })
+}
+
 /// Parses an integer, also accepting forms such as `30.0` and `1 200`; an empty field is 0. A comma groups thousands
 /// only in comma-separated tables, and a point only in semicolon-separated ones; elsewhere they are decimal marks.
 fn parse_number(text: &[u8], separator: u8) -> Option<u32> {
     let text = text.trim_ascii();
-    parse_digits(text).or_else(|| {
-        let text = std::str::from_utf8(text).ok()?;
-        let thousands_separator = if separator == b';' { '.' } else { char::from(separator) };
-        let grouping = [thousands_separator, ' ', '\u{a0}', '\u{202f}', '\'', '’'];
-        let (first, rest) = text.split_once(grouping)?;
-        let is_grouped = (1..=3).contains(&first.len()) && rest.split(grouping).all(|group| group.len() == 3);
-        parse_digits(text.replace(grouping, "").as_bytes()).filter(|_| is_grouped)
-    })
+    parse_digits(text).or_else(|| parse_grouped(text, separator))
+}
+
+/// Parses a number whose digits are in groups of three.
+fn parse_grouped(text: &[u8], separator: u8) -> Option<u32> {
+    let text = std::str::from_utf8(text).ok()?;
+    let thousands_separator = if separator == b';' { '.' } else { char::from(separator) };
+    let grouping = [thousands_separator, ' ', '\u{a0}', '\u{202f}', '\'', '’'];
+
+    let (first, rest) = text.split_once(grouping)?;
+    let is_grouped = (1..=3).contains(&first.len()) && rest.split(grouping).all(|group| group.len() == 3);
+    if !is_grouped {
+        return None;
+    }
+    parse_digits(text.replace(grouping, "").as_bytes())
 }
 
 fn parse_digits(text: &[u8]) -> Option<u32> {

@@ -113,12 +113,9 @@ impl Ring {
     pub fn from_tokens(all: &[(u64, u16)]) -> Ring {
         let bits = all.len().next_power_of_two().ilog2().max(1);
         let shift = 64 - bits;
-        // Counting sort by bucket: count the tokens, then take prefix sums.
-        let mut starts = vec![0u32; (1 << bits) + 1];
-        all.iter().for_each(|(token, _)| starts[(token >> shift) as usize + 1] += 1);
-        for i in 1..starts.len() {
-            starts[i] += starts[i - 1];
-        }
+        let starts = bucket_starts(all, bits);
+
+        // Counting sort by bucket.
         let mut next = starts.clone();
         let mut tokens = vec![u64::MAX; all.len() + 1];
         let mut nodes = vec![0; all.len() + 1];
@@ -135,6 +132,8 @@ impl Ring {
             tokens[at] = token;
             nodes[at] = node;
         }
+
+        // The sentinel stands for the first token.
         nodes[all.len()] = nodes[0];
         Ring { tokens, nodes, starts, shift }
     }
@@ -296,6 +295,7 @@ fn sectors(pieces: &[LabelledArc], n: u64) -> Vec<Segment> {
     for i in 0..n {
         let start = bound(i);
         let end = bound(i + 1).wrapping_sub(1);
+
         widths.all.clear();
         let mut from = start;
         loop {
@@ -309,8 +309,8 @@ fn sectors(pieces: &[LabelledArc], n: u64) -> Vec<Segment> {
             }
             at += 1;
         }
-        let widest = widths.all.iter().copied().reduce(|best, next| if next.1 > best.1 { next } else { best });
-        if let Some((label, width)) = widest {
+
+        if let Some((label, width)) = widths.widest() {
             let permille = u128::from(width) * 1_000 / u128::from((end - start).max(1));
             segments.push((start.wrapping_sub(1), end, label, permille as u16));
         }
@@ -327,6 +327,11 @@ struct LabelWidths {
 }
 
 impl LabelWidths {
+    /// Returns the first label with the greatest width, and that width.
+    fn widest(&self) -> Option<(u32, u64)> {
+        self.all.iter().copied().reduce(|best, next| if next.1 > best.1 { next } else { best })
+    }
+
     fn add(&mut self, label: u32, width: u64) {
         if label == UNCHANGED {
             return;
@@ -342,6 +347,19 @@ impl LabelWidths {
         }
         self.all[*cached as usize].1 += width;
     }
+}
+
+/// Returns the number of tokens before each bucket, and lastly the total. A token's top `bits` bits are its bucket.
+fn bucket_starts(all: &[(u64, u16)], bits: u32) -> Vec<u32> {
+    let shift = 64 - bits;
+    let mut starts = vec![0u32; (1 << bits) + 1];
+    for (token, _) in all {
+        starts[(token >> shift) as usize + 1] += 1;
+    }
+    for i in 1..starts.len() {
+        starts[i] += starts[i - 1];
+    }
+    starts
 }
 
 #[cfg(test)]

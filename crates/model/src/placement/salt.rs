@@ -98,7 +98,7 @@ pub fn salt(data: &Data, placer: Rc<Placer>, salting: Salting, loads: Vec<ShardL
     let grouping = Grouping::for_kind(data.kind);
     let request_counts = if grouping == Grouping::Posters { vec![0; N_POSTERS_MAX as usize] } else { Vec::new() };
     let salting = Salting { n_hot: salting.n_hot.min(N_HOT_MAX), m: salting.m.clamp(2, M_MAX), ..salting };
-    let phase = if n == 0 || salting.n_hot == 0 { Phase::Done } else { Phase::Rank };
+    let phase = if n == 0 || salting.n_hot == 0 { SaltPhase::Done } else { SaltPhase::Rank };
     SaltJob {
         data: data.clone(),
         placer,
@@ -129,7 +129,7 @@ pub struct SaltJob {
     ranks: Vec<u8>,
     hot: Vec<HotName>,
     loads: Vec<ShardLoads>,
-    phase: Phase,
+    phase: SaltPhase,
     at: u32,
 }
 
@@ -137,7 +137,7 @@ pub struct SaltJob {
 const COLD: u8 = u8::MAX;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Phase {
+enum SaltPhase {
     /// Finds the hottest names.
     Rank,
     /// Moves their records to sub-names.
@@ -181,9 +181,9 @@ impl Job for SaltJob {
     fn advance(&mut self, units: u32) -> Option<Salted> {
         let n = self.data.keys.len() as u32;
         let mut left = units.max(1);
-        while left > 0 && self.phase != Phase::Done {
+        while left > 0 && self.phase != SaltPhase::Done {
             let cost = match self.phase {
-                Phase::Rank => self.count_requests(self.at),
+                SaltPhase::Rank => self.count_requests(self.at),
                 _ => self.spread(self.at),
             };
             left = left.saturating_sub(cost);
@@ -192,13 +192,13 @@ impl Job for SaltJob {
                 self.begin_next_phase();
             }
         }
-        let is_done = self.phase == Phase::Done;
+        let is_done = self.phase == SaltPhase::Done;
         is_done.then(|| Salted { hot: std::mem::take(&mut self.hot), loads: std::mem::take(&mut self.loads) })
     }
 
     fn done_permille(&self) -> u16 {
         let n = (self.data.keys.len() as u64).max(1);
-        let n_before = if self.phase == Phase::Rank { 0 } else { n };
+        let n_before = if self.phase == SaltPhase::Rank { 0 } else { n };
         ((n_before + u64::from(self.at)) * 500 / n) as u16
     }
 }
@@ -243,12 +243,12 @@ impl SaltJob {
 
     fn begin_next_phase(&mut self) {
         self.at = 0;
-        self.phase = if self.phase == Phase::Rank { Phase::Move } else { Phase::Done };
+        self.phase = if self.phase == SaltPhase::Rank { SaltPhase::Move } else { SaltPhase::Done };
         for number in 0..self.request_counts.len() {
             self.offer(self.request_counts[number], number as u32);
         }
         self.request_counts = Vec::new();
-        if self.phase == Phase::Move {
+        if self.phase == SaltPhase::Move {
             let n = self.data.keys.len() as u32;
             let n_names = match self.grouping {
                 Grouping::Keys => n,
@@ -272,20 +272,24 @@ impl SaltJob {
         let load = self.data.load(at);
         let m = self.salting.m;
         let name = self.grouping.name(key);
+
         let hot = &mut self.hot[usize::from(rank)];
         if hot.load.keys == 0 {
             hot.name = name.to_vec();
         }
         let turn = (hot.load.keys % u64::from(m)) as u16;
         hot.load += load;
+
         for (loads, shard) in self.loads.iter_mut().zip(self.placer.shards_of(at, key)) {
             loads.shards[shard as usize] -= load;
         }
         for number in 0..m {
-            let part = match self.grouping {
-                Grouping::Keys => split_load(load, m, number),
-                _ if number == turn => load,
-                _ => Load { reads: load.reads, ..Load::default() },
+            let part = if matches!(self.grouping, Grouping::Keys) {
+                split_load(load, m, number)
+            } else if number == turn {
+                load
+            } else {
+                Load { reads: load.reads, ..Load::default() }
             };
             let sub_key = sub_key(key, name, number, self.salting.side);
             // Random placement depends on the key's index, so give each sub-key its own index beyond those of the real

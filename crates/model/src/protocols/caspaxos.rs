@@ -232,17 +232,7 @@ impl Protocol for CasPaxos {
                     self.on_chosen(replica, at, out);
                 }
             }
-            Message::Nack { key, ballot, promised } => {
-                let is_rejected = |proposal: &&mut Proposal| proposal.request.key == *key && proposal.ballot == *ballot;
-                let Some(proposal) = replica.proposals.iter_mut().find(is_rejected) else { return };
-                proposal.highest_nack = proposal.highest_nack.max(*promised);
-                if !std::mem::replace(&mut proposal.is_preempted, true) {
-                    // The attempt continues, since a majority may still agree before the backoff ends.
-                    out.note(Note::Outbid { key: *key, by: *promised });
-                    let backoff = Tick(1 + out.draw(self.retry_pause_max.0));
-                    out.background(backoff, Timer::Retry(proposal.request.op, *ballot));
-                }
-            }
+            Message::Nack { key, ballot, promised } => self.on_nack(replica, *key, *ballot, *promised, out),
         }
     }
 
@@ -300,6 +290,22 @@ fn majority(out: &Outbox<CasPaxos>) -> u8 {
 
 // The proposer.
 impl CasPaxos {
+    /// Handles the rejection of `ballot` by an acceptor that has `promised` another. The first schedules a retry.
+    fn on_nack(&self, replica: &mut Replica, key: ShortStr, ballot: Ballot, promised: Ballot, out: &mut Outbox<Self>) {
+        let is_rejected = |proposal: &&mut Proposal| proposal.request.key == key && proposal.ballot == ballot;
+        let Some(proposal) = replica.proposals.iter_mut().find(is_rejected) else { return };
+        proposal.highest_nack = proposal.highest_nack.max(promised);
+        if proposal.is_preempted {
+            return;
+        }
+
+        // The attempt continues, since a majority may still agree before the backoff ends.
+        proposal.is_preempted = true;
+        out.note(Note::Outbid { key, by: promised });
+        let backoff = Tick(1 + out.draw(self.retry_pause_max.0));
+        out.background(backoff, Timer::Retry(proposal.request.op, ballot));
+    }
+
     /// Starts the oldest request for a key, unless it is already in progress.
     fn start_next(&self, replica: &mut Replica, key: ShortStr, out: &mut Outbox<Self>) {
         let oldest = replica.proposals.iter().position(|proposal| proposal.request.key == key);
@@ -495,7 +501,8 @@ impl Register {
 impl SessionRecord {
     fn outcome(&self, action: &Command) -> Outcome {
         // An overwrite does not return the previous value.
-        let before = self.before.iter().filter(|_| !matches!(action, Command::Write(_))).cloned().collect();
+        let is_overwrite = matches!(action, Command::Write(_));
+        let before = if is_overwrite { Vec::new() } else { self.before.iter().cloned().collect() };
         if self.is_declined { Outcome::Declined(before) } else { Outcome::Done(before) }
     }
 }

@@ -94,31 +94,40 @@ pub fn absorb(
         if versions.iter().any(|stored| stored.dot == version.dot) {
             continue;
         }
-        match conflicts {
-            Conflicts::LastWriteWins => match versions.first() {
-                Some(stored) if stored.is_later_than(version) => {
-                    if !stored.replaces(version) {
-                        on_drop(stored, version);
-                    }
-                    continue;
-                }
-                _ => *versions = Rc::from([version.clone()]),
-            },
-            Conflicts::Siblings | Conflicts::Merge => {
-                if versions.iter().any(|stored| stored.replaces(version)) {
-                    continue;
-                }
-                let mut siblings: Vec<Version> =
-                    versions.iter().filter(|stored| !version.replaces(stored)).cloned().collect();
-                // Sort by operation id, so that equal sets compare equal on every replica.
-                let at = siblings.iter().position(|stored| stored.op > version.op).unwrap_or(siblings.len());
-                siblings.insert(at, version.clone());
-                *versions = siblings.into();
-            }
-        }
-        is_changed = true;
+        is_changed |= match conflicts {
+            Conflicts::LastWriteWins => keep_later(versions, version, on_drop),
+            Conflicts::Siblings | Conflicts::Merge => add_sibling(versions, version),
+        };
     }
     is_changed
+}
+
+/// Replaces the stored version by `new`, unless the stored one is later. Returns whether it did.
+fn keep_later(versions: &mut Versions, new: &Version, on_drop: &mut dyn FnMut(&Version, &Version)) -> bool {
+    if let Some(stored) = versions.first()
+        && stored.is_later_than(new)
+    {
+        if !stored.replaces(new) {
+            on_drop(stored, new);
+        }
+        return false;
+    }
+    *versions = Rc::from([new.clone()]);
+    true
+}
+
+/// Adds `new` in place of the versions that it replaces, unless one replaces it. Returns whether it did.
+fn add_sibling(versions: &mut Versions, new: &Version) -> bool {
+    if versions.iter().any(|stored| stored.replaces(new)) {
+        return false;
+    }
+
+    let mut siblings: Vec<Version> = versions.iter().filter(|stored| !new.replaces(stored)).cloned().collect();
+    // Sort by operation id, so that equal sets compare equal on every replica.
+    let at = siblings.iter().position(|stored| stored.op > new.op).unwrap_or(siblings.len());
+    siblings.insert(at, new.clone());
+    *versions = siblings.into();
+    true
 }
 
 /// Like [`absorb`] under last-write-wins, but timestamps decide only between concurrent versions, as in Riak.

@@ -211,13 +211,12 @@ impl Setup {
     /// Like [`Setup::is_stable`], for a load of `load / unit` in the units of [`Setup::capacity`], shared by `queues`.
     fn is_stable_under(&self, [load, unit]: [u64; 2], queues: &[u16]) -> bool {
         let slowness = u64::from(self.slowness);
-        let others = u64::from(self.n_servers) * slowness;
-        let queue_capacity = |queue: u16| if queue == 0 { others - slowness + 1 } else { others };
         let n = queues.len() as u64;
         // Whether a queue can serve the fraction `numerator / denominator` of the load.
         let is_enough = |queue: u16, numerator: u64, denominator: u64| {
-            load * numerator < unit * queue_capacity(queue) * denominator
+            load * numerator < unit * self.queue_capacity(queue) * denominator
         };
+
         match (self.rule, queues) {
             (BalancingPolicy::Turns | BalancingPolicy::Random, _) => queues.iter().all(|queue| is_enough(*queue, 1, n)),
             // The weights assume that all of the first queue's servers are slow, so the last queue fills up first.
@@ -229,14 +228,19 @@ impl Setup {
                 | BalancingPolicy::Fewest
                 | BalancingPolicy::Quickest,
                 _,
-            ) => load < unit * queues.iter().map(|queue| queue_capacity(*queue)).sum::<u64>(),
+            ) => load < unit * queues.iter().map(|queue| self.queue_capacity(*queue)).sum::<u64>(),
             (BalancingPolicy::Client, _) => {
                 let homes = self.queues_of_clients();
-                let used = || (0..).zip(&homes).map(|(client, home)| sticky_queue(client, *home, queues));
-                let n_clients = |queue: u16| used().filter(|other| *other == queue).count() as u64;
-                queues.iter().all(|queue| is_enough(*queue, n_clients(*queue), N_CLIENTS))
+                queues.iter().all(|queue| is_enough(*queue, n_clients_of(*queue, &homes, queues), N_CLIENTS))
             }
         }
+    }
+
+    /// Returns a queue's capacity, in which the slow server counts as 1. That is the first server of the first queue.
+    fn queue_capacity(&self, queue: u16) -> u64 {
+        let slowness = u64::from(self.slowness);
+        let full = u64::from(self.n_servers) * slowness;
+        if queue == 0 { full - slowness + 1 } else { full }
     }
 
     /// Returns each client's queue under sticky sessions.
@@ -275,3 +279,9 @@ pub fn run(setup: &Setup) -> QueueOutcome {
 
 #[cfg(test)]
 mod tests;
+
+/// Counts the clients that use `queue`, given each client's home queue.
+fn n_clients_of(queue: u16, homes: &[u16], in_service: &[u16]) -> u64 {
+    let used = (0..).zip(homes).map(|(client, home)| sticky_queue(client, *home, in_service));
+    used.filter(|other| *other == queue).count() as u64
+}

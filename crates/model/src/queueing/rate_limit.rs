@@ -14,6 +14,9 @@ pub const FIRST_MS: u32 = 59_900;
 /// Time at which the client stops.
 const LAST_MS: u32 = 4 * MINUTE_MS;
 
+/// One token. Tokens are scaled by the milliseconds in a minute, so that each millisecond adds exactly the limit.
+const TOKEN: u64 = MINUTE_MS as u64;
+
 /// A rate-limiting algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limiter {
@@ -30,35 +33,43 @@ pub enum Limiter {
 /// Returns the times in milliseconds at which a limiter of `limit` requests a minute admits the client's requests.
 pub fn admitted(limiter: Limiter, limit: u32) -> Vec<u32> {
     let mut times: Vec<u32> = Vec::new();
-    // Tokens are scaled by the milliseconds in a minute, so that each millisecond adds exactly `limit`.
-    let token = u64::from(MINUTE_MS);
-    let size = |size: u32| u64::from(size) * token;
-    let mut tokens = if let Limiter::TokenBucket { size: full } = limiter { size(full) } else { 0 };
+    let mut tokens = if let Limiter::TokenBucket { size } = limiter { u64::from(size) * TOKEN } else { 0 };
+
     for now in FIRST_MS..LAST_MS {
-        let since = |from: u32| times.len() - times.partition_point(|at| *at < from);
-        let minute = now / MINUTE_MS * MINUTE_MS;
         let is_allowed = match limiter {
-            Limiter::FixedWindow => since(minute) < limit as usize,
-            Limiter::SlidingLog => since((now + 1).saturating_sub(MINUTE_MS)) < limit as usize,
-            Limiter::SlidingCounter => {
-                let current = since(minute);
-                let previous = since(minute.saturating_sub(MINUTE_MS)) - current;
-                let weighted = previous as u64 * u64::from(MINUTE_MS - (now - minute));
-                weighted + (current as u64 + 1) * token <= u64::from(limit) * token
-            }
-            Limiter::TokenBucket { size: full } => {
+            Limiter::FixedWindow => n_since(&times, start_of_minute(now)) < limit as usize,
+            Limiter::SlidingLog => n_since(&times, (now + 1).saturating_sub(MINUTE_MS)) < limit as usize,
+            Limiter::SlidingCounter => sliding_count(&times, now) + TOKEN <= u64::from(limit) * TOKEN,
+            Limiter::TokenBucket { size } => {
                 if now > FIRST_MS {
-                    tokens = (tokens + u64::from(limit)).min(size(full));
+                    tokens = (tokens + u64::from(limit)).min(u64::from(size) * TOKEN);
                 }
-                tokens >= token
+                tokens >= TOKEN
             }
         };
         if is_allowed {
-            tokens = tokens.saturating_sub(token);
+            tokens = tokens.saturating_sub(TOKEN);
             times.push(now);
         }
     }
     times
+}
+
+fn start_of_minute(now: u32) -> u32 {
+    now / MINUTE_MS * MINUTE_MS
+}
+
+fn n_since(times: &[u32], from: u32) -> usize {
+    times.len() - times.partition_point(|at| *at < from)
+}
+
+/// Estimates the requests of the last 60 s, scaled by [`TOKEN`]. Those of the previous minute count by its overlap.
+fn sliding_count(times: &[u32], now: u32) -> u64 {
+    let minute = start_of_minute(now);
+    let current = n_since(times, minute);
+    let previous = n_since(times, minute.saturating_sub(MINUTE_MS)) - current;
+    let overlap_ms = MINUTE_MS - (now - minute);
+    previous as u64 * u64::from(overlap_ms) + current as u64 * TOKEN
 }
 
 /// Returns the largest number of admitted requests in any span of `span_ms`.

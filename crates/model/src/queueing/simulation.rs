@@ -162,12 +162,8 @@ impl Simulation {
     fn next(&mut self) {
         self.now_ns += exponential(self.gap_ns, &mut self.arrivals);
         let arrived = Tick(self.now_ns / 1_000);
-        while self.in_flight.peek().is_some_and(|Reverse(next)| next.done <= arrived) {
-            if let Some(Reverse(Request { done, arrived, queue, .. })) = self.in_flight.pop() {
-                let queue = &mut self.queues[usize::from(queue)];
-                *queue = queue.after_response(done - arrived);
-            }
-        }
+        self.complete_until(arrived);
+
         if self.n_begun == self.n_warm {
             self.end_warm_up(arrived);
         }
@@ -179,9 +175,30 @@ impl Simulation {
             self.observed.copy_from_slice(&self.queues);
             self.observed_at = arrived;
         }
-        let pick @ Pick { queue, .. } = self.choose();
+
+        let pick = self.choose();
+        let Some(request) = self.serve(pick.queue, arrived, origin) else { return };
+        self.record(&request);
+        self.record_decision(pick, arrived);
+        self.in_flight.push(Reverse(request));
+        self.queues[usize::from(request.queue)].n_present += 1;
+        self.n_begun += 1;
+    }
+
+    /// Removes the requests that are done by `now`, and updates their queues' statistics.
+    fn complete_until(&mut self, now: Tick) {
+        while self.in_flight.peek().is_some_and(|Reverse(next)| next.done <= now) {
+            if let Some(Reverse(Request { done, arrived, queue, .. })) = self.in_flight.pop() {
+                let queue = &mut self.queues[usize::from(queue)];
+                *queue = queue.after_response(done - arrived);
+            }
+        }
+    }
+
+    /// Gives a request to the first free server of `queue`. `origin` is the end of the warm-up, once that is over.
+    fn serve(&mut self, queue: u16, arrived: Tick, origin: Option<Tick>) -> Option<Request> {
         let work = sample_service_time(self.setup.work, self.setup.service, &mut self.service_times);
-        let Some(mut first) = self.free[usize::from(queue)].peek_mut() else { return };
+        let mut first = self.free[usize::from(queue)].peek_mut()?;
         let Reverse((free, server)) = *first;
         let began = free.max(arrived);
         let service_time = match (queue, server) {
@@ -189,15 +206,11 @@ impl Simulation {
             (0, 0) => Tick(work.0 * u64::from(self.setup.slowness)),
             _ => work,
         };
+
         let request = Request { done: began + service_time, arrived, began, queue, server };
         let request = origin.map_or(request, |origin| self.health.cut_short(request, origin));
         *first = Reverse((request.done, server));
-        drop(first);
-        self.record(&request);
-        self.record_decision(pick, arrived);
-        self.in_flight.push(Reverse(request));
-        self.queues[usize::from(queue)].n_present += 1;
-        self.n_begun += 1;
+        Some(request)
     }
 
     /// Starts the clock of the outages, and applies them to the requests that are under way.
@@ -231,32 +244,41 @@ impl Simulation {
     /// Picks the queue for the next request.
     fn choose(&mut self) -> Pick {
         let n = self.in_service.len() as u16;
-        let rng = &mut self.choices;
-        let queue_at = |index: u16| self.in_service[usize::from(index)];
         let queue = match self.setup.rule {
-            BalancingPolicy::Weighted if queue_at(0) == 0 => {
-                let others = u32::from(n - 1);
-                let turn = self.n_begun % (others * u32::from(self.setup.slowness) + 1);
-                queue_at(if turn == 0 { 0 } else { ((turn - 1) % others + 1) as u16 })
+            BalancingPolicy::Weighted if self.in_service[0] == 0 => self.in_service[self.weighted_turn()],
+            BalancingPolicy::Turns | BalancingPolicy::Weighted => {
+                self.in_service[(self.n_begun % u32::from(n)) as usize]
             }
-            BalancingPolicy::Turns | BalancingPolicy::Weighted => queue_at((self.n_begun % u32::from(n)) as u16),
-            BalancingPolicy::Random => queue_at(random_below(n, rng)),
-            BalancingPolicy::TwoChoices => {
-                let one = random_below(n, rng);
-                let other = if n == 1 { one } else { (one + 1 + random_below(n - 1, rng)) % n };
-                let [one, other] = [one, other].map(queue_at);
-                let present = |queue: u16| self.observed[usize::from(queue)].n_present;
-                let (queue, rival) = if present(other) < present(one) { (other, one) } else { (one, other) };
-                return Pick { queue, rival: Some(rival), client: None };
-            }
+            BalancingPolicy::Random => self.in_service[usize::from(random_below(n, &mut self.choices))],
             BalancingPolicy::Fewest | BalancingPolicy::Quickest => self.least(),
-            BalancingPolicy::Client => {
-                let client = random_below(self.clients.len() as u16, rng);
-                let queue = sticky_queue(client, self.clients[usize::from(client)], &self.in_service);
-                return Pick { queue, rival: None, client: Some(client) };
-            }
+            BalancingPolicy::TwoChoices => return self.better_of_two(),
+            BalancingPolicy::Client => return self.queue_of_random_client(),
         };
         Pick { queue, ..Pick::default() }
+    }
+
+    /// Returns an index into `in_service`. The first queue gets one turn for every `slowness` turns of each other.
+    fn weighted_turn(&self) -> usize {
+        let others = self.in_service.len() as u32 - 1;
+        let turn = self.n_begun % (others * u32::from(self.setup.slowness) + 1);
+        if turn == 0 { 0 } else { ((turn - 1) % others + 1) as usize }
+    }
+
+    fn better_of_two(&mut self) -> Pick {
+        let n = self.in_service.len() as u16;
+        let one = random_below(n, &mut self.choices);
+        let other = if n == 1 { one } else { (one + 1 + random_below(n - 1, &mut self.choices)) % n };
+        let [one, other] = [one, other].map(|index| self.in_service[usize::from(index)]);
+
+        let present = |queue: u16| self.observed[usize::from(queue)].n_present;
+        let (queue, rival) = if present(other) < present(one) { (other, one) } else { (one, other) };
+        Pick { queue, rival: Some(rival), client: None }
+    }
+
+    fn queue_of_random_client(&mut self) -> Pick {
+        let client = random_below(self.clients.len() as u16, &mut self.choices);
+        let queue = sticky_queue(client, self.clients[usize::from(client)], &self.in_service);
+        Pick { queue, rival: None, client: Some(client) }
     }
 
     /// Returns the queue with the lowest score, breaking ties at random.
@@ -279,14 +301,17 @@ impl Simulation {
 
     /// Records a request's statistics. It must not be in `in_flight` yet.
     fn record(&mut self, request: &Request) {
-        let n_present = self.in_flight.len() as u32;
-        let outcome = &mut self.outcome;
         self.hash.word(request.arrived.0);
         self.hash.word(request.done.0);
-        if u64::from(self.n_begun) * N_MOMENTS as u64 >= outcome.moments.len() as u64 * u64::from(self.setup.n_requests)
-        {
+
+        let n_present = self.in_flight.len() as u32;
+        let outcome = &mut self.outcome;
+        let is_moment_due = u64::from(self.n_begun) * N_MOMENTS as u64
+            >= outcome.moments.len() as u64 * u64::from(self.setup.n_requests);
+        if is_moment_due {
             outcome.moments.push((request.arrived, n_present));
         }
+
         // Requests still in progress at the end of the warm-up are drawn too. Drop completed ones periodically.
         let Some(nth) = self.n_begun.checked_sub(self.n_warm) else {
             if outcome.window.len() > 2 * self.in_flight.len() + 1_000 {
@@ -294,18 +319,26 @@ impl Simulation {
             }
             return outcome.window.push(*request);
         };
+
         outcome.served[usize::from(request.queue)] += 1;
         if request.arrived - outcome.counted_from <= self.setup.window_length() {
             outcome.window.push(*request);
         }
         if self.setup.is_failing && request.queue == 0 || self.health.has_failed(request, outcome.counted_from) {
             self.n_failed += 1;
-            return;
+        } else {
+            self.record_success(request, nth, n_present);
         }
+    }
+
+    /// Records the times of the `nth` request after the warm-up, which found `n_present` others in the system.
+    fn record_success(&mut self, request: &Request, nth: u32, n_present: u32) {
+        let outcome = &mut self.outcome;
         let time = request.done - request.arrived;
-        let n_counted = u64::from(self.setup.n_requests - self.n_warm);
-        let batch = &mut outcome.batches[(u64::from(nth) * N_BATCHES as u64 / n_counted) as usize];
+        let n_after_warm_up = u64::from(self.setup.n_requests - self.n_warm);
+        let batch = &mut outcome.batches[(u64::from(nth) * N_BATCHES as u64 / n_after_warm_up) as usize];
         *batch = Batch { n: batch.n + 1, total: batch.total + time };
+
         outcome.times.add(time);
         outcome.n_waited += u32::from(request.began > request.arrived);
         outcome.n_found += u64::from(n_present);

@@ -125,6 +125,7 @@ impl Parser {
         let mut listing_comma = None;
         let mut is_mixed = false;
         let mut has_word = false;
+
         loop {
             let start = self.at;
             all.push(self.conjunction()?);
@@ -132,6 +133,7 @@ impl Parser {
             if needed == 1 {
                 self.reject_tuple(start)?;
             }
+
             is_mixed |= listing_comma.is_some() && text.to_ascii_lowercase().contains(" and ");
             match self.separator() {
                 Some(Separator::Comma) if is_lone_replica(&text) => {
@@ -145,6 +147,7 @@ impl Parser {
                 None => break,
             }
         }
+
         match listing_comma {
             Some(at) if is_mixed => Err(ambiguous_comma(at)),
             _ => Ok(all),

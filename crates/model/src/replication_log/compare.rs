@@ -57,6 +57,7 @@ pub(super) fn differences(execution: &Execution, table: &Table, setting: &Settin
     if mismatches.is_empty() {
         return Vec::new();
     }
+
     let remaining: Vec<_> = match setting.kind {
         LogKind::Statement(_) => {
             SUBSETS.iter().map(|causes| replay_pinned(execution, setting, replica, causes)).collect()
@@ -65,22 +66,23 @@ pub(super) fn differences(execution: &Execution, table: &Table, setting: &Settin
     };
     let is_format = setting.kind == LogKind::WriteAhead && setting.follower_version != STORAGE_VERSION;
     let default_cause = if is_format { Cause::Format } else { Cause::Order };
-    let explained = |cell: &Mismatch| {
-        let agrees = |left: &Vec<Mismatch>| {
-            !left.iter().any(|mismatch| (mismatch.row, mismatch.column) == (cell.row, cell.column))
-        };
-        let causes = SUBSETS.iter().zip(&remaining).find(|(_, left)| agrees(left)).map(|(causes, _)| causes.to_vec());
-        causes.unwrap_or_else(|| vec![default_cause])
-    };
-    let difference = |mismatch: &Mismatch| Difference {
+
+    let differences = mismatches.iter().map(|mismatch| Difference {
         replica,
         row: mismatch.row,
         column: mismatch.column,
         leader: mismatch.leader,
         follower: mismatch.follower,
-        causes: explained(mismatch),
-    };
-    mismatches.iter().map(difference).collect()
+        causes: smallest_cure(mismatch, &remaining).unwrap_or(&[default_cause]).to_vec(),
+    });
+    differences.collect()
+}
+
+/// Returns the first of [`SUBSETS`] whose pinning removes a mismatch. `remaining` has the mismatches that each leaves.
+fn smallest_cure(mismatch: &Mismatch, remaining: &[Vec<Mismatch>]) -> Option<&'static [Cause]> {
+    let is_same_cell = |other: &Mismatch| other.row == mismatch.row && other.column == mismatch.column;
+    let nth = remaining.iter().position(|left| !left.iter().any(is_same_cell))?;
+    Some(SUBSETS[nth])
 }
 
 /// The sets of values to pin, smallest first.
@@ -99,12 +101,16 @@ const SUBSETS: [&[Cause]; 7] = [
 fn replay_pinned(execution: &Execution, setting: &Setting, replica: u8, causes: &[Cause]) -> Vec<Mismatch> {
     let LogKind::Statement(substitutes) = setting.kind else { return Vec::new() };
     let pinned = |used: &PinnedValues| {
-        let logged = substitutes.logged_values(used);
-        PinnedValues {
-            now: logged.now.or(used.now.filter(|_| causes.contains(&Cause::Clock))),
-            random: logged.random.or(used.random.filter(|_| causes.contains(&Cause::Random))),
-            id: logged.id.or(used.id.filter(|_| causes.contains(&Cause::Counter))),
+        let mut pinned = substitutes.logged_values(used);
+        for cause in causes {
+            match cause {
+                Cause::Clock => pinned.now = used.now,
+                Cause::Random => pinned.random = used.random,
+                Cause::Counter => pinned.id = used.id,
+                Cause::Order | Cause::Format => {}
+            }
         }
+        pinned
     };
     find_mismatches(&execution.table, &replay(execution, setting.seed, replica, pinned).table)
 }

@@ -171,12 +171,11 @@ fn row_line(change: &Change) -> String {
 impl Substitutes {
     /// Returns those of the leader's values that are written into the log.
     pub(super) fn logged_values(self, used: &PinnedValues) -> PinnedValues {
-        let is_any = self != Substitutes::Nothing;
-        PinnedValues {
-            now: used.now.filter(|_| is_any),
-            random: used.random.filter(|_| is_any),
-            id: used.id.filter(|_| self == Substitutes::CallsAndIds),
+        if self == Substitutes::Nothing {
+            return PinnedValues { now: None, random: None, id: None };
         }
+        let id = if self == Substitutes::CallsAndIds { used.id } else { None };
+        PinnedValues { now: used.now, random: used.random, id }
     }
 }
 

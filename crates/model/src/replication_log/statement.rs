@@ -117,25 +117,16 @@ impl std::str::FromStr for Statement {
         if !matches!(verb, "insert" | "update" | "delete") {
             return Err(StatementError::Verb(truncate(verb)));
         }
-        let at = words.iter().position(|word| *word == "where");
-        let after = at.map(|at| words.split_off(at));
-        let condition = after.map(|words| parse_condition(&words[1..])).transpose()?;
-        let is_insert = verb == "insert";
-        let mut sets = words.iter().map(|word| parse_set(word, is_insert)).collect::<Result<Vec<_>, _>>()?;
-        for (i, set) in sets.iter().enumerate() {
-            if sets[..i].iter().any(|other| other.column == set.column) {
-                return Err(StatementError::Twice(set.column));
-            }
-        }
+
+        let condition = match words.iter().position(|word| *word == "where") {
+            Some(at) => Some(parse_condition(&words.split_off(at)[1..])?),
+            None => None,
+        };
+        let sets = parse_sets(&words, verb == "insert")?;
+
         match verb {
             "insert" if condition.is_some() => Err(syntax_error("`insert` without a condition", "where")),
-            "insert" => {
-                let at = sets.iter().position(|set| set.column == Column::Author);
-                match at.map(|at| sets.remove(at).to) {
-                    Some(Term::Cell(Cell::Word(author))) => Ok(Statement::Insert(author, sets)),
-                    _ => Err(StatementError::NoAuthor),
-                }
-            }
+            "insert" => insert_statement(sets),
             "update" if sets.is_empty() => {
                 Err(syntax_error("what to change, such as `likes=likes+1`", &words.concat()))
             }
@@ -144,6 +135,26 @@ impl std::str::FromStr for Statement {
             _ => Ok(Statement::Delete(condition)),
         }
     }
+}
+
+/// Builds an insert from its assignments, one of which must give the author.
+fn insert_statement(mut sets: Vec<Set>) -> Result<Statement, StatementError> {
+    let at = sets.iter().position(|set| set.column == Column::Author);
+    match at.map(|at| sets.remove(at).to) {
+        Some(Term::Cell(Cell::Word(author))) => Ok(Statement::Insert(author, sets)),
+        _ => Err(StatementError::NoAuthor),
+    }
+}
+
+/// Parses assignments, each to a different column.
+fn parse_sets(words: &[&str], is_insert: bool) -> Result<Vec<Set>, StatementError> {
+    let sets = words.iter().map(|word| parse_set(word, is_insert)).collect::<Result<Vec<_>, _>>()?;
+    for (i, set) in sets.iter().enumerate() {
+        if sets[..i].iter().any(|other| other.column == set.column) {
+            return Err(StatementError::Twice(set.column));
+        }
+    }
+    Ok(sets)
 }
 
 /// Removes commas, and spaces around operators.
@@ -206,30 +217,38 @@ fn parse_set(word: &str, is_insert: bool) -> Result<Set, StatementError> {
     let (name, text) =
         word.split_once('=').ok_or_else(|| syntax_error("a column and its value such as `likes=3`", word))?;
     let column = parse_column(name)?;
-    let bad = || StatementError::Value { column, found: truncate(text) };
     match column {
         Column::Id => return Err(syntax_error("author, likes or at (ids come from the counter)", word)),
         Column::Author => return Ok(Set { column, to: Term::Cell(parse_cell(column, text)?) }),
         Column::Likes | Column::At => {}
     }
+
     let calls = [("now()", Term::Now), ("random()", Term::Random), ("count()", Term::Count)];
-    let call = calls.into_iter().find(|(name, _)| text.eq_ignore_ascii_case(name));
-    let to = match (call, text.strip_prefix(name)) {
-        (Some((_, call)), _) => call,
-        (None, None) => Term::Cell(parse_cell(column, text)?),
-        (None, Some(_)) if is_insert => return Err(bad()),
-        (None, Some(rest)) => {
-            let (symbol, number) = rest.split_at_checked(1).ok_or_else(bad)?;
-            let number = parse_number(number).filter(|_| !number.starts_with('-')).ok_or_else(bad)?;
-            match symbol {
-                "+" => Term::Plus(number),
-                "-" => Term::Plus(-number),
-                "*" => Term::Times(number),
-                _ => return Err(bad()),
-            }
-        }
+    if let Some((_, call)) = calls.into_iter().find(|(name, _)| text.eq_ignore_ascii_case(name)) {
+        return Ok(Set { column, to: call });
+    }
+    let Some(arithmetic) = text.strip_prefix(name) else {
+        return Ok(Set { column, to: Term::Cell(parse_cell(column, text)?) });
     };
-    Ok(Set { column, to })
+    match parse_arithmetic(arithmetic) {
+        Some(to) if !is_insert => Ok(Set { column, to }),
+        _ => Err(StatementError::Value { column, found: truncate(text) }),
+    }
+}
+
+/// Parses `+1`, `-1` or `*2`.
+fn parse_arithmetic(text: &str) -> Option<Term> {
+    let (symbol, number) = text.split_at_checked(1)?;
+    if number.starts_with('-') {
+        return None;
+    }
+    let number = parse_number(number)?;
+    match symbol {
+        "+" => Some(Term::Plus(number)),
+        "-" => Some(Term::Plus(-number)),
+        "*" => Some(Term::Times(number)),
+        _ => None,
+    }
 }
 
 fn syntax_error(expected: &'static str, found: &str) -> StatementError {
@@ -250,26 +269,14 @@ impl Statement {
     ///
     /// Fingerprints in released URLs depend on this text, so it must not change.
     pub(super) fn format_with(&self, pinned: &PinnedValues) -> String {
-        let mut text = String::new();
-        let (sets, condition) = match self {
-            Statement::Insert(author, sets) => {
-                text.push_str("insert");
-                if let Some(id) = pinned.id {
-                    text.push_str(&format!(" id={id}"));
-                }
-                text.push_str(&format!(" author={author}"));
-                (sets.as_slice(), None)
-            }
-            Statement::Update(sets, condition) => {
-                text.push_str("update");
-                (sets.as_slice(), condition.as_ref())
-            }
-            Statement::Delete(condition) => {
-                text.push_str("delete");
-                ([].as_slice(), condition.as_ref())
-            }
+        let mut text = match (self, pinned.id) {
+            (Statement::Insert(author, _), Some(id)) => format!("insert id={id} author={author}"),
+            (Statement::Insert(author, _), None) => format!("insert author={author}"),
+            (Statement::Update(..), _) => "update".to_owned(),
+            (Statement::Delete(_), _) => "delete".to_owned(),
         };
-        for set in sets {
+
+        for set in self.sets() {
             let value = match (set.to, pinned.now, pinned.random) {
                 (Term::Now, Some(now), _) => now.to_string(),
                 (Term::Random, _, Some(random)) => random.to_string(),
@@ -277,7 +284,8 @@ impl Statement {
             };
             text.push_str(&format!(" {}={value}", set.column.name()));
         }
-        if let Some(condition) = condition {
+
+        if let Statement::Update(_, Some(condition)) | Statement::Delete(Some(condition)) = self {
             text.push_str(&format!(" where {condition}"));
         }
         text

@@ -178,33 +178,43 @@ impl CircuitBreaker {
 
     fn count(&mut self, now: Tick, has_failed: bool) {
         match self.defaults.window {
-            Window::Row if !has_failed => (self.n_ended, self.n_failed) = (0, 0),
+            Window::Row if !has_failed => {
+                self.n_ended = 0;
+                self.n_failed = 0;
+                return;
+            }
             Window::Row => {}
-            Window::Calls(n) => {
-                self.calls.push_back(has_failed);
-                if self.calls.len() as u32 > n {
-                    self.n_ended -= 1;
-                    self.n_failed -= u32::from(self.calls.pop_front() == Some(true));
-                }
-            }
-            Window::Time(length) => {
-                if self.buckets.back().is_none_or(|bucket| now >= bucket.since + Tick(length.0 / 10)) {
-                    self.buckets.push_back(Bucket { since: now, n_ended: 0, n_failed: 0 });
-                }
-                while let Some(bucket) = self.buckets.front().filter(|bucket| now >= bucket.since + length) {
-                    self.n_ended -= bucket.n_ended;
-                    self.n_failed -= bucket.n_failed;
-                    self.buckets.pop_front();
-                }
-                if let Some(bucket) = self.buckets.back_mut() {
-                    bucket.n_ended += 1;
-                    bucket.n_failed += u32::from(has_failed);
-                }
-            }
+            Window::Calls(n) => self.slide_calls(n, has_failed),
+            Window::Time(length) => self.slide_buckets(length, now, has_failed),
         }
-        if self.defaults.window != Window::Row || has_failed {
-            self.n_ended += 1;
-            self.n_failed += u32::from(has_failed);
+        self.n_ended += 1;
+        self.n_failed += u32::from(has_failed);
+    }
+
+    /// Adds a call to a window of `n` calls, and takes the call that leaves it off the totals.
+    fn slide_calls(&mut self, n: u32, has_failed: bool) {
+        self.calls.push_back(has_failed);
+        if self.calls.len() as u32 > n {
+            self.n_ended -= 1;
+            self.n_failed -= u32::from(self.calls.pop_front() == Some(true));
+        }
+    }
+
+    /// Adds a call to a window of time, and takes the buckets that leave it off the totals.
+    fn slide_buckets(&mut self, length: Tick, now: Tick, has_failed: bool) {
+        const N_BUCKETS: u64 = 10;
+
+        if self.buckets.back().is_none_or(|bucket| now >= bucket.since + Tick(length.0 / N_BUCKETS)) {
+            self.buckets.push_back(Bucket { since: now, n_ended: 0, n_failed: 0 });
+        }
+        while let Some(bucket) = self.buckets.front().filter(|bucket| now >= bucket.since + length) {
+            self.n_ended -= bucket.n_ended;
+            self.n_failed -= bucket.n_failed;
+            self.buckets.pop_front();
+        }
+        if let Some(bucket) = self.buckets.back_mut() {
+            bucket.n_ended += 1;
+            bucket.n_failed += u32::from(has_failed);
         }
     }
 

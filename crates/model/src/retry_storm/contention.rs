@@ -63,41 +63,46 @@ struct Client {
 /// Simulates `n_clients` that all start at the same time.
 pub fn update(n_clients: u16, strategy: BackoffStrategy, seed: u64) -> Effort {
     let mut rng = stream(seed, "crowd", "");
-    let begin = |number| Client {
-        at: message_delay(&mut rng),
-        number,
-        read_version: None,
-        n_conflicts: 0,
-        last_backoff_us: BASE_US,
-    };
-    let mut clients: BinaryHeap<Reverse<Client>> = (0..n_clients).map(begin).map(Reverse).collect();
+    let mut clients: BinaryHeap<Reverse<Client>> =
+        (0..n_clients).map(|number| Reverse(Client::new(number, message_delay(&mut rng)))).collect();
+
     let mut version = 0;
     let mut effort = Effort { n_writes: 0, until: Tick::ZERO };
-    while let Some(Reverse(client)) = clients.pop() {
-        let answered = client.at + message_delay(&mut rng);
-        let next = match client.read_version {
-            None => Client { read_version: Some(version), at: answered, ..client },
+    while let Some(Reverse(mut client)) = clients.pop() {
+        // The response travels to the client.
+        client.at = client.at + message_delay(&mut rng);
+        match client.read_version {
+            None => client.read_version = Some(version),
             Some(read_version) => {
                 effort.n_writes += 1;
                 if read_version == version {
                     version += 1;
-                    effort.until = effort.until.max(answered);
+                    effort.until = effort.until.max(client.at);
                     continue;
                 }
-                let n_conflicts = client.n_conflicts.saturating_add(1);
-                let last_backoff_us = backoff_us(strategy, n_conflicts, client.last_backoff_us, &mut rng);
-                Client {
-                    read_version: None,
-                    at: answered + Tick(last_backoff_us),
-                    n_conflicts,
-                    last_backoff_us,
-                    ..client
-                }
+                client.back_off(strategy, &mut rng);
             }
-        };
-        clients.push(Reverse(Client { at: next.at + message_delay(&mut rng), ..next }));
+        }
+
+        // The next request travels to the server.
+        client.at = client.at + message_delay(&mut rng);
+        clients.push(Reverse(client));
     }
     effort
+}
+
+impl Client {
+    fn new(number: u16, at: Tick) -> Client {
+        Client { at, number, read_version: None, n_conflicts: 0, last_backoff_us: BASE_US }
+    }
+
+    /// Waits after a conflict, and starts again with a read.
+    fn back_off(&mut self, strategy: BackoffStrategy, rng: &mut SimRng) {
+        self.n_conflicts = self.n_conflicts.saturating_add(1);
+        self.last_backoff_us = backoff_us(strategy, self.n_conflicts, self.last_backoff_us, rng);
+        self.at = self.at + Tick(self.last_backoff_us);
+        self.read_version = None;
+    }
 }
 
 /// Samples a message delay. The sum of twelve uniform numbers approximates a normal distribution without floats.

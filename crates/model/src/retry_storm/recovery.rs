@@ -49,10 +49,12 @@ pub(super) fn recovery(settings: &Settings, slots: &[Slot]) -> Recovery {
     let from_second = |second: usize| Totals::new(slots.get(second * SLOTS_IN_SECOND..).unwrap_or_default());
     let incident_end = settings.incident_end();
     let incident_end_s = incident_end.0.div_ceil(Tick::SECOND.0) as usize;
+
     // Attempts sent after this time may still succeed.
     let known_s = (settings.end.0.saturating_sub(settings.timeout.0) / Tick::SECOND.0) as usize;
     let failing_until = last_outage_end(seconds.iter().take(known_s).map(|second| Some(second.is_failing())));
     let stalled_until = last_outage_end((0..).zip(&seconds).map(|(at, second)| is_stalled(settings, at, second)));
+
     let down_until = match (failing_until, stalled_until) {
         (Some(failing), _) if failing == known_s => return Recovery::StillDown,
         // A failure counts when its attempt is sent, so answers always resume a little later.
@@ -60,13 +62,11 @@ pub(super) fn recovery(settings: &Settings, slots: &[Slot]) -> Recovery {
         (Some(until), _) | (None, Some(until)) => until,
         (None, None) => {
             let later = from_second(incident_end_s);
-            return if later.is_failing() && later.n_failed >= EVIDENCE {
-                Recovery::StillDown
-            } else {
-                Recovery::NeverDown
-            };
+            let keeps_failing = later.is_failing() && later.n_failed >= EVIDENCE;
+            return if keeps_failing { Recovery::StillDown } else { Recovery::NeverDown };
         }
     };
+
     if from_second(down_until.max(incident_end_s)).is_serving() {
         Recovery::After(Tick((down_until as u64 * Tick::SECOND.0).saturating_sub(incident_end.0)))
     } else {

@@ -77,6 +77,14 @@ pub struct ServiceJob {
     record: Record,
 }
 
+fn mean_interval(per_s: u32) -> Tick {
+    Tick(Tick::SECOND.0 / u64::from(per_s))
+}
+
+fn distribution(is_random: bool, mean: Tick) -> Latency {
+    if is_random { Latency::Exponential { mean } } else { Latency::Constant(mean) }
+}
+
 impl ServiceJob {
     pub fn new(settings: &Settings) -> ServiceJob {
         ServiceJob::with_options(settings, &Options::default())
@@ -84,10 +92,10 @@ impl ServiceJob {
 
     /// Like [`ServiceJob::new`], with optional inputs.
     pub fn with_options(settings: &Settings, options: &Options) -> ServiceJob {
-        let mean = |per_s: u32| Tick(Tick::SECOND.0 / u64::from(per_s));
-        let distribution =
-            |is_random, mean| if is_random { Latency::Exponential { mean } } else { Latency::Constant(mean) };
-        let work = Tick(mean(settings.capacity_per_s).0 * u64::from(settings.n_servers));
+        let gaps = distribution(settings.is_random, mean_interval(settings.asked_per_s));
+        let mean_work = Tick(mean_interval(settings.capacity_per_s).0 * u64::from(settings.n_servers));
+        let work = distribution(settings.is_work_random, mean_work);
+
         let mut run = ServiceJob {
             settings: *settings,
             options: options.clone(),
@@ -104,11 +112,8 @@ impl ServiceJob {
             retries: BinaryHeap::new(),
             budget: 0,
             breaker: options.breaker_rules(settings).map(CircuitBreaker::from_defaults),
-            arrivals: (
-                distribution(settings.is_random, mean(settings.asked_per_s)),
-                stream(settings.seed, "callers", ""),
-            ),
-            service_times: (distribution(settings.is_work_random, work), stream(settings.seed, "work", "")),
+            arrivals: (gaps, stream(settings.seed, "callers", "")),
+            service_times: (work, stream(settings.seed, "work", "")),
             rng: stream(settings.seed, "luck", ""),
             has_failure: false,
             outcome: ServiceOutcome::new(settings),
@@ -204,31 +209,41 @@ impl ServiceJob {
             return self.record_failure(client, self.now);
         };
         self.slot().n_sent += 1;
-        let is_broken = match self.active_incident() {
-            Some(Incident::Down) => true,
-            Some(Incident::Shard) => self.rng.next_u64().is_multiple_of(10),
-            _ => false,
-        };
-        let is_full = self.settings.queue_max.is_some_and(|max| self.queue.len() as u64 >= u64::from(max))
-            && !(self.queue.is_empty() && self.has_idle());
-        let state = if is_broken || is_full { AttemptState::Done } else { AttemptState::Queued };
+
+        let is_refused = self.meets_incident() || self.is_queue_full();
+        let state = if is_refused { AttemptState::Done } else { AttemptState::Queued };
         let number = self.n_expired + self.attempts.len() as u32;
-        let sent = Attempt { sent: self.now, client, nth, state, generation };
-        self.attempts.push_back(sent);
+        let attempt = Attempt { sent: self.now, client, nth, state, generation };
+        self.attempts.push_back(attempt);
         if self.options.records_requests {
             self.record.add_attempt(self.now, nth > 1);
         }
-        match state {
-            AttemptState::Queued => {
-                self.queue.push_back(number);
-                self.n_alive += 1;
-            }
-            _ => {
-                self.slot().n_refused += 1;
-                self.record.handle(number, self.now, self.now);
-                self.fail(sent);
-            }
+
+        if is_refused {
+            self.slot().n_refused += 1;
+            self.record.handle(number, self.now, self.now);
+            self.fail(attempt);
+        } else {
+            self.queue.push_back(number);
+            self.n_alive += 1;
         }
+    }
+
+    /// Returns whether the incident refuses an attempt that is sent now. For a broken shard, that is a random draw.
+    fn meets_incident(&mut self) -> bool {
+        const N_SHARDS: u64 = 10;
+
+        match self.active_incident() {
+            Some(Incident::Down) => true,
+            Some(Incident::Shard) => self.rng.next_u64().is_multiple_of(N_SHARDS),
+            _ => false,
+        }
+    }
+
+    /// Returns whether an attempt would have to wait, and the queue has no room for it.
+    fn is_queue_full(&self) -> bool {
+        let is_at_limit = self.settings.queue_max.is_some_and(|max| self.queue.len() as u64 >= u64::from(max));
+        is_at_limit && !(self.queue.is_empty() && self.has_idle())
     }
 
     /// Asks the circuit breaker to admit a call, and returns its generation if it does.
@@ -334,30 +349,38 @@ impl ServiceJob {
                 QueueDiscipline::NewestFirst => self.queue.pop_back(),
             };
             let Some(number) = next else { return };
+
             let timeout = self.settings.timeout;
-            let until = self.live_attempt(number).map(|attempt| {
+            if let Some(attempt) = self.live_attempt(number) {
                 attempt.state = AttemptState::InService;
-                attempt.sent + timeout
-            });
-            self.n_alive -= u32::from(until.is_some());
-            if until.is_none() && self.settings.drops_expired {
+                let deadline = attempt.sent + timeout;
+                self.n_alive -= 1;
+                self.start_work(number, Some(deadline));
+            } else if self.settings.drops_expired {
                 self.record.handle(number, self.now, self.now);
-                continue;
+            } else {
+                self.start_work(number, None);
             }
-            let (work, rng) = &mut self.service_times;
-            let mut work = work.draw(Leg::Read, false, rng);
-            if self.active_incident() == Some(Incident::Slow) {
-                work = work + work;
-            }
-            let end = self.now + work;
-            self.record.handle(number, self.now, end);
-            self.working.push(Task { until: end, number });
-            self.done_at = self.done_at.min(end);
-            let slot = self.slot();
-            slot.worked = slot.worked + work;
-            if until.is_none_or(|until| until < end) {
-                slot.wasted = slot.wasted + work;
-            }
+        }
+    }
+
+    /// Starts serving an attempt. `deadline` is when its client gives up, or `None` if that has already happened.
+    fn start_work(&mut self, number: u32, deadline: Option<Tick>) {
+        let (work, rng) = &mut self.service_times;
+        let mut work = work.draw(Leg::Read, false, rng);
+        if self.active_incident() == Some(Incident::Slow) {
+            work = work + work;
+        }
+
+        let end = self.now + work;
+        self.record.handle(number, self.now, end);
+        self.working.push(Task { until: end, number });
+        self.done_at = self.done_at.min(end);
+
+        let slot = self.slot();
+        slot.worked = slot.worked + work;
+        if deadline.is_none_or(|deadline| deadline < end) {
+            slot.wasted = slot.wasted + work;
         }
     }
 }

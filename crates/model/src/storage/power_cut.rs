@@ -226,11 +226,11 @@ struct Write {
     is_log: bool,
     bit: u8,
     is_set: bool,
-    state: State,
+    state: SyncState,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum State {
+enum SyncState {
     /// Not yet fsynced, so it may or may not be on disk.
     Dirty,
     OnDisk,
@@ -246,7 +246,7 @@ pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
     let mut will_fail = plan.force == FsyncMode::FailsOnce;
     let crash_point = |step: &Step| {
         let pages = (0..PAGES_MAX).map(|page| 1 << page).filter(|bit| page_mask(plan) & bit != 0);
-        let write = |is_log, is_set| move |bit| Write { is_log, bit, is_set, state: State::Dirty };
+        let write = |is_log, is_set| move |bit| Write { is_log, bit, is_set, state: SyncState::Dirty };
         match step {
             Step::Log => writes.extend(pages.chain([END]).map(write(true, true))),
             Step::Pages => writes.extend(pages.map(write(false, true))),
@@ -255,8 +255,9 @@ pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
             Step::ForceLog | Step::ForcePages if plan.force == FsyncMode::Lies => {}
             Step::ForceLog | Step::ForcePages => {
                 let is_log = *step == Step::ForceLog;
-                let state = if will_fail { State::Abandoned } else { State::OnDisk };
-                for write in writes.iter_mut().filter(|write| write.is_log == is_log && write.state == State::Dirty) {
+                let state = if will_fail { SyncState::Abandoned } else { SyncState::OnDisk };
+                for write in writes.iter_mut().filter(|write| write.is_log == is_log && write.state == SyncState::Dirty)
+                {
                     write.state = state;
                     will_fail = false;
                 }
@@ -279,8 +280,8 @@ fn possible_disks(writes: &[Write], is_acked: bool) -> Vec<Disk> {
         });
         let written: BTreeSet<Disk> = written.collect();
         match write.state {
-            State::OnDisk => disks = written,
-            State::Dirty | State::Abandoned => disks.extend(written),
+            SyncState::OnDisk => disks = written,
+            SyncState::Dirty | SyncState::Abandoned => disks.extend(written),
         }
     }
     disks.into_iter().collect()

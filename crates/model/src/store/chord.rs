@@ -24,16 +24,21 @@ impl Topology {
     /// Returns `None` if there is no such node, or unless this is a Chord ring: one region with 2ᵐ positions from 0, and
     /// one token for each node.
     pub fn fingers(&self, id: u8) -> Option<Vec<Finger>> {
-        let positions = self.positions;
-        let is_binary = positions.first() == 0 && positions.count().is_power_of_two();
-        let is_chord = is_binary && self.n_regions == 1 && self.all_nodes().all(|node| node.tokens.len() == 1);
-        let own = self.node(id).filter(|_| is_chord)?.tokens[0];
-        let finger = |bit: u32| {
-            let offset = 1 << bit;
-            let start = positions.advance(own, offset);
-            let successor = self.nodes.iter().min_by_key(|node| positions.distance(start, node.tokens[0]))?;
-            Some(Finger { offset, start, node: successor.id })
-        };
-        (0..positions.count().ilog2()).map(finger).collect()
+        if !self.is_chord_ring() {
+            return None;
+        }
+        let own = self.node(id)?.tokens[0];
+        (0..self.positions.count().ilog2()).map(|bit| self.finger(own, 1 << bit)).collect()
+    }
+
+    fn is_chord_ring(&self) -> bool {
+        let is_binary = self.positions.first() == 0 && self.positions.count().is_power_of_two();
+        is_binary && self.n_regions == 1 && self.all_nodes().all(|node| node.tokens.len() == 1)
+    }
+
+    fn finger(&self, token: i32, offset: u32) -> Option<Finger> {
+        let start = self.positions.advance(token, offset);
+        let successor = self.nodes.iter().min_by_key(|node| self.positions.distance(start, node.tokens[0]))?;
+        Some(Finger { offset, start, node: successor.id })
     }
 }

@@ -240,7 +240,8 @@ impl Cluster {
         if let [first, .., last] = &mut all[..]
             && (last.last, last.from) == (first.after, first.from)
         {
-            (first.after, first.width) = (last.after, first.width + last.width);
+            first.after = last.after;
+            first.width += last.width;
             all.pop();
         }
         all

@@ -142,43 +142,52 @@ impl Cluster {
     /// Plans a request, given the sets of nodes that are reachable and that are pending.
     pub(super) fn plan_among(&self, client: Client, position: i32, reachable: u32, pending: u32) -> Plan {
         let topology = self.topology();
-        let n_regions = self.topology().n_regions();
-        let home = client.home(n_regions);
+        let home = client.home(topology.n_regions());
         let pending = if client == Client::Writer { pending } else { 0 };
         let replicas = set_of(self.range(position).replicas.iter().copied()) | pending;
+
+        let quotas = self.quotas(self.level(client), home, replicas, pending);
+        let contacts = match client {
+            Client::Writer => replicas & reachable,
+            Client::Reader => quotas.iter().fold(0, |all, quota| all | self.nearest(quota, home, position, reachable)),
+        };
+
+        let is_local = quotas.iter().all(|quota| quota.quorum().is_met(reachable & topology.in_region(home)));
+        let latency = if is_local { LOCAL_ROUND_TRIP } else { self.replication().round_trip };
+        Plan { quotas, reachable, contacts, latency }
+    }
+
+    /// Returns the replies that a level needs from `replicas`. Each `pending` node among them raises its quota by one.
+    fn quotas(&self, level: Level, home: u8, replicas: u32, pending: u32) -> Vec<Quota> {
+        let topology = self.topology();
         let quota = |region: Option<u8>, needed: u8| {
             let among = replicas & region.map_or(u32::MAX, |region| topology.in_region(region));
             Quota { region, needed: needed + (among & pending).count_ones() as u8, among }
         };
-        let local = |region| quota(Some(region), self.replication().n / 2 + 1);
-        let quotas = match self.level(client) {
+        let local_majority = |region| quota(Some(region), self.replication().n / 2 + 1);
+
+        match level {
             Level::One => vec![quota(None, 1)],
-            Level::LocalQuorum => vec![local(home)],
+            Level::LocalQuorum => vec![local_majority(home)],
             Level::Quorum => vec![quota(None, self.n_replicas() / 2 + 1)],
-            Level::EachQuorum => (0..n_regions).map(local).collect(),
+            Level::EachQuorum => (0..topology.n_regions()).map(local_majority).collect(),
             Level::All => vec![quota(None, self.n_replicas())],
             Level::LocalOne => vec![quota(Some(home), 1)],
             Level::Two => vec![quota(None, 2)],
             Level::Three => vec![quota(None, 3)],
             Level::Any => vec![Quota { region: None, needed: 0, among: replicas }],
-        };
+        }
+    }
+
+    /// Returns the set of the reachable replicas nearest to the region `home`, as many as `quota` needs.
+    fn nearest(&self, quota: &Quota, home: u8, position: i32, reachable: u32) -> u32 {
         // The third region lies between the other two.
-        let nearest_first = std::iter::once(home).chain((0..n_regions).rev().filter(|region| *region != home));
-        let by_distance = nearest_first.flat_map(|region| self.replicas_in(region, position).iter().copied());
-        let nearest = |quota: &Quota| {
-            by_distance
-                .clone()
-                .filter(move |id| (quota.among & reachable) >> id & 1 == 1)
-                .take(quota.needed.into())
-                .collect::<Vec<u8>>()
-        };
-        let contacts = match client {
-            Client::Writer => replicas & reachable,
-            Client::Reader => set_of(quotas.iter().flat_map(nearest)),
-        };
-        let is_local = quotas.iter().all(|quota| quota.quorum().is_met(reachable & topology.in_region(home)));
-        let latency = if is_local { LOCAL_ROUND_TRIP } else { self.replication().round_trip };
-        Plan { quotas, reachable, contacts, latency }
+        let other_regions = (0..self.topology().n_regions()).rev().filter(|region| *region != home);
+        let regions = std::iter::once(home).chain(other_regions);
+        let by_distance = regions.flat_map(|region| self.replicas_in(region, position).iter().copied());
+
+        let usable = quota.among & reachable;
+        set_of(by_distance.filter(|id| usable >> id & 1 == 1).take(quota.needed.into()))
     }
 
     /// Returns whether a client's request for a position finds enough replicas.

@@ -113,17 +113,56 @@ fn split_labelled(text: &str) -> Result<Vec<NodeText<'_>>, StoreError> {
     if !text.contains(':') {
         return Err(expected("a name and a colon before each node’s tokens, such as `n1: 5`", text));
     }
-    let mut pieces = text.split(':');
+    let is_separator = |c: char| matches!(c, ';' | ',') || c.is_whitespace();
+
+    // Between two colons are one node's tokens and the next node's label.
+    let mut pieces = text.split(':').peekable();
     let mut label = pieces.next().unwrap_or_default();
     let mut nodes = Vec::new();
-    let mut pieces = pieces.peekable();
     while let Some(piece) = pieces.next() {
         let name = parse_node_name(label)?;
-        let is_separator = |c: char| matches!(c, ';' | ',') || c.is_whitespace();
-        let split = piece.trim_end().rsplit_once(is_separator).filter(|_| pieces.peek().is_some());
-        let tokens;
-        (tokens, label) = split.unwrap_or((piece, ""));
+        let is_last = pieces.peek().is_none();
+        let split = if is_last { None } else { piece.trim_end().rsplit_once(is_separator) };
+        let (tokens, next_label) = split.unwrap_or((piece, ""));
+        label = next_label;
         nodes.push((Some(name), tokens.trim_end_matches(is_separator)));
+    }
+    Ok(nodes)
+}
+
+/// Splits a topology's text into its regions, and those into their nodes.
+fn split_regions(text: &str) -> Result<Vec<Vec<NodeText<'_>>>, StoreError> {
+    if text.contains(':') {
+        return text.split('|').map(split_labelled).collect();
+    }
+    let is_plain_list = text.trim().contains(' ') && !text.contains([',', ';', '/', '@']);
+    if is_plain_list {
+        return Ok(vec![text.split_whitespace().map(|node| (None, node)).collect()]);
+    }
+    let regions = text.trim().trim_end_matches([';', ',']).split(';');
+    Ok(regions.map(|region| region.split(',').map(|node| (None, node)).collect()).collect())
+}
+
+/// A node whose zone is not yet settled.
+struct ParsedNode {
+    node: NewNode,
+    /// The zone that the text names, if any.
+    zone: Option<u8>,
+    /// The node's index in its region.
+    nth: usize,
+}
+
+fn parse_nodes(regions: &[Vec<NodeText<'_>>]) -> Result<Vec<ParsedNode>, StoreError> {
+    let mut nodes = Vec::new();
+    for (region, texts) in (0..).zip(regions) {
+        for (nth, (label, text)) in texts.iter().enumerate() {
+            let (tokens, zone) = parse_tokens(text)?;
+            let mut name = label.clone();
+            if name.is_none() && text.trim().starts_with(CHORD_PREFIX) {
+                name = token_name(CHORD_PREFIX, &tokens);
+            }
+            nodes.push(ParsedNode { node: NewNode { region, zone: 0, tokens, name }, zone, nth });
+        }
     }
     Ok(nodes)
 }
@@ -135,38 +174,22 @@ impl Topology {
     /// # Errors
     /// Fails if the text is malformed, or describes no valid topology.
     pub fn parse(text: &str, positions: Positions, n_zones: Option<u8>) -> Result<Topology, StoreError> {
-        let mut regions: Vec<Vec<NodeText>> = Vec::new();
-        if text.contains(':') {
-            for region in text.split('|') {
-                regions.push(split_labelled(region)?);
-            }
-        } else if text.trim().contains(' ') && !text.contains([',', ';', '/', '@']) {
-            regions.push(text.split_whitespace().map(|node| (None, node)).collect());
-        } else {
-            for region in text.trim().trim_end_matches([';', ',']).split(';') {
-                regions.push(region.split(',').map(|node| (None, node)).collect());
-            }
-        }
+        let regions = split_regions(text)?;
         if regions.len() > REGIONS_MAX.into() {
             return Err(StoreError::TooManyRegions);
         }
-        let mut nodes = Vec::new();
-        for (region, texts) in (0..).zip(&regions) {
-            for (nth, (label, text)) in texts.iter().enumerate() {
-                let (tokens, zone) = parse_tokens(text)?;
-                let chord_name = token_name(CHORD_PREFIX, &tokens).filter(|_| text.trim().starts_with(CHORD_PREFIX));
-                let node = NewNode { region, zone: 0, tokens, name: label.clone().or(chord_name) };
-                nodes.push((node, (nth, texts.len()), zone));
-            }
-        }
-        let n_named = nodes.iter().filter_map(|(_, _, zone)| *zone).max().map_or(1, |last| last + 1);
-        let n_regions = regions.len() as u8;
+        let nodes = parse_nodes(&regions)?;
+
+        let n_named = nodes.iter().filter_map(|parsed| parsed.zone).max().map_or(1, |last| last + 1);
         let n_zones = n_zones.unwrap_or(n_named).clamp(1, ZONES_MAX);
-        let empty = Topology { positions, n_regions, n_zones, nodes: Vec::new(), joiner: None };
-        nodes.into_iter().try_fold(empty, |topology, (node, (nth, n), zone)| {
-            let zone = zone.unwrap_or((nth * usize::from(n_zones) / n) as u8);
-            Ok(topology.with_joiner(&NewNode { zone, ..node })?.joined())
-        })
+        let n_regions = regions.len() as u8;
+        let mut topology = Topology { positions, n_regions, n_zones, nodes: Vec::new(), joiner: None };
+        for ParsedNode { node, zone, nth } in nodes {
+            let region_size = regions[usize::from(node.region)].len();
+            let zone = zone.unwrap_or((nth * usize::from(n_zones) / region_size) as u8);
+            topology = topology.with_joiner(&NewNode { zone, ..node })?.joined();
+        }
+        Ok(topology)
     }
 
     /// Formats the tokens of the nodes that have joined, with their names unless those are their letters or positions.
@@ -174,6 +197,7 @@ impl Topology {
         let is_chord = self.has_token_names(CHORD_PREFIX);
         let is_labelled = !(is_chord || self.has_position_names() || self.without_joiner().is_lettered());
         let between_regions = if is_labelled { "|" } else { ";" };
+
         let mut text = String::new();
         for (nth, node) in self.nodes.iter().enumerate() {
             if nth > 0 {
@@ -185,7 +209,7 @@ impl Topology {
             } else if is_chord {
                 text += CHORD_PREFIX;
             }
-            text += &format_tokens(&node.tokens, Some(node.zone).filter(|_| self.n_zones > 1));
+            text += &format_tokens(&node.tokens, (self.n_zones > 1).then_some(node.zone));
         }
         text
     }

@@ -187,6 +187,20 @@ impl Store {
         }
         replica.hints.push(new);
     }
+
+    /// Sends a request to a set of nodes. A write to a delayed node leaves later.
+    fn send_to(&self, nodes: u32, message: &Message, out: &mut Outbox<Self>) {
+        let addresses = self.addresses();
+        let is_write = matches!(message, Message::Write(..));
+        for node in members(nodes) {
+            let address = addresses.of_node(node);
+            if is_write && self.delayed >> node & 1 == 1 {
+                out.timer(self.cluster.write_delay(), Timer::Send(address, message.clone()));
+            } else {
+                out.send(address, message.clone());
+            }
+        }
+    }
 }
 
 fn answer(request: &Request, outcome: Outcome, out: &mut Outbox<Store>) {
@@ -230,12 +244,8 @@ impl Protocol for Store {
         let &Request { op, key, .. } = request;
         let addresses = self.addresses();
         let position = self.keys.iter().find(|it| it.name == key).map_or(0, |it| it.position);
-        let (client, message) = match &request.action {
-            Command::Write(value) => {
-                (Client::Writer, Message::Write(key, ReadValue { value: value.clone(), write: op }))
-            }
-            _ => (Client::Reader, Message::Read(op, key)),
-        };
+        let client = if matches!(request.action, Command::Write(_)) { Client::Writer } else { Client::Reader };
+
         let nodes = self.cluster.topology().all_nodes().map(|node| node.id);
         let reachable = set_of(nodes.filter(|node| out.can_reach(addresses.of_node(*node))));
         let plan = self.cluster.plan_among(client, position, reachable, self.cluster.pending(position));
@@ -244,21 +254,23 @@ impl Protocol for Store {
             let n_answers = (quota.among & reachable).count_ones() as u8;
             return answer(request, Outcome::Refused { n_answers, n_needed: quota.needed }, out);
         }
+
+        let message = match &request.action {
+            Command::Write(value) => Message::Write(key, ReadValue { value: value.clone(), write: op }),
+            _ => Message::Read(op, key),
+        };
         let mut wait = self.cluster.timeout();
-        if let (Level::Any, Message::Write(_, value)) = (self.cluster.level(client), &message) {
+        if self.cluster.level(client) == Level::Any
+            && let Message::Write(_, value) = &message
+        {
             self.keep_hint(replica, Hint { key, value: value.clone(), owed: plan.quotas[0].among }, reachable, out);
             let topology = self.cluster.topology();
             if plan.contacts & topology.in_region(client.home(topology.n_regions())) == 0 {
                 wait = LOCAL_ROUND_TRIP;
             }
         }
-        for node in members(plan.contacts) {
-            if client == Client::Writer && self.delayed >> node & 1 == 1 {
-                out.timer(self.cluster.write_delay(), Timer::Send(addresses.of_node(node), message.clone()))
-            } else {
-                out.send(addresses.of_node(node), message.clone())
-            }
-        }
+
+        self.send_to(plan.contacts, &message, out);
         out.timer(wait, Timer::Timeout(op));
         replica.open = Some(OpenRequest { request: request.clone(), plan, replied: 0, newest: None });
     }

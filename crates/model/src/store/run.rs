@@ -98,24 +98,9 @@ impl StoreRun {
         let epochs = scenario.epochs();
         let n_regions = scenario.topology.n_regions();
         let addresses = Addresses::new(n_regions);
-        let cluster = &epochs[0].cluster;
-        let between = Tick((cluster.replication().round_trip.0 - LOCAL_ROUND_TRIP.0) / 2);
-        let network = NetworkSetup {
-            latency: Latency::Constant(LOCAL_DELAY),
-            client_delay: Tick::ZERO,
-            sites: Some(Sites { n: n_regions, size: addresses.site_size(), between }),
-            ..NetworkSetup::default()
-        };
-        let setup = Setup {
-            n_replicas: n_regions * addresses.site_size(),
-            n_clients: 2,
-            network,
-            patience: cluster.timeout() + Tick::MILLISECOND,
-            n_events_max: EVENTS_MAX,
-            steps: steps(&epochs, addresses),
-            ..Setup::default()
-        };
+        let setup = setup(&epochs, n_regions, addresses);
         let phases = phases(scenario, &epochs);
+
         let trace = Rc::new(play(&setup, &phases, until, &mut |_| {}).trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
         let hops = hops(&trace, addresses);
@@ -269,4 +254,24 @@ fn phases(scenario: &Scenario, epochs: &[Epoch]) -> Vec<Phase<Store>> {
         Phase { from: epoch.from, protocol: Store { cluster, keys, delayed: scenario.delayed, batches }, round }
     };
     epochs.iter().map(phase).collect()
+}
+
+fn setup(epochs: &[Epoch], n_regions: u8, addresses: Addresses) -> Setup {
+    let cluster = &epochs[0].cluster;
+    let between = Tick((cluster.replication().round_trip.0 - LOCAL_ROUND_TRIP.0) / 2);
+    let network = NetworkSetup {
+        latency: Latency::Constant(LOCAL_DELAY),
+        client_delay: Tick::ZERO,
+        sites: Some(Sites { n: n_regions, size: addresses.site_size(), between }),
+        ..NetworkSetup::default()
+    };
+    Setup {
+        n_replicas: n_regions * addresses.site_size(),
+        n_clients: 2,
+        network,
+        patience: cluster.timeout() + Tick::MILLISECOND,
+        n_events_max: EVENTS_MAX,
+        steps: steps(epochs, addresses),
+        ..Setup::default()
+    }
 }

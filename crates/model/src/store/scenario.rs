@@ -193,44 +193,70 @@ impl Scenario {
     /// none of them.
     fn schedule(&self) -> (Vec<Epoch>, Option<StoreError>) {
         let cluster = Rc::new(self.cluster());
-        let key = self.selected_key();
         let round =
             Client::BOTH.iter().fold(READ_PAUSE + WRITE_PAUSE, |round, client| round + cluster.latency(*client));
         let interval = Tick(round.0 / 2);
+
+        let key = self.selected_key();
         let mut now = Epoch { from: Tick::ZERO, cluster, faults: self.faults.clone(), key, n_batches: 0, change: None };
         let mut epochs = Vec::new();
-        let mut error = None;
+        let mut first_error = None;
         let mut events = self.events.iter().peekable();
-        let mut arrival = interval + LOCAL_DELAY;
-        let mut is_lost = false;
+        let mut batch = NextBatch::due(interval + LOCAL_DELAY);
         loop {
             let is_joining = now.cluster.topology().joiner().is_some();
             let is_blocked = now.stream_blocker().is_some();
-            // A node may join in the instant in which the one before it has finished.
-            let comes_first = |(at, change): &&(Tick, Change)| match change {
-                Change::Join(_) => *at < arrival,
-                _ => *at <= arrival,
-            };
-            let next = match events.next_if(|event| !is_joining || comes_first(event)) {
-                Some((at, change)) => {
-                    is_lost |= is_blocked && *at + LOCAL_DELAY > arrival;
-                    if !is_joining {
-                        arrival = *at + interval + LOCAL_DELAY;
-                        is_lost = false;
-                    }
-                    now.changed(*at, change, &self.keys).map_err(|invalid| error.get_or_insert(invalid).clone()).ok()
+
+            if let Some((at, change)) = events.next_if(|(at, change)| !is_joining || batch.comes_after(*at, change)) {
+                if !is_joining {
+                    batch = NextBatch::due(*at + interval + LOCAL_DELAY);
+                } else if is_blocked && batch.has_left_before(*at) {
+                    batch.is_lost = true;
                 }
-                None if !is_joining || is_blocked && events.peek().is_none() => break,
-                None => {
-                    let next = (!is_blocked && !is_lost).then(|| now.after_batch(arrival));
-                    arrival = arrival + interval;
-                    is_lost = false;
-                    next
+                match now.changed(*at, change, &self.keys) {
+                    Ok(next) => epochs.push(std::mem::replace(&mut now, next)),
+                    Err(error) => first_error = first_error.or(Some(error)),
                 }
-            };
-            epochs.extend(next.map(|next| std::mem::replace(&mut now, next)));
+                continue;
+            }
+
+            let is_blocked_for_ever = is_blocked && events.peek().is_none();
+            if !is_joining || is_blocked_for_ever {
+                break;
+            }
+            if !is_blocked && !batch.is_lost {
+                let next = now.after_batch(batch.arrival);
+                epochs.push(std::mem::replace(&mut now, next));
+            }
+            batch = NextBatch::due(batch.arrival + interval);
         }
+
         epochs.push(now);
-        (epochs, error)
+        (epochs, first_error)
+    }
+}
+
+/// The next batch on its way to a joining node.
+struct NextBatch {
+    arrival: Tick,
+    /// Whether the stream was blocked during a part of the batch's journey.
+    is_lost: bool,
+}
+
+impl NextBatch {
+    fn due(arrival: Tick) -> NextBatch {
+        NextBatch { arrival, is_lost: false }
+    }
+
+    fn has_left_before(&self, at: Tick) -> bool {
+        at + LOCAL_DELAY > self.arrival
+    }
+
+    fn comes_after(&self, at: Tick, change: &Change) -> bool {
+        match change {
+            // A node may join in the instant in which the one before it has finished.
+            Change::Join(_) => at < self.arrival,
+            _ => at <= self.arrival,
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! The nodes of a store: their regions and zones, and their tokens on the ring.
 
+use std::cmp::Reverse;
+
 use super::faults::Part;
 use super::notation::StoreError;
 
@@ -249,18 +251,29 @@ impl Topology {
     /// the first after the position `near`. Returns `None` if no node can join there now.
     pub fn newcomer(&self, region: u8, near: i32) -> Option<NewNode> {
         let positions = self.positions;
-        let nodes = || self.nodes.iter().filter(|node| node.region == region);
-        let tokens = || nodes().flat_map(|node| node.tokens.iter().copied());
-        let middle_after = |token: i32| {
+        let middle = self.middle_of_widest_range(region, near)?;
+        let token = (0..positions.count).map(|by| positions.advance(middle, by)).find(|it| !self.has_token(*it))?;
+        let zone =
+            (0..self.n_zones).min_by_key(|zone| self.nodes_in(region).filter(|node| node.zone == *zone).count())?;
+
+        let has_room = self.joiner.is_none() && self.size_of(region) < nodes_max(self.n_regions, self.n_zones);
+        has_room.then(|| NewNode { region, zone, tokens: vec![token], name: None })
+    }
+
+    fn middle_of_widest_range(&self, region: u8, near: i32) -> Option<i32> {
+        let positions = self.positions;
+        let tokens = || self.nodes_in(region).flat_map(|node| node.tokens.iter().copied());
+        let ranges = tokens().map(|token| {
             let widths = tokens().filter(|next| *next != token).map(|next| positions.distance(token, next));
             let width = widths.min().unwrap_or(positions.count);
             (positions.advance(token, width / 2), width)
-        };
-        let rank = |&(middle, width): &(i32, u32)| (u32::MAX - width, positions.distance(near, middle));
-        let (middle, _) = tokens().map(middle_after).min_by_key(rank)?;
-        let token = (0..positions.count).map(|by| positions.advance(middle, by)).find(|it| !self.has_token(*it))?;
-        let zone = (0..self.n_zones).min_by_key(|zone| nodes().filter(|node| node.zone == *zone).count())?;
-        let has_room = self.joiner.is_none() && self.size_of(region) < nodes_max(self.n_regions, self.n_zones);
-        has_room.then(|| NewNode { region, zone, tokens: vec![token], name: None })
+        });
+
+        let (middle, _) = ranges.min_by_key(|&(middle, width)| (Reverse(width), positions.distance(near, middle)))?;
+        Some(middle)
+    }
+
+    fn nodes_in(&self, region: u8) -> impl Iterator<Item = &Node> {
+        self.nodes.iter().filter(move |node| node.region == region)
     }
 }

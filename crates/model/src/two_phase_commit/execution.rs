@@ -231,24 +231,38 @@ impl Execution {
 
     fn time_out(&mut self, policy: InDoubtPolicy) {
         for participant in [A, B] {
-            let (decision, why) = match policy {
-                _ if self.outcome(participant).is_some() => continue,
-                _ if !self.is_in_doubt(participant) => (Decision::Abort, Resolution::NeverVoted),
-                InDoubtPolicy::Abort => (Decision::Abort, Resolution::Guessed),
-                InDoubtPolicy::Commit => (Decision::Commit, Resolution::Guessed),
-                InDoubtPolicy::Wait | InDoubtPolicy::Ask => continue,
-            };
-            self.events.push(CommitEvent::Timeout(participant, decision));
-            self.settle(participant, decision, why);
-        }
-        // One exchange is enough: the question tells the peer that its sender is in doubt.
-        let asker = [B, A].into_iter().find(|participant| self.is_in_doubt(*participant));
-        if let Some(from) = asker.filter(|_| policy == InDoubtPolicy::Ask) {
-            let answer = self.outcome(from.peer()).map(|(decision, _)| decision);
-            self.events.push(CommitEvent::AskPeer { from, answer });
-            if let Some(decision) = answer {
-                self.settle(from, decision, Resolution::AskedPeer);
+            if let Some((decision, why)) = self.decision_on_timeout(participant, policy) {
+                self.events.push(CommitEvent::Timeout(participant, decision));
+                self.settle(participant, decision, why);
             }
+        }
+        if policy == InDoubtPolicy::Ask {
+            self.ask_peer();
+        }
+    }
+
+    /// Returns what an undecided participant decides by itself, if anything.
+    fn decision_on_timeout(&self, participant: Participant, policy: InDoubtPolicy) -> Option<(Decision, Resolution)> {
+        if self.outcome(participant).is_some() {
+            return None;
+        }
+        if !self.is_in_doubt(participant) {
+            return Some((Decision::Abort, Resolution::NeverVoted));
+        }
+        match policy {
+            InDoubtPolicy::Abort => Some((Decision::Abort, Resolution::Guessed)),
+            InDoubtPolicy::Commit => Some((Decision::Commit, Resolution::Guessed)),
+            InDoubtPolicy::Wait | InDoubtPolicy::Ask => None,
+        }
+    }
+
+    fn ask_peer(&mut self) {
+        // One exchange is enough: the question tells the peer that its sender is in doubt.
+        let Some(from) = [B, A].into_iter().find(|participant| self.is_in_doubt(*participant)) else { return };
+        let answer = self.outcome(from.peer()).map(|(decision, _)| decision);
+        self.events.push(CommitEvent::AskPeer { from, answer });
+        if let Some(decision) = answer {
+            self.settle(from, decision, Resolution::AskedPeer);
         }
     }
 }

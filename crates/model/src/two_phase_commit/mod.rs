@@ -129,27 +129,40 @@ pub fn table(plan: &Plan) -> Vec<CommitRun> {
 /// Runs the plan with a coordinator crash just before the given step of [`STEPS`], or without a crash.
 pub fn run(plan: &Plan, crash: Option<usize>) -> CommitRun {
     let done = &STEPS[..crash.unwrap_or(STEPS.len())];
-    let knows_decision = |participant| done.contains(&Step::Tell(participant));
-    // A participant that has not voted yes can force an abort.
-    let can_abort = |participant| !done.contains(&Step::Ask(participant)) || plan.has_refusal && participant == B;
-    let decision = if plan.has_refusal { TxnState::Unchanged } else { TxnState::Changed };
-    let local_outcome = |participant, other| match plan.silence {
-        _ if knows_decision(participant) => decision,
-        _ if can_abort(participant) => TxnState::Unchanged,
+    let fates = match plan.keeper {
+        DecisionStore::Coordinator => [A, B].map(|participant| fate_alone(plan, done, participant)),
+        // The replacement coordinator finds every vote that was cast, and treats a missing vote as no.
+        DecisionStore::Majority if can_abort(plan, done, A) || can_abort(plan, done, B) => [TxnState::Unchanged; 2],
+        DecisionStore::Majority => [TxnState::Changed; 2],
+    };
+    CommitRun { crash, fates }
+}
+
+/// Returns a participant's fate if no coordinator takes over after the steps that are `done`.
+fn fate_alone(plan: &Plan, done: &[Step], participant: Participant) -> TxnState {
+    if let Some(fate) = certain_fate(plan, done, participant) {
+        return fate;
+    }
+    match plan.silence {
         InDoubtPolicy::Wait => TxnState::Waits,
         InDoubtPolicy::Abort => TxnState::Unchanged,
         InDoubtPolicy::Commit => TxnState::Changed,
-        InDoubtPolicy::Ask if knows_decision(other) => decision,
-        InDoubtPolicy::Ask if can_abort(other) => TxnState::Unchanged,
-        InDoubtPolicy::Ask => TxnState::Waits,
-    };
-    // The replacement coordinator finds every vote that was cast, and treats a missing vote as no.
-    let replicated_outcome = if can_abort(A) || can_abort(B) { TxnState::Unchanged } else { TxnState::Changed };
-    let states = match plan.keeper {
-        DecisionStore::Coordinator => [local_outcome(A, B), local_outcome(B, A)],
-        DecisionStore::Majority => [replicated_outcome; 2],
-    };
-    CommitRun { crash, fates: states }
+        InDoubtPolicy::Ask => certain_fate(plan, done, participant.peer()).unwrap_or(TxnState::Waits),
+    }
+}
+
+/// Returns a participant's fate, unless it is in doubt.
+fn certain_fate(plan: &Plan, done: &[Step], participant: Participant) -> Option<TxnState> {
+    let knows_decision = done.contains(&Step::Tell(participant));
+    if knows_decision {
+        return Some(if plan.has_refusal { TxnState::Unchanged } else { TxnState::Changed });
+    }
+    can_abort(plan, done, participant).then_some(TxnState::Unchanged)
+}
+
+/// Returns whether a participant has not voted yes, and so can force an abort.
+fn can_abort(plan: &Plan, done: &[Step], participant: Participant) -> bool {
+    !done.contains(&Step::Ask(participant)) || plan.has_refusal && participant == B
 }
 
 #[cfg(test)]

@@ -197,7 +197,10 @@ impl<'a> Cursor<'a> {
         if !self.skip(&["@"]) {
             return Ok(None);
         }
-        let start = self.time().filter(|_| self.skip(&[".."])).ok_or("needs a start and an end, as in `@2..5`")?;
+        let start = match self.time() {
+            Some(start) if self.skip(&[".."]) => start,
+            _ => return Err("needs a start and an end, as in `@2..5`"),
+        };
         match self.time() {
             None if op.is_timed_out() => Ok(Some([start, start])),
             None => Err("needs an end, or a `?` if it timed out"),

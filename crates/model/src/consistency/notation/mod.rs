@@ -74,7 +74,11 @@ impl History {
                 parser.part(part.trim(), line).map_err(|message| ParseError { line, message })?;
             }
         }
-        let initial = initial.map_or_else(|| parser.initial(), Ok)?;
+
+        let initial = match initial {
+            Some(initial) => initial,
+            None => parser.initial()?,
+        };
         let initial = if is_nil(initial) { "nil" } else { initial };
         for Record { op, .. } in &mut parser.records {
             for value in [&mut op.value, &mut op.expected].into_iter().filter(|value| is_nil(value)) {
@@ -82,12 +86,15 @@ impl History {
             }
         }
         resolve_nil_spellings(&mut parser.records, initial);
+
         let clients: Vec<&str> = parser.clients.iter().map(String::as_str).collect();
         let mut history = History::from_records(&clients, &parser.records, initial)?;
         history.is_timed = parser.is_timed.unwrap_or(true);
-        for op in history.ops.iter_mut().filter(|_| parser.is_timed == Some(false)) {
-            op.start = 0;
-            op.end = 0;
+        if !history.is_timed {
+            for op in &mut history.ops {
+                op.start = 0;
+                op.end = 0;
+            }
         }
         Ok(history)
     }
@@ -132,50 +139,56 @@ impl<'a> Parser<'a> {
     /// Parses `init 5`, or operations with or without their client.
     fn part(&mut self, text: &'a str, line: u32) -> Result<(), String> {
         if let Some(initials) = Cursor(text).initials() {
-            let is_repeated =
-                initials.into_iter().any(|(key, value)| self.initials.insert(key, (value, line)).is_some());
-            return if is_repeated {
-                Err("`init` appears twice; all keys start with one value".into())
-            } else {
-                Ok(())
-            };
+            for (key, value) in initials {
+                if self.initials.insert(key, (value, line)).is_some() {
+                    return Err("`init` appears twice; all keys start with one value".into());
+                }
+            }
+            return Ok(());
         }
+
         let mut cursor = Cursor(text);
         if let Some(client) = cursor.client() {
             self.client = Some(client);
             self.clients.push(client.to_owned());
         }
-        let needs_client = || format!("`{}` needs a client in front, as in `P1: W(x)1`", quote(text));
-        loop {
-            let rest = cursor.next_op();
-            if rest.is_empty() {
-                return Ok(());
-            }
-            let complain = |problem: &str| format!("`{}` {problem}", quote(rest.split(' ').next().unwrap_or(rest)));
-            let (op, number) = match cursor.op() {
-                Err(_) if self.client.is_none() && rest == text => return Err(needs_client()),
-                op => op.map_err(complain)?,
-            };
-            let client = match (self.client, number) {
-                (Some(client), Some(number)) if has_other_number(client, number) => {
-                    return Err(complain(&format!(
-                        "has the number of another client than {client}; correct one of them"
-                    )));
-                }
-                (Some(client), _) => client.to_owned(),
-                (None, Some(number)) => format!("P{number}"),
-                (None, None) => return Err(needs_client()),
-            };
-            let span = cursor.span(&op).map_err(complain)?;
-            if *self.is_timed.get_or_insert(span.is_some()) != span.is_some() {
-                return Err(complain("differs from the first operation; give times such as `@2..5` to all or to none"));
-            }
-            if self.records.len() == OPS_MAX {
-                return Err(ParseError::too_long(line).message);
-            }
-            let [start, end] = span.unwrap_or_default();
-            self.records.push(Record { client, op: Op { line, ..op }, start, end });
+        while !cursor.next_op().is_empty() {
+            self.operation(&mut cursor, text, line)?;
         }
+        Ok(())
+    }
+
+    /// Parses the operation at `cursor`, which is within `part`.
+    fn operation(&mut self, cursor: &mut Cursor<'a>, part: &str, line: u32) -> Result<(), String> {
+        let rest = cursor.0.trim_start();
+        let needs_client = || format!("`{}` needs a client in front, as in `P1: W(x)1`", quote(part));
+        let complain = |problem: &str| format!("`{}` {problem}", quote(rest.split(' ').next().unwrap_or(rest)));
+
+        let (op, number) = match cursor.op() {
+            Err(_) if self.client.is_none() && rest == part => return Err(needs_client()),
+            op => op.map_err(complain)?,
+        };
+        let client = match (self.client, number) {
+            (Some(client), Some(number)) if has_other_number(client, number) => {
+                return Err(complain(&format!("has the number of another client than {client}; correct one of them")));
+            }
+            (Some(client), _) => client.to_owned(),
+            (None, Some(number)) => format!("P{number}"),
+            (None, None) => return Err(needs_client()),
+        };
+
+        let span = cursor.span(&op).map_err(complain)?;
+        let is_timed = *self.is_timed.get_or_insert(span.is_some());
+        if is_timed != span.is_some() {
+            return Err(complain("differs from the first operation; give times such as `@2..5` to all or to none"));
+        }
+
+        if self.records.len() == OPS_MAX {
+            return Err(ParseError::too_long(line).message);
+        }
+        let [start, end] = span.unwrap_or_default();
+        self.records.push(Record { client, op: Op { line, ..op }, start, end });
+        Ok(())
     }
 
     /// Returns whether the default initial value would make a read of "no value" look like one of a written 0.

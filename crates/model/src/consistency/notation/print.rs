@@ -15,6 +15,10 @@ fn atom(text: &str) -> String {
     if is_word(text) { text.to_owned() } else { format!("\"{text}\"") }
 }
 
+fn can_quote(text: &str) -> bool {
+    !text.contains(|c: char| c.is_control() || matches!(c, '"' | ';' | '#'))
+}
+
 impl History {
     /// Formats the history in its notation, with `separator` between the clients.
     ///
@@ -47,11 +51,19 @@ impl History {
     /// Returns whether [`Self::to_text`] parses as the same history. Names and values from a file may have characters
     /// that the notation reserves.
     pub fn has_notation(&self) -> bool {
-        let is_atom = |text: &str| !text.contains(|c: char| c.is_control() || matches!(c, '"' | ';' | '#'));
-        let is_value = |text: &str| is_atom(text) && (!is_nil(text) || text == "nil" && self.initial == text);
-        let is_plain =
-            |op: &Op| is_atom(&op.key) && is_value(&op.value) && (op.kind != OpKind::Cas || is_value(&op.expected));
-        let is_name = |client: &String| client.split(' ').all(is_word);
-        is_value(&self.initial) && self.clients.iter().all(is_name) && self.ops.iter().all(is_plain)
+        self.can_print_value(&self.initial)
+            && self.clients.iter().all(|client| client.split(' ').all(is_word))
+            && self.ops.iter().all(|op| self.can_print_op(op))
+    }
+
+    fn can_print_op(&self, op: &Op) -> bool {
+        can_quote(&op.key)
+            && self.can_print_value(&op.value)
+            && (op.kind != OpKind::Cas || self.can_print_value(&op.expected))
+    }
+
+    fn can_print_value(&self, text: &str) -> bool {
+        // The parser replaces nil by the initial value.
+        can_quote(text) && (!is_nil(text) || text == "nil" && self.initial == text)
     }
 }

@@ -20,6 +20,9 @@ const SIMULATED_TIMEOUT_MAX: Tick = Tick::from_secs(30);
 const SIMULATED_WORKERS_MAX: u32 = 20;
 const SIMULATED_UTILISATION_MAX: f64 = 0.95;
 
+/// As in the simulation, a service that fails one request in ten is down.
+const DOWN_PPM: u32 = 100_000;
+
 /// How requests are distributed among the servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Balancing {
@@ -278,6 +281,7 @@ impl Fleet {
             trouble_for: super::OUTAGE[0],
             ..Settings::DEFAULT
         };
+
         if !is_mitigated {
             return match storm::closed_form(&run) {
                 Some(storm::ClosedForm::Harmless) => OutageResult::Recovers(Tick::ZERO),
@@ -285,12 +289,12 @@ impl Fleet {
                 Some(storm::ClosedForm::Never) | None => OutageResult::Never,
             };
         }
+
         // A full queue leaves half the timeout for the work. It drains if that goodput exceeds the load, or if the
         // capacity exceeds the load with every permitted retry.
         let in_time = 1.0 - libm::exp(-(pooled.timeout.0 as f64) / (2.0 * pooled.work.0 as f64));
         let drains = in_time > utilisation || storm::load_in_storm(&run) < f64::from(CAPACITY);
-        // As in the simulation, a service that fails one request in ten is down.
-        if drains && self.unavoidable_timeouts_ppm() < 100_000 {
+        if drains && self.unavoidable_timeouts_ppm() < DOWN_PPM {
             OutageResult::Recovers(Tick::ZERO)
         } else {
             OutageResult::Never

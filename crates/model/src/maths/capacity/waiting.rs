@@ -10,6 +10,9 @@ const N_EVENTS: u32 = 200_000;
 /// Maximum number of simulated servers. More servers at the same utilisation wait less, so this errs on the safe side.
 const SIMULATED_SERVERS_MAX: u32 = 100;
 
+/// The first events, which are not measured.
+const N_WARM_UP_EVENTS: u32 = N_EVENTS / 10;
+
 /// Distribution of the time in the queue: zero, or else exponential.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Waiting {
@@ -59,31 +62,42 @@ pub fn least_connections(servers: u32, workers: u32, offered: f64) -> Waiting {
     let per_server = offered / f64::from(servers);
     let n = servers.min(SIMULATED_SERVERS_MAX);
     let arrival_rate = per_server * f64::from(n);
-    let mut rng = stream(1, "capacity", "least connections");
     let event_rate = arrival_rate + f64::from(n * workers);
+
+    let mut rng = stream(1, "capacity", "least connections");
     // Requests at each server, in descending order.
     let mut lengths = vec![per_server as u32; n as usize];
     let mut n_waiting = 0_u32;
     let mut departures_awaited = 0_u64;
     for event in 0..N_EVENTS {
         let shortest = lengths[lengths.len() - 1];
-        if event >= N_EVENTS / 10 && shortest >= workers {
+        if event >= N_WARM_UP_EVENTS && shortest >= workers {
             n_waiting += 1;
             departures_awaited += u64::from(shortest - workers + 1);
         }
+
         // Uniformisation: the event is an arrival, or a random worker finishes its request if it has one.
-        let draw = (uniform_53(&mut rng) - 1) as f64 / (1_u64 << 53) as f64 * event_rate - arrival_rate;
+        let uniform = (uniform_53(&mut rng) - 1) as f64 / (1_u64 << 53) as f64;
+        let draw = uniform * event_rate - arrival_rate;
         if draw < 0.0 {
             let first = lengths.partition_point(|length| *length > shortest);
             lengths[first] += 1;
-        } else if let Some(&chosen) = lengths.get((draw as u32 / workers) as usize)
-            && draw as u32 % workers < chosen
-        {
-            let last = lengths.partition_point(|length| *length >= chosen) - 1;
-            lengths[last] -= 1;
+        } else {
+            finish_request(&mut lengths, draw as u32, workers);
         }
     }
+
     let mean_departures = (departures_awaited as f64 / f64::from(n_waiting.max(1))).max(1.0);
-    let probability = f64::from(n_waiting) / f64::from(N_EVENTS - N_EVENTS / 10);
+    let probability = f64::from(n_waiting) / f64::from(N_EVENTS - N_WARM_UP_EVENTS);
     Waiting { probability, rate: f64::from(workers) / mean_departures }
+}
+
+/// Removes the request of `worker`, counted across all servers, if it has one. Keeps `lengths` in descending order.
+fn finish_request(lengths: &mut [u32], worker: u32, workers_per_server: u32) {
+    let Some(&chosen) = lengths.get((worker / workers_per_server) as usize) else { return };
+    let is_busy = worker % workers_per_server < chosen;
+    if is_busy {
+        let last = lengths.partition_point(|length| *length >= chosen) - 1;
+        lengths[last] -= 1;
+    }
 }

@@ -63,26 +63,11 @@ struct Operator {
 
 impl<'a> Cluster<'a> {
     pub fn new(settings: &'a Overload) -> Cluster<'a> {
-        let n = usize::from(settings.n_nodes);
-        let mean = CAPACITY * u32::from(settings.load_percent) / 100 / SHARDS_EACH as u32;
-        let mut rng = prng::stream(settings.seed, "overload", "shards");
-        let shard = |at: usize| {
-            // Assign owners round robin, and spread each node's copies over all the others.
-            let owner = at % n;
-            let round = at / n;
-            let percent = 100 - RATE_SPREAD_PERCENT + rng.next_u64() % (2 * RATE_SPREAD_PERCENT + 1);
-            Shard {
-                rate: (mean * percent as u32).div_ceil(100),
-                is_affected: owner == 0 || settings.trouble == Incident::Surge,
-                owner,
-                copy: Some((owner + 1 + round % (n - 1)) % n),
-            }
-        };
         Cluster {
             settings,
             second: 0,
-            shards: (0..n * SHARDS_EACH).map(shard).collect(),
-            nodes: (0..n).map(|_| Node::new()).collect(),
+            shards: initial_shards(settings),
+            nodes: (0..settings.n_nodes).map(|_| Node::new()).collect(),
             transfers: Vec::new(),
             operator: Operator { responds_at_s: None, is_awake: false, added: None },
             needs_rebalance: false,
@@ -231,34 +216,39 @@ impl<'a> Cluster<'a> {
     /// Fails a node's shards over to their copies and discards the copies that it holds. Shards without a copy stay on
     /// it.
     fn fail_over(&mut self, node: usize) {
-        // Abort transfers to the node, and transfers of shards that change owner. A live sole holder keeps sending.
-        let shards = &self.shards;
-        let is_down = self.nodes[node].is_down;
-        self.transfers.retain(|transfer| {
-            let shard = &shards[transfer.shard];
-            let is_only_holder = shard.copy.is_none_or(|copy| copy == node);
-            transfer.to != node && (shard.owner != node || is_only_holder && !is_down)
-        });
+        self.abort_transfers(node);
+
         let mut n_shards = 0;
         let mut n_stranded = 0;
         for shard in &mut self.shards {
             if shard.copy == Some(node) {
                 shard.copy = None;
             }
-            if shard.owner == node {
-                match shard.copy {
-                    Some(copy) => {
-                        shard.owner = copy;
-                        shard.copy = None;
-                        n_shards += 1;
-                    }
-                    None => n_stranded += 1,
+            if shard.owner != node {
+                continue;
+            }
+            match shard.copy.take() {
+                Some(copy) => {
+                    shard.owner = copy;
+                    n_shards += 1;
                 }
+                None => n_stranded += 1,
             }
         }
+
         if n_shards > 0 {
             self.record(EventKind::TookOver { node: node as u8, n_shards, n_stranded });
         }
+    }
+
+    /// Aborts transfers to a node, and transfers of its shards that change owner. A live sole holder keeps sending.
+    fn abort_transfers(&mut self, node: usize) {
+        let is_down = self.nodes[node].is_down;
+        self.transfers.retain(|transfer| {
+            let shard = &self.shards[transfer.shard];
+            let is_only_holder = shard.copy.is_none_or(|copy| copy == node);
+            transfer.to != node && (shard.owner != node || is_only_holder && !is_down)
+        });
     }
 
     /// Automatic rebalancing: restores missing copies, then evens out the shard counts.
@@ -431,4 +421,24 @@ impl Node {
         *failed += excess;
         answered
     }
+}
+
+fn initial_shards(settings: &Overload) -> Vec<Shard> {
+    let n = usize::from(settings.n_nodes);
+    let mean = CAPACITY * u32::from(settings.load_percent) / 100 / SHARDS_EACH as u32;
+    let mut rng = prng::stream(settings.seed, "overload", "shards");
+
+    let shards = (0..n * SHARDS_EACH).map(|at| {
+        // Assign owners round robin, and spread each node's copies over all the others.
+        let owner = at % n;
+        let round = at / n;
+        let percent = 100 - RATE_SPREAD_PERCENT + rng.next_u64() % (2 * RATE_SPREAD_PERCENT + 1);
+        Shard {
+            rate: (mean * percent as u32).div_ceil(100),
+            is_affected: owner == 0 || settings.trouble == Incident::Surge,
+            owner,
+            copy: Some((owner + 1 + round % (n - 1)) % n),
+        }
+    });
+    shards.collect()
 }

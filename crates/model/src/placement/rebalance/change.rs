@@ -120,10 +120,18 @@ fn parse_node(text: &str, example: &'static str) -> Result<u16, ChangeError> {
 
 /// Parses `1.5` as 15 tenths.
 fn parse_factor(text: &str) -> Result<u32, ChangeError> {
+    let factor = parse_tenths(text).filter(|tenths| (11..=FACTOR_TENTHS_MAX).contains(tenths));
+    factor.ok_or_else(|| ChangeError::Factor(text.into()))
+}
+
+fn parse_tenths(text: &str) -> Option<u32> {
     let (whole, tenth) = text.split_once('.').unwrap_or((text, "0"));
-    let tenths = parse_count(whole, 0, 1_000).zip(parse_count(tenth, 0, 9).filter(|_| tenth.len() == 1));
-    let factor = tenths.map(|(whole, tenth)| u32::from(whole) * 10 + u32::from(tenth));
-    factor.filter(|factor| (11..=FACTOR_TENTHS_MAX).contains(factor)).ok_or_else(|| ChangeError::Factor(text.into()))
+    if tenth.len() != 1 {
+        return None;
+    }
+    let whole = parse_count(whole, 0, 1_000)?;
+    let tenth = parse_count(tenth, 0, 9)?;
+    Some(u32::from(whole) * 10 + u32::from(tenth))
 }
 
 impl fmt::Display for Change {

@@ -91,7 +91,7 @@ pub struct Plan {
     ring_before: Option<Ring>,
     /// Index of the current epoch.
     epoch: usize,
-    phase: Phase,
+    phase: PlanPhase,
     /// Keys that the current phase has yet to process.
     keys: Range<u32>,
     tally: Tally,
@@ -102,7 +102,7 @@ pub struct Plan {
 
 /// The phases of planning, in order. `Hash` runs once, and the others once per epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Phase {
+enum PlanPhase {
     /// Hashes every key.
     Hash,
     /// Applies the epoch's membership change.
@@ -154,7 +154,7 @@ pub fn plan(setup: &Setup) -> Result<Plan, PlanError> {
         ring: None,
         ring_before: None,
         epoch: 0,
-        phase: Phase::Hash,
+        phase: PlanPhase::Hash,
         keys: 0..n_hashes,
         tally: Tally::default(),
         n_done: 0,
@@ -192,7 +192,8 @@ impl Setup {
 
 /// Returns the nodes after these changes. Removing an absent node has no effect.
 pub fn nodes_after(nodes: &[Node], changes: &[Change]) -> Vec<Node> {
-    let (mut nodes, mut next_id) = (nodes.to_vec(), next_node_id(nodes));
+    let mut next_id = next_node_id(nodes);
+    let mut nodes = nodes.to_vec();
     changes.iter().for_each(|change| join_or_leave(&mut nodes, *change, &mut next_id));
     nodes
 }
@@ -294,13 +295,13 @@ impl Job for Plan {
                 return self.next_phase().then(|| std::mem::take(&mut self.outcome));
             }
             let cost =
-                if self.phase == Phase::Place { self.epochs[self.epoch].lookup_cost(self.setup.scheme) } else { 1 };
+                if self.phase == PlanPhase::Place { self.epochs[self.epoch].lookup_cost(self.setup.scheme) } else { 1 };
             let n = (self.keys.len() as u32).min((left / cost).max(1));
             let keys = self.keys.start..self.keys.start + n;
             self.keys.start += n;
             match self.phase {
-                Phase::Hash => self.hashes.extend(keys.map(|key| key_hash(self.setup.first_key.wrapping_add(key)))),
-                Phase::Fill => self.fill(keys),
+                PlanPhase::Hash => self.hashes.extend(keys.map(|key| key_hash(self.setup.first_key.wrapping_add(key)))),
+                PlanPhase::Fill => self.fill(keys),
                 _ => self.place(keys),
             }
             self.n_done += u64::from(n) * u64::from(cost);
@@ -356,37 +357,42 @@ impl Plan {
 
     /// Starts the next phase, running it at once if it has no per-key work. Returns whether the plan is complete.
     fn next_phase(&mut self) -> bool {
-        if self.phase == Phase::Rebalance && !self.rebalance_slice() {
+        if self.phase == PlanPhase::Rebalance && !self.rebalance_slice() {
             return false;
         }
+
         self.phase = match self.phase {
-            Phase::Hash => Phase::Nodes,
-            Phase::Handovers if self.epoch + 1 == self.epochs.len() => return true,
-            Phase::Handovers => {
+            PlanPhase::Hash => PlanPhase::Nodes,
+            PlanPhase::Handovers if self.epoch + 1 == self.epochs.len() => return true,
+            PlanPhase::Handovers => {
                 self.epoch += 1;
-                Phase::Nodes
+                PlanPhase::Nodes
             }
-            Phase::Nodes => Phase::ResetCounters,
-            Phase::ResetCounters => Phase::Fill,
-            Phase::Fill => Phase::Merge,
-            Phase::Merge => Phase::Rebalance,
-            Phase::Rebalance => Phase::Place,
-            Phase::Place => Phase::Record,
-            Phase::Record => Phase::Arcs,
-            Phase::Arcs => Phase::Handovers,
+            PlanPhase::Nodes => PlanPhase::ResetCounters,
+            PlanPhase::ResetCounters => PlanPhase::Fill,
+            PlanPhase::Fill => PlanPhase::Merge,
+            PlanPhase::Merge => PlanPhase::Rebalance,
+            PlanPhase::Rebalance => PlanPhase::Place,
+            PlanPhase::Place => PlanPhase::Record,
+            PlanPhase::Record => PlanPhase::Arcs,
+            PlanPhase::Arcs => PlanPhase::Handovers,
         };
-        match self.phase {
-            Phase::Hash | Phase::Rebalance => {}
-            Phase::Nodes => self.change_nodes(),
-            Phase::ResetCounters => self.reset_counters(),
-            Phase::Fill => self.keys = self.key_delta().0,
-            Phase::Merge => self.merge(),
-            Phase::Place => self.keys = 0..self.epochs[self.epoch].n_keys,
-            Phase::Record => self.record_epoch(),
-            Phase::Arcs => self.compute_arcs(),
-            Phase::Handovers => self.compute_handovers(),
-        }
+        self.begin_phase();
         false
+    }
+
+    fn begin_phase(&mut self) {
+        match self.phase {
+            PlanPhase::Hash | PlanPhase::Rebalance => {}
+            PlanPhase::Nodes => self.change_nodes(),
+            PlanPhase::ResetCounters => self.reset_counters(),
+            PlanPhase::Fill => self.keys = self.key_delta().0,
+            PlanPhase::Merge => self.merge(),
+            PlanPhase::Place => self.keys = 0..self.epochs[self.epoch].n_keys,
+            PlanPhase::Record => self.record_epoch(),
+            PlanPhase::Arcs => self.compute_arcs(),
+            PlanPhase::Handovers => self.compute_handovers(),
+        }
     }
 
     fn key_delta(&self) -> (Range<u32>, bool) {
@@ -416,7 +422,7 @@ impl Plan {
 
     fn merge(&mut self) {
         let (_, is_growing) = self.key_delta();
-        if let (Placement::Dynamic(shards), false) = (&mut self.placement, is_growing) {
+        if !is_growing && let Placement::Dynamic(shards) = &mut self.placement {
             shards.merge();
         }
     }

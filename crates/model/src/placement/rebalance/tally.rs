@@ -91,9 +91,12 @@ impl Tally {
         let loads: Vec<Load> = (0..self.nodes.len()).map(|at| self.load(at, before.get(at).map(|(_, n)| *n))).collect();
         let (flows, n_flows) = self.top_flows();
         let n_moved = self.n_received.iter().sum();
-        let busiest = loads.iter().rev().max_by_key(|load| load.n_sent.max(load.n_received)).filter(|_| n_moved > 0);
-        let n_busiest = busiest.map_or(0, |load| load.n_sent.max(load.n_received));
-        let bits = u64::from(n_busiest) * u64::from(setup.key_bytes) * 8;
+
+        let traffic = |load: &Load| load.n_sent.max(load.n_received);
+        // In reverse, so that the first of several equally busy nodes is chosen.
+        let busiest = if n_moved > 0 { loads.iter().rev().max_by_key(|load| traffic(load)) } else { None };
+        let bits = u64::from(busiest.map_or(0, traffic)) * u64::from(setup.key_bytes) * 8;
+
         Stage {
             change,
             n_kept: self.n_kept.iter().sum(),

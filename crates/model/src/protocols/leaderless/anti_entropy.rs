@@ -16,7 +16,10 @@ impl Handlers<'_> {
         if self.has_hints {
             out.background(self.hint_after, Timer::HandOff);
         }
-        if let Some(period) = self.anti_entropy.filter(|_| self.is_preferred(replica.id) && self.n > 1) {
+        if let Some(period) = self.anti_entropy
+            && self.is_preferred(replica.id)
+            && self.n > 1
+        {
             // Jitter the first exchange, so that replicas are not synchronised.
             let start = Tick(period.0 / 2 + out.draw(period.0));
             out.background(start, Timer::Compare);

@@ -105,6 +105,7 @@ impl Handlers<'_> {
         let Some(task) = replica.task(op) else { return };
         task.context.join(&versions::context(&task.fetched));
         let seen = read_values(&task.fetched, self.conflicts);
+
         if task.request.action == Command::Read {
             task.outcome = Outcome::Done(seen);
             return match self.repair {
@@ -116,21 +117,23 @@ impl Handlers<'_> {
                 }
             };
         }
+
         // Siblings that cannot be merged leave the choice to the application. This one takes the first.
-        match task.request.action.apply(seen.first().map(|seen| &seen.value)) {
-            Some(value) => {
-                let is_merged = |other: &&ReadValue| other.value == seen[0].value && self.conflicts == Conflicts::Merge;
-                let others = seen.iter().skip(1).filter(is_merged);
-                let built_on = seen.iter().take(1).chain(others).map(|seen| seen.write).collect();
-                task.outcome = Outcome::Done(seen);
-                self.store_value(replica, op, value, Some(built_on), out);
-            }
-            None => {
-                task.outcome = Outcome::Declined(seen);
-                task.phase = Phase::Done;
-                respond(task, out);
-            }
-        }
+        let Some(value) = task.request.action.apply(seen.first().map(|seen| &seen.value)) else {
+            task.outcome = Outcome::Declined(seen);
+            task.phase = Phase::Done;
+            return respond(task, out);
+        };
+        let built_on = self.writes_behind_first(&seen);
+        task.outcome = Outcome::Done(seen);
+        self.store_value(replica, op, value, Some(built_on), out);
+    }
+
+    /// Returns the write of the first value seen, and those that were merged into that value.
+    fn writes_behind_first(&self, seen: &[ReadValue]) -> Vec<OpId> {
+        let is_merged = |other: &&ReadValue| other.value == seen[0].value && self.conflicts == Conflicts::Merge;
+        let others = seen.iter().skip(1).filter(is_merged);
+        seen.iter().take(1).chain(others).map(|seen| seen.write).collect()
     }
 
     /// Writes the read's result back to the replicas that lack it.
@@ -171,20 +174,23 @@ impl Handlers<'_> {
         let counter = replica.n_writes;
         let Some(task) = replica.task(op) else { return };
         let key = task.request.key;
+
         let dot = Dot { replica: self.vector_entry(me), counter };
         let stamp = Stamp { clock: out.clock, replica: me };
         let version = Version { value, op, dot, past: task.context, stamp, tally: None };
         task.context.insert(dot);
         task.phase = Phase::Storing;
+
         let previous = replica.versions(key);
         replica.absorb(key, &[version], self, out);
-        // Replicate the whole set, including siblings.
         let versions = replica.versions(key);
         let replaced = || previous.iter().filter(|old| !versions.contains(old)).map(|old| old.op).collect();
         replica.origins.push(Origin::new(op, built_on.unwrap_or_else(replaced)));
         if versions.len() > 1 {
             out.note(Note::KeepsSiblings { key, values: versions.clone() });
         }
+
+        // Replicate the whole set, including siblings.
         if let Some(task) = replica.task(op) {
             task.stored = versions.clone();
         }
@@ -281,32 +287,45 @@ impl Handlers<'_> {
 
     /// Contacts fallback replicas for those that have not replied in time (sloppy quorum).
     pub(super) fn use_fallbacks(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
+        let Some(task) = replica.task(op) else { return };
+        if task.phase == Phase::Fetching {
+            self.fetch_from_fallbacks(replica, op, out);
+        } else if !task.stored.is_empty() {
+            self.store_at_fallbacks(replica, op, out);
+        }
+    }
+
+    fn fetch_from_fallbacks(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
         let me = replica.id;
         let Some(task) = replica.task(op) else { return };
         let key = task.request.key;
-        let phase = task.phase;
+        for spare in (self.n..self.n + self.n_fallbacks()).filter(|spare| *spare != me) {
+            out.send(spare, Message::Fetch { task: op, key });
+        }
+
+        // A reply counts once, so the coordinator answers only for the replicas that have been silent.
+        let local = if self.is_client(me) {
+            let Some((_, first_reply)) = task.replies.first() else { return };
+            first_reply.clone()
+        } else {
+            self.served(replica, key)
+        };
+        if self.counts_own_hints {
+            (0..self.n).for_each(|owner| self.on_fetched(replica, op, owner, &local, out));
+        } else if self.is_spare(me) && self.n_fallbacks() > 0 {
+            self.on_fetched(replica, op, me, &local, out);
+        }
+    }
+
+    fn store_at_fallbacks(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Leaderless>) {
+        let me = replica.id;
+        let Some(task) = replica.task(op) else { return };
+        let key = task.request.key;
         let acks = task.acks;
         let versions = task.stored.clone();
-        let first_reply = task.replies.first().map(|(_, versions)| versions.clone());
-        if phase == Phase::Fetching {
-            for spare in (self.n..self.n + self.n_fallbacks()).filter(|spare| *spare != me) {
-                out.send(spare, Message::Fetch { task: op, key });
-            }
-            // A reply counts once, so the coordinator answers only for the replicas that have been silent.
-            let local = if self.is_client(me) { first_reply } else { Some(self.served(replica, key)) };
-            let Some(local) = local else { return };
-            if self.counts_own_hints {
-                (0..self.n).for_each(|owner| self.on_fetched(replica, op, owner, &local, out));
-            } else if self.is_spare(me) && self.n_fallbacks() > 0 {
-                self.on_fetched(replica, op, me, &local, out);
-            }
-            return;
-        }
-        if versions.is_empty() {
-            return;
-        }
         // A write that has its quorum needs no replica to stand in.
-        let candidates = if phase == Phase::Storing { acks } else { 0 };
+        let candidates = if task.phase == Phase::Storing { acks } else { 0 };
+
         let missing = (0..self.n).filter(|owner| acks >> owner & 1 == 0);
         for (i, owner) in (0..).zip(missing) {
             match self.fallback(me, i, candidates) {

@@ -81,9 +81,12 @@ impl<'a> Handlers<'a> {
 
     /// Returns the entry of the version vectors that counts a coordinator's writes.
     pub fn vector_entry(&self, coordinator: u8) -> u8 {
+        if self.conflicts == Conflicts::LastWriteWins {
+            return coordinator;
+        }
+        // Clients take the entries from the last one down.
         let client = self.first_client.and_then(|first| coordinator.checked_sub(first));
-        let entry = client.and_then(|client| (COUNTED_MAX as u8 - 1).checked_sub(client));
-        entry.filter(|_| self.conflicts != Conflicts::LastWriteWins).unwrap_or(coordinator)
+        client.and_then(|client| (COUNTED_MAX as u8 - 1).checked_sub(client)).unwrap_or(coordinator)
     }
 
     pub fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Leaderless>) {

@@ -241,22 +241,21 @@ impl Protocol for Leaderless {
     }
 
     fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
-        let metadata = |version: &Version| version.metadata(self.conflicts);
-        let stored_value = |key: ShortStr, version: &Version, metadata: String, is_hint: bool| StoredValue {
-            key,
-            value: version.value.clone(),
-            write: version.op,
-            about: metadata,
-            is_hint,
-        };
-        let served = replica.data.iter().filter(|_| self.is_preferred(replica.id));
-        let served = served.flat_map(|(key, versions)| {
-            versions.iter().map(|version| stored_value(*key, version, metadata(version), false))
-        });
-        let hinted = replica.hints.iter().flat_map(|hint| {
-            hint.versions.iter().map(|version| stored_value(hint.key, version, format!("for r{}", hint.owner), true))
-        });
-        served.chain(hinted).collect()
+        let mut holdings = Vec::new();
+        if self.is_preferred(replica.id) {
+            for (key, versions) in &replica.data {
+                holdings.extend(
+                    versions.iter().map(|version| stored_value(*key, version, version.metadata(self.conflicts))),
+                );
+            }
+        }
+        for hint in &replica.hints {
+            for version in hint.versions.iter() {
+                let about = format!("for r{}", hint.owner);
+                holdings.push(StoredValue { is_hint: true, ..stored_value(hint.key, version, about) });
+            }
+        }
+        holdings
     }
 
     fn origins(&self, replica: &Replica) -> Vec<Origin> {
@@ -271,4 +270,8 @@ impl Protocol for Leaderless {
 /// Returns the values that a client reads from these versions.
 fn read_values(versions: &[Version], conflicts: Conflicts) -> Vec<ReadValue> {
     versions::read_values(versions, (conflicts == Conflicts::Merge).then(|| versions::merged(versions)).flatten())
+}
+
+fn stored_value(key: ShortStr, version: &Version, about: String) -> StoredValue {
+    StoredValue { key, value: version.value.clone(), write: version.op, about, is_hint: false }
 }

@@ -74,26 +74,26 @@ impl WithOptions {
 
     /// Returns the refusal of a request for which the coordinator cannot reach a quorum, even with fallbacks.
     fn refusal(&self, action: &Command, out: &Outbox<Self>) -> Option<Outcome> {
-        let handlers = self.handlers();
-        let Leaderless { n, has_hints, .. } = &self.inner;
         if !self.options.detects_failures {
             return None;
         }
-        let reachable = |n: u8| (0..n).fold(0, |all, peer| all | u32::from(out.can_reach(peer)) << peer);
-        if *has_hints && self.options.counts_own_hints && (!handlers.is_client(out.me) || reachable(*n) != 0) {
+        let handlers = self.handlers();
+        let Leaderless { n, has_hints, .. } = self.inner;
+        let homes = reachable(n, out);
+        let can_stand_in_for_all = has_hints && self.options.counts_own_hints;
+        if can_stand_in_for_all && (!handlers.is_client(out.me) || homes != 0) {
             return None;
         }
-        let readers = reachable(if *has_hints { n + handlers.n_fallbacks() } else { *n });
-        let mut writers = reachable(*n);
-        for (nth, owner) in (0..).zip((0..*n).filter(|owner| *has_hints && !out.can_reach(*owner))) {
-            writers |= u32::from(handlers.fallback(out.me, nth, 0).is_some_and(|by| out.can_reach(by))) << owner;
-        }
-        let (n_answers, n_needed) = match action {
-            Command::Write(_) if handlers.can_write(writers) => return None,
-            Command::Write(_) => handlers.shortfall(writers, true),
-            _ if !handlers.can_read(readers) => handlers.shortfall(readers, false),
-            _ if action.is_write() && !handlers.can_write(writers) => handlers.shortfall(writers, true),
-            _ => return None,
+
+        let readers = if has_hints { reachable(n + handlers.n_fallbacks(), out) } else { homes };
+        let writers = if has_hints { homes | covered_by_fallbacks(&handlers, out) } else { homes };
+        let needs_read = !matches!(action, Command::Write(_));
+        let (n_answers, n_needed) = if needs_read && !handlers.can_read(readers) {
+            handlers.shortfall(readers, false)
+        } else if action.is_write() && !handlers.can_write(writers) {
+            handlers.shortfall(writers, true)
+        } else {
+            return None;
         };
         Some(Outcome::Refused { n_answers, n_needed })
     }
@@ -166,6 +166,23 @@ impl Cluster for WithOptions {
     fn n_homes(&self) -> u8 {
         self.inner.n
     }
+}
+
+/// Returns the set of those among the first `n` replicas that the coordinator can reach.
+fn reachable(n: u8, out: &Outbox<WithOptions>) -> u32 {
+    (0..n).fold(0, |all, peer| all | u32::from(out.can_reach(peer)) << peer)
+}
+
+/// Returns the set of unreachable home replicas whose fallback the coordinator can reach.
+fn covered_by_fallbacks(handlers: &Handlers<'_>, out: &Outbox<WithOptions>) -> u32 {
+    let unreachable = (0..handlers.n).filter(|owner| !out.can_reach(*owner));
+    let mut covered = 0;
+    for (nth, owner) in (0..).zip(unreachable) {
+        if handlers.fallback(out.me, nth, 0).is_some_and(|by| out.can_reach(by)) {
+            covered |= 1 << owner;
+        }
+    }
+    covered
 }
 
 #[cfg(test)]

@@ -37,16 +37,19 @@ impl Membership {
         if about == replica.id {
             return self.refute(replica, update, out);
         }
+
         let known = replica.members[usize::from(about)];
-        let is_new = match state {
-            State::Alive => incarnation > known.incarnation,
-            _ if incarnation < known.incarnation => false,
-            State::Suspected if known.state == State::Suspected => return self.confirm(replica, swim, update, out),
-            _ => state > known.state,
-        };
+        if incarnation < known.incarnation {
+            return;
+        }
+        if state == State::Suspected && known.state == State::Suspected {
+            return self.confirm(replica, swim, update, out);
+        }
+        let is_new = if state == State::Alive { incarnation > known.incarnation } else { state > known.state };
         if !is_new {
             return;
         }
+
         if state != known.state {
             out.note(Note::Believes { about, state, source: (from != replica.id).then_some(from) });
         }

@@ -45,11 +45,14 @@ impl Membership {
         if previous == State::Dead {
             out.note(Note::Believes { about: from, state: State::Alive, source: None });
         }
+
         let clock = out.clock;
         let stats = &mut replica.set_state(from, State::Alive, clock).heartbeats;
         let last_heard = stats.last_heard.replace(clock);
         // An outage must not skew the interval statistics.
-        if let Some(last_heard) = last_heard.filter(|_| previous == State::Alive) {
+        if previous == State::Alive
+            && let Some(last_heard) = last_heard
+        {
             stats.record(Tick(clock.0.saturating_sub(last_heard.0)));
         }
         self.start_heartbeat_timer(replica, from, Tick::ZERO, out);

@@ -17,6 +17,7 @@ use super::{Entry, KeyState, MultiLeader, Note, Replica};
 use crate::history::{Command, Outcome, Value};
 use crate::protocol::{Answer, Origin, Outbox, Request};
 use crate::protocols::counter_crdt::CounterCrdt;
+use crate::tick::Tick;
 use crate::version::{Dot, Stamp, VersionVector};
 
 /// The state that a write builds on.
@@ -35,6 +36,7 @@ impl MultiLeader {
             return;
         }
         replica.accepted.push(request.op);
+
         let me = replica.id;
         let item = replica.item(request.key);
         let stored = item.versions.clone();
@@ -42,17 +44,14 @@ impl MultiLeader {
         let found: Versions = stored.iter().filter(|version| base.past.contains(version.dot)).cloned().collect();
         let is_all = found.len() == stored.len();
         let seen = versions::read_values(&found, if is_all { self.merged_value(&stored) } else { None });
+
         let mut context = request.context;
         let outcome = match request.action.apply(base.value.as_ref()) {
             Some(value) => {
                 replica.origins.push(Origin::new(request.op, found.iter().map(|version| version.op)));
                 replica.n_writes += 1;
                 let dot = Dot { replica: me, counter: replica.n_writes };
-                let counter = self.updated_counter(&request.action, &base, dot);
-                let value = counter.map_or(value, |counter| Value::Number(counter.value()));
-                let stamp = Stamp { clock: out.clock, replica: me };
-                let version =
-                    Version { value, op: request.op, dot, past: base.past, stamp, tally: counter.map(Rc::new) };
+                let version = self.new_version(request, &base, value, dot, out.clock);
                 context.join(&version.vector());
                 self.apply(replica, Entry { key: request.key, version }, out);
                 Outcome::Done(seen)
@@ -63,6 +62,19 @@ impl MultiLeader {
             }
         };
         out.answer(request.client, Answer { op: request.op, outcome, context });
+    }
+
+    /// Creates the version of a write. If the write updates a counter, the counter's value replaces `value`.
+    fn new_version(&self, request: &Request, base: &WriteBase, value: Value, dot: Dot, clock: Tick) -> Version {
+        let counter = self.updated_counter(&request.action, base, dot);
+        Version {
+            value: counter.map_or(value, |counter| Value::Number(counter.value())),
+            op: request.op,
+            dot,
+            past: base.past,
+            stamp: Stamp { clock, replica: dot.replica },
+            tally: counter.map(Rc::new),
+        }
     }
 
     /// Applies a local write and replicates it.

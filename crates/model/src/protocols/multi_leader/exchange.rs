@@ -56,10 +56,12 @@ impl MultiLeader {
     }
 
     fn hop_kind(&self, replica: u8, entry: &Entry, to: u8) -> HopKind {
-        match entry.origin() == replica {
-            _ if !self.is_leader(to) => HopKind::Follower,
-            true => HopKind::Leader,
-            false => HopKind::Onwards,
+        if !self.is_leader(to) {
+            HopKind::Follower
+        } else if entry.origin() == replica {
+            HopKind::Leader
+        } else {
+            HopKind::Onwards
         }
     }
 

@@ -58,7 +58,8 @@ impl Raft {
 
     fn become_candidate(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Some(term) = replica.term.checked_add(1) else { return };
-        (replica.term, replica.voted_for) = (term, Some(replica.id));
+        replica.term = term;
+        replica.voted_for = Some(replica.id);
         replica.role = Role::Candidate { votes: 1 << replica.id };
         self.reset_election_timer(replica, out);
         out.note(Note::Stands { term });

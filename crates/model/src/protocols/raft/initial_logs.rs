@@ -144,6 +144,7 @@ impl InitialLogs {
         {
             return Err(ImpossibleLogs::LogMatching { servers, differs, shared });
         }
+
         for &term in one {
             let start = |log: &[u16]| log.iter().position(|other| *other == term).map(|at| at as u32 + 1);
             if let (Some(a), Some(b)) = (start(one), start(other))

@@ -372,17 +372,19 @@ impl Protocol for Raft {
             last_leader_contact,
             queued,
         } = replica;
-        let mut hash = Fnv1a::default();
         let server = |id: Option<u8>| id.map_or(0, |id| u32::from(id) + 1);
         let flags = u32::from(*has_started)
             | u32::from(*election_timer != 0) << 1
             | u32::from(last_leader_contact.is_some()) << 2;
+
         // Pack small numbers into the lower half of a word only, because the hash propagates differences only towards
         // higher bits.
+        let mut hash = Fnv1a::default();
         let mut hash_pair = |first: u32, second: u32| {
             hash.word(first.into());
             hash.word(second.into());
         };
+
         hash_pair(u32::from(*term) << 16 | u32::from(*id) << 8 | server(*voted_for), *commit_index);
         hash_pair(log.len(), (queued.len() as u32) << 3 | flags);
         for entry in log.entries() {

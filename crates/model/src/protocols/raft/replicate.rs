@@ -70,17 +70,18 @@ impl Raft {
             return out.send(from, refused);
         }
         self.become_follower(replica, from, out);
+
         let is_consistent = replica.log.position(before.index) == Some(before) || !self.rules.has(SafetyRule::Matching);
-        let upto = before.index + entries.len() as u32;
-        let (upto, reply) = if is_consistent {
-            (upto, if entries.is_empty() { AppendResult::Heard } else { AppendResult::Stored })
-        } else {
-            (replica.log.len().min(before.index - 1), AppendResult::Refused)
-        };
-        if is_consistent {
-            append_entries(replica, from, before.index, entries, out);
-            replica.commit_index = replica.commit_index.max(committed.min(upto)).min(replica.log.len());
+        if !is_consistent {
+            let upto = replica.log.len().min(before.index - 1);
+            return out.send(from, Message::Appended { term, upto, reply: AppendResult::Refused });
         }
+
+        append_entries(replica, from, before.index, entries, out);
+        let upto = before.index + entries.len() as u32;
+        replica.commit_index = replica.commit_index.max(committed.min(upto)).min(replica.log.len());
+
+        let reply = if entries.is_empty() { AppendResult::Heard } else { AppendResult::Stored };
         out.send(from, Message::Appended { term, upto, reply });
     }
 
@@ -112,12 +113,14 @@ impl Raft {
         if term < replica.term {
             return;
         }
+
         let progress = &mut followers[usize::from(from)];
         if reply == AppendResult::Refused {
             // Decrement nextIndex by at least one, so that the logs eventually match.
             progress.next = (upto + 1).min(progress.next - 1).max(1);
             return self.send_append_entries(replica, from, out);
         }
+
         progress.held = progress.held.max(upto);
         progress.next = progress.held.min(len) + 1;
         // Entries in flight are not resent before the next heartbeat.

@@ -23,8 +23,10 @@ impl SingleLeader {
 
     /// Applies the entries that a leader may show to its readers.
     pub(super) fn apply_as_leader(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        let hiding = replica.leader_state.as_ref().filter(|_| replica.options.hides_unacknowledged);
-        let first_hidden = hiding.and_then(|leader_state| leader_state.first_pending());
+        let first_hidden = match &replica.leader_state {
+            Some(leader_state) if replica.options.hides_unacknowledged => leader_state.first_pending(),
+            _ => None,
+        };
         replica.log.apply_before(first_hidden.unwrap_or(replica.log.len() + 1));
         self.answer_waiting(replica, out);
     }
@@ -52,7 +54,9 @@ impl SingleLeader {
         while let Some(index) = replica.log.applicable(self.apply == Apply::PerKey) {
             let is_early = !replica.log.is_all_applied(index - 1);
             replica.log.apply(index);
-            if let Some(entry) = replica.log.get(index).filter(|_| should_log || is_early) {
+            if (should_log || is_early)
+                && let Some(entry) = replica.log.get(index)
+            {
                 out.note(Note::Applies { entry: entry.clone(), index, is_early });
             }
         }

@@ -43,11 +43,9 @@ impl Batched {
     ) {
         let mut effects = Vec::new();
         let Outbox { me, n_replicas, clock, .. } = *out;
-        handler(
-            &self.inner,
-            &mut replica.inner,
-            &mut Outbox { me, n_replicas, clock, rng: &mut *out.rng, effects: &mut effects },
-        );
+        let mut inner_out = Outbox { me, n_replicas, clock, rng: &mut *out.rng, effects: &mut effects };
+        handler(&self.inner, &mut replica.inner, &mut inner_out);
+
         for effect in effects {
             match effect {
                 Effect::Send(to, message @ Message::Append { .. }) if self.pause > Tick::ZERO => {

@@ -162,6 +162,7 @@ impl SingleLeader {
     fn on_canvass(&self, replica: &mut Replica, from: u8, number: u16, out: &mut Outbox<Self>) {
         let Some(Failover { majority, fencing, .. }) = self.failover else { return };
         let promised = replica.highest_term().number;
+
         let is_old = fencing && (number < promised || number <= replica.term.number);
         if is_old || majority && number <= promised {
             return out.send(from, Message::Stale { term: replica.highest_term() });
@@ -174,6 +175,7 @@ impl SingleLeader {
         if majority && replica.election.is_some_and(|election| election.term >= number && replica.id < from) {
             return;
         }
+
         replica.promised = promised.max(number);
         // The initiator will either find a leader or suspect the next one itself.
         replica.detector.reset();
@@ -184,9 +186,8 @@ impl SingleLeader {
         let continues =
             |election: &Election| election.term > number || !majority && (!fencing || election.term == number);
         replica.election = replica.election.filter(continues);
-        let last = replica.log.last_term();
-        let len = replica.log.len();
-        out.send(from, Message::Position { number, last, len });
+
+        out.send(from, Message::Position { number, last: replica.log.last_term(), len: replica.log.len() });
     }
 
     pub(super) fn on_position(
@@ -197,7 +198,7 @@ impl SingleLeader {
         log: LogPosition,
         out: &mut Outbox<Self>,
     ) {
-        let log = (log.0.filter(|_| self.has_fencing()), log.1);
+        let log = self.comparable(log);
         let Some(election) = replica.election.as_mut().filter(|election| election.term == number) else { return };
         election.answered |= 1 << from;
         if log > election.best_log || log == election.best_log && from < election.best {
@@ -207,9 +208,14 @@ impl SingleLeader {
         self.elect_if_all_answered(replica, out);
     }
 
-    /// Returns the replica's log position. Without fencing, terms are meaningless and omitted.
+    /// Returns the replica's log position, as elections compare it.
     fn log_position(&self, replica: &Replica) -> LogPosition {
-        (replica.log.last_term().filter(|_| self.has_fencing()), replica.log.len())
+        self.comparable((replica.log.last_term(), replica.log.len()))
+    }
+
+    /// Omits a position's term if there is no fencing, without which terms are meaningless.
+    fn comparable(&self, (term, len): LogPosition) -> LogPosition {
+        if self.has_fencing() { (term, len) } else { (None, len) }
     }
 
     /// Finishes the election early once every replica except the suspect has replied.
@@ -238,20 +244,24 @@ impl SingleLeader {
             Some(Failover { majority: true, .. }) => usize::from(self.majority()),
             _ => 1,
         };
-        let can_acknowledge = |(replica, is_up): &(Replica, bool)| {
+        let can_acknowledge = replicas.iter().any(|(replica, is_up)| {
             *is_up && replica.leader_state.is_some() && n_up > usize::from(replica.options.min_followers(self.acks))
-        };
-        if replicas.iter().any(can_acknowledge) || self.failover.is_some() && n_up >= n_voters {
+        });
+        let can_elect = self.failover.is_some() && n_up >= n_voters;
+        if can_acknowledge || can_elect {
             return Vec::new();
         }
-        let is_electable = |replica: &&Replica| match self.failover {
-            None => replica.term.leader == replica.id,
-            Some(_) => {
-                let may_vote = |(voter, _): &&(Replica, bool)| self.log_position(voter) <= self.log_position(replica);
-                replicas.iter().filter(may_vote).count() >= n_voters
-            }
-        };
-        replicas.iter().map(|(replica, _)| replica).filter(is_electable).collect()
+
+        let all = replicas.iter().map(|(replica, _)| replica);
+        all.filter(|replica| self.may_prevail(replica, replicas, n_voters)).collect()
+    }
+
+    fn may_prevail(&self, replica: &Replica, replicas: &[(Replica, bool)], n_voters: usize) -> bool {
+        if self.failover.is_none() {
+            return replica.term.leader == replica.id;
+        }
+        let voters = replicas.iter().filter(|(voter, _)| self.log_position(voter) <= self.log_position(replica));
+        voters.count() >= n_voters
     }
 
     /// Handles the election timeout by counting the replies.
@@ -336,6 +346,7 @@ impl SingleLeader {
         if self.reject_if_stale(replica, term.leader, term, out) {
             return;
         }
+
         let is_other = replica.term != term;
         if self.has_fencing() && is_other {
             if replica.leader_state.is_some() {
@@ -351,6 +362,7 @@ impl SingleLeader {
             replica.enter_term(term);
             out.note(Note::Follows { term });
         }
+
         if !replica.is_isolated_from(term) {
             out.send(term.leader, Message::Appended { term, upto: replica.log.len() });
         }

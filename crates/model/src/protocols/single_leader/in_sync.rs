@@ -115,7 +115,10 @@ impl Replica {
 
     /// Adds a follower to the in-sync set if it has caught up.
     pub(super) fn admit_if_caught_up(&mut self, follower: u8) {
-        let Some(leader) = self.leader_state.as_mut().filter(|_| self.options.in_sync.is_some()) else { return };
+        if self.options.in_sync.is_none() {
+            return;
+        }
+        let Some(leader) = &mut self.leader_state else { return };
         if leader.followers[usize::from(follower)].held >= Some(leader.high_watermark(self.id, self.log.len())) {
             leader.in_sync |= 1 << follower;
         }
@@ -126,7 +129,7 @@ impl SingleLeader {
     /// Removes the followers that lack the entry whose maximum lag has elapsed. That may complete its write.
     pub(super) fn on_lag_timer(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Some((term, index)) = replica.lag_timers.pop_front() else { return };
-        let Some(leader) = replica.leader_state.as_mut().filter(|_| replica.term == term) else { return };
+        let Some(leader) = replica.leader_state_in(term) else { return };
         for peer in out.peers() {
             if leader.followers[usize::from(peer)].held < Some(index) {
                 leader.in_sync &= !(1 << peer);

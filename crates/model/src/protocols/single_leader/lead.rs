@@ -149,8 +149,8 @@ impl SingleLeader {
     }
 
     pub(super) fn on_served(&self, replica: &mut Replica, term: super::Term, out: &mut Outbox<Self>) {
-        let leader_state = replica.leader_state.as_mut().filter(|_| replica.term == term);
-        if let Some(request) = leader_state.and_then(|leader_state| leader_state.busy.take()) {
+        let Some(leader_state) = replica.leader_state_in(term) else { return };
+        if let Some(request) = leader_state.busy.take() {
             self.execute(replica, request, out);
             self.process_queue(replica, out);
         }
@@ -198,6 +198,13 @@ impl SingleLeader {
         if replica.options.hides_unacknowledged {
             self.apply_as_leader(replica, out);
         }
+    }
+}
+
+impl Replica {
+    /// Returns the leader's state, if the replica leads and is still in `term`.
+    pub(super) fn leader_state_in(&mut self, term: super::Term) -> Option<&mut LeaderState> {
+        if self.term == term { self.leader_state.as_mut() } else { None }
     }
 }
 

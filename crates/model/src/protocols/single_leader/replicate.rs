@@ -60,7 +60,7 @@ impl SingleLeader {
     /// it.
     pub(super) fn resend(&self, replica: &mut Replica, term: Term, upto: u32, out: &mut Outbox<Self>) {
         for peer in out.peers() {
-            let Some(leader_state) = replica.leader_state.as_mut().filter(|_| replica.term == term) else { return };
+            let Some(leader_state) = replica.leader_state_in(term) else { return };
             leader_state.has_resend_timer = false;
             let progress = &mut leader_state.followers[usize::from(peer)];
             match progress.held {
@@ -89,6 +89,7 @@ impl SingleLeader {
         if self.reject_if_stale(replica, from, term, out) || is_ignored {
             return;
         }
+
         let has_gap = first > replica.log.len() + 1;
         for (index, entry) in (first..).zip(entries) {
             match replica.log.get(index) {
@@ -101,21 +102,28 @@ impl SingleLeader {
                 None => replica.out_of_order.push((index, entry.clone())),
             }
         }
+        self.store_buffered(replica, out);
+
+        if !has_gap {
+            out.send(from, Message::Appended { term, upto: replica.log.len() });
+        }
+    }
+
+    /// Stores the entries that arrived early and now continue the log, and forgets those that the log has passed.
+    fn store_buffered(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         while let Some(at) = replica.out_of_order.iter().position(|(index, _)| *index == replica.log.len() + 1) {
             let (_, entry) = replica.out_of_order.swap_remove(at);
             self.store(replica, entry, out);
         }
-        let upto = replica.log.len();
-        replica.out_of_order.retain(|(index, _)| *index > upto);
-        if !has_gap {
-            out.send(from, Message::Appended { term, upto });
-        }
+        let len = replica.log.len();
+        replica.out_of_order.retain(|(index, _)| *index > len);
     }
 
     /// Handles a follower's acknowledgement up to `upto`.
     pub(super) fn on_appended(&self, replica: &mut Replica, from: u8, term: Term, upto: u32, out: &mut Outbox<Self>) {
         let len = replica.log.len();
-        let Some(leader_state) = replica.leader_state.as_mut().filter(|_| replica.term == term) else { return };
+        let Some(leader_state) = replica.leader_state_in(term) else { return };
+
         let progress = &mut leader_state.followers[usize::from(from)];
         progress.held = progress.held.max(Some(upto.min(len)));
         let stored = progress.held.unwrap_or_default();
@@ -123,6 +131,7 @@ impl SingleLeader {
         if progress.sent < len && progress.sent == stored {
             self.send_batch(replica, from, out);
         }
+
         self.set_resend_timer(replica, out);
         replica.admit_if_caught_up(from);
         self.respond_to_acked(replica, out);

@@ -57,15 +57,13 @@ pub fn step_groups(challenge: &Challenge, number: u32) -> Vec<Vec<Step>> {
     };
     let is_large = challenge.n_servers > 3;
     let (actions_max, span_ms) = if is_large { LARGE_RUN } else { SMALL_RUN };
-    let mut times: Vec<u64> = (0..2 + builder.draw(actions_max - 1)).map(|_| builder.draw(span_ms)).collect();
-    times.sort_unstable();
-    let choices = challenge.random_actions;
-    let mut actions: Vec<_> =
-        times.into_iter().map(|at| (choices[builder.draw(choices.len() as u64) as usize], at)).collect();
+
+    let mut actions = builder.timed_actions(actions_max, span_ms);
     if is_large {
         actions.insert(0, (RandomAction::Stand, 0));
     }
     actions.extend(challenge.final_actions.iter().map(|action| (*action, span_ms + 20)));
+
     let groups = (1..).zip(actions).map(|(index, (action, at))| {
         if challenge.is_on_time {
             let at = index * ON_TIME_PAUSE_MS;
@@ -115,13 +113,23 @@ impl RunBuilder<'_> {
         request(client, server, "x", Command::Write(Value::Number(value)))
     }
 
+    /// Draws from 2 to `n_max` of the challenge's actions, each with its time in milliseconds, in order of time.
+    fn timed_actions(&mut self, n_max: u64, span_ms: u64) -> Vec<(RandomAction, u64)> {
+        let n_actions = 2 + self.draw(n_max - 1);
+        let mut times: Vec<u64> = (0..n_actions).map(|_| self.draw(span_ms)).collect();
+        times.sort_unstable();
+
+        let choices = self.challenge.random_actions;
+        times.into_iter().map(|at| (choices[self.draw(choices.len() as u64) as usize], at)).collect()
+    }
+
     /// Returns the steps of an action that starts at `at` and, if it is a fault, ends at `until`.
     fn steps(&mut self, action: RandomAction, at: u64, until: u64) -> Vec<Step> {
         let server = self.server();
         let coordinator = self.coordinator();
         let client = self.draw(N_CLIENTS.into()) as u8;
-        let step = |at: u64, action: Action| Step::once(Tick::from_millis(at), action);
         let interval = |start: Action, end: Action| vec![step(at, start), step(until, end)];
+
         match action {
             RandomAction::WriteAtA if self.challenge.writers == Writers::OnceAtA && self.n_writes > 0 => Vec::new(),
             RandomAction::WriteAtA => vec![step(at, self.write(0, 0))],
@@ -150,36 +158,47 @@ impl RunBuilder<'_> {
                 self.next_crash_ms = u64::MAX;
                 vec![step(at, Action::Crash(server))]
             }
-            RandomAction::Cut => {
-                let minority = [server, if self.challenge.n_servers > 3 { coordinator } else { server }];
-                let side = |is_minority: bool| {
-                    let members = (0..self.challenge.n_servers).filter(|id| minority.contains(id) == is_minority);
-                    members.map(Endpoint::Replica).collect()
-                };
-                interval(Action::Partition(Links::Between(vec![side(true), side(false)])), Action::Heal(None))
-            }
+            RandomAction::Cut => interval(self.partition(server, coordinator), Action::Heal(None)),
             RandomAction::Slow => {
                 let by = Tick::from_millis(1 + self.draw(20));
                 interval(Action::Slow(server, by), Action::Slow(server, Tick::ZERO))
             }
-            RandomAction::Copy => {
-                let Some((sent_ms, client)) = self.last_like else { return Vec::new() };
-                let after_sending =
-                    |us: u64, action: Action| Step::once(Tick::from_millis(sent_ms) + Tick::from_micros(us), action);
-                // The search fills in the message's id, which depends on the program.
-                let mut steps = vec![after_sending(500, Action::Duplicate(MessageId(0)))];
-                if self.draw(2) == 0 {
-                    let link = Links::From(vec![Endpoint::Client(client)], vec![Endpoint::Replica(0)]);
-                    steps.push(after_sending(1_200, Action::Hold(HoldTarget::Links(link))));
-                    steps.push(step(until + 2, Action::Release(None)));
-                }
-                steps
-            }
+            RandomAction::Copy => self.duplicate_last_like(until),
         }
+    }
+
+    /// Cuts `server` off from the rest. In a large cluster, `companion` stays on its side.
+    fn partition(&self, server: u8, companion: u8) -> Action {
+        let n_servers = self.challenge.n_servers;
+        let minority = [server, if n_servers > 3 { companion } else { server }];
+        let side = |is_minority: bool| {
+            let members = (0..n_servers).filter(|id| minority.contains(id) == is_minority);
+            members.map(Endpoint::Replica).collect()
+        };
+        Action::Partition(Links::Between(vec![side(true), side(false)]))
+    }
+
+    /// Duplicates the last like's request, if any. Half the time, also holds its client's link until after `until`.
+    fn duplicate_last_like(&mut self, until: u64) -> Vec<Step> {
+        let Some((sent_ms, client)) = self.last_like else { return Vec::new() };
+        let sent = Tick::from_millis(sent_ms);
+
+        // The search fills in the message's id, which depends on the program.
+        let mut steps = vec![Step::once(sent + Tick::from_micros(500), Action::Duplicate(MessageId(0)))];
+        if self.draw(2) == 0 {
+            let link = Links::From(vec![Endpoint::Client(client)], vec![Endpoint::Replica(0)]);
+            steps.push(Step::once(sent + Tick::from_micros(1_200), Action::Hold(HoldTarget::Links(link))));
+            steps.push(step(until + 2, Action::Release(None)));
+        }
+        steps
     }
 }
 
 fn request(client: u8, server: u8, key: &str, command: Command) -> Action {
     let key: ShortStr = key.parse().unwrap_or_else(|_| unreachable!("the keys above are valid"));
     Action::Ask(ClientRequest { client, replica: Some(server), key, action: Some(command) })
+}
+
+fn step(at_ms: u64, action: Action) -> Step {
+    Step::once(Tick::from_millis(at_ms), action)
 }

@@ -150,27 +150,39 @@ impl Response {
             let (line, text) = error.split_once(' ')?;
             return Some(Response::Error(ScriptError::new(line.parse().ok()?, text)));
         }
-        let Some(result) = text.strip_prefix("hunted ") else {
-            return Some(Response::Run(Transcript::from_text(text)?.into()));
-        };
-        let mut lines = result.lines();
-        let mut fields = lines.next()?.split(' ');
-        let n_runs = fields.next()?.parse().ok()?;
-        let n_steps = fields.next()?.parse().ok()?;
-        let Some(method) = fields.next() else {
-            return Some(Response::SearchDone(SearchResult { found: None, n_runs, n_steps }));
-        };
-        let method = [SearchMethod::Shortest, SearchMethod::ByLuck, SearchMethod::Prepared]
-            .into_iter()
-            .find(|it| (*it as u8).to_string() == method)?;
-        let seed = fields.next()?.parse().ok()?;
-        let steps = parse_steps(lines.next()?).0;
-        let failure = match lines.next()?.split_once(' ')? {
-            ("storm", _) => Failure::Storm,
-            ("violation", sentence) => Failure::Broken(sentence.into()),
-            (line, text) => Failure::Program(ScriptError::new(line.parse().ok()?, text)),
-        };
-        let found = Some(Counterexample { scenario: Scenario { steps, seed }, trouble: failure, how: method });
-        Some(Response::SearchDone(SearchResult { found, n_runs, n_steps }))
+        if let Some(result) = text.strip_prefix("hunted ") {
+            return Some(Response::SearchDone(decode_search_result(result)?));
+        }
+        Some(Response::Run(Transcript::from_text(text)?.into()))
     }
+}
+
+fn decode_search_result(text: &str) -> Option<SearchResult> {
+    let mut lines = text.lines();
+    let mut fields = lines.next()?.split(' ');
+    let n_runs = fields.next()?.parse().ok()?;
+    let n_steps = fields.next()?.parse().ok()?;
+    let Some(method) = fields.next() else {
+        return Some(SearchResult { found: None, n_runs, n_steps });
+    };
+
+    let how = decode_method(method)?;
+    let seed = fields.next()?.parse().ok()?;
+    let (steps, _) = parse_steps(lines.next()?);
+    let trouble = decode_failure(lines.next()?)?;
+    let found = Counterexample { scenario: Scenario { steps, seed }, trouble, how };
+    Some(SearchResult { found: Some(found), n_runs, n_steps })
+}
+
+fn decode_method(text: &str) -> Option<SearchMethod> {
+    let methods = [SearchMethod::Shortest, SearchMethod::ByLuck, SearchMethod::Prepared];
+    methods.into_iter().find(|method| (*method as u8).to_string() == text)
+}
+
+fn decode_failure(text: &str) -> Option<Failure> {
+    Some(match text.split_once(' ')? {
+        ("storm", _) => Failure::Storm,
+        ("violation", sentence) => Failure::Broken(sentence.into()),
+        (line, text) => Failure::Program(ScriptError::new(line.parse().ok()?, text)),
+    })
 }

@@ -136,36 +136,61 @@ fn random_counterexample<P: Checkable>(
     number: u32,
     work: &mut u32,
 ) -> Option<Counterexample> {
-    let mut attempt = |groups: &[Vec<Step>], seed: u64| {
-        let scenario = build_scenario(challenge, servers, groups, seed);
-        let CheckedRun { run, trouble, .. } = challenge.run_scenario(servers, &scenario);
-        *work +=
-            run.trace.journeys.len() as u32 + run.replicas.iter().map(|(server, _)| P::n_calls(server)).sum::<u32>();
-        Some(Counterexample { scenario, trouble: trouble?, how: SearchMethod::ByLuck })
-    };
-    let mut groups = random_runs::step_groups(challenge, number);
+    let groups = random_runs::step_groups(challenge, number);
     // Every fourth run has a fixed-latency network, which is the easiest to follow.
-    let mut shortest = attempt(&groups, if number.is_multiple_of(4) { 0 } else { number.into() })?;
+    let seed = if number.is_multiple_of(4) { 0 } else { number.into() };
+    let found = try_groups(challenge, servers, &groups, seed, work)?;
+
     // An error may leave the engine unusable, so that every shorter run would seem to fail too.
-    if !matches!(shortest.trouble, Failure::Broken(_)) {
-        return Some(shortest);
+    if !is_violation(&found) {
+        return Some(found);
     }
-    let mut still_fails = |groups: &[Vec<Step>], seed: u64| {
-        attempt(groups, seed).filter(|found| matches!(found.trouble, Failure::Broken(_)))
-    };
-    shortest = still_fails(&groups, 0).unwrap_or(shortest);
+    Some(shrink(challenge, servers, groups, found, work))
+}
+
+/// Runs the steps of `groups`, and adds the run's cost to `work`. Returns the run if it fails.
+fn try_groups<P: Checkable>(
+    challenge: &Challenge,
+    servers: &P,
+    groups: &[Vec<Step>],
+    seed: u64,
+    work: &mut u32,
+) -> Option<Counterexample> {
+    let scenario = build_scenario(challenge, servers, groups, seed);
+    let CheckedRun { run, trouble, .. } = challenge.run_scenario(servers, &scenario);
+    let n_calls: u32 = run.replicas.iter().map(|(server, _)| P::n_calls(server)).sum();
+    *work += run.trace.journeys.len() as u32 + n_calls;
+    Some(Counterexample { scenario, trouble: trouble?, how: SearchMethod::ByLuck })
+}
+
+fn is_violation(found: &Counterexample) -> bool {
+    matches!(found.trouble, Failure::Broken(_))
+}
+
+/// Simplifies `found`, the run of `groups`, as long as it violates a guarantee: first its network, then its steps.
+fn shrink<P: Checkable>(
+    challenge: &Challenge,
+    servers: &P,
+    mut groups: Vec<Vec<Step>>,
+    found: Counterexample,
+    work: &mut u32,
+) -> Counterexample {
+    let mut still_fails =
+        |groups: &[Vec<Step>], seed: u64| try_groups(challenge, servers, groups, seed, work).filter(is_violation);
+    let mut shortest = still_fails(&groups, 0).unwrap_or(found);
+
     let mut index = 0;
     while index < groups.len() {
         let removed = groups.remove(index);
-        match still_fails(&groups, shortest.scenario.seed) {
-            Some(shorter) => (shortest, index) = (shorter, 0),
-            None => {
-                groups.insert(index, removed);
-                index += 1;
-            }
+        if let Some(shorter) = still_fails(&groups, shortest.scenario.seed) {
+            shortest = shorter;
+            index = 0;
+        } else {
+            groups.insert(index, removed);
+            index += 1;
         }
     }
-    Some(shortest)
+    shortest
 }
 
 /// Merges groups of steps, and points each `duplicate` step at the latest client request. Message ids depend on what

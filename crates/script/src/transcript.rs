@@ -95,15 +95,10 @@ impl Transcript {
     pub fn to_text(&self) -> String {
         let mut text = String::new();
         for (at, server, ServerState { card, disk, memory }) in &self.states {
-            let _ = writeln!(
-                text,
-                "k {} {server} {}\t{}\t{}",
-                at.0,
-                single_line(&card.join("\r")),
-                single_line(disk),
-                single_line(memory)
-            );
+            let card = single_line(&card.join("\r"));
+            let _ = writeln!(text, "k {} {server} {card}\t{}\t{}", at.0, single_line(disk), single_line(memory));
         }
+
         if let Some((line_number, failure)) = &self.failure {
             let _ = writeln!(text, "! {line_number} {}", single_line(failure));
         }
@@ -116,6 +111,7 @@ impl Transcript {
         if self.is_aborted {
             text += "x \n";
         }
+
         for (op, at) in &self.violations {
             let _ = writeln!(text, "w {} {}", op.0, at.0);
         }

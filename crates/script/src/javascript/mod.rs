@@ -161,14 +161,7 @@ impl JsCluster {
             "cancel" => server.cancelled_timers.push(number(first)),
             "lead" => out.lead(number(first) as u16),
             "follow" => out.follow(),
-            "log" => {
-                server.n_logs += 1;
-                match server.n_logs {
-                    ..LOGS_MAX => out.note(rest.to_owned()),
-                    LOGS_MAX => out.note("(further output is not shown)".to_owned()),
-                    _ => {}
-                }
-            }
+            "log" => server.log(rest, out),
             _ => return Err(self.error(rest, '\t')),
         }
         Ok(())
@@ -176,6 +169,15 @@ impl JsCluster {
 }
 
 impl Server {
+    fn log(&mut self, text: &str, out: &mut Outbox<JsCluster>) {
+        self.n_logs += 1;
+        match self.n_logs {
+            ..LOGS_MAX => out.note(text.to_owned()),
+            LOGS_MAX => out.note("(further output is not shown)".to_owned()),
+            _ => {}
+        }
+    }
+
     fn check_budget(&self) -> Result<(), ScriptError> {
         if self.n_polls > RUN_POLLS_MAX || self.n_calls > RUN_CALLS_MAX {
             return Err(ScriptError::new(0, "The server has used up its CPU budget. What does it do again and again?"));

@@ -30,11 +30,12 @@ pub struct FinalPhase {
 
 impl FinalPhase {
     pub fn new(challenge: &Challenge, steps: &[Step]) -> FinalPhase {
+        let mut in_order: Vec<&Step> = steps.iter().collect();
+        in_order.sort_by_key(|step| last_time(step));
+
         let mut crashed = Vec::new();
         let mut keys = Vec::new();
         let mut repairs = Vec::new();
-        let mut in_order: Vec<&Step> = steps.iter().collect();
-        in_order.sort_by_key(|step| last_time(step));
         for step in &in_order {
             match &step.deed {
                 Action::Crash(server) => insert(&mut crashed, *server),
@@ -46,6 +47,7 @@ impl FinalPhase {
                 action => repairs.retain(|repair| repair != action),
             }
         }
+
         let n_read = match challenge.final_reads {
             FinalReads::None => 0,
             FinalReads::AtA => 1,
@@ -63,29 +65,27 @@ impl FinalPhase {
 
     /// Returns the steps to append to the scenario: the repairs, and `n_rounds` of reads.
     pub fn steps(&self, n_rounds: usize) -> Vec<Step> {
+        if self.servers.is_empty() || self.keys.is_empty() {
+            return Vec::new();
+        }
+
         let mut steps = Vec::new();
         let mut at = self.last_step;
-        if self.servers.is_empty() || self.keys.is_empty() {
-            return steps;
-        }
-        let mut wait = |ms: u64| {
-            at = (at + Tick::from_millis(ms)).min(AT_MAX);
-            at
-        };
         if !self.repairs.is_empty() {
-            let at = wait(OPEN_FAULT_MS);
+            at = after(at, OPEN_FAULT_MS);
             steps.extend(self.repairs.iter().map(|repair| Step::once(at, repair.clone())));
         }
+
         for pause in &PAUSES_MS[..n_rounds] {
-            let mut at = wait(*pause);
+            at = after(at, *pause);
             for server in &self.servers {
                 if self.needs_election {
                     steps.push(Step::once(at, Action::Stand(*server)));
-                    at = wait(ELECTION_MS);
+                    at = after(at, ELECTION_MS);
                 }
                 steps.extend(self.keys.iter().map(|key| Step::once(at, read(*server, *key))));
                 if self.needs_election {
-                    at = wait(READ_MS);
+                    at = after(at, READ_MS);
                 }
             }
         }
@@ -115,4 +115,9 @@ fn insert<T: PartialEq>(set: &mut Vec<T>, item: T) {
     if !set.contains(&item) {
         set.push(item);
     }
+}
+
+/// Returns the time `ms` after `at`, or the latest that a step may have.
+fn after(at: Tick, ms: u64) -> Tick {
+    (at + Tick::from_millis(ms)).min(AT_MAX)
 }

@@ -170,11 +170,8 @@ impl Challenge {
         phase: &FinalPhase,
     ) -> Option<Violation> {
         let requests = scenario.steps.iter().filter(|step| matches!(step.deed, Action::Ask(_)));
-        let unanswered = requests.map(|step| step.at).find_map(|at| {
-            let mut simultaneous = operations.iter().filter(|operation| operation.invoked == at);
-            let has_answer = simultaneous.clone().any(|operation| operation.outcome.is_answer());
-            simultaneous.next().filter(|_| !has_answer)
-        })?;
+        let unanswered = requests.map(|step| step.at).find_map(|at| unanswered_at(operations, at))?;
+
         let mut required = self.must_answer.iter().chain([&self.happy_path]);
         let is_required = scenario.seed == 0 && required.any(|steps| parse_steps(steps).0 == scenario.steps);
         is_required.then(|| timeout(unanswered, phase))
@@ -197,4 +194,11 @@ fn describe(request: &Operation) -> String {
         Command::Increment(by) => format!("c{client}’s increment by {by}"),
         other => format!("c{client}’s request to {}", other.describe(request.key)),
     }
+}
+
+/// Returns the first operation that was invoked at `at`, unless any of them was answered.
+fn unanswered_at(operations: &[Operation], at: Tick) -> Option<&Operation> {
+    let mut simultaneous = operations.iter().filter(|operation| operation.invoked == at);
+    let has_answer = simultaneous.clone().any(|operation| operation.outcome.is_answer());
+    if has_answer { None } else { simultaneous.next() }
 }

@@ -83,13 +83,16 @@ impl<'a> KeyHistory<'a> {
         let linearizable::Search::NoOrder(found) = linearizable::search(&WriteOrder::new(operations), self.key) else {
             return None;
         };
+
         let witness = |index: usize| operations.get(found.operations.get(index)?.0 as usize);
         let read = witness(0)?;
         let is_inversion =
             matches!(&found.kind, ViolationKind::NotLinearizable(why) if why.reason == Reason::OldAfterNew);
-        let explanation = match witness(1).filter(|_| is_inversion) {
-            Some(earlier) => format!("although c{} had already read the newer {}", earlier.client, earlier.outcome),
-            None => "which fits no single order of the operations".to_owned(),
+        let explanation = match witness(1) {
+            Some(earlier) if is_inversion => {
+                format!("although c{} had already read the newer {}", earlier.client, earlier.outcome)
+            }
+            _ => "which fits no single order of the operations".to_owned(),
         };
         Some(Violation::of(read, format!("{}, {explanation}: not linearizable", read_sentence(read))))
     }
@@ -105,28 +108,38 @@ impl<'a> KeyHistory<'a> {
     pub fn divergence(&self, final_reads: &[&Operation], crashed: &[u8]) -> Option<Violation> {
         let mut answered = final_reads.iter().filter(|read| read.outcome.is_done());
         let first = answered.next()?;
-        let is_same = |read: &Operation| match self.data_type {
-            DataType::Counter => count(read) == count(first),
-            _ => read.outcome.to_string() == first.outcome.to_string(),
+        let Some(other) = answered.find(|read| !self.is_same_result(read, first)) else {
+            return self.missed_by_all(first, crashed);
         };
-        if let Some(other) = answered.find(|read| !is_same(read)) {
-            let [left, right] = [first, other].map(|read| format!("{} at r{}", read.outcome, read.replica));
-            let stale = [other, first].into_iter().find(|read| self.missed_write(read).is_some());
-            return Some(Violation::of(stale.unwrap_or(other), format!("{} is {left}, and {right}", self.key)));
-        }
-        let required = || self.acknowledged_before(first).filter(|write| !crashed.contains(&write.replica));
-        let agreed = format!("all servers return {}", first.outcome);
+
+        let [left, right] = [first, other].map(|read| format!("{} at r{}", read.outcome, read.replica));
+        let stale = [other, first].into_iter().find(|read| self.missed_write(read).is_some());
+        Some(Violation::of(stale.unwrap_or(other), format!("{} is {left}, and {right}", self.key)))
+    }
+
+    fn is_same_result(&self, one: &Operation, other: &Operation) -> bool {
         match self.data_type {
-            DataType::Counter => (count(first) < sum(required())).then(|| {
-                let total = count(first);
-                let sum = sum(required());
-                Violation::of(
-                    first,
-                    format!("All servers return {total}, but the acknowledged increments add up to {sum}"),
-                )
-            }),
+            DataType::Counter => count(one) == count(other),
+            _ => one.outcome.to_string() == other.outcome.to_string(),
+        }
+    }
+
+    /// Finds a write of a server that is not `crashed`, which `read` misses. All other final reads agree with `read`.
+    fn missed_by_all(&self, read: &Operation, crashed: &[u8]) -> Option<Violation> {
+        let required = self.acknowledged_before(read).filter(|write| !crashed.contains(&write.replica));
+        match self.data_type {
+            DataType::Counter => {
+                let total = count(read);
+                let sum = sum(required);
+                if total >= sum {
+                    return None;
+                }
+                let sentence = format!("All servers return {total}, but the acknowledged increments add up to {sum}");
+                Some(Violation::of(read, sentence))
+            }
             DataType::Register => {
-                required().filter(|write| self.overwrites(write, first)).last().map(|write| lost(write, &agreed))
+                let write = required.filter(|write| self.overwrites(write, read)).last()?;
+                Some(lost(write, &format!("all servers return {}", read.outcome)))
             }
             DataType::Other => None,
         }
@@ -148,8 +161,8 @@ impl<'a> KeyHistory<'a> {
             DataType::Register => acknowledged()
                 .filter(|write| self.sources(read, value(read)).all(|source| precedes(source, write)))
                 .last(),
-            DataType::Counter => acknowledged().last().filter(|_| count(read) < sum(acknowledged())),
-            DataType::Other => None,
+            DataType::Counter if count(read) < sum(acknowledged()) => acknowledged().last(),
+            DataType::Counter | DataType::Other => None,
         }
     }
 

@@ -152,32 +152,39 @@ fn collect_terms(text: &[Inline], used: &mut BTreeSet<String>) {
 
 /// Visits all inline text in a bundle.
 fn for_each_text(texts: &mut Texts, visit: &mut impl FnMut(&mut Vec<Inline>)) {
-    for block in &mut texts.concept {
-        match block {
-            Block::Heading { text, .. }
-            | Block::Paragraph(text)
-            | Block::Quote(text)
-            | Block::Note(text)
-            | Block::ModelAnswer(text) => visit(text),
-            Block::Figure(figure) => visit(&mut figure.caption),
-            Block::List { items, .. } => items.iter_mut().for_each(&mut *visit),
-            Block::Table { head, rows } => head.iter_mut().chain(rows.iter_mut().flatten()).for_each(&mut *visit),
-            Block::Code(_) => {}
-        }
-    }
+    texts.concept.iter_mut().for_each(|block| for_each_block_text(block, visit));
     texts.interview_questions.iter_mut().for_each(|question| visit(&mut question.model_answer));
-    for card in &mut texts.cards {
-        [&mut card.prompt, &mut card.answer, &mut card.why].into_iter().for_each(&mut *visit);
-        for distractor in &mut card.distractors {
-            [&mut distractor.text, &mut distractor.because].into_iter().for_each(&mut *visit);
-        }
-        if let CardKind::Order(steps) = &mut card.kind {
-            steps.iter_mut().for_each(&mut *visit);
-        }
-    }
+    texts.cards.iter_mut().for_each(|card| for_each_card_text(card, visit));
     texts.myths.iter_mut().for_each(|myth| visit(&mut myth.correction));
     texts.misconceptions.iter_mut().for_each(|it| visit(&mut it.explanation));
     texts.terms.iter_mut().for_each(|term| visit(&mut term.definition));
+}
+
+fn for_each_block_text(block: &mut Block, visit: &mut impl FnMut(&mut Vec<Inline>)) {
+    match block {
+        Block::Heading { text, .. }
+        | Block::Paragraph(text)
+        | Block::Quote(text)
+        | Block::Note(text)
+        | Block::ModelAnswer(text) => visit(text),
+        Block::Figure(figure) => visit(&mut figure.caption),
+        Block::List { items, .. } => items.iter_mut().for_each(visit),
+        Block::Table { head, rows } => head.iter_mut().chain(rows.iter_mut().flatten()).for_each(visit),
+        Block::Code(_) => {}
+    }
+}
+
+fn for_each_card_text(card: &mut Card, visit: &mut impl FnMut(&mut Vec<Inline>)) {
+    visit(&mut card.prompt);
+    visit(&mut card.answer);
+    visit(&mut card.why);
+    for distractor in &mut card.distractors {
+        visit(&mut distractor.text);
+        visit(&mut distractor.because);
+    }
+    if let CardKind::Order(steps) = &mut card.kind {
+        steps.iter_mut().for_each(visit);
+    }
 }
 
 #[cfg(test)]

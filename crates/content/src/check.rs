@@ -84,6 +84,7 @@ impl<'a> Checker<'a, '_> {
         self.unique("misconceptions.toml", content.misconceptions.iter().map(|misconception| &misconception.id));
         self.unique("doubts.toml", content.myths.iter().map(|myth| &myth.id));
         self.unique("syllabus.toml", content.syllabus.iter().map(|entry| &entry.id));
+
         for term in &content.terms {
             let at = SourceSpan::new("glossary.toml", &term.id);
             self.text(&at, &term.definition);
@@ -92,26 +93,43 @@ impl<'a> Checker<'a, '_> {
         for misconception in &content.misconceptions {
             self.text(&SourceSpan::new("misconceptions.toml", &misconception.id), &misconception.explanation);
         }
-        let ids: BTreeSet<&str> = ids(content.topics.iter().flat_map(|topic| &topic.cards).map(|card| &card.id));
+
+        let card_ids = ids(content.topics.iter().flat_map(|topic| &topic.cards).map(|card| &card.id));
+        self.card_references(content, &card_ids);
+        self.keywords(&content.keywords, &card_ids);
+
+        for question in &content.interview {
+            self.interview_question(question, content);
+        }
+        for myth in &content.myths {
+            self.myth(myth);
+        }
+    }
+
+    /// Checks that the cards that the syllabus and the labs name exist.
+    fn card_references(&mut self, content: &Content, card_ids: &BTreeSet<&str>) {
         for entry in &content.syllabus {
-            if let Some(card) = entry.card.as_ref().filter(|card| !ids.contains(card.as_str())) {
-                self.error(&SourceSpan::new("syllabus.toml", &entry.id), unknown_id_message("card", card, &ids));
+            if let Some(card) = entry.card.as_ref().filter(|card| !card_ids.contains(card.as_str())) {
+                self.error(&SourceSpan::new("syllabus.toml", &entry.id), unknown_id_message("card", card, card_ids));
             }
         }
         for lab in &content.labs {
-            if let Some(card) = lab.cards.iter().find(|card| !ids.contains(card.as_str())) {
-                self.error(&SourceSpan::new("labs.toml", &lab.id), unknown_id_message("card", card, &ids));
+            if let Some(card) = lab.cards.iter().find(|card| !card_ids.contains(card.as_str())) {
+                self.error(&SourceSpan::new("labs.toml", &lab.id), unknown_id_message("card", card, card_ids));
             }
         }
+    }
+
+    fn keywords(&mut self, entries: &[SearchKeywords], card_ids: &BTreeSet<&str>) {
         let mut found = BTreeSet::new();
-        for entry in &content.keywords {
+        for entry in entries {
             let at = SourceSpan::new("finds.toml", &entry.id);
             let id = entry.id.get_ref().as_str();
-            if !ids.contains(id) {
+            if !card_ids.contains(id) {
                 let message = if self.known.labs.contains(id) {
                     "is a lab; put its keywords in `finds` in its row of labs.toml".to_owned()
                 } else {
-                    unknown_id_message("card", id, &ids)
+                    unknown_id_message("card", id, card_ids)
                 };
                 self.error(&at, message);
             }
@@ -119,22 +137,24 @@ impl<'a> Checker<'a, '_> {
                 self.error(&at, "is defined twice in this file");
             }
         }
-        for question in &content.interview {
-            let at = SourceSpan::new("tonight.toml", &question.card);
-            self.text(&at, &question.say);
-            match content.topics.iter().flat_map(|topic| &topic.cards).find(|card| card.id.get_ref() == &at.name) {
-                None => self.error(&at, "is not a card id"),
-                Some(card) if card.predict.is_none() => self.error(&at, "is not a prediction card"),
-                Some(_) => {}
-            }
+    }
+
+    fn interview_question(&mut self, question: &InterviewQuestion, content: &Content) {
+        let at = SourceSpan::new("tonight.toml", &question.card);
+        self.text(&at, &question.say);
+        match content.topics.iter().flat_map(|topic| &topic.cards).find(|card| card.id.get_ref() == &at.name) {
+            None => self.error(&at, "is not a card id"),
+            Some(card) if card.predict.is_none() => self.error(&at, "is not a prediction card"),
+            Some(_) => {}
         }
-        for myth in &content.myths {
-            let at = SourceSpan::new("doubts.toml", &myth.id);
-            self.text(&at, &myth.holds);
-            self.reference(&at, "topic", &myth.topic, |known| &known.topics);
-            self.reference(&at, "source note", &myth.source, |known| &known.notes);
-            self.evidence(&at, myth.evidence.as_ref());
-        }
+    }
+
+    fn myth(&mut self, myth: &Myth) {
+        let at = SourceSpan::new("doubts.toml", &myth.id);
+        self.text(&at, &myth.holds);
+        self.reference(&at, "topic", &myth.topic, |known| &known.topics);
+        self.reference(&at, "source note", &myth.source, |known| &known.notes);
+        self.evidence(&at, myth.evidence.as_ref());
     }
 
     /// Checks that the parts give each published topic one place in the course.
@@ -205,38 +225,48 @@ impl<'a> Checker<'a, '_> {
             }
         }
         for story in &content.stories {
-            let at = SourceSpan::new(file, &story.lab);
-            self.lab(&at, story.lab.get_ref());
-            if !(1..=N_STEPS_MAX).contains(&story.steps.len()) {
-                self.error(&at, "needs one to eight steps");
-            }
-            self.listed(&at, story, content);
-            let step_texts = story.steps.iter().flat_map(|step| [&step.say, &step.then]);
-            for text in step_texts.chain(&story.learned).chain([&story.play]) {
-                self.term_links(&at, text);
-            }
-            for (nth, step) in (1..).zip(&story.steps) {
-                self.view_options(&at, &step.view);
-                if !step.choices.is_empty() {
-                    self.question(&at, nth, story);
-                    continue;
-                }
-                if !step.outcomes.is_empty() {
-                    self.outcomes(&at, nth, story);
-                }
-                if step.scenario.is_none() || step.next.is_empty() {
-                    self.error(&at, format!("needs both `scenario` and `next` in step {nth}"));
-                }
-                if step.shows.is_empty() && step.never_shows.is_empty() {
-                    self.error(&at, format!("has no assertions in step {nth}: add `shows` or `never_shows`"));
-                }
-                if !step.goal.is_empty() && (step.control.is_empty() || step.solution.is_none()) {
-                    self.error(&at, format!("sets a goal in step {nth}: add `control` and `solution`"));
-                }
-                if step.control.is_empty() && !step.enough.is_empty() {
-                    self.error(&at, format!("sets `enough` without a setting in step {nth}: add `control`"));
-                }
-            }
+            self.story(&SourceSpan::new(file, &story.lab), story, content);
+        }
+    }
+
+    fn story(&mut self, at: &SourceSpan, story: &Story, content: &TopicContent) {
+        self.lab(at, story.lab.get_ref());
+        if !(1..=N_STEPS_MAX).contains(&story.steps.len()) {
+            self.error(at, "needs one to eight steps");
+        }
+        self.listed(at, story, content);
+
+        let step_texts = story.steps.iter().flat_map(|step| [&step.say, &step.then]);
+        for text in step_texts.chain(&story.learned).chain([&story.play]) {
+            self.term_links(at, text);
+        }
+        for nth in 1..=story.steps.len() {
+            self.story_step(at, nth, story);
+        }
+    }
+
+    /// Checks the `nth` step of a story, counted from 1.
+    fn story_step(&mut self, at: &SourceSpan, nth: usize, story: &Story) {
+        let step = &story.steps[nth - 1];
+        self.view_options(at, &step.view);
+        if !step.choices.is_empty() {
+            return self.question(at, nth, story);
+        }
+
+        if !step.outcomes.is_empty() {
+            self.outcomes(at, nth, story);
+        }
+        if step.scenario.is_none() || step.next.is_empty() {
+            self.error(at, format!("needs both `scenario` and `next` in step {nth}"));
+        }
+        if step.shows.is_empty() && step.never_shows.is_empty() {
+            self.error(at, format!("has no assertions in step {nth}: add `shows` or `never_shows`"));
+        }
+        if !step.goal.is_empty() && (step.control.is_empty() || step.solution.is_none()) {
+            self.error(at, format!("sets a goal in step {nth}: add `control` and `solution`"));
+        }
+        if step.control.is_empty() && !step.enough.is_empty() {
+            self.error(at, format!("sets `enough` without a setting in step {nth}: add `control`"));
         }
     }
 
@@ -339,25 +369,31 @@ impl<'a> Checker<'a, '_> {
         for text in [&card.prompt].into_iter().chain(&card.answer).chain(&card.why) {
             self.text(at, text);
         }
+
         self.kind(at, card);
         for distractor in &card.distractors {
-            self.text(at, &distractor.text);
-            self.feedback(at, distractor.misconception.as_ref(), distractor.wrong_because.as_ref());
-            if distractor.misconception.is_none() && distractor.wrong_because.is_none() {
-                self.error(at, "does not say why a choice is wrong: name a `misconception`, or write `wrong_because`");
-            }
-            if card.answer.as_ref() == Some(&distractor.text) {
-                self.error(at, "offers its answer as a wrong choice too");
-            }
-            self.refuted(at, card, distractor);
+            self.distractor(at, card, distractor);
         }
         if card.distractors.len() > 3 {
             self.error(at, "has more than three wrong choices");
         }
+
         self.evidence(at, card.evidence.as_ref());
         self.references(at, "term", card.term.as_slice(), |known| &known.terms);
         self.references(at, "topic", card.studied_in.as_slice(), |known| &known.topics);
         self.picture(at, card);
+    }
+
+    fn distractor(&mut self, at: &SourceSpan, card: &Card, distractor: &Distractor) {
+        self.text(at, &distractor.text);
+        self.feedback(at, distractor.misconception.as_ref(), distractor.wrong_because.as_ref());
+        if distractor.misconception.is_none() && distractor.wrong_because.is_none() {
+            self.error(at, "does not say why a choice is wrong: name a `misconception`, or write `wrong_because`");
+        }
+        if card.answer.as_ref() == Some(&distractor.text) {
+            self.error(at, "offers its answer as a wrong choice too");
+        }
+        self.refuted(at, card, distractor);
     }
 
     fn picture(&mut self, at: &SourceSpan, card: &Card) {
@@ -385,12 +421,14 @@ impl<'a> Checker<'a, '_> {
                 "combines several card kinds: use only one of `distractors`, `numeric`, `order` or `predict`",
             );
         }
+
         let has_implicit_answer = card.order.is_some() || card.predict.is_some();
         if has_implicit_answer && card.answer.is_some() {
             self.error(at, "must not have `answer`: it comes from `order` or the prediction's first choice");
         } else if !has_implicit_answer && card.answer.is_none() {
             self.error(at, "needs an answer, such as `answer = \"Three\"`");
         }
+
         let mut errors = Vec::new();
         if let Some(numeric) = &card.numeric {
             errors.extend(card_kinds::numeric(numeric).1);

@@ -9,8 +9,9 @@ use std::fmt::Write;
 use crate::compile_exercises::lab_exercises;
 use crate::exercise::LabExercises;
 use crate::lesson;
-use crate::load::{Content, TopicContent};
+use crate::load::{Content, TopicContent, convert_card};
 use crate::schema::*;
+use crate::types::CardKind;
 
 const HEADER: &str =
     "// @generated from content/. Update it with `UPDATE_EXPECT=1 cargo test --test native content_index`.\n";
@@ -21,32 +22,38 @@ pub fn generate_index(content: &Content) -> String {
     let mut table = |name: &str, kind: &str, rows: String| {
         writeln!(out, "pub static {name}: &[{kind}] = {rows};").expect("writing to a string");
     };
+
     let topics = &content.topics;
     table("TOPICS", "Topic", list(topics, |entry| topic(entry, content)));
     table("PARTS", "Part", list(&content.parts, part));
     table("OUTLINES", "Outline", list(topics, outline));
+
     table("CARD_IDS", "(&str, &[&str])", list(topics, card_ids));
     table("ESSENTIAL_CARDS", "&[&str]", list(topics, |entry| ids(content.studied_cards(entry, Tier::Essential))));
     table("EXTRA_CARDS", "&[&str]", list(topics, |entry| ids(content.studied_cards(entry, Tier::Extra))));
     table("TRIVIA_CARDS", "&str", ids(topics.iter().flat_map(|entry| content.studied_cards(entry, Tier::Trivia))));
-    let n_problems =
-        |entry: &TopicContent| examined_cards(entry).filter(|card| card.numeric.is_some()).count().to_string();
-    table("PROBLEM_COUNTS", "u8", list(topics, n_problems));
-    let n_gradable = |entry: &TopicContent| {
-        let kinds = examined_cards(entry).map(|card| crate::load::convert_card(card).kind);
-        kinds.filter(|kind| !matches!(kind, crate::types::CardKind::Recall)).count().to_string()
-    };
-    table("GRADABLE_COUNTS", "u16", list(topics, n_gradable));
+    table("PROBLEM_COUNTS", "u8", list(topics, |entry| n_problems(entry).to_string()));
+    table("GRADABLE_COUNTS", "u16", list(topics, |entry| n_gradable(entry).to_string()));
+
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
     table("LAB_SUMMARIES", "LabSummary", list(&content.labs, lab_summary));
     table("THUMBNAIL_QUERIES", "&str", list(&content.labs, |lab| format!("{:?}", lab.thumbnail)));
     table("STORY_CARDS", "&[&str]", list(&content.labs, |lab| strings(&lab.cards)));
     table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));
+
     let exercises: Vec<_> = content.labs.iter().map(|lab| lab_exercises(lab.id.get_ref(), content)).collect();
     table("LISTED_CHALLENGES", "&[&str]", list(&exercises, listed_ids));
     table("STORY_LENGTHS", "u8", list(&exercises, |lab| lab.story.len().to_string()));
     out + &lab_rows(&content.labs) + &lab_macros(&content.labs)
+}
+
+fn n_problems(entry: &TopicContent) -> usize {
+    examined_cards(entry).filter(|card| card.numeric.is_some()).count()
+}
+
+fn n_gradable(entry: &TopicContent) -> usize {
+    examined_cards(entry).filter(|card| !matches!(convert_card(card).kind, CardKind::Recall)).count()
 }
 
 /// Generates a constant for each lab.

@@ -32,32 +32,46 @@ pub fn lab_exercises(lab: &str, content: &Content) -> LabExercises {
 }
 
 fn prediction(preset: &Preset, content: &Content) -> Exercise {
-    let belief = preset.belief.as_deref().and_then(|id| refuted_claim(id, content)).unwrap_or_default();
-    let mistake = |choice: usize| match preset.mistakes.get(choice) {
-        _ if choice == preset.correct => String::new(),
-        Some(own) => format!("A common mistake: {}", prose(own)),
-        None => belief.clone(),
-    };
     Exercise {
         id: preset.id.get_ref().clone(),
         title: one_line(&preset.title),
         scene: Scene { from_ms: preset.ask_ms, until_ms: preset.stop_ms, ..scene(&preset.scenario) },
         prompt: prose(&format!("{} {}", preset.premise, preset.question)),
-        ask: if preset.premise.is_empty() {
-            prose(&preset.question).rsplit_once(". ").map(|(_, last)| last.to_owned()).unwrap_or_default()
-        } else {
-            prose(&preset.question)
-        },
+        ask: bare_question(preset),
         answer: Answer::Choice {
             choices: preset.choices.iter().map(|choice| prose(choice)).collect(),
             correct: preset.correct,
-            mistakes: (0..preset.choices.len()).map(mistake).collect(),
+            mistakes: mistakes(preset, content),
         },
         takeaway: prose(&preset.claim),
         view: ViewOption::parse_all(&preset.view),
         is_text_only: preset.text_only,
         ..Exercise::default()
     }
+}
+
+/// Returns the question without its premise. If the preset gives none, that is the last of several sentences.
+fn bare_question(preset: &Preset) -> String {
+    let question = prose(&preset.question);
+    if !preset.premise.is_empty() {
+        return question;
+    }
+    question.rsplit_once(". ").map(|(_, last)| last.to_owned()).unwrap_or_default()
+}
+
+/// Returns the feedback on each choice, which is empty for the correct one.
+fn mistakes(preset: &Preset, content: &Content) -> Vec<String> {
+    let belief = preset.belief.as_deref().and_then(|id| refuted_claim(id, content)).unwrap_or_default();
+    let feedback = (0..preset.choices.len()).map(|choice| {
+        if choice == preset.correct {
+            return String::new();
+        }
+        match preset.mistakes.get(choice) {
+            Some(own) => format!("A common mistake: {}", prose(own)),
+            None => belief.clone(),
+        }
+    });
+    feedback.collect()
 }
 
 /// Returns the text of the myth or misconception that a preset refutes.

@@ -44,21 +44,26 @@ fn story_step(step: &StoryStep, query: &str) -> Exercise {
 }
 
 fn step_answer(step: &StoryStep, outcomes: &[StepOutcome]) -> Answer {
-    let labels = outcomes.iter().map(|outcome| &outcome.choice).chain(step.choices.iter().map(|choice| &choice.text));
-    let choices: Vec<String> = labels.filter(|label| !label.is_empty()).map(|label| prose(label)).collect();
-    let correct = outcomes.iter().position(|outcome| outcome.right).unwrap_or_default();
     if let Some(NumberAnswer { answer, tolerance }) = step.number.clone() {
         return Answer::Number { answer, tolerance };
     }
     if let Some(Count { of, needed }) = step.count.clone() {
         return Answer::Count { of, needed };
     }
-    match step.answer {
-        Some(AnswerKind::Decision) => Answer::Decision { choices },
-        Some(AnswerKind::Task) => Answer::Task { choices, praise: prose(&step.praise) },
-        _ if !choices.is_empty() => Answer::Choice { choices, correct, mistakes: Vec::new() },
-        _ if !step.goal.is_empty() => requirements(&step.goal, &[]),
-        _ => Answer::None,
+
+    let labels = outcomes.iter().map(|outcome| &outcome.choice).chain(step.choices.iter().map(|choice| &choice.text));
+    let choices: Vec<String> = labels.filter(|label| !label.is_empty()).map(|label| prose(label)).collect();
+    if matches!(step.answer, Some(AnswerKind::Decision)) {
+        Answer::Decision { choices }
+    } else if matches!(step.answer, Some(AnswerKind::Task)) {
+        Answer::Task { choices, praise: prose(&step.praise) }
+    } else if !choices.is_empty() {
+        let correct = outcomes.iter().position(|outcome| outcome.right).unwrap_or_default();
+        Answer::Choice { choices, correct, mistakes: Vec::new() }
+    } else if !step.goal.is_empty() {
+        requirements(&step.goal, &[])
+    } else {
+        Answer::None
     }
 }
 

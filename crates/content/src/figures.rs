@@ -29,43 +29,53 @@ pub(crate) fn parse(target: &str, details: &str, caption: Vec<Inline>) -> Result
     let Ok(Target::Lab(lab, query)) = parse_target(target) else {
         return Err(format!("an image must link to a lab run, {EXAMPLE}"));
     };
-    let shows = Vec::new();
-    let shows_with = Vec::new();
-    let mut figure = Figure { lab, query, from_ms: None, control: None, caption, shows, shows_with };
+    let mut figure =
+        Figure { lab, query, from_ms: None, control: None, caption, shows: Vec::new(), shows_with: Vec::new() };
     for detail in details.split(';').map(str::trim).filter(|detail| !detail.is_empty()) {
-        if let Some(line) = detail.strip_prefix("shows ") {
-            figure.shows.push(line.to_owned());
-        } else if let Some((value, line)) = detail.strip_prefix("with ").and_then(|with| with.split_once(" shows ")) {
-            figure.shows_with.push((value.to_owned(), line.to_owned()));
-        } else if let Some(from) = detail.strip_prefix("from ") {
-            let ms = from.strip_suffix("ms").and_then(|ms| ms.trim().parse().ok());
-            figure.from_ms =
-                Some(ms.ok_or_else(|| format!("expected a start time such as `from 20ms`, not `{from}`"))?);
-        } else if let Some((key, values)) = detail.split_once(" = ") {
-            figure.control = Some(parse_control(key, values)?);
-        } else {
-            return Err(format!(
-                "expected a figure option such as `from 20ms`, `r = 1, 2` or `shows …`, not `{detail}`"
-            ));
-        }
+        add_detail(&mut figure, detail)?;
     }
+
     if figure.caption.is_empty() {
         return Err(format!("a figure needs a caption, {EXAMPLE}"));
     }
-    if figure.shows.is_empty() {
-        return Err(format!("the figure has no assertions: add a report line with `shows`, {EXAMPLE}"));
-    }
-    let offered = figure.control.iter().flat_map(|control| &control.values).map(|(value, _)| value);
-    if let Some((value, _)) = figure.shows_with.iter().find(|(value, _)| !offered.clone().any(|it| it == value)) {
-        return Err(format!("`with {value} shows …` needs a setting that offers `{value}`"));
-    }
+    check_assertions(&figure)?;
     if let Some(control) = &figure.control {
         set_initial_value(control, &mut figure.query)?;
     }
-    if figure.from_ms.is_some() && !figure.query.split('&').any(|pair| pair.starts_with("at=")) {
+    let has_end = figure.query.split('&').any(|pair| pair.starts_with("at="));
+    if figure.from_ms.is_some() && !has_end {
         return Err("a figure with `from` needs an end time: add `at=…` to its link".to_owned());
     }
     Ok(figure)
+}
+
+fn add_detail(figure: &mut Figure, detail: &str) -> Result<(), String> {
+    if let Some(line) = detail.strip_prefix("shows ") {
+        figure.shows.push(line.to_owned());
+    } else if let Some((value, line)) = detail.strip_prefix("with ").and_then(|with| with.split_once(" shows ")) {
+        figure.shows_with.push((value.to_owned(), line.to_owned()));
+    } else if let Some(from) = detail.strip_prefix("from ") {
+        let ms = from.strip_suffix("ms").and_then(|ms| ms.trim().parse().ok());
+        figure.from_ms = Some(ms.ok_or_else(|| format!("expected a start time such as `from 20ms`, not `{from}`"))?);
+    } else if let Some((key, values)) = detail.split_once(" = ") {
+        figure.control = Some(parse_control(key, values)?);
+    } else {
+        return Err(format!("expected a figure option such as `from 20ms`, `r = 1, 2` or `shows …`, not `{detail}`"));
+    }
+    Ok(())
+}
+
+fn check_assertions(figure: &Figure) -> Result<(), String> {
+    if figure.shows.is_empty() {
+        return Err(format!("the figure has no assertions: add a report line with `shows`, {EXAMPLE}"));
+    }
+    for (value, _) in &figure.shows_with {
+        let mut offered = figure.control.iter().flat_map(|control| &control.values);
+        if !offered.any(|(offered, _)| offered == value) {
+            return Err(format!("`with {value} shows …` needs a setting that offers `{value}`"));
+        }
+    }
+    Ok(())
 }
 
 /// Ensures that the query sets the control's initial value. It defaults to the first value.

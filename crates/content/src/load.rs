@@ -84,19 +84,8 @@ impl Content {
             terms: self.terms.iter().map(convert_term).collect(),
             misconceptions: self.misconceptions.iter().map(convert_misconception).collect(),
             myths: self.myths.iter().map(convert_myth).collect(),
-            keywords: self
-                .keywords
-                .iter()
-                .map(|entry| (&entry.id, &entry.finds))
-                .chain(self.labs.iter().map(|lab| (&lab.id, &lab.finds)))
-                .filter(|(_, finds)| !finds.is_empty())
-                .map(|(id, finds)| types::ListEntry { id: id.get_ref().clone(), text: finds.join(" ") })
-                .collect(),
-            questions: self
-                .syllabus
-                .iter()
-                .filter_map(|entry| Some(types::ListEntry { id: entry.card.clone()?, text: entry.prompt.clone() }))
-                .collect(),
+            keywords: self.keyword_entries(),
+            questions: self.syllabus.iter().filter_map(convert_syllabus_entry).collect(),
             interview: self
                 .interview
                 .iter()
@@ -104,6 +93,18 @@ impl Content {
                 .collect(),
         }
     }
+
+    /// Returns the search keywords of the cards and labs that have any.
+    fn keyword_entries(&self) -> Vec<types::ListEntry> {
+        let of_cards = self.keywords.iter().map(|entry| (&entry.id, &entry.finds));
+        let of_labs = self.labs.iter().map(|lab| (&lab.id, &lab.finds));
+        let all = of_cards.chain(of_labs).filter(|(_, finds)| !finds.is_empty());
+        all.map(|(id, finds)| types::ListEntry { id: id.get_ref().clone(), text: finds.join(" ") }).collect()
+    }
+}
+
+fn convert_syllabus_entry(entry: &SyllabusEntry) -> Option<types::ListEntry> {
+    Some(types::ListEntry { id: entry.card.clone()?, text: entry.prompt.clone() })
 }
 
 fn convert_term(term: &Term) -> types::Term {
@@ -143,12 +144,6 @@ fn convert_myth(myth: &Myth) -> types::Myth {
 }
 
 pub(crate) fn convert_card(card: &Card) -> types::Card {
-    let distractor = |distractor: &Distractor| types::Distractor {
-        text: text(&distractor.text),
-        misconception: distractor.misconception.clone().unwrap_or_default(),
-        because: distractor.wrong_because.as_deref().map(text).unwrap_or_default(),
-        refuted: distractor.refuted.as_ref().map(|run| run.evidence(card.evidence.as_ref())),
-    };
     let mut converted = types::Card {
         id: card.id.get_ref().clone(),
         syllabus: card.syllabus.clone(),
@@ -156,7 +151,7 @@ pub(crate) fn convert_card(card: &Card) -> types::Card {
         prompt: text(&card.prompt),
         answer: card.answer.as_deref().map(text).unwrap_or_default(),
         why: card.why.as_deref().map(text).unwrap_or_default(),
-        distractors: card.distractors.iter().map(distractor).collect(),
+        distractors: card.distractors.iter().map(|distractor| convert_distractor(distractor, card)).collect(),
         answer_index: None,
         evidence: card.evidence.clone(),
         term: card.term.clone().unwrap_or_default(),
@@ -164,6 +159,7 @@ pub(crate) fn convert_card(card: &Card) -> types::Card {
         edition: card.edition.unwrap_or(1),
         section: None,
     };
+
     if let Some(numeric) = &card.numeric {
         converted.kind = CardKind::Numeric(card_kinds::numeric(numeric).0);
     }
@@ -175,6 +171,15 @@ pub(crate) fn convert_card(card: &Card) -> types::Card {
         convert_prediction(predict, &mut converted);
     }
     converted
+}
+
+fn convert_distractor(distractor: &Distractor, card: &Card) -> types::Distractor {
+    types::Distractor {
+        text: text(&distractor.text),
+        misconception: distractor.misconception.clone().unwrap_or_default(),
+        because: distractor.wrong_because.as_deref().map(text).unwrap_or_default(),
+        refuted: distractor.refuted.as_ref().map(|run| run.evidence(card.evidence.as_ref())),
+    }
 }
 
 /// Fills in a prediction card. The first choice is the answer, and its report line is the evidence.
@@ -272,13 +277,16 @@ impl Loader<'_> {
 
     fn topic(&mut self, topic: Topic) -> TopicContent {
         if topic.state == TopicState::Planned {
-            let concept = vec![];
-            let cards = vec![];
-            let presets = vec![];
-            let challenges = vec![];
-            let stories = vec![];
-            return TopicContent { topic, concept, cards, presets, challenges, stories };
+            return TopicContent {
+                topic,
+                concept: vec![],
+                cards: vec![],
+                presets: vec![],
+                challenges: vec![],
+                stories: vec![],
+            };
         }
+
         let folder = PathBuf::from(topic.id.get_ref());
         let concept = self.concept(&folder.join("concept.md"));
         let cards = self.toml::<Cards>(folder.join("cards.toml")).cards;

@@ -80,44 +80,12 @@ impl<'a> Reader<'a> {
 
     fn block(&mut self, event: Event<'a>, at: usize) -> Option<Block> {
         match event {
-            Event::Start(Tag::Paragraph) => {
-                let figure = self.figure();
-                let text = self.inlines(TagEnd::Paragraph);
-                // A figure consumes its whole paragraph, even if it has an error.
-                figure.or_else(|| (!text.is_empty()).then_some(Block::Paragraph(text)))
-            }
+            Event::Start(Tag::Paragraph) => self.paragraph(),
             Event::Start(Tag::Heading { level, id, attrs, .. }) => Some(self.heading(level, id, &attrs, at)),
             Event::Start(Tag::List(start)) => Some(self.list(start.is_some())),
             Event::Start(Tag::Table(_)) => Some(self.table(at)),
-            Event::Start(Tag::BlockQuote(kind)) => {
-                let mut text = Vec::new();
-                while let Some((event, at)) = self.next() {
-                    match event {
-                        Event::Start(Tag::Paragraph) => text.extend(self.inlines(TagEnd::Paragraph)),
-                        Event::End(TagEnd::BlockQuote(end)) if end == kind => break,
-                        _ => self.error(at, "a block quote may only contain paragraphs"),
-                    }
-                }
-                Some(match kind {
-                    None => Block::Quote(text),
-                    Some(BlockQuoteKind::Note) => Block::Note(text),
-                    Some(BlockQuoteKind::Tip) => Block::ModelAnswer(text),
-                    Some(_) => {
-                        self.error(at, "use `> [!NOTE]` for a margin note or `> [!TIP]` for a model answer");
-                        return None;
-                    }
-                })
-            }
-            Event::Start(Tag::CodeBlock(_)) => {
-                let mut code = String::new();
-                while let Some((event, _)) = self.next() {
-                    match event {
-                        Event::Text(text) => code.push_str(&text),
-                        _ => break,
-                    }
-                }
-                Some(Block::Code(code.trim_end().to_owned()))
-            }
+            Event::Start(Tag::BlockQuote(kind)) => self.block_quote(kind, at),
+            Event::Start(Tag::CodeBlock(_)) => Some(self.code_block()),
             other => {
                 let message = format!(
                     "{} is not supported; use paragraphs, ## and ### headings, lists, tables, quotations and code",
@@ -127,6 +95,42 @@ impl<'a> Reader<'a> {
                 None
             }
         }
+    }
+
+    fn paragraph(&mut self) -> Option<Block> {
+        let figure = self.figure();
+        let text = self.inlines(TagEnd::Paragraph);
+        // A figure consumes its whole paragraph, even if it has an error.
+        figure.or_else(|| (!text.is_empty()).then_some(Block::Paragraph(text)))
+    }
+
+    fn block_quote(&mut self, kind: Option<BlockQuoteKind>, at: usize) -> Option<Block> {
+        let mut text = Vec::new();
+        while let Some((event, at)) = self.next() {
+            match event {
+                Event::Start(Tag::Paragraph) => text.extend(self.inlines(TagEnd::Paragraph)),
+                Event::End(TagEnd::BlockQuote(end)) if end == kind => break,
+                _ => self.error(at, "a block quote may only contain paragraphs"),
+            }
+        }
+
+        match kind {
+            None => Some(Block::Quote(text)),
+            Some(BlockQuoteKind::Note) => Some(Block::Note(text)),
+            Some(BlockQuoteKind::Tip) => Some(Block::ModelAnswer(text)),
+            Some(_) => {
+                self.error(at, "use `> [!NOTE]` for a margin note or `> [!TIP]` for a model answer");
+                None
+            }
+        }
+    }
+
+    fn code_block(&mut self) -> Block {
+        let mut code = String::new();
+        while let Some((Event::Text(text), _)) = self.next() {
+            code.push_str(&text);
+        }
+        Block::Code(code.trim_end().to_owned())
     }
 
     /// Parses an image at the start of a paragraph as a figure.
@@ -174,6 +178,7 @@ impl<'a> Reader<'a> {
             self.error(at, "a heading needs an anchor, such as `## The nines {#nines}`");
             return Block::Heading { level, id: String::new(), covers: Vec::new(), text, line: 0 };
         };
+
         let mut covers = Vec::new();
         for (key, value) in attrs {
             match (key.as_ref(), value) {

@@ -103,10 +103,10 @@ pub struct PlacementJob {
     /// The extra columns of imported keys.
     imported: Option<Rc<ImportedKeys>>,
     /// `None` once the job has finished.
-    phase: Option<Phase>,
+    phase: Option<PlacementPhase>,
 }
 
-enum Phase {
+enum PlacementPhase {
     Generate(GenerationJob),
     Traffic(Rc<Keys>, TrafficJob),
     Place(LoadJob, Data, Rc<Placer>),
@@ -119,32 +119,36 @@ impl Job for PlacementJob {
 
     fn advance(&mut self, units: u32) -> Option<PlacementResult> {
         match self.phase.as_mut()? {
-            Phase::Generate(generation) => {
+            PlacementPhase::Generate(generation) => {
                 let keys = Rc::new(generation.advance(units)?);
                 LAST_KEYS.set(Some((self.task.dataset, keys.clone())));
                 self.phase = Some(self.start_traffic(keys));
             }
-            Phase::Traffic(keys, traffic_job) => {
+            PlacementPhase::Traffic(keys, traffic_job) => {
                 let keys = keys.clone();
                 let traffic = traffic_job.advance(units)?;
                 self.phase = Some(self.start_placement(keys, traffic));
             }
-            Phase::Place(load_job, data, placer) => {
+            PlacementPhase::Place(load_job, data, placer) => {
                 let loads = load_job.advance(units)?;
                 let result = PlacementResult::new(data, placer.clone(), loads, self.task.n_displayed);
                 let data = data.clone();
                 self.phase = Some(self.start_salting(data, result));
             }
-            Phase::Salt(salting, ..) => {
+            PlacementPhase::Salt(salting, ..) => {
                 let salted = salting.advance(units)?;
-                let Some(Phase::Salt(_, keys, mut result)) = self.phase.take() else { unreachable!("matched above") };
+                let Some(PlacementPhase::Salt(_, keys, mut result)) = self.phase.take() else {
+                    unreachable!("matched above")
+                };
                 result.unsalted = std::mem::replace(&mut result.loads, salted.loads);
                 result.hot = salted.hot;
                 self.phase = Some(start_fan_out(keys, result));
             }
-            Phase::FanOut(fan_out_job, ..) => {
+            PlacementPhase::FanOut(fan_out_job, ..) => {
                 let touched = fan_out_job.advance(units)?;
-                let Some(Phase::FanOut(_, keys, mut result)) = self.phase.take() else { unreachable!("matched above") };
+                let Some(PlacementPhase::FanOut(_, keys, mut result)) = self.phase.take() else {
+                    unreachable!("matched above")
+                };
                 result.fan_outs.push((QueryKind::ALL[result.fan_outs.len()], touched));
                 if result.fan_outs.len() == QueryKind::ALL.len() {
                     return Some(result);
@@ -157,11 +161,11 @@ impl Job for PlacementJob {
 
     fn done_permille(&self) -> u16 {
         match &self.phase {
-            Some(Phase::Generate(generation)) => generation.done_permille() / 5,
-            Some(Phase::Traffic(_, traffic_job)) => 200 + traffic_job.done_permille() / 5,
-            Some(Phase::Place(load_job, ..)) => 400 + load_job.done_permille() / 3,
-            Some(Phase::Salt(salting, ..)) => 733 + salting.done_permille() / 10,
-            Some(Phase::FanOut(fan_out_job, _, result)) => {
+            Some(PlacementPhase::Generate(generation)) => generation.done_permille() / 5,
+            Some(PlacementPhase::Traffic(_, traffic_job)) => 200 + traffic_job.done_permille() / 5,
+            Some(PlacementPhase::Place(load_job, ..)) => 400 + load_job.done_permille() / 3,
+            Some(PlacementPhase::Salt(salting, ..)) => 733 + salting.done_permille() / 10,
+            Some(PlacementPhase::FanOut(fan_out_job, _, result)) => {
                 833 + 50 * result.fan_outs.len() as u16 + fan_out_job.done_permille() / 20
             }
             None => 1_000,
@@ -177,23 +181,23 @@ impl PlacementJob {
             PlacementJob { task, kind: columns.is_none().then_some(task.dataset.kind), imported: columns, phase: None };
         job.phase = Some(match keys.or_else(|| cached_keys(task.dataset)) {
             Some(keys) => job.start_traffic(keys),
-            None => Phase::Generate(generate(task.dataset)),
+            None => PlacementPhase::Generate(generate(task.dataset)),
         });
         job
     }
 
     /// Starts the traffic phase. Imported keys may supply their own reads, writes or both.
-    fn start_traffic(&self, keys: Rc<Keys>) -> Phase {
+    fn start_traffic(&self, keys: Rc<Keys>) -> PlacementPhase {
         if let Some(ImportedKeys { reads: Some(reads), writes: Some(writes), .. }) = self.imported.as_deref() {
             let traffic = Traffic { reads: reads.clone(), writes: writes.clone() };
             return self.start_placement(keys, traffic);
         }
         let traffic_job = traffic(self.task.access, self.kind, keys.clone(), self.task.dataset.seed);
-        Phase::Traffic(keys, traffic_job)
+        PlacementPhase::Traffic(keys, traffic_job)
     }
 
     /// Starts the placement phase.
-    fn start_placement(&self, keys: Rc<Keys>, mut traffic: Traffic) -> Phase {
+    fn start_placement(&self, keys: Rc<Keys>, mut traffic: Traffic) -> PlacementPhase {
         let columns = self.imported.as_deref();
         if let Some(reads) = columns.and_then(|columns| columns.reads.clone()) {
             traffic.reads = reads;
@@ -207,15 +211,15 @@ impl PlacementJob {
         };
         let placer = Rc::new(placer(&keys, self.kind, self.task.n_shards, self.task.dataset.seed));
         let data = Data { kind: self.kind, keys, traffic: Rc::new(traffic), bytes };
-        Phase::Place(loads(&data, placer.clone()), data, placer)
+        PlacementPhase::Place(loads(&data, placer.clone()), data, placer)
     }
 
     /// Starts the salting phase, or skips to measuring fan-out.
-    fn start_salting(&self, data: Data, result: PlacementResult) -> Phase {
+    fn start_salting(&self, data: Data, result: PlacementResult) -> PlacementPhase {
         match self.task.salting {
             Some(salting) => {
                 let salting = salt(&data, result.placer.clone(), salting, result.loads.clone());
-                Phase::Salt(salting, data.keys, result)
+                PlacementPhase::Salt(salting, data.keys, result)
             }
             None => start_fan_out(data.keys, result),
         }
@@ -259,14 +263,14 @@ fn hottest(traffic: &Traffic) -> Option<u32> {
 }
 
 /// Starts measuring the next query's fan-out.
-fn start_fan_out(keys: Rc<Keys>, result: PlacementResult) -> Phase {
+fn start_fan_out(keys: Rc<Keys>, result: PlacementResult) -> PlacementPhase {
     let middle = result.middle();
     let request = match QueryKind::ALL[result.fan_outs.len()] {
         QueryKind::Point => Request::Point(middle.to_vec()),
         QueryKind::Next => Request::Next(middle.to_vec(), N_NEXT),
         QueryKind::Group => group_query(&result),
     };
-    Phase::FanOut(measure(request, keys.clone(), result.placer.clone()), keys, result)
+    PlacementPhase::FanOut(measure(request, keys.clone(), result.placer.clone()), keys, result)
 }
 
 /// Builds the query for related keys, which depends on the dataset's kind.

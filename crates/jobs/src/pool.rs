@@ -104,12 +104,12 @@ impl<L: WorkerPort> Pool<L> {
     /// Returns a batch's status.
     pub fn status(&self, batch: &Batch) -> JobStatus<'_> {
         let mut n_tasks = 0;
-        let mut sum = 0;
+        let mut sum_permille = 0;
         let mut has_started = false;
         let mut results = Vec::new();
         for task in self.tasks.iter().filter(|task| batch.contains(&task.id)) {
             n_tasks += 1;
-            sum += match &task.state {
+            sum_permille += match &task.state {
                 TaskState::Waiting(_) | TaskState::Sent => continue,
                 TaskState::Running(done_permille) => usize::from(*done_permille),
                 TaskState::Done(result) => {
@@ -119,11 +119,15 @@ impl<L: WorkerPort> Pool<L> {
             };
             has_started = true;
         }
-        match n_tasks {
-            0 => JobStatus::Failed,
-            _ if results.len() == n_tasks => JobStatus::Done(results),
-            _ if has_started => JobStatus::Running((sum / n_tasks) as u16),
-            _ => JobStatus::Waiting,
+
+        if n_tasks == 0 {
+            JobStatus::Failed
+        } else if results.len() == n_tasks {
+            JobStatus::Done(results)
+        } else if has_started {
+            JobStatus::Running((sum_permille / n_tasks) as u16)
+        } else {
+            JobStatus::Waiting
         }
     }
 

@@ -15,17 +15,17 @@ pub const SIZE: (u32, u32) = (1_200, 630);
 /// The outer margin in pixels.
 const MARGIN: f32 = 64.0;
 /// The candidate layouts: card beside the text, and card below it.
-const LAYOUTS: [Layout; 2] = [
-    Layout { text: [MARGIN, 188.0, 400.0], title_px: 46.0, body_px: 24.0, card: [500.0, 56.0, 644.0, 518.0] },
-    Layout { text: [MARGIN, 158.0, 1_072.0], title_px: 46.0, body_px: 24.0, card: [56.0, 242.0, 1_088.0, 338.0] },
+const LAYOUTS: [ImageLayout; 2] = [
+    ImageLayout { text: [MARGIN, 188.0, 400.0], title_px: 46.0, body_px: 24.0, card: [500.0, 56.0, 644.0, 518.0] },
+    ImageLayout { text: [MARGIN, 158.0, 1_072.0], title_px: 46.0, body_px: 24.0, card: [56.0, 242.0, 1_088.0, 338.0] },
 ];
 /// The layout for a page without a lab.
-const PLAIN: Layout = Layout { text: [MARGIN, 224.0, 800.0], title_px: 72.0, body_px: 36.0, card: [0.0; 4] };
+const PLAIN: ImageLayout = ImageLayout { text: [MARGIN, 224.0, 800.0], title_px: 72.0, body_px: 36.0, card: [0.0; 4] };
 /// The card's padding in pixels.
 const PADDING: f32 = 22.0;
 
 /// The positions and font sizes of a layout, in pixels.
-struct Layout {
+struct ImageLayout {
     /// The left edge, the title's first baseline and the width.
     text: [f32; 3],
     title_px: f32,
@@ -34,14 +34,14 @@ struct Layout {
     card: [f32; 4],
 }
 
-impl Layout {
+impl ImageLayout {
     /// Returns the scale at which an SVG of this size fits the card.
     fn scale(&self, [width, height]: [f32; 2]) -> f32 {
         ((self.card[2] - 2.0 * PADDING) / width).min((self.card[3] - 2.0 * PADDING) / height)
     }
 
     /// Returns the layout in which an SVG of this size is largest.
-    fn best_for(size: [f32; 2]) -> &'static Layout {
+    fn best_for(size: [f32; 2]) -> &'static ImageLayout {
         let [beside, below] = &LAYOUTS;
         if below.scale(size) > beside.scale(size) { below } else { beside }
     }
@@ -115,7 +115,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Draws the site name, the page title and the description.
-    fn text(&self, page: &Page, layout: &Layout) -> String {
+    fn text(&self, page: &Page, layout: &ImageLayout) -> String {
         let ink = self.styles.root("--ink");
         let soft = self.styles.root("--soft");
         let [x, mut y, width] = layout.text;
@@ -162,11 +162,11 @@ impl<'a> Painter<'a> {
     }
 
     /// Draws a lab's SVG on its card, as large as possible, and returns it with the chosen layout.
-    fn card(&self, (class, svg): (&str, &str)) -> Result<(&'static Layout, String), String> {
+    fn card(&self, (class, svg): (&str, &str)) -> Result<(&'static ImageLayout, String), String> {
         let markup = self.styles.resolve(&format!("<svg class=\"{class}\">{svg}</svg>"))?;
         let inner = inner(&markup).ok_or("the SVG is empty")?;
         let [left, top, view_width, view_height] = view_box(svg).ok_or("the SVG has no viewBox")?;
-        let layout = Layout::best_for([view_width, view_height]);
+        let layout = ImageLayout::best_for([view_width, view_height]);
         let scale = layout.scale([view_width, view_height]);
         let [x, y, width, height] = layout.card;
         let drawn_width = view_width * scale;
@@ -237,8 +237,8 @@ mod tests {
 
     #[test]
     fn a_wide_svg_goes_below_the_text_and_a_tall_one_beside_it() {
-        assert_eq!(Layout::best_for([400.0, 400.0]).card, LAYOUTS[0].card);
-        assert_eq!(Layout::best_for([830.0, 200.0]).card, LAYOUTS[1].card);
+        assert_eq!(ImageLayout::best_for([400.0, 400.0]).card, LAYOUTS[0].card);
+        assert_eq!(ImageLayout::best_for([830.0, 200.0]).card, LAYOUTS[1].card);
     }
 
     #[test]

@@ -93,7 +93,9 @@ impl<'a> Styles<'a> {
     }
 
     fn write(&self, node: Node, outer: &Scope, out: &mut String) {
-        if let Some(text) = node.text().filter(|_| node.is_text()) {
+        if node.is_text()
+            && let Some(text) = node.text()
+        {
             return out.push_str(&escape(text));
         }
         if !node.is_element() || node.has_tag_name("title") {
@@ -103,22 +105,10 @@ impl<'a> Styles<'a> {
         if style.get("display").is_some_and(|display| display == "none") {
             return;
         }
+
         let tag = node.tag_name().name();
         out.push_str(&format!("<{tag}"));
-        let is_kept = |name: &str| {
-            let is_dom_only =
-                name == "class" || name == "role" || name.starts_with("aria-") || name.starts_with("data-");
-            !is_dom_only && !style.contains_key(name)
-        };
-        let attributes = node.attributes().filter(|attribute| is_kept(attribute.name()));
-        let attributes = attributes.map(|attribute| (attribute.name(), attribute.value()));
-        let styled = style.iter().map(|(name, value)| (name.as_str(), value.as_str()));
-        for (name, value) in attributes.chain(styled) {
-            out.push_str(&format!(" {name}=\"{}\"", escape(value)));
-        }
-        if node.parent_element().is_none() {
-            out.push_str(" xmlns=\"http://www.w3.org/2000/svg\"");
-        }
+        write_attributes(node, &style, out);
         out.push('>');
         node.children().for_each(|child| self.write(child, &scope, out));
         out.push_str(&format!("</{tag}>"));
@@ -185,7 +175,10 @@ fn declarations(body: &str) -> Vec<Declaration> {
 /// Parses a selector, or returns `None` if any part of it is unsupported.
 fn parse_selector(text: &str) -> Option<Selector<'_>> {
     let is_supported = !text.contains("::") && !text.contains(":not(") && !text.contains(":is(");
-    Selector::parse(text).filter(|_| is_supported && !text.is_empty())
+    if !is_supported || text.is_empty() {
+        return None;
+    }
+    Selector::parse(text)
 }
 
 /// Resolves `var()` and `light-dark()` in a value. Returns `None` if a variable is undefined.
@@ -280,6 +273,23 @@ impl Element for Styled<'_, '_> {
     fn pseudo_class_matches(&self, class: PseudoClass) -> bool {
         class == PseudoClass::FirstChild && self.prev_sibling_element().is_none()
     }
+}
+
+/// Writes an element's attributes, and its computed `style` as further ones, which take precedence.
+fn write_attributes(node: Node, style: &Scope, out: &mut String) {
+    let own = node.attributes().map(|attribute| (attribute.name(), attribute.value()));
+    let kept = own.filter(|(name, _)| !is_dom_only(name) && !style.contains_key(*name));
+    let styled = style.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+    for (name, value) in kept.chain(styled) {
+        out.push_str(&format!(" {name}=\"{}\"", escape(value)));
+    }
+    if node.parent_element().is_none() {
+        out.push_str(" xmlns=\"http://www.w3.org/2000/svg\"");
+    }
+}
+
+fn is_dom_only(attribute: &str) -> bool {
+    attribute == "class" || attribute == "role" || attribute.starts_with("aria-") || attribute.starts_with("data-")
 }
 
 #[cfg(test)]

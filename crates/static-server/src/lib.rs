@@ -121,10 +121,12 @@ fn resolve(url: &str, read: &dyn Fn(&str) -> Option<Vec<u8>>) -> Resolved {
     if path.split(['/', '\\']).any(|part| part == "..") {
         return Resolved::NotFound;
     }
+
     let is_folder = path.is_empty() || path.ends_with('/');
-    if let Some(bytes) = read(path).filter(|_| !is_folder) {
+    if !is_folder && let Some(bytes) = read(path) {
         return Resolved::File(path.to_owned(), bytes);
     }
+
     let page = format!("{path}{}index.html", if is_folder { "" } else { "/" });
     match read(&page) {
         Some(bytes) if is_folder => Resolved::File(page, bytes),

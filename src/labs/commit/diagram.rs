@@ -141,22 +141,28 @@ pub struct Diagram<'a> {
 impl Diagram<'_> {
     /// Renders everything but the crash. With `on_vote`, bank B's vote is a button.
     pub fn render(&self, on_vote: Option<&Callback<()>>) -> Html {
-        let events = |is_seen_by_b: bool| {
-            let events = self.events().iter().filter(move |event| event.involves(B) == is_seen_by_b);
-            // Latest first, so that a recovery covers the start of its messages.
-            events.rev().map(|event| self.event(*event, on_vote)).collect::<Html>()
-        };
         let unseen = self.is_view_of_b.then_some("faded");
         html! {
             <>
                 { self.names() }
                 <g class={unseen}>{ self.coordinator() }{ self.bank(A) }</g>
                 { self.bank(B) }
-                <g>{ events(true) }</g>
-                <g class={unseen}><g>{ events(false) }</g>{ self.ending(A) }{ for (!self.frame.is_upright).then(|| self.ana()) }</g>
+                <g>{ self.event_layer(true, on_vote) }</g>
+                <g class={unseen}>
+                    <g>{ self.event_layer(false, on_vote) }</g>
+                    { self.ending(A) }
+                    { for (!self.frame.is_upright).then(|| self.ana()) }
+                </g>
                 { self.ending(B) }
             </>
         }
+    }
+
+    /// Renders either the events that bank B sees, or the others.
+    fn event_layer(&self, is_seen_by_b: bool, on_vote: Option<&Callback<()>>) -> Html {
+        let events = self.events().iter().filter(|event| event.involves(B) == is_seen_by_b);
+        // Latest first, so that a recovery covers the start of its messages.
+        events.rev().map(|event| self.event(*event, on_vote)).collect()
     }
 
     fn events(&self) -> &[CommitEvent] {
@@ -231,32 +237,37 @@ impl Diagram<'_> {
     /// Renders a bank's lifeline, with the time for which it is in doubt.
     fn bank(&self, bank: Participant) -> Html {
         let lifeline = self.frame.line("", [START, END], lane(bank), Tone::Ink);
-        if !self.events().contains(&CommitEvent::Vote { from: bank, is_yes: true }) {
+        let has_voted_yes = self.events().contains(&CommitEvent::Vote { from: bank, is_yes: true });
+        if !has_voted_yes {
             return html! { <g>{ lifeline }</g> };
         }
-        let frame = self.frame;
+
         let from = PREPARED[bank as usize];
         let last_shown = if self.reveal == Reveal::Everything { END - 6 } else { time_of(self.run.crash()) };
         let until = self.settlement(bank).map_or(last_shown, |(time, _)| time);
-        let [x, y] = frame.at(from, lane(bank));
-        let [side_x, side_y] = self.beside(from, bank);
-        let note = if frame.is_upright {
-            html! {
-                <g transform={format!("translate({} {}) rotate(90)", side_x - 4, side_y + 16)}>
-                    { text("start doubt haloed", [0, 0], SMALL, "in doubt: locked") }
-                </g>
-            }
-        } else {
-            text("start doubt haloed", [side_x - 12, side_y + 4], SMALL, "in doubt: account locked")
-        };
+
+        let [x, y] = self.frame.at(from, lane(bank));
         html! {
             <g>
-                { frame.line("locked", [from, until], lane(bank), Tone::Lit) }
+                { self.frame.line("locked", [from, until], lane(bank), Tone::Lit) }
                 { lifeline }
                 { disc([x, y], 12, Tone::Lit) }
                 <path class="shackle" d={format!("M{} {}v-3a4 4 0 0 1 8 0v3", x - 4, y - 2)} />
                 <path class="padlock" d={format!("M{} {}h12v9h-12z", x - 6, y - 2)} />
-                { note }
+                { self.in_doubt_note(from, bank) }
+            </g>
+        }
+    }
+
+    fn in_doubt_note(&self, time: i32, bank: Participant) -> Html {
+        let [x, y] = self.beside(time, bank);
+        if !self.frame.is_upright {
+            return text("start doubt haloed", [x - 12, y + 4], SMALL, "in doubt: account locked");
+        }
+
+        html! {
+            <g transform={format!("translate({} {}) rotate(90)", x - 4, y + 16)}>
+                { text("start doubt haloed", [0, 0], SMALL, "in doubt: locked") }
             </g>
         }
     }
@@ -267,33 +278,45 @@ impl Diagram<'_> {
     }
 
     fn event(&self, event: CommitEvent, on_vote: Option<&Callback<()>>) -> Html {
-        let recovery_at = self.frame.at(self.recovery() + self.frame.pick(0, RESOLVING), 0);
-        let recovery = |label: &str| chip(recovery_at, [64, self.frame.pick(32, 30)], Tone::Ink, SMALL, label);
-        let has_logged = || self.events().iter().any(|event| matches!(event, CommitEvent::Log(_)));
         match event {
             CommitEvent::Prepare(to) => {
                 self.message(Route::prepare(to, self.frame), self.frame.pick(42, 52), "PREPARE")
             }
-            CommitEvent::Vote { from, is_yes } => self.vote(from, is_yes, on_vote.filter(|_| from == B)),
+            CommitEvent::Vote { from: A, is_yes } => self.vote(A, is_yes, None),
+            CommitEvent::Vote { from: B, is_yes } => self.vote(B, is_yes, on_vote),
             CommitEvent::Log(decision) => self.log_record(Tone::Pen, strings::verb(decision)),
             CommitEvent::Tell(to, decision) => {
                 self.message(Route::tell(to), self.frame.pick(46, 52), strings::message(decision))
             }
-            CommitEvent::AskPeer { from, answer } => {
-                let question = Route { times: [472, 490], lanes: [lane(from), lane(from.peer())] };
-                let reply = Route { times: [502, ANSWERED], lanes: [lane(from.peer()), lane(from)] };
-                let answer = answer.map_or("IN DOUBT", strings::message);
-                html! { <>{ self.message(question, 17, "ASK") }{ self.message(reply, 66, answer) }</> }
+            CommitEvent::AskPeer { from, answer } => self.peer_exchange(from, answer),
+            CommitEvent::TakeOver(_) => self.recovery_chip("a replica\ntakes over"),
+            CommitEvent::Restart(_) if self.has_logged() => self.recovery_chip("restarts,\nreads log"),
+            CommitEvent::Restart(decision) => {
+                self.recovery_chip(&format!("restarts,\nlogs {}", strings::verb(decision)))
             }
-            CommitEvent::TakeOver(_) => recovery("a replica\ntakes over"),
-            CommitEvent::Restart(_) if has_logged() => recovery("restarts,\nreads log"),
-            CommitEvent::Restart(decision) => recovery(&format!("restarts,\nlogs {}", strings::verb(decision))),
             CommitEvent::Resolve(to, decision) => {
                 let route = Route { times: [self.recovery(), self.recovery() + RESOLVING], lanes: [0, lane(to)] };
                 self.message(route, 56, strings::message(decision))
             }
             _ => Html::default(),
         }
+    }
+
+    fn has_logged(&self) -> bool {
+        self.events().iter().any(|event| matches!(event, CommitEvent::Log(_)))
+    }
+
+    /// Renders a bank's question to its peer, and the reply.
+    fn peer_exchange(&self, from: Participant, answer: Option<Decision>) -> Html {
+        let question = Route { times: [472, 490], lanes: [lane(from), lane(from.peer())] };
+        let reply = Route { times: [502, ANSWERED], lanes: [lane(from.peer()), lane(from)] };
+        let answer = answer.map_or("IN DOUBT", strings::message);
+        html! { <>{ self.message(question, 17, "ASK") }{ self.message(reply, 66, answer) }</> }
+    }
+
+    fn recovery_chip(&self, label: &str) -> Html {
+        let at = self.frame.at(self.recovery() + self.frame.pick(0, RESOLVING), 0);
+        chip(at, [64, self.frame.pick(32, 30)], Tone::Ink, SMALL, label)
     }
 
     /// Renders a message with its name `percent` of the way along. The coordinator's messages are blue.
@@ -314,34 +337,48 @@ impl Diagram<'_> {
 
     /// Renders how a bank's run ends: the moment at which it settles or the payments that wait, and its final state.
     fn ending(&self, bank: Participant) -> Html {
-        let has_timed_out = |decision| self.events().contains(&CommitEvent::Timeout(bank, decision));
-        let moment = match self.settlement(bank).map(|(time, decision)| (self.frame.at(time, lane(bank)), decision)) {
-            Some((at, decision)) if has_timed_out(decision) => {
-                chip(at, [58, 32], Tone::Ink, SMALL, &format!("timeout:\n{}", strings::verb(decision)))
-            }
-            Some((at, Decision::Commit)) => {
-                html! { <>{ disc(at, 10, Tone::Wash) }{ toned_glyph(icon::TICK, at, Tone::Pen) }</> }
-            }
-            Some((at, Decision::Abort)) => {
-                html! { <>{ disc(at, 10, Tone::Ink) }{ toned_glyph(icon::CROSS, at, Tone::Ink) }</> }
-            }
+        let moment = match self.settlement(bank) {
+            Some((time, decision)) => self.settlement_mark(bank, time, decision),
             None if self.reveal == Reveal::Everything && !self.frame.is_upright => self.waiting_payments(bank),
             None => Html::default(),
         };
+
+        let (state, tone) = self.final_state(bank);
+        let state = if self.frame.is_upright {
+            let x = if bank == A { 72 } else { 228 };
+            chip([x, 289], [136, 20], tone, 13, &state.replace('\n', ": "))
+        } else {
+            chip(self.frame.at(636, lane(bank)), [88, 40], tone, 13, state)
+        };
+
+        html! { <g><g>{ moment }</g>{ state }</g> }
+    }
+
+    fn settlement_mark(&self, bank: Participant, time: i32, decision: Decision) -> Html {
+        let at = self.frame.at(time, lane(bank));
+        if self.events().contains(&CommitEvent::Timeout(bank, decision)) {
+            return chip(at, [58, 32], Tone::Ink, SMALL, &format!("timeout:\n{}", strings::verb(decision)));
+        }
+
+        match decision {
+            Decision::Commit => html! { <>{ disc(at, 10, Tone::Wash) }{ toned_glyph(icon::TICK, at, Tone::Pen) }</> },
+            Decision::Abort => html! { <>{ disc(at, 10, Tone::Ink) }{ toned_glyph(icon::CROSS, at, Tone::Ink) }</> },
+        }
+    }
+
+    /// Returns the label of a bank's final state, and its tone.
+    fn final_state(&self, bank: Participant) -> (&'static str, Tone) {
+        if self.reveal != Reveal::Everything {
+            return ("?", Tone::Ghost);
+        }
+
         let unless_violated = |tone| if self.is_violated() { Tone::Bad } else { tone };
-        let (state, tone) = match self.run.outcome(bank) {
-            _ if self.reveal != Reveal::Everything => ("?", Tone::Ghost),
+        match self.run.outcome(bank) {
             None => ("blocked\nstill locked", Tone::Lit),
             Some((Decision::Abort, _)) => ("aborted\nno change", unless_violated(Tone::Ink)),
             Some(_) if bank == A => ("committed\nAna −£80", unless_violated(Tone::Pen)),
             Some(_) => ("committed\nShop +£80", unless_violated(Tone::Pen)),
-        };
-        let state = if self.frame.is_upright {
-            chip([if bank == A { 72 } else { 228 }, 289], [136, 20], tone, 13, &state.replace('\n', ": "))
-        } else {
-            chip(self.frame.at(636, lane(bank)), [88, 40], tone, 13, state)
-        };
-        html! { <g><g>{ moment }</g>{ state }</g> }
+        }
     }
 
     fn waiting_payments(&self, bank: Participant) -> Html {
@@ -359,11 +396,14 @@ impl Diagram<'_> {
     }
 
     fn ana(&self) -> Html {
-        let expression = match self.run.verdict() {
-            _ if self.reveal != Reveal::Everything => Expression::Calm,
-            _ if self.is_violated() => Expression::Bad,
-            Verdict::Agreed(Decision::Commit) => Expression::Good,
-            _ => Expression::Calm,
+        let expression = if self.reveal != Reveal::Everything {
+            Expression::Calm
+        } else if self.is_violated() {
+            Expression::Bad
+        } else if matches!(self.run.verdict(), Verdict::Agreed(Decision::Commit)) {
+            Expression::Good
+        } else {
+            Expression::Calm
         };
         html! { <>{ avatar(0, [636, 130], ".6", expression) }{ text("", [636, 172], SMALL, "Ana") }</> }
     }

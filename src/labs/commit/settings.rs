@@ -79,7 +79,7 @@ impl Default for CommitConfig {
 impl CommitConfig {
     /// Returns the crash point in the picture.
     pub fn crash(&self) -> Option<usize> {
-        self.point.filter(|_| self.has_crash)
+        if self.has_crash { self.point } else { None }
     }
 
     /// Moves the crash, and turns crashes on.

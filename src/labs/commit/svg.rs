@@ -30,20 +30,27 @@ pub fn render(vm: &PictureVm, is_narrow: bool, controls: Option<&Controls>) -> H
 
 /// Places the crash points on the coordinator's lifeline.
 pub fn crash_points(vm: &PictureVm, is_upright: bool) -> CrashPoints {
-    let place = |PointVm { crash, label, mark, name }: &PointVm| CrashPoint {
-        at: Frame { is_upright }.crash_point(*crash),
-        is_crash: crash.is_some(),
-        label: label.clone(),
-        tone: match mark {
+    let points = vm.points.iter().map(|point| crash_point(point, Frame { is_upright })).collect();
+    let chosen = if vm.reveal == Reveal::ProtocolOnly {
+        None
+    } else {
+        vm.points.iter().position(|point| point.crash == vm.run.crash())
+    };
+    CrashPoints { points, chosen, is_upright }
+}
+
+fn crash_point(point: &PointVm, frame: Frame) -> CrashPoint {
+    CrashPoint {
+        at: frame.crash_point(point.crash),
+        is_crash: point.crash.is_some(),
+        label: point.label.clone(),
+        tone: match point.mark {
             Mark::Safe => Tone::Good,
             Mark::Blocked => Tone::Glow,
             Mark::Violated => Tone::Bad,
             Mark::LookAlike => Tone::Wash,
             Mark::Unknown => Tone::Ghost,
         },
-        name: name.clone(),
-    };
-    let chosen = vm.points.iter().position(|point| point.crash == vm.run.crash());
-    let chosen = chosen.filter(|_| vm.reveal != Reveal::ProtocolOnly);
-    CrashPoints { points: vm.points.iter().map(place).collect(), chosen, is_upright }
+        name: point.name.clone(),
+    }
 }

@@ -13,7 +13,7 @@ use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::switch_field::switch_field;
 use crate::lab_kit::editing::crash_drag::use_crash_drag;
 use crate::lab_kit::frame::{PageSlots, caption_of};
-use crate::lab_kit::layout::use_layout;
+use crate::lab_kit::layout::{LabLayout, use_layout};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::ui::lazy::RenderFn;
@@ -29,13 +29,10 @@ pub fn CommitLab() -> Html {
     let session = use_session::<CommitConfig>();
     let layout = use_layout(&session);
     let rest = use_rest(&REST, &layout);
-    let reveal = match layout.is_asking() {
-        true if layout.mode.has_view(ViewOption::AnyPoint) => Reveal::ProtocolOnly,
-        true => Reveal::UpToCrash,
-        false => Reveal::Everything,
-    };
-    let vm = PictureVm::new(&session.config, reveal);
+
+    let vm = PictureVm::new(&session.config, reveal(&layout));
     let picture = use_picture(&session, &vm, layout.viewport.is_narrow);
+
     let props = CommitTabProps { session: session.clone(), layout: layout.clone() };
     let page = PageSlots {
         class: "commit simulated",
@@ -50,38 +47,57 @@ pub fn CommitLab() -> Html {
     layout.view(&session, page)
 }
 
+/// Returns how much of the run the picture can show without answering an open question.
+fn reveal(layout: &LabLayout) -> Reveal {
+    if !layout.is_asking() {
+        Reveal::Everything
+    } else if layout.mode.has_view(ViewOption::AnyPoint) {
+        Reveal::ProtocolOnly
+    } else {
+        Reveal::UpToCrash
+    }
+}
+
 /// Renders the picture on a drag surface. While a question is open, it has no controls.
 #[hook]
 fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html {
     let is_open = vm.reveal == Reveal::Everything;
-    let is_movable =
-        is_open && !session.access.locks("point") && (session.config.has_crash || !session.access.locks("crash"));
+    // Moving the crash also turns crashes on.
+    let may_crash = session.config.has_crash || !session.access.locks("crash");
+    let is_movable = is_open && !session.access.locks("point") && may_crash;
+
     let for_crash = session.clone();
-    let for_vote = session.clone();
     let move_crash = move |(index, is_gesture): (usize, bool)| {
         for_crash.change(is_gesture, move |config| config.set_point(CRASH_POINTS[index].1));
     };
-    let toggle_vote = move |()| for_vote.change(false, |config| config.plan.has_refusal ^= true);
     let on_move = is_movable.then(|| Callback::from(move_crash));
+
+    let for_vote = session.clone();
+    let toggle_vote = move |()| for_vote.change(false, |config| config.plan.has_refusal ^= true);
     let controls = is_open.then(|| svg::Controls {
         on_point: on_move.as_ref().map(|on_move| on_move.reform(|index| (index, false))),
         on_vote: (!session.access.locks("refuse")).then(|| Callback::from(toggle_vote)),
     });
-    use_crash_drag(svg::render(vm, is_narrow, controls.as_ref()), &svg::crash_points(vm, is_narrow), on_move)
+
+    let picture = svg::render(vm, is_narrow, controls.as_ref());
+    use_crash_drag(picture, &svg::crash_points(vm, is_narrow), on_move)
 }
 
 fn controls(session: &CommitSession) -> Controls {
-    let labelled = |label: &'static str, name: fn(bool) -> &'static str, value: bool, on_choose: Callback<bool>| {
-        let on_choose = on_choose.reform(|index: usize| index == 1);
-        switch_field(label, &[name(false), name(true)], Some(value.into()), on_choose)
-    };
-    let config = &session.config;
     let for_vote = session.clone();
-    let for_view = session.clone();
     let on_vote = Callback::from(move |is_no| for_vote.change(false, move |config| config.plan.has_refusal = is_no));
+    let for_view = session.clone();
     let on_view = Callback::from(move |is_b| for_view.update_view_state(move |config| config.is_view_of_b = is_b));
+
+    let config = &session.config;
     Controls::default()
         .basic_fields(session, &["silence", "keeper"])
-        .with("refuse", labelled(strings::VOTE_LABEL, strings::vote_of_b, config.plan.has_refusal, on_vote))
-        .with("view", labelled(strings::VIEW_LABEL, strings::view, config.is_view_of_b, on_view))
+        .with("refuse", bool_switch(strings::VOTE_LABEL, strings::vote_of_b, config.plan.has_refusal, on_vote))
+        .with("view", bool_switch(strings::VIEW_LABEL, strings::view, config.is_view_of_b, on_view))
+}
+
+/// Renders a switch with a named option for `false` and one for `true`.
+fn bool_switch(label: &'static str, name: fn(bool) -> &'static str, value: bool, on_choose: Callback<bool>) -> Html {
+    let on_choose = on_choose.reform(|index: usize| index == 1);
+    switch_field(label, &[name(false), name(true)], Some(value.into()), on_choose)
 }

@@ -37,6 +37,29 @@ pub struct PointVm {
     pub name: String,
 }
 
+impl PointVm {
+    /// Labels the crash point of `run`, in the picture of `shown`.
+    fn new(run: &Execution, shown: &Execution, config: &CommitConfig, reveal: Reveal) -> PointVm {
+        let crash = run.crash();
+        let name = strings::crash_point(crash);
+        if reveal != Reveal::Everything {
+            return PointVm { crash, label: "?".to_owned(), mark: Mark::Unknown, name };
+        }
+        if !config.has_crash && run != shown {
+            return PointVm { crash, label: "crash\nhere".to_owned(), mark: Mark::Unknown, name };
+        }
+
+        if config.is_view_of_b {
+            let (label, mark) = compare_for_b(run, shown);
+            let name = format!("{name}: {}", label.replace('\n', " "));
+            return PointVm { crash, label: label.to_owned(), mark, name };
+        }
+
+        let (label, mark) = verdict(run);
+        PointVm { crash, label, mark, name: strings::line(run) }
+    }
+}
+
 /// View model of the picture.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PictureVm {
@@ -49,24 +72,9 @@ pub struct PictureVm {
 
 impl PictureVm {
     pub fn new(config: &CommitConfig, reveal: Reveal) -> PictureVm {
-        let run = config.execute(config.crash().filter(|_| reveal != Reveal::ProtocolOnly));
-        let point = |other: &Execution| {
-            let crash_point = strings::crash_point(other.crash());
-            let (label, mark, name) = match () {
-                () if reveal != Reveal::Everything => ("?".to_owned(), Mark::Unknown, crash_point),
-                () if !config.has_crash && *other != run => ("crash\nhere".to_owned(), Mark::Unknown, crash_point),
-                () if config.is_view_of_b => {
-                    let (label, mark) = compare_for_b(other, &run);
-                    (label.to_owned(), mark, format!("{crash_point}: {}", label.replace('\n', " ")))
-                }
-                () => {
-                    let (label, mark) = verdict(other);
-                    (label, mark, strings::line(other))
-                }
-            };
-            PointVm { crash: other.crash(), label, mark, name }
-        };
-        let points = config.execute_all().iter().map(point).collect();
+        let crash = if reveal == Reveal::ProtocolOnly { None } else { config.crash() };
+        let run = config.execute(crash);
+        let points = config.execute_all().iter().map(|other| PointVm::new(other, &run, config, reveal)).collect();
         PictureVm { run, points, reveal, is_view_of_b: config.is_view_of_b }
     }
 
@@ -84,8 +92,13 @@ impl PictureVm {
 
 /// Returns the events of a run that the picture may show.
 pub fn shown_events(run: &Execution, reveal: Reveal) -> &[CommitEvent] {
-    let crash = run.events().iter().position(|event| *event == CommitEvent::Crash);
-    crash.filter(|_| reveal != Reveal::Everything).map_or(run.events(), |at| &run.events()[..=at])
+    let events = run.events();
+    if reveal == Reveal::Everything {
+        return events;
+    }
+
+    let crash = events.iter().position(|event| *event == CommitEvent::Crash);
+    crash.map_or(events, |at| &events[..=at])
 }
 
 fn verdict(run: &Execution) -> (String, Mark) {
@@ -101,10 +114,12 @@ fn verdict(run: &Execution) -> (String, Mark) {
 }
 
 fn compare_for_b(other: &Execution, shown: &Execution) -> (&'static str, Mark) {
-    match other.seen_by(Participant::B) == shown.seen_by(Participant::B) {
-        true if other == shown => ("this\nrun", Mark::LookAlike),
-        true => ("same\nfor B", Mark::LookAlike),
-        false => ("differs\nfor B", Mark::Unknown),
+    if other.seen_by(Participant::B) != shown.seen_by(Participant::B) {
+        ("differs\nfor B", Mark::Unknown)
+    } else if other == shown {
+        ("this\nrun", Mark::LookAlike)
+    } else {
+        ("same\nfor B", Mark::LookAlike)
     }
 }
 

@@ -71,10 +71,15 @@ pub fn changed(history: &History, index: usize, change: impl FnOnce(&mut Op)) ->
 
 /// Lists the values to offer: those written to the key if `is_seen`, and otherwise 1 to 3.
 pub fn values<'a>(history: &'a History, op: &'a Op, current: &'a str, is_seen: bool) -> Vec<&'a str> {
-    let written = history.ops.iter().filter(|other| is_seen && other.writes() && other.key == op.key);
-    let others = written.map(|other| other.value.as_str()).chain(["1", "2", "3"].into_iter().filter(|_| !is_seen));
+    let offered: Vec<&str> = if is_seen {
+        let writes = history.ops.iter().filter(|other| other.writes() && other.key == op.key);
+        writes.map(|write| write.value.as_str()).collect()
+    } else {
+        vec!["1", "2", "3"]
+    };
+
     let mut values = Vec::new();
-    for value in others.chain([history.initial.as_str(), current]) {
+    for value in offered.into_iter().chain([history.initial.as_str(), current]) {
         if let Err(at) = values.binary_search(&value) {
             values.insert(at, value);
         }
@@ -92,25 +97,41 @@ pub fn with_next_value(history: &History, index: usize) -> Option<Edited> {
 
 /// Adds an operation on `x`: for `preferred` if there is room, and otherwise for the client with the fewest.
 pub fn added(history: &History, kind: OpKind, completion: Completion, preferred: Option<usize>) -> Option<Edited> {
+    if history.ops.len() >= SHORT_MAX {
+        return None;
+    }
+
+    let template = new_op(history, kind, completion)?;
+    let places = (0..history.clients.len()).filter_map(|client| placed(history, &template, client));
+    let op = places.min_by_key(|op| (Some(op.client) != preferred, ops_of(history, op.client).count()))?;
+    Some(inserted(history.clone(), op))
+}
+
+/// Returns an operation on `x`, without a client or times, that reads the latest value or writes an unused one.
+fn new_op(history: &History, kind: OpKind, completion: Completion) -> Option<Op> {
     let writes = || history.ops.iter().filter(|op| op.key == "x" && op.writes());
     let latest = writes().max_by_key(|op| op.start).map_or(&history.initial, |op| &op.value).clone();
     let fresh = (1..).map(|number: u32| number.to_string()).find(|value| writes().all(|op| op.value != *value))?;
+
     let (value, expected) = match kind {
         OpKind::Read => (latest, String::new()),
         OpKind::Write => (fresh, String::new()),
         OpKind::Cas => (fresh, latest),
     };
-    let template = Op { kind, key: "x".to_owned(), value, expected, completion, ..Op::default() };
-    let own = |client: usize| history.ops.iter().filter(move |op| op.client == client);
-    let place = |client: usize| {
-        let starts = own(client).map(|op| op.end + 1).next_back().into_iter().chain(0..last_tick(history));
-        starts
-            .map(|start| Op { client, start, end: start + NEW_LENGTH, ..template.clone() })
-            .find(|op| fits(history, op, None))
-    };
-    let places = (0..history.clients.len()).filter(|_| history.ops.len() < SHORT_MAX).filter_map(place);
-    let op = places.min_by_key(|op| (Some(op.client) != preferred, own(op.client).count()))?;
-    Some(inserted(history.clone(), op))
+    Some(Op { kind, key: "x".to_owned(), value, expected, completion, ..Op::default() })
+}
+
+/// Places an operation after the client's last one if it fits there, and otherwise as early as it fits.
+fn placed(history: &History, template: &Op, client: usize) -> Option<Op> {
+    let after_last = ops_of(history, client).next_back().map(|op| op.end + 1);
+    let starts = after_last.into_iter().chain(0..last_tick(history));
+    starts
+        .map(|start| Op { client, start, end: start + NEW_LENGTH, ..template.clone() })
+        .find(|op| fits(history, op, None))
+}
+
+fn ops_of(history: &History, client: usize) -> impl DoubleEndedIterator<Item = &Op> {
+    history.ops.iter().filter(move |op| op.client == client)
 }
 
 /// Adds a client, named in the style of the first.

@@ -43,51 +43,98 @@ pub fn inspector(history: &Rc<History>, selected: Option<usize>, on_edit: Option
 
 fn controls(history: &Rc<History>, index: usize, on_edit: &OnEdit) -> Vec<Html> {
     let op = &history.ops[index];
-    let text_switch = |label: &'static str, options: Vec<&str>, current: &str, field: fn(&mut Op) -> &mut String| {
-        let history = history.clone();
-        let owned = options.iter().map(|it| (*it).to_owned()).collect::<Vec<_>>();
-        let on_choose = on_edit.reform(move |nth: usize| {
-            (edit::changed(&history, index, |op| field(op).clone_from(&owned[nth])).0, Some(index))
-        });
-        let buttons = switch(label, &options, options.iter().position(|it| *it == current), Some(on_choose));
-        html! { <span key={label} class="sheet-group"><span aria-hidden="true">{ label }</span>{ buttons }</span> }
-    };
+    let controls = OpControls { history, index, on_edit };
+
     let keys = if ["x", "y"].contains(&op.key.as_str()) { vec!["x", "y"] } else { vec!["x", "y", &op.key] };
-    let mut parts = vec![text_switch("Key", keys, &op.key, |op| &mut op.key)];
+    let mut parts = vec![controls.text_switch("Key", &keys, &op.key, |op| &mut op.key)];
+
     if op.kind == OpKind::Cas {
-        parts.push(text_switch("From", edit::values(history, op, &op.expected, true), &op.expected, |op| {
-            &mut op.expected
-        }));
+        let values = edit::values(history, op, &op.expected, true);
+        parts.push(controls.text_switch("From", &values, &op.expected, |op| &mut op.expected));
     }
+
+    let label = match op.kind {
+        OpKind::Read => "Returns",
+        OpKind::Write => "Value",
+        OpKind::Cas => "To",
+    };
     let values = edit::values(history, op, &op.value, op.kind == OpKind::Read);
-    parts.push(text_switch(["Returns", "Value", "To"][op.kind as usize], values, &op.value, |op| &mut op.value));
+    parts.push(controls.text_switch(label, &values, &op.value, |op| &mut op.value));
+
     if op.kind != OpKind::Read {
-        const COMPLETIONS: [Completion; 3] = [Completion::Ok, Completion::TimedOut, Completion::Failed];
-        let names = &["OK", "Timed out", "Failed"][..if op.kind == OpKind::Cas { 3 } else { 2 }];
-        let edited = history.clone();
-        let on_choose = on_edit.reform(move |nth: usize| {
-            let change = |op: &mut Op| (op.completion, op.end) = (COMPLETIONS[nth], op.end.max(op.start + 1));
-            (edit::changed(&edited, index, change).0, Some(index))
+        parts.push(controls.outcome_switch());
+    }
+    parts.push(controls.move_buttons());
+    parts
+}
+
+/// The controls that edit the operation at `index`.
+struct OpControls<'a> {
+    history: &'a Rc<History>,
+    index: usize,
+    on_edit: &'a OnEdit,
+}
+
+impl OpControls<'_> {
+    /// Renders a switch that sets `field` to one of `options`.
+    fn text_switch(
+        &self,
+        label: &'static str,
+        options: &[&str],
+        current: &str,
+        field: fn(&mut Op) -> &mut String,
+    ) -> Html {
+        let history = self.history.clone();
+        let index = self.index;
+        let owned: Vec<String> = options.iter().map(|it| (*it).to_owned()).collect();
+        let on_choose = self.on_edit.reform(move |nth: usize| {
+            let (edited, _) = edit::changed(&history, index, |op| field(op).clone_from(&owned[nth]));
+            (edited, Some(index))
         });
+
+        let buttons = switch(label, options, options.iter().position(|it| *it == current), Some(on_choose));
+        html! { <span key={label} class="sheet-group"><span aria-hidden="true">{ label }</span>{ buttons }</span> }
+    }
+
+    fn outcome_switch(&self) -> Html {
+        const COMPLETIONS: [Completion; 3] = [Completion::Ok, Completion::TimedOut, Completion::Failed];
+
+        let history = self.history.clone();
+        let index = self.index;
+        let on_choose = self.on_edit.reform(move |nth: usize| {
+            let (edited, _) = edit::changed(&history, index, |op| {
+                op.completion = COMPLETIONS[nth];
+                op.end = op.end.max(op.start + 1);
+            });
+            (edited, Some(index))
+        });
+
+        let op = &self.history.ops[index];
+        let names: &[&str] = if op.kind == OpKind::Cas { &["OK", "Timed out", "Failed"] } else { &["OK", "Timed out"] };
         let current = COMPLETIONS.iter().position(|it| *it == op.completion);
         // A timeout without a bar has no room for a response.
-        let buttons = switch("Outcome", names, current, Some(on_choose).filter(|_| op.end > op.start));
-        parts.push(html! { <span key="outcome">{ buttons }</span> });
+        let has_bar = op.end > op.start;
+        html! { <span key="outcome">{ switch("Outcome", names, current, has_bar.then_some(on_choose)) }</span> }
     }
-    let shift = |shifts| edit::shifted(history, index, op.client, shifts);
-    let moves = [
-        ("←", "Move earlier", shift([-1, -1])),
-        ("→", "Move later", shift([1, 1])),
-        ("↑", "Give to the client above", edit::to_next_client(history, index, -1)),
-        ("↓", "Give to the client below", edit::to_next_client(history, index, 1)),
-        ("Shorten", "Shorten", shift([0, -1])),
-        ("Lengthen", "Lengthen", shift([0, 1])),
-    ];
-    let moves = moves.map(|(text, label, edited)| labelled_button("", text, Some(label), action(on_edit, edited)));
-    let rest = edit::removed(history, index);
-    let delete = action_button("plain", "Delete", Some(on_edit.reform(move |()| (rest.clone(), None))));
-    parts.push(html! { <span key="moves" class="sheet-group nudges">{ for moves }{ delete }</span> });
-    parts
+
+    /// Renders the buttons that move, resize and delete the operation.
+    fn move_buttons(&self) -> Html {
+        let OpControls { history, index, on_edit } = *self;
+        let shift = |shifts| edit::shifted(history, index, history.ops[index].client, shifts);
+        let moves = [
+            ("←", "Move earlier", shift([-1, -1])),
+            ("→", "Move later", shift([1, 1])),
+            ("↑", "Give to the client above", edit::to_next_client(history, index, -1)),
+            ("↓", "Give to the client below", edit::to_next_client(history, index, 1)),
+            ("Shorten", "Shorten", shift([0, -1])),
+            ("Lengthen", "Lengthen", shift([0, 1])),
+        ];
+        let moves = moves.map(|(text, label, edited)| labelled_button("", text, Some(label), action(on_edit, edited)));
+
+        let rest = edit::removed(history, index);
+        let delete = action_button("plain", "Delete", Some(on_edit.reform(move |()| (rest.clone(), None))));
+        html! { <span key="moves" class="sheet-group nudges">{ for moves }{ delete }</span> }
+    }
 }
 
 /// Renders the buttons that add an operation or a client.

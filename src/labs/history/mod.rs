@@ -6,6 +6,7 @@
 //! `problem`, `opener` with `file_panel` (files and samples) and `long` (the search in a long
 //! history).
 
+mod arrows;
 mod challenge;
 mod edit;
 mod file_panel;
@@ -34,7 +35,7 @@ use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::labs::{self, EmbedOption};
 use settings::HistoryConfig;
-use view_model::{Scene, Window};
+use view_model::{HistoryScene, Window};
 
 const LAB: Lab = content::rows::HISTORY;
 
@@ -67,7 +68,7 @@ impl LabSpec for HistoryConfig {
         let assessment = assessment.as_ref();
         let is_narrow = props.viewport.is_narrow;
         let window = Window::initial(&history, assessment, is_narrow);
-        svg::render(&Scene::new(&history, assessment, window, is_narrow, false), &svg::Interaction::default())
+        svg::render(&HistoryScene::new(&history, assessment, window, is_narrow, false), &svg::Interaction::default())
     }
 
     fn summary(&self) -> RunSummary {

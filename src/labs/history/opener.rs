@@ -87,46 +87,56 @@ fn Opener(OpenerProps { dropped, on_close }: &OpenerProps) -> Html {
     let on_file = {
         let on_close = on_close.clone();
         let error = error.setter();
-        Callback::from(move |file: File| {
-            let on_close = on_close.clone();
-            let error = error.clone();
-            spawn_local(async move {
-                match open(&file).await {
-                    Ok(config) => on_close.emit(Some(config)),
-                    Err(problem) => {
-                        error.set(format!("Cannot open {}: {}.", file.name(), problem.trim_end_matches('?')))
-                    }
-                }
-            });
-        })
+        Callback::from(move |file: File| spawn_local(open_or_report(file, on_close.clone(), error.clone())))
     };
-    {
+    use_effect_with(dropped.clone(), {
         let on_file = on_file.clone();
-        use_effect_with(dropped.clone(), move |dropped| {
+        move |dropped| {
             browser::focus_into_view(".history-opener input");
-            dropped.iter().for_each(|file| on_file.emit(file.clone()));
-        });
-    }
+            if let Some(file) = dropped {
+                on_file.emit(file.clone());
+            }
+        }
+    });
+
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        input.files().and_then(|files| files.get(0)).into_iter().for_each(|file| on_file.emit(file));
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            on_file.emit(file);
+        }
         // Lets the same file be chosen again once it has been corrected.
         input.set_value("");
     });
-    let sample = |sample: &'static Sample| {
-        action_button("", sample.name, Some(on_close.reform(|()| Some(config((sample.history)(), sample.origin)))))
-    };
     let close = on_close.reform(|()| None);
     let on_escape = close.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
+
     html! {
         <section class="panel history-opener" aria-label={TITLE} onkeydown={move |event| { on_escape.emit(event); }}>
-            <div class="sheet-row"><h2 class="push-right">{ TITLE }</h2>{ action_button("plain", "Close", Some(close)) }</div>
+            <div class="sheet-row">
+                <h2 class="push-right">{ TITLE }</h2>
+                { action_button("plain", "Close", Some(close)) }
+            </div>
             <label class="button primary file">{ "Choose a file" }<input type="file" {onchange} /></label>
             { hint(FORMATS) }
             { error_message((*error).clone()) }
-            <div class="sheet-row"><span>{ "Samples" }</span>{ for SAMPLES.iter().map(sample) }</div>
+            <div class="sheet-row">
+                <span>{ "Samples" }</span>
+                { for SAMPLES.iter().map(|sample| sample_button(sample, on_close)) }
+            </div>
         </section>
     }
+}
+
+async fn open_or_report(file: File, on_close: Callback<Option<HistoryConfig>>, error: UseStateSetter<String>) {
+    match open(&file).await {
+        Ok(config) => on_close.emit(Some(config)),
+        Err(problem) => error.set(format!("Cannot open {}: {}.", file.name(), problem.trim_end_matches('?'))),
+    }
+}
+
+fn sample_button(sample: &'static Sample, on_close: &Callback<Option<HistoryConfig>>) -> Html {
+    let on_press = on_close.reform(|()| Some(config((sample.history)(), sample.origin)));
+    action_button("", sample.name, Some(on_press))
 }
 
 #[cfg(test)]

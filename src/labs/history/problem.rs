@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::settings::HistoryConfig;
 use super::svg;
-use super::view_model::{self, Scene, Window};
+use super::view_model::{self, HistoryScene, Window};
 use crate::lab_kit::problem::single_choice::{SingleChoice, only_numbered};
 use crate::lab_kit::problem::{self, Figure, Posed, Problem, ProblemSource};
 use crate::ui::format::join_words;
@@ -43,8 +43,8 @@ fn picture(question: &SingleChoice<HistoryConfig>, figure: &Figure) -> Html {
     let HistoryConfig { history, model, .. } = &question.scene;
     let drawn = view_model::drawn(history);
     let assessment = figure.is_done.then(|| assess_short(view_model::judged(history, &drawn), *model, QUICK_BUDGET));
-    let scene = Scene::new(&drawn, assessment.as_ref(), Window::whole(&drawn), figure.is_narrow, false);
-    let blank = question.marked.iter().flatten().copied().find(|_| !figure.is_done);
+    let scene = HistoryScene::new(&drawn, assessment.as_ref(), Window::whole(&drawn), figure.is_narrow, false);
+    let blank = if figure.is_done { None } else { question.marked.iter().flatten().copied().next() };
     svg::render(&scene, &svg::Interaction { blank, ..svg::Interaction::default() })
 }
 
@@ -125,41 +125,58 @@ fn is_linearizable(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
 fn possible_values(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
     let model = pick(rng, &Model::ALL[..3]);
     let correct = between(rng, 0, 5) as usize;
-    let (history, blank) = loop {
-        let clients = [0; 3].map(|_| pick(rng, &["?", "??", "???"]));
-        let mut history =
-            short_history(rng, &Recipe { clients: &clients, keys: &["x"], has_cas: false, noise_percent: 30 });
-        if !(5..=7).contains(&history.ops.len()) || count(&history, Op::writes) != 2 {
-            continue;
-        }
-        let blank = pick(rng, &(0..history.ops.len()).filter(|op| history.ops[*op].reads()).collect::<Vec<_>>());
-        let allows = |value: &u8| {
-            history.ops[blank].value = value.to_string();
-            level(&history) <= model as usize
-        };
-        if (0..3).filter(allows).eq(VALUE_SETS[correct].iter().copied()) {
-            history.ops[blank].value = VALUE_SETS[correct][0].to_string();
-            break (history, blank);
-        }
-    };
-    let choice = |values: &[u8]| match values {
-        [only] => format!("Only {only}"),
-        _ => join_words(&values.iter().map(u8::to_string).collect::<Vec<_>>(), "or"),
-    };
+    let (history, blank) = history_allowing(rng, model, VALUE_SETS[correct]);
+
     let property = ["linearizable", "sequentially consistent", "causally consistent"][model as usize];
     let text = format!("Which values can the read marked “?” return if the history is {property}?");
-    let objection = |value: u8| {
-        let mut changed = history.clone();
-        changed.ops[blank].value = value.to_string();
-        Some(format!("With {value}: {} ", assess_short(&changed, model, QUICK_BUDGET).conflict()?.sentence))
-    };
-    let objections: String = (0..3).filter_map(objection).collect();
+    let choices = VALUE_SETS.map(value_set_name).to_vec();
+
+    let objections: String = (0..3).filter_map(|value| objection(&history, blank, value, model)).collect();
     let why = format!("{objections}{} is allowed.", history.describe(blank));
-    let choices = VALUE_SETS.map(choice).to_vec();
+
     SingleChoice {
         marked: Some(vec![blank]),
         ..asking(&text, choices, correct, &why, HistoryConfig::of(history, model))
     }
+}
+
+/// Draws histories until one has a read for which `model` allows exactly `values`. Returns it with the index of that
+/// read, which returns the first of the values.
+fn history_allowing(rng: &mut SimRng, model: Model, values: &[u8]) -> (History, usize) {
+    loop {
+        let clients = [0; 3].map(|_| pick(rng, &["?", "??", "???"]));
+        let recipe = Recipe { clients: &clients, keys: &["x"], has_cas: false, noise_percent: 30 };
+        let mut history = short_history(rng, &recipe);
+        if !(5..=7).contains(&history.ops.len()) || count(&history, Op::writes) != 2 {
+            continue;
+        }
+
+        let reads: Vec<usize> = (0..history.ops.len()).filter(|op| history.ops[*op].reads()).collect();
+        let blank = pick(rng, &reads);
+        let allowed = (0..3).filter(|value: &u8| {
+            history.ops[blank].value = value.to_string();
+            level(&history) <= model as usize
+        });
+        if allowed.eq(values.iter().copied()) {
+            history.ops[blank].value = values[0].to_string();
+            return (history, blank);
+        }
+    }
+}
+
+fn value_set_name(values: &[u8]) -> String {
+    match values {
+        [only] => format!("Only {only}"),
+        _ => join_words(&values.iter().map(u8::to_string).collect::<Vec<_>>(), "or"),
+    }
+}
+
+/// Explains why `model` forbids `read` to return `value`, if it does.
+fn objection(history: &History, read: usize, value: u8, model: Model) -> Option<String> {
+    let mut changed = history.clone();
+    changed.ops[read].value = value.to_string();
+    let assessment = assess_short(&changed, model, QUICK_BUDGET);
+    Some(format!("With {value}: {} ", assessment.conflict()?.sentence))
 }
 
 #[cfg(test)]

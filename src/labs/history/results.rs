@@ -1,6 +1,6 @@
 //! The results around the picture: the hierarchy of models, the witness or conflict, the caption and the overview.
 
-use faultline_model::consistency::{Assessment, Completion, Evidence, History, Model, OpKind};
+use faultline_model::consistency::{Assessment, Completion, Conflict, Evidence, History, Model, Op, OpKind, View};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -23,30 +23,38 @@ pub fn hierarchy(
     selected: Model,
     on_select: Option<Callback<Model>>,
 ) -> Html {
-    let button = |model: Model| {
-        let verdict = assessment.and_then(|assessment| assessment.verdict(model).is_allowed());
-        let (class, words) = match verdict {
-            Some(true) => ("allows", ": allows it."),
-            Some(false) => ("forbids", ": forbids it."),
-            None if assessment.is_some() => ("", ": not decided."),
-            None => ("", ": not shown."),
-        };
-        let onclick = on_select.as_ref().map(|on_select| on_select.reform(move |_: MouseEvent| model));
-        html! {
-            <button type="button" class={classes!("model-box", model.id(), class)} disabled={onclick.is_none()}
-                aria-pressed={(model == selected && onclick.is_some()).to_string()} {onclick}>
-                { sign(verdict) }
-                <b>{ model.name() }<span class="hidden-name">{ dynamic_text(words) }</span></b>
-            </button>
-        }
-    };
+    let buttons = models.iter().map(|model| model_button(*model, assessment, *model == selected, on_select.as_ref()));
     html! {
         <Lockable setting="model">
             <div class="hierarchy" role="group" aria-label={strings::MODEL_LABEL}>
                 <p>{ "Which models allow it?" }<span>{ " An arrow means “implies”." }</span></p>
-                { for models.iter().copied().map(button) }
+                { for buttons }
             </div>
         </Lockable>
+    }
+}
+
+fn model_button(
+    model: Model,
+    assessment: Option<&Assessment>,
+    is_selected: bool,
+    on_select: Option<&Callback<Model>>,
+) -> Html {
+    let verdict = assessment.and_then(|assessment| assessment.verdict(model).is_allowed());
+    let (class, words) = match verdict {
+        Some(true) => ("allows", ": allows it."),
+        Some(false) => ("forbids", ": forbids it."),
+        None if assessment.is_some() => ("", ": not decided."),
+        None => ("", ": not shown."),
+    };
+
+    let onclick = on_select.map(|on_select| on_select.reform(move |_: MouseEvent| model));
+    html! {
+        <button type="button" class={classes!("model-box", model.id(), class)} disabled={onclick.is_none()}
+            aria-pressed={(is_selected && onclick.is_some()).to_string()} {onclick}>
+            { sign(verdict) }
+            <b>{ model.name() }<span class="hidden-name">{ dynamic_text(words) }</span></b>
+        </button>
     }
 }
 
@@ -64,73 +72,84 @@ fn chip(class: &'static str, text: String) -> Html {
 
 /// Renders an order of operations. A version order starts with the initial value.
 fn order_row(history: &History, name: String, order: &[usize], is_of_versions: bool) -> Html {
-    let op_chip = |op: &usize| {
-        let op = &history.ops[*op];
-        let class = match op.kind {
-            OpKind::Read => "",
-            OpKind::Write => "op-write",
-            OpKind::Cas => "op-cas",
-        };
-        // Equal operations differ only in their client.
-        let is_twin = |other: &usize| {
-            let other = &history.ops[*other];
-            other.client != op.client
-                && other.is_timed_out() == op.is_timed_out()
-                && (other.kind, &other.key, &other.value, &other.expected)
-                    == (op.kind, &op.key, &op.value, &op.expected)
-        };
-        let client =
-            if order.iter().any(is_twin) { format!("{}: ", history.clients[op.client]) } else { String::new() };
-        chip(class, format!("{client}{op}{}", if op.completion == Completion::Failed { "!" } else { "" }))
-    };
-    let chips = is_of_versions.then(|| chip("", history.initial.clone())).into_iter().chain(order.iter().map(op_chip));
+    let initial = is_of_versions.then(|| chip("", history.initial.clone()));
+    let chips = initial.into_iter().chain(order.iter().map(|op| op_chip(history, &history.ops[*op], order)));
     html! { <div class="op-order"><b hidden={name.is_empty()}>{ dynamic_text(name) }</b><ol>{ for chips }</ol></div> }
+}
+
+/// Renders an operation of `order`, with its client's name if it has a twin there.
+fn op_chip(history: &History, op: &Op, order: &[usize]) -> Html {
+    let class = match op.kind {
+        OpKind::Read => "",
+        OpKind::Write => "op-write",
+        OpKind::Cas => "op-cas",
+    };
+
+    let has_twin = order.iter().any(|other| are_twins(op, &history.ops[*other]));
+    let client = if has_twin { format!("{}: ", history.clients[op.client]) } else { String::new() };
+    let mark = if op.completion == Completion::Failed { "!" } else { "" };
+    chip(class, format!("{client}{op}{mark}"))
+}
+
+/// Returns whether two operations are written alike, but have different clients.
+fn are_twins(a: &Op, b: &Op) -> bool {
+    a.client != b.client
+        && a.is_timed_out() == b.is_timed_out()
+        && (a.kind, &a.key, &a.value, &a.expected) == (b.kind, &b.key, &b.value, &b.expected)
 }
 
 /// Renders the witness or the conflict of a short history as rows of operations.
 pub fn witness(history: &History, assessment: Option<&Assessment>) -> Html {
-    let names = |ops: &mut dyn Iterator<Item = usize>| {
-        join_words(&ops.map(|op| history.describe(op)).collect::<Vec<_>>(), "and")
+    let evidence = if history.ops.is_empty() { None } else { assessment.map(|assessment| &assessment.evidence) };
+    let parts = match evidence {
+        Some(Evidence::Conflict(conflict)) => conflict_rows(history, conflict),
+        Some(Evidence::Order(order)) => single_order_rows(history, order),
+        Some(Evidence::Views { views, .. }) if !views.is_empty() => view_rows(history, views),
+        _ => Vec::new(),
     };
-    let note =
-        |before: &str, names: String, after: &str| (!names.is_empty()).then(|| hint(format!("{before}{names}{after}")));
-    let mut parts = Vec::new();
-    match assessment.filter(|_| !history.ops.is_empty()).map(|assessment| &assessment.evidence) {
-        Some(Evidence::Conflict(conflict)) => {
-            parts.push(hint(match (conflict.is_minimal, conflict.ops.len()) {
-                (true, 1) => "This operation violates the model. Only one violation is shown.",
-                (true, _) => "This model cannot allow all of these operations together.",
-                (false, _) => "A conflict. There may be a smaller one.",
-            }));
-            let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
-            let sources = note("Also involved: ", names(&mut conflict.sources.iter().copied()), ".");
-            parts.push(html! { <div class="op-order conflict-ops"><ul>{ for chips }</ul>{ for sources }</div> });
-        }
-        Some(Evidence::Order(order)) => {
-            parts.extend([
-                hint("One order that explains every result"),
-                order_row(history, String::new(), order, false),
-            ]);
-            let unused = names(&mut (0..history.ops.len()).filter(|op| !order.contains(op)));
-            parts.extend(note(
-                "Left out of this order: ",
-                unused,
-                ". A timed-out operation may or may not take effect.",
-            ));
-        }
-        Some(Evidence::Views { views, .. }) if !views.is_empty() => {
-            parts.push(hint(match views[0].key {
-                Some(_) => "The versions of a key as each reader orders them, oldest first",
-                None => "Each reader’s order. The arrows above show who read which write.",
-            }));
-            parts.extend(views.iter().map(|view| {
-                let key = view.key.as_ref().map(|key| format!(", {key}")).unwrap_or_default();
-                order_row(history, format!("{}{key}", history.clients[view.client]), &view.order, view.key.is_some())
-            }));
-        }
-        _ => {}
-    }
     html! { <div class="witness" role="group" aria-label={strings::WITNESS}>{ for parts }</div> }
+}
+
+fn conflict_rows(history: &History, conflict: &Conflict) -> Vec<Html> {
+    let heading = hint(match (conflict.is_minimal, conflict.ops.len()) {
+        (true, 1) => "This operation violates the model. Only one violation is shown.",
+        (true, _) => "This model cannot allow all of these operations together.",
+        (false, _) => "A conflict. There may be a smaller one.",
+    });
+
+    let chips = conflict.ops.iter().map(|op| chip("in-conflict", history.describe(*op)));
+    let sources = note_on_ops(history, "Also involved: ", &conflict.sources, ".");
+    vec![heading, html! { <div class="op-order conflict-ops"><ul>{ for chips }</ul>{ for sources }</div> }]
+}
+
+fn single_order_rows(history: &History, order: &[usize]) -> Vec<Html> {
+    let mut rows = vec![hint("One order that explains every result"), order_row(history, String::new(), order, false)];
+
+    let unused: Vec<usize> = (0..history.ops.len()).filter(|op| !order.contains(op)).collect();
+    let reason = ". A timed-out operation may or may not take effect.";
+    rows.extend(note_on_ops(history, "Left out of this order: ", &unused, reason));
+    rows
+}
+
+fn view_rows(history: &History, views: &[View]) -> Vec<Html> {
+    let mut rows = vec![hint(match views[0].key {
+        Some(_) => "The versions of a key as each reader orders them, oldest first",
+        None => "Each reader’s order. The arrows above show who read which write.",
+    })];
+
+    for view in views {
+        let key = view.key.as_ref().map(|key| format!(", {key}")).unwrap_or_default();
+        let name = format!("{}{key}", history.clients[view.client]);
+        rows.push(order_row(history, name, &view.order, view.key.is_some()));
+    }
+    rows
+}
+
+/// Renders a hint that lists `ops` between two texts, unless there are none.
+fn note_on_ops(history: &History, before: &str, ops: &[usize], after: &str) -> Option<Html> {
+    let names: Vec<String> = ops.iter().map(|op| history.describe(*op)).collect();
+    let names = join_words(&names, "and");
+    (!names.is_empty()).then(|| hint(format!("{before}{names}{after}")))
 }
 
 /// Renders the whole history in miniature, with a frame that moves the window. `on_window` receives `None` for the
@@ -142,21 +161,13 @@ pub fn overview(
     on_window: &Callback<Option<Window>>,
 ) -> Html {
     let total = last_tick(history);
-    let x = |tick: u32| (u64::from(tick) * u64::from(OVERVIEW_WIDTH - 1) / u64::from(total)) as u32;
-    let mut columns = [0_u32; (OVERVIEW_WIDTH / COLUMN) as usize];
-    for op in &history.ops {
-        columns[(x(op.start) / COLUMN) as usize..=(x(op.end) / COLUMN) as usize].iter_mut().for_each(|n| *n += 1);
-    }
-    let most = columns.iter().copied().max().unwrap_or_default().max(1);
-    let activity: String =
-        (0..).zip(columns).map(|(nth, n)| format!("M{} 38v-{}", nth * COLUMN + 2, n * 26 / most)).collect();
+    let n_ops = pluralise_large(history.ops.len() as u64, "operation");
+    let summary = format!("{n_ops}, {}", pluralise(history.clients.len(), "client"));
+
     let conflict = assessment.and_then(Assessment::conflict);
-    let violation = conflict.map(|it| format!("M{} 2v40", x(history.ops[it.culprit].end))).unwrap_or_default();
-    let width = x(window.span.min(total)).max(10);
-    let frame = format!(
-        "M{} 2h{width}v40h-{width}z",
-        x(window.from + window.span / 2).saturating_sub(width / 2).min(OVERVIEW_WIDTH - width)
-    );
+    let violation_x = conflict.map(|conflict| overview_x(history.ops[conflict.culprit].end, total));
+    let violation = violation_x.map(|x| format!("M{x} 2v40")).unwrap_or_default();
+
     let zoom = |text, label, span: u32| {
         let zoomed = Window::around(window.from + window.span / 2, span.max(SPAN_RANGE[0]).min(SPAN_RANGE[1]), total);
         labelled_button("", text, Some(label), (zoomed != window).then(|| on_window.reform(move |()| Some(zoomed))))
@@ -164,16 +175,14 @@ pub fn overview(
     let oninput = on_window.reform(move |event: InputEvent| {
         Some(Window { from: event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32, ..window })
     });
-    let summary = format!(
-        "{}, {}",
-        pluralise_large(history.ops.len() as u64, "operation"),
-        pluralise(history.clients.len(), "client")
-    );
+
     html! {
         <div class="history-overview">
             <div class="sheet-row">
                 <b class="push-right">{ dynamic_text(summary) }</b>
-                <span hidden={conflict.is_none()}>{ action_button("plain", "First violation", Some(on_window.reform(|()| None))) }</span>
+                <span hidden={conflict.is_none()}>
+                    { action_button("plain", "First violation", Some(on_window.reform(|()| None))) }
+                </span>
                 { zoom("−", "Zoom out", window.span * 3 / 2) }
                 { zoom("+", "Zoom in", window.span * 2 / 3) }
             </div>
@@ -181,9 +190,38 @@ pub fn overview(
                 <input type="range" aria-label="Position in the history" min="0"
                     max={total.saturating_sub(window.span).to_string()} value={window.from.to_string()} {oninput} />
                 <svg class="above" viewBox="0 0 600 44" preserveAspectRatio="none" aria-hidden="true">
-                    <path class="activity" d={activity} /><path class="violation" d={violation} /><path d={frame} />
+                    <path class="activity" d={activity_path(history, total)} />
+                    <path class="violation" d={violation} />
+                    <path d={frame_path(window, total)} />
                 </svg>
             </div>
         </div>
     }
+}
+
+/// Returns the position of a tick in an overview of `total` ticks.
+fn overview_x(tick: u32, total: u32) -> u32 {
+    (u64::from(tick) * u64::from(OVERVIEW_WIDTH - 1) / u64::from(total)) as u32
+}
+
+/// Returns a histogram of the number of operations under way.
+fn activity_path(history: &History, total: u32) -> String {
+    let column = |tick: u32| (overview_x(tick, total) / COLUMN) as usize;
+    let mut columns = [0_u32; (OVERVIEW_WIDTH / COLUMN) as usize];
+    for op in &history.ops {
+        for n_ops in &mut columns[column(op.start)..=column(op.end)] {
+            *n_ops += 1;
+        }
+    }
+
+    let most = columns.iter().copied().max().unwrap_or_default().max(1);
+    (0..).zip(columns).map(|(nth, n_ops)| format!("M{} 38v-{}", nth * COLUMN + 2, n_ops * 26 / most)).collect()
+}
+
+/// Returns the outline of the window in the overview.
+fn frame_path(window: Window, total: u32) -> String {
+    let width = overview_x(window.span.min(total), total).max(10);
+    let middle = overview_x(window.from + window.span / 2, total);
+    let left = middle.saturating_sub(width / 2).min(OVERVIEW_WIDTH - width);
+    format!("M{left} 2h{width}v40h-{width}z")
 }

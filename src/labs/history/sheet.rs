@@ -10,7 +10,7 @@ use super::edit::{self, Edited};
 use super::inspector::{OnEdit, add_buttons, inspector};
 use super::settings::HistoryConfig;
 use super::svg::{self, GRIP, Interaction, OP};
-use super::view_model::{Geometry, Scene, Window, last_tick};
+use super::view_model::{Geometry, HistoryScene, Window, last_tick};
 use super::{results, strings};
 use crate::content::ViewOption;
 use crate::lab_kit::controls::Controls;
@@ -59,6 +59,22 @@ struct Drag {
     has_moved: bool,
 }
 
+impl Drag {
+    /// Returns the history with the bar, or the end of it that is held, dragged towards the pointer.
+    fn edit_at(&self, [x, y]: [i32; 2], geometry: &Geometry) -> Option<Edited> {
+        let by = geometry.ticks(x - self.x);
+        let shifts = [0, 1].map(|end| if self.grip.is_none_or(|grip| grip == end) { by } else { 0 });
+
+        let own = self.history.ops[self.index].client;
+        let target = if self.grip.is_some() { own } else { geometry.row_at(y).min(self.history.clients.len() - 1) };
+        let moved =
+            [target, own].into_iter().find_map(|client| edit::dragged(&self.history, self.index, client, shifts));
+
+        // If no move is left, an operation that has been moved returns to where it was.
+        moved.or_else(|| self.has_moved.then(|| (History::clone(&self.history), self.index)))
+    }
+}
+
 /// Everything that an input handler needs, as of the last render.
 struct Editor {
     session: Session<HistoryConfig>,
@@ -78,66 +94,94 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let state = use_state(ViewState::default);
     let drag = use_mut_ref(|| None);
     let surface = use_drag_surface();
+
     let is_current = state.of.as_ref() == Some(&session.config.history) && !is_asking;
     let ViewState { selected, window, .. } = if is_current { (*state).clone() } else { ViewState::default() };
     let assessment = props.assessment.as_deref();
     let window = window.unwrap_or_else(|| Window::initial(history, assessment, *is_narrow));
-    let scene = Scene::new(history, assessment, window, *is_narrow, true);
+    let scene = HistoryScene::new(history, assessment, window, *is_narrow, true);
+
     let can_edit = edit::is_editable(history) && !is_asking && !session.access.locks("h");
-    let geometry = scene.geometry;
-    let state = state.setter();
     let editor = Rc::new(Editor {
         session: session.clone(),
         history: history.clone(),
-        geometry,
+        geometry: scene.geometry,
         selected,
         can_edit,
-        state,
+        state: state.setter(),
         drag,
         surface,
     });
-    let picture = editor.surface.view(
-        svg::render(&scene, &Interaction { selected, blank: None, can_edit }),
-        geometry.size,
-        editor.callback(Editor::on_pointer),
-        editor.callback(Editor::on_key),
-    );
+    let picture = picture(props, &scene, &editor);
+
     let on_edit: Option<OnEdit> =
         can_edit.then(|| editor.callback(|editor, (history, selected)| editor.apply(history, selected, false)));
-    let on_model =
-        editor.callback(|editor, model: Model| editor.session.change(false, move |config| config.model = model));
-    let overview = if window.from > 0 || window.span < last_tick(history) {
-        results::overview(history, assessment, window, &editor.callback(|it, window| it.show(it.selected, window)))
-    } else {
-        placeholder()
-    };
-    let picture = html! {
-        <div class={classes!("editor-sheet", "history-sheet", is_narrow.then_some("narrow"))} data-setting="h model">
-            { picture }
-            <div class="history-details">{ overview }</div>
-            { results::hierarchy(shown_models(session), assessment, session.config.model, (!is_asking).then_some(on_model)) }
-            <p id="history-keys" hidden=true>{ strings::KEYS }</p>
-        </div>
-    };
-    let open_button = (*session.mode() == Mode::Play).then(|| props.open_button.clone());
-    let tools = html! {
-        <div class="sheet-row sheet-tools whole-row">{ add_buttons(history, selected, on_edit.as_ref()) }{ for open_button }</div>
-    };
-    let mut controls = Controls::default().with("h", tools);
+    let mut controls = Controls::default().with("h", tools(props, selected, on_edit.as_ref()));
     controls.figure = (assessment.is_some() && !history.is_long()).then(|| results::witness(history, assessment));
+
     let inspector = inspector(history, selected, on_edit.as_ref());
-    let selection = selected.map(|_| inspector.clone());
-    if selected.is_none() {
+    let mut selection = None;
+    if selected.is_some() {
+        selection = Some(inspector);
+    } else {
         controls.working = Some(inspector);
     }
+
     let caption = results::caption(&props.judged, assessment, session.config.model, props.status);
     PageSlots { picture, caption, controls, selection, ..PageSlots::default() }
 }
 
+/// Renders the history on its drag surface, with the overview and the models' verdicts.
+fn picture(props: &SheetProps, scene: &HistoryScene, editor: &Rc<Editor>) -> Html {
+    let SheetProps { session, history, is_asking, is_narrow, .. } = props;
+    let interaction = Interaction { selected: editor.selected, blank: None, can_edit: editor.can_edit };
+    let surface = editor.surface.view(
+        svg::render(scene, &interaction),
+        scene.geometry.size,
+        editor.callback(Editor::on_pointer),
+        editor.callback(Editor::on_key),
+    );
+
+    let window = scene.geometry.window;
+    let is_partly_hidden = window.from > 0 || window.span < last_tick(history);
+    let overview = if is_partly_hidden {
+        let on_window = editor.callback(|editor, window| editor.show(editor.selected, window));
+        results::overview(history, scene.assessment, window, &on_window)
+    } else {
+        placeholder()
+    };
+
+    let on_model =
+        editor.callback(|editor, model: Model| editor.session.change(false, move |config| config.model = model));
+    let on_model = (!is_asking).then_some(on_model);
+    html! {
+        <div class={classes!("editor-sheet", "history-sheet", is_narrow.then_some("narrow"))} data-setting="h model">
+            { surface }
+            <div class="history-details">{ overview }</div>
+            { results::hierarchy(shown_models(session), scene.assessment, session.config.model, on_model) }
+            <p id="history-keys" hidden=true>{ strings::KEYS }</p>
+        </div>
+    }
+}
+
+/// Renders the buttons that add to the history, and in Play the one that opens another.
+fn tools(props: &SheetProps, selected: Option<usize>, on_edit: Option<&OnEdit>) -> Html {
+    let open_button = (*props.session.mode() == Mode::Play).then(|| props.open_button.clone());
+    html! {
+        <div class="sheet-row sheet-tools whole-row">
+            { add_buttons(&props.history, selected, on_edit) }
+            { for open_button }
+        </div>
+    }
+}
+
 /// Returns the models whose verdicts are listed. The story introduces them one by one, the strongest first.
 fn shown_models(session: &Session<HistoryConfig>) -> &'static [Model] {
-    let selected = Model::ALL.iter().position(|model| *model == session.config.model);
-    match selected.filter(|_| session.mode().has_view(ViewOption::ModelsSoFar)) {
+    if !session.mode().has_view(ViewOption::ModelsSoFar) {
+        return &Model::ALL;
+    }
+
+    match Model::ALL.iter().position(|model| *model == session.config.model) {
         Some(last) => &Model::ALL[..=last],
         None => &Model::ALL,
     }
@@ -156,13 +200,20 @@ impl Editor {
     /// Replaces the history, and keeps the selected operation in view.
     fn apply(&self, history: History, selected: Option<usize>, is_gesture: bool) {
         let mut window = self.geometry.window;
-        if let Some(op) = selected.filter(|_| self.drag.borrow().is_none()).map(|op| &history.ops[op]) {
+        if let Some(index) = selected
+            && self.drag.borrow().is_none()
+        {
+            let op = &history.ops[index];
             window = window.including(op.start, op.end);
         }
-        if selected.is_none() && self.selected.is_some() {
+
+        if selected.is_none()
+            && let Some(previous) = self.selected
+        {
             // The focus may be on the operation that has been deleted, or on its buttons.
-            self.surface.focus(OP, self.selected.unwrap_or_default().saturating_sub(1));
+            self.surface.focus(OP, previous.saturating_sub(1));
         }
+
         let history = Rc::new(history);
         self.state.set(ViewState { of: Some(history.clone()), selected, window: Some(window) });
         self.session.change(is_gesture, move |config| config.set_history(history));
@@ -176,53 +227,64 @@ impl Editor {
 
     fn on_pointer(&self, Pointer { phase, at: [x, y], event }: Pointer) {
         match (phase, self.drag.take()) {
-            (Phase::Down, _) => {
-                let pressed = index_in(&event, OP);
-                let grip = index_in(&event, GRIP);
-                let history = self.history.clone();
-                let was_selected = pressed == self.selected;
-                let drag = pressed.map(|index| Drag { history, index, grip, x, was_selected, has_moved: false });
-                self.drag.replace(drag.filter(|_| self.can_edit));
-                self.show(pressed, Some(self.geometry.window));
-                pressed.into_iter().for_each(|index| self.surface.focus(OP, index));
-            }
-            (Phase::Move, Some(drag)) => {
-                let by = self.geometry.ticks(x - drag.x);
-                let own = drag.history.ops[drag.index].client;
-                let client =
-                    if drag.grip.is_some() { own } else { self.geometry.row_at(y).min(drag.history.clients.len() - 1) };
-                let shifts = [0, 1].map(|end| if drag.grip.is_none_or(|grip| grip == end) { by } else { 0 });
-                let moved = [client, own]
-                    .into_iter()
-                    .find_map(|client| edit::dragged(&drag.history, drag.index, client, shifts));
-                let back = || drag.has_moved.then(|| (History::clone(&drag.history), drag.index));
-                let edited = moved.or_else(back).filter(|(it, _)| *it != *self.history);
-                let is_gesture = drag.has_moved;
-                self.drag.replace(Some(Drag { has_moved: is_gesture || edited.is_some(), ..drag }));
-                edited.into_iter().for_each(|edited| self.edit(edited, is_gesture));
-            }
-            (Phase::Up, Some(Drag { history, index, was_selected: true, has_moved: false, .. })) => {
-                let edited = edit::with_next_value(&history, index).filter(|_| history.ops[index].kind == OpKind::Read);
-                edited.into_iter().for_each(|edited| self.edit(edited, false));
-            }
+            (Phase::Down, _) => self.press(index_in(&event, OP), index_in(&event, GRIP), x),
+            (Phase::Move, Some(drag)) => self.drag_to(drag, [x, y]),
+            (Phase::Up, Some(drag)) => self.release(&drag),
             _ => {}
         }
     }
 
+    /// Selects the pressed operation, if any, and starts to drag it.
+    fn press(&self, pressed: Option<usize>, grip: Option<usize>, x: i32) {
+        if let Some(index) = pressed
+            && self.can_edit
+        {
+            let history = self.history.clone();
+            let was_selected = pressed == self.selected;
+            self.drag.replace(Some(Drag { history, index, grip, x, was_selected, has_moved: false }));
+        }
+
+        self.show(pressed, Some(self.geometry.window));
+        if let Some(index) = pressed {
+            self.surface.focus(OP, index);
+        }
+    }
+
+    fn drag_to(&self, drag: Drag, at: [i32; 2]) {
+        let edited = drag.edit_at(at, &self.geometry).filter(|(history, _)| *history != *self.history);
+        let is_gesture = drag.has_moved;
+        self.drag.replace(Some(Drag { has_moved: is_gesture || edited.is_some(), ..drag }));
+
+        if let Some(edited) = edited {
+            self.edit(edited, is_gesture);
+        }
+    }
+
+    /// Ends a press. A click on a read that was already selected gives it the next value.
+    fn release(&self, drag: &Drag) {
+        let is_second_click = drag.was_selected && !drag.has_moved;
+        if is_second_click
+            && let Some(edited) = edit::with_next_value(&drag.history, drag.index)
+            && drag.history.ops[drag.index].kind == OpKind::Read
+        {
+            self.edit(edited, false);
+        }
+    }
+
     fn on_key(&self, event: KeyboardEvent) {
-        let has_modifier = event.alt_key() || event.ctrl_key() || event.meta_key();
-        let Some(index) = index_in(&event, OP).filter(|_| !has_modifier) else { return };
+        if event.alt_key() || event.ctrl_key() || event.meta_key() {
+            return;
+        }
+        let Some(index) = index_in(&event, OP) else { return };
+
         let history = &self.history;
-        let shift = |by: i32| {
-            edit::shifted(history, index, history.ops[index].client, [if event.shift_key() { 0 } else { by }, by])
-        };
         let edited = match event.key().as_str() {
             "Escape" => return self.show(None, Some(self.geometry.window)),
             "Enter" | " " if self.selected != Some(index) || !self.can_edit => None,
             _ if !self.can_edit => return,
             "Enter" | " " => edit::with_next_value(history, index),
-            "ArrowLeft" => shift(-1),
-            "ArrowRight" => shift(1),
+            "ArrowLeft" => self.nudged(index, -1, event.shift_key()),
+            "ArrowRight" => self.nudged(index, 1, event.shift_key()),
             "ArrowUp" => edit::to_next_client(history, index, -1),
             "ArrowDown" => edit::to_next_client(history, index, 1),
             "Delete" | "Backspace" => {
@@ -231,10 +293,17 @@ impl Editor {
             }
             _ => return,
         };
+
         event.prevent_default();
         match edited {
             Some(edited) => self.edit(edited, false),
             None => self.show(Some(index), Some(self.geometry.window)),
         }
+    }
+
+    /// Moves an operation by some ticks, or only its end if `is_resizing`.
+    fn nudged(&self, index: usize, by: i32, is_resizing: bool) -> Option<Edited> {
+        let shifts = if is_resizing { [0, by] } else { [by, by] };
+        edit::shifted(&self.history, index, self.history.ops[index].client, shifts)
     }
 }

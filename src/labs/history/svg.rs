@@ -1,10 +1,11 @@
 //! Draws a history: a lane for each client, a bar for each operation, and the witness or the conflict on top.
 
-use faultline_model::consistency::{Completion, Evidence, Model, OpKind, POINTS_PER_TICK};
+use faultline_model::consistency::{Completion, Evidence, Model, Op, OpKind, POINTS_PER_TICK};
 use yew::prelude::*;
 
+use super::arrows::arrows;
 use super::strings;
-use super::view_model::Scene;
+use super::view_model::HistoryScene;
 use crate::ui::format::pluralise;
 use crate::viz::description::description;
 use crate::viz::shapes::{circle, label, path, rect, text};
@@ -15,6 +16,9 @@ pub const GRIP: &str = "data-grip";
 /// The most keys whose values the strip shows.
 const STRIP_KEYS_MAX: usize = 3;
 
+/// The most characters in the name of a lane.
+const NAME_CHARS_MAX: usize = 6;
+
 /// The state of the editor.
 #[derive(Default)]
 pub struct Interaction {
@@ -24,7 +28,7 @@ pub struct Interaction {
     pub can_edit: bool,
 }
 
-pub fn render(scene: &Scene, interaction: &Interaction) -> Html {
+pub fn render(scene: &HistoryScene, interaction: &Interaction) -> Html {
     let [width, height] = scene.geometry.size;
     let (role, name) = if scene.is_interactive {
         ("group", "The history: one lane for each client, with time from left to right".to_owned())
@@ -50,14 +54,14 @@ pub fn render(scene: &Scene, interaction: &Interaction) -> Html {
     }
 }
 
-fn text_alternative(scene: &Scene, interaction: &Interaction) -> String {
+fn text_alternative(scene: &HistoryScene, interaction: &Interaction) -> String {
     let (verdict, reason) =
         scene.assessment.map(|it| strings::caption(scene.history, it, it.model)).unwrap_or_default();
     format!("{} {verdict} {reason}", describe_operations(scene, interaction))
 }
 
 /// Describes the operations in view, each in a sentence.
-fn describe_operations(scene: &Scene, interaction: &Interaction) -> String {
+fn describe_operations(scene: &HistoryScene, interaction: &Interaction) -> String {
     let describe = |(index, _): &(usize, usize)| {
         let op = &scene.history.ops[*index];
         let action = match op.kind {
@@ -72,52 +76,73 @@ fn describe_operations(scene: &Scene, interaction: &Interaction) -> String {
 }
 
 /// Shades the time between two operations whose real-time order is the conflict.
-fn gap(scene: &Scene) -> Option<Html> {
-    let is_timed = scene.history.is_timed && scene.assessment?.model == Model::Linearizable;
-    let [a, b] = scene.conflict().filter(|_| is_timed)?.ops[..] else { return None };
+fn gap(scene: &HistoryScene) -> Option<Html> {
+    let depends_on_real_time = scene.history.is_timed && scene.assessment?.model == Model::Linearizable;
+    if !depends_on_real_time {
+        return None;
+    }
+
+    let [a, b] = scene.conflict()?.ops[..] else { return None };
     let a = &scene.history.ops[a];
     let b = &scene.history.ops[b];
-    let geometry = &scene.geometry;
     let (first, second) = if a.start < b.start { (a, b) } else { (b, a) };
-    let [from, to] = [first.end, second.start].map(|tick| geometry.x(tick));
+
+    let geometry = &scene.geometry;
+    let from = geometry.x(first.end);
+    let to = geometry.x(second.start);
+    if from >= to || first.is_timed_out() {
+        return None;
+    }
+
     let top = geometry.y(0) - geometry.pitch / 2;
-    (from < to && !first.is_timed_out())
-        .then(|| rect("time-gap", [from, top], [to - from, geometry.strip() + 16 - top]))
+    Some(rect("time-gap", [from, top], [to - from, geometry.strip() + 16 - top]))
 }
 
-fn lanes(scene: &Scene) -> Vec<Html> {
+/// Returns where the text at the picture's left edge starts.
+fn text_margin(scene: &HistoryScene) -> i32 {
+    if scene.is_narrow { 3 } else { 14 }
+}
+
+fn lanes(scene: &HistoryScene) -> Vec<Html> {
     let geometry = &scene.geometry;
-    let x = if scene.is_narrow { 3 } else { 14 };
+    let x = text_margin(scene);
     let mut parts = Vec::new();
+
     for (row, client) in scene.rows.iter().enumerate() {
         let y = geometry.y(row);
-        let Some(client) = client else {
-            let is_first = row == 0 || scene.rows[row - 1].is_some();
-            parts.extend(is_first.then(|| text("start soft", [x, y + 5], 15, if row == 0 { "All" } else { "Other" })));
-            continue;
-        };
-        // A long name keeps its end, which tells numbered clients apart.
-        let name: Vec<char> = scene.history.clients[*client].chars().collect();
-        let name: String = if name.len() > 6 {
-            ['…'].iter().chain(&name[name.len() - 5..]).collect()
-        } else {
-            name.iter().collect()
-        };
-        parts.push(path("lane", format!("M{} {y}H{}", geometry.left, geometry.size[0])));
-        parts.push(text("start", [x, y + 5], if scene.is_narrow || name.len() > 5 { 13 } else { 16 }, name));
+        if let Some(client) = client {
+            let name = lane_name(&scene.history.clients[*client]);
+            let size = if scene.is_narrow || name.len() > 5 { 13 } else { 16 };
+            parts.push(path("lane", format!("M{} {y}H{}", geometry.left, geometry.size[0])));
+            parts.push(text("start", [x, y + 5], size, name));
+        } else if row == 0 || scene.rows[row - 1].is_some() {
+            parts.push(text("start soft", [x, y + 5], 15, if row == 0 { "All" } else { "Other" }));
+        }
     }
-    for &(op, row) in
-        scene.shown.iter().filter(|(op, row)| scene.history.ops[*op].is_timed_out() && scene.rows[*row].is_some())
-    {
-        let x = geometry.x(scene.history.ops[op].end);
-        let y = geometry.y(row) - geometry.bar / 2;
-        parts.push(path("open-end", format!("M{x} {y}H{}", geometry.size[0])));
+
+    for &(op, row) in &scene.shown {
+        let op = &scene.history.ops[op];
+        if op.is_timed_out() && scene.rows[row].is_some() {
+            let y = geometry.y(row) - geometry.bar / 2;
+            parts.push(path("open-end", format!("M{} {y}H{}", geometry.x(op.end), geometry.size[0])));
+        }
     }
     parts
 }
 
+/// Shortens a client's name. A long name keeps its end, which tells numbered clients apart.
+fn lane_name(client: &str) -> String {
+    let chars: Vec<char> = client.chars().collect();
+    if chars.len() <= NAME_CHARS_MAX {
+        return client.to_owned();
+    }
+
+    let end = &chars[chars.len() - (NAME_CHARS_MAX - 1)..];
+    ['…'].iter().chain(end).collect()
+}
+
 /// Returns the linearization points in view, as operation, position in its order and x.
-fn visible_points(scene: &Scene) -> Vec<(usize, usize, i32)> {
+fn visible_points(scene: &HistoryScene) -> Vec<(usize, usize, i32)> {
     let window = scene.geometry.window;
     let range = u64::from(window.from) * POINTS_PER_TICK..=u64::from(window.to() + 1) * POINTS_PER_TICK;
     let points =
@@ -126,102 +151,179 @@ fn visible_points(scene: &Scene) -> Vec<(usize, usize, i32)> {
 }
 
 /// Draws what a single copy would hold, with a thread down from each linearization point.
-fn value_strip(scene: &Scene) -> Vec<Html> {
-    let history = scene.history;
-    let geometry = &scene.geometry;
-    let top = scene.geometry.strip();
+fn value_strip(scene: &HistoryScene) -> Vec<Html> {
     // The keys of a long history have separate orders, so the strip shows the first key in view.
     let Some(points) = scene.points.iter().find(|points| points.iter().any(|(op, _)| scene.y(*op).is_some())) else {
         return Vec::new();
     };
+
+    let top = scene.geometry.strip();
+    let mut parts = vec![text("start soft", [text_margin(scene), top + 16], 15, "Value")];
+    parts.extend(value_cells(scene, points));
+
+    for (op, _, x) in visible_points(scene) {
+        if let Some(y) = scene.y(op) {
+            parts.push(path("thread", format!("M{x} {}V{top}", y - scene.geometry.bar / 2)));
+        }
+    }
+    parts
+}
+
+/// Draws a cell of the strip for each stretch of time between the writes among `points`.
+fn value_cells(scene: &HistoryScene, points: &[(usize, u64)]) -> Vec<Html> {
+    let history = scene.history;
+    let geometry = &scene.geometry;
+    let top = geometry.strip();
+
     let mut held: Vec<(&str, &str)> = Vec::new();
     for op in points.iter().map(|(op, _)| &history.ops[*op]) {
         if held.len() < STRIP_KEYS_MAX && held.iter().all(|(key, _)| *key != op.key) {
             held.push((&op.key, &history.initial));
         }
     }
-    let mut parts = vec![text("start soft", [if scene.is_narrow { 3 } else { 14 }, top + 16], 15, "Value")];
-    let writes =
-        points.iter().filter(|(op, _)| history.ops[*op].writes()).map(|(op, at)| (Some(*op), geometry.x_of_point(*at)));
+
+    let writes = points.iter().filter(|(op, _)| history.ops[*op].writes());
+    let cell_ends = writes.map(|(op, at)| (Some(&history.ops[*op]), geometry.x_of_point(*at)));
+    let mut parts = Vec::new();
     let mut from = geometry.left;
     let mut is_odd = false;
-    for (write, to) in writes.chain([(None, geometry.right)]) {
+    for (write, to) in cell_ends.chain([(None, geometry.right)]) {
         if to > from {
-            let long = held.iter().map(|(key, value)| format!("{key} = {value}")).collect::<Vec<_>>().join(", ");
-            let short = held.iter().map(|(_, value)| *value).collect::<Vec<_>>().join(",");
-            let words = [long, short].into_iter().find(|words| words.len() as i32 * 7 < to - from).unwrap_or_default();
             parts.push(rect(if is_odd { "odd" } else { "even" }, [from, top], [to - from, 22]));
-            parts.push(text("", [(from + to) / 2, top + 16], 15, words));
+            parts.push(text("", [(from + to) / 2, top + 16], 15, cell_label(&held, to - from)));
             from = to;
             is_odd = !is_odd;
         }
-        if let Some(write) = write.map(|write| &history.ops[write]) {
-            held.iter_mut().filter(|(key, _)| *key == write.key).for_each(|(_, value)| *value = &write.value);
+        if let Some(write) = write
+            && let Some((_, value)) = held.iter_mut().find(|(key, _)| *key == write.key)
+        {
+            *value = &write.value;
         }
     }
-    let thread = |(op, _, x)| Some(path("thread", format!("M{x} {}V{top}", scene.y(op)? - geometry.bar / 2)));
-    parts.extend(visible_points(scene).into_iter().filter_map(thread));
     parts
 }
 
-fn op_name(scene: &Scene, interaction: &Interaction, index: usize) -> String {
+/// Returns as much as fits a cell: the keys with their values, only the values, or nothing.
+fn cell_label(held: &[(&str, &str)], width: i32) -> String {
+    const CHAR_WIDTH: i32 = 7;
+
+    let long = held.iter().map(|(key, value)| format!("{key} = {value}")).collect::<Vec<_>>().join(", ");
+    let short = held.iter().map(|(_, value)| *value).collect::<Vec<_>>().join(",");
+    [long, short].into_iter().find(|words| words.len() as i32 * CHAR_WIDTH < width).unwrap_or_default()
+}
+
+fn op_name(scene: &HistoryScene, interaction: &Interaction, index: usize) -> String {
     let op = &scene.history.ops[index];
     if interaction.blank == Some(index) { format!("R({}) ?", op.key) } else { op.to_string() }
 }
 
-fn bar(scene: &Scene, interaction: &Interaction, index: usize, row: usize) -> Html {
+fn bar(scene: &HistoryScene, interaction: &Interaction, index: usize, row: usize) -> Html {
     let op = &scene.history.ops[index];
-    let geometry = &scene.geometry;
-    let is_blank = interaction.blank == Some(index);
-    let x = geometry.x(op.start);
-    let y = geometry.y(row);
-    let height = geometry.bar;
-    let width = (geometry.x(op.end) - x).max(6);
-    let top = y - height / 2;
+    let bar = Bar::new(scene, op, row);
     let name = op_name(scene, interaction, index);
-    let role = scene.conflict().map_or("", |conflict| {
-        match (conflict.ops.contains(&index), conflict.sources.contains(&index)) {
-            (true, _) => "in-conflict",
-            (false, true) => "",
-            (false, false) => "pale",
-        }
-    });
-    let kind = match (op.completion, op.kind) {
+
+    let role = conflict_class(scene, index);
+    let is_selected = interaction.selected == Some(index) || interaction.blank == Some(index);
+    let draggable = interaction.can_edit.then_some("draggable");
+    let class = classes!("op", kind_class(op), role, is_selected.then_some("selected"), draggable);
+
+    let body = bar.body(op, &name);
+    if !scene.is_interactive {
+        return html! { <g key={index} {class}>{ body }</g> };
+    }
+
+    let notches = if interaction.can_edit { bar.notches(&name) } else { String::new() };
+    let grips = interaction.can_edit.then(|| bar.grips()).into_iter().flatten();
+    let in_conflict = if role == "in-conflict" { ", part of the conflict" } else { "" };
+    let spoken_name = strings::describe(scene.history, op, &name) + in_conflict;
+    html! {
+        <g key={index} {class} data-op={index.to_string()} tabindex="0" role="button" aria-label={spoken_name}
+            aria-pressed={is_selected.to_string()}>
+            { rect("op-ring", [bar.x - 4, bar.top() - 4], [bar.width + 8, bar.height + 8]) }
+            { body }
+            { path("op-notch", notches) }
+            <g>{ for grips }</g>
+        </g>
+    }
+}
+
+/// Returns the class for an operation's part in the conflict.
+fn conflict_class(scene: &HistoryScene, index: usize) -> &'static str {
+    let Some(conflict) = scene.conflict() else { return "" };
+    if conflict.ops.contains(&index) {
+        "in-conflict"
+    } else if conflict.sources.contains(&index) {
+        ""
+    } else {
+        "pale"
+    }
+}
+
+fn kind_class(op: &Op) -> &'static str {
+    match (op.completion, op.kind) {
         (Completion::TimedOut, _) => "op-timeout",
         (Completion::Failed, _) => "op-failed",
         (_, OpKind::Read) => "op-read",
         (_, OpKind::Write) => "op-write",
         (_, OpKind::Cas) => "op-cas",
-    };
-    let is_selected = interaction.selected == Some(index) || is_blank;
-    let class =
-        classes!("op", kind, role, is_selected.then_some("selected"), interaction.can_edit.then_some("draggable"));
-    let size = if scene.is_narrow || scene.history.is_long() { 13 } else { 16 };
-    let lines = bar_lines(&name, op.kind, op.completion, width * 2 / size, height >= 30);
-    let line = |(nth, words): (usize, &String)| match lines.len() {
-        1 => text("", [x + width / 2, y + size / 3], size, words.clone()),
-        _ => text("", [x + width / 2, y - 2 + 14 * nth as i32], 15, words.clone()),
-    };
-    let body =
-        html! { <>{ rect("op-bar", [x, top], [width, height]) }<g>{ for lines.iter().enumerate().map(line) }</g></> };
-    if !scene.is_interactive {
-        return html! { <g key={index} {class}>{ body }</g> };
     }
-    let has_notches = interaction.can_edit && width > name.chars().count() as i32 * size / 2 + 24;
-    let notches = format!("M{} {}v12M{} {}v12", x + 6, y - 6, x + width - 6, y - 6);
-    let reach = (width / 4).min(12);
-    let grip = |(nth, x): (usize, i32)| html! { <g data-grip={nth.to_string()}>{ rect("op-grip", [x, top], [reach + 8, height]) }</g> };
-    let grips = [x - 8, x + width - reach].into_iter().enumerate().filter(|_| interaction.can_edit);
-    let name =
-        strings::describe(scene.history, op, &name) + if role == "in-conflict" { ", part of the conflict" } else { "" };
-    html! {
-        <g key={index} {class} data-op={index.to_string()} tabindex="0" role="button" aria-label={name}
-            aria-pressed={is_selected.to_string()}>
-            { rect("op-ring", [x - 4, top - 4], [width + 8, height + 8]) }
-            { body }
-            { path("op-notch", if has_notches { notches } else { String::new() }) }
-            <g>{ for grips.map(grip) }</g>
-        </g>
+}
+
+/// The place of an operation's bar: its left end, the middle of its row, and its size.
+struct Bar {
+    x: i32,
+    y: i32,
+    width: i32,
+    height: i32,
+    font: i32,
+}
+
+impl Bar {
+    fn new(scene: &HistoryScene, op: &Op, row: usize) -> Bar {
+        let geometry = &scene.geometry;
+        let x = geometry.x(op.start);
+        Bar {
+            x,
+            y: geometry.y(row),
+            width: (geometry.x(op.end) - x).max(6),
+            height: geometry.bar,
+            font: if scene.is_narrow || scene.history.is_long() { 13 } else { 16 },
+        }
+    }
+
+    fn top(&self) -> i32 {
+        self.y - self.height / 2
+    }
+
+    /// Draws the bar with its label.
+    fn body(&self, op: &Op, name: &str) -> Html {
+        let Bar { x, y, width, height, font } = *self;
+        let lines = bar_lines(name, op.kind, op.completion, width * 2 / font, height >= 30);
+        let label = lines.iter().enumerate().map(|(nth, words)| match lines.len() {
+            1 => text("", [x + width / 2, y + font / 3], font, words.clone()),
+            _ => text("", [x + width / 2, y - 2 + 14 * nth as i32], 15, words.clone()),
+        });
+        html! { <>{ rect("op-bar", [x, self.top()], [width, height]) }<g>{ for label }</g></> }
+    }
+
+    /// Returns the path of a notch at each end, which is empty if they do not fit beside the name.
+    fn notches(&self, name: &str) -> String {
+        let Bar { x, y, width, font, .. } = *self;
+        let name_width = name.chars().count() as i32 * font / 2;
+        if width <= name_width + 24 {
+            return String::new();
+        }
+        format!("M{} {}v12M{} {}v12", x + 6, y - 6, x + width - 6, y - 6)
+    }
+
+    /// Draws the areas by which the start and the end are dragged.
+    fn grips(&self) -> [Html; 2] {
+        let outside = 8;
+        let inside = (self.width / 4).min(12);
+        [(0, self.x - outside), (1, self.x + self.width - inside)].map(|(end, x): (usize, i32)| {
+            let area = rect("op-grip", [x, self.top()], [inside + outside, self.height]);
+            html! { <g data-grip={end.to_string()}>{ area }</g> }
+        })
     }
 }
 
@@ -242,70 +344,8 @@ fn bar_lines(name: &str, kind: OpKind, completion: Completion, room: i32, has_tw
     options.into_iter().find(|lines| (has_two_lines || lines.len() == 1) && lines.iter().all(fits)).unwrap_or_default()
 }
 
-/// Draws an arrow from each write to the reads that returned it: in a witness, or in a short history's conflict.
-fn arrows(scene: &Scene) -> Vec<Html> {
-    let ops = &scene.history.ops;
-    match scene.assessment.map(|assessment| &assessment.evidence) {
-        Some(Evidence::Views { sources, .. }) => {
-            sources.iter().filter_map(|(read, write)| arrow(scene, *write, *read, "read-from")).collect()
-        }
-        Some(Evidence::Conflict(conflict)) if !scene.history.is_long() => {
-            let to = |&read: &usize| {
-                let mut writes =
-                    conflict.ops.iter().chain(&conflict.sources).filter(|it| ops[read].can_read_from(&ops[**it]));
-                let write = writes.next().filter(|_| writes.next().is_none())?;
-                (ops[read].reads() && ops[read].completion != Completion::Failed).then_some(())?;
-                arrow(scene, *write, read, "read-from in-conflict")
-            };
-            conflict.ops.iter().filter_map(to).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
-/// Routes an arrow along the gutter beside the write, and then across the lanes where no other bar is in the way.
-/// If a bar shields the whole read, the arrow passes to its left and enters from the side.
-fn arrow(scene: &Scene, write: usize, read: usize, class: &'static str) -> Option<Html> {
-    let geometry = &scene.geometry;
-    let ops = &scene.history.ops;
-    let from_y = scene.y(write)?;
-    let to_y = scene.y(read)?;
-    let down = (to_y - from_y).signum();
-    let extent = |op: usize| [ops[op].start, ops[op].end].map(|tick| geometry.x(tick));
-    let is_clear = |x: &i32| {
-        let mut between =
-            scene.shown.iter().filter(|(_, row)| (geometry.y(*row) - from_y) * (to_y - geometry.y(*row)) > 0);
-        between.all(|(op, _)| *x < extent(*op)[0] - 8 || *x > extent(*op)[1] + 8)
-    };
-    let [read_start, read_end] = extent(read);
-    let [write_start, write_end] = extent(write);
-    let direct = (read_start + 14..read_end - 8).step_by(4).find(is_clear);
-    let is_free = |x: &i32| {
-        let mut beside = scene.shown.iter().filter(|(_, row)| geometry.y(*row) == to_y);
-        is_clear(x) && beside.all(|(op, _)| *x < extent(*op)[0] || *x > extent(*op)[1])
-    };
-    let side = [12 + write as i32 % 2 * 6, 12].map(|gap| read_start - gap).into_iter().find(is_free);
-    let to_x = direct.or(side).unwrap_or((read_start + 14).min(read_end));
-    let from_x = to_x.min(write_end - 10).max(write_start + 3);
-    let start = from_y + down * geometry.bar / 2;
-    let tip = to_y - down * (geometry.bar / 2 + 2);
-    let gutter = start + down * (geometry.pitch - geometry.bar) * (3 + write as i32 % 2 * 2) / 14;
-    let (last_leg, head) = match (direct, side) {
-        (None, Some(_)) => (format!("V{to_y}H{}", read_start - 7), format!("M{} {to_y}l-8-4.5v9z", read_start - 1)),
-        _ => (format!("V{}", tip - down * 7), format!("M{to_x} {tip}l-4.5 {}h9z", -down * 9)),
-    };
-    (down != 0).then(|| {
-        html! {
-            <g {class}>
-                { path("", format!("M{from_x} {start}V{gutter}H{to_x}{last_leg}")) }
-                { path("arrow-head", head) }
-            </g>
-        }
-    })
-}
-
 /// Draws the linearization points, or the positions in a sequential order.
-fn numbers(scene: &Scene) -> Vec<Html> {
+fn numbers(scene: &HistoryScene) -> Vec<Html> {
     let geometry = &scene.geometry;
     let is_long = scene.history.is_long();
     let marks = match scene.assessment.map(|it| (it.model, &it.evidence)) {
@@ -327,34 +367,47 @@ fn numbers(scene: &Scene) -> Vec<Html> {
 }
 
 /// Draws the footer, and in a figure the verdict.
-fn notes(scene: &Scene) -> Vec<Html> {
-    let history = scene.history;
+fn notes(scene: &HistoryScene) -> Vec<Html> {
     let [width, height] = scene.geometry.size;
-    let x = if scene.is_narrow { 3 } else { 14 };
-    let n_pending = history.ops.iter().filter(|op| op.is_timed_out() && op.end < scene.geometry.window.from).count();
-    let key = match n_pending {
-        0 if history.is_long() && history.ops.iter().any(|op| op.is_timed_out()) => {
-            format!("?: timed out. Keys start as {}.", history.initial)
-        }
-        0 if history.is_long() || !history.is_timed => format!("Keys start as {}.", history.initial),
-        0 if history.ops.iter().any(|op| op.kind == OpKind::Cas) => {
-            if scene.is_narrow {
-                format!("CAS: compare-and-set. Start: {}.", history.initial)
-            } else {
-                format!("CAS(x)a→b finds a in x and sets it to b. Keys start as {}.", history.initial)
-            }
-        }
-        0 if scene.is_narrow => format!("W: write. R: read. Keys start as {}.", history.initial),
-        0 => format!("W(x)1 writes 1 to x. R(x)0 is a read that returned 0. Keys start as {}.", history.initial),
-        n => format!("{} may still take effect", pluralise(n, "earlier timeout")),
-    };
-    let axis = if history.is_timed { "time →" } else { "no times: program order only" };
-    let mut notes =
-        vec![text("start soft", [x, height - 7], 15, key), text("axis-end soft", [width - 8, height - 7], 15, axis)];
-    if let Some(assessment) = scene.assessment.filter(|_| !scene.is_interactive) {
+    let x = text_margin(scene);
+    let axis = if scene.history.is_timed { "time →" } else { "no times: program order only" };
+    let mut notes = vec![
+        text("start soft", [x, height - 7], 15, legend(scene)),
+        text("axis-end soft", [width - 8, height - 7], 15, axis),
+    ];
+
+    if !scene.is_interactive
+        && let Some(assessment) = scene.assessment
+    {
         let class =
             if assessment.conflict().is_some() { "start figure-verdict forbids" } else { "start figure-verdict" };
-        notes.push(label(class, [x, 20], strings::caption(history, assessment, assessment.model).0));
+        let (verdict, _) = strings::caption(scene.history, assessment, assessment.model);
+        notes.push(label(class, [x, 20], verdict));
     }
     notes
+}
+
+/// Returns the footer's text: the timeouts before the window if there are any, and otherwise a key to the notation.
+fn legend(scene: &HistoryScene) -> String {
+    let history = scene.history;
+    let n_pending = history.ops.iter().filter(|op| op.is_timed_out() && op.end < scene.geometry.window.from).count();
+    if n_pending > 0 {
+        return format!("{} may still take effect", pluralise(n_pending, "earlier timeout"));
+    }
+
+    let initial = &history.initial;
+    if history.is_long() && history.ops.iter().any(Op::is_timed_out) {
+        return format!("?: timed out. Keys start as {initial}.");
+    }
+    if history.is_long() || !history.is_timed {
+        return format!("Keys start as {initial}.");
+    }
+
+    let has_cas = history.ops.iter().any(|op| op.kind == OpKind::Cas);
+    match (has_cas, scene.is_narrow) {
+        (true, true) => format!("CAS: compare-and-set. Start: {initial}."),
+        (true, false) => format!("CAS(x)a→b finds a in x and sets it to b. Keys start as {initial}."),
+        (false, true) => format!("W: write. R: read. Keys start as {initial}."),
+        (false, false) => format!("W(x)1 writes 1 to x. R(x)0 is a read that returned 0. Keys start as {initial}."),
+    }
 }

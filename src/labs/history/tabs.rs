@@ -107,40 +107,66 @@ fn random_history() -> History {
 
 /// Renders where the history came from, and the buttons that replace it.
 pub fn render_play(HistoryTabProps { session, can_go_back, .. }: &HistoryTabProps) -> Html {
-    let config = &session.config;
-    let replace = |make: fn(&Rc<History>) -> History| {
-        let session = session.clone();
-        let change = move |config: &mut HistoryConfig| config.set_history(make(&config.history).into());
-        (!session.access.locks("h")).then(|| Callback::from(move |()| session.change(false, change)))
-    };
-    let clear = replace(|_| History { ops: Vec::new(), ..Rc::unwrap_or_clone(HistoryConfig::default().history) });
-    let origin = match (&config.origin, content::lab(&config.from)) {
-        (Some(origin), _) => hint(*origin),
-        (None, Some(lab)) => {
-            let back = if *can_go_back {
-                action_button("plain", "Back to the run", Some(Callback::from(|()| browser::go_back())))
-            } else {
-                html! { <Link to={Route::Lab(lab)}>{ "Open that lab" }</Link> }
-            };
-            html! { <p class="hint">{ format!("A history from the lab “{}”. ", lab.title) }{ back }</p> }
-        }
-        (None, None) => placeholder(),
-    };
+    let random = replace_history(session, random_history);
+    let clear = replace_history(session, empty_history);
     html! {
         <>
-            <div class="history-origin" data-announce="">{ origin }</div>
+            <div class="history-origin" data-announce="">{ origin(&session.config, *can_go_back) }</div>
             <div class="moves">
-                { action_button("primary", "Draw a random history", replace(|_| random_history())) }
+                { action_button("primary", "Draw a random history", random) }
                 { action_button("plain", "Clear", clear) }
             </div>
         </>
     }
 }
 
+fn empty_history() -> History {
+    History { ops: Vec::new(), ..Rc::unwrap_or_clone(HistoryConfig::default().history) }
+}
+
+/// Returns the handler of a button that replaces the history, or `None` if the history is locked.
+fn replace_history(session: &Session<HistoryConfig>, make: fn() -> History) -> Option<Callback<()>> {
+    if session.access.locks("h") {
+        return None;
+    }
+
+    let session = session.clone();
+    Some(Callback::from(move |()| session.change(false, move |config| config.set_history(make().into()))))
+}
+
+fn origin(config: &HistoryConfig, can_go_back: bool) -> Html {
+    if let Some(origin) = config.origin {
+        return hint(origin);
+    }
+    let Some(lab) = content::lab(&config.from) else { return placeholder() };
+
+    let back = if can_go_back {
+        action_button("plain", "Back to the run", Some(Callback::from(|()| browser::go_back())))
+    } else {
+        html! { <Link to={Route::Lab(lab)}>{ "Open that lab" }</Link> }
+    };
+    html! { <p class="hint">{ format!("A history from the lab “{}”. ", lab.title) }{ back }</p> }
+}
+
 /// Renders the history as editable text.
 pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Html {
     let Some(text) = notation(&session.config.history, "\n") else { return hint(strings::NO_NOTATION) };
-    let history = &session.config.history;
+
+    let editor = session.clone();
+    let on_input = Callback::from(move |InputValue { text, is_gesture }| {
+        // One line, so that the operations get no line numbers.
+        if let Ok(history) = parse_history(&text.replace('\n', ";")) {
+            editor.change(is_gesture, move |config| config.set_history(history.into()));
+        }
+    });
+    let canonical = |text: &str| parse_history(text).map(|history| history.to_text("\n"));
+    let field = notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input);
+
+    html! { <>{ lockable("h", field) }{ times_button(session) }</> }
+}
+
+/// Renders the button that removes the history's times, or adopts those at which it is drawn.
+fn times_button(session: &Session<HistoryConfig>) -> Html {
     let editor = session.clone();
     let toggle_times = Callback::from(move |()| {
         editor.change(false, |config| {
@@ -148,19 +174,9 @@ pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Htm
             config.set_history(History { is_timed: !config.history.is_timed, ..drawn }.into());
         });
     });
+
+    let history = &session.config.history;
     let name = if history.is_timed { "Remove the times" } else { "Use the times as drawn" };
-    let times = action_button(
-        "plain",
-        name,
-        (edit::is_editable(history) && !session.access.locks("h")).then_some(toggle_times),
-    );
-    let session = session.clone();
-    let on_input = Callback::from(move |InputValue { text, is_gesture }| {
-        // One line, so that the operations get no line numbers.
-        if let Ok(history) = parse_history(&text.replace('\n', ";")) {
-            session.change(is_gesture, move |config| config.set_history(history.into()));
-        }
-    });
-    let canonical = |text: &str| parse_history(text).map(|history| history.to_text("\n"));
-    html! { <>{ lockable("h", notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input)) }{ times }</> }
+    let can_edit = edit::is_editable(history) && !session.access.locks("h");
+    action_button("plain", name, can_edit.then_some(toggle_times))
 }

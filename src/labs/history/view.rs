@@ -1,6 +1,6 @@
 //! Page component of the consistency models lab.
 
-use faultline_model::consistency::{QUICK_BUDGET, assess_short};
+use faultline_model::consistency::{Model, QUICK_BUDGET, assess_short};
 use web_sys::File;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use crate::lab_kit::frame::PageSlots;
 use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::cues::use_on_cue;
-use crate::lab_kit::page_state::session::use_session;
+use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::platform::browser;
 use crate::platform::navigation::{NavigationKind, use_site};
@@ -42,6 +42,9 @@ lazy_rest! {
     });
 }
 
+/// `Some` while the panel for opening a history is shown, with the file that was dropped.
+type Opening = Option<Option<File>>;
+
 /// The lab's root component.
 #[component]
 pub fn HistoryLab() -> Html {
@@ -50,82 +53,55 @@ pub fn HistoryLab() -> Html {
     let layout = use_layout(&session);
     let config = &session.config;
     let is_asking = layout.is_asking();
+    let shows_verdicts = config.shows_verdicts && !is_asking;
+
     let history = (*use_memo(config.history.clone(), view_model::drawn)).clone();
     let judged = view_model::judged(&config.history, &history).clone();
-    let is_judged = config.shows_verdicts && !is_asking && !history.is_long();
+    let is_judged = shows_verdicts && !history.is_long();
     let assessment = use_memo((judged.clone(), config.model, is_judged), |(history, model, is_judged)| {
         is_judged.then(|| assess_short(history, *model, QUICK_BUDGET).into())
     });
-    // `Some` while the panel for opening a history is shown, with the file that was dropped.
-    let opening = use_state(|| None::<Option<File>>);
+
+    let opening = use_state(Opening::default);
     let close = opening.setter();
     use_on_cue(&session, move || close.set(None));
     let arrival = use_state(|| (site.navigation_kind == NavigationKind::Link).then_some(site.navigation_id));
     let rest = use_rest(&REST, &layout);
 
+    // A long history is not judged at once, but by a search that reports back.
+    let checked = use_state(|| None::<long::Checked>);
+    let is_searched = shows_verdicts && history.is_long();
+    let found = (*checked).clone().filter(|(history, _)| is_searched && *history == judged);
+    let search_props = long::SearchProps { history: judged.clone(), checked: checked.setter() };
+    let search = if history.is_long() { rest.require().map(|rest| (rest.long_search)(&search_props)) } else { None };
+
     let on_open = session.access.can_replace_scene.then(|| {
         let opening = opening.setter();
         Callback::from(move |file: Option<File>| opening.set(Some(file)))
     });
-    let on_close = {
-        let session = session.clone();
-        let opening = opening.setter();
-        Callback::from(move |opened: Option<HistoryConfig>| {
-            opening.set(None);
-            browser::focus(".open-history");
-            if let Some(config) = opened {
-                session.play(config);
-            }
-        })
-    };
-    let checked = use_state(|| None::<long::Checked>);
-    let is_searched = history.is_long() && config.shows_verdicts && !is_asking;
-    let found = (*checked).clone().filter(|(history, _)| is_searched && *history == judged);
-    let search_props = long::SearchProps { history: judged.clone(), checked: checked.setter() };
-    let search = if history.is_long() { rest.require().map(|rest| (rest.long_search)(&search_props)) } else { None };
     let mut sheet = use_sheet(&SheetProps {
         session: session.clone(),
         assessment: (*assessment).clone().or(found.map(|(_, assessment)| assessment)),
-        status: if is_searched {
-            "The verdict appears when the search has finished."
-        } else if is_asking {
-            "The verdicts appear when you have answered."
-        } else {
-            "The verdicts are hidden. Settings can show them."
-        },
+        status: status(is_searched, is_asking),
         is_asking,
         is_narrow: layout.viewport.is_narrow,
-        open_button: action_button(
-            "plain open-history",
-            "Open a history",
-            on_open.as_ref().filter(|_| !is_asking).map(|it| it.reform(|()| None)),
-        ),
+        open_button: open_button(if is_asking { None } else { on_open.as_ref() }),
         history,
         judged,
     });
-    let ondrop = Callback::from(move |event: DragEvent| {
-        event.prevent_default();
-        let file = event.data_transfer().and_then(|transfer| transfer.files()?.get(0));
-        file.zip(on_open.as_ref()).into_iter().for_each(|(file, on_open)| on_open.emit(Some(file)));
-    });
+
+    let on_close = on_opener_closed(session.clone(), opening.setter());
     let opener =
         (*opening).clone().and_then(|dropped| Some((rest.require()?.opener)(&OpenerProps { dropped, on_close })));
-    let picture = html! {
-        <div class="history-drop" {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
-            <div>{ opener.unwrap_or_else(placeholder) }</div>
-            { sheet.picture }
-        </div>
-    };
+    let picture = drop_zone(sheet.picture, opener, on_open);
+
     let can_go_back = *arrival == Some(site.navigation_id);
     let props = HistoryTabProps { session: session.clone(), layout: layout.clone(), can_go_back };
-    let text = strings::model_text(config.model);
     if !is_asking {
         sheet.controls.settings = rest.get().map_or_else(placeholder, |rest| (rest.notation)(&props));
-        let definition = definition(config.model.name(), text.definition, text.source);
-        let help = sheet.controls.working.take();
-        sheet.controls.working =
-            Some(html! { <>{ definition }{ hint(strings::in_partition(config.model)) }{ for help }</> });
+        sheet.controls.working = Some(working(config.model, sheet.controls.working.take()));
     }
+
     let play = if layout.mode == Mode::Play { rest.require().map(|rest| play_parts(rest, &props)) } else { None };
     let page = PageSlots {
         class: "history editor-lab simulated",
@@ -138,6 +114,61 @@ pub fn HistoryLab() -> Html {
         ..sheet
     };
     layout.view(&session, page)
+}
+
+/// Returns the caption for when there is no verdict to show.
+fn status(is_searched: bool, is_asking: bool) -> &'static str {
+    if is_searched {
+        "The verdict appears when the search has finished."
+    } else if is_asking {
+        "The verdicts appear when you have answered."
+    } else {
+        "The verdicts are hidden. Settings can show them."
+    }
+}
+
+fn open_button(on_open: Option<&Callback<Option<File>>>) -> Html {
+    action_button("plain open-history", "Open a history", on_open.map(|on_open| on_open.reform(|()| None)))
+}
+
+/// Returns the handler that hides the opener, and plays the history that it has opened, if any.
+fn on_opener_closed(
+    session: Session<HistoryConfig>,
+    opening: UseStateSetter<Opening>,
+) -> Callback<Option<HistoryConfig>> {
+    Callback::from(move |opened| {
+        opening.set(None);
+        browser::focus(".open-history");
+        if let Some(config) = opened {
+            session.play(config);
+        }
+    })
+}
+
+/// Renders the opener and the picture in an area on which a file can be dropped.
+fn drop_zone(picture: Html, opener: Option<Html>, on_open: Option<Callback<Option<File>>>) -> Html {
+    let ondrop = Callback::from(move |event: DragEvent| {
+        event.prevent_default();
+        if let Some(file) = event.data_transfer().and_then(|transfer| transfer.files()?.get(0))
+            && let Some(on_open) = &on_open
+        {
+            on_open.emit(Some(file));
+        }
+    });
+
+    html! {
+        <div class="history-drop" {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
+            <div>{ opener.unwrap_or_else(placeholder) }</div>
+            { picture }
+        </div>
+    }
+}
+
+/// Renders the model's definition and its availability in a partition, above the sheet's `help`.
+fn working(model: Model, help: Option<Html>) -> Html {
+    let text = strings::model_text(model);
+    let definition = definition(model.name(), text.definition, text.source);
+    html! { <>{ definition }{ hint(strings::in_partition(model)) }{ for help }</> }
 }
 
 /// Renders what follows the lab's sentence in Play: the file that has been opened, if any, and the examples.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::consistency::{Assessment, Conflict, Evidence, History, POINTS_PER_TICK};
+use faultline_model::consistency::{Assessment, Conflict, Evidence, History, Model, Op, POINTS_PER_TICK};
 
 /// The width of the picture in ticks is a multiple of this, and at least twice as much.
 const TICK_STEP: u32 = 8;
@@ -14,6 +14,9 @@ const LANES_MAX: usize = 7;
 /// The height of the value strip and the footer.
 const FOOTER: i32 = 52;
 
+/// The length of the bar of an operation that has no times, or no response.
+const DEFAULT_BAR_TICKS: u32 = 3;
+
 /// Returns the tick at which the picture ends.
 pub fn last_tick(history: &History) -> u32 {
     history.end().next_multiple_of(TICK_STEP).max(2 * TICK_STEP)
@@ -22,27 +25,39 @@ pub fn last_tick(history: &History) -> u32 {
 /// Returns the history with the times at which it is drawn.
 pub fn drawn(original: &Rc<History>) -> Rc<History> {
     let mut history = History::clone(original);
-    let n = original.ops.len();
+    let n_ops = history.ops.len() as u32;
     if !history.is_timed {
-        for op in 0..n {
-            let previous =
-                op.checked_sub(1).map(|op| &history.ops[op]).filter(|it| it.client == history.ops[op].client);
-            let start = previous.map_or(0, |previous| previous.end + 1);
-            history.ops[op].start = start;
-            history.ops[op].end = start + 3;
-        }
+        line_up(&mut history);
     } else if history.has_instantaneous_ops() {
         history.spread();
-    } else if history.is_long() || history.end() > (4 * n as u32).next_multiple_of(TICK_STEP).max(UNSCROLLED_MAX) {
+    } else if history.is_long() || history.end() > (4 * n_ops).next_multiple_of(TICK_STEP).max(UNSCROLLED_MAX) {
         history.compact();
     }
-    // An operation without a response gets a short bar.
-    for op in (0..n).rev() {
-        let next = history.ops.get(op + 1).filter(|next| next.client == history.ops[op].client).map(|next| next.start);
-        let op = &mut history.ops[op];
-        op.end = if op.end > op.start { op.end } else { next.unwrap_or(u32::MAX).min(op.start + 3) };
-    }
+    give_missing_bars(&mut history);
+
     if history == **original { original.clone() } else { history.into() }
+}
+
+/// Lays each client's operations one after another, from tick 0.
+fn line_up(history: &mut History) {
+    for op in 0..history.ops.len() {
+        let previous = op.checked_sub(1).map(|op| &history.ops[op]).filter(|it| it.client == history.ops[op].client);
+        let start = previous.map_or(0, |previous| previous.end + 1);
+        history.ops[op].start = start;
+        history.ops[op].end = start + DEFAULT_BAR_TICKS;
+    }
+}
+
+/// Gives a short bar to each operation without a response.
+fn give_missing_bars(history: &mut History) {
+    for op in (0..history.ops.len()).rev() {
+        let next = history.ops.get(op + 1).filter(|next| next.client == history.ops[op].client);
+        let next_start = next.map_or(u32::MAX, |next| next.start);
+        let op = &mut history.ops[op];
+        if op.end <= op.start {
+            op.end = next_start.min(op.start + DEFAULT_BAR_TICKS);
+        }
+    }
 }
 
 /// Returns the history to check: the drawn one, unless drawing has had to order operations with equal times.
@@ -61,13 +76,21 @@ impl Window {
     /// Shows the whole history if it fits, and otherwise its conflict or its beginning.
     pub fn initial(history: &History, assessment: Option<&Assessment>, is_narrow: bool) -> Window {
         let total = last_tick(history);
-        let Some(conflict) = assessment.and_then(Assessment::conflict).filter(|_| total > UNSCROLLED_MAX) else {
-            return Window { from: 0, span: if total > UNSCROLLED_MAX { 2 * TICK_STEP } else { total } };
+        if total <= UNSCROLLED_MAX {
+            return Window { from: 0, span: total };
+        }
+        let Some(conflict) = assessment.and_then(Assessment::conflict) else {
+            return Window { from: 0, span: 2 * TICK_STEP };
         };
+
         let start = conflict.ops.iter().map(|op| history.ops[*op].start).min().unwrap_or_default();
         let end = history.ops[conflict.culprit].end + 2;
-        let span = (end + 2).saturating_sub(start).max(2 * TICK_STEP).min(if is_narrow { UNSCROLLED_MAX } else { 40 });
-        Window::around(((start + end) / 2).max(end.saturating_sub(span / 2)), span, total)
+        let span_max = if is_narrow { UNSCROLLED_MAX } else { 40 };
+        let span = (end + 2).saturating_sub(start).max(2 * TICK_STEP).min(span_max);
+
+        // If the conflict does not fit, its end stays in view.
+        let middle = ((start + end) / 2).max(end.saturating_sub(span / 2));
+        Window::around(middle, span, total)
     }
 
     pub fn whole(history: &History) -> Window {
@@ -105,6 +128,27 @@ pub struct Geometry {
 }
 
 impl Geometry {
+    fn new(window: Window, n_rows: usize, is_long: bool, is_narrow: bool, is_interactive: bool) -> Geometry {
+        let n_rows = n_rows.max(2) as i32;
+        let header = if is_interactive { 6 } else { 34 };
+        let height = match (is_narrow, is_interactive) {
+            (false, true) => (n_rows * 18 + FOOTER + header).max(320),
+            (true, _) => n_rows * if is_long { 30 } else { 48 } + FOOTER + header,
+            (false, false) => n_rows * 66 + FOOTER + header,
+        };
+
+        let room_for_rows = height - FOOTER - header;
+        let pitch = (room_for_rows / n_rows).min(96);
+        let top = header + (room_for_rows - pitch * n_rows) / 2;
+        let gutter = if is_long || pitch < 44 { 4 } else { 16 };
+        let bar = (pitch - gutter).min(if is_narrow { 32 } else { 38 });
+
+        let width = if is_narrow { 360 } else { 606 };
+        let left = if is_narrow { 42 } else { 66 };
+        let right = width - if is_narrow { 8 } else { 16 };
+        Geometry { size: [width, height], window, left, right, top, pitch, bar }
+    }
+
     /// Returns the position of an instant in units of 1 / [`POINTS_PER_TICK`], limited to the window.
     pub fn x_of_point(&self, point: u64) -> i32 {
         let [from, span] = [self.window.from, self.window.span].map(|ticks| u64::from(ticks) * POINTS_PER_TICK);
@@ -137,7 +181,7 @@ impl Geometry {
 }
 
 /// A history as it is drawn.
-pub struct Scene<'a> {
+pub struct HistoryScene<'a> {
     pub history: &'a History,
     /// `None` while the verdicts are hidden or unknown.
     pub assessment: Option<&'a Assessment>,
@@ -153,49 +197,21 @@ pub struct Scene<'a> {
     pub is_interactive: bool,
 }
 
-impl<'a> Scene<'a> {
+impl<'a> HistoryScene<'a> {
     pub fn new(
         history: &'a History,
         assessment: Option<&'a Assessment>,
         window: Window,
         is_narrow: bool,
         is_interactive: bool,
-    ) -> Scene<'a> {
-        let orders = match assessment.map(|it| (it.model as usize, &it.evidence)) {
-            Some((0, Evidence::Order(order))) => std::slice::from_ref(order),
-            Some((_, Evidence::KeyOrders(orders))) => orders,
-            _ => &[],
-        };
-        let with_points = |order: &Vec<usize>| order.iter().copied().zip(history.linearization_points(order)).collect();
-        let is_in_view = |op: &usize| {
-            history.ops[*op].start < window.to() && history.ops[*op].end >= window.from + 1.min(window.from)
-        };
-        let in_view: Vec<usize> = (0..history.ops.len()).filter(is_in_view).collect();
+    ) -> HistoryScene<'a> {
+        let is_in_view = |op: &Op| op.start < window.to() && op.end >= window.from + 1.min(window.from);
+        let in_view: Vec<usize> = (0..history.ops.len()).filter(|op| is_in_view(&history.ops[*op])).collect();
         let (rows, shown) = assign_rows(history, &in_view, assessment.and_then(Assessment::conflict));
-        let n_rows = rows.len().max(2) as i32;
-        let header = if is_interactive { 6 } else { 34 };
-        let height = match (is_narrow, is_interactive) {
-            (false, true) => (n_rows * 18 + FOOTER + header).max(320),
-            (true, _) => n_rows * if history.is_long() { 30 } else { 48 } + FOOTER + header,
-            (false, false) => n_rows * 66 + FOOTER + header,
-        };
-        let (width, left, margin) = if is_narrow { (360, 42, 8) } else { (606, 66, 16) };
-        let pitch = ((height - FOOTER - header) / n_rows).min(96);
-        let geometry = Geometry {
-            size: [width, height],
-            window,
-            left,
-            right: width - margin,
-            top: header + (height - FOOTER - header - pitch * n_rows) / 2,
-            pitch,
-            bar: (pitch - if history.is_long() || pitch < 44 { 4 } else { 16 }).min(if is_narrow { 32 } else { 38 }),
-        };
-        // Operations with equal times are drawn in one order, and may take effect in another.
-        let is_on_bar = |&(op, at): &(usize, u64)| {
-            history.ops[op].is_timed_out() || at <= u64::from(history.ops[op].end) * POINTS_PER_TICK
-        };
-        let points = orders.iter().map(with_points).filter(|points: &Vec<_>| points.iter().all(is_on_bar)).collect();
-        Scene { history, assessment, geometry, rows, shown, points, is_narrow, is_interactive }
+
+        let geometry = Geometry::new(window, rows.len(), history.is_long(), is_narrow, is_interactive);
+        let points = linearization_points(history, assessment);
+        HistoryScene { history, assessment, geometry, rows, shown, points, is_narrow, is_interactive }
     }
 
     pub fn conflict(&self) -> Option<&'a Conflict> {
@@ -208,12 +224,46 @@ impl<'a> Scene<'a> {
     }
 }
 
+/// Returns the linearization points of each order in the witness that can be drawn.
+fn linearization_points(history: &History, assessment: Option<&Assessment>) -> Vec<Vec<(usize, u64)>> {
+    let orders = match assessment.map(|it| (it.model, &it.evidence)) {
+        Some((Model::Linearizable, Evidence::Order(order))) => std::slice::from_ref(order),
+        Some((_, Evidence::KeyOrders(orders))) => orders,
+        _ => &[],
+    };
+    let with_points = |order: &Vec<usize>| order.iter().copied().zip(history.linearization_points(order)).collect();
+
+    // Operations with equal times are drawn in one order, and may take effect in another.
+    let is_on_bar = |&(op, at): &(usize, u64)| {
+        history.ops[op].is_timed_out() || at <= u64::from(history.ops[op].end) * POINTS_PER_TICK
+    };
+    orders.iter().map(with_points).filter(|points: &Vec<_>| points.iter().all(is_on_bar)).collect()
+}
+
 /// Returns the rows' clients, and each operation in view with its row.
 fn assign_rows(
     history: &History,
     in_view: &[usize],
     conflict: Option<&Conflict>,
 ) -> (Vec<Option<usize>>, Vec<(usize, usize)>) {
+    let mut rows = own_rows(history, in_view, conflict);
+    let mut shown = Vec::new();
+    for &index in in_view {
+        let op = &history.ops[index];
+        let own = rows.iter().position(|row| *row == Some(op.client));
+        let shared = || (0..rows.len()).find(|row| rows[*row].is_none() && has_room(history, &shown, *row, op));
+        let row = own.or_else(shared).unwrap_or(rows.len());
+
+        if row == rows.len() {
+            rows.push(None);
+        }
+        shown.push((index, row));
+    }
+    (rows, shown)
+}
+
+/// Returns the clients that have a row to themselves: all if they fit, else those in view, else those in the conflict.
+fn own_rows(history: &History, in_view: &[usize], conflict: Option<&Conflict>) -> Vec<Option<usize>> {
     let client = |op: &usize| Some(history.ops[*op].client);
     let mut rows: Vec<_> = (0..history.clients.len()).map(Some).collect();
     if rows.len() > LANES_MAX {
@@ -225,21 +275,13 @@ fn assign_rows(
         rows = in_view.iter().filter(is_involved).map(client).collect();
         rows.dedup();
     }
-    let mut shown: Vec<(usize, usize)> = Vec::new();
-    for &index in in_view {
-        let op = &history.ops[index];
-        let is_free = |row: usize| {
-            let mut others =
-                shown.iter().filter(|(_, other_row)| *other_row == row).map(|(other, _)| &history.ops[*other]);
-            others.all(|other| other.end < op.start || op.end < other.start)
-        };
-        let own = rows.iter().position(|row| *row == Some(op.client));
-        let row =
-            own.or_else(|| (0..rows.len()).find(|row| rows[*row].is_none() && is_free(*row))).unwrap_or(rows.len());
-        rows.resize(rows.len().max(row + 1), None);
-        shown.push((index, row));
-    }
-    (rows, shown)
+    rows
+}
+
+/// Returns whether `op` touches none of the operations that are `shown` in `row`.
+fn has_room(history: &History, shown: &[(usize, usize)], row: usize, op: &Op) -> bool {
+    let mut others = shown.iter().filter(|(_, other_row)| *other_row == row).map(|(other, _)| &history.ops[*other]);
+    others.all(|other| other.end < op.start || op.end < other.start)
 }
 
 #[cfg(test)]
@@ -267,7 +309,7 @@ mod tests {
         let assessment = assess(judged(&original, &history), Model::Linearizable, QUICK_BUDGET);
         assert!(history.ops.iter().all(|op| op.start < op.end) && assessment.conflict().is_none());
         assert!(
-            Scene::new(&history, Some(&assessment), Window::initial(&history, None, false), false, true)
+            HistoryScene::new(&history, Some(&assessment), Window::initial(&history, None, false), false, true)
                 .points
                 .is_empty()
         );
@@ -278,7 +320,7 @@ mod tests {
         let history = drawn(&long_history(1, 5_000, true).into());
         let assessment = assess(&history, Model::Linearizable, QUICK_BUDGET);
         let window = Window::initial(&history, Some(&assessment), false);
-        let scene = Scene::new(&history, Some(&assessment), window, false, true);
+        let scene = HistoryScene::new(&history, Some(&assessment), window, false, true);
         assert!(window.from > 0 && scene.conflict().unwrap().ops.iter().all(|op| scene.y(*op).is_some()));
     }
 
@@ -286,7 +328,7 @@ mod tests {
     fn many_clients_share_rows_without_overlap() {
         let text: String = (0..12).map(|nth| format!("P{nth}: R(x)0@{nth}..{};", nth + 2)).collect();
         let history: History = text.parse().unwrap();
-        let scene = Scene::new(&history, None, Window::initial(&history, None, false), false, true);
+        let scene = HistoryScene::new(&history, None, Window::initial(&history, None, false), false, true);
         assert_eq!((scene.rows, scene.shown.len()), (vec![None; 3], 12));
     }
 }

@@ -1,10 +1,12 @@
 //! Challenge conditions of the logical clocks lab.
 
-use faultline_model::logical_time::{DeliveryOrder, Diagram, Relation, Timestamp, is_message_name, is_process_name};
+use faultline_model::logical_time::{
+    DeliveryOrder, Diagram, Event, Relation, Timestamp, is_message_name, is_process_name,
+};
 
 use super::settings::{ClocksConfig, View};
 use super::strings;
-use super::view_model::Scene;
+use super::view_model::DiagramScene;
 use crate::lab_kit::goals::values::{challenge_start, whole};
 use crate::lab_kit::goals::{Condition, Table};
 use crate::ui::format::join_words;
@@ -12,62 +14,75 @@ use crate::ui::format::join_words;
 /// Returns the lab's table of goal measures.
 pub fn measures() -> Table<ClocksConfig> {
     let mut table = Table::<ClocksConfig>::default();
+    add_causality_measures(&mut table);
+    add_cut_measures(&mut table);
+    add_broadcast_measures(&mut table);
+    add_edit_limits(&mut table);
+    table
+}
 
+fn add_causality_measures(table: &mut Table<ClocksConfig>) {
     table.parsed("happens_before", "A C", parse_processes, |config, _, [a, b]| {
-        let scene = Scene::new(config, true);
+        let scene = DiagramScene::new(config, true);
         let stamps = first_stamp(&scene, &a).zip(last_stamp(&scene, &b));
         let is_met = stamps.is_some_and(|(a, b)| a.relation_to(b) == Relation::Before);
         Condition::new(format!("{a}’s first event happens before {b}’s last"), is_met)
     });
     table.parsed("no_message", "A C", parse_processes, |config, _, [a, b]| {
-        let is_met = !has_message_between(Scene::new(config, true).diagram, &a, &b);
+        let is_met = !has_message_between(DiagramScene::new(config, true).diagram, &a, &b);
         Condition::new(format!("No message goes between {a} and {b}"), is_met)
     });
     table.parsed("concurrent", "A C", parse_processes, |config, _, [a, b]| {
-        let scene = Scene::new(config, true);
+        let scene = DiagramScene::new(config, true);
         let stamps = last_stamp(&scene, &a).zip(last_stamp(&scene, &b));
         let is_met = stamps.is_some_and(|(a, b)| a.relation_to(b) == Relation::Concurrent);
         Condition::new(format!("The last events of {a} and {b} are concurrent"), is_met)
     });
     table.parsed("lamport_gap", "A C 4", parse_gap, |config, _, ([a, b], gap)| {
-        let scene = Scene::new(config, true);
+        let scene = DiagramScene::new(config, true);
         let stamps = last_stamp(&scene, &a).zip(last_stamp(&scene, &b));
         let is_met = stamps.is_some_and(|(a, b)| b.lamport.checked_sub(a.lamport) == Some(gap));
         Condition::new(format!("{a}’s last Lamport timestamp is {gap} less than {b}’s"), is_met)
     });
     table.parsed("vector", "2 3 2", parse_vector, |config, _, vector| {
-        let is_met = Scene::new(config, true).stamps.iter().any(|stamp| stamp.vector == vector);
+        let is_met = DiagramScene::new(config, true).stamps.iter().any(|stamp| stamp.vector == vector);
         Condition::new(format!("An event has the timestamp {}", strings::vector(&vector)), is_met)
     });
+}
 
+fn add_cut_measures(table: &mut Table<ClocksConfig>) {
     table.flag("consistent_cut", "yes", |config, _| {
-        let is_met = config.view == View::Cut && Scene::new(config, true).crossings.is_consistent();
+        let is_met = config.view == View::Cut && DiagramScene::new(config, true).crossings.is_consistent();
         Condition::new("The cut is consistent", is_met)
     });
     table.parsed("in_transit", "m3 m4", parse_messages, |config, _, messages| {
-        let scene = Scene::new(config, true);
+        let scene = DiagramScene::new(config, true);
         let in_transit = &scene.crossings.in_transit;
         let is_met = messages.iter().all(|name| in_transit.iter().any(|event| scene.message(*event) == name.as_str()));
         Condition::new(format!("{} are in transit", join_words(&messages, "and")), is_met)
     });
+}
 
+fn add_broadcast_measures(table: &mut Table<ClocksConfig>) {
     table.flag("order", "fifo", |config, _| {
         Condition::new("Messages are delivered in FIFO order", config.order == DeliveryOrder::Fifo)
     });
     table.flag("causal_but_not_total", "yes", |config, _| {
-        let differs = Scene::new(config, true).run.as_ref().is_some_and(|run| run.against_total.is_some());
+        let differs = DiagramScene::new(config, true).run.as_ref().is_some_and(|run| run.against_total.is_some());
         let is_met = config.order == DeliveryOrder::Causal && differs;
         Condition::new("Under causal order, two processes deliver in different orders", is_met)
     });
+}
 
+/// Adds the measures that limit how the diagram may differ from a challenge's start.
+fn add_edit_limits(table: &mut Table<ClocksConfig>) {
     table.parsed("only_times", "far-apart-yet-concurrent", challenge_start::<ClocksConfig>, |config, _, start| {
-        let is_met = is_reordering(start.diagram(), Scene::new(config, true).diagram);
+        let is_met = is_reordering(start.diagram(), DiagramScene::new(config, true).diagram);
         Condition::new("Events have only moved along their lines", is_met)
     });
     table.parsed("only_cut", "two-in-transit", challenge_start::<ClocksConfig>, |config, _, start| {
-        Condition::new("Only the cut has changed", Scene::new(config, true).diagram == &**start.diagram())
+        Condition::new("Only the cut has changed", DiagramScene::new(config, true).diagram == &**start.diagram())
     });
-    table
 }
 
 /// Parses the names of two processes. The diagram may lack them, because the student can add them.
@@ -100,11 +115,11 @@ fn process(diagram: &Diagram, name: &str) -> Option<usize> {
     (0..diagram.processes().len()).find(|process| diagram.process_name(*process) == name)
 }
 
-fn first_stamp<'a>(scene: &'a Scene, name: &str) -> Option<&'a Timestamp> {
+fn first_stamp<'a>(scene: &'a DiagramScene, name: &str) -> Option<&'a Timestamp> {
     scene.stamps.get(scene.diagram.lane(process(scene.diagram, name)?).next()?)
 }
 
-fn last_stamp<'a>(scene: &'a Scene, name: &str) -> Option<&'a Timestamp> {
+fn last_stamp<'a>(scene: &'a DiagramScene, name: &str) -> Option<&'a Timestamp> {
     scene.stamps.get(scene.diagram.lane(process(scene.diagram, name)?).next_back()?)
 }
 
@@ -115,17 +130,13 @@ fn has_message_between(diagram: &Diagram, a: &str, b: &str) -> bool {
 
 /// Returns whether each process has the same events in both diagrams, at whatever ticks.
 fn is_reordering(a: &Diagram, b: &Diagram) -> bool {
-    let is_as_frequent = |event: &faultline_model::logical_time::Event| {
-        let count = |diagram: &Diagram| {
-            diagram
-                .events()
-                .iter()
-                .filter(|it| (it.process, it.kind, &it.message) == (event.process, event.kind, &event.message))
-                .count()
-        };
-        count(a) == count(b)
-    };
-    a.events().iter().chain(b.events()).all(is_as_frequent)
+    a.events().iter().chain(b.events()).all(|event| count_alike(a, event) == count_alike(b, event))
+}
+
+/// Counts the events that have the process, kind and message of `event`.
+fn count_alike(diagram: &Diagram, event: &Event) -> usize {
+    let is_alike = |it: &&Event| (it.process, it.kind, &it.message) == (event.process, event.kind, &event.message);
+    diagram.events().iter().filter(is_alike).count()
 }
 
 #[cfg(test)]

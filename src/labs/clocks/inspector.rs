@@ -1,13 +1,13 @@
 //! The lab's switches and buttons, and the results below its diagram.
 
-use faultline_model::logical_time::{BroadcastRun, Relation, SKEW_MAX_MS, lamport_order};
+use faultline_model::logical_time::{BroadcastRun, Diagram, Relation, SKEW_MAX_MS, lamport_order};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::edit::{self, Edited};
 use super::settings::{ClocksConfig, ORDERS, STAMPS, Stamp, VIEWS, View};
 use super::strings;
-use super::view_model::Scene;
+use super::view_model::DiagramScene;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::lockable;
 use crate::lab_kit::controls::switch_field::switch_field;
@@ -42,38 +42,50 @@ pub fn switches(session: &Session<ClocksConfig>, config: &ClocksConfig, is_askin
 }
 
 /// Renders the row below the caption, whose content depends on the view.
-pub fn results(session: &Session<ClocksConfig>, scene: &Scene, can_edit: bool) -> Html {
-    let parts = match (&scene.run, scene.config.view) {
-        _ if !scene.shows_results => Vec::new(),
-        (Some(run), _) => deliveries(scene, run),
-        (None, View::Cut) => {
-            let session = session.clone();
-            let cut = scene.cut.clone();
-            let has_markers = scene.config.has_markers;
-            let toggle = Callback::from(move |()| {
-                let cut = cut.clone();
-                session.change(false, move |config| (config.cut, config.has_markers) = (cut, !has_markers));
-            });
-            let name = if has_markers { "Remove the markers" } else { "Run Chandy–Lamport from the top handle" };
-            let button = lockable("markers", action_button("", name, Some(toggle)));
-            vec![note("wide-words", "Drag a handle, or press its line, to move the cut.".to_owned()), button]
-        }
-        (None, _) if scene.stamp == Stamp::Wall => {
-            (0..scene.diagram.processes().len()).map(|it| skew(session, scene, it, can_edit)).collect()
-        }
-        (None, _) => legend(scene),
+pub fn results(session: &Session<ClocksConfig>, scene: &DiagramScene, can_edit: bool) -> Html {
+    let parts = if !scene.shows_results {
+        Vec::new()
+    } else if let Some(run) = &scene.run {
+        deliveries(scene, run)
+    } else if scene.config.view == View::Cut {
+        let help = note("wide-words", "Drag a handle, or press its line, to move the cut.".to_owned());
+        vec![help, markers_button(session, scene)]
+    } else if scene.stamp == Stamp::Wall {
+        (0..scene.diagram.processes().len()).map(|process| skew(session, scene, process, can_edit)).collect()
+    } else {
+        legend(scene)
     };
     html! { <div class="sheet-row sheet-inspector">{ for parts }</div> }
+}
+
+fn markers_button(session: &Session<ClocksConfig>, scene: &DiagramScene) -> Html {
+    let session = session.clone();
+    let cut = scene.cut.clone();
+    let has_markers = scene.config.has_markers;
+    let toggle = Callback::from(move |()| {
+        let cut = cut.clone();
+        session.change(false, move |config| {
+            config.cut = cut;
+            config.has_markers = !has_markers;
+        });
+    });
+
+    let name = if has_markers { "Remove the markers" } else { "Run Chandy–Lamport from the top handle" };
+    lockable("markers", action_button("", name, Some(toggle)))
 }
 
 fn note(class: &'static str, text: String) -> Html {
     html! { <span {class}>{ dynamic_text(text) }</span> }
 }
 
-fn deliveries(scene: &Scene, run: &BroadcastRun) -> Vec<Html> {
+fn deliveries(scene: &DiagramScene, run: &BroadcastRun) -> Vec<Html> {
     let orders = strings::orders_kept(run).map(|(name, holds)| {
         let words = if holds { " order holds" } else { " order is violated" };
-        html! { <span class={if holds { "allows" } else { "forbids" }}>{ sign(Some(holds)) }{ name }{ note("hidden-name", words.to_owned()) }</span> }
+        html! {
+            <span class={if holds { "allows" } else { "forbids" }}>
+                { sign(Some(holds)) }{ name }{ note("hidden-name", words.to_owned()) }
+            </span>
+        }
     });
     let lists = (0..run.deliveries.len()).map(|process| note("", strings::deliveries(scene, run, process)));
     lists
@@ -81,7 +93,7 @@ fn deliveries(scene: &Scene, run: &BroadcastRun) -> Vec<Html> {
         .collect()
 }
 
-fn skew(session: &Session<ClocksConfig>, scene: &Scene, process: usize, can_edit: bool) -> Html {
+fn skew(session: &Session<ClocksConfig>, scene: &DiagramScene, process: usize, can_edit: bool) -> Html {
     let session = session.clone();
     let selected = scene.selected;
     let skew_ms = scene.diagram.processes()[process].skew_ms;
@@ -102,7 +114,7 @@ fn skew(session: &Session<ClocksConfig>, scene: &Scene, process: usize, can_edit
     }
 }
 
-fn legend(scene: &Scene) -> Vec<Html> {
+fn legend(scene: &DiagramScene) -> Vec<Html> {
     let key = |(class, name, relation): (&'static str, &str, Relation)| {
         let count = scene.centre().map(|_| format!(" ({})", scene.related(relation).len()));
         note(class, format!("{name}{}", count.unwrap_or_default()))
@@ -135,43 +147,60 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
     let route = use_state(|| [0_usize, 1]);
     let diagram = session.config.diagram();
     let is_broadcast = session.config.view == View::Broadcast;
+
     let n_processes = diagram.processes().len();
     let from = route[0] % n_processes;
-    let to = Some(route[1]).filter(|to| *to != from && *to < n_processes).unwrap_or((from + 1) % n_processes);
-    let menu = |end: usize, label: &'static str| {
-        let processes = (0..n_processes).filter(|process| end == 0 || *process != from);
-        let route = route.setter();
-        let on_select = Callback::from(move |process: String| {
-            let mut ends = [from, to];
-            ends[end] = process.parse().unwrap_or_default();
-            route.set(ends);
-        });
-        select(
-            label,
-            processes.map(|nth| (nth.to_string(), diagram.process_name(nth).to_owned())).collect(),
-            &[from, to][end].to_string(),
-            on_select,
-        )
-    };
-    let action = |edited: Option<Edited>| {
-        Some(edited?).zip(on_edit.as_ref()).map(|(edited, on_edit)| on_edit.reform(move |()| edited.clone()))
-    };
-    let selected = diagram.find(&session.config.pick);
-    let nudge = |text, label, by| {
-        labelled_button("", text, Some(label), action(selected.and_then(|event| edit::nudged(diagram, event, by))))
-    };
+    let is_valid_receiver = route[1] != from && route[1] < n_processes;
+    let to = if is_valid_receiver { route[1] } else { (from + 1) % n_processes };
+    let sender_menu = process_menu("Process", diagram, [from, to], 0, route.setter());
+    let receiver_menu = process_menu("Receiver", diagram, [from, to], 1, route.setter());
+
+    let action = |edited| edit_action(on_edit.as_ref(), edited);
     let add_event = action(edit::appended(diagram, from, |slot| edit::with_event(diagram, slot, is_broadcast)));
     let add_message = action(edit::appended(diagram, from, |slot| edit::with_message(diagram, slot, (to, slot.1 + 1))));
+
+    let selected = diagram.find(&session.config.pick);
+    let nudge = |by| action(selected.and_then(|event| edit::nudged(diagram, event, by)));
+    let delete = action(selected.and_then(|event| edit::removed(diagram, event)));
+
     html! {
         <div class="sheet-row sheet-tools whole-row" hidden={session.config.exam > 0}>
-            { menu(0, "Process") }
+            { sender_menu }
             { action_button("", if is_broadcast { "+ Broadcast" } else { "+ Event" }, add_event) }
-            <span class="sheet-group" hidden={is_broadcast}>{ menu(1, "Receiver") }{ action_button("", "+ Message", add_message) }</span>
+            <span class="sheet-group" hidden={is_broadcast}>
+                { receiver_menu }
+                { action_button("", "+ Message", add_message) }
+            </span>
             <span class="sheet-group nudges">
-                { nudge("←", "Move the selected event earlier", [0, -1]) }
-                { nudge("→", "Move the selected event later", [0, 1]) }
-                { action_button("", "Delete", action(selected.and_then(|event| edit::removed(diagram, event)))) }
+                { labelled_button("", "←", Some("Move the selected event earlier"), nudge([0, -1])) }
+                { labelled_button("", "→", Some("Move the selected event later"), nudge([0, 1])) }
+                { action_button("", "Delete", delete) }
             </span>
         </div>
     }
+}
+
+/// Renders the menu for one `end` of a new message's route: 0 for the sender, and 1 for the receiver.
+fn process_menu(
+    label: &'static str,
+    diagram: &Diagram,
+    route: [usize; 2],
+    end: usize,
+    setter: UseStateSetter<[usize; 2]>,
+) -> Html {
+    let on_select = Callback::from(move |process: String| {
+        let mut route = route;
+        route[end] = process.parse().unwrap_or_default();
+        setter.set(route);
+    });
+
+    let processes = (0..diagram.processes().len()).filter(|process| end == 0 || *process != route[0]);
+    let options = processes.map(|nth| (nth.to_string(), diagram.process_name(nth).to_owned())).collect();
+    select(label, options, &route[end].to_string(), on_select)
+}
+
+/// Returns the handler of a button that makes an edit, or `None` if it cannot be made.
+fn edit_action(on_edit: Option<&Callback<Edited>>, edited: Option<Edited>) -> Option<Callback<()>> {
+    let edited = edited?;
+    Some(on_edit?.reform(move |()| edited.clone()))
 }

@@ -6,6 +6,7 @@
 //! and `problem`.
 
 mod challenge;
+mod delivery_svg;
 mod edit;
 mod inspector;
 mod problem;
@@ -28,7 +29,7 @@ use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::problem::entry::LabOrProblem;
 use crate::labs::{self, EmbedOption};
 use settings::ClocksConfig;
-use view_model::{Geometry, Scene};
+use view_model::{DiagramScene, Geometry};
 
 const LAB: Lab = content::rows::CLOCKS;
 
@@ -55,7 +56,7 @@ impl LabSpec for ClocksConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        let scene = Scene::new(self, self.shows_results);
+        let scene = DiagramScene::new(self, self.shows_results);
         svg::render(&scene, Geometry::new(&scene, props.viewport.is_narrow), None)
     }
 
@@ -66,7 +67,7 @@ impl LabSpec for ClocksConfig {
 
 /// Returns a short hash of the diagram and of what the model computes for it.
 fn fingerprint(config: &ClocksConfig) -> String {
-    let scene = Scene::new(config, true);
+    let scene = DiagramScene::new(config, true);
     let mut hash = Fnv1a::default();
     hash.bytes(scene.diagram.to_text(";").as_bytes());
     hash.word(config.exam.into());

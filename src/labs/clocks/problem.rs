@@ -7,7 +7,7 @@ use faultline_model::prng::{self, SimRng, between, pick};
 use yew::prelude::*;
 
 use super::settings::{ClocksConfig, Stamp, View};
-use super::view_model::{Geometry, Scene};
+use super::view_model::{DiagramScene, Geometry};
 use super::{strings, svg};
 use crate::lab_kit::problem::single_choice::{SingleChoice, only_numbered};
 use crate::lab_kit::problem::{self, Figure, Posed, Problem, ProblemSource};
@@ -43,7 +43,7 @@ fn picture(question: &SingleChoice<ClocksConfig>, figure: &Figure) -> Html {
         return html! { <p class="withheld-diagram">{ "The diagram appears with the answer." }</p> };
     }
     let marked = question.marked.as_deref().unwrap_or_default();
-    let scene = Scene { marked, ..Scene::new(&question.scene, figure.is_done) };
+    let scene = DiagramScene { marked, ..DiagramScene::new(&question.scene, figure.is_done) };
     svg::render(&scene, Geometry::new(&scene, figure.is_narrow), None)
 }
 
@@ -131,20 +131,24 @@ fn lamport_working(diagram: &Diagram, event: usize) -> Option<String> {
     let first = diagram.lane(diagram.events()[event].process).start;
     let before = |event: usize| if event == first { 0 } else { stamps[event - 1].lamport };
     let jump = (first..=event).rfind(|it| stamps[*it].lamport > before(*it) + 1)?;
-    let name = diagram.name(jump);
+
+    let receiver = diagram.name(jump);
     let message = &diagram.events()[jump].message;
-    let own = before(jump);
     let result = stamps[jump].lamport;
-    let rest = match jump == event {
-        true => String::new(),
-        false if diagram.events()[jump + 1..=event].iter().any(|it| it.kind == EventKind::Receive) => format!(
-            " Up to {0}, no later message is ahead of this counter, so each event adds 1: {0} has {1}.",
-            diagram.name(event),
-            stamps[event].lamport
-        ),
-        false => format!(" Each later event adds 1, so {} has {}.", diagram.name(event), stamps[event].lamport),
+    let working = format!("{receiver} receives {message}: max({}, {}) + 1 = {result}.", before(jump), result - 1);
+    if jump == event {
+        return Some(working);
+    }
+
+    let name = diagram.name(event);
+    let lamport = stamps[event].lamport;
+    let has_later_receive = diagram.events()[jump + 1..=event].iter().any(|it| it.kind == EventKind::Receive);
+    let rest = if has_later_receive {
+        format!("Up to {name}, no later message is ahead of this counter, so each event adds 1: {name} has {lamport}.")
+    } else {
+        format!("Each later event adds 1, so {name} has {lamport}.")
     };
-    Some(format!("{name} receives {message}: max({own}, {}) + 1 = {result}.{rest}", result - 1))
+    Some(format!("{working} {rest}"))
 }
 
 fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
@@ -238,28 +242,39 @@ fn cut(rng: &mut SimRng, answer: usize) -> Draft {
 
 fn delivery_order(rng: &mut SimRng, answer: usize) -> Draft {
     let diagram = random_diagram(rng, true);
-    let correct = answer % 3;
     let process = between(rng, 0, 2) as usize;
     let (order, name) = pick(
         rng,
         &[(DeliveryOrder::Fifo, "FIFO"), (DeliveryOrder::Causal, "causal"), (DeliveryOrder::Causal, "causal")],
     );
+
     let deliveries = &diagram.deliver(order).deliveries[process];
     let who = diagram.processes()[process].name;
     let message = |event: usize| diagram.events()[event].message.as_str();
-    let choices = ["m1, m2, m3", "m1, m3, m2", "m2, m1, m3"];
     let why = match deliveries.iter().find(|it| it.awaited.is_some()) {
         Some(held) => format!("{who} has to hold {} back.", message(held.message)),
         // In a quarter of the questions, the order of arrival may be the answer.
         None if answer < 3 => format!("Nothing has to wait at {who}."),
         None => return None,
     };
-    (deliveries.iter().map(|it| message(it.message)).collect::<Vec<_>>().join(", ") == choices[correct]).then(|| SingleChoice {
-        text: format!("The arrows show when messages arrive. In which order does {who} deliver them under {name} broadcast, if it never waits longer than it must?"),
+
+    let choices = ["m1, m2, m3", "m1, m3, m2", "m2, m1, m3"];
+    let correct = answer % 3;
+    let delivered: Vec<&str> = deliveries.iter().map(|it| message(it.message)).collect();
+    if delivered.join(", ") != choices[correct] {
+        return None;
+    }
+
+    let broadcasts = diagram.clone().into();
+    Some(SingleChoice {
+        text: format!(
+            "The arrows show when messages arrive. In which order does {who} deliver them under {name} broadcast, if \
+             it never waits longer than it must?"
+        ),
         choices: choices.map(str::to_owned).to_vec(),
         correct,
         why,
-        scene: ClocksConfig { view: View::Broadcast, broadcasts: diagram.clone().into(), order, ..ClocksConfig::default() },
+        scene: ClocksConfig { view: View::Broadcast, broadcasts, order, ..ClocksConfig::default() },
         marked: Some(Vec::new()),
     })
 }

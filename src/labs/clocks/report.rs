@@ -3,7 +3,7 @@
 use faultline_model::logical_time::Relation;
 
 use super::settings::ClocksConfig;
-use super::view_model::Scene;
+use super::view_model::DiagramScene;
 use super::{problem, strings};
 
 /// Formats the configuration's results, or those of its problem.
@@ -17,36 +17,40 @@ pub fn report(config: &ClocksConfig) -> String {
 
 /// Formats the timestamps, the selected event's relations, the cut or the deliveries, and then the caption.
 fn results(config: &ClocksConfig) -> String {
-    let scene = Scene::new(config, true);
-    let diagram = scene.diagram;
-    let mut lines = vec![format!("Diagram: {}", diagram.to_text(" ; "))];
-    lines.extend(scene.stamps.iter().enumerate().map(|(event, stamp)| {
-        let name = diagram.name(event);
+    let scene = DiagramScene::new(config, true);
+    let mut lines = vec![format!("Diagram: {}", scene.diagram.to_text(" ; "))];
+
+    for (event, stamp) in scene.stamps.iter().enumerate() {
+        let name = scene.diagram.name(event);
         let vector = strings::vector(&stamp.vector);
-        format!("{name}: Lamport {}, vector {vector}, wall clock {} ms", stamp.lamport, stamp.wall_ms)
-    }));
-    for (name, relation) in
-        [("Past of", Relation::Before), ("Future of", Relation::After), ("Concurrent with", Relation::Concurrent)]
-    {
-        let events: Vec<String> = scene.related(relation).into_iter().map(|event| diagram.name(event)).collect();
-        let list = if events.is_empty() { "nothing".to_owned() } else { events.join(" ") };
-        lines.extend(scene.centre().map(|_| format!("{name} {}: {list}", config.pick)));
+        lines.push(format!("{name}: Lamport {}, vector {vector}, wall clock {} ms", stamp.lamport, stamp.wall_ms));
     }
-    lines.extend(
-        scene
-            .cut
-            .iter()
-            .enumerate()
-            .map(|(process, tick)| format!("Cut on {}: after tick {tick}", scene.process_name(process))),
-    );
+
+    if scene.centre().is_some() {
+        lines.push(relation_line(&scene, "Past of", Relation::Before));
+        lines.push(relation_line(&scene, "Future of", Relation::After));
+        lines.push(relation_line(&scene, "Concurrent with", Relation::Concurrent));
+    }
+
+    for (process, tick) in scene.cut.iter().enumerate() {
+        lines.push(format!("Cut on {}: after tick {tick}", scene.process_name(process)));
+    }
+
     if let Some(run) = &scene.run {
         lines.extend((0..run.deliveries.len()).map(|process| strings::deliveries(&scene, run, process)));
-        lines.extend(
-            strings::orders_kept(run)
-                .map(|(name, holds)| format!("{name} order: {}", if holds { "yes" } else { "no" })),
-        );
+        for (name, holds) in strings::orders_kept(run) {
+            lines.push(format!("{name} order: {}", if holds { "yes" } else { "no" }));
+        }
     }
+
     let caption = strings::caption(&scene);
     lines.push(format!("{} {}", caption.verdict, caption.reason).trim_start().to_owned());
     lines.join("\n")
+}
+
+/// Lists the events that have this relation to the selected one.
+fn relation_line(scene: &DiagramScene, label: &str, relation: Relation) -> String {
+    let events: Vec<String> = scene.related(relation).into_iter().map(|event| scene.diagram.name(event)).collect();
+    let list = if events.is_empty() { "nothing".to_owned() } else { events.join(" ") };
+    format!("{label} {}: {list}", scene.config.pick)
 }

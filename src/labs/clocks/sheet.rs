@@ -11,7 +11,7 @@ use super::inspector::{Tools, results, switches};
 use super::settings::{ClocksConfig, View};
 use super::strings;
 use super::svg::{self, EVENT, HANDLE, Interaction, LINE};
-use super::view_model::{Geometry, Scene};
+use super::view_model::{DiagramScene, Geometry};
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::frame::{PageSlots, caption_of};
 use crate::lab_kit::page_state::session::Session;
@@ -58,53 +58,69 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let config = &session.config;
     let drag = use_mut_ref(|| None);
     let surface = use_drag_surface();
-    let scene = Scene::new(config, config.shows_results && !is_asking);
-    let geometry = Geometry::new(&scene, *is_narrow);
-    let [can_edit, can_cut] = [config.diagram_key(), "cut"].map(|key| !is_asking && !session.access.locks(key));
-    let can_cut = can_cut && config.view == View::Cut;
+
+    let scene = DiagramScene::new(config, config.shows_results && !is_asking);
+    let can_edit = !is_asking && !session.access.locks(config.diagram_key());
     let editor = Rc::new(Editor {
         session: session.clone(),
-        geometry,
+        geometry: Geometry::new(&scene, *is_narrow),
         cut: scene.cut.clone(),
         can_edit,
-        can_cut,
+        can_cut: !is_asking && !session.access.locks("cut") && config.view == View::Cut,
         drag,
         surface,
     });
-    let picture = svg::render(&scene, geometry, Some(&Interaction { can_edit, can_cut }));
-    let [on_pointer, on_key] = [editor.clone(), editor.clone()].map(|editor| Some(editor).filter(|_| !is_asking));
-    let picture = editor.surface.view(
-        picture,
-        geometry.size,
-        Callback::from(move |pointer| on_pointer.as_ref().map_or((), |editor| editor.on_pointer(pointer))),
-        Callback::from(move |event| on_key.as_ref().map_or((), |editor| editor.on_key(&event))),
-    );
-    let mut caption = strings::caption(&scene);
-    if !scene.shows_results {
-        let why = if *is_asking {
-            "The results appear when you have answered."
-        } else {
-            "The results are hidden. Settings can show them."
-        };
-        why.clone_into(&mut caption.reason);
-    }
-    let on_edit = can_edit.then(|| Callback::from(move |edited| editor.apply(edited, false)));
     let picture = html! {
         <div class="editor-sheet clocks-sheet" data-setting="d b cut">
-            { picture }
+            { diagram(&scene, &editor, *is_asking) }
             { results(session, &scene, can_edit) }
             <p id="clocks-keys" hidden=true>{ strings::KEYS }</p>
         </div>
     };
-    let caption = html! {
+
+    let on_edit = can_edit.then(|| Callback::from(move |edited| editor.apply(edited, false)));
+    let tools = html! { <Tools session={session.clone()} {on_edit} /> };
+    let controls = switches(session, config, *is_asking).with("tools", tools);
+
+    PageSlots { picture, caption: caption(&scene, *is_asking), controls, ..PageSlots::default() }
+}
+
+/// Renders the diagram on its drag surface. While a question is open, it ignores the pointer and the keys.
+fn diagram(scene: &DiagramScene, editor: &Rc<Editor>, is_asking: bool) -> Html {
+    let for_pointer = editor.clone();
+    let on_pointer = Callback::from(move |pointer| {
+        if !is_asking {
+            for_pointer.on_pointer(pointer);
+        }
+    });
+    let for_key = editor.clone();
+    let on_key = Callback::from(move |event| {
+        if !is_asking {
+            for_key.on_key(&event);
+        }
+    });
+
+    let interaction = Interaction { can_edit: editor.can_edit, can_cut: editor.can_cut };
+    let picture = svg::render(scene, editor.geometry, Some(&interaction));
+    editor.surface.view(picture, editor.geometry.size, on_pointer, on_key)
+}
+
+fn caption(scene: &DiagramScene, is_asking: bool) -> Html {
+    let caption = strings::caption(scene);
+    let reason = if scene.shows_results {
+        &caption.reason
+    } else if is_asking {
+        "The results appear when you have answered."
+    } else {
+        "The results are hidden. Settings can show them."
+    };
+
+    caption_of(html! {
         <>
             <b class={if caption.is_violation { "forbids" } else { "allows" }}>{ dynamic_text(caption.verdict) }</b>
-            { dynamic_text(format!(" {}", caption.reason)) }
+            { dynamic_text(format!(" {reason}")) }
         </>
-    };
-    let controls =
-        switches(session, config, *is_asking).with("tools", html! { <Tools session={session.clone()} {on_edit} /> });
-    PageSlots { picture, caption: caption_of(caption), controls, ..PageSlots::default() }
+    })
 }
 
 impl Editor {
@@ -125,52 +141,46 @@ impl Editor {
 
     /// Moves a handle, and returns whether that changed anything. Only the initiator's handle keeps the markers.
     fn move_cut(&self, process: usize, tick: u8, is_gesture: bool) -> bool {
-        let mut cut = self.cut.clone();
-        let is_moved = std::mem::replace(&mut cut[process], tick) != tick;
-        if is_moved {
-            self.surface.focus(HANDLE, process);
-            let keeps_markers = process == 0 || self.session.access.locks("markers");
-            self.session.change(is_gesture, move |config| {
-                (config.cut, config.has_markers) = (cut, config.has_markers && keeps_markers)
-            });
+        if self.cut[process] == tick {
+            return false;
         }
-        is_moved
+
+        let mut cut = self.cut.clone();
+        cut[process] = tick;
+        self.surface.focus(HANDLE, process);
+        let keeps_markers = process == 0 || self.session.access.locks("markers");
+        self.session.change(is_gesture, move |config| {
+            config.cut = cut;
+            config.has_markers &= keeps_markers;
+        });
+        true
     }
 
     fn on_pointer(&self, Pointer { phase, at, event }: Pointer) {
         let slot = self.geometry.slot_at(at);
         let diagram = self.session.config.diagram();
         let is_broadcast = self.session.config.view == View::Broadcast;
+
         let drag = match (phase, self.drag.take()) {
             (Phase::Down, _) => {
-                let pressed = index_in(&event, EVENT);
-                let line = index_in(&event, LINE);
-                if pressed.is_some() || line.is_none() {
-                    self.select(pressed);
-                }
-                pressed.into_iter().for_each(|index| self.surface.focus(EVENT, index));
-                let held = match index_in(&event, HANDLE).or(line.filter(|_| self.can_cut)) {
-                    Some(process) => Some(Held::Handle(process)),
-                    None => pressed
-                        .map(Held::Event)
-                        .or(line.map(|process| Held::Line((process, slot.1))))
-                        .filter(|_| self.can_edit),
-                };
-                held.map(|held| Drag { held, diagram: diagram.clone(), has_moved: false })
+                self.press(&event, slot).map(|held| Drag { held, diagram: diagram.clone(), has_moved: false })
             }
             (Phase::Move | Phase::Up, Some(drag @ Drag { held: Held::Handle(process), .. })) => {
-                let has_moved =
-                    self.move_cut(process, self.geometry.tick_before(at[0]), drag.has_moved) || drag.has_moved;
-                (phase == Phase::Move).then_some(Drag { has_moved, ..drag })
+                let is_moved = self.move_cut(process, self.geometry.tick_before(at[0]), drag.has_moved);
+                (phase == Phase::Move).then_some(Drag { has_moved: is_moved || drag.has_moved, ..drag })
             }
             (Phase::Move, Some(drag)) => {
                 let edited = dragged(&drag, slot, is_broadcast).filter(|(edited, _)| *edited != **diagram);
                 let has_moved = drag.has_moved || edited.is_some();
-                edited.into_iter().for_each(|edited| self.edit(edited, drag.has_moved));
+                if let Some(edited) = edited {
+                    self.edit(edited, drag.has_moved);
+                }
                 Some(Drag { has_moved, ..drag })
             }
             (Phase::Up, Some(Drag { held: Held::Line(from), has_moved: false, .. })) => {
-                edit::with_event(diagram, from, is_broadcast).into_iter().for_each(|edited| self.edit(edited, false));
+                if let Some(edited) = edit::with_event(diagram, from, is_broadcast) {
+                    self.edit(edited, false);
+                }
                 None
             }
             _ => None,
@@ -178,25 +188,56 @@ impl Editor {
         self.drag.replace(drag);
     }
 
+    /// Updates the selection for a press, and returns what the press takes hold of.
+    fn press(&self, event: &PointerEvent, (_, tick): Slot) -> Option<Held> {
+        let pressed = index_in(event, EVENT);
+        let line = index_in(event, LINE);
+        if pressed.is_some() || line.is_none() {
+            self.select(pressed);
+        }
+        if let Some(index) = pressed {
+            self.surface.focus(EVENT, index);
+        }
+
+        if let Some(process) = index_in(event, HANDLE) {
+            return Some(Held::Handle(process));
+        }
+        if self.can_cut && line.is_some() {
+            return line.map(Held::Handle);
+        }
+        if !self.can_edit {
+            return None;
+        }
+        pressed.map(Held::Event).or(line.map(|process| Held::Line((process, tick))))
+    }
+
     fn on_key(&self, event: &KeyboardEvent) {
-        let key = event.key();
-        let diagram = self.session.config.diagram();
         if event.alt_key() || event.ctrl_key() || event.meta_key() {
             return;
         }
+
         if let Some(process) = index_in(event, HANDLE) {
-            let tick = match key.as_str() {
-                "ArrowLeft" | "ArrowDown" => self.cut[process].saturating_sub(1),
-                "ArrowRight" | "ArrowUp" => LAST_TICK.min(self.cut[process] + 1),
-                "Home" => 0,
-                "End" => LAST_TICK,
-                _ => return,
-            };
-            self.move_cut(process, tick, false);
-            return event.prevent_default();
+            self.on_handle_key(event, process);
+        } else if let Some(index) = index_in(event, EVENT) {
+            self.on_event_key(event, index);
         }
-        let Some(index) = index_in(event, EVENT) else { return };
-        let edited = match key.as_str() {
+    }
+
+    fn on_handle_key(&self, event: &KeyboardEvent, process: usize) {
+        let tick = match event.key().as_str() {
+            "ArrowLeft" | "ArrowDown" => self.cut[process].saturating_sub(1),
+            "ArrowRight" | "ArrowUp" => LAST_TICK.min(self.cut[process] + 1),
+            "Home" => 0,
+            "End" => LAST_TICK,
+            _ => return,
+        };
+        self.move_cut(process, tick, false);
+        event.prevent_default();
+    }
+
+    fn on_event_key(&self, event: &KeyboardEvent, index: usize) {
+        let diagram = self.session.config.diagram();
+        let edited = match event.key().as_str() {
             "Escape" => return self.select(None),
             "Enter" | " " => None,
             _ if !self.can_edit => return,
@@ -207,6 +248,7 @@ impl Editor {
             "Delete" | "Backspace" => edit::removed(diagram, index),
             _ => return,
         };
+
         event.prevent_default();
         match edited {
             Some(edited) => self.edit(edited, false),

@@ -3,7 +3,7 @@
 use faultline_model::logical_time::{Awaited, BroadcastRun, DeliveryOrder, EventKind, Relation, Timestamp};
 
 use super::settings::{ClocksConfig, Stamp, View};
-use super::view_model::Scene;
+use super::view_model::DiagramScene;
 use crate::ui::format::join_words;
 
 pub const VISUALISATION: &str = "The space-time diagram";
@@ -124,7 +124,7 @@ pub fn short_timestamp(stamp: &Timestamp, kind: Stamp) -> String {
 }
 
 /// Returns what an event does, such as "sends m1".
-pub fn action(scene: &Scene, event: usize) -> String {
+pub fn action(scene: &DiagramScene, event: usize) -> String {
     let verb = match scene.diagram.events()[event].kind {
         EventKind::Local => return "local event".to_owned(),
         EventKind::Send => "sends",
@@ -135,7 +135,7 @@ pub fn action(scene: &Scene, event: usize) -> String {
 }
 
 /// Describes an event with all that the picture shows about it.
-pub fn describe(scene: &Scene, event: usize) -> String {
+pub fn describe(scene: &DiagramScene, event: usize) -> String {
     let diagram = scene.diagram;
     let mut text =
         format!("{}, {}, at tick {}", diagram.name(event), action(scene, event), diagram.events()[event].tick);
@@ -152,7 +152,7 @@ pub fn describe(scene: &Scene, event: usize) -> String {
 }
 
 /// Returns what a process delivers, such as "C delivers m1, m2".
-pub fn deliveries(scene: &Scene, run: &BroadcastRun, process: usize) -> String {
+pub fn deliveries(scene: &DiagramScene, run: &BroadcastRun, process: usize) -> String {
     let messages: Vec<&str> = run.deliveries[process].iter().map(|it| scene.message(it.message)).collect();
     format!(
         "{} delivers {}",
@@ -184,65 +184,82 @@ fn violation(verdict: &'static str, reason: String) -> Caption {
     Caption { verdict, is_violation: true, reason }
 }
 
-pub fn caption(scene: &Scene) -> Caption {
+pub fn caption(scene: &DiagramScene) -> Caption {
+    if !scene.shows_results {
+        return Caption::default();
+    }
+
     match (&scene.run, scene.config.view) {
-        _ if !scene.shows_results => Caption::default(),
         (Some(run), _) => broadcast_caption(scene, run),
         (None, View::Cut) => cut_caption(scene),
         (None, _) => causality_caption(scene),
     }
 }
 
-fn broadcast_caption(scene: &Scene, run: &BroadcastRun) -> Caption {
+fn broadcast_caption(scene: &DiagramScene, run: &BroadcastRun) -> Caption {
     if scene.diagram.events().is_empty() {
         return plain("Press a line to broadcast from it.");
     }
-    if let Some(inversion) = run.against_fifo.or(run.against_causal) {
-        let early = scene.message(inversion.early);
-        let late = scene.message(inversion.late);
-        let [who, sender] =
-            [inversion.process, scene.diagram.events()[inversion.early].process].map(|it| scene.process_name(it));
-        let (verdict, cause) = match run.against_fifo {
-            Some(_) => ("Not in FIFO order.", format!("sent {late} first")),
-            None => ("Not in causal order.", format!("knew of {late} when it sent {early}")),
-        };
-        return violation(verdict, format!("{who} delivers {early} before {late}, although {sender} {cause}."));
-    }
-    let all = run.deliveries.iter().enumerate().flat_map(|(process, row)| row.iter().map(move |it| (process, it)));
-    let held = all
-        .filter_map(|(process, it)| Some((process, it, it.awaited?)))
-        .rev()
-        .max_by_key(|(_, it, _)| it.delivered - it.arrived);
-    let waiting =
-        held.map_or("Every message is delivered as soon as it arrives.".to_owned(), |(process, delivery, awaited)| {
-            let until = match awaited {
-                Awaited::Message(message) => format!("has delivered {}", scene.message(message)),
-                Awaited::SequenceNumber => "learns the sequence number".to_owned(),
-            };
-            format!("{} holds {} back until it {until}.", scene.process_name(process), scene.message(delivery.message))
-        });
-    plain(match run.against_total {
-        Some(it) => {
-            let [first, other] = [0, it.process].map(|it| scene.process_name(it));
-            let [late, early] = [it.late, it.early].map(|it| scene.message(it));
-            format!("{waiting} {first} and {other} deliver {late} and {early} in opposite orders.")
-        }
-        None if scene.config.order == DeliveryOrder::Total => {
-            format!("{waiting} All processes deliver in the order set by the sequencer, {}.", scene.process_name(0))
-        }
-        None => format!("{waiting} All processes deliver in the same order."),
+
+    order_violation(scene, run)
+        .unwrap_or_else(|| plain(format!("{} {}", longest_hold(scene, run), total_order_sentence(scene, run))))
+}
+
+/// Describes a violation of FIFO order, or else one of causal order.
+fn order_violation(scene: &DiagramScene, run: &BroadcastRun) -> Option<Caption> {
+    let inversion = run.against_fifo.or(run.against_causal)?;
+    let early = scene.message(inversion.early);
+    let late = scene.message(inversion.late);
+    let who = scene.process_name(inversion.process);
+    let sender = scene.process_name(scene.diagram.events()[inversion.early].process);
+
+    let delivery = format!("{who} delivers {early} before {late}, although {sender}");
+    Some(match run.against_fifo {
+        Some(_) => violation("Not in FIFO order.", format!("{delivery} sent {late} first.")),
+        None => violation("Not in causal order.", format!("{delivery} knew of {late} when it sent {early}.")),
     })
 }
 
-fn cut_caption(scene: &Scene) -> Caption {
+/// Says which message is held back for longest, and why. Of several, it takes the first.
+fn longest_hold(scene: &DiagramScene, run: &BroadcastRun) -> String {
+    let all = run.deliveries.iter().enumerate().flat_map(|(process, row)| row.iter().map(move |it| (process, it)));
+    let held = all.filter_map(|(process, it)| Some((process, it, it.awaited?)));
+    let Some((process, delivery, awaited)) = held.rev().max_by_key(|(_, it, _)| it.delivered - it.arrived) else {
+        return "Every message is delivered as soon as it arrives.".to_owned();
+    };
+
+    let until = match awaited {
+        Awaited::Message(message) => format!("has delivered {}", scene.message(message)),
+        Awaited::SequenceNumber => "learns the sequence number".to_owned(),
+    };
+    format!("{} holds {} back until it {until}.", scene.process_name(process), scene.message(delivery.message))
+}
+
+fn total_order_sentence(scene: &DiagramScene, run: &BroadcastRun) -> String {
+    let first = scene.process_name(0);
+    match run.against_total {
+        Some(inversion) => {
+            let other = scene.process_name(inversion.process);
+            let late = scene.message(inversion.late);
+            let early = scene.message(inversion.early);
+            format!("{first} and {other} deliver {late} and {early} in opposite orders.")
+        }
+        None if scene.config.order == DeliveryOrder::Total => {
+            format!("All processes deliver in the order set by the sequencer, {first}.")
+        }
+        None => "All processes deliver in the same order.".to_owned(),
+    }
+}
+
+fn cut_caption(scene: &DiagramScene) -> Caption {
     let diagram = scene.diagram;
     if let Some(overtaking) = scene.overtaking {
         let [fast, slow] = [overtaking.fast, overtaking.slow].map(|event| scene.message(event));
         return plain(format!("The Chandy–Lamport algorithm needs FIFO channels, but {fast} overtakes {slow}."));
     }
-    if let Some([send, receive]) =
-        diagram.arrows().into_iter().find(|[_, receive]| scene.crossings.orphans.contains(receive))
-    {
+
+    let orphan = diagram.arrows().into_iter().find(|[_, receive]| scene.crossings.orphans.contains(receive));
+    if let Some([send, receive]) = orphan {
         let message = scene.message(send);
         let [send, receive] = [send, receive].map(|event| diagram.name(event));
         let reason = format!(
@@ -250,6 +267,7 @@ fn cut_caption(scene: &Scene) -> Caption {
         );
         return violation("Inconsistent.", reason);
     }
+
     let why = if scene.markers.is_empty() {
         "Every message received inside the cut was also sent inside it.".to_owned()
     } else {
@@ -268,7 +286,7 @@ fn cut_caption(scene: &Scene) -> Caption {
 }
 
 /// Returns whether there are messages, and no receiver's clock leads its sender's by more than the delay.
-fn has_small_skews(scene: &Scene) -> bool {
+fn has_small_skews(scene: &DiagramScene) -> bool {
     let diagram = scene.diagram;
     let arrows = scene.diagram.arrows();
     let skew = |event: usize| diagram.processes()[diagram.events()[event].process].skew_ms;
@@ -276,62 +294,79 @@ fn has_small_skews(scene: &Scene) -> bool {
     !arrows.is_empty() && arrows.iter().all(|&[send, receive]| skew(receive) - skew(send) <= time(receive) - time(send))
 }
 
-fn causality_caption(scene: &Scene) -> Caption {
-    let diagram = scene.diagram;
-    let stamps = &scene.stamps;
-    if let Some([send, receive]) = diagram.arrows().into_iter().find(|arrow| scene.is_backwards(*arrow)) {
+fn causality_caption(scene: &DiagramScene) -> Caption {
+    if let Some([send, receive]) = scene.diagram.arrows().into_iter().find(|arrow| scene.is_backwards(*arrow)) {
         let message = scene.message(send);
-        let [sent, received] = [send, receive].map(|event| stamps[event].wall_ms);
+        let [sent, received] = [send, receive].map(|event| scene.stamps[event].wall_ms);
         let reason = format!(
             "{message} is sent at {sent} ms and received at {received} ms. If these were writes, last write wins would keep the older one."
         );
         return violation("The timestamps contradict causality.", reason);
     }
-    let Some(centre) = scene.centre() else {
-        let tie = diagram.arrows().into_iter().find(|&[send, receive]| stamps[send].wall_ms == stamps[receive].wall_ms);
-        if let Some([send, _]) = tie.filter(|_| scene.stamp == Stamp::Wall) {
-            let message = scene.message(send);
-            return plain(format!(
-                "{message} is sent and received at the same timestamp, so these clocks cannot tell cause from effect."
-            ));
-        }
-        return plain(match scene.stamp {
-            Stamp::Wall if !has_small_skews(scene) => "No message appears to arrive before it was sent.",
-            Stamp::Wall => {
-                "No message appears to arrive before it was sent, but only because the skews differ by at most the delay."
-            }
-            _ => "Select an event to shade its causal past and future.",
-        });
-    };
+
+    match scene.centre() {
+        Some(centre) => concurrency_caption(scene, centre),
+        None if scene.stamp == Stamp::Wall => wall_clock_caption(scene),
+        None => plain("Select an event to shade its causal past and future."),
+    }
+}
+
+/// Describes wall clocks by which no message arrives before it was sent.
+fn wall_clock_caption(scene: &DiagramScene) -> Caption {
+    let is_tie = |&[send, receive]: &[usize; 2]| scene.stamps[send].wall_ms == scene.stamps[receive].wall_ms;
+    if let Some([send, _]) = scene.diagram.arrows().into_iter().find(is_tie) {
+        let message = scene.message(send);
+        return plain(format!(
+            "{message} is sent and received at the same timestamp, so these clocks cannot tell cause from effect."
+        ));
+    }
+
+    plain(if has_small_skews(scene) {
+        "No message appears to arrive before it was sent, but only because the skews differ by at most the delay."
+    } else {
+        "No message appears to arrive before it was sent."
+    })
+}
+
+/// Lists the events that are concurrent with `centre`, and says how the timestamps bear on that.
+fn concurrency_caption(scene: &DiagramScene, centre: usize) -> Caption {
     let others = scene.related(Relation::Concurrent);
-    let name = diagram.name(centre);
-    let own = &stamps[centre];
+    let name = scene.diagram.name(centre);
     let Some(&first) = others.first() else {
         return plain(format!("Nothing is concurrent with {name}: every other event is in its past or its future."));
     };
+
+    let own = &scene.stamps[centre];
     let why = match scene.stamp {
-        Stamp::Lamport => {
-            let smaller = others.iter().copied().find(|other| stamps[*other].lamport < own.lamport);
-            let largest = others.iter().copied().max_by_key(|other| stamps[*other].lamport);
-            let other = smaller.or(largest).unwrap_or(first);
-            let (other, theirs) = (diagram.name(other), stamps[other].lamport);
-            format!(
-                "Its timestamp is {} and {other}’s is {theirs}, yet neither could have influenced the other.",
-                own.lamport
-            )
-        }
-        Stamp::Vector => {
-            let [ahead, behind] = [own.entry_ahead_of(&stamps[first]), stamps[first].entry_ahead_of(own)]
-                .map(|it| scene.process_name(it.unwrap_or_default()));
-            let ours = vector(&own.vector);
-            let other = diagram.name(first);
-            let theirs = vector(&stamps[first].vector);
-            format!("Its {ours} is ahead of {other}’s {theirs} in {ahead}’s entry and behind in {behind}’s.")
-        }
+        Stamp::Lamport => compare_lamport(scene, own.lamport, &others),
+        Stamp::Vector => compare_vectors(scene, own, first),
         Stamp::None | Stamp::Wall => "No chain of messages leads from one to the other.".to_owned(),
     };
-    let others: Vec<String> = others.iter().map(|other| diagram.name(*other)).collect();
+    let others: Vec<String> = others.iter().map(|other| scene.diagram.name(*other)).collect();
     plain(format!("{name} is concurrent with {}. {why}", join_words(&others, "and")))
+}
+
+/// Compares a Lamport timestamp with that of one of the concurrent `others`, which must not be empty.
+fn compare_lamport(scene: &DiagramScene, ours: u32, others: &[usize]) -> String {
+    let stamps = &scene.stamps;
+    let smaller = others.iter().copied().find(|other| stamps[*other].lamport < ours);
+    let largest = others.iter().copied().max_by_key(|other| stamps[*other].lamport);
+    let other = smaller.or(largest).unwrap_or(others[0]);
+
+    let name = scene.diagram.name(other);
+    let theirs = stamps[other].lamport;
+    format!("Its timestamp is {ours} and {name}’s is {theirs}, yet neither could have influenced the other.")
+}
+
+fn compare_vectors(scene: &DiagramScene, own: &Timestamp, other: usize) -> String {
+    let other_stamp = &scene.stamps[other];
+    let ahead = scene.process_name(own.entry_ahead_of(other_stamp).unwrap_or_default());
+    let behind = scene.process_name(other_stamp.entry_ahead_of(own).unwrap_or_default());
+
+    let name = scene.diagram.name(other);
+    let ours = vector(&own.vector);
+    let theirs = vector(&other_stamp.vector);
+    format!("Its {ours} is ahead of {name}’s {theirs} in {ahead}’s entry and behind in {behind}’s.")
 }
 
 #[cfg(test)]
@@ -349,7 +384,7 @@ mod tests {
             ("A(-40): local@1;B:", false),
         ] {
             let config = ClocksConfig::from_query(&encode_query(&format!("stamp=wall&d={diagram}"))).0;
-            let reason = caption(&Scene::new(&config, true)).reason;
+            let reason = caption(&DiagramScene::new(&config, true)).reason;
             assert!(
                 reason.starts_with("No message") && reason.contains("skews differ") == is_small,
                 "{diagram}: {reason}"
@@ -360,7 +395,7 @@ mod tests {
     #[test]
     fn equal_timestamps_of_a_send_and_its_receive_are_pointed_out() {
         let config = ClocksConfig::from_query(&encode_query("stamp=wall&d=A: send(m)@1;B(-20): recv(m)@3")).0;
-        assert!(caption(&Scene::new(&config, true)).reason.contains("at the same timestamp"));
+        assert!(caption(&DiagramScene::new(&config, true)).reason.contains("at the same timestamp"));
     }
 
     #[test]
@@ -370,7 +405,7 @@ mod tests {
             ("view=broadcast&order=total", "set by the sequencer, A."),
         ] {
             let config = ClocksConfig::from_query(&encode_query(query)).0;
-            let reason = caption(&Scene::new(&config, true)).reason;
+            let reason = caption(&DiagramScene::new(&config, true)).reason;
             assert!(reason.contains(expected), "{query}: {reason}");
         }
     }

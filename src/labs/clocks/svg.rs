@@ -1,11 +1,11 @@
 //! Draws a space-time diagram: a line for each process, its events, the messages between them, and the view's results.
 
-use faultline_model::logical_time::{Awaited, BroadcastRun, DeliveryOrder, EventKind, LAST_TICK, Relation};
+use faultline_model::logical_time::{DeliveryOrder, EventKind, LAST_TICK, Marker, Relation};
 use yew::prelude::*;
 
 use super::settings::{Stamp, View};
 use super::strings;
-use super::view_model::{Geometry, Scene};
+use super::view_model::{DiagramScene, Geometry};
 use crate::viz::description::description;
 use crate::viz::shapes::{circle, path, rect, text};
 
@@ -21,14 +21,15 @@ pub struct Interaction {
 }
 
 /// Renders the picture. Without an `interaction`, it is a single image.
-pub fn render(scene: &Scene, geometry: Geometry, interaction: Option<&Interaction>) -> Html {
+pub fn render(scene: &DiagramScene, geometry: Geometry, interaction: Option<&Interaction>) -> Html {
     let [width, height] = geometry.size;
     let (role, name) = match interaction {
         Some(_) => ("group", "The diagram: one line for each process, with time from left to right".to_owned()),
         None => ("img", text_alternative(scene)),
     };
+
     let picture = Picture { scene, geometry, interaction };
-    let handles = (0..scene.cut.len()).filter(|_| interaction.is_some_and(|it| it.can_cut));
+    let n_handles = if interaction.is_some_and(|it| it.can_cut) { scene.cut.len() } else { 0 };
     let svg = html! {
         <svg class="people-picture clocks-picture" {role} aria-label={name} viewBox={format!("0 0 {width} {height}")}
             aria-describedby={interaction.is_some_and(|it| it.can_edit).then_some("clocks-keys")}>
@@ -38,7 +39,7 @@ pub fn render(scene: &Scene, geometry: Geometry, interaction: Option<&Interactio
             <g class="overlay">{ for scene.run.iter().flat_map(|run| picture.deliveries(run)) }</g>
             <g class="overlay">{ for picture.timestamps() }</g>
             <g>{ for (0..scene.diagram.events().len()).map(|event| picture.event(event)) }</g>
-            <g>{ for handles.map(|process| picture.handle(process)) }</g>
+            <g>{ for (0..n_handles).map(|process| picture.handle(process)) }</g>
             <g class="overlay">{ for picture.notes() }</g>
         </svg>
     };
@@ -49,13 +50,13 @@ pub fn render(scene: &Scene, geometry: Geometry, interaction: Option<&Interactio
     }
 }
 
-fn text_alternative(scene: &Scene) -> String {
+fn text_alternative(scene: &DiagramScene) -> String {
     let caption = strings::caption(scene);
     format!("{} {} {}", describe_events(scene), caption.verdict, caption.reason)
 }
 
 /// Describes the events and the cut.
-fn describe_events(scene: &Scene) -> String {
+fn describe_events(scene: &DiagramScene) -> String {
     let events: Vec<String> = (0..scene.diagram.events().len()).map(|event| strings::describe(scene, event)).collect();
     let ticks = scene
         .cut
@@ -66,7 +67,7 @@ fn describe_events(scene: &Scene) -> String {
 }
 
 /// Draws an arrow that stays `gap` away from both ends, with its name at `percent` of the way.
-fn arrow(class: &'static str, [from, to]: [[i32; 2]; 2], gap: i32, name: &str, percent: i32) -> Html {
+pub(super) fn arrow(class: &'static str, [from, to]: [[i32; 2]; 2], gap: i32, name: &str, percent: i32) -> Html {
     let dx = to[0] - from[0];
     let dy = to[1] - from[1];
     let length = (dx * dx + dy * dy).isqrt().max(1);
@@ -86,9 +87,9 @@ fn arrow(class: &'static str, [from, to]: [[i32; 2]; 2], gap: i32, name: &str, p
     }
 }
 
-struct Picture<'a> {
-    scene: &'a Scene<'a>,
-    geometry: Geometry,
+pub(super) struct Picture<'a> {
+    pub scene: &'a DiagramScene<'a>,
+    pub geometry: Geometry,
     interaction: Option<&'a Interaction>,
 }
 
@@ -113,35 +114,47 @@ impl Picture<'_> {
     /// Shades the inside of the cut, or the past and the future of the selected event.
     fn regions(&self) -> Vec<Html> {
         let scene = self.scene;
-        let geometry = self.geometry;
-        let width = self.geometry.size[0];
-        let region = |class, side: i32, xs: &[i32]| path(class, format!("M{side} 0L{}H{side}z", self.outline(xs)));
         if !scene.cut.is_empty() {
-            let xs: Vec<i32> = scene.cut.iter().map(|tick| geometry.x_after(*tick)).collect();
-            let class = match scene.crossings.is_consistent() {
-                _ if !scene.shows_results => "cut-edge unjudged",
-                true => "cut-edge",
-                false => "cut-edge at-fault",
+            let xs: Vec<i32> = scene.cut.iter().map(|tick| self.geometry.x_after(*tick)).collect();
+            let class = if !scene.shows_results {
+                "cut-edge unjudged"
+            } else if scene.crossings.is_consistent() {
+                "cut-edge"
+            } else {
+                "cut-edge at-fault"
             };
-            return vec![region("causal-past", 0, &xs), path(class, format!("M{}", self.outline(&xs)))];
+            return vec![self.region("causal-past", 0, &xs), path(class, format!("M{}", self.outline(&xs)))];
         }
+
         let Some(centre) = scene.centre() else { return Vec::new() };
         let edge = |relation: Relation| -> Vec<i32> {
-            let crossing = |process: usize| {
-                let lane = scene.diagram.lane(process);
-                let mut xs = lane
-                    .clone()
-                    .filter(|event| scene.relation(*event) == Some(relation))
-                    .map(|event| self.at(event)[0]);
-                match relation {
-                    _ if lane.contains(&centre) => self.at(centre)[0],
-                    Relation::Before => xs.next_back().map_or(0, |x| x + geometry.unit / 2),
-                    _ => xs.next().map_or(width, |x| x - geometry.unit / 2),
-                }
-            };
-            (0..scene.diagram.processes().len()).map(crossing).collect()
+            (0..scene.diagram.processes().len()).map(|process| self.region_edge(process, centre, relation)).collect()
         };
-        vec![region("causal-past", 0, &edge(Relation::Before)), region("causal-future", width, &edge(Relation::After))]
+        vec![
+            self.region("causal-past", 0, &edge(Relation::Before)),
+            self.region("causal-future", self.geometry.size[0], &edge(Relation::After)),
+        ]
+    }
+
+    /// Shades the area between one `side` of the picture and the outline through `xs`.
+    fn region(&self, class: &'static str, side: i32, xs: &[i32]) -> Html {
+        path(class, format!("M{side} 0L{}H{side}z", self.outline(xs)))
+    }
+
+    /// Returns where the edge of the past or the future of `centre` crosses a process's line.
+    fn region_edge(&self, process: usize, centre: usize, relation: Relation) -> i32 {
+        let lane = self.scene.diagram.lane(process);
+        if lane.contains(&centre) {
+            return self.at(centre)[0];
+        }
+
+        let half_tick = self.geometry.unit / 2;
+        let mut xs = lane.filter(|event| self.scene.relation(*event) == Some(relation)).map(|event| self.at(event)[0]);
+        if relation == Relation::Before {
+            xs.next_back().map_or(0, |x| x + half_tick)
+        } else {
+            xs.next().map_or(self.geometry.size[0], |x| x - half_tick)
+        }
     }
 
     fn lines(&self) -> impl Iterator<Item = Html> {
@@ -178,146 +191,123 @@ impl Picture<'_> {
     }
 
     fn arrows(&self) -> Vec<Html> {
-        let scene = self.scene;
-        let geometry = self.geometry;
-        let message = |ends: [usize; 2]| {
-            let class = match scene.crossings.in_transit.contains(&ends[1]) {
-                _ if self.is_wrong(ends) => "at-fault",
-                true => "in-transit",
-                false => "",
-            };
-            let [from, to] = ends.map(|event| scene.diagram.events()[event].process);
-            let name = if scene.config.view == View::Broadcast { "" } else { scene.message(ends[0]) };
-            // The middle of an arrow that skips a process lies on that process's line.
-            arrow(
-                class,
-                ends.map(|event| self.at(event)),
-                geometry.radius,
-                name,
-                if from.abs_diff(to) == 2 { 25 } else { 50 },
-            )
-        };
-        let markers = scene.markers.iter().map(|it| {
-            let ends = [(it.sent, it.from), (it.received, it.to)]
-                .map(|(tick, process)| [geometry.x_after(tick), geometry.y(process)]);
-            // Only a process's first marker makes it record its state.
-            arrow(
-                if it.received == scene.cut[it.to] { "control-message" } else { "control-message later-marker" },
-                ends,
-                3,
-                "",
-                0,
-            )
-        });
-        scene.diagram.arrows().into_iter().map(message).chain(markers).collect()
+        let messages = self.scene.diagram.arrows().into_iter().map(|ends| self.message_arrow(ends));
+        let markers = self.scene.markers.iter().map(|marker| self.marker_arrow(marker));
+        messages.chain(markers).collect()
     }
 
-    /// Draws a tag for each delivery, and a band for the time that the message was held back.
-    fn deliveries(&self, run: &BroadcastRun) -> Vec<Html> {
+    fn message_arrow(&self, ends @ [send, receive]: [usize; 2]) -> Html {
         let scene = self.scene;
-        let geometry = self.geometry;
-        let mut parts = Vec::new();
-        let half = if geometry.is_narrow { 12 } else { 16 };
-        let breach = run.against_fifo.or(run.against_causal);
-        for (process, deliveries) in run.deliveries.iter().enumerate() {
-            // The right end of each row of tags.
-            let mut ends: Vec<i32> = Vec::new();
-            for delivery in deliveries {
-                let [from, to] = [delivery.arrived, delivery.delivered].map(|tick| geometry.x(tick));
-                // Deliveries at the same tick are stacked in their order.
-                let is_free = |row: &usize| ends[*row] <= from - half + 4 && !ends[*row..].contains(&(to + half));
-                let row = (0..ends.len()).find(is_free).unwrap_or(ends.len());
-                ends.resize(ends.len().max(row + 1), 0);
-                ends[row] = to + half;
-                let offset = geometry.radius + 12 + row as i32 * 18;
-                let top = (geometry.y(process) + if process == 0 { -offset } else { offset } - 8)
-                    .clamp(0, geometry.size[1] - 17);
-                if delivery.awaited == Some(Awaited::SequenceNumber) {
-                    let ends = [[geometry.x(delivery.delivered - 1), geometry.y(0)], [to, geometry.y(process)]];
-                    parts.push(arrow("control-message", ends, geometry.radius / 2, "", 0));
-                }
-                if let Some(awaited) = delivery.awaited {
-                    let words = match awaited {
-                        _ if to - from < 50 => String::new(),
-                        _ if to - from < 170 => "held".to_owned(),
-                        Awaited::Message(message) => format!("held back for {}", scene.message(message)),
-                        Awaited::SequenceNumber => "awaits sequence number".to_owned(),
-                    };
-                    parts.push(rect("held-back", [from, top], [to - from, 17]));
-                    parts.push(text("soft", [(from + to - half) / 2, top + 13], 13, words));
-                }
-                let is_early = breach.is_some_and(|it| (it.process, it.early) == (process, delivery.message));
-                let name = format!("{}{}", scene.message(delivery.message), if is_early { "!" } else { "" });
-                parts.push(rect(
-                    if is_early { "delivery at-fault" } else { "delivery" },
-                    [to - half, top],
-                    [2 * half, 17],
-                ));
-                parts.push(text("on-delivery", [to, top + 13], 13, name));
-            }
-        }
-        parts
+        let class = if self.is_wrong(ends) {
+            "at-fault"
+        } else if scene.crossings.in_transit.contains(&receive) {
+            "in-transit"
+        } else {
+            ""
+        };
+
+        let name = if scene.config.view == View::Broadcast { "" } else { scene.message(send) };
+        let [from, to] = ends.map(|event| scene.diagram.events()[event].process);
+        // The middle of an arrow that skips a process lies on that process's line.
+        let name_percent = if from.abs_diff(to) == 2 { 25 } else { 50 };
+        arrow(class, [self.at(send), self.at(receive)], self.geometry.radius, name, name_percent)
+    }
+
+    fn marker_arrow(&self, marker: &Marker) -> Html {
+        // Only a process's first marker makes it record its state.
+        let is_first = marker.received == self.scene.cut[marker.to];
+        let class = if is_first { "control-message" } else { "control-message later-marker" };
+
+        let from = [self.geometry.x_after(marker.sent), self.geometry.y(marker.from)];
+        let to = [self.geometry.x_after(marker.received), self.geometry.y(marker.to)];
+        arrow(class, [from, to], 3, "", 0)
     }
 
     /// Writes each timestamp on the side of its line where it does not run into the previous one.
     fn timestamps(&self) -> Vec<Html> {
         let scene = self.scene;
-        let Geometry { radius, is_narrow, size, .. } = self.geometry;
-        let events = scene.diagram.events();
+        if scene.stamp == Stamp::None {
+            return Vec::new();
+        }
+
+        let is_narrow = self.geometry.is_narrow;
+        let format = if is_narrow { strings::short_timestamp } else { strings::timestamp };
+        let char_width = if is_narrow { 6 } else { 7 };
+        let font = if is_narrow { 13 } else { 14 };
         let arrows = scene.diagram.arrows();
+
+        let mut parts = Vec::new();
         let mut is_flipped = false;
-        let timestamp = |event: usize| {
-            let format = if is_narrow { strings::short_timestamp } else { strings::timestamp };
-            let words = format(&scene.stamps[event], scene.stamp);
-            let [x, y] = self.at(event);
-            let process = events[event].process;
-            let width = words.len() as i32 * if is_narrow { 6 } else { 7 };
-            is_flipped =
-                !is_flipped && event > scene.diagram.lane(process).start && x - self.at(event - 1)[0] < width + 4;
-            let is_above = (process + 1 < scene.diagram.processes().len()) != is_flipped;
-            let own = arrows.iter().find(|ends| ends.contains(&event));
-            let is_crossed = own.is_some_and(|ends| (events[ends[0] + ends[1] - event].process < process) == is_above);
-            let shift =
-                if is_crossed && (is_flipped || !(is_narrow && scene.stamp == Stamp::Vector)) { width / 3 } else { 0 };
-            let x = if events[event].kind == EventKind::Receive { x + shift } else { x - shift };
-            let is_wrong = own.is_some_and(|ends| ends[1] == event && scene.is_backwards(*ends));
-            let at = [x.min(size[0] - width / 2 - 2), if is_above { y - radius - 8 } else { y + radius + 18 }];
-            text(if is_wrong { "timestamp at-fault" } else { "timestamp" }, at, if is_narrow { 13 } else { 14 }, words)
-        };
-        (0..events.len()).filter(|_| scene.stamp != Stamp::None).map(timestamp).collect()
+        for (index, event) in scene.diagram.events().iter().enumerate() {
+            let words = format(&scene.stamps[index], scene.stamp);
+            let width = words.len() as i32 * char_width;
+            let has_previous = index > scene.diagram.lane(event.process).start;
+            let is_crowded = has_previous && self.at(index)[0] - self.at(index - 1)[0] < width + 4;
+            is_flipped = is_crowded && !is_flipped;
+
+            let own_arrow = arrows.iter().copied().find(|ends| ends.contains(&index));
+            let is_wrong = own_arrow.is_some_and(|ends| ends[1] == index && scene.is_backwards(ends));
+            let class = if is_wrong { "timestamp at-fault" } else { "timestamp" };
+            parts.push(text(class, self.timestamp_place(index, own_arrow, width, is_flipped), font, words));
+        }
+        parts
+    }
+
+    /// Places a timestamp beside its event, and out of the way of the event's own arrow. It is above the line, or for
+    /// the last process below it, unless `is_flipped`.
+    fn timestamp_place(&self, index: usize, own_arrow: Option<[usize; 2]>, width: i32, is_flipped: bool) -> [i32; 2] {
+        let Geometry { radius, is_narrow, size, .. } = self.geometry;
+        let events = self.scene.diagram.events();
+        let process = events[index].process;
+        let is_above = (process + 1 < self.scene.diagram.processes().len()) != is_flipped;
+
+        let peer = own_arrow.map(|[send, receive]| if send == index { receive } else { send });
+        let is_crossed = peer.is_some_and(|peer| (events[peer].process < process) == is_above);
+        let may_shift = is_flipped || !(is_narrow && self.scene.stamp == Stamp::Vector);
+        let shift = if is_crossed && may_shift { width / 3 } else { 0 };
+
+        let [x, y] = self.at(index);
+        let x = if events[index].kind == EventKind::Receive { x + shift } else { x - shift };
+        let y = if is_above { y - radius - 8 } else { y + radius + 18 };
+        [x.min(size[0] - width / 2 - 2), y]
     }
 
     fn event(&self, index: usize) -> Html {
         let scene = self.scene;
         let radius = self.geometry.radius;
         let [x, y] = self.at(index);
-        let event = &scene.diagram.events()[index];
+        let is_broadcast = scene.config.view == View::Broadcast;
+        let name = if is_broadcast { scene.message(index).to_owned() } else { scene.diagram.name(index) };
+
         let is_selected = scene.selected == Some(index);
-        let is_wrong = scene.diagram.origin(&event.message).is_some_and(|send| self.is_wrong([send, index]));
-        let state = match scene.relation(index) {
-            _ if is_selected || scene.marked.contains(&index) => "chosen",
-            Some(Relation::Before) => "earlier",
-            Some(Relation::After) => "later",
-            Some(_) => "unrelated",
-            None if is_wrong => "at-fault",
-            None => {
-                if event.kind == EventKind::Broadcast {
-                    "earlier"
-                } else {
-                    ""
-                }
-            }
-        };
-        let name = if scene.config.view == View::Broadcast { event.message.clone() } else { scene.diagram.name(index) };
+        let draggable = self.interaction.is_some_and(|it| it.can_edit).then_some("draggable");
         let if_live = |value: String| self.interaction.map(|_| value);
         html! {
-            <g class={classes!("clock-event", state, self.interaction.is_some_and(|it| it.can_edit).then_some("draggable"))}
+            <g class={classes!("clock-event", self.event_class(index), draggable)}
                 data-event={index.to_string()} tabindex={if_live("0".to_owned())} role={if_live("button".to_owned())}
                 aria-pressed={if_live(is_selected.to_string())} aria-label={if_live(strings::describe(scene, index))}>
                 { circle("event-ring", [x, y], radius + 4) }
                 { circle("event-dot", [x, y], radius) }
                 { text("", [x, y + 4], 13, name) }
             </g>
+        }
+    }
+
+    fn event_class(&self, index: usize) -> &'static str {
+        let scene = self.scene;
+        if scene.selected == Some(index) || scene.marked.contains(&index) {
+            return "chosen";
+        }
+
+        let event = &scene.diagram.events()[index];
+        let is_wrong = scene.diagram.origin(&event.message).is_some_and(|send| self.is_wrong([send, index]));
+        match scene.relation(index) {
+            Some(Relation::Before) => "earlier",
+            Some(Relation::After) => "later",
+            Some(_) => "unrelated",
+            None if is_wrong => "at-fault",
+            None if event.kind == EventKind::Broadcast => "earlier",
+            None => "",
         }
     }
 

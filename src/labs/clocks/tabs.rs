@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::challenge::measures;
 use super::settings::{ClocksConfig, Stamp, View};
 use super::theory::theory;
-use super::view_model::Scene;
+use super::view_model::DiagramScene;
 use super::{fingerprint, report, strings};
 use crate::lab_kit::controls::advanced::{ADVANCED, advanced, has_advanced};
 use crate::lab_kit::controls::fields;
@@ -68,7 +68,7 @@ pub fn render_tabs(props: &ClocksTabProps) -> Html {
 }
 
 fn events(config: &ClocksConfig) -> Html {
-    let scene = Scene::new(config, config.shows_results);
+    let scene = DiagramScene::new(config, config.shows_results);
     if scene.stamps.is_empty() {
         return hint("Timestamps are listed in the causality and cut views, unless the results are hidden.");
     }
@@ -81,22 +81,36 @@ fn events(config: &ClocksConfig) -> Html {
 
 /// Renders the buttons that replace the diagram.
 pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
-    let replace = |make: fn(&ClocksConfig) -> Option<Diagram>| {
-        let (session, is_locked) = (session.clone(), session.access.locks(session.config.diagram_key()));
-        let change =
-            move |config: &mut ClocksConfig| make(config).map_or((), |diagram| config.set_diagram(diagram, None));
-        (!is_locked).then(|| Callback::from(move |()| session.change(false, change)))
-    };
-    let random = replace(|config| {
+    let random = replace_diagram(session, |config| {
         let rng = &mut prng::stream(browser::new_seed().unwrap_or_default(), "clocks", "");
         Some(random_diagram(rng, config.view == View::Broadcast))
     });
-    let clear = replace(|config| config.diagram().with_events(Vec::new()).ok());
+    let clear = replace_diagram(session, |config| config.diagram().with_events(Vec::new()).ok());
+
     html! {
         <div class="moves">
             { action_button("primary", "Draw a random diagram", random) }{ action_button("plain", "Clear", clear) }
         </div>
     }
+}
+
+/// Returns the handler of a button that replaces the diagram, or `None` if the diagram is locked.
+fn replace_diagram(
+    session: &Session<ClocksConfig>,
+    make: fn(&ClocksConfig) -> Option<Diagram>,
+) -> Option<Callback<()>> {
+    if session.access.locks(session.config.diagram_key()) {
+        return None;
+    }
+
+    let session = session.clone();
+    Some(Callback::from(move |()| {
+        session.change(false, move |config| {
+            if let Some(diagram) = make(config) {
+                config.set_diagram(diagram, None);
+            }
+        });
+    }))
 }
 
 /// Renders the diagram as editable text.

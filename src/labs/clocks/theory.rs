@@ -10,14 +10,14 @@ use crate::ui::table::{head, row, table};
 
 pub fn theory(config: &ClocksConfig) -> Html {
     let is_open = config.shows_results && config.exam == 0 && config.view != View::Broadcast;
-    let (pairs, note) = match example_pairs(config.diagram()).filter(|_| is_open) {
-        Some(pairs) => (pairs, "Two pairs of events in your diagram."),
-        None => (
-            example_pairs(ClocksConfig::default().diagram()).unwrap_or_default(),
-            "Two pairs of events in the story’s diagram.",
-        ),
+    let own_pairs = if is_open { example_pairs(config.diagram()) } else { None };
+    let note = match own_pairs {
+        Some(_) => "Two pairs of events in your diagram.",
+        None => "Two pairs of events in the story’s diagram.",
     };
+    let pairs = own_pairs.or_else(|| example_pairs(ClocksConfig::default().diagram())).unwrap_or_default();
     let rows = pairs.into_iter().map(|[name, lamport, vector]| row(name, vec![lamport, vector])).collect();
+
     main_idea(Chapter {
         part: "",
         title: "A smaller Lamport timestamp does not imply happens-before",

@@ -35,16 +35,18 @@ pub fn ClocksLab() -> Html {
     let session = use_session::<ClocksConfig>();
     let layout = use_layout(&session);
     let rest = use_rest(&REST, &layout);
+
     let config = &session.config;
     let is_asking = layout.is_asking();
     let props = ClocksTabProps { session: session.clone(), layout: layout.clone() };
-    let [term, meaning, source] = strings::definition(config);
     let is_narrow = layout.viewport.is_narrow;
     let mut sheet = use_sheet(&SheetProps { session: session.clone(), is_asking, is_narrow });
     if !is_asking {
+        let [term, meaning, source] = strings::definition(config);
         sheet.controls.settings = rest.get().map_or_else(placeholder, |rest| (rest.notation)(&props));
         sheet.controls.working = Some(definition(term, meaning, source));
     }
+
     let play = if layout.mode == Mode::Play { rest.require().map(|rest| (rest.play)(&props)) } else { None };
     let page = PageSlots {
         class: "clocks editor-lab simulated",

@@ -7,7 +7,7 @@ use faultline_model::logical_time::{
 use super::settings::{ClocksConfig, Stamp, View};
 
 /// A diagram with the results of its view. They are empty while they are hidden.
-pub struct Scene<'a> {
+pub struct DiagramScene<'a> {
     pub config: &'a ClocksConfig,
     pub diagram: &'a Diagram,
     pub shows_results: bool,
@@ -27,22 +27,30 @@ pub struct Scene<'a> {
     pub run: Option<BroadcastRun>,
 }
 
-impl<'a> Scene<'a> {
-    pub fn new(config: &'a ClocksConfig, shows_results: bool) -> Scene<'a> {
+impl<'a> DiagramScene<'a> {
+    pub fn new(config: &'a ClocksConfig, shows_results: bool) -> DiagramScene<'a> {
         let diagram = &**config.diagram();
         let view = config.view;
-        let has_stamps = shows_results && view != View::Broadcast;
+
         let mut cut = if view == View::Cut { config.padded_cut() } else { Vec::new() };
         let mut markers = Vec::new();
         let mut overtaking = None;
-        match cut.first().filter(|_| config.has_markers).map(|start| diagram.snapshot(0, *start)) {
-            // The cut that the markers find is a result.
-            Some(Ok(_)) if !shows_results => cut.clear(),
-            Some(Ok(snapshot)) => (cut, markers) = (snapshot.cut, snapshot.markers),
-            Some(Err(problem)) => overtaking = Some(problem),
-            None => {}
+        if config.has_markers
+            && let Some(&start) = cut.first()
+        {
+            match diagram.snapshot(0, start) {
+                // The cut that the markers find is a result.
+                Ok(_) if !shows_results => cut.clear(),
+                Ok(snapshot) => {
+                    cut = snapshot.cut;
+                    markers = snapshot.markers;
+                }
+                Err(problem) => overtaking = Some(problem),
+            }
         }
-        Scene {
+
+        let has_stamps = shows_results && view != View::Broadcast;
+        DiagramScene {
             selected: diagram.find(&config.pick),
             marked: &[],
             stamps: if has_stamps { diagram.timestamps() } else { Vec::new() },
@@ -60,7 +68,8 @@ impl<'a> Scene<'a> {
 
     /// Returns the event whose past and future are shaded.
     pub fn centre(&self) -> Option<usize> {
-        self.selected.filter(|_| self.shows_results && self.config.view == View::Causality)
+        let is_shaded = self.shows_results && self.config.view == View::Causality;
+        if is_shaded { self.selected } else { None }
     }
 
     /// Returns how an event is related to the centre.
@@ -105,7 +114,7 @@ pub struct Geometry {
 }
 
 impl Geometry {
-    pub fn new(scene: &Scene, is_narrow: bool) -> Geometry {
+    pub fn new(scene: &DiagramScene, is_narrow: bool) -> Geometry {
         let (size, left, top, radius) = if is_narrow { ([360, 264], 14, 50, 10) } else { ([740, 310], 30, 54, 14) };
         let n_processes = scene.diagram.processes().len() as i32;
         let n_chars = (0..n_processes).map(|it| scene.process_name(it as usize).chars().count()).max().unwrap_or(1);

@@ -286,14 +286,16 @@ pub fn describe(run: &Run, at: Tick) -> String {
         UserResult::Waiting => "is waiting",
     };
     let breaker = snapshot.breaker.map(|view| format!(" The circuit breaker is {}.", breaker_state(view.state)));
+    let breaker = breaker.unwrap_or_default();
+
+    let requests = pluralise_large(run.settings().asked_per_s.into(), "new request");
+    let retries = counted(snapshot.n_retries.into(), "retry", "retries");
+    let replies = counted(sum_last_second(run, at, |slot| slot.n_answered).into(), "reply", "replies");
+    let queued = counted(snapshot.queue.n_requests.into(), "request is", "requests are");
+    let expired = counted(snapshot.queue.n_expired.into(), "of them has", "of them have");
     format!(
-        "The server {server}.{} Each second brings {}, {} and {} in time. {} queued, and {} timed out. Ana {page}.",
-        breaker.unwrap_or_default(),
-        pluralise_large(run.settings().asked_per_s.into(), "new request"),
-        counted(snapshot.n_retries.into(), "retry", "retries"),
-        counted(sum_last_second(run, at, |slot| slot.n_answered).into(), "reply", "replies"),
-        counted(snapshot.queue.n_requests.into(), "request is", "requests are"),
-        counted(snapshot.queue.n_expired.into(), "of them has", "of them have")
+        "The server {server}.{breaker} Each second brings {requests}, {retries} and {replies} in time. \
+         {queued} queued, and {expired} timed out. Ana {page}."
     )
 }
 
@@ -367,68 +369,78 @@ pub fn timeout_too_short(settings: &Settings) -> String {
 
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(run: &Run) -> Vec<VerdictLine> {
+    let mut lines = vec![recovery_verdict(run), waste_verdict(run), load_verdict(run)];
+    if run.settings().breaker.is_some() {
+        lines.push(breaker_verdict(run));
+    }
+
+    lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
+    lines
+}
+
+/// Builds a verdict. A violation is shown at the end of the incident, if the run gets that far.
+fn verdict(run: &Run, name: &str, holds: bool, sentence: String) -> VerdictLine {
+    let end = run.settings().incident_end();
+    VerdictLine {
+        name: name.to_owned(),
+        status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
+        sentence,
+        show_at: (!holds && end < run.settings().end).then_some(end),
+    }
+}
+
+fn recovery_verdict(run: &Run) -> VerdictLine {
     let settings = run.settings();
-    let outcome = &run.outcome;
-    let wasted = outcome.wasted_permille();
-    let load = outcome.load_permille();
     let is_chance = run.recovers_by_chance();
-    let has_recovered = match run.goodput_recovery() {
-        _ if is_chance => false,
+    let is_quick = match run.goodput_recovery() {
         Recovery::NeverDown => true,
         Recovery::After(after) => after <= RECOVERY_TIME_MAX,
         Recovery::StillDown => false,
     };
-    let end = settings.incident_end();
-    let line = |name: &str, holds: bool, sentence: String| VerdictLine {
-        name: name.to_owned(),
-        status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
-        sentence,
-        show_at: (!holds && end < settings.end).then_some(end),
-    };
+    let has_recovered = is_quick && !is_chance;
+
+    let sentence = format!("Recovered: {}.", run_recovered(run));
+    let mut line = verdict(run, "The service recovers when the incident ends", has_recovered, sentence);
+    if settings.incident_end() >= settings.end {
+        line.status = VerdictStatus::NotTested;
+        line.sentence = "The run ends before the incident does.".to_owned();
+    }
+    if has_recovered {
+        return line;
+    }
+
+    if !is_chance && matches!(run.outcome.recovery, Recovery::After(_)) {
+        line.sentence += &format!(" The limit for this guarantee is {}.", short_seconds(RECOVERY_TIME_MAX));
+    }
+    if run.times_out_when_healthy() {
+        line.sentence += &format!(" {}", timeout_too_short(settings));
+    }
+    if run.sheds_when_healthy() {
+        line.sentence += " The queue limit is so low that requests were rejected even before the incident.";
+    }
+    line
+}
+
+fn waste_verdict(run: &Run) -> VerdictLine {
+    let wasted = run.outcome.wasted_permille();
+    let share = percent_rounded_down(wasted, 1_000);
+    let sentence = format!("{share} of the work went on requests that had already timed out.");
+    verdict(run, "Little work is wasted", wasted <= WASTE_MAX, sentence)
+}
+
+fn load_verdict(run: &Run) -> VerdictLine {
+    let load = run.outcome.load_permille();
+    let limit = times(LOAD_MAX);
+    let sentence =
+        format!("Clients made {} attempts per request. The limit for this guarantee is {limit}.", times(load));
+    verdict(run, "Retries add little load", load <= LOAD_MAX, sentence)
+}
+
+fn breaker_verdict(run: &Run) -> VerdictLine {
     let blocked = blocked_permille(run);
-    let mut lines = vec![
-        line(
-            "The service recovers when the incident ends",
-            has_recovered,
-            format!("Recovered: {}.", run_recovered(run)),
-        ),
-        line(
-            "Little work is wasted",
-            wasted <= WASTE_MAX,
-            format!("{} of the work went on requests that had already timed out.", percent_rounded_down(wasted, 1_000)),
-        ),
-        line(
-            "Retries add little load",
-            load <= LOAD_MAX,
-            format!(
-                "Clients made {} attempts per request. The limit for this guarantee is {}.",
-                times(load),
-                times(LOAD_MAX)
-            ),
-        ),
-    ];
-    if end >= settings.end {
-        lines[0].status = VerdictStatus::NotTested;
-        lines[0].sentence = "The run ends before the incident does.".to_owned();
-    }
-    if !has_recovered && !is_chance && matches!(outcome.recovery, Recovery::After(_)) {
-        lines[0].sentence += &format!(" The limit for this guarantee is {}.", short_seconds(RECOVERY_TIME_MAX));
-    }
-    if !has_recovered && run.times_out_when_healthy() {
-        lines[0].sentence += &format!(" {}", timeout_too_short(settings));
-    }
-    if !has_recovered && run.sheds_when_healthy() {
-        lines[0].sentence += " The queue limit is so low that requests were rejected even before the incident.";
-    }
-    if settings.breaker.is_some() {
-        lines.push(line(
-            "The circuit breaker blocks only requests that would fail",
-            blocked <= WASTE_MAX,
-            format!("It blocked {} of all requests while the service was up.", percent_rounded_down(blocked, 1_000)),
-        ));
-    }
-    lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
-    lines
+    let share = percent_rounded_down(blocked, 1_000);
+    let sentence = format!("It blocked {share} of all requests while the service was up.");
+    verdict(run, "The circuit breaker blocks only requests that would fail", blocked <= WASTE_MAX, sentence)
 }
 
 /// Returns the share of calls, in thousandths, that the circuit breaker blocked while the service was at least partly
@@ -459,19 +471,10 @@ pub fn results(run: &Run) -> Vec<[String; 2]> {
 
 /// Returns the measures of a run as (name on the page, name in the report, value).
 fn measures(run: &Run) -> [(&'static str, &'static str, String); 12] {
-    let settings = run.settings();
     let outcome = &run.outcome;
     let longest_queue = outcome.slots.iter().map(|slot| slot.n_waiting).max().unwrap_or_default();
     let sum = |count| format_thousands(outcome.sum(count));
-    let mut opened = outcome.events.iter().filter(|event| event.what == EventKind::Opened);
-    let first = opened.next().map(|event| event.at);
-    let breaker = match (settings.breaker, first) {
-        (None, _) => "there is none".to_owned(),
-        (Some(_), None) => "never opened".to_owned(),
-        (Some(_), Some(first)) => {
-            format!("first opened at {}; opened {} in all", short_seconds(first), pluralise(opened.count() + 1, "time"))
-        }
-    };
+
     [
         ("New requests", "People who asked", sum(|slot| slot.n_asked)),
         ("Replies in time, in total", "Requests answered in time", sum(|slot| slot.n_answered)),
@@ -486,28 +489,48 @@ fn measures(run: &Run) -> [(&'static str, &'static str, String); 12] {
         ("Attempts per request", "Load multiplied by", times(outcome.load_permille())),
         ("Rejected by the service", "Requests refused by the service", sum(|slot| slot.n_refused)),
         ("Blocked by the circuit breaker", "Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
-        ("Circuit breaker", "Circuit breaker", breaker),
+        ("Circuit breaker", "Circuit breaker", breaker_openings(run)),
         ("Time to recover, by formula", "Closed form, recovered", closed_form(run)),
         (
             "Outage whose backlog outlasts the timeout (formula, no remedy)",
             "Closed form, shortest outage that starts a storm",
-            if settings.asked_per_s > settings.capacity_per_s {
-                "no outage is needed: the load alone exceeds the capacity".to_owned()
-            } else {
-                format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2))
-            },
+            shortest_storm_outage(run),
         ),
     ]
+}
+
+fn breaker_openings(run: &Run) -> String {
+    if run.settings().breaker.is_none() {
+        return "there is none".to_owned();
+    }
+
+    let mut opened = run.outcome.events.iter().filter(|event| event.what == EventKind::Opened);
+    let Some(first) = opened.next() else { return "never opened".to_owned() };
+    format!("first opened at {}; opened {} in all", short_seconds(first.at), pluralise(opened.count() + 1, "time"))
+}
+
+fn shortest_storm_outage(run: &Run) -> String {
+    if !run.has_capacity() {
+        return "no outage is needed: the load alone exceeds the capacity".to_owned();
+    }
+    in_seconds(storm::tipping_outage(run.settings()), 2)
+}
+
+fn in_seconds(time: Tick, decimals: u32) -> String {
+    format!("{} s", fixed(time.0 as f64 / 1e6, decimals))
 }
 
 /// Formats the closed-form recovery time.
 fn closed_form(run: &Run) -> String {
     let settings = run.settings();
+    if !settings.reaches_incident() {
+        return NO_INCIDENT.to_owned();
+    }
+
     let prediction = match run.inputs.closed_form() {
-        _ if !settings.reaches_incident() => return NO_INCIDENT.to_owned(),
         None => return "no formula".to_owned(),
         Some(ClosedForm::Harmless) => "the outage is too short to start a storm".to_owned(),
-        Some(ClosedForm::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),
+        Some(ClosedForm::Back(after)) => in_seconds(after, 0),
         Some(ClosedForm::Never) => "never".to_owned(),
     };
     if storm::is_rough(settings) {
@@ -529,25 +552,30 @@ pub fn report(run: &Run) -> String {
 /// Formats the recovery time under a mitigation, and its details: confidence interval, number of recovered runs and
 /// closed form.
 pub fn trial_result(trial: &TrialResult) -> [String; 2] {
-    let observed = Tick(trial.settings.end.0.saturating_sub(trial.settings.incident_end().0));
-    let formula = trial.formula;
-    let n_recovered = trial.n_recovered;
-    let [headline, margin] = match trial.recovery_time {
-        _ if n_recovered == 0 && formula == Some(ClosedForm::Never) => ["never".to_owned(), String::new()],
-        _ if n_recovered == 0 => [format!("not within {}", short_seconds(observed)), String::new()],
-        Some(mean) if mean.value < 0.5 => ["at once".to_owned(), String::new()],
-        Some(mean) => [format!("{} s", fixed(mean.value, 0)), format!("± {} s", fixed(mean.half, 0))],
-        None => ["recovered".to_owned(), String::new()],
+    let mut details = Vec::new();
+    let headline = if trial.n_recovered > 0 {
+        match trial.recovery_time {
+            Some(mean) if mean.value < 0.5 => "at once".to_owned(),
+            Some(mean) => {
+                details.push(format!("± {} s", fixed(mean.half, 0)));
+                format!("{} s", fixed(mean.value, 0))
+            }
+            None => "recovered".to_owned(),
+        }
+    } else if trial.formula == Some(ClosedForm::Never) {
+        "never".to_owned()
+    } else {
+        let observed = Tick(trial.settings.end.0.saturating_sub(trial.settings.incident_end().0));
+        format!("not within {}", short_seconds(observed))
     };
-    let some =
-        (n_recovered > 0 && n_recovered < trial.n_runs).then(|| format!("in {n_recovered} of {} runs", trial.n_runs));
-    let formula = match formula {
-        Some(ClosedForm::Back(after)) => Some(format!("formula: {} s", fixed(after.0 as f64 / 1e6, 0))),
-        _ => None,
-    };
-    let rest: Vec<String> =
-        [Some(margin).filter(|margin| !margin.is_empty()), some, formula].into_iter().flatten().collect();
-    [headline, rest.join(", ")].map(|text| text.replace(" s", "\u{a0}s"))
+
+    if (1..trial.n_runs).contains(&trial.n_recovered) {
+        details.push(format!("in {} of {} runs", trial.n_recovered, trial.n_runs));
+    }
+    if let Some(ClosedForm::Back(after)) = trial.formula {
+        details.push(format!("formula: {}", in_seconds(after, 0)));
+    }
+    [headline, details.join(", ")].map(|text| text.replace(" s", "\u{a0}s"))
 }
 
 /// Formats a row of the contention table: writes sent and seconds taken.
@@ -563,8 +591,11 @@ fn mean(mean: Option<Mean>, decimals: u32) -> String {
 }
 
 fn report_recovered(run: &Run) -> String {
+    if run.recovers_by_chance() {
+        return NEVER_HEALTHY.to_owned();
+    }
+
     match run.outcome.recovery {
-        _ if run.recovers_by_chance() => NEVER_HEALTHY.to_owned(),
         Recovery::NeverDown => "it was never down for long".to_owned(),
         Recovery::After(Tick::ZERO) => "as soon as the trouble was over".to_owned(),
         Recovery::After(after) => format!("{} after the trouble", short_seconds(after)),

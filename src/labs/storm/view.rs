@@ -96,12 +96,8 @@ fn Page(PageProps { session, layout, run, trace_index, progress, is_settled }: &
     let page = use_paced_timeline_page(session, layout.clone(), trace_index, timeline, &PAGE_SPEC);
     let playhead = &page.playhead;
     let picture = pressable_picture(session, layout, run, playhead);
-    let limit = match () {
-        () if !picture.presses.are_offered() => "",
-        () if session.config.presses.len() >= PRESSES_MAX => strings::TOO_MANY_PRESSES,
-        () if playhead.at >= RUN_MAX => strings::RUN_AT_LIMIT,
-        () => "",
-    };
+    let limit = if picture.presses.are_offered() { press_limit(&session.config, playhead) } else { "" };
+
     let props =
         StormTabProps { run: tabs::StormRun { session: session.clone(), run: run.clone() }, page: page.clone() };
     let slots = TimelineSlots {
@@ -135,4 +131,15 @@ fn pressable_picture(
 /// Renders the static visualisation for a configuration.
 pub fn static_view(config: &StormConfig, viewport: Viewport) -> Html {
     Picture::new(simulate(config), viewport.is_narrow).render(config.initial_time(), None, chart)
+}
+
+/// Says why the picture takes no more presses. It is empty if there is no such limit.
+fn press_limit(config: &StormConfig, playhead: &Playhead) -> &'static str {
+    if config.presses.len() >= PRESSES_MAX {
+        strings::TOO_MANY_PRESSES
+    } else if playhead.at >= RUN_MAX {
+        strings::RUN_AT_LIMIT
+    } else {
+        ""
+    }
 }

@@ -21,13 +21,19 @@ pub fn caption(run: &Run, at: Tick) -> String {
         return "The run ends before the incident starts. Under Settings, Advanced, start it earlier or lengthen the run."
             .to_owned();
     }
+
     let snapshot = Snapshot::new(run, at);
-    match (snapshot.breaker.filter(|_| snapshot.is_blocked()), snapshot.server) {
-        (Some(breaker), _) => blocked(&breaker, &snapshot),
-        (None, ServerState::Impaired(incident)) => during(run, incident, &snapshot, at),
+    if let Some(breaker) = &snapshot.breaker
+        && snapshot.is_blocked()
+    {
+        return blocked(breaker, &snapshot);
+    }
+
+    match snapshot.server {
+        ServerState::Impaired(incident) => during(run, incident, &snapshot, at),
         _ if run.times_out_when_healthy() => strings::timeout_too_short(settings),
-        (None, ServerState::Wasting) => wasting(run, at),
-        (None, ServerState::Healthy) => healthy(run, at),
+        ServerState::Wasting => wasting(run, at),
+        ServerState::Healthy => healthy(run, at),
     }
 }
 
@@ -75,73 +81,89 @@ fn healthy(run: &Run, at: Tick) -> String {
     let settings = run.settings();
     let load = pluralise_large(settings.asked_per_s.into(), "request");
     let capacity = format_thousands(settings.capacity_per_s.into());
+    if !run.has_capacity() {
+        return format!("The load of {load} a second exceeds the capacity of {capacity}, so some must wait or fail.");
+    }
+    if run.sheds_when_healthy() {
+        return "The queue is so short that it rejects requests even while the server is healthy.".to_owned();
+    }
+
     let recovery = run.goodput_recovery();
-    let has_recovered = matches!(recovery, Recovery::After(after) if at >= settings.incident_end() + after);
     let has_no_outage = settings.trouble_for == Tick::ZERO && recovery == Recovery::NeverDown;
     let is_before_outage = at <= run.healthy_until() || has_no_outage && is_small(settings);
-    match () {
-        () if !run.has_capacity() => {
-            format!("The load of {load} a second exceeds the capacity of {capacity}, so some must wait or fail.")
-        }
-        () if run.sheds_when_healthy() => {
-            "The queue is so short that it rejects requests even while the server is healthy.".to_owned()
-        }
-        () if is_before_outage && settings.asked_per_s == settings.capacity_per_s => {
+    if is_before_outage {
+        return if settings.asked_per_s == settings.capacity_per_s {
             format!("The load of {load} a second equals the capacity, so there is no headroom.")
-        }
-        () if is_before_outage => {
+        } else {
             format!("The load of {load} a second fits the capacity of {capacity}, so the queue stays short.")
-        }
-        () if at < settings.trouble_at => "The server is running again.".to_owned(),
-        () if has_recovered => {
+        };
+    }
+    if at < settings.trouble_at {
+        return "The server is running again.".to_owned();
+    }
+
+    match recovery {
+        Recovery::After(after) if at >= settings.incident_end() + after => {
             format!("The service recovered {}, because {}.", strings::recovered(recovery), remedy(run))
         }
-        () if has_no_outage => "There is no outage yet: its duration is 0.".to_owned(),
-        () if recovery == Recovery::NeverDown => {
-            "The incident was too short or too mild to cause a lasting outage.".to_owned()
-        }
-        () => "The incident is over, but goodput has not yet returned to normal.".to_owned(),
+        Recovery::NeverDown if has_no_outage => "There is no outage yet: its duration is 0.".to_owned(),
+        Recovery::NeverDown => "The incident was too short or too mild to cause a lasting outage.".to_owned(),
+        _ => "The incident is over, but goodput has not yet returned to normal.".to_owned(),
     }
 }
 
 fn wasting(run: &Run, at: Tick) -> String {
     let settings = run.settings();
-    let sent = load_in_storm(settings);
-    let capacity = format_thousands(settings.capacity_per_s.into());
     // The run's verdict says nothing about the time between two outages.
     let is_between_outages = (run.healthy_until()..settings.trouble_at).contains(&at);
     let stays_down = run.outcome.recovery == Recovery::StillDown && !is_between_outages;
-    let is_stuck = stays_down && settings.breaker.is_none() && sent >= f64::from(settings.capacity_per_s);
+    let is_stuck =
+        stays_down && settings.breaker.is_none() && load_in_storm(settings) >= f64::from(settings.capacity_per_s);
+
+    let outlook = if !run.has_capacity() || is_stuck { lasting_overload(run) } else { draining(run, stays_down) };
+    let backoff = if is_stuck && defers_retries(run) { " Back-off only delays the retries." } else { "" };
+
+    let outlasts_timeout =
+        |length: u32| u64::from(length) * Tick::SECOND.0 > u64::from(settings.capacity_per_s) * settings.timeout.0;
+    let cause = if settings.queue_max.is_some_and(outlasts_timeout) {
+        "The queue limit is too high: requests still wait"
+    } else {
+        "Requests wait"
+    };
+
+    let timeout = strings::timeout(settings);
+    format!("{cause} longer than the {timeout} [timeout](term:time-out), so replies come too late. {outlook}{backoff}")
+}
+
+/// Explains why the queue cannot drain.
+fn lasting_overload(run: &Run) -> String {
+    let settings = run.settings();
+    let capacity = format_thousands(settings.capacity_per_s.into());
+    if !run.has_capacity() {
+        let load = format_thousands(settings.asked_per_s.into());
+        return format!(
+            "The {load} new requests a second alone exceed the capacity of {capacity}, so the queue cannot drain."
+        );
+    }
+
     let with = if run.sends_retries() { "With retries, the" } else { "The" };
-    let outlook = match is_stuck {
-        _ if !run.has_capacity() => format!(
-            "The {} new requests a second alone exceed the capacity of {capacity}, so the queue cannot drain.",
-            format_thousands(settings.asked_per_s.into())
-        ),
-        true => format!(
-            "{with} load is {} a second against a capacity of {capacity}, so the queue cannot drain.",
-            format_thousands(sent.round() as u64)
-        ),
-        false => match run.inputs.closed_form() {
-            Some(ClosedForm::Back(after)) if stays_down => format!(
-                "The backlog is draining: by formula, goodput returns {}\u{a0}s after the outage.",
-                (after.0 + 500_000) / 1_000_000
-            ),
-            _ => "Goodput returns only when this backlog has drained.".to_owned(),
-        },
-    };
-    let only_delays = is_stuck && run.sends_retries() && settings.pause != RetryBackoff::None;
-    let backoff = if only_delays { " Back-off only delays the retries." } else { "" };
-    let is_too_long =
-        |n: &u32| u64::from(*n) * Tick::SECOND.0 > u64::from(settings.capacity_per_s) * settings.timeout.0;
-    let cause = match settings.queue_max.filter(is_too_long) {
-        Some(_) => "The queue limit is too high: requests still wait",
-        None => "Requests wait",
-    };
-    format!(
-        "{cause} longer than the {} [timeout](term:time-out), so replies come too late. {outlook}{backoff}",
-        strings::timeout(settings)
-    )
+    let load = format_thousands(load_in_storm(settings).round() as u64);
+    format!("{with} load is {load} a second against a capacity of {capacity}, so the queue cannot drain.")
+}
+
+/// Says when goodput returns. If the service `stays_down` within the run, only the formula can tell.
+fn draining(run: &Run, stays_down: bool) -> String {
+    match run.inputs.closed_form() {
+        Some(ClosedForm::Back(after)) if stays_down => {
+            let rounded_s = (after.0 + Tick::SECOND.0 / 2) / Tick::SECOND.0;
+            format!("The backlog is draining: by formula, goodput returns {rounded_s}\u{a0}s after the outage.")
+        }
+        _ => "Goodput returns only when this backlog has drained.".to_owned(),
+    }
+}
+
+fn defers_retries(run: &Run) -> bool {
+    run.sends_retries() && run.settings().pause != RetryBackoff::None
 }
 
 /// Names the setting that ended the overload.
@@ -149,22 +171,22 @@ fn remedy(run: &Run) -> &'static str {
     let settings = run.settings();
     let has_opened =
         run.breaker_states.iter().any(|(state, span)| *state == State::Open && span.end > settings.trouble_at);
-    let defers_retries = run.sends_retries() && settings.pause != RetryBackoff::None;
     let has_shed = settings.queue_max.is_some_and(|max| run.outcome.slots.iter().any(|slot| slot.n_waiting >= max));
-    match () {
-        () if has_opened => "the [circuit breaker](term:circuit-breaker) held back requests until a trial succeeded",
-        () if matches!(settings.trouble, Incident::Down | Incident::Shard) && !defers_retries => {
-            "failed requests left no backlog"
-        }
-        () if settings.trouble == Incident::Stopped && settings.trouble_for < tipping_outage(settings) => {
-            "its backlog was too short for requests to time out"
-        }
-        () if has_shed => "[load shedding](term:load-shedding) limited the backlog",
-        () if settings.order == QueueDiscipline::NewestFirst => {
-            "it serves the newest requests first, before they time out"
-        }
-        () if settings.drops_expired => "it drops requests that have timed out instead of working on them",
-        () => "it had enough spare capacity to drain the backlog",
+
+    if has_opened {
+        "the [circuit breaker](term:circuit-breaker) held back requests until a trial succeeded"
+    } else if matches!(settings.trouble, Incident::Down | Incident::Shard) && !defers_retries(run) {
+        "failed requests left no backlog"
+    } else if settings.trouble == Incident::Stopped && settings.trouble_for < tipping_outage(settings) {
+        "its backlog was too short for requests to time out"
+    } else if has_shed {
+        "[load shedding](term:load-shedding) limited the backlog"
+    } else if settings.order == QueueDiscipline::NewestFirst {
+        "it serves the newest requests first, before they time out"
+    } else if settings.drops_expired {
+        "it drops requests that have timed out instead of working on them"
+    } else {
+        "it had enough spare capacity to drain the backlog"
     }
 }
 

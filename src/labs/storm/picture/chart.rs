@@ -33,10 +33,12 @@ pub fn chart(ChartProps { run, geometry, at, playhead }: &ChartProps) -> Html {
     let curves =
         LAST_CURVES.with(|last| last.get_or_compute(&(run.inputs.clone(), bounds), |_| Curves::new(run, bounds)));
     let [drawing, now] = reveal(playhead.as_ref(), [*at, run.settings().end], bounds, drawing(&curves));
-    let across = |y: i32| format!("M{left} {y}H{right}");
+
     let times_y = bottom + n_lanes(run) * LANE_PITCH + 15;
-    let level = |(value, y): &(String, i32)| text("end soft", [left - 6, y + 3], SMALL, value.clone());
-    let time = |(time, x): &(String, i32)| text("soft", [*x, times_y], SMALL, time.clone());
+    let levels = curves.levels.iter().map(|(value, y)| text("end soft", [left - 6, y + 3], SMALL, value.clone()));
+    let times = curves.times.iter().map(|(time, x)| text("soft", [*x, times_y], SMALL, time.clone()));
+
+    let across = |y: i32| format!("M{left} {y}H{right}");
     html! {
         <g class="over-time">
             { legend(geometry, curves.capacity_y.is_some()) }
@@ -44,8 +46,8 @@ pub fn chart(ChartProps { run, geometry, at, playhead }: &ChartProps) -> Html {
             { path("axis", across(bottom)) }
             { path("capacity", curves.capacity_y.map(across).unwrap_or_default()) }
             { drawing }
-            <g>{ for curves.levels.iter().map(level) }</g>
-            <g>{ for curves.times.iter().map(time) }</g>
+            <g>{ for levels }</g>
+            <g>{ for times }</g>
             { now }
         </g>
     }

@@ -18,35 +18,41 @@ const HEART: &str = "M0 5C-10-2-3-8 0-2 3-8 10-2 0 5Z";
 
 /// Renders Ana and her page of recommendations.
 pub fn page(geometry: &Geometry, result: UserResult) -> Html {
-    let Geometry { wire_y, page: [left, right], font_size, is_narrow, .. } = *geometry;
+    let Geometry { wire_y, page: [left, right], font_size, .. } = *geometry;
     let x = left.midpoint(right);
     let top = wire_y - ABOVE_WIRE;
     let width = right - left;
+
     let (mood, tone, class) = match result {
         UserResult::TimedOut | UserResult::FailedFast => (Expression::Bad, Tone::Bad, "red"),
         UserResult::Answered | UserResult::Fallback => (Expression::Good, Tone::Ink, ""),
         UserResult::Waiting => (Expression::Calm, Tone::Ink, "soft"),
     };
-    let content = match mood {
-        Expression::Bad => cross("thick", [x, wire_y + 18], 9, Tone::Red),
-        _ => {
-            (0..3).map(|nth| product([x + (nth - 1) * width * 29 / 100, wire_y + 18], width, result, nth + 1)).collect()
-        }
-    };
-    let ana = if is_narrow {
-        avatar(0, [x, 21], "0.42", mood)
+    let content_y = wire_y + 18;
+    let content = if mood == Expression::Bad {
+        cross("thick", [x, content_y], 9, Tone::Red)
     } else {
-        html! { <>{ avatar(0, [38, wire_y - 2], "0.76", mood) }{ text("", [38, wire_y + 47], SMALL, strings::ANA) }</> }
+        (1..=3).map(|rank| product([x + (rank - 2) * width * 29 / 100, content_y], width, result, rank)).collect()
     };
+
     html! {
         <g class="storm-page">
-            { ana }
+            { ana(geometry, mood) }
             { rounded_rect(tone, [left, top], [width, PAGE_HEIGHT], 6) }
             { stroke("thin", format!("M{left} {}h{width}M{} {}h1m4 0h1m4 0h1", top + 12, left + 8, top + 6), tone) }
             { text(class, [x, wire_y - 6], font_size, strings::page_title(result)) }
             <g>{ content }</g>
         </g>
     }
+}
+
+/// Renders Ana beside her page, or on a phone above it.
+fn ana(geometry: &Geometry, mood: Expression) -> Html {
+    let Geometry { wire_y, page: [left, right], is_narrow, .. } = *geometry;
+    if is_narrow {
+        return avatar(0, [left.midpoint(right), 21], "0.42", mood);
+    }
+    html! { <>{ avatar(0, [38, wire_y - 2], "0.76", mood) }{ text("", [38, wire_y + 47], SMALL, strings::ANA) }</> }
 }
 
 /// Renders one of the page's products: a favourite, a best seller with its rank, or an empty place.

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_model::retry_storm::{Recovery, SLOT, SLOTS_IN_SECOND, Slot};
+use faultline_model::retry_storm::{Recovery, SLOT, SLOTS_IN_SECOND, Settings, Slot};
 use faultline_model::tick::Tick;
 
 use crate::labs::storm::run::Run;
@@ -62,33 +62,77 @@ impl Curves {
         let settings = run.settings();
         let load = settings.asked_per_s;
         let points = points(run, [left, right]);
+
         let peak = points.iter().map(|point| point.sent).fold(load, u32::max);
         let capacity = Some(settings.capacity_per_s).filter(|capacity| *capacity <= 3 * peak);
         // With room for one retry each, a remedy lowers the line instead of changing the scale.
-        let y_max = peak.max(capacity.unwrap_or_default()).max(load * u32::from(settings.n_tries.min(2)));
-        let y = |value: u32| bottom - (i64::from(bottom - top) * i64::from(value) / i64::from(y_max)) as i32;
-        let line = |rate: fn(&Point) -> u32| {
-            points.iter().map(|point| format!("{} {}", point.x, y(rate(point)))).collect::<Vec<_>>().join(" ")
-        };
-        let demand_y = y(load);
-        let hatched =
-            points.iter().skip(1).step_by(2).filter(|point| point.is_short && y(point.answered) > demand_y + 3);
-        let answered = line(|point| point.answered);
+        let max = peak.max(capacity.unwrap_or_default()).max(load * u32::from(settings.n_tries.min(2)));
+        let axis = RateAxis { top, bottom, max };
+
+        let answered = axis.line(&points, |point| point.answered);
         let end_x = points.last().map_or(left, |point| point.x);
-        let levels = [load, 0, load * u32::from(settings.n_tries), y_max].into_iter().filter(|level| *level <= y_max);
-        let times = [settings.end, settings.trouble_at, settings.incident_end(), Tick::ZERO];
-        let times = times.into_iter().filter(|at| *at <= settings.end);
+        let demand_y = axis.y(load);
+        let notes_y = (demand_y.midpoint(bottom) + 4).min(bottom - 4);
         Curves {
             answered_area: format!("M{left} {bottom}L{answered}L{end_x} {bottom}z"),
-            missing: hatched.map(|point| format!("M{} {demand_y}V{}", point.x, y(point.answered))).collect(),
-            sent: format!("M{}", line(|point| point.sent)),
+            missing: axis.hatching(&points, demand_y),
+            sent: format!("M{}", axis.line(&points, |point| point.sent)),
             answered: format!("M{answered}"),
-            levels: spaced(levels.map(|level| (level.to_string(), y(level))), LEVEL_GAP),
-            times: spaced(times.map(|at| (short_seconds(at), x_of(at, settings.end, [left, right]))), TIME_GAP),
-            notes: notes(run, [left, right], (demand_y.midpoint(bottom) + 4).min(bottom - 4)),
+            levels: axis.ticks(settings),
+            times: time_ticks(settings, [left, right]),
+            notes: notes(run, [left, right], notes_y),
             demand_y,
-            capacity_y: capacity.map(y),
+            capacity_y: capacity.map(|capacity| axis.y(capacity)),
         }
+    }
+}
+
+/// The vertical axis, from 0 to `max` requests per second.
+struct RateAxis {
+    top: i32,
+    bottom: i32,
+    max: u32,
+}
+
+impl RateAxis {
+    fn y(&self, rate: u32) -> i32 {
+        self.bottom - (i64::from(self.bottom - self.top) * i64::from(rate) / i64::from(self.max)) as i32
+    }
+
+    /// Lists the coordinates of one rate's line.
+    fn line(&self, points: &[Point], rate: fn(&Point) -> u32) -> String {
+        points.iter().map(|point| format!("{} {}", point.x, self.y(rate(point)))).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Hatches the gap between the demand and the goodput, at every other point where requests went unanswered.
+    fn hatching(&self, points: &[Point], demand_y: i32) -> String {
+        let has_gap = |point: &&Point| point.is_short && self.y(point.answered) > demand_y + 3;
+        let hatched = points.iter().skip(1).step_by(2).filter(has_gap);
+        hatched.map(|point| format!("M{} {demand_y}V{}", point.x, self.y(point.answered))).collect()
+    }
+
+    fn ticks(&self, settings: &Settings) -> Vec<(String, i32)> {
+        let load = settings.asked_per_s;
+        let levels = [load, 0, load * u32::from(settings.n_tries), self.max];
+        let levels = levels.into_iter().filter(|level| *level <= self.max);
+        spaced(levels.map(|level| (level.to_string(), self.y(level))), LEVEL_GAP)
+    }
+}
+
+fn time_ticks(settings: &Settings, sides: [i32; 2]) -> Vec<(String, i32)> {
+    let times = [settings.end, settings.trouble_at, settings.incident_end(), Tick::ZERO];
+    let times = times.into_iter().filter(|at| *at <= settings.end);
+    spaced(times.map(|at| (short_seconds(at), x_of(at, settings.end, sides))), TIME_GAP)
+}
+
+impl Point {
+    fn mean_of(slots: &[Slot], x: i32) -> Point {
+        let per_second = |total: u32| total * SLOTS_IN_SECOND as u32 / slots.len().max(1) as u32;
+        let n_sent = slots.iter().map(|slot| slot.n_sent).sum();
+        let n_answered = slots.iter().map(|slot| slot.n_answered).sum();
+        // The newest requests may still be answered.
+        let n_asked: u32 = slots.iter().rev().skip(1).map(|slot| slot.n_asked).sum();
+        Point { x, sent: per_second(n_sent), answered: per_second(n_answered), is_short: n_asked > n_answered }
     }
 }
 
@@ -97,16 +141,12 @@ fn points(run: &Run, [left, right]: [i32; 2]) -> Vec<Point> {
     let n_steps = (right - left) / STEP;
     let n_slots = run.outcome.slots.len();
     let half = (n_slots / n_steps as usize / 2).max(SLOTS_IN_SECOND);
-    let point = |nth: i32| {
-        let slots = &run.outcome.slots[smoothing_window(run, nth as usize * n_slots / n_steps as usize, half)];
-        let sum = |count: fn(&Slot) -> u32| slots.iter().map(count).sum::<u32>();
-        let mean = |count: fn(&Slot) -> u32| sum(count) * SLOTS_IN_SECOND as u32 / slots.len().max(1) as u32;
-        // The newest requests may still be answered.
-        let n_asked: u32 = slots.iter().rev().skip(1).map(|slot| slot.n_asked).sum();
-        let is_short = n_asked > sum(|slot| slot.n_answered);
-        Point { x: left + nth * STEP, sent: mean(|slot| slot.n_sent), answered: mean(|slot| slot.n_answered), is_short }
-    };
-    (0..=n_steps).map(point).collect()
+
+    let points = (0..=n_steps).map(|nth| {
+        let middle = nth as usize * n_slots / n_steps as usize;
+        Point::mean_of(&run.outcome.slots[smoothing_window(run, middle, half)], left + nth * STEP)
+    });
+    points.collect()
 }
 
 /// Returns the slots that a point averages: `half` on each side of `middle`, but none across an end of an outage, or
@@ -160,18 +200,22 @@ fn notes(run: &Run, axis: [i32; 2], y: i32) -> Vec<Note> {
             notes.push(Note { text, at: [from.midpoint(to), y], is_bad });
         }
     };
+
     let before = [Tick::ZERO, run.healthy_until()];
-    let copes = run.has_capacity() && goodput(run, before) * 10 >= settings.asked_per_s as usize * 8;
-    match copes {
-        _ if run.sheds_when_healthy() && run.outcome.recovery == Recovery::StillDown => {
-            put(strings::FEWER_ANSWERS, before, true);
-        }
-        true => put(strings::IN_TIME, before, false),
-        false => put(strings::OVERLOADED, before, true),
+    let answers_most = goodput(run, before) * 10 >= settings.asked_per_s as usize * 8;
+    if run.sheds_when_healthy() && run.outcome.recovery == Recovery::StillDown {
+        put(strings::FEWER_ANSWERS, before, true);
+    } else if run.has_capacity() && answers_most {
+        put(strings::IN_TIME, before, false);
+    } else {
+        put(strings::OVERLOADED, before, true);
     }
+    if run.recovers_by_chance() {
+        return notes;
+    }
+
     let over = settings.incident_end();
     match run.goodput_recovery() {
-        _ if run.recovers_by_chance() => {}
         Recovery::StillDown => put(shortfall(run, settings.end), [over, settings.end], true),
         Recovery::After(after) => {
             put(strings::RECOVERED, [over + after, settings.end], false);

@@ -88,18 +88,24 @@ impl Snapshot {
     /// Computes the state of the run at a time.
     pub fn new(run: &Run, at: Tick) -> Snapshot {
         let at = drawn_time(run, at);
-        let sum = |count: fn(&Slot) -> u32| sum_last_second(run, at, count);
         let server = server_state(run, at);
         let breaker = breaker_at(run, at);
         let has_fallback = run.inputs.options.has_fallback(at);
-        let (page, queue, in_service) = if is_small(run.settings()) {
-            let in_service = run.record.attempts.iter().find(|attempt| attempt.is_in_service(at));
-            (latest_result(run, at), recorded_queue(run, at), in_service.map(|attempt| square(run, attempt, at)))
-        } else {
-            let is_blocked = breaker.is_some_and(|breaker| breaker.state != State::Closed);
-            (usual_result(run, at, is_blocked, has_fallback), counted_queue(run, at), usual_work(run, at, server))
-        };
-        let n_retries = sum(|slot| slot.n_sent + slot.n_cut_off) - sum(|slot| slot.n_asked);
+        let n_attempts = sum_last_second(run, at, |slot| slot.n_sent + slot.n_cut_off);
+        let n_retries = n_attempts - sum_last_second(run, at, |slot| slot.n_asked);
+
+        if is_small(run.settings()) {
+            let page = latest_result(run, at);
+            let queue = recorded_queue(run, at);
+            let attempt = run.record.attempts.iter().find(|attempt| attempt.is_in_service(at));
+            let in_service = attempt.map(|attempt| square(run, attempt, at));
+            return Snapshot { page, has_fallback, n_retries, breaker, queue, server, in_service };
+        }
+
+        let is_blocked = breaker.is_some_and(|breaker| breaker.state != State::Closed);
+        let page = usual_result(run, at, is_blocked, has_fallback);
+        let queue = counted_queue(run, at);
+        let in_service = usual_work(run, at, server);
         Snapshot { page, has_fallback, n_retries, breaker, queue, server, in_service }
     }
 
@@ -161,10 +167,12 @@ fn latest_result(run: &Run, at: Tick) -> UserResult {
 }
 
 fn square(run: &Run, attempt: &AttemptRecord, at: Tick) -> Square {
-    match attempt.is_retry {
-        _ if at >= attempt.sent + run.settings().timeout => Square::Expired,
-        true => Square::Retry,
-        false => Square::Fresh,
+    if at >= attempt.sent + run.settings().timeout {
+        Square::Expired
+    } else if attempt.is_retry {
+        Square::Retry
+    } else {
+        Square::Fresh
     }
 }
 
@@ -179,16 +187,20 @@ fn recorded_queue(run: &Run, at: Tick) -> Queue {
 
 fn usual_result(run: &Run, at: Tick, is_blocked: bool, has_fallback: bool) -> UserResult {
     let sum = |count: fn(&Slot) -> u32| sum_last_second(run, at, count);
-    let slot = slot_at(run, at);
-    match () {
-        () if !is_blocked && sum(|slot| slot.n_answered) * 2 > sum(|slot| slot.n_asked) => UserResult::Answered,
-        () if is_blocked || sum(|slot| slot.n_refused + slot.n_cut_off) * 2 > sum(|slot| slot.n_sent) => {
-            if has_fallback { UserResult::Fallback } else { UserResult::FailedFast }
-        }
-        () if slot.n_alive == slot.n_waiting && !has_given_up(run, at) => UserResult::Waiting,
-        () if has_fallback => UserResult::Fallback,
-        () => UserResult::TimedOut,
+    if !is_blocked && sum(|slot| slot.n_answered) * 2 > sum(|slot| slot.n_asked) {
+        return UserResult::Answered;
     }
+
+    let most_fail_fast = is_blocked || sum(|slot| slot.n_refused + slot.n_cut_off) * 2 > sum(|slot| slot.n_sent);
+    if most_fail_fast {
+        return if has_fallback { UserResult::Fallback } else { UserResult::FailedFast };
+    }
+
+    let slot = slot_at(run, at);
+    if slot.n_alive == slot.n_waiting && !has_given_up(run, at) {
+        return UserResult::Waiting;
+    }
+    if has_fallback { UserResult::Fallback } else { UserResult::TimedOut }
 }
 
 /// Returns whether a client has given up after a timeout in the second before `at`. The model counts that failure when

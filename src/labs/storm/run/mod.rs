@@ -65,7 +65,7 @@ impl Inputs {
     /// Predicts the recovery. The formula covers a single outage of a known length.
     pub fn closed_form(&self) -> Option<ClosedForm> {
         let applies = self.options.earlier_outages.is_empty() && !self.stays_stalled();
-        storm::closed_form(&self.settings).filter(|_| applies)
+        if applies { storm::closed_form(&self.settings) } else { None }
     }
 }
 

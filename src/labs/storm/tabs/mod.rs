@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use self::theory::theory;
 use super::run::challenge::measures;
-use super::run::mitigations::{MITIGATIONS, TrialsJob, contention_results};
+use super::run::mitigations::{MITIGATIONS, Mitigation, TrialResult, TrialsJob, contention_results};
 use super::run::{Inputs, Run};
 use super::settings::StormConfig;
 use super::strings;
@@ -114,29 +114,32 @@ fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -
     let lacks_outage = !can_compare || inputs.settings.trouble_for == Tick::ZERO;
     let job = use_job_if(*is_open && can_compare, base.clone(), || Some(TrialsJob::new(base)));
     let contention = use_memo(*is_open, |is_open| contention_panel(*is_open));
-    let row = |(mitigation, result): (
-        &'static super::run::mitigations::Mitigation,
-        &super::run::mitigations::TrialResult,
-    )| {
-        let session = session.clone();
-        let on_try = Callback::from(move |_| {
-            session.change(false, |config| *config = mitigation.apply_alone(config));
-        });
-        let name = html! { <>{ mitigation.name }{ " " }{ button(strings::TRY_IT, on_try) }</> };
-        let [recovery, more] = strings::trial_result(result);
-        let recovery = html! { <><strong>{ recovery }</strong>{ " " }<span class="soft">{ more }</span></> };
-        Row { class: "", name, cells: vec![recovery] }
-    };
-    let results = job.output.iter().filter(|_| can_compare);
-    let mut ranked: Vec<_> = results.flat_map(|results| MITIGATIONS.iter().zip(results.iter())).collect();
+
+    let mut ranked = Vec::new();
+    if can_compare && let Some(results) = &job.output {
+        ranked.extend(MITIGATIONS.iter().zip(results.iter()));
+    }
     ranked.sort_by_key(|(_, result)| result.rank());
-    let rows = ranked.into_iter().map(row).collect();
+    let rows = ranked.into_iter().map(|(mitigation, result)| mitigation_row(session, mitigation, result)).collect();
+
     let children = vec![
         hint(if lacks_outage { strings::MITIGATIONS_NEED_OUTAGE } else { strings::MITIGATIONS_HINT }),
         jobs::progress_bar(&job.progress, &JOB_STRINGS),
         table(strings::MITIGATIONS, &head(&strings::MITIGATIONS_HEAD), rows),
     ];
     html! { <>{ panel("cures", strings::MITIGATIONS, children) }{ (*contention).clone() }</> }
+}
+
+fn mitigation_row(session: &Session<StormConfig>, mitigation: &'static Mitigation, result: &TrialResult) -> Row {
+    let session = session.clone();
+    let on_try = Callback::from(move |_| {
+        session.change(false, |config| *config = mitigation.apply_alone(config));
+    });
+    let name = html! { <>{ mitigation.name }{ " " }{ button(strings::TRY_IT, on_try) }</> };
+
+    let [recovery, more] = strings::trial_result(result);
+    let recovery = html! { <><strong>{ recovery }</strong>{ " " }<span class="soft">{ more }</span></> };
+    Row { class: "", name, cells: vec![recovery] }
 }
 
 /// Renders the effect of backoff on a fixed set of contending clients. The table is empty unless `should_run`.

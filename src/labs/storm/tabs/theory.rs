@@ -11,20 +11,16 @@ pub fn theory(settings: &Settings) -> Html {
     let load = f64::from(settings.asked_per_s);
     let capacity = f64::from(settings.capacity_per_s);
     let in_storm = load_in_storm(settings);
-    let row = |name: &str, length: f64, class| NamedBar {
-        name: name.to_owned(),
-        length,
-        value: format_thousands(length.round() as u64),
-        class: if length > capacity { "wrong" } else { class },
+
+    let conclusion = if load >= capacity {
+        "Here the load reaches the capacity *even without retries*, so no backlog can drain."
+    } else if in_storm >= capacity {
+        "Here the load fits the capacity, but *the load with retries does not*. A backlog can therefore last for \
+         ever, unless the server sheds or skips old requests: a [metastable failure](term:metastable-failure)."
+    } else {
+        "Here *even the load with retries fits* the capacity, so every backlog drains in the end."
     };
-    let conclusion = match () {
-        () if load >= capacity => "Here the load reaches the capacity *even without retries*, so no backlog can drain.",
-        () if in_storm >= capacity => {
-            "Here the load fits the capacity, but *the load with retries does not*. A backlog can therefore last for \
-             ever, unless the server sheds or skips old requests: a [metastable failure](term:metastable-failure)."
-        }
-        () => "Here *even the load with retries fits* the capacity, so every backlog drains in the end.",
-    };
+
     main_idea(Chapter {
         part: "",
         title: "Retries multiply the load when it is least welcome",
@@ -37,11 +33,19 @@ pub fn theory(settings: &Settings) -> Html {
         figure: named_bars(
             "Requests per second",
             vec![
-                row("Capacity of the server", capacity, "own"),
-                row("Load while requests succeed", load, ""),
-                row("Load while every attempt fails", in_storm, ""),
+                rate_bar("Capacity of the server", capacity, "own"),
+                rate_bar("Load while requests succeed", load, load_class(load, capacity)),
+                rate_bar("Load while every attempt fails", in_storm, load_class(in_storm, capacity)),
             ],
         ),
         note: "Load × attempts per request, limited by the retry budget. Bronson and others, 2021.".into(),
     })
+}
+
+fn rate_bar(name: &str, rate: f64, class: &'static str) -> NamedBar {
+    NamedBar { name: name.to_owned(), length: rate, value: format_thousands(rate.round() as u64), class }
+}
+
+fn load_class(load: f64, capacity: f64) -> &'static str {
+    if load > capacity { "wrong" } else { "" }
 }

@@ -1,7 +1,7 @@
 //! The caption of the load-balancing lab: how the chosen algorithm behaves under these settings, and its result.
 
 use faultline_model::queueing::BalancingPolicy::{Client, Fewest, Quickest, Random, Turns, TwoChoices, Weighted};
-use faultline_model::queueing::Workload;
+use faultline_model::queueing::{BalancingPolicy, Workload};
 use faultline_model::tick::Tick;
 
 use super::run::PolicyResult;
@@ -11,10 +11,14 @@ use crate::lab_kit::run_pages::queue_page::untypical_run;
 /// The mean number of requests between two refreshes of the load data from which they count as a herd.
 const HERD_MIN: u64 = 3;
 
+/// The utilisation below which the caption calls most servers idle.
+const LIGHT_LOAD_PERMILLE: u64 = 300;
+
 /// Explains a policy's result.
 pub fn caption(result: &PolicyResult) -> String {
     // The formula for two choices is only a limit.
-    let exact = result.closed_form_mean().filter(|_| result.setup.rule != TwoChoices && result.is_stable());
+    let has_exact_formula = result.setup.rule != TwoChoices && result.is_stable();
+    let exact = if has_exact_formula { result.closed_form_mean() } else { None };
     let outcome = strings::outcome(result) + &untypical_run(result.mean, exact);
     let cause = health_cause(result).unwrap_or_else(|| cause(&result.workload()));
     format!("{cause} {}", outcome.replace(" ms", "\u{a0}ms"))
@@ -37,24 +41,40 @@ fn health_cause(result: &PolicyResult) -> Option<&'static str> {
     }
 }
 
+/// Explains how a policy treats a server that fails every request at once, if the policy has such a sentence.
+fn failing_server_cause(policy: BalancingPolicy) -> Option<&'static str> {
+    match policy {
+        Random | Turns | Weighted => {
+            Some("This algorithm ignores the servers’ state, so the failing server still gets its share.")
+        }
+        Quickest => Some("Server 1 fails instantly, so it seems to have the best response time."),
+        TwoChoices | Fewest => {
+            Some("Server 1 returns errors so fast that it often looks the least loaded, and attracts extra requests.")
+        }
+        Client => None,
+    }
+}
+
 fn cause(workload: &Workload) -> &'static str {
+    let setup = &workload.setup;
+    if setup.is_failing {
+        return failing_server_cause(setup.rule).unwrap_or_else(|| policy_cause(workload));
+    }
+    if workload.busy_permille() >= 1_000 {
+        return "The load uses up the total capacity, so no algorithm can keep up.";
+    }
+    policy_cause(workload)
+}
+
+fn policy_cause(workload: &Workload) -> &'static str {
     let setup = &workload.setup;
     let is_herding = setup.news.0 * 1_000 >= HERD_MIN * workload.gap_ns();
     let is_slow = setup.slowness > 1;
     let is_stale = setup.news > Tick::ZERO;
+
     match setup.rule {
-        Random | Turns | Weighted if setup.is_failing => {
-            "This algorithm ignores the servers’ state, so the failing server still gets its share."
-        }
-        Quickest if setup.is_failing => "Server 1 fails instantly, so it seems to have the best response time.",
-        TwoChoices | Fewest if setup.is_failing => {
-            "Server 1 returns errors so fast that it often looks the least loaded, and attracts extra requests."
-        }
-        _ if workload.busy_permille() >= 1_000 && !setup.is_failing => {
-            "The load uses up the total capacity, so no algorithm can keep up."
-        }
         Random | Turns if is_slow => "This algorithm ignores load, so the slow server gets as much as the others.",
-        Random if workload.busy_permille() < 300 => {
+        Random if workload.busy_permille() < LIGHT_LOAD_PERMILLE => {
             "Random assignment ignores load, but most servers are idle, so few requests wait."
         }
         Random => "Random assignment ignores load, so a request can join a long queue while another is short.",
@@ -72,7 +92,7 @@ fn cause(workload: &Workload) -> &'static str {
             "Each request compares its own random pair, which limits the herds that stale data causes."
         }
         TwoChoices => "Each request goes to the less loaded of two random servers, which avoids long queues.",
-        Fewest | Quickest if is_herding && workload.busy_permille() < 300 => {
+        Fewest | Quickest if is_herding && workload.busy_permille() < LIGHT_LOAD_PERMILLE => {
             "The load data is stale, but at such a light load most servers are idle."
         }
         Fewest | Quickest if is_herding => {

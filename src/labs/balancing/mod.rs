@@ -56,7 +56,7 @@ impl LabSpec for BalancingConfig {
     fn picture(&self, props: &StaticViewProps) -> Html {
         let run = BalancingRun::compute(self);
         let is_narrow = props.viewport.is_narrow;
-        svg::render(&svg::Scene {
+        svg::render(&svg::BalancingScene {
             result: run.result(self.rule),
             at: self.at,
             timeout: self.timeout,

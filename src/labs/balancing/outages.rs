@@ -14,32 +14,57 @@ const TARGET_MIN: i32 = 24;
 
 /// Draws the servers' state at `at`, which counts from the end of the warm-up.
 pub fn outages(result: &PolicyResult, at: Tick, queues: &QueueViewModel, presses: &Presses<Press>) -> Html {
-    let left = queues.layout.link_span().1 as i32;
-    let width = queues.layout.size.0 as i32 - left - 2;
-    let lane_height = queues.lane_height as i32;
-    let server = |(server, y): (u16, &f64)| {
-        let y = *y as i32;
+    let servers = (0..).zip(&queues.lanes).map(|(server, y)| {
+        let place = ServerPlace::new(queues, *y as i32);
         let is_down = result.health.is_down(server, at);
-        let marks = match (is_down, server) {
-            (true, _) => crash_marks(result, server, at, [left, y], width - 22),
-            (false, 0) if result.setup.is_failing => fault_chip([left, y], width - 22, "errors"),
-            (false, _) => html! { <g /> },
-        };
+        let marks = fault_marks(result, server, at, &place);
+
         // Where the lanes are too close for a finger, the first server stands for all.
-        if lane_height < TARGET_MIN && server > 0 && !is_down {
+        if place.lane_height < TARGET_MIN && server > 0 && !is_down {
             return marks;
         }
-        let (verb, name) = if is_down { (Verb::Restart, "Restart") } else { (Verb::Crash, "Crash") };
-        let height = lane_height.max(TARGET_MIN);
-        let target = PressTarget {
-            press: Press { verb, server },
-            label: format!("{name} server {}", server + 1),
-            corner: [left - 2, y + lane_height / 2 - height],
-            size: [width + 2, height],
-        };
-        presses.button(target, marks)
-    };
-    html! { <g class="outages">{ for (0..).zip(&queues.lanes).map(server) }</g> }
+        presses.button(press_target(server, is_down, &place), marks)
+    });
+    html! { <g class="outages">{ for servers }</g> }
+}
+
+/// The part of a lane from its server to the picture's right edge.
+struct ServerPlace {
+    left: i32,
+    y: i32,
+    width: i32,
+    lane_height: i32,
+}
+
+impl ServerPlace {
+    fn new(queues: &QueueViewModel, y: i32) -> ServerPlace {
+        let left = queues.layout.link_span().1 as i32;
+        let width = queues.layout.size.0 as i32 - left - 2;
+        ServerPlace { left, y, width, lane_height: queues.lane_height as i32 }
+    }
+}
+
+fn press_target(server: u16, is_down: bool, place: &ServerPlace) -> PressTarget<Press> {
+    let (verb, name) = if is_down { (Verb::Restart, "Restart") } else { (Verb::Crash, "Crash") };
+    let height = place.lane_height.max(TARGET_MIN);
+    PressTarget {
+        press: Press { verb, server },
+        label: format!("{name} server {}", server + 1),
+        corner: [place.left - 2, place.y + place.lane_height / 2 - height],
+        size: [place.width + 2, height],
+    }
+}
+
+fn fault_marks(result: &PolicyResult, server: u16, at: Tick, place: &ServerPlace) -> Html {
+    let start = [place.left, place.y];
+    let width = place.width - 22;
+    if result.health.is_down(server, at) {
+        crash_marks(result, server, at, start, width)
+    } else if server == 0 && result.setup.is_failing {
+        fault_chip(start, width, "errors")
+    } else {
+        html! { <g /> }
+    }
 }
 
 fn fault_chip([left, y]: [i32; 2], width: i32, label: &str) -> Html {

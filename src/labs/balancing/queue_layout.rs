@@ -112,10 +112,11 @@ pub fn queue_view_model(
     let now = outcome.counted_from + at.min(setup.window_length());
     let present: Vec<&Request> =
         outcome.window.iter().filter(|request| request.arrived <= now && now < request.done).collect();
+    let n_waiting = present.iter().filter(|request| request.began > now).count();
+
     let n_shown = setup.n_queues.min(QUEUES_SHOWN);
     let height = (layout.bottom - layout.top) / f64::from(n_shown);
     let middle = |queue: u16| layout.top + (f64::from(queue) + 0.5) * height;
-    let n_waiting = present.iter().filter(|request| request.began > now).count();
     let mut vm = QueueViewModel {
         layout,
         cards: Vec::new(),
@@ -127,19 +128,10 @@ pub fn queue_view_model(
         n_served: present.len() - n_waiting,
         n_hidden: setup.n_queues - n_shown,
     };
+
     for queue in 0..n_shown {
         let lane = Lane { layout, middle: middle(queue), height, now, latency_target };
-        let is_in_queue = |request: &&&Request| request.queue == queue;
-        let waiting: Vec<&Request> =
-            present.iter().filter(is_in_queue).filter(|request| request.began > now).copied().collect();
-        vm.overflow.extend(lane.queue(&waiting, &mut vm.cards).map(|n| (lane.middle, n)));
-        for server in 0..setup.n_servers {
-            let rect = lane.server(server, setup.n_servers);
-            let served =
-                present.iter().filter(is_in_queue).find(|request| request.began <= now && request.server == server);
-            vm.cards.extend(served.map(|request| lane.inside(request, &rect)));
-            vm.servers.push(rect);
-        }
+        lane.lay_out(queue, &present, setup.n_servers, &mut vm);
     }
     vm
 }
@@ -154,6 +146,23 @@ struct Lane {
 }
 
 impl Lane {
+    /// Adds the servers of `queue` to `vm`, with those of the `present` requests that belong to it.
+    fn lay_out(&self, queue: u16, present: &[&Request], n_servers: u16, vm: &mut QueueViewModel) {
+        let requests = || present.iter().copied().filter(|request| request.queue == queue);
+        let waiting: Vec<&Request> = requests().filter(|request| request.began > self.now).collect();
+        if let Some(n_left_out) = self.queue(&waiting, &mut vm.cards) {
+            vm.overflow.push((self.middle, n_left_out));
+        }
+
+        for server in 0..n_servers {
+            let rect = self.server(server, n_servers);
+            if let Some(served) = requests().find(|request| request.began <= self.now && request.server == server) {
+                vm.cards.push(self.inside(served, &rect));
+            }
+            vm.servers.push(rect);
+        }
+    }
+
     fn card(&self, request: &Request, x: f64, y: f64, size: f64) -> Card {
         Card { x, y, size, is_late: self.now - request.arrived > self.latency_target, arrived: request.arrived }
     }

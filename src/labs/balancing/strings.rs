@@ -83,13 +83,15 @@ fn failures(result: &PolicyResult) -> String {
 
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(result: &PolicyResult) -> (String, String) {
-    let mean = format::response_time(result.mean.value);
-    match result.is_stable() {
-        false => ("Too long".to_owned(), "and growing".to_owned()),
-        true if !result.has_successes() => ("Errors".to_owned(), "every time".to_owned()),
-        true if result.n_failed > 0 => (mean, format!("{} failed", failures(result))),
-        true => (mean, ON_AVERAGE.to_owned()),
+    if !result.is_stable() {
+        return ("Too long".to_owned(), "and growing".to_owned());
     }
+    if !result.has_successes() {
+        return ("Errors".to_owned(), "every time".to_owned());
+    }
+
+    let detail = if result.n_failed > 0 { format!("{} failed", failures(result)) } else { ON_AVERAGE.to_owned() };
+    (format::response_time(result.mean.value), detail)
 }
 
 /// Returns the two lines of Ana's speech bubble in a run with crashes, whose state changes as it plays.
@@ -102,28 +104,41 @@ const OVERLOADED: &str = "One server gets more than it can handle, so its queue 
 
 /// Summarises a policy's result in a sentence.
 pub fn outcome(result: &PolicyResult) -> String {
-    let mean = format::response_time(result.mean.value);
-    let failed =
-        format!("{} of the requests {}", failures(result), if result.n_failed == 1 { "fails" } else { "fail" });
-    match () {
-        () if !result.is_stable() && result.lacks_servers() => SHORT_OF_SERVERS.to_owned(),
-        () if !result.is_stable() && result.n_failed > 0 => {
-            format!("{failed}, and another server’s queue grows without bound.")
-        }
-        () if !result.is_stable() => OVERLOADED.to_owned(),
-        () if !result.has_successes() && result.health.has_outages() => "Every request fails.".to_owned(),
-        () if !result.has_successes() => "Server 1 gets every request, and they all fail.".to_owned(),
-        () if result.n_failed > 0 && result.health.has_outages() => {
-            let [n_failed, n_all] =
-                [result.n_failed, result.n_failed + result.outcome.n_counted()].map(|n| format_thousands(n.into()));
-            format!("Failed over the whole run: {n_failed} of {n_all} requests.")
-        }
-        () if result.n_failed > 0 => format!("{failed}. The rest take {mean} on average."),
-        () => format!(
-            "The mean response time is {mean}, and the p99 is {}.",
-            format::response_time(result.p99().0 as f64)
-        ),
+    if !result.is_stable() {
+        return unstable_outcome(result);
     }
+
+    let has_outages = result.health.has_outages();
+    if !result.has_successes() {
+        let sentence =
+            if has_outages { "Every request fails." } else { "Server 1 gets every request, and they all fail." };
+        return sentence.to_owned();
+    }
+    if result.n_failed > 0 && has_outages {
+        let n_failed = format_thousands(result.n_failed.into());
+        let n_all = format_thousands((result.n_failed + result.outcome.n_counted()).into());
+        return format!("Failed over the whole run: {n_failed} of {n_all} requests.");
+    }
+
+    let mean = format::response_time(result.mean.value);
+    if result.n_failed > 0 {
+        return format!("{}. The rest take {mean} on average.", failure_clause(result));
+    }
+    format!("The mean response time is {mean}, and the p99 is {}.", format::response_time(result.p99().0 as f64))
+}
+
+fn unstable_outcome(result: &PolicyResult) -> String {
+    if result.lacks_servers() {
+        SHORT_OF_SERVERS.to_owned()
+    } else if result.n_failed > 0 {
+        format!("{}, and another server’s queue grows without bound.", failure_clause(result))
+    } else {
+        OVERLOADED.to_owned()
+    }
+}
+
+fn failure_clause(result: &PolicyResult) -> String {
+    format!("{} of the requests {}", failures(result), if result.n_failed == 1 { "fails" } else { "fail" })
 }
 
 /// Returns the columns of the comparison table. `is_failing` is whether server 1 fails every request.
@@ -139,20 +154,18 @@ pub fn cells(result: &PolicyResult) -> [String; 4] {
 
 /// Like [`cells`], with the given words for a run without successes and for an unstable one.
 fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [String; 4] {
-    let (mean, p99) = match result.is_stable() {
-        true if !result.has_successes() => (no_successes.to_owned(), "–".to_owned()),
-        true => {
-            let [mean, half] = [result.mean.value, result.mean.half].map(|us| fixed(us / 1_000.0, 0));
-            (format!("{mean} ± {half} ms"), format::rounded_ms(result.p99().0 as f64, 0))
-        }
-        false => (unstable.to_owned(), "–".to_owned()),
-    };
-    [
-        mean,
-        p99,
-        result.closed_form_mean().map_or_else(|| "–".to_owned(), |us| format::rounded_ms(us, 0)),
-        format::percent(result.first_server_share(), 1),
-    ]
+    let formula = result.closed_form_mean().map_or_else(|| "–".to_owned(), |us| format::rounded_ms(us, 0));
+    let first_server = format::percent(result.first_server_share(), 1);
+    if !result.is_stable() {
+        return [unstable.to_owned(), "–".to_owned(), formula, first_server];
+    }
+    if !result.has_successes() {
+        return [no_successes.to_owned(), "–".to_owned(), formula, first_server];
+    }
+
+    let [mean, half] = [result.mean.value, result.mean.half].map(|us| fixed(us / 1_000.0, 0));
+    let p99 = format::rounded_ms(result.p99().0 as f64, 0);
+    [format!("{mean} ± {half} ms"), p99, formula, first_server]
 }
 
 // --- Guarantees
@@ -163,28 +176,29 @@ const BEATS_RANDOM: &str = "The algorithm beats random assignment";
 
 /// Returns a verdict for each guarantee of a policy.
 pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
-    let line = |name: &str, holds: bool, sentence| VerdictLine {
-        name: name.to_owned(),
-        status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
-        sentence,
-        show_at: None,
+    let stability = if result.is_stable() {
+        "No server gets more requests than it can handle."
+    } else if result.lacks_servers() {
+        SHORT_OF_SERVERS
+    } else {
+        OVERLOADED
     };
-    let random = run.result(BalancingPolicy::Random);
     let failed = result.failed_share();
-    let stability = match result.is_stable() {
-        true => "No server gets more requests than it can handle.",
-        false if result.lacks_servers() => SHORT_OF_SERVERS,
-        false => OVERLOADED,
-    };
-    let mut lines = vec![
-        line(STABLE, result.is_stable(), stability.to_owned()),
-        line(NO_ERRORS, failed == 0.0, format!("{} % of the requests fail.", percent_number_against(failed, 0.0, 1))),
-    ];
+    let errors = format!("{} % of the requests fail.", percent_number_against(failed, 0.0, 1));
+    let mut lines =
+        vec![verdict(STABLE, result.is_stable(), stability.to_owned()), verdict(NO_ERRORS, failed == 0.0, errors)];
+
     if result.setup.rule != BalancingPolicy::Random {
+        let random = run.result(BalancingPolicy::Random);
         let sentence = format!("With random assignment: {}", outcome(random));
-        lines.push(line(BEATS_RANDOM, result.is_better_than(random), sentence));
+        lines.push(verdict(BEATS_RANDOM, result.is_better_than(random), sentence));
     }
     lines
+}
+
+fn verdict(name: &str, holds: bool, sentence: String) -> VerdictLine {
+    let status = if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
+    VerdictLine { name: name.to_owned(), status, sentence, show_at: None }
 }
 
 // --- Rate limiters
@@ -216,8 +230,32 @@ pub fn limits_summary(limit: u16) -> String {
 
 /// Formats the outcome as plain text.
 pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
+    let mut lines = vec![report_setup(config)];
+
+    let selected = run.result(config.rule);
+    if config.check_interval.is_some() || selected.health.has_outages() {
+        let checks = check(config.check_interval).to_lowercase();
+        lines.push(format!("Health checks: {checks}; failed requests: {}", selected.n_failed));
+    }
+    lines.push(format!("The next request goes {}: {}", report_rule(config.rule), report_outcome(selected).join(" ")));
+
+    for ((_, rule), result) in RULES.iter().zip(&run.results) {
+        let rule = report_rule(*rule);
+        let [mean, p99, formula, first] = cells_with(result, ["nobody is answered", "grows without end"]);
+        lines.push(format!("{rule}: {mean}, 99 of 100 within {p99}, formula {formula}, server 1 gets {first}"));
+    }
+    lines.push(format!("Better than chance: {}", report_better_than_random(run)));
+
+    for (name, limiter) in LIMITERS {
+        let [second, minute] = max_admitted(limiter, config.limit);
+        lines.push(format!("{} a minute, {name}: up to {second} in a second, {minute} in 60 seconds", config.limit));
+    }
+    lines.join("\n").replace('\u{a0}', " ") + "\n"
+}
+
+fn report_setup(config: &BalancingConfig) -> String {
     let busy = config.workload(config.rule).busy_permille();
-    let mut lines = vec![format!(
+    format!(
         "{} servers, {} % busy; server 1 {}; {} at a time; work: {}; {}; {} requests for each rule",
         config.n,
         fixed(busy as f64 / 10.0, 1).trim_end_matches(".0"),
@@ -226,27 +264,14 @@ pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
         report_work(config.work),
         report_staleness(config.staleness),
         format_thousands(config.n_requests.into()),
-    )];
-    let selected = run.result(config.rule);
-    if config.check_interval.is_some() || selected.health.has_outages() {
-        let checks = check(config.check_interval).to_lowercase();
-        lines.push(format!("Health checks: {checks}; failed requests: {}", selected.n_failed));
-    }
-    lines.push(format!("The next request goes {}: {}", report_rule(config.rule), report_outcome(selected).join(" ")));
-    lines.extend(RULES.iter().zip(&run.results).map(|((_, rule), result)| {
-        let [mean, p99, formula, first] = cells_with(result, ["nobody is answered", "grows without end"]);
-        format!("{}: {mean}, 99 of 100 within {p99}, formula {formula}, server 1 gets {first}", report_rule(*rule))
-    }));
+    )
+}
+
+fn report_better_than_random(run: &BalancingRun) -> String {
     let random = run.result(BalancingPolicy::Random);
     let better = RULES.iter().zip(&run.results).filter(|(_, result)| result.is_better_than(random));
-    let better: Vec<&str> = better.map(|((word, _), _)| *word).collect();
-    lines
-        .push(format!("Better than chance: {}", if better.is_empty() { "none".to_owned() } else { better.join(", ") }));
-    lines.extend(LIMITERS.map(|(name, limiter)| {
-        let [second, minute] = max_admitted(limiter, config.limit);
-        format!("{} a minute, {name}: up to {second} in a second, {minute} in 60 seconds", config.limit)
-    }));
-    lines.join("\n").replace('\u{a0}', " ") + "\n"
+    let words: Vec<&str> = better.map(|((word, _), _)| *word).collect();
+    if words.is_empty() { "none".to_owned() } else { words.join(", ") }
 }
 
 fn report_rule(rule: BalancingPolicy) -> &'static str {

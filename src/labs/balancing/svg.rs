@@ -1,5 +1,6 @@
 //! SVG of load balancing: Ana's requests reach the load balancer, which compares its candidates and picks a queue.
 
+use faultline_model::queueing::Setup;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -26,7 +27,7 @@ const TOLERATED_FAILURES: f64 = 0.001;
 const LOAD_SIZE: [i32; 2] = [38, 18];
 
 /// Inputs of the picture.
-pub struct Scene<'a> {
+pub struct BalancingScene<'a> {
     pub result: &'a PolicyResult,
     /// Time since the end of the warm-up.
     pub at: Tick,
@@ -63,25 +64,27 @@ const NARROW: Geometry =
     Geometry { balancer: [16, 67, 120, 297], port: [16, 200], reason: [16, 44], legend: None, server_count: [354, 20] };
 
 /// Renders the picture.
-pub fn render(scene: &Scene) -> Html {
-    let &Scene { result, at, timeout, is_narrow, .. } = scene;
+pub fn render(scene: &BalancingScene) -> Html {
+    let &BalancingScene { result, at, timeout, is_narrow, .. } = scene;
     let geometry = if is_narrow { &NARROW } else { &WIDE };
     let mut balancer = BalancerView::new(result, at);
     let mut queues =
         queue_view_model(&result.setup, &result.outcome, balancer.time_shown, timeout, QueueGeometry::new(is_narrow));
     if scene.is_asking {
         queues.clear_requests();
-        (balancer.earlier, balancer.reason) = Default::default();
+        balancer.earlier.clear();
+        balancer.reason = Default::default();
         balancer.servers.fill_with(|| (Role::Ignored, None));
     }
+
     let [reason, remark] = balancer.reason.clone();
     let [x, y] = geometry.reason;
-    let card = |(nth, it): (usize, &Card)| card(nth, it, Some(it.arrived) == balancer.latest);
+    let cards = queues.cards.iter().enumerate().map(|(nth, it)| card(nth, it, Some(it.arrived) == balancer.latest));
     let content = html! {
         <g class="queue-picture">
             { geometry.balancer(&balancer, &queues) }
             { servers(scene, &queues) }
-            { by_key(queues.cards.iter().enumerate().map(card)) }
+            { by_key(cards) }
             { overflow_counts(&queues) }
             { outages(result, at, &queues, scene.presses) }
             { text("start", [x, y], 14, reason) }
@@ -91,15 +94,12 @@ pub fn render(scene: &Scene) -> Html {
             { ana(scene) }
         </g>
     };
-    shapes::picture(
-        picture_size(is_narrow),
-        description(scene, &balancer, &queues),
-        scene.presses.are_offered(),
-        content,
-    )
+
+    let description = description(scene, &balancer, &queues);
+    shapes::picture(picture_size(is_narrow), description, scene.presses.are_offered(), content)
 }
 
-fn description(scene: &Scene, balancer: &BalancerView, queues: &QueueViewModel) -> String {
+fn description(scene: &BalancingScene, balancer: &BalancerView, queues: &QueueViewModel) -> String {
     if scene.is_asking {
         return "A load balancer and its servers, before any request is shown.".to_owned();
     }
@@ -116,46 +116,76 @@ impl Geometry {
     /// Renders the balancer, with a branch for each server that it has considered, and its links to the queues.
     fn balancer(&self, view: &BalancerView, queues: &QueueViewModel) -> Html {
         let [left, top, right, bottom] = self.balancer;
-        let loads_x = right - 6 - LOAD_SIZE[0] / 2;
+        let centre = [(left + right) / 2, (top + bottom) / 2];
+        let (queues_x, servers_x) = queues.layout.link_span();
         let lanes: Vec<i32> = queues.lanes.iter().map(|y| y.round() as i32).collect();
-        let start = self.port[0] + 6;
-        let end = loads_x - LOAD_SIZE[0] / 2 - 1;
-        let branch = |y: i32| [self.port, [(start + end) / 2, self.port[1]], [start + 8, y], [end, y]];
-        let earlier = view.earlier.iter().map(|queue| curve_path(branch(lanes[usize::from(*queue)])));
-        let links = lanes.iter().map(|y| format!("M{right} {y}H{}", queues.layout.link_span().1));
-        let server = |(nth, ((role, load), &y)): (usize, (&(Role, Option<String>), &i32))| {
-            let (tone, way) = match role {
-                Role::Ignored => (Tone::Paper, Html::default()),
-                Role::LeftOut => (Tone::Lost, Html::default()),
-                Role::Candidate => (Tone::Wash, stroke("thin dashed", curve_path(branch(y)), Tone::Pen)),
-                Role::Chosen => {
-                    let out =
-                        arrow("thick", straight([right - 6, y], [queues.layout.link_span().0 as i32, y]), Tone::Ink);
-                    (Tone::Lit, html! { <>{ stroke("thick", curve_path(branch(y)), Tone::Ink) }{ out }</> })
-                }
-            };
-            html! { <g key={nth}>{ way }{ chip([loads_x, y], LOAD_SIZE, tone, 13, load.as_deref().unwrap_or_default()) }</g> }
-        };
+
+        let links = lanes.iter().map(|y| format!("M{right} {y}H{servers_x}"));
+        let earlier = view.earlier.iter().map(|queue| self.branch(lanes[usize::from(*queue)]));
+        let servers = view.servers.iter().zip(&lanes).enumerate().map(|(nth, ((role, load), &y))| {
+            let load = load.as_deref().unwrap_or_default();
+            html! {
+                <g key={nth}>
+                    { self.route(*role, [queues_x as i32, y]) }
+                    { chip([self.loads_x(), y], LOAD_SIZE, load_tone(*role), 13, load) }
+                </g>
+            }
+        });
+
         html! {
             <>
                 <path class="cable" d={links.collect::<String>()} />
-                <g class="server">
-                    { server_box_with_overshoot([(left + right) / 2, (top + bottom) / 2], [right - left, bottom - top], 2) }
-                </g>
-                { text("", [(left + right) / 2, top + 18], 15, strings::BALANCER) }
+                <g class="server">{ server_box_with_overshoot(centre, [right - left, bottom - top], 2) }</g>
+                { text("", [centre[0], top + 18], 15, strings::BALANCER) }
                 { text("end soft", [right - 6, top + 34], SMALL, view.heading) }
                 { stroke("faded", earlier.collect(), Tone::Grey) }
-                { by_key(view.servers.iter().zip(&lanes).enumerate().map(server)) }
+                { by_key(servers) }
                 { disc(self.port, 4, Tone::Ink) }
             </>
         }
     }
 
-    fn server_count(&self, scene: &Scene, queues: &QueueViewModel) -> Html {
+    /// Returns the middle of the column of loads inside the balancer.
+    fn loads_x(&self) -> i32 {
+        let [_, _, right, _] = self.balancer;
+        right - 6 - LOAD_SIZE[0] / 2
+    }
+
+    /// Returns the path from the port to the load at height `y`.
+    fn branch(&self, y: i32) -> String {
+        let [port_x, port_y] = self.port;
+        let start = port_x + 6;
+        let end = self.loads_x() - LOAD_SIZE[0] / 2 - 1;
+        curve_path([self.port, [(start + end) / 2, port_y], [start + 8, y], [end, y]])
+    }
+
+    /// Renders how far the latest request has got towards the tail of a server's queue.
+    fn route(&self, role: Role, tail @ [_, y]: [i32; 2]) -> Html {
+        match role {
+            Role::Ignored | Role::LeftOut => Html::default(),
+            Role::Candidate => stroke("thin dashed", self.branch(y), Tone::Pen),
+            Role::Chosen => {
+                let [_, _, right, _] = self.balancer;
+                let out = arrow("thick", straight([right - 6, y], tail), Tone::Ink);
+                html! { <>{ stroke("thick", self.branch(y), Tone::Ink) }{ out }</> }
+            }
+        }
+    }
+
+    fn server_count(&self, scene: &BalancingScene, queues: &QueueViewModel) -> Html {
         let n_drawn = queues.lanes.len();
         let n_servers = scene.result.setup.n_queues;
         let count = if queues.n_hidden > 0 { format!("{n_drawn} of {n_servers} servers") } else { String::new() };
         text("end soft", self.server_count, SMALL, count)
+    }
+}
+
+fn load_tone(role: Role) -> Tone {
+    match role {
+        Role::Ignored => Tone::Paper,
+        Role::LeftOut => Tone::Lost,
+        Role::Candidate => Tone::Wash,
+        Role::Chosen => Tone::Lit,
     }
 }
 
@@ -178,44 +208,55 @@ fn card(key: usize, &Card { x, y, size, is_late, .. }: &Card, is_latest: bool) -
 }
 
 /// Renders each server's slots for requests, its number and its fault.
-fn servers(scene: &Scene, queues: &QueueViewModel) -> Html {
+fn servers(scene: &BalancingScene, queues: &QueueViewModel) -> Html {
     let setup = &scene.result.setup;
-    let slot = |Server { x, y, width, height }: &Server| {
-        let [x, y, width, height] = [x, y, width, height].map(|n| fixed(*n, 1));
-        format!("M{x} {y}h{width}v{height}h-{width}z")
-    };
+    let n_workers = usize::from(setup.n_servers);
     // The outlines of many workers would merge into one grid, so their server gets a single box.
-    let whole = |workers: &[Server]| {
-        let first = workers[0];
-        let last = workers[workers.len() - 1];
-        let bottom = workers.iter().map(|it| it.y + it.height).fold(0.0, f64::max);
-        slot(&Server {
-            y: first.y + 1.0,
-            width: last.x + last.width - first.x,
-            height: bottom - first.y - 2.0,
-            ..first
-        })
+    let slots: String = if n_workers > N_WORKER_BOXES_MAX {
+        queues.servers.chunks(n_workers).map(|workers| outline(&box_around(workers))).collect()
+    } else {
+        queues.servers.iter().map(outline).collect()
     };
-    let slots: String = match usize::from(setup.n_servers) {
-        n if n > N_WORKER_BOXES_MAX => queues.servers.chunks(n).map(whole).collect(),
-        _ => queues.servers.iter().map(slot).collect(),
-    };
+
     let right = queues.layout.size.0 as i32;
-    let number = |(nth, y): (usize, &f64)| {
+    let numbers = queues.lanes.iter().enumerate().map(|(nth, y)| {
         html! { <g key={nth}>{ text("", [right - 13, *y as i32 + 5], 14, (nth + 1).to_string()) }</g> }
-    };
-    let (class, heading) = match () {
-        () if setup.is_failing => ("end red", "server 1: errors".to_owned()),
-        () if setup.slowness > 1 && setup.n_servers > 1 => ("end red", "server 1: slow slot".to_owned()),
-        () if setup.slowness > 1 => ("end red", format!("server 1: {}× slower", setup.slowness)),
-        () => ("end soft", "servers".to_owned()),
-    };
+    });
+
+    let fault = first_server_fault(setup);
+    let class = if fault.is_some() { "end red" } else { "end soft" };
+    let heading = fault.unwrap_or_else(|| "servers".to_owned());
+    let [_, top, ..] = if scene.is_narrow { NARROW.balancer } else { WIDE.balancer };
     html! {
         <>
             <path class="slots" d={slots} />
-            { by_key(queues.lanes.iter().enumerate().map(number)) }
-            { text(class, [right - 6, if scene.is_narrow { NARROW.balancer[1] } else { WIDE.balancer[1] } + 34], SMALL, heading) }
+            { by_key(numbers) }
+            { text(class, [right - 6, top + 34], SMALL, heading) }
         </>
+    }
+}
+
+fn outline(Server { x, y, width, height }: &Server) -> String {
+    let [x, y, width, height] = [x, y, width, height].map(|n| fixed(*n, 1));
+    format!("M{x} {y}h{width}v{height}h-{width}z")
+}
+
+fn box_around(workers: &[Server]) -> Server {
+    let first = workers[0];
+    let last = workers[workers.len() - 1];
+    let bottom = workers.iter().map(|it| it.y + it.height).fold(0.0, f64::max);
+    Server { x: first.x, y: first.y + 1.0, width: last.x + last.width - first.x, height: bottom - first.y - 2.0 }
+}
+
+fn first_server_fault(setup: &Setup) -> Option<String> {
+    if setup.is_failing {
+        Some("server 1: errors".to_owned())
+    } else if setup.slowness <= 1 {
+        None
+    } else if setup.n_servers > 1 {
+        Some("server 1: slow slot".to_owned())
+    } else {
+        Some(format!("server 1: {}× slower", setup.slowness))
     }
 }
 
@@ -229,21 +270,9 @@ fn overflow_counts(queues: &QueueViewModel) -> Html {
 }
 
 /// Renders Ana, who represents all clients, and her link to the balancer.
-fn ana(&Scene { result, at, timeout, is_narrow, is_asking, .. }: &Scene) -> Html {
-    let is_good = result.is_stable()
-        && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64
-        && result.failed_share() < TOLERATED_FAILURES;
-    let (expression, (first, second)) = match is_good {
-        _ if is_asking => (Expression::Calm, ("? ms".to_owned(), ON_AVERAGE.to_owned())),
-        _ if result.health.has_outages() && !result.setup.is_failing => {
-            let is_hit = result.in_service(at).into_iter().any(|server| result.health.is_down(server, at));
-            let n_failed = (0..result.setup.n_queues).map(|server| result.n_failed_at(server, at)).sum();
-            (if is_hit { Expression::Bad } else { Expression::Calm }, strings::ana_so_far(n_failed))
-        }
-        true => (Expression::Good, strings::ana(result)),
-        false => (Expression::Bad, strings::ana(result)),
-    };
-    if is_narrow {
+fn ana(scene: &BalancingScene) -> Html {
+    let (expression, (first, second)) = ana_reaction(scene);
+    if scene.is_narrow {
         let separator = if second.starts_with(char::is_alphabetic) { " " } else { ", " };
         let speech = [format!("{first}{separator}{second}").into(), AttrValue::default()];
         return html! {
@@ -254,6 +283,7 @@ fn ana(&Scene { result, at, timeout, is_narrow, is_asking, .. }: &Scene) -> Html
             </>
         };
     }
+
     let speech = [first.into(), second.into()];
     let [x, y] = WIDE.port;
     html! {
@@ -264,4 +294,24 @@ fn ana(&Scene { result, at, timeout, is_narrow, is_asking, .. }: &Scene) -> Html
             { text("", [56, y + 52], 14, "Ana") }
         </>
     }
+}
+
+/// Returns Ana's expression, and the two lines that she says.
+fn ana_reaction(
+    &BalancingScene { result, at, timeout, is_asking, .. }: &BalancingScene,
+) -> (Expression, (String, String)) {
+    if is_asking {
+        return (Expression::Calm, ("? ms".to_owned(), ON_AVERAGE.to_owned()));
+    }
+
+    if result.health.has_outages() && !result.setup.is_failing {
+        let is_hit = result.in_service(at).into_iter().any(|server| result.health.is_down(server, at));
+        let n_failed = (0..result.setup.n_queues).map(|server| result.n_failed_at(server, at)).sum();
+        return (if is_hit { Expression::Bad } else { Expression::Calm }, strings::ana_so_far(n_failed));
+    }
+
+    let is_good = result.is_stable()
+        && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64
+        && result.failed_share() < TOLERATED_FAILURES;
+    (if is_good { Expression::Good } else { Expression::Bad }, strings::ana(result))
 }

@@ -18,30 +18,34 @@ pub fn main_idea(props: &BalancingTabProps) -> Html {
          effect.",
         "The power of two choices compares *two* random servers. That avoids the longest queues, and tolerates stale data.",
     ];
+
     let results = &props.run.results;
     let longest =
         results.iter().filter(|result| result.is_stable()).map(|result| result.mean.value).fold(1.0, f64::max);
-    let bar = |result: &PolicyResult| {
-        let name = strings::rule(result.setup.rule);
-        let name = if result.setup.is_failing {
-            format!("{name}: {} fail", format::percent(result.first_server_share(), 0))
-        } else {
-            name.to_owned()
-        };
-        let (length, value) = match result.is_stable() {
-            true if result.has_successes() => (result.mean.value, format::response_time(result.mean.value)),
-            true => (0.0, "no successes".to_owned()),
-            false => (longest, "unbounded".to_owned()),
-        };
-        let is_selected = result.setup.rule == props.session.config.rule;
-        let class = if result.is_stable() { if is_selected { "own" } else { "" } } else { "wrong" };
-        NamedBar { name, length, value, class }
-    };
+    let bars = results.iter().map(|result| bar(result, result.setup.rule == props.session.config.rule, longest));
+
     theory::main_idea(Chapter {
         part: "",
         title: "Compare none, two or all",
         paragraphs: paragraphs.map(str::to_owned).to_vec(),
-        figure: named_bars("Mean response time with the current settings", results.iter().map(bar).collect()),
+        figure: named_bars("Mean response time with the current settings", bars.collect()),
         note: html! { "The power of two choices: Azar and others, 1994; Mitzenmacher, 1996." },
     })
+}
+
+/// Returns a policy's bar. An unbounded one is as long as the `longest` of the others.
+fn bar(result: &PolicyResult, is_selected: bool, longest: f64) -> NamedBar {
+    let mut name = strings::rule(result.setup.rule).to_owned();
+    if result.setup.is_failing {
+        name += &format!(": {} fail", format::percent(result.first_server_share(), 0));
+    }
+    if !result.is_stable() {
+        return NamedBar { name, length: longest, value: "unbounded".to_owned(), class: "wrong" };
+    }
+
+    let class = if is_selected { "own" } else { "" };
+    if !result.has_successes() {
+        return NamedBar { name, length: 0.0, value: "no successes".to_owned(), class };
+    }
+    NamedBar { name, length: result.mean.value, value: format::response_time(result.mean.value), class }
 }

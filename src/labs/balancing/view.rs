@@ -7,7 +7,7 @@ use super::rate_limits;
 use super::run::ComparisonJob;
 use super::settings::BalancingConfig;
 use super::strings;
-use super::svg::{Scene, render};
+use super::svg::{BalancingScene, render};
 use super::tabs::{self, BalancingTabProps};
 use super::view_model::next_decision;
 use crate::content::ViewOption;
@@ -38,6 +38,7 @@ pub fn BalancingLab() -> Html {
     let BalancingConfig { at, rule, timeout, limit, .. } = *config;
     let job = use_job(config.run_key(), || Some(ComparisonJob::new(config)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
+
     // Each policy has a separate run, so it needs a separate identity.
     let played = job.output.as_ref().map(|run| {
         let identity = MemoKey::new((Identity::of(run), rule));
@@ -45,30 +46,31 @@ pub fn BalancingLab() -> Html {
     });
     let clip = use_player(played, config.playback_start()..at, &page.session.drag);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
-    let result = run.result(rule);
+
     let is_narrow = page.layout.viewport.is_narrow;
     let is_asking = page.layout.is_asking();
-    let draw = {
+    let is_about_limits = page.layout.mode.has_view(ViewOption::RateLimits);
+    let picture = if is_about_limits {
+        rate_limits::picture(limit, is_asking)
+    } else {
         let run = run.clone();
         let presses = Presses::new(&page.session, Some(&clip));
-        move |at| render(&Scene { result: run.result(rule), at, timeout, is_narrow, is_asking, presses: &presses })
+        let draw = move |at| {
+            render(&BalancingScene { result: run.result(rule), at, timeout, is_narrow, is_asking, presses: &presses })
+        };
+        html! { <div class="squared played">{ animated(&clip, draw) }</div> }
     };
-    let next = {
-        let run = run.clone();
-        Callback::from(move |at| next_decision(run.result(rule), at))
-    };
-    let is_about_limits = page.layout.mode.has_view(ViewOption::RateLimits);
     let caption = if is_about_limits {
         rate_limits::caption(limit, is_asking)
     } else if is_asking {
         strings::ASKING.to_owned()
     } else {
-        caption(result)
+        caption(run.result(rule))
     };
-    let picture = if is_about_limits {
-        rate_limits::picture(limit, is_asking)
-    } else {
-        html! { <div class="squared played">{ animated(&clip, draw) }</div> }
+
+    let next = {
+        let run = run.clone();
+        Callback::from(move |at| next_decision(run.result(rule), at))
     };
     let controls = service_controls(&page.session, &["rule", "trouble", "check", "busy", "news"]);
     page.view(QueuePageSpec {

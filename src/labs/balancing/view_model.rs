@@ -54,42 +54,61 @@ impl BalancerView {
         let decided = &result.decisions[..n_decided(result, at)];
         let latest = decided.last();
         let time_shown = latest.filter(|it| !it.scores.is_empty()).map_or(at, |it| it.at - result.outcome.counted_from);
+
         let in_service = result.in_service(at);
-        let server = |queue: u16| {
-            if !in_service.contains(&queue) && latest.is_none_or(|decision| decision.queue != queue) {
-                return (Role::LeftOut, Some("out".to_owned()));
-            }
-            let Some(decision) = latest else { return (Role::Ignored, None) };
-            let score = decision.scores.get(usize::from(queue)).map(|score| score_text(setup.rule, *score));
-            let role = match decision.rival {
-                _ if queue == decision.queue => Role::Chosen,
-                Some(rival) if queue == rival => Role::Candidate,
-                None if score.is_some() => Role::Candidate,
-                _ => Role::Ignored,
-            };
-            (role, score.filter(|_| role != Role::Ignored))
-        };
+        let queues = 0..setup.n_queues.min(QUEUES_SHOWN);
+        let servers = queues.map(|queue| role_and_load(setup.rule, latest, queue, in_service.contains(&queue)));
         let heading = match setup.rule {
             BalancingPolicy::TwoChoices | BalancingPolicy::Fewest => "known load",
             BalancingPolicy::Quickest => "score",
             _ => "",
         };
+
         BalancerView {
-            servers: (0..setup.n_queues.min(QUEUES_SHOWN)).map(server).collect(),
+            servers: servers.collect(),
             heading,
             latest: latest.map(|decision| decision.at),
             time_shown,
             earlier: decided.iter().rev().skip(1).take(N_EARLIER).map(|decision| decision.queue).collect(),
-            reason: match latest {
-                Some(decision) => [
-                    reason(result, decision),
-                    health_remark(result, at)
-                        .unwrap_or_else(|| remark(setup.rule, decision, decided, setup.n_queues <= QUEUES_SHOWN)),
-                ],
-                None => ["No new request has gone to these servers yet.".to_owned(), String::new()],
-            },
+            reason: explain_latest(result, decided, at),
         }
     }
+}
+
+/// Returns a server's role in the latest decision, and the load to show for it.
+fn role_and_load(
+    policy: BalancingPolicy,
+    latest: Option<&Decision>,
+    queue: u16,
+    is_in_service: bool,
+) -> (Role, Option<String>) {
+    let is_chosen = latest.is_some_and(|decision| decision.queue == queue);
+    if !is_in_service && !is_chosen {
+        return (Role::LeftOut, Some("out".to_owned()));
+    }
+    let Some(decision) = latest else { return (Role::Ignored, None) };
+
+    let score = decision.scores.get(usize::from(queue)).map(|score| score_text(policy, *score));
+    let is_compared = decision.rival.map_or(score.is_some(), |rival| rival == queue);
+    if is_chosen {
+        (Role::Chosen, score)
+    } else if is_compared {
+        (Role::Candidate, score)
+    } else {
+        (Role::Ignored, None)
+    }
+}
+
+/// Returns the reason for the last of the `decided`, and a remark about it.
+fn explain_latest(result: &PolicyResult, decided: &[Decision], at: Tick) -> [String; 2] {
+    let Some(decision) = decided.last() else {
+        return ["No new request has gone to these servers yet.".to_owned(), String::new()];
+    };
+
+    let are_all_shown = result.setup.n_queues <= QUEUES_SHOWN;
+    let remark =
+        health_remark(result, at).unwrap_or_else(|| remark(result.setup.rule, decision, decided, are_all_shown));
+    [reason(result, decision), remark]
 }
 
 fn score_text(policy: BalancingPolicy, score: u64) -> String {
@@ -100,34 +119,45 @@ fn score_text(policy: BalancingPolicy, score: u64) -> String {
 }
 
 fn reason(result: &PolicyResult, decision: &Decision) -> String {
-    let policy = result.setup.rule;
     let in_service = result.health.in_service(&result.setup, decision.at - result.outcome.counted_from);
-    let compared = (0..).zip(&decision.scores).filter(|(queue, _)| in_service.contains(queue));
     let server = decision.queue + 1;
-    let score = |queue: u16| decision.scores[usize::from(queue)];
-    match (policy, decision.rival) {
-        _ if in_service.len() == 1 => format!("Only server {server} is left."),
-        (_, Some(rival)) => {
-            let pair = format!("Picks servers {} and {}", server.min(rival + 1), server.max(rival + 1));
-            match score(rival) == score(decision.queue) {
-                true => format!("{pair}: a tie, so server {server}."),
-                false if decision.age > Tick::ZERO => format!("{pair}: server {server} seems emptier."),
-                false => format!("{pair}: server {server} is emptier."),
-            }
-        }
-        (BalancingPolicy::Turns | BalancingPolicy::Weighted, _) => format!("It is the turn of server {server}."),
-        (BalancingPolicy::Client, _) => {
+    if in_service.len() == 1 {
+        return format!("Only server {server} is left.");
+    }
+    if let Some(rival) = decision.rival {
+        return two_choices_reason(decision, rival);
+    }
+
+    match result.setup.rule {
+        BalancingPolicy::Turns | BalancingPolicy::Weighted => format!("It is the turn of server {server}."),
+        BalancingPolicy::Client => {
             format!("Client {} sticks to server {server}.", decision.client.unwrap_or_default() + 1)
         }
-        (BalancingPolicy::Fewest | BalancingPolicy::Quickest, _)
-            if compared.clone().filter(|(_, other)| **other == score(decision.queue)).count() > 1 =>
-        {
+        BalancingPolicy::Fewest | BalancingPolicy::Quickest if is_tie(decision, &in_service) => {
             format!("Compares all: a tie, so server {server} at random.")
         }
-        (BalancingPolicy::Fewest, _) => format!("Compares all: server {server} seems the emptiest."),
-        (BalancingPolicy::Quickest, _) => format!("Compares all: server {server} seems the fastest."),
+        BalancingPolicy::Fewest => format!("Compares all: server {server} seems the emptiest."),
+        BalancingPolicy::Quickest => format!("Compares all: server {server} seems the fastest."),
         _ => format!("Picks server {server} at random."),
     }
+}
+
+fn two_choices_reason(decision: &Decision, rival: u16) -> String {
+    let server = decision.queue + 1;
+    let pair = format!("Picks servers {} and {}", server.min(rival + 1), server.max(rival + 1));
+    if decision.scores[usize::from(rival)] == decision.scores[usize::from(decision.queue)] {
+        format!("{pair}: a tie, so server {server}.")
+    } else if decision.age > Tick::ZERO {
+        format!("{pair}: server {server} seems emptier.")
+    } else {
+        format!("{pair}: server {server} is emptier.")
+    }
+}
+
+/// Returns whether several of the servers in service have the chosen server's score.
+fn is_tie(decision: &Decision, in_service: &[u16]) -> bool {
+    let compared = (0..).zip(&decision.scores).filter(|(queue, _)| in_service.contains(queue));
+    compared.filter(|(_, score)| **score == decision.scores[usize::from(decision.queue)]).count() > 1
 }
 
 /// Says what the balancer knows about the first server that is down or left out, if there is one.

@@ -4,7 +4,7 @@ use faultline_model::kubernetes::closed_form::{recovery_s, replaced_s, rollout_l
 use faultline_model::kubernetes::{ActionRecord, EventKind, INCIDENT_S, Incident, Settings, Version};
 use faultline_model::placement::ring::node_label;
 
-use super::run::{Moment, Run};
+use super::run::{ClusterMoment, Run};
 use super::settings::presses::{PRESSES_MAX, PressLimit};
 use super::settings::seconds;
 use crate::lab_kit::goals::ConditionText;
@@ -150,6 +150,7 @@ pub fn no_recovery_reason(run: &Run) -> &'static str {
     const UNFINISHED: &str = "The run ends while requests are still failing or pods are missing.";
     let settings = &run.settings;
     let Some(incident) = run.sole_incident() else { return UNFINISHED };
+
     match (incident, settings.version) {
         (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
         (Incident::Silent, _) => {
@@ -182,100 +183,147 @@ pub fn no_recovery_reason(run: &Run) -> &'static str {
 
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(run: &Run) -> Vec<VerdictLine> {
-    let downtime_ms = run.outcome().equivalent_downtime_ms();
-    let restored = run.result.converged_after_s();
-    let disturbed_s = run.result.disturbed_s;
-    let line = |name: &str, holds: bool, sentence: String| VerdictLine {
+    let mut lines = vec![downtime_verdict(run), recovery_verdict(run)];
+    lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
+    lines
+}
+
+/// Builds a verdict. A violation is shown just after the cluster is first disturbed.
+fn verdict(run: &Run, name: &str, holds: bool, sentence: String) -> VerdictLine {
+    VerdictLine {
         name: name.to_owned(),
         status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
         sentence,
-        show_at: disturbed_s.filter(|_| !holds).map(|at_s| seconds(at_s + 1)),
-    };
-    let downtime = match downtime_ms {
+        show_at: if holds { None } else { run.result.disturbed_s.map(|at_s| seconds(at_s + 1)) },
+    }
+}
+
+fn downtime_verdict(run: &Run) -> VerdictLine {
+    let downtime_ms = run.outcome().equivalent_downtime_ms();
+    let sentence = match downtime_ms {
         0 => "No request failed.".to_owned(),
         _ => format!("The failed requests are equivalent to {} of full downtime.", downtime_against(downtime_ms, 0)),
     };
-    let is_healed = restored.is_some() && run.result.errors_end_after_s().is_some();
-    let healed = match restored.filter(|_| is_healed) {
-        Some(0) => "The desired number of pods was working throughout.".to_owned(),
-        Some(after_s) => format!("The desired number of pods was working after {after_s}\u{a0}s."),
+    verdict(run, "No request fails", downtime_ms == 0, sentence)
+}
+
+fn recovery_verdict(run: &Run) -> VerdictLine {
+    let recovery = run.result.converged_after_s().zip(run.result.errors_end_after_s());
+    let sentence = match recovery {
+        Some((0, _)) => "The desired number of pods was working throughout.".to_owned(),
+        Some((after_s, _)) => format!("The desired number of pods was working after {after_s}\u{a0}s."),
         None => no_recovery_reason(run).to_owned(),
     };
-    let mut lines = vec![
-        line("No request fails", downtime_ms == 0, downtime),
-        line("The cluster recovers by itself", is_healed, healed),
-    ];
-    let may_heal_later = match run.sole_incident() {
+
+    let is_healed = recovery.is_some();
+    let mut line = verdict(run, "The cluster recovers by itself", is_healed, sentence);
+    let is_untested =
+        if is_healed { run.result.disturbed_s.is_none() || run.fails_empty_node() } else { may_heal_later(run) };
+    if is_untested {
+        line.status = VerdictStatus::NotTested;
+    }
+    line
+}
+
+/// Returns whether a cluster that has not recovered might do so in a longer run.
+fn may_heal_later(run: &Run) -> bool {
+    match run.sole_incident() {
         Some(Incident::Database) => true,
         Some(Incident::Silent) => run.settings.n_nodes > 1,
         Some(_) => false,
         None => {
             let last = run.moment(run.settings.end_s.into());
-            !run.script.has_incident && restored.is_none() && last.has_ready_node()
+            !run.script.has_incident && run.result.converged_after_s().is_none() && last.has_ready_node()
         }
-    };
-    let is_untested = if is_healed { disturbed_s.is_none() || run.fails_empty_node() } else { may_heal_later };
-    if is_untested {
-        lines[1].status = VerdictStatus::NotTested;
     }
-    lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
-    lines
 }
 
 /// Returns the rows of the results table: name, simulated value and closed form (empty if there is none).
 pub fn results(run: &Run) -> Vec<[String; 3]> {
-    let settings = &run.settings;
     let outcome = run.outcome();
-    let range = |[min, max]: [u32; 2]| {
-        if min == max { format!("{max}\u{a0}s") } else { format!("{min} to {max}\u{a0}s") }
-    };
-    let n = u32::from(settings.n_pods);
-    let left = n - rollout_limits(settings, n)[1];
-    let is_update = run.sole_incident() == Some(Incident::Update) && settings.has_readiness;
-    let (answered, restored) = match run.sole_incident() {
-        _ if run.fails_empty_node() => Default::default(),
-        Some(Incident::Silent) if settings.target_percent.is_none() && settings.n_nodes > 1 => {
-            // A missing readiness probe matters only once there are replacements.
-            let is_replaced = outcome.events.iter().any(|event| matches!(event.what, EventKind::Deleted { .. }));
-            let within_run = Settings { has_readiness: settings.has_readiness || !is_replaced, ..*settings };
-            (range(recovery_s(&within_run)), range(replaced_s(settings)))
-        }
-        // The formula leaves out the requests that are sent to pods which are still starting.
-        Some(Incident::Load) if !settings.has_readiness && settings.target_percent.is_some() => Default::default(),
-        Some(Incident::Load) => match scale_up_s(settings) {
-            None => ("never".to_owned(), String::new()),
-            Some(0) => (after(Some(0)), String::new()),
-            Some(max) => (format!("at most {max}\u{a0}s"), String::new()),
-        },
-        _ => Default::default(),
-    };
-    let load = run.moments().filter_map(Moment::load_percent).max().unwrap_or_default();
+    let downtime = seconds_rounded_down(from_ms(outcome.equivalent_downtime_ms()), 1);
+    let peak_load = run.moments().filter_map(ClusterMoment::load_percent).max().unwrap_or_default();
+    let n_pods_at_end = outcome.moments.last().map_or(0, |snapshot| snapshot.pods.len());
+    let formulas = Formulas::of(run);
+
     let all = [
-        ("Equivalent full downtime", seconds_rounded_down(from_ms(outcome.equivalent_downtime_ms()), 1), String::new()),
-        ("Every request succeeds (from the incident on)", after(run.result.errors_end_after_s()), answered),
-        ("The desired number of pods is running", after(run.result.converged_after_s()), restored),
+        ("Equivalent full downtime", downtime, String::new()),
+        ("Every request succeeds (from the incident on)", after(run.result.errors_end_after_s()), formulas.errors_end),
+        ("The desired number of pods is running", after(run.result.converged_after_s()), formulas.pods_restored),
         ("Recovered by", recovered_by(run).to_owned(), String::new()),
-        (
-            "Fewest working pods",
-            outcome.n_working_min().to_string(),
-            if is_update { left.to_string() } else { String::new() },
-        ),
-        (
-            "Peak load on a pod, as a share of its limit",
-            with_percent_sign(load),
-            if is_update && settings.version != Version::Slow {
-                with_percent_sign(n * u32::from(settings.busy_permille) / left.max(1) / u32::from(settings.limit) / 10)
-            } else {
-                String::new()
-            },
-        ),
-        (
-            "Pods at the end, working or not",
-            outcome.moments.last().map_or(0, |snapshot| snapshot.pods.len()).to_string(),
-            String::new(),
-        ),
+        ("Fewest working pods", outcome.n_working_min().to_string(), formulas.fewest_pods),
+        ("Peak load on a pod, as a share of its limit", with_percent_sign(peak_load), formulas.peak_load),
+        ("Pods at the end, working or not", n_pods_at_end.to_string(), String::new()),
     ];
     all.map(|(name, result, closed_form)| [name.to_owned(), result, closed_form]).into()
+}
+
+/// The closed forms in the results table. Each is empty if it does not apply to the run.
+#[derive(Default)]
+struct Formulas {
+    errors_end: String,
+    pods_restored: String,
+    fewest_pods: String,
+    peak_load: String,
+}
+
+impl Formulas {
+    fn of(run: &Run) -> Formulas {
+        let settings = &run.settings;
+        if run.fails_empty_node() {
+            return Formulas::default();
+        }
+
+        let has_autoscaler = settings.target_percent.is_some();
+        match run.sole_incident() {
+            Some(Incident::Silent) if !has_autoscaler && settings.n_nodes > 1 => Formulas::of_node_failure(run),
+            // The formula leaves out the requests that are sent to pods which are still starting.
+            Some(Incident::Load) if !settings.has_readiness && has_autoscaler => Formulas::default(),
+            Some(Incident::Load) => Formulas::of_spike(settings),
+            Some(Incident::Update) if settings.has_readiness => Formulas::of_update(settings),
+            _ => Formulas::default(),
+        }
+    }
+
+    fn of_node_failure(run: &Run) -> Formulas {
+        let settings = &run.settings;
+        // A missing readiness probe matters only once there are replacements.
+        let is_replaced = run.outcome().events.iter().any(|event| matches!(event.what, EventKind::Deleted { .. }));
+        let within_run = Settings { has_readiness: settings.has_readiness || !is_replaced, ..*settings };
+        Formulas {
+            errors_end: seconds_range(recovery_s(&within_run)),
+            pods_restored: seconds_range(replaced_s(settings)),
+            ..Formulas::default()
+        }
+    }
+
+    fn of_spike(settings: &Settings) -> Formulas {
+        let errors_end = match scale_up_s(settings) {
+            None => "never".to_owned(),
+            Some(0) => after(Some(0)),
+            Some(max) => format!("at most {max}\u{a0}s"),
+        };
+        Formulas { errors_end, ..Formulas::default() }
+    }
+
+    fn of_update(settings: &Settings) -> Formulas {
+        let n_pods = u32::from(settings.n_pods);
+        let [_, n_unavailable] = rollout_limits(settings, n_pods);
+        let n_left = n_pods - n_unavailable;
+
+        let peak_load = if settings.version == Version::Slow {
+            String::new()
+        } else {
+            let busy_permille = n_pods * u32::from(settings.busy_permille) / n_left.max(1);
+            with_percent_sign(busy_permille / u32::from(settings.limit) / 10)
+        };
+        Formulas { fewest_pods: n_left.to_string(), peak_load, ..Formulas::default() }
+    }
+}
+
+/// Formats the shortest and the longest time in seconds, or one time if they are equal.
+pub fn seconds_range([min, max]: [u32; 2]) -> String {
+    if min == max { format!("{max}\u{a0}s") } else { format!("{min} to {max}\u{a0}s") }
 }
 
 /// Describes an event for the log.

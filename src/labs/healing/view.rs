@@ -57,12 +57,16 @@ pub fn HealingLab() -> Html {
     let page = use_paced_timeline_page(&session, layout, &prepared.trace_index, prepared.pace.clone(), &PAGE_SPEC);
     let playhead = &page.playhead;
     use_running_timers(playhead);
+
     let mut caption = caption(&prepared.run, playhead.at);
     let mut interaction = interaction(&session, playhead);
-    if let Some(limit) = config.press_limit(playhead.at).filter(|_| interaction.presses.are_offered()) {
+    if interaction.presses.are_offered()
+        && let Some(limit) = config.press_limit(playhead.at)
+    {
         caption = format!("{caption} {}", strings::press_limit(limit));
         interaction.presses = Presses::default();
     }
+
     let run = HealingRun { session: session.clone(), finished: prepared.run.clone() };
     let slots = TimelineSlots {
         visualisation: prepared.picture.render(playhead.at, &interaction),

@@ -1,12 +1,12 @@
 //! Caption of the self-healing lab: what is happening at the playhead, or how the incident ended, and why.
 
-use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident};
+use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident, Settings};
 use faultline_model::placement::ring::node_label;
 use faultline_model::tick::Tick;
 
 use crate::labs::healing::run::control_loop::ControlLoop;
 use crate::labs::healing::run::history::Activity;
-use crate::labs::healing::run::{Moment, Run};
+use crate::labs::healing::run::{ClusterMoment, Run};
 use crate::labs::healing::settings::whole_seconds;
 use crate::labs::healing::strings::{ONLY_NODE_DOWN, failed_share, no_recovery_reason, pods};
 use crate::ui::format::capitalised;
@@ -21,28 +21,32 @@ pub fn caption(run: &Run, at: Tick) -> String {
     if run.sole_incident().is_none() {
         return if is_quiet { at_rest(run, moment) } else { ongoing(run, moment) };
     }
+
     if second < INCIDENT_S {
         return before_incident(moment);
     }
     if run.fails_empty_node() {
         return "There are more nodes than pods, and the node that failed held none.".to_owned();
     }
-    match () {
-        () if second >= u32::from(run.settings.end_s) => summary(run),
-        () if !is_quiet => ongoing(run, moment),
-        () if has_recovered(run, second) => summary(run),
-        () => COPING.to_owned(),
+
+    let has_run_ended = second >= u32::from(run.settings.end_s);
+    if has_run_ended || is_quiet && has_recovered(run, second) {
+        summary(run)
+    } else if is_quiet {
+        COPING.to_owned()
+    } else {
+        ongoing(run, moment)
     }
 }
 
-fn at_rest(run: &Run, moment: Moment) -> String {
+fn at_rest(run: &Run, moment: ClusterMoment) -> String {
     match ControlLoop::at(run, moment) {
         ControlLoop::Replicas { .. } => "The actual state matches the desired state, and no request fails.".to_owned(),
         _ => COPING.to_owned(),
     }
 }
 
-fn before_incident(moment: Moment) -> String {
+fn before_incident(moment: ClusterMoment) -> String {
     // The autoscaler may add pods before the incident.
     if moment.snapshot.failed > 0 {
         return "Without a [readiness probe](term:readiness-probe), the autoscaler’s new pods fail requests."
@@ -59,12 +63,13 @@ fn has_recovered(run: &Run, second: u32) -> bool {
     recovery.is_some_and(|(pods_s, errors_s)| second >= INCIDENT_S + pods_s.max(errors_s))
 }
 
-fn ongoing(run: &Run, moment: Moment) -> String {
+fn ongoing(run: &Run, moment: ClusterMoment) -> String {
     if let ControlLoop::Replicas { n_seen, n_wanted } = ControlLoop::at(run, moment)
         && moment.is_acting()
     {
         return format!("The controller sees {} and wants {n_wanted}, so it acts.", pods(n_seen));
     }
+
     let activity = Activity::at(run, moment);
     let cause = match activity {
         Some(Activity::WaitingForNode) if run.settings.n_nodes == 1 => return ONLY_NODE_DOWN.to_owned(),
@@ -78,6 +83,7 @@ fn ongoing(run: &Run, moment: Moment) -> String {
         None if moment.is_acting() => "The new pods are ready, so the update deletes old ones.",
         None => "The load exceeds the capacity of the pods.",
     };
+
     let failing = match moment.failed_permille() {
         0 => "no request fails".to_owned(),
         permille => format!("{} of requests fail", failed_share(permille)),
@@ -97,26 +103,12 @@ fn summary(run: &Run) -> String {
     let Some((pods_s, errors_s)) = outcome.converged_after_s().zip(outcome.errors_end_after_s()) else {
         return no_recovery_reason(run).to_owned();
     };
+
     let failed = format!("Requests failed until {errors_s}\u{a0}s after the incident began");
     let unready =
         format!("{failed}: without a [readiness probe](term:readiness-probe), pods get requests while they start.");
-    let detected = outcome.events.iter().find(|event| matches!(event.what, EventKind::Noticed { .. }));
-    let detected_s = detected.map(|event| event.at_s).filter(|at_s| INCIDENT_S + errors_s > *at_s);
-    let is_overloaded = detected_s.and_then(|at_s| outcome.moments.get(at_s as usize)).is_some_and(|it| it.failed > 0);
     match (settings.trouble, errors_s) {
-        (Incident::Silent, _) if detected_s.is_some() && !is_overloaded && !settings.has_readiness => {
-            "Requests failed until Kubernetes detected the failure, and again later: without a \
-             [readiness probe](term:readiness-probe), new pods get requests while they start."
-                .to_owned()
-        }
-        (Incident::Silent, _) if detected_s.is_some() => {
-            format!(
-                "Requests failed for {errors_s}\u{a0}s: the other nodes lacked the headroom to cope until new pods were ready."
-            )
-        }
-        (Incident::Silent, _) => format!(
-            "Requests failed for {errors_s}\u{a0}s, until Kubernetes detected the failure. All pods were back {pods_s}\u{a0}s after the crash."
-        ),
+        (Incident::Silent, _) => node_failure_summary(run, pods_s, errors_s),
         (Incident::Load, 0) => "No request failed, because the pods had enough headroom for the spike.".to_owned(),
         (Incident::Load, _) if outcome.moments.get(INCIDENT_S as usize).is_some_and(|it| it.failed == 0) => unready,
         (Incident::Load, _) => format!("{failed}, when the [autoscaler](term:hpa) had added enough pods."),
@@ -141,24 +133,54 @@ fn summary(run: &Run) -> String {
     }
 }
 
+/// Explains a node failure after which the pods were back in `pods_s` seconds, and the errors ended in `errors_s`.
+fn node_failure_summary(run: &Run, pods_s: u32, errors_s: u32) -> String {
+    let outcome = run.outcome();
+    let detection = outcome.events.iter().find(|event| matches!(event.what, EventKind::Noticed { .. }));
+    let Some(detection) = detection.filter(|detection| detection.at_s < INCIDENT_S + errors_s) else {
+        return format!(
+            "Requests failed for {errors_s}\u{a0}s, until Kubernetes detected the failure. All pods were back {pods_s}\u{a0}s after the crash."
+        );
+    };
+
+    let is_overloaded = outcome.moments.get(detection.at_s as usize).is_some_and(|it| it.failed > 0);
+    if !is_overloaded && !run.settings.has_readiness {
+        return "Requests failed until Kubernetes detected the failure, and again later: without a \
+                [readiness probe](term:readiness-probe), new pods get requests while they start."
+            .to_owned();
+    }
+    format!(
+        "Requests failed for {errors_s}\u{a0}s: the other nodes lacked the headroom to cope until new pods were ready."
+    )
+}
+
 /// Works out the load on the pods that survive a node failure, or that meet a spike. For an update, it notes
 /// impossible limits.
 pub fn working(run: &Run) -> Option<String> {
     let settings = &run.settings;
-    let outcome = run.outcome();
     let incident = run.sole_incident()?;
-    let n_left = outcome.moments.get(INCIDENT_S as usize + 1)?.n_working();
+    let n_left = run.outcome().moments.get(INCIDENT_S as usize + 1)?.n_working();
     let busy = usize::from(settings.busy_permille / 10);
+
+    match incident {
+        Incident::Update if settings.surge_percent == 0 && settings.unavailable_percent == 0 => {
+            Some("Kubernetes rejects 0 for both limits. This run lets one pod be unavailable.".to_owned())
+        }
+        Incident::Load => {
+            let times = usize::from(settings.load_times);
+            Some(format!("Demand in the spike: {busy}\u{a0}% × {times} = {}\u{a0}%", busy * times))
+        }
+        Incident::Silent => survivor_load(settings, busy, n_left),
+        _ => None,
+    }
+}
+
+/// Works out the load on the `n_left` pods that survive a node failure, if there are any.
+fn survivor_load(settings: &Settings, busy: usize, n_left: usize) -> Option<String> {
     let n = usize::from(settings.n_pods);
-    if incident == Incident::Update && settings.surge_percent == 0 && settings.unavailable_percent == 0 {
-        return Some("Kubernetes rejects 0 for both limits. This run lets one pod be unavailable.".to_owned());
-    }
-    if incident == Incident::Load {
-        let times = usize::from(settings.load_times);
-        return Some(format!("Demand in the spike: {busy}\u{a0}% × {times} = {}\u{a0}%", busy * times));
-    }
-    let load = (busy * n).checked_div(n_left).filter(|_| incident == Incident::Silent)?;
+    let load = (busy * n).checked_div(n_left)?;
     let spread = format!("{busy}\u{a0}% × {n} ÷ {}", pods(n_left));
+
     // Another node may hold more pods, so name the one that fails.
     let node = node_label(u16::from(settings.n_nodes) - 1);
     // Utilisation is a share of the CPU request, but a pod's load is a share of its limit.

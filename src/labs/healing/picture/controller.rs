@@ -32,6 +32,7 @@ fn heartbeats(frame: &Frame) -> Html {
     let layout = frame.layout;
     let rail_y = layout.node_bottom + 11;
     let observe_x = layout.stage_xs[0];
+
     let mut sent = String::new();
     let mut missing = String::new();
     let mut crosses = Vec::new();
@@ -47,6 +48,7 @@ fn heartbeats(frame: &Frame) -> Html {
             crosses.push(cross("thick", [x, rail_y], 4, Tone::Bad));
         }
     }
+
     let tone = if sent.is_empty() { Tone::Ghost } else { Tone::Good };
     html! {
         <g>
@@ -60,22 +62,26 @@ fn heartbeats(frame: &Frame) -> Html {
 
 /// Renders an arrow from Act to each node on which the controller creates or deletes a pod.
 fn orders(frame: &Frame) -> Html {
-    let layout = frame.layout;
     let details = frame.moment.details;
     let deleted = || frame.moment.snapshot.pods.iter().filter(|pod| details.deleted.contains(&pod.id));
     let is_target = |node: &u8| details.created_on.contains(node) || deleted().any(|pod| pod.node == *node);
+
+    let targets = (0..frame.run.settings.n_nodes).filter(is_target);
+    html! { <g>{ for targets.map(|node| order(frame, node)) }</g> }
+}
+
+fn order(frame: &Frame, node: u8) -> Html {
+    let layout = frame.layout;
+    let [_, _, act_x] = layout.stage_xs;
     let rail_y = layout.stage_top - 10;
-    let order = |index: u8| {
-        let node = node_box(frame, index.into());
-        let x = node.left + node.width * 5 / 6;
-        html! {
-            <g>
-                { stroke("thick", format!("M{} {}V{rail_y}H{x}", layout.stage_xs[2], layout.stage_top), Tone::Pen) }
-                { arrow("thick", straight([x, rail_y], [x, layout.node_bottom + 3]), Tone::Pen) }
-            </g>
-        }
-    };
-    html! { <g>{ for (0..frame.run.settings.n_nodes).filter(is_target).map(order) }</g> }
+    let node = node_box(frame, node.into());
+    let x = node.left + node.width * 5 / 6;
+    html! {
+        <g>
+            { stroke("thick", format!("M{act_x} {}V{rail_y}H{x}", layout.stage_top), Tone::Pen) }
+            { arrow("thick", straight([x, rail_y], [x, layout.node_bottom + 3]), Tone::Pen) }
+        </g>
+    }
 }
 
 /// Renders the loop that joins the stages, with the controller's name.
@@ -83,6 +89,7 @@ fn track(frame: &Frame) -> Html {
     let layout = frame.layout;
     let [first_x, middle_x, last_x] = layout.stage_xs;
     let [width, height] = layout.stage_size;
+
     let top = layout.stage_top + height / 2;
     let bottom = layout.return_y;
     let left = first_x - width / 2 - 4;
@@ -94,9 +101,10 @@ fn track(frame: &Frame) -> Html {
     let onwards = layout.stage_xs.map(|x| straight([x - width / 2 - 4, top], [x - width / 2 - 1, top]));
     let back = [first_x, last_x].map(|x| straight([x + 1, bottom], [x, bottom]));
     let is_circling = frame.interaction.is_playing && !frame.moment.is_acting();
+
     let name = wording::controller_name(frame.control_loop);
-    let (beside, on_track) =
-        if layout.is_narrow { ("", wording::loop_name(name)) } else { (name, wording::REPEAT.to_owned()) };
+    let beside = if layout.is_narrow { "" } else { name };
+    let on_track = if layout.is_narrow { wording::loop_name(name) } else { wording::REPEAT.to_owned() };
     html! {
         <g>
             { stroke("", path.clone(), Tone::Ink) }
@@ -161,24 +169,28 @@ fn token_row(frame: &Frame, [x, bottom]: [i32; 2], tokens: &[Tone]) -> Html {
     let height = if frame.layout.is_narrow { 10 } else { 14 };
     let n = tokens.len().max(1) as i32;
     let width = room.min(n * (height + 4));
-    let is_crowded = width / n < TOKEN_PITCH_MIN;
-    let gap = (width / n / 4).max(1);
+    let pitch = width / n;
+    let gap = (pitch / 4).max(1);
+
     let edge = |nth: i32| x - width / 2 + nth * width / n;
-    // A dashed outline is only noise on a narrow token.
-    let tone = |tone: Tone| match tone {
-        _ if width / n >= DASHED_PITCH_MIN => tone,
+    let mut n_drawn = 0;
+    let groups = tokens.chunk_by(|one, next| pitch < TOKEN_PITCH_MIN && one == next).map(|group| {
+        let left = edge(n_drawn);
+        n_drawn += group.len() as i32;
+        // A dashed outline is only noise on a narrow token.
+        let tone = if pitch < DASHED_PITCH_MIN { undashed(group[0]) } else { group[0] };
+        rect(tone, [left + gap / 2, bottom - height], [(edge(n_drawn) - left - gap).max(1), height])
+    });
+    groups.collect()
+}
+
+fn undashed(tone: Tone) -> Tone {
+    match tone {
         Tone::Lost => Tone::Bad,
         Tone::New => Tone::Wash,
         Tone::Ghost => Tone::Plain,
         _ => tone,
-    };
-    let mut n_drawn = 0;
-    let groups = tokens.chunk_by(|one, next| is_crowded && one == next).map(|group| {
-        let left = edge(n_drawn);
-        n_drawn += group.len() as i32;
-        rect(tone(group[0]), [left + gap / 2, bottom - height], [(edge(n_drawn) - left - gap).max(1), height])
-    });
-    groups.collect()
+    }
 }
 
 /// Renders the buttons on Compare that lower and raise the desired number of pods.

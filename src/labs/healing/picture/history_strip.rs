@@ -51,22 +51,28 @@ pub fn render(frame: &Frame, history: &History, now: usize) -> Html {
     let layout = frame.layout;
     let axis = Axis { sides: layout.sides, length_s: now.max(AXIS_MIN_S) };
     let [left, right] = layout.sides;
-    let tops = [layout.history_top, layout.history_top + ROW_PITCH];
+    let failures_top = layout.history_top;
+    let waits_top = failures_top + ROW_PITCH;
+
+    let row_names: &[&'static str] = if layout.is_narrow { &[] } else { &wording::HISTORY_ROWS };
+    let names = row_names.iter().zip([failures_top, waits_top]);
+    let names = names.map(|(name, top)| text("end soft", [left - 8, top + 12], SMALL, *name));
+
     let failures = history.failures(now).into_iter().map(|span| {
         let tone = if span.value == Failures::Steady(0) { Tone::Wash } else { Tone::Red };
-        axis.band(&span, tops[0], tone, wording::failure_labels(&span))
+        axis.band(&span, failures_top, tone, wording::failure_labels(&span))
     });
     let are_whole = history.are_waits_whole(now);
     let waits = history.activities(now).into_iter();
-    let waits = waits.map(|span| axis.band(&span, tops[1], Tone::Glow, wording::activity_labels(&span, are_whole)));
-    let names = wording::HISTORY_ROWS.into_iter().zip(tops).filter(|_| !layout.is_narrow);
+    let waits = waits.map(|span| axis.band(&span, waits_top, Tone::Glow, wording::activity_labels(&span, are_whole)));
+
     html! {
         <g class="history-strip">
-            { rect(Tone::Well, [left, tops[0]], [right - left, ROW_HEIGHT]) }
-            <g>{ for names.map(|(name, top)| text("end soft", [left - 8, top + 12], SMALL, name)) }</g>
+            { rect(Tone::Well, [left, failures_top], [right - left, ROW_HEIGHT]) }
+            <g>{ for names }</g>
             <g>{ for failures }</g>
             <g>{ for waits }</g>
-            { axis.ticks(tops[1] + ROW_PITCH + 11) }
+            { axis.ticks(waits_top + ROW_PITCH + 11) }
         </g>
     }
 }

@@ -9,7 +9,7 @@ const SIDE_MARGIN: i32 = 4;
 const TOP_MARGIN: i32 = 8;
 const CELL_MAX: i32 = 54;
 
-pub struct Layout {
+pub struct HealingLayout {
     pub is_narrow: bool,
     /// The font size of names.
     pub font_size: i32,
@@ -29,7 +29,7 @@ pub struct Layout {
     pub history_top: i32,
 }
 
-pub const WIDE: Layout = Layout {
+pub const WIDE: HealingLayout = HealingLayout {
     is_narrow: false,
     font_size: 14,
     bus_y: 11,
@@ -44,7 +44,7 @@ pub const WIDE: Layout = Layout {
     history_top: 268,
 };
 
-pub const NARROW: Layout = Layout {
+pub const NARROW: HealingLayout = HealingLayout {
     is_narrow: true,
     font_size: 12,
     bus_y: 32,
@@ -81,7 +81,7 @@ pub struct Grid {
     top: i32,
 }
 
-impl Layout {
+impl HealingLayout {
     pub fn node(&self, index: usize, n_nodes: usize) -> NodeBox {
         let [left, right] = self.sides;
         let n_nodes = n_nodes as i32;

@@ -15,10 +15,10 @@ use faultline_model::kubernetes::Action;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use self::layout::{Layout, NARROW, Slots, WIDE};
+use self::layout::{HealingLayout, NARROW, Slots, WIDE};
 use super::run::control_loop::ControlLoop;
 use super::run::history::History;
-use super::run::{Moment, Run};
+use super::run::{ClusterMoment, Run};
 use super::settings::presses::Press;
 use super::settings::whole_seconds;
 use crate::lab_kit::editing::presses::{PressTarget, Presses};
@@ -27,7 +27,7 @@ use crate::viz::shapes::{self, picture_size};
 /// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct Picture {
     run: Rc<Run>,
-    layout: &'static Layout,
+    layout: &'static HealingLayout,
     slots: Slots,
     history: History,
 }
@@ -45,8 +45,8 @@ pub struct Interaction {
 /// Everything that a part of the picture is drawn from.
 struct Frame<'a> {
     run: &'a Run,
-    layout: &'static Layout,
-    moment: Moment<'a>,
+    layout: &'static HealingLayout,
+    moment: ClusterMoment<'a>,
     control_loop: ControlLoop,
     interaction: &'a Interaction,
 }

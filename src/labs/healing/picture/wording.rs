@@ -3,7 +3,7 @@
 use faultline_model::kubernetes::{NodeStatus, PodPhase, PodSnapshot};
 use faultline_model::placement::ring::node_label;
 
-use crate::labs::healing::run::Moment;
+use crate::labs::healing::run::ClusterMoment;
 use crate::labs::healing::run::control_loop::{ControlLoop, Remedy, Symptom};
 use crate::labs::healing::run::history::{Activity, Failures, Span};
 use crate::labs::healing::strings::{failed_share, pods};
@@ -109,7 +109,7 @@ pub fn loop_name(name: &str) -> String {
 }
 
 /// Returns the text of Observe, Compare and Act.
-pub fn stages(control_loop: ControlLoop, moment: Moment) -> [StageText; 3] {
+pub fn stages(control_loop: ControlLoop, moment: ClusterMoment) -> [StageText; 3] {
     match control_loop {
         ControlLoop::Replicas { n_seen, n_wanted } => {
             let is_stuck = n_seen < n_wanted && !moment.has_ready_node();
@@ -134,7 +134,7 @@ pub fn stages(control_loop: ControlLoop, moment: Moment) -> [StageText; 3] {
 }
 
 /// Returns what the Deployment controller does in this second, or else `idle`.
-fn act(moment: Moment, idle: StageText) -> StageText {
+fn act(moment: ClusterMoment, idle: StageText) -> StageText {
     match (moment.details.created_on.len(), moment.details.deleted.len()) {
         (0, 0) => idle,
         (n_created, 0) => format!("creates {n_created}").into(),
@@ -200,7 +200,7 @@ pub fn minutes(minute: usize) -> String {
 // --- Text alternative
 
 /// Describes the picture for screen readers.
-pub fn describe(control_loop: ControlLoop, moment: Moment) -> String {
+pub fn describe(control_loop: ControlLoop, moment: ClusterMoment) -> String {
     let n_nodes = moment.details.nodes.len();
     let mut sentences = vec![format!("{} on {}", pods(moment.snapshot.pods.len()), pluralise(n_nodes, "node"))];
     for (index, status) in moment.details.nodes.iter().enumerate().filter(|(_, node)| node.silent_s.is_some()) {

@@ -4,7 +4,7 @@
 
 use faultline_model::kubernetes::{Incident, PodPhase};
 
-use super::{Moment, Run};
+use super::{ClusterMoment, Run};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ControlLoop {
@@ -39,19 +39,24 @@ pub enum Remedy {
 }
 
 impl ControlLoop {
-    pub fn at(run: &Run, moment: Moment) -> ControlLoop {
+    pub fn at(run: &Run, moment: ClusterMoment) -> ControlLoop {
         let n_seen = moment.snapshot.pods.len();
         let n_wanted = usize::from(moment.snapshot.n_wanted);
         if moment.details.is_updating {
             let n_new = moment.snapshot.pods.iter().filter(|pod| pod.is_new).count();
             return ControlLoop::Update { n_old: n_seen - n_new, n_new, n_wanted };
         }
-        if n_seen != n_wanted || moment.n_in_phase(PodPhase::Unreachable) > 0 && !moment.is_acting() {
+
+        let waits_for_node = moment.n_in_phase(PodPhase::Unreachable) > 0 && !moment.is_acting();
+        if n_seen != n_wanted || waits_for_node {
             return ControlLoop::Replicas { n_seen, n_wanted };
         }
-        if let Some(remedy) = Remedy::at(run, moment).filter(|_| !moment.is_acting()) {
+        if !moment.is_acting()
+            && let Some(remedy) = Remedy::at(run, moment)
+        {
             return ControlLoop::Kubelet { symptom: Symptom::at(run, moment), n_pods: n_seen, remedy };
         }
+
         match run.settings.target_percent {
             Some(target_percent) => {
                 ControlLoop::Autoscaler { cpu_percent: moment.details.cpu_percent, target_percent, n_pods: n_seen }
@@ -62,7 +67,7 @@ impl ControlLoop {
 }
 
 impl Symptom {
-    fn at(run: &Run, moment: Moment) -> Symptom {
+    fn at(run: &Run, moment: ClusterMoment) -> Symptom {
         match run.incident() {
             Some(Incident::Bug) => Symptom::Crashes,
             _ if moment.details.is_database_slow => Symptom::FailedProbes,
@@ -73,7 +78,7 @@ impl Symptom {
 
 impl Remedy {
     /// Returns what the kubelet is doing, if anything. A restart takes precedence over a wait.
-    pub fn at(run: &Run, moment: Moment) -> Option<Remedy> {
+    pub fn at(run: &Run, moment: ClusterMoment) -> Option<Remedy> {
         let statuses = || moment.details.pods.iter();
         let restarting = || statuses().filter(|pod| pod.started_in_s.is_some() && pod.n_restarts > 0);
         if let Some(nth) = restarting().map(|pod| pod.n_restarts).max() {

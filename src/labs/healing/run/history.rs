@@ -3,7 +3,7 @@
 use faultline_model::kubernetes::{PodPhase, Version};
 
 use super::control_loop::Remedy;
-use super::{Moment, Run};
+use super::{ClusterMoment, Run};
 
 /// An outage with more failure rates than this is shown as one span.
 const RATES_MAX: usize = 2;
@@ -42,7 +42,7 @@ pub struct Span<T> {
 }
 
 impl Activity {
-    pub fn at(run: &Run, moment: Moment) -> Option<Activity> {
+    pub fn at(run: &Run, moment: ClusterMoment) -> Option<Activity> {
         if !moment.has_ready_node() {
             return Some(Activity::WaitingForNode);
         }
@@ -73,7 +73,7 @@ pub struct History {
 }
 
 /// Returns whether several recoveries are under way, of which [`Activity::at`] names only one.
-fn has_overlap(moment: Moment) -> bool {
+fn has_overlap(moment: ClusterMoment) -> bool {
     let mut nodes = moment.snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Unreachable).map(|pod| pod.node);
     let Some(first) = nodes.next() else { return false };
     nodes.any(|node| node != first) || moment.n_in_phase(PodPhase::Starting) > 0
@@ -82,7 +82,7 @@ fn has_overlap(moment: Moment) -> bool {
 impl History {
     pub fn new(run: &Run) -> History {
         History {
-            failed_permille: spans(run.moments().map(Moment::failed_permille)),
+            failed_permille: spans(run.moments().map(ClusterMoment::failed_permille)),
             activities: spans(run.moments().map(|moment| Activity::at(run, moment))),
             overlap_from: run.moments().position(has_overlap),
         }

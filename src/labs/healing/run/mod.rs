@@ -33,7 +33,7 @@ pub struct Run {
 
 /// One second of a run.
 #[derive(Clone, Copy)]
-pub struct Moment<'a> {
+pub struct ClusterMoment<'a> {
     pub second: usize,
     pub snapshot: &'a Snapshot,
     pub details: &'a Details,
@@ -60,7 +60,9 @@ impl Run {
 
     /// Returns the incident if nothing else happens. The formulas and the explanations of an outcome assume that.
     pub fn sole_incident(&self) -> Option<Incident> {
-        self.incident().filter(|_| self.result.actions.iter().all(|record| !record.has_effect))
+        let incident = self.incident()?;
+        let has_other_causes = self.result.actions.iter().any(|record| record.has_effect);
+        if has_other_causes { None } else { Some(incident) }
     }
 
     /// Returns whether all that happens is the failure of a node without pods, which harms nobody.
@@ -70,16 +72,16 @@ impl Run {
     }
 
     /// Returns a second of the run, or its last one.
-    pub fn moment(&self, second: usize) -> Moment<'_> {
+    pub fn moment(&self, second: usize) -> ClusterMoment<'_> {
         let second = second.min(self.result.details.len() - 1);
-        Moment { second, snapshot: &self.outcome().moments[second], details: &self.result.details[second] }
+        ClusterMoment { second, snapshot: &self.outcome().moments[second], details: &self.result.details[second] }
     }
 
-    pub fn moment_at(&self, at: Tick) -> Moment<'_> {
+    pub fn moment_at(&self, at: Tick) -> ClusterMoment<'_> {
         self.moment(whole_seconds(at) as usize)
     }
 
-    pub fn moments(&self) -> impl Iterator<Item = Moment<'_>> {
+    pub fn moments(&self) -> impl Iterator<Item = ClusterMoment<'_>> {
         (0..self.result.details.len()).map(|second| self.moment(second))
     }
 
@@ -105,7 +107,7 @@ impl Run {
     }
 }
 
-impl<'a> Moment<'a> {
+impl<'a> ClusterMoment<'a> {
     pub fn pods(self) -> impl Iterator<Item = (&'a PodSnapshot, &'a PodStatus)> {
         self.snapshot.pods.iter().zip(&self.details.pods)
     }

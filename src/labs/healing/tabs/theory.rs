@@ -5,14 +5,9 @@ use faultline_model::kubernetes::closed_form::{detection_s, replaced_s};
 use yew::prelude::*;
 
 use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
+use crate::labs::healing::strings::seconds_range;
 
 pub fn theory(settings: &Settings) -> Html {
-    let row = |name: &str, [min, max]: [u32; 2], class| NamedBar {
-        name: name.to_owned(),
-        length: max.into(),
-        value: if min == max { format!("{max}\u{a0}s") } else { format!("{min} to {max}\u{a0}s") },
-        class,
-    };
     main_idea(Chapter {
         part: "",
         title: "Self-healing is not instant",
@@ -37,4 +32,9 @@ pub fn theory(settings: &Settings) -> Html {
         note: "By formula, if a node is left. Detection depends on how long before the failure the last heartbeat was sent."
             .into(),
     })
+}
+
+/// Returns the bar of a time that lies within a range of seconds.
+fn row(name: &str, range @ [_, max]: [u32; 2], class: &'static str) -> NamedBar {
+    NamedBar { name: name.to_owned(), length: max.into(), value: seconds_range(range), class }
 }

@@ -15,65 +15,96 @@ const N_FAILURES_FEW: u64 = 10;
 /// Explains the run at time `at`, without giving away later events. The text may link to the glossary.
 pub fn caption(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, at: Tick) -> String {
     let Some([from, until]) = metrics.incident.filter(|[from, _]| *from <= at) else {
-        let paged = match metrics.pages.iter().filter(|[start, _]| *start <= at).count() {
-            0 if budget_used_permille(settings, outcome.counts.n_failed(at))[1] >= 1_000 => {
-                return "Even an error rate near the [SLO](term:slo) limit has spent the whole error budget. That burn is \
-                        too slow to page Ana."
-                    .to_owned();
-            }
-            0 => return "The error rate is within the [SLO](term:slo). So far, Ana has not been paged.".to_owned(),
-            1 => "once".to_owned(),
-            n => format!("{n} times"),
-        };
-        return format!(
-            "The error rate is within the [SLO](term:slo), yet Ana is paged {paged}: with little traffic, it takes very few failures to look like an outage."
-        );
+        return within_slo(settings, outcome, metrics, at);
     };
-    let detection = metrics.detection_time.filter(|after| from + *after <= at);
-    if let (Some(after), Some(reset)) = (detection, metrics.reset_time.filter(|_| until <= at)) {
-        let after = short_duration(after);
-        let (also_fired, window) = last_window(settings, outcome, until + reset);
-        return if at < until + reset || metrics.is_reset_pending {
-            format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing.")
+    let Some(after) = metrics.detection_time.filter(|after| from + *after <= at) else {
+        return not_paged(settings, outcome, at);
+    };
+    let reset = if until <= at { metrics.reset_time } else { None };
+    let Some(reset) = reset else {
+        return paged(settings, outcome, metrics, from, after);
+    };
+
+    let after = short_duration(after);
+    if at < until + reset || metrics.is_reset_pending {
+        return format!("Ana was paged after {after}. The errors have stopped, and the alert is still firing.");
+    }
+
+    let (also_fired, window) = last_window(settings, outcome, until + reset);
+    let reset = short_duration(reset);
+    format!(
+        "Ana was paged {after} into the incident.{also_fired} The alert reset {reset} after the errors stopped, once \
+         enough of them had left {window}."
+    )
+}
+
+/// Explains the time before an incident.
+fn within_slo(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, at: Tick) -> String {
+    let n_pages = metrics.pages.iter().filter(|[start, _]| *start <= at).count();
+    if n_pages > 0 {
+        let how_often = if n_pages == 1 { "once".to_owned() } else { format!("{n_pages} times") };
+        return format!(
+            "The error rate is within the [SLO](term:slo), yet Ana is paged {how_often}: with little traffic, it takes \
+             very few failures to look like an outage."
+        );
+    }
+
+    let [_, used_permille] = budget_used_permille(settings, outcome.counts.n_failed(at));
+    if used_permille >= 1_000 {
+        return "Even an error rate near the [SLO](term:slo) limit has spent the whole error budget. That burn is \
+                too slow to page Ana."
+            .to_owned();
+    }
+    "The error rate is within the [SLO](term:slo). So far, Ana has not been paged.".to_owned()
+}
+
+/// Explains why an incident has not paged Ana by time `at`.
+fn not_paged(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> String {
+    let burn = explain_burn(settings, outcome, at);
+    if at < settings.end {
+        let n_failed_min = u64::from(settings.n_failed_min);
+        let is_below_minimum = n_failed_min > 1 && outcome.counts.within(at, RULES[1].long)[0] < n_failed_min;
+        return if is_below_minimum {
+            format!("{burn}. No paging rule has fired yet: an alert waits for {n_failed_min} failed requests.")
         } else {
-            format!(
-                "Ana was paged {after} into the incident.{also_fired} The alert reset {} after the errors stopped, once enough of them had left {window}.",
-                short_duration(reset)
-            )
+            format!("{burn}. No paging rule has fired yet.")
         };
     }
-    let burn = explain_burn(settings, outcome, detection.map_or(at, |after| from + after));
-    let n_failed_min = u64::from(settings.n_failed_min);
-    let is_below_minimum = n_failed_min > 1 && outcome.counts.within(at, RULES[1].long)[0] < n_failed_min;
-    match detection.map(|after| (short_duration(after), n_failed_in_window(outcome, from + after))) {
-        Some((after, n_failed)) if n_failed >= N_FAILURES_FEW && n_failed == n_failed_min => {
-            format!("{burn}, but an alert waits for {n_failed_min} failed requests, so Ana is paged after {after}.")
-        }
-        Some((after, n_failed)) if n_failed < N_FAILURES_FEW => {
-            let failures = match n_failed {
-                1 => "a single failed request pages".to_owned(),
-                n => format!("just {n} failed requests page"),
-            };
-            let sparse = format!("With so little traffic, {failures} Ana: here after {after}.");
-            match metrics.pages.iter().filter(|[start, _]| *start < from).count() {
-                0 if is_constant(settings) => format!("{burn}. {sparse}"),
-                0 => sparse,
-                n => format!("{sparse} Before this incident, she had {}.", pluralise(n, "false alarm")),
-            }
-        }
-        Some((after, _)) if is_constant(settings) => format!("{burn}, so Ana is paged after {after}."),
-        Some((after, _)) => format!("{burn}. Ana is paged when it gets that high, after {after}."),
-        None if at < settings.end && is_below_minimum => {
-            format!("{burn}. No paging rule has fired yet: an alert waits for {n_failed_min} failed requests.")
-        }
-        None if at < settings.end => format!("{burn}. No paging rule has fired yet."),
-        None if outcome.counts.n_failed(at) == 0 => {
-            "With so little traffic, no request has met an error so far, so Ana sleeps on.".to_owned()
-        }
-        None if settings.has_rule[..2] == [false; 2] => {
-            format!("{burn}, but no paging rule is enabled, so Ana sleeps on.")
-        }
-        None => format!("{burn}. No paging rule fires in this run, so Ana sleeps on."),
+
+    if outcome.counts.n_failed(at) == 0 {
+        "With so little traffic, no request has met an error so far, so Ana sleeps on.".to_owned()
+    } else if settings.has_rule[..2] == [false; 2] {
+        format!("{burn}, but no paging rule is enabled, so Ana sleeps on.")
+    } else {
+        format!("{burn}. No paging rule fires in this run, so Ana sleeps on.")
+    }
+}
+
+/// Explains why the page came so long `after` the incident began at `from`.
+fn paged(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, from: Tick, after: Tick) -> String {
+    let burn = explain_burn(settings, outcome, from + after);
+    let n_failed = n_failed_in_window(outcome, from + after);
+    let after = short_duration(after);
+
+    if n_failed < N_FAILURES_FEW {
+        let failures = match n_failed {
+            1 => "a single failed request pages".to_owned(),
+            n => format!("just {n} failed requests page"),
+        };
+        let sparse = format!("With so little traffic, {failures} Ana: here after {after}.");
+        return match metrics.pages.iter().filter(|[start, _]| *start < from).count() {
+            0 if is_constant(settings) => format!("{burn}. {sparse}"),
+            0 => sparse,
+            n => format!("{sparse} Before this incident, she had {}.", pluralise(n, "false alarm")),
+        };
+    }
+
+    if n_failed == u64::from(settings.n_failed_min) {
+        format!("{burn}, but an alert waits for {n_failed} failed requests, so Ana is paged after {after}.")
+    } else if is_constant(settings) {
+        format!("{burn}, so Ana is paged after {after}.")
+    } else {
+        format!("{burn}. Ana is paged when it gets that high, after {after}.")
     }
 }
 
@@ -89,16 +120,17 @@ fn last_window(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> (String
     let fired = || RULES.iter().zip(&outcome.rings).filter(|(rule, rings)| rule.is_page && !rings.is_empty());
     let last = fired().rfind(|(_, rings)| rings.iter().any(|[from, until]| *from < at && at <= *until));
     let Some((rule, _)) = last else { return (String::new(), "its window".to_owned()) };
+
     let (kind, length) = if settings.has_short { ("short window", rule.short) } else { ("window", rule.long) };
-    let (also_fired, article) = if fired().next().is_some_and(|(first, _)| first != rule) {
-        (format!(" The rule for the last {} fired too.", window_name(rule.long)), "that")
+    let length = if length == Tick::HOUR { "one hour" } else { window_name(length) };
+    let window = format!("rule’s {kind} ({length})");
+
+    let is_later_rule = fired().next().is_some_and(|(first, _)| first != rule);
+    if is_later_rule {
+        (format!(" The rule for the last {} fired too.", window_name(rule.long)), format!("that {window}"))
     } else {
-        (String::new(), "the")
-    };
-    (
-        also_fired,
-        format!("{article} rule’s {kind} ({})", if length == Tick::HOUR { "one hour" } else { window_name(length) }),
-    )
+        (String::new(), format!("the {window}"))
+    }
 }
 
 /// Returns whether the errors have one rate, from their start to their end.
@@ -110,12 +142,16 @@ fn is_constant(settings: &Settings) -> bool {
 fn explain_burn(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> String {
     let is_paging = |nth: &usize| RULES[*nth].is_page && outcome.rings[*nth].iter().any(|[from, _]| *from == at);
     let rule = (0..RULES.len()).find(is_paging).map(|nth| &RULES[nth]).or(charted_rule(settings, outcome));
-    let (subject, ppm) = match rule.filter(|_| !is_constant(settings)) {
-        Some(rule) => {
+
+    let (subject, ppm) = match rule {
+        Some(rule) if !is_constant(settings) => {
             let mean = mean_ppm(outcome, at, rule.long);
             (format!("A mean error rate of {} over {}", exact_percent(mean), long_window(rule.long)), mean)
         }
-        None => (format!("An error rate of {}", exact_percent(peak_ppm(settings, at))), peak_ppm(settings, at)),
+        _ => {
+            let peak = peak_ppm(settings, at);
+            (format!("An error rate of {}", exact_percent(peak)), peak)
+        }
     };
     format!("{subject} is a [burn rate](term:burn-rate) of {}", burn_rate(settings, ppm))
 }

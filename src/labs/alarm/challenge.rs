@@ -35,6 +35,7 @@ pub fn measures() -> Table<Settings, AlertMetrics> {
     table.bound("used_min", "50", whole, |_, metrics, min| {
         Condition::new(strings::goal_used(&min.text, metrics.used_permille), min.admits(metrics.used_permille / 10))
     });
+
     table.bound("load_max", "10", whole, |settings, _, max| {
         Condition::new(strings::goal_load(&max.text), max.admits(u64::from(settings.per_hour)))
     });

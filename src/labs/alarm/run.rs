@@ -53,13 +53,16 @@ pub fn metrics(settings: &Settings, outcome: &AlertOutcome) -> AlertMetrics {
     let end = settings.end;
     let pages: Vec<[Tick; 2]> = outcome.pages().into_iter().map(|page| page.map(|at| at.min(end))).collect();
     let detection_time = incident.and_then(|[from, _]| first_after(&pages, from));
-    let has_ended = incident.is_some_and(|[_, until]| until < end);
-    let reset_time = incident.filter(|_| has_ended).and_then(|[_, until]| {
-        let last = pages.iter().find(|[from, to]| *from <= until && *to > until)?;
-        Some(last[1] - until)
+
+    let incident_end = incident.map(|[_, until]| until).filter(|until| *until < end);
+    let has_ended = incident_end.is_some();
+    let reset_time = incident_end.and_then(|until| {
+        let [_, reset_at] = pages.iter().find(|[from, to]| *from <= until && *to > until)?;
+        Some(*reset_at - until)
     });
-    let is_reset_pending = incident.zip(reset_time).is_some_and(|([_, until], after)| until + after == end)
+    let is_reset_pending = incident_end.zip(reset_time).is_some_and(|(until, after)| until + after == end)
         && outcome.pages().last().is_some_and(|[_, to]| *to > end);
+
     let is_false_alert = |[at, _]: &&[Tick; 2]| incident.is_none_or(|[from, until]| *at < from || *at > until);
     let n_false_alerts = pages.iter().filter(is_false_alert).count();
     let [_, used_permille] = budget_used_permille(settings, outcome.counts.n_failed(end));

@@ -1,6 +1,6 @@
 //! UI strings of the alerting lab: labels, descriptions, verdicts and results.
 
-use faultline_model::alerting::{AlertOutcome, AlertRule, ClosedForm, RULES as ALL, Settings};
+use faultline_model::alerting::{AlertOutcome, AlertRule, ClosedForm, RULES as ALL, Settings, first_after};
 use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::estimates::failures_allowed;
 use faultline_model::maths::probability::Probability;
@@ -216,66 +216,68 @@ const RESET_TIME_MAX: Tick = Tick::from_mins(30);
 
 /// Returns a verdict for each alerting guarantee, violations first.
 pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
-    let line = |name: &str, status: VerdictStatus, sentence: String, show_at: Option<Tick>| VerdictLine {
-        name: name.to_owned(),
-        status,
-        sentence,
-        show_at: show_at.filter(|_| status == VerdictStatus::Violated),
-    };
-    let status_of = |holds: bool| if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
+    let mut lines = vec![detection_verdict(metrics), reset_verdict(metrics), false_alarm_verdict(metrics)];
+    lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
+    lines
+}
+
+/// Builds a verdict. Only a violation keeps its `show_at`.
+fn verdict(name: &str, status: VerdictStatus, sentence: String, show_at: Option<Tick>) -> VerdictLine {
+    let show_at = if status == VerdictStatus::Violated { show_at } else { None };
+    VerdictLine { name: name.to_owned(), status, sentence, show_at }
+}
+
+fn detection_verdict(metrics: &AlertMetrics) -> VerdictLine {
     let used = percent_from_permille(metrics.used_permille, 1);
-    let (detection, finding) = match (metrics.incident, metrics.detection_time) {
+    let (status, sentence) = match (metrics.incident, metrics.detection_time) {
         (None, _) => (
             VerdictStatus::NotTested,
             format!("There was no incident. Everyday errors spent {used} of the error budget."),
         ),
         (_, Some(after)) => (VerdictStatus::Holds, format!("Ana was paged after {}.", short_duration(after))),
-        (_, None) if metrics.used_permille <= USED_MAX => (
-            VerdictStatus::NotTested,
-            format!(
-                "The errors spent {used} of the error budget. An incident is serious above {}.",
-                percent_from_permille(USED_MAX, 0)
-            ),
-        ),
+        (_, None) if metrics.used_permille <= USED_MAX => {
+            let limit = percent_from_permille(USED_MAX, 0);
+            let sentence =
+                format!("The errors spent {used} of the error budget. An incident is serious above {limit}.");
+            (VerdictStatus::NotTested, sentence)
+        }
         (_, None) => {
             (VerdictStatus::Violated, format!("Nobody was paged, and the errors spent {used} of the error budget."))
         }
     };
-    let reset = match metrics.reset_time {
-        _ if metrics.detection_time.is_none() || !metrics.has_ended => VerdictStatus::NotTested,
-        Some(after) if metrics.is_reset_pending && after < RESET_TIME_MAX => VerdictStatus::NotTested,
-        Some(after) => status_of(after <= RESET_TIME_MAX && !metrics.is_reset_pending),
-        None => VerdictStatus::Holds,
+    verdict("A serious incident triggers a page", status, sentence, metrics.incident.map(|[_, until]| until))
+}
+
+fn reset_verdict(metrics: &AlertMetrics) -> VerdictLine {
+    let sentence = match (metrics.detection_time, metrics.reset_time) {
+        (None, _) => "No incident paged Ana.".to_owned(),
+        (_, Some(after)) if metrics.is_reset_pending => format!("It is still firing after {}.", short_duration(after)),
+        (_, Some(after)) => format!("The alert kept firing for {}.", short_duration(after)),
+        (_, None) if metrics.has_ended => "The alert reset before the errors stopped.".to_owned(),
+        (_, None) => "The errors have not stopped.".to_owned(),
     };
-    let false_alert_at = metrics.pages.iter().map(|[from, _]| *from).find(|_| metrics.n_false_alerts > 0);
-    let mut lines = vec![
-        line("A serious incident triggers a page", detection, finding, metrics.incident.map(|[_, until]| until)),
-        line(
-            "The alert resets within 30 minutes of the last error",
-            reset,
-            match (metrics.detection_time, metrics.reset_time) {
-                (None, _) => "No incident paged Ana.".to_owned(),
-                (_, Some(after)) if metrics.is_reset_pending => {
-                    format!("It is still firing after {}.", short_duration(after))
-                }
-                (_, Some(after)) => format!("The alert kept firing for {}.", short_duration(after)),
-                _ if metrics.has_ended => "The alert reset before the errors stopped.".to_owned(),
-                _ => "The errors have not stopped.".to_owned(),
-            },
-            metrics.incident.map(|[_, until]| until),
-        ),
-        line(
-            "There are no false alarms",
-            status_of(metrics.n_false_alerts == 0),
-            format!(
-                "Pages outside an incident: {}. A ticket wakes nobody, so it does not count.",
-                metrics.n_false_alerts
-            ),
-            false_alert_at,
-        ),
-    ];
-    lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
-    lines
+
+    let name = "The alert resets within 30 minutes of the last error";
+    verdict(name, reset_status(metrics), sentence, metrics.incident.map(|[_, until]| until))
+}
+
+fn reset_status(metrics: &AlertMetrics) -> VerdictStatus {
+    if metrics.detection_time.is_none() || !metrics.has_ended {
+        return VerdictStatus::NotTested;
+    }
+
+    match metrics.reset_time {
+        Some(after) if metrics.is_reset_pending && after < RESET_TIME_MAX => VerdictStatus::NotTested,
+        Some(after) if metrics.is_reset_pending || after > RESET_TIME_MAX => VerdictStatus::Violated,
+        _ => VerdictStatus::Holds,
+    }
+}
+
+fn false_alarm_verdict(metrics: &AlertMetrics) -> VerdictLine {
+    let n = metrics.n_false_alerts;
+    let status = if n == 0 { VerdictStatus::Holds } else { VerdictStatus::Violated };
+    let sentence = format!("Pages outside an incident: {n}. A ticket wakes nobody, so it does not count.");
+    verdict("There are no false alarms", status, sentence, metrics.pages.first().map(|[from, _]| *from))
 }
 
 fn reset_time(metrics: &AlertMetrics) -> String {
@@ -313,26 +315,23 @@ const NOT_YET: &str = "not within the run";
 
 /// Returns a row for each enabled rule: its name, its simulated detection time and its closed-form detection time.
 pub fn by_rule(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics) -> Vec<[String; 3]> {
-    let after = |firings: &[[Tick; 2]]| {
-        let [from, _] = metrics.incident?;
-        faultline_model::alerting::first_after(firings, from)
+    let enabled = ALL.iter().zip(&outcome.rings).zip(settings.has_rule).filter(|(_, is_enabled)| *is_enabled);
+    enabled.map(|((rule, firings), _)| rule_row(settings, metrics, rule, firings)).collect()
+}
+
+fn rule_row(settings: &Settings, metrics: &AlertMetrics, rule: &AlertRule, firings: &[[Tick; 2]]) -> [String; 3] {
+    let (closed_form, if_silent) = match settings.closed_form(rule) {
+        None => ("no formula".to_owned(), NOT_YET),
+        Some(ClosedForm::Never) => (NEVER.to_owned(), NEVER),
+        Some(ClosedForm::After(after)) => (short_duration(after), NOT_YET),
     };
-    let rules = ALL.iter().zip(&outcome.rings).enumerate().filter(|(nth, _)| settings.has_rule[*nth]);
-    rules
-        .map(|(_, (rule, firings))| {
-            let (closed_form, silent) = match settings.closed_form(rule) {
-                None => ("no formula".to_owned(), NOT_YET),
-                Some(ClosedForm::Never) => (NEVER.to_owned(), NEVER),
-                Some(ClosedForm::After(after)) => (short_duration(after), NOT_YET),
-            };
-            let simulated = match metrics.incident {
-                None if rule.is_page => format!("no incident; {}", pluralise(firings.len(), "false alarm")),
-                None => format!("no incident; {}", pluralise(firings.len(), "ticket")),
-                Some(_) => after(firings).map_or_else(|| silent.to_owned(), short_duration),
-            };
-            [rule_name(rule), simulated, closed_form]
-        })
-        .collect()
+
+    let simulated = match metrics.incident {
+        None if rule.is_page => format!("no incident; {}", pluralise(firings.len(), "false alarm")),
+        None => format!("no incident; {}", pluralise(firings.len(), "ticket")),
+        Some([from, _]) => first_after(firings, from).map_or_else(|| if_silent.to_owned(), short_duration),
+    };
+    [rule_name(rule), simulated, closed_form]
 }
 
 // --- False alerts

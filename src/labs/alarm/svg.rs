@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::run::AlertMetrics;
 use super::strings;
-use super::view_model::{BAR_OFFSETS, Curves, Layout, NARROW, Snapshot, WIDE, curves, snapshot};
+use super::view_model::{AlarmLayout, BAR_OFFSETS, Curves, NARROW, Snapshot, WIDE, curves, snapshot};
 use super::windows::{RuleStatus, charted_rule};
 use crate::viz::avatar::{Expression, SpeakerSide, ana, avatar, speech_bubble};
 use crate::viz::playback::Playhead;
@@ -52,7 +52,7 @@ fn people(snapshot: &Snapshot) -> Html {
 pub struct AlertRenderer {
     settings: Settings,
     outcome: Rc<AlertOutcome>,
-    layout: &'static Layout,
+    layout: &'static AlarmLayout,
     curves: Curves,
     charted_rule: Option<&'static AlertRule>,
 }
@@ -77,17 +77,20 @@ impl AlertRenderer {
         at: Tick,
         playhead: Option<&Playhead>,
         is_predicting: bool,
-        overlay: impl FnOnce(&'static Layout) -> Html,
+        overlay: impl FnOnce(&'static AlarmLayout) -> Html,
     ) -> Html {
-        let Layout { width, height, .. } = *self.layout;
+        let AlarmLayout { width, height, .. } = *self.layout;
         let snapshot = snapshot(&self.settings, &self.outcome, at);
-        let charted = self.charted_rule.filter(|_| !is_predicting);
+        let charted = if is_predicting { None } else { self.charted_rule };
+        let rules = (0..).zip(&snapshot.rules);
+        let rules = rules.map(|(nth, status)| self.rule_status(nth, status, charted == Some(status.rule)));
+
         html! {
             <svg class="people-picture sketch alarm-picture" role="img" aria-label={snapshot.description.clone()}
                 viewBox={format!("0 0 {width} {height}")}>
                 { for (!self.layout.is_narrow).then(|| people(&snapshot)) }
                 { self.budget_jar(&snapshot) }
-                { for (0..).zip(&snapshot.rules).map(|(nth, status)| self.rule_status(nth, status, charted == Some(status.rule))) }
+                { for rules }
                 { self.chart(at, playhead, charted) }
                 { overlay(self.layout) }
             </svg>
@@ -97,27 +100,32 @@ impl AlertRenderer {
     /// Renders the error budget as a jar.
     fn budget_jar(&self, snapshot: &Snapshot) -> Html {
         let [x, y, width, height] = self.layout.jar;
-        let spent = height * (1_000 - snapshot.left_permille as i32) / 1_000;
-        let level = y + spent;
+        let right = x + width;
         let bottom = y + height;
-        let middle = x + width / 2;
+        let glass = format!("M{} {y}H{}M{x} {y}V{bottom}H{right}V{y}", x - 5, right + 5);
+
         let is_empty = snapshot.left_permille == 0;
+        let level = y + height * (1_000 - snapshot.left_permille as i32) / 1_000;
+        let liquid = if is_empty { String::new() } else { format!("M{x} {level}H{right}V{bottom}H{x}z") };
+
+        let middle = x + width / 2;
+        let label_y = y + height * 11 / 20;
         html! {
             <g class={if is_empty { "jar empty" } else { "jar" }}>
                 { text("start", [x, y - 24], 14, strings::BUDGET) }
                 { text("start soft", [x, y - 8], SMALL, strings::budget(&self.settings)) }
-                <path class="liquid" d={if is_empty { String::new() } else { format!("M{x} {level}H{}V{bottom}H{x}z", x + width) }} />
-                <path class="glass" d={format!("M{} {y}H{}M{x} {y}V{bottom}H{}V{y}", x - 5, x + width + 5, x + width)} />
-                { rounded_rect("plate", [middle - 38, y + height * 11 / 20 - 24], [76, 47], 6) }
-                { text("left", [middle, y + height * 11 / 20], 26, strings::budget_left(snapshot.left_permille)) }
-                { text("soft", [middle, y + height * 11 / 20 + 18], 13, strings::LEFT) }
+                <path class="liquid" d={liquid} />
+                <path class="glass" d={glass} />
+                { rounded_rect("plate", [middle - 38, label_y - 24], [76, 47], 6) }
+                { text("left", [middle, label_y], 26, strings::budget_left(snapshot.left_permille)) }
+                { text("soft", [middle, label_y + 18], 13, strings::LEFT) }
             </g>
         }
     }
 
     /// Renders a rule's condition, and a gauge that is full when its long window reaches the threshold.
     fn rule_status(&self, nth: i32, status: &RuleStatus, is_charted: bool) -> Html {
-        let Layout { rules: [x, y], pitch, width, is_narrow, .. } = *self.layout;
+        let AlarmLayout { rules: [x, y], pitch, width, is_narrow, .. } = *self.layout;
         let gauge = if is_narrow { 44 } else { 100 };
         let y = y + pitch * nth;
         let [condition, state] = status.label.clone();
@@ -137,31 +145,46 @@ impl AlertRenderer {
     /// A window that reaches back before the run has an open left end.
     fn windows(&self, at: Tick, charted: Option<&AlertRule>) -> Html {
         // The name of a window too narrow to see would seem to label the incident below it.
-        let visible = charted.filter(|rule| rule.long.0 * 300 >= self.settings.end.0);
-        let (Some(rule), [left, right, top, bottom]) = (visible, self.layout.chart) else {
+        let Some(rule) = charted.filter(|rule| rule.long.0 * 300 >= self.settings.end.0) else {
             return Html::default();
         };
-        let x = |at| x_of(at, self.settings.end, [left, right]);
-        let bracket = |window: Tick, y: i32| {
-            let from = x(at - window);
-            let to = x(at);
-            let start = if at < window {
-                format!("M{} {}l-5 4 5 4m-5-4", from + 1, y - 4)
-            } else {
-                format!("M{from} {}V{y}", y + 5)
-            };
-            let name = format!("last {}", strings::window_name(window));
-            // The name would cover a short bracket.
-            let name_end = if to - from < 120 { from } else { to };
-            let (class, name_x) = if to + 96 < right { ("start haloed", to + 6) } else { ("end haloed", name_end - 6) };
-            html! { <>{ stroke("", format!("{start}H{to}v5"), Tone::Glow) }{ text(class, [name_x, y + 4], SMALL, name) }</> }
-        };
-        let from = x(at - rule.long);
+
+        let [.., top, bottom] = self.layout.chart;
+        let from = self.x(at - rule.long);
         html! {
             <>
-                <path class="window" d={format!("M{from} {}H{}V{bottom}H{from}z", top - 26, x(at))} />
-                { bracket(rule.long, top - 26) }
-                { for self.settings.has_short.then(|| bracket(rule.short, top - 12)) }
+                <path class="window" d={format!("M{from} {}H{}V{bottom}H{from}z", top - 26, self.x(at))} />
+                { self.bracket(at, rule.long, top - 26) }
+                { for self.settings.has_short.then(|| self.bracket(at, rule.short, top - 12)) }
+            </>
+        }
+    }
+
+    fn x(&self, at: Tick) -> i32 {
+        let [left, right, ..] = self.layout.chart;
+        x_of(at, self.settings.end, [left, right])
+    }
+
+    /// Renders a named bracket over the `window` that ends at `at`.
+    fn bracket(&self, at: Tick, window: Tick, y: i32) -> Html {
+        let from = self.x(at - window);
+        let to = self.x(at);
+        let start = if at < window {
+            format!("M{} {}l-5 4 5 4m-5-4", from + 1, y - 4)
+        } else {
+            format!("M{from} {}V{y}", y + 5)
+        };
+
+        let [_, right, ..] = self.layout.chart;
+        let has_room_on_right = to + 96 < right;
+        // The name would cover a short bracket.
+        let name_end = if to - from < 120 { from } else { to };
+        let (class, name_x) = if has_room_on_right { ("start haloed", to + 6) } else { ("end haloed", name_end - 6) };
+
+        html! {
+            <>
+                { stroke("", format!("{start}H{to}v5"), Tone::Glow) }
+                { text(class, [name_x, y + 4], SMALL, format!("last {}", strings::window_name(window))) }
             </>
         }
     }
@@ -169,40 +192,42 @@ impl AlertRenderer {
     fn chart(&self, at: Tick, playhead: Option<&Playhead>, charted: Option<&AlertRule>) -> Html {
         let [left, right, top, bottom] = self.layout.chart;
         let Curves { errors, levels, times, allowed_y, .. } = &self.curves;
-        let size = SMALL;
-        let ticket = if self.curves.tickets.is_empty() { "" } else { strings::TICKET };
         // Extend the revealed area to include the bars below the chart.
         let bounds = [left, right, top, bottom + BAR_OFFSETS[1] - MARGIN];
         let [lines, now] = reveal(playhead, [at, self.settings.end], bounds, self.lines());
-        let level = |(label, y): &(String, i32)| {
-            html! { <key={*y}>{ text("end soft", [left - 8, y + 4], size, label.clone()) }</> }
-        };
-        let time = |(label, x): &(String, i32)| {
+
+        let levels = levels.iter().map(|(label, y)| {
+            html! { <key={*y}>{ text("end soft", [left - 8, y + 4], SMALL, label.clone()) }</> }
+        });
+        let times = times.iter().map(|(label, x)| {
             let class = if *x + 30 > right { "end soft" } else { "soft" };
-            html! { <key={*x}>{ text(class, [*x, bottom + 39], size, label.clone()) }</> }
-        };
+            html! { <key={*x}>{ text(class, [*x, bottom + 39], SMALL, label.clone()) }</> }
+        });
+        let slo_limit = strings::slo_limit(self.settings.allowed_ppm);
+        let ticket = if self.curves.tickets.is_empty() { "" } else { strings::TICKET };
+
         html! {
             <g class="over-time">
-                { text("end soft", [left - 8, top - 14], size, strings::FAILING) }
+                { text("end soft", [left - 8, top - 14], SMALL, strings::FAILING) }
                 <g>{ self.windows(at, charted) }</g>
                 <path class="errors" d={errors.clone()} />
                 <path class="asked" d={format!("M{left} {allowed_y}H{right}")} />
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />
                 { lines }
-                { text("end soft haloed", [right - 6, allowed_y + 4], size, strings::slo_limit(self.settings.allowed_ppm)) }
-                { for levels.iter().map(level) }
-                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 4], size, strings::PAGE) }
-                { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 4], size, ticket) }
-                { for times.iter().map(time) }
+                { text("end soft haloed", [right - 6, allowed_y + 4], SMALL, slo_limit) }
+                { for levels }
+                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 4], SMALL, strings::PAGE) }
+                { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 4], SMALL, ticket) }
+                { for times }
                 { now }
-                { self.page_label(at, size) }
+                { self.page_label(at, SMALL) }
             </g>
         }
     }
 
     /// Labels the first page once the playhead has passed it, on whichever side of its marker has more space.
     fn page_label(&self, at: Tick, size: i32) -> Html {
-        let Layout { chart: [_, right, top, bottom], .. } = *self.layout;
+        let AlarmLayout { chart: [_, right, top, bottom], .. } = *self.layout;
         let Some((_, x, label)) = self.curves.first_page.as_ref().filter(|(from, ..)| *from <= at) else {
             return text("", [0, 0], size, "");
         };

@@ -106,36 +106,48 @@ struct RuleFileProps {
 #[component]
 fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
     let is_only_chosen = use_state(|| false);
-    let all = prometheus_rules::all_rules(settings);
     let timeout = use_state(|| Tick::SECOND);
+
+    let all = prometheus_rules::all_rules(settings);
     let exported = if *is_only_chosen { settings } else { &all };
     let rules = prometheus_rules::rules_yaml(exported, *timeout);
     let sentences = prometheus_rules::describe(exported, *timeout);
     let description =
         html! { <ul>{ for sentences.into_iter().map(|it| html! { <li>{ dynamic_text(it) }</li> }) }</ul> };
-    let timeouts = TIMEOUTS_MS.iter().map(|ms| (ms.to_string(), service_inputs::from_ms(*ms).compact())).collect();
-    let selected = service_inputs::to_ms(*timeout).to_string();
-    let on_select =
-        Callback::from(move |ms: String| timeout.set(ms.parse().map_or(Tick::SECOND, service_inputs::from_ms)));
-    let timeout = select(strings::EXPORT_TIMEOUT, timeouts, &selected, on_select);
+
     let on_save = {
         let rules = rules.clone();
         // If the browser blocks the download, the user can still copy the text from the page.
         Callback::from(move |_| drop(browser::save_file(prometheus_rules::FILE, prometheus_rules::MIME_TYPE, &rules)))
     };
-    let onchange = {
-        let is_only_chosen = is_only_chosen.clone();
-        Callback::from(move |_: Event| is_only_chosen.set(!*is_only_chosen))
-    };
-    let choice = html! {
-        <label class="field check" hidden={all == *settings}>
-            <input type="checkbox" checked={*is_only_chosen} {onchange} />
+    let parts = vec![
+        hint(strings::EXPORT_HINT),
+        timeout_menu(timeout),
+        only_chosen_checkbox(is_only_chosen, all == *settings),
+        description,
+        button(strings::SAVE, on_save),
+        html! { <pre tabindex="0" aria-label={prometheus_rules::FILE}>{ rules }</pre> },
+    ];
+    panel("rules-file", strings::EXPORT, parts)
+}
+
+fn timeout_menu(timeout: UseStateHandle<Tick>) -> Html {
+    let timeouts = TIMEOUTS_MS.iter().map(|ms| (ms.to_string(), service_inputs::from_ms(*ms).compact())).collect();
+    let selected = service_inputs::to_ms(*timeout).to_string();
+    let on_select =
+        Callback::from(move |ms: String| timeout.set(ms.parse().map_or(Tick::SECOND, service_inputs::from_ms)));
+    select(strings::EXPORT_TIMEOUT, timeouts, &selected, on_select)
+}
+
+fn only_chosen_checkbox(is_only_chosen: UseStateHandle<bool>, is_hidden: bool) -> Html {
+    let checked = *is_only_chosen;
+    let onchange = Callback::from(move |_: Event| is_only_chosen.set(!*is_only_chosen));
+    html! {
+        <label class="field check" hidden={is_hidden}>
+            <input type="checkbox" {checked} {onchange} />
             <span>{ strings::ONLY_CHOSEN }</span>
         </label>
-    };
-    let text = html! { <pre tabindex="0" aria-label={prometheus_rules::FILE}>{ rules }</pre> };
-    let parts = vec![hint(strings::EXPORT_HINT), timeout, choice, description, button(strings::SAVE, on_save), text];
-    panel("rules-file", strings::EXPORT, parts)
+    }
 }
 
 fn settings_tab(session: &Session<AlarmConfig>) -> Html {

@@ -11,6 +11,7 @@ use super::run::{AlertMetrics, metrics, outcome, trace_index};
 use super::settings::{AT, AlarmConfig};
 use super::svg::AlertRenderer;
 use super::tabs::{self, AlarmRun, AlarmTabProps};
+use super::view_model::AlarmLayout;
 use crate::content::ViewOption;
 use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::session::use_session;
@@ -46,16 +47,16 @@ pub fn AlarmLab() -> Html {
     });
     let rest = use_rest(&REST, &layout);
     let page = use_timeline_page(&session, layout, &prepared.trace_index, &PAGE_SPEC);
+
     let playhead = &page.playhead;
     let is_predicting = session.mode().is_asking_alone();
-    let visualisation = prepared.renderer.render(
-        playhead.at,
-        Some(playhead),
-        is_predicting,
-        |layout| html! { if !session.is_fixed("errors") && !session.access.locks("errors") { <CurveEditor session={session.clone()} {layout} /> } },
-    );
+    let can_draw = !session.is_fixed("errors") && !session.access.locks("errors");
+    let editor =
+        |layout: &'static AlarmLayout| html! { if can_draw { <CurveEditor session={session.clone()} {layout} /> } };
+    let visualisation = prepared.renderer.render(playhead.at, Some(playhead), is_predicting, editor);
+
     let caption = caption(&session.config.run, &prepared.outcome, &prepared.metrics, playhead.at);
-    let working = working(&session.config.run).filter(|_| !session.mode().has_view(ViewOption::NoWorking));
+    let working = if session.mode().has_view(ViewOption::NoWorking) { None } else { working(&session.config.run) };
     let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };
     let props = AlarmTabProps { run, page: page.clone() };
     let slots = TimelineSlots {

@@ -14,7 +14,7 @@ use crate::viz::playback::reveal::x_of;
 
 /// Positions of the visualisation's elements, in SVG units. There is one layout for wide viewports and one for phones.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Layout {
+pub struct AlarmLayout {
     pub width: i32,
     pub height: i32,
     /// The error-budget jar: left, top, width and height.
@@ -27,7 +27,7 @@ pub struct Layout {
     pub is_narrow: bool,
 }
 
-pub const WIDE: Layout = Layout {
+pub const WIDE: AlarmLayout = AlarmLayout {
     width: 688,
     height: 320,
     jar: [236, 46, 92, 92],
@@ -37,7 +37,7 @@ pub const WIDE: Layout = Layout {
     is_narrow: false,
 };
 
-pub const NARROW: Layout = Layout {
+pub const NARROW: AlarmLayout = AlarmLayout {
     width: 358,
     height: 300,
     jar: [10, 40, 88, 88],
@@ -49,6 +49,8 @@ pub const NARROW: Layout = Layout {
 
 /// Vertical offsets below the chart of the bars for pages and for tickets.
 pub const BAR_OFFSETS: [i32; 2] = [9, 22];
+/// The width of the shortest bar for a page or a ticket.
+const BAR_WIDTH_MIN: i32 = 3;
 
 /// State of a run at one instant.
 #[derive(Debug, PartialEq, Eq)]
@@ -74,6 +76,7 @@ pub fn snapshot(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Snapsh
     let rules = rule_statuses(settings, outcome, at);
     let paging_rules = RULES.iter().zip(&outcome.rings).filter(|(rule, _)| rule.is_page);
     let is_paged = paging_rules.into_iter().any(|(_, firings)| is_on(firings));
+
     let failing_ppm = settings.failing_ppm(at);
     let is_bad = failing_ppm > settings.allowed_ppm;
     let (mood, speech) = match (is_paged, is_bad) {
@@ -87,6 +90,7 @@ pub fn snapshot(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Snapsh
         NOTICED_PPM.. => (Expression::Bad, strings::share_failing(failing_ppm)),
         _ => (Expression::Calm, strings::share_failing(failing_ppm)),
     };
+
     let description = strings::describe(at, failing_ppm, left_permille, is_paged, &rules);
     Snapshot { description, left_permille, rules, answer, mood, speech }
 }
@@ -117,33 +121,34 @@ pub struct Curves {
 const AXIS_MIN_PPM: u32 = 100;
 
 /// Maps an error rate to its y coordinate on the logarithmic axis.
-pub fn y_of(ppm: u32, layout: &Layout) -> i32 {
+pub fn y_of(ppm: u32, layout: &AlarmLayout) -> i32 {
     let [.., top, bottom] = layout.chart;
     let powers = log2(f64::from(ppm.max(AXIS_MIN_PPM)) / f64::from(AXIS_MIN_PPM)) / log2(10.0);
     bottom - (f64::from(bottom - top) * powers / 4.0) as i32
 }
 
 /// Computes the chart of a run.
-pub fn curves(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, layout: &Layout) -> Curves {
+pub fn curves(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, layout: &AlarmLayout) -> Curves {
     let [left, right, top, bottom] = layout.chart;
     let x = |at: Tick| x_of(at.min(settings.end), settings.end, [left, right]);
     let y = |ppm| y_of(ppm, layout);
+
     let mut errors = format!("M{left} {}", y(settings.failing_ppm(Tick::ZERO)));
     for segment in settings.curve.iter().filter(|segment| segment.from < settings.end) {
         errors += &format!("H{}V{}", x(segment.from), y(segment.failing_ppm));
     }
     errors += &format!("H{right}");
-    let spans = |spans: &[[Tick; 2]], nth: usize| -> String {
-        let y = bottom + BAR_OFFSETS[nth];
-        spans.iter().map(|[from, until]| format!("M{} {y}H{}", x(*from), x(*until).max(x(*from) + 3))).collect()
-    };
+
+    let [pages_y, tickets_y] = BAR_OFFSETS.map(|offset| bottom + offset);
+    let bar =
+        |&[from, until]: &[Tick; 2], y: i32| format!("M{} {y}H{}", x(from), x(until).max(x(from) + BAR_WIDTH_MIN));
     let first_page = metrics.pages.first().map(|[from, _]| (*from, x(*from), strings::page_label(metrics)));
     let page_markers = metrics.pages.iter().map(|[from, _]| format!("M{} {top}V{bottom}", x(*from))).collect();
     Curves {
         area: format!("{errors}V{bottom}H{left}z"),
         errors,
-        pages: spans(&metrics.pages, 0),
-        tickets: spans(&outcome.rings[2], 1),
+        pages: metrics.pages.iter().map(|span| bar(span, pages_y)).collect(),
+        tickets: outcome.rings[2].iter().map(|span| bar(span, tickets_y)).collect(),
         levels: [1_000_000, 100_000, 10_000, 1_000].map(|ppm| (exact_percent(ppm), y(ppm))).into(),
         times: time_ticks(settings, layout),
         allowed_y: y(settings.allowed_ppm),
@@ -159,7 +164,12 @@ const SNAP_RATES: [u32; 12] = [0, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000,
 
 /// Returns the error curve after the user draws between two x positions at one height. All are fractions of the chart's
 /// size.
-pub fn edit_curve(settings: &Settings, layout: &Layout, x_fractions: [f64; 2], y_fraction: f64) -> Vec<ErrorSegment> {
+pub fn edit_curve(
+    settings: &Settings,
+    layout: &AlarmLayout,
+    x_fractions: [f64; 2],
+    y_fraction: f64,
+) -> Vec<ErrorSegment> {
     let [.., top, bottom] = layout.chart;
     let y = top + (f64::from(bottom - top) * y_fraction) as i32;
     let failing_ppm = SNAP_RATES.into_iter().min_by_key(|ppm| (y_of(*ppm, layout) - y).abs()).unwrap_or_default();
@@ -176,7 +186,7 @@ pub fn edit_curve(settings: &Settings, layout: &Layout, x_fractions: [f64; 2], y
 }
 
 /// Returns ticks for the ends of the run and for round times, skipping any that would overlap.
-fn time_ticks(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
+fn time_ticks(settings: &Settings, layout: &AlarmLayout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let mut times: Vec<(String, i32)> = Vec::new();
     let min_gap = if layout.is_narrow { 56 } else { 72 };

@@ -40,24 +40,30 @@ pub fn mean_ppm(outcome: &AlertOutcome, at: Tick, window: Tick) -> u32 {
 
 /// Returns the state of each enabled rule at `at`.
 pub fn rule_statuses(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Vec<RuleStatus> {
-    let status = |nth: usize| {
-        let rule = &RULES[nth];
-        let is_firing = outcome.rings[nth].iter().any(|[from, until]| (*from..*until).contains(&at));
-        let [n_failed, _] = outcome.counts.within(at, rule.long);
-        let [floor, rounded] = budget_used_permille(settings, n_failed);
-        let limit = budget_spent_percent(rule) * 10;
-        // Rounding must not reach the rule's limit before the errors do.
-        let used_permille = if rounded == limit { floor } else { rounded };
-        let is_over = |window| mean_ppm(outcome, at, window) > threshold_ppm(settings, rule);
-        let held_back = match () {
-            () if is_firing || !is_over(rule.long) => None,
-            () if settings.has_short && !is_over(rule.short) => Some(HeldBack::ByShortWindow),
-            () => Some(HeldBack::ByFewFailures),
-        };
-        let label = [strings::rule_condition(rule), strings::rule_state(rule, used_permille, is_firing, held_back)];
-        RuleStatus { rule, is_firing, fill_permille: used_permille * 100 / budget_spent_percent(rule), label }
+    let enabled = (0..RULES.len()).filter(|nth| settings.has_rule[*nth]);
+    enabled.map(|nth| rule_status(settings, outcome, nth, at)).collect()
+}
+
+fn rule_status(settings: &Settings, outcome: &AlertOutcome, nth: usize, at: Tick) -> RuleStatus {
+    let rule = &RULES[nth];
+    let [n_failed, _] = outcome.counts.within(at, rule.long);
+    let [floor, rounded] = budget_used_permille(settings, n_failed);
+    let limit = budget_spent_percent(rule) * 10;
+    // Rounding must not reach the rule's limit before the errors do.
+    let used_permille = if rounded == limit { floor } else { rounded };
+
+    let is_firing = outcome.rings[nth].iter().any(|[from, until]| (*from..*until).contains(&at));
+    let is_over = |window| mean_ppm(outcome, at, window) > threshold_ppm(settings, rule);
+    let held_back = if is_firing || !is_over(rule.long) {
+        None
+    } else if settings.has_short && !is_over(rule.short) {
+        Some(HeldBack::ByShortWindow)
+    } else {
+        Some(HeldBack::ByFewFailures)
     };
-    (0..RULES.len()).filter(|nth| settings.has_rule[*nth]).map(status).collect()
+
+    let label = [strings::rule_condition(rule), strings::rule_state(rule, used_permille, is_firing, held_back)];
+    RuleStatus { rule, is_firing, fill_permille: used_permille * 100 / budget_spent_percent(rule), label }
 }
 
 #[cfg(test)]

@@ -21,7 +21,7 @@ use crate::lab_kit::goals::Vocabulary;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::labs::{self, EmbedOption};
 use run::CacheRun;
-use run::slots::Moment;
+use run::slots::SlotsMoment;
 use settings::CacheConfig;
 use yew::{Html, html};
 
@@ -61,7 +61,7 @@ impl LabSpec for CacheConfig {
                 let compares = !run.has_photos;
                 let presses = Presses::default();
                 let options = picture::slots::Options { is_narrow, compares, is_asking: false, n_users: 1, presses };
-                picture::slots::picture(Moment::new(run, self.rule, self.at, false), &options)
+                picture::slots::picture(SlotsMoment::new(run, self.rule, self.at, false), &options)
             }
         }
     }

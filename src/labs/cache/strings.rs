@@ -531,17 +531,17 @@ fn report_recovers(run: &ColdStartOutcome) -> String {
 fn report_cold_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     let all = format_thousands(run.rate.into());
     let capacity = format_thousands(config.capacity.into());
-    match run.rate <= config.capacity {
-        true if run.rate == 1 => {
-            "The database can answer one reader a second. So an empty cache is harmless.".to_owned()
-        }
-        true => format!(
-            "All {all} readers a second could ask the database, which can answer {capacity}. So an empty cache is harmless."
-        ),
-        false => format!(
+    if run.rate > config.capacity {
+        format!(
             "An empty cache is harmless if the database can answer everybody. Here it can’t: {all} readers a second ask, and it can answer {capacity}. \
              If enough favourites come back within the first second, all may still go well."
-        ),
+        )
+    } else if run.rate == 1 {
+        "The database can answer one reader a second. So an empty cache is harmless.".to_owned()
+    } else {
+        format!(
+            "All {all} readers a second could ask the database, which can answer {capacity}. So an empty cache is harmless."
+        )
     }
 }
 

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::picture::charts;
 use super::picture::charts::ChartProps;
 use super::picture::slots;
-use super::run::slots::Moment;
+use super::run::slots::SlotsMoment;
 use super::run::timeline::{Operations, trace_index};
 use super::run::{CacheRun, FinishedRun, N_REQUESTS, run_job, size_sweep_job};
 use super::settings::{CacheConfig, View, ZIPF_MAX, format_zipf};
@@ -66,40 +66,33 @@ pub fn CacheLab() -> Html {
     let rest = use_rest(&REST, &layout);
     let has_slots = matches!(config.view, View::Photos | View::Typed);
     let chart = if has_slots { rest.get() } else { rest.require() }.map(|rest| rest.chart);
+
     let is_comparison = config.view == View::Policies;
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
     let sweep =
         use_job_if(layout.is_open(Tab::Theory), (config.workload(), config.rule), || Some(size_sweep_job(config)));
+    let shows_preview = !job.is_settled && preview.is_settled && is_comparison;
+    let output = if shows_preview { preview.output } else { job.output.clone() };
+
     let indexes = use_memo((), |()| vec![trace_index()]);
     let timeline: Rc<dyn Timeline> =
         if has_slots { Rc::new(Operations(config.n_operations())) } else { indexes.clone() };
-    let on_pause = {
-        let session = session.clone();
-        Callback::from(move |at| session.update_view_state(move |config| config.at = at))
-    };
-    let playhead = use_timeline(timeline, config.at, &on_pause);
-    let playhead = use_autoplay(&session, playhead);
-    let use_preview = !job.is_settled && preview.is_settled && is_comparison;
-    let output = if use_preview { preview.output } else { job.output.clone() };
+    let playhead = use_playhead(&session, timeline);
     let prerendered = use_prerendered_view();
+
     let page = PageSlots {
         class: "cache",
         aria_labels: [strings::VISUALISATION, strings::BESIDE],
+        progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
         playhead: Some(playhead.clone()),
         play_prompt: strings::play_prompt(config.view),
         ..PageSlots::default()
     };
     let Some(finished) = output else {
-        return layout.view(
-            &session,
-            PageSlots {
-                picture: pending_picture(prerendered),
-                progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
-                ..page
-            },
-        );
+        return layout.view(&session, PageSlots { picture: pending_picture(prerendered), ..page });
     };
+
     // Render with the configuration of the available run, but highlight the currently selected policy.
     let run_config = CacheConfig { rule: config.rule, ..finished.config.clone() };
     let chart_props = ChartProps {
@@ -116,9 +109,10 @@ pub fn CacheLab() -> Html {
         None if matches!(finished.run, CacheRun::Slots(_)) => animated_slots(&session, &layout, &finished, &playhead),
         None => (frame::squared(rest.message()), frame::caption("")),
     };
+
     let props = CacheTabProps {
         session: session.clone(),
-        run_config: run_config.clone(),
+        run_config,
         finished: finished.clone(),
         is_settled: job.is_settled,
         sweep: sweep.output,
@@ -131,7 +125,6 @@ pub fn CacheLab() -> Html {
         is_stale: !job.is_settled,
         picture,
         caption,
-        progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
         clock: match config.view {
             View::Photos | View::Typed => Some(slots::clock::clock(&playhead)),
             View::ColdStart => Some(finite_transport(&playhead, &indexes)),
@@ -144,6 +137,17 @@ pub fn CacheLab() -> Html {
     layout.view(&session, page)
 }
 
+/// Plays `timeline`, and keeps the time at which it pauses in the URL.
+#[hook]
+fn use_playhead(session: &CacheSession, timeline: Rc<dyn Timeline>) -> Playhead {
+    let on_pause = {
+        let session = session.clone();
+        Callback::from(move |at| session.update_view_state(move |config| config.at = at))
+    };
+    let playhead = use_timeline(timeline, session.config.at, &on_pause);
+    use_autoplay(session, playhead)
+}
+
 /// Returns the picture of the slots and its caption, which both follow the playhead frame by frame.
 fn animated_slots(
     session: &CacheSession,
@@ -152,32 +156,38 @@ fn animated_slots(
     playhead: &Playhead,
 ) -> (Html, Html) {
     let config = &session.config;
-    let is_typed = config.view == View::Typed;
-    let is_locked = is_typed && session.access.locks("typed");
-    let options = slots::Options {
-        is_narrow: layout.viewport.is_narrow,
-        compares: is_typed || !layout.mode.is_story(),
-        is_asking: layout.is_asking(),
-        n_users: if is_typed { 1 } else { config.n_users },
-        presses: if is_locked { Presses::default() } else { Presses::new(session, Some(playhead)) },
-    };
+    let options = slots_options(session, layout, playhead);
     // A question about typed requests is about all of them.
-    let is_rewound = is_typed && options.is_asking;
+    let is_rewound = config.view == View::Typed && options.is_asking;
+
     let rule = config.rule;
     let is_playing = playhead.is_playing;
-    let follow = |view: fn(Moment, &slots::Options) -> Html| {
+    let follow = |view: fn(SlotsMoment, &slots::Options) -> Html| {
         let finished = finished.clone();
         let options = options.clone();
         animated(playhead, move |at| {
             let CacheRun::Slots(run) = &finished.run else { return Html::default() };
-            view(Moment::new(run, rule, if is_rewound { Tick::ZERO } else { at }, is_playing), &options)
+            view(SlotsMoment::new(run, rule, if is_rewound { Tick::ZERO } else { at }, is_playing), &options)
         })
     };
+
     let sentence = follow(|moment, options| with_terms(&slots::wording::caption(moment, options)));
     let is_full = config.is_full() && options.presses.are_offered();
     let limit = is_full.then(|| format!(" {}", strings::run_is_full(config)));
     let caption = frame::caption_of(html! { <><span>{ sentence }</span>{ for limit }</> });
     (frame::squared(follow(slots::picture)), caption)
+}
+
+fn slots_options(session: &CacheSession, layout: &LabLayout, playhead: &Playhead) -> slots::Options {
+    let is_typed = session.config.view == View::Typed;
+    let is_locked = is_typed && session.access.locks("typed");
+    slots::Options {
+        is_narrow: layout.viewport.is_narrow,
+        compares: is_typed || !layout.mode.is_story(),
+        is_asking: layout.is_asking(),
+        n_users: if is_typed { 1 } else { session.config.n_users },
+        presses: if is_locked { Presses::default() } else { Presses::new(session, Some(playhead)) },
+    }
 }
 
 /// Returns the controls of the current view.
@@ -211,7 +221,10 @@ fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Option<Html> {
     let session = session.clone();
     let on_hold = Callback::from(move |_| session.change(false, move |config| config.traffic = Some(rate)));
     Some(html! {
-        <div class="working"><p class="hint">{ note }</p><div hidden={is_locked}>{ button(strings::HOLD_TRAFFIC, on_hold) }</div></div>
+        <div class="working">
+            <p class="hint">{ note }</p>
+            <div hidden={is_locked}>{ button(strings::HOLD_TRAFFIC, on_hold) }</div>
+        </div>
     })
 }
 

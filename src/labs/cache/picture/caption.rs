@@ -1,7 +1,7 @@
 //! The captions of the caching lab's charts: what the current settings lead to, and why.
 
 use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S};
+use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S, Mitigations};
 use faultline_model::caching::hits::HitCounts;
 
 use crate::labs::cache::run::{is_healthy, outage, warm_misses};
@@ -25,45 +25,48 @@ pub fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> 
         let ratio = format::percent_from_ppm(run.warm_ppm, 1);
         return format!("The [hit ratio](term:hit-ratio) is {ratio}. {}", strings::warm_load(config, run));
     }
-    let remedies = config.mitigations;
+
     let Some((_, end)) = outage(run) else {
         return "The cache restarted empty, but the database absorbed the extra misses. There was no outage."
             .to_owned();
     };
     if let Some(end) = end.filter(|end| *end <= second) {
-        let reason = match () {
-            () if remedies.has_short_queue => {
-                "[load shedding](term:load-shedding) let replies arrive in time to refill the cache"
-            }
-            () if remedies.keeps_late && remedies.asks_once => {
-                "late replies refilled the cache, and coalescing removed duplicate queries"
-            }
-            () if remedies.keeps_late => "even the late replies refilled the cache",
-            () if remedies.asks_once => "request coalescing removed the duplicate queries",
-            () => "the cache refilled fast enough for the queue to drain",
-        };
+        let reason = recovery_reason(config.mitigations);
         return format!("The site recovered {}\u{a0}s after the restart, because {reason}.", since_emptied(end));
     }
-    let text = match () {
-        // An outage may start late, or come and go with the scans.
-        () if run.seconds.get(second as usize).is_some_and(is_healthy) => {
-            "At the moment, requests are answered in time."
-        }
-        () if remedies.has_short_queue => {
-            "There are more misses than the database can handle, so it rejects the excess at once."
-        }
-        () if remedies.keeps_late => {
-            "The database is overloaded and replies too late, but its replies still refill the cache."
-        }
-        () if since_emptied(second) < LASTING_S => {
-            "The cold cache sends more misses than the database can handle, so the queue grows and requests time out."
-        }
-        () if remedies.asks_once => {
-            "Request coalescing merges only queries for the same photo. Too many others remain, so replies come too late to be cached."
-        }
-        () => "The replies come too late to be cached. So the cache stays cold, and the database stays overloaded.",
-    };
-    text.to_owned()
+
+    // An outage may start late, or come and go with the scans.
+    if run.seconds.get(second as usize).is_some_and(is_healthy) {
+        return "At the moment, requests are answered in time.".to_owned();
+    }
+    outage_reason(config.mitigations, second).to_owned()
+}
+
+fn recovery_reason(remedies: Mitigations) -> &'static str {
+    if remedies.has_short_queue {
+        return "[load shedding](term:load-shedding) let replies arrive in time to refill the cache";
+    }
+
+    match (remedies.keeps_late, remedies.asks_once) {
+        (true, true) => "late replies refilled the cache, and coalescing removed duplicate queries",
+        (true, false) => "even the late replies refilled the cache",
+        (false, true) => "request coalescing removed the duplicate queries",
+        (false, false) => "the cache refilled fast enough for the queue to drain",
+    }
+}
+
+fn outage_reason(remedies: Mitigations, second: u32) -> &'static str {
+    if remedies.has_short_queue {
+        "There are more misses than the database can handle, so it rejects the excess at once."
+    } else if remedies.keeps_late {
+        "The database is overloaded and replies too late, but its replies still refill the cache."
+    } else if since_emptied(second) < LASTING_S {
+        "The cold cache sends more misses than the database can handle, so the queue grows and requests time out."
+    } else if remedies.asks_once {
+        "Request coalescing merges only queries for the same photo. Too many others remain, so replies come too late to be cached."
+    } else {
+        "The replies come too late to be cached. So the cache stays cold, and the database stays overloaded."
+    }
 }
 
 /// Compares the selected policy with LRU, or with the optimum if LRU is selected.

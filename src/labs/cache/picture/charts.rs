@@ -31,10 +31,12 @@ pub fn chart(props: &ChartProps) -> Option<(Html, String)> {
             Some((cold_start::render(config, run, at, is_narrow, is_playing), caption::cold_start(config, run, second)))
         }
         CacheRun::Policies(counts) => {
-            let caption = match () {
-                () if is_asking => strings::ASKING.to_owned(),
-                () if !props.is_settled => strings::PRELIMINARY.to_owned(),
-                () => caption::policies(counts, config.rule),
+            let caption = if is_asking {
+                strings::ASKING.to_owned()
+            } else if props.is_settled {
+                caption::policies(counts, config.rule)
+            } else {
+                strings::PRELIMINARY.to_owned()
             };
             Some((policies::render(counts, config.rule, is_narrow, is_asking), caption))
         }

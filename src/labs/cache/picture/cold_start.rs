@@ -21,7 +21,7 @@ const QUERIES_PER_SQUARE: u32 = 20;
 type Rect = [i32; 4];
 
 /// Positions of the visualisation's elements, in SVG units.
-struct Layout {
+struct ColdStartLayout {
     size: [i32; 2],
     /// Position of the client avatar. `scale` is its size in per cent.
     client: [i32; 2],
@@ -40,7 +40,7 @@ struct Layout {
     step: u32,
 }
 
-const WIDE: Layout = Layout {
+const WIDE: ColdStartLayout = ColdStartLayout {
     size: [900, 418],
     client: [66, 104],
     scale: 110,
@@ -54,7 +54,7 @@ const WIDE: Layout = Layout {
     step: 2,
 };
 
-const NARROW: Layout = Layout {
+const NARROW: ColdStartLayout = ColdStartLayout {
     size: [360, 300],
     client: [44, 48],
     scale: 72,
@@ -74,7 +74,7 @@ struct Snapshot<'a> {
     run: &'a ColdStartOutcome,
     at: Tick,
     second: &'a SecondStats,
-    layout: &'static Layout,
+    layout: &'static ColdStartLayout,
 }
 
 /// Renders the cold start at time `at`. Requests are animated while `is_playing`.
@@ -108,30 +108,34 @@ impl Snapshot<'_> {
     /// Renders the request lanes. Only misses continue from the cache to the database, so they are spaced further
     /// apart.
     fn lanes(&self) -> Html {
-        let Layout { client, cache, database, lane, pitch, .. } = *self.layout;
-        let n_missed = self.second.asked - self.second.hits;
-        let spacing = (2 * pitch) as u32 * self.second.asked / n_missed.max(1);
+        let ColdStartLayout { client, cache, database, queue, pitch, size, .. } = *self.layout;
+        let spacing = 2 * pitch as u32;
+        let request_width = self.square_size() * 2 / 3;
+        let to_cache = self.lane(0, [client[0] + pitch * 2, cache[0]], spacing, request_width);
+
         let queue_width = self.columns_in_queue() * pitch;
-        let to = if queue_width > 0 && self.layout.size[0] > 500 {
-            self.layout.queue[0] - queue_width - 6
-        } else {
-            database[0]
-        };
-        let lanes = [(client[0] + pitch * 2, cache[0], 2 * pitch as u32), (cache[0] + cache[2], to, spacing)];
-        let render_lane = |(at, (from, to, spacing)): (usize, (i32, i32, u32))| {
-            let length = (to - from).max(0);
-            let d = format!("M{from} {lane}h{length}");
-            // Normalise the spacing of requests to 200 path units, so that one CSS animation fits every lane.
-            let units = (length as u32 * 200 / spacing.max(1)).max(1);
-            let width = if at == 1 && n_missed == 0 { 0 } else { self.square_size() * 2 / 3 };
-            html! {
-                <g key={at}>
-                    <path class="way" d={d.clone()} />
-                    <path class="requests" {d} pathLength={units.to_string()} stroke-width={width.to_string()} />
-                </g>
-            }
-        };
-        html! { <g>{ for lanes.into_iter().enumerate().map(render_lane) }</g> }
+        // In the narrow layout, the queue is below the lane.
+        let ends_at_queue = queue_width > 0 && size[0] > 500;
+        let end = if ends_at_queue { queue[0] - queue_width - 6 } else { database[0] };
+        let n_missed = self.second.asked - self.second.hits;
+        let miss_spacing = spacing * self.second.asked / n_missed.max(1);
+        let miss_width = if n_missed == 0 { 0 } else { request_width };
+        let to_database = self.lane(1, [cache[0] + cache[2], end], miss_spacing, miss_width);
+
+        html! { <g>{ for [to_cache, to_database] }</g> }
+    }
+
+    fn lane(&self, key: usize, [from, to]: [i32; 2], spacing: u32, request_width: i32) -> Html {
+        let length = (to - from).max(0);
+        let d = format!("M{from} {}h{length}", self.layout.lane);
+        // Normalise the spacing of requests to 200 path units, so that one CSS animation fits every lane.
+        let units = (length as u32 * 200 / spacing.max(1)).max(1);
+        html! {
+            <g {key}>
+                <path class="way" d={d.clone()} />
+                <path class="requests" {d} pathLength={units.to_string()} stroke-width={request_width.to_string()} />
+            </g>
+        }
     }
 
     fn clients(&self) -> Html {
@@ -152,7 +156,7 @@ impl Snapshot<'_> {
 
     /// Renders the cache as a grid in which each slot is an equal share of its capacity.
     fn cache(&self) -> Html {
-        let Layout { cache, pitch, .. } = *self.layout;
+        let ColdStartLayout { cache, pitch, .. } = *self.layout;
         let [x, y, width, height] = cache;
         let columns = (width - 16) / pitch;
         let rows = (height - 56) / pitch;
@@ -184,7 +188,7 @@ impl Snapshot<'_> {
 
     /// Renders the database queue, with its head next to the database.
     fn queue(&self) -> Html {
-        let Layout { queue: [right, top], cells: [_, rows], pitch, .. } = *self.layout;
+        let ColdStartLayout { queue: [right, top], cells: [_, rows], pitch, .. } = *self.layout;
         let n = self.n_squares();
         let unit = QUERIES_PER_SQUARE;
         let n_stale = ((self.second.stale / unit) as i32).min(n);
@@ -261,14 +265,15 @@ impl Snapshot<'_> {
         let left = self.x(0);
         let right = self.x(END_S);
         let here = self.x(now);
+        let emptied = self.x(EMPTIED_S);
         let top = self.y(1_000);
         let bottom = self.y(0);
+
         let in_time = self.line(|second| second.in_time);
         let hits = self.line(|second| second.hits);
-        let emptied = self.x(EMPTIED_S);
         let area = |to: i32| format!("{in_time}V{to}H{left}z");
-        let outage = outage(self.run).filter(|(first, _)| now > first + END_S / 4);
-        let is_long = outage.is_some_and(|(_, end)| end.is_none());
+
+        let is_lasting_outage = outage(self.run).is_some_and(|(first, end)| now > first + END_S / 4 && end.is_none());
         let tick = |second| label("", [self.x(second), bottom + 20], format!("{second} s"));
         html! {
             <g class="over-time">
@@ -286,7 +291,7 @@ impl Snapshot<'_> {
                     <path class="emptied" d={format!("M{emptied} {top}V{}", bottom + 6)} />
                     { label("", [emptied, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
                 }
-                if is_long {
+                if is_lasting_outage {
                     { label("bad", [(emptied + here) / 2, top + 24], strings::NO_ANSWER) }
                 }
                 { for [1, 2, 3].map(|minutes| tick(EMPTIED_S + 60 * minutes)) }

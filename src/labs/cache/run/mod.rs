@@ -53,7 +53,9 @@ impl CacheRun {
                     let is_hit = step.read.is_some_and(|read| read.is_hit);
                     take(&[step.key, is_hit.into(), step.removed.map_or(0, |entry| entry.key + 1)]);
                     // Typed requests have none of these, and their fingerprints are released.
-                    if let Some(read) = step.read.filter(|_| run.has_photos) {
+                    if run.has_photos
+                        && let Some(read) = step.read
+                    {
                         take(&[read.n_users, read.version, read.n_queries, read.n_timeouts]);
                     }
                 }

@@ -99,7 +99,7 @@ impl Outcome {
 
 /// A run under one policy, at the playhead.
 #[derive(Clone, Copy)]
-pub struct Moment<'a> {
+pub struct SlotsMoment<'a> {
     pub run: &'a SlotsRun,
     pub policy: EvictionPolicy,
     n_started: usize,
@@ -107,19 +107,19 @@ pub struct Moment<'a> {
     pub progress: i32,
 }
 
-impl<'a> Moment<'a> {
+impl<'a> SlotsMoment<'a> {
     /// Unless the picture `is_playing`, the operation at `at` is complete, so that a still picture shows a result.
-    pub fn new(run: &'a SlotsRun, policy: EvictionPolicy, at: Tick, is_playing: bool) -> Moment<'a> {
+    pub fn new(run: &'a SlotsRun, policy: EvictionPolicy, at: Tick, is_playing: bool) -> SlotsMoment<'a> {
         let n_started = (at.0.div_ceil(INTERVAL.0) as usize).min(run.steps(policy).len());
         let elapsed_us = at.0 + INTERVAL.0 - n_started as u64 * INTERVAL.0;
         let progress = if is_playing { (elapsed_us * 100 / MOTION_US).min(100) as i32 } else { 100 };
-        Moment { run, policy, n_started, progress }
+        SlotsMoment { run, policy, n_started, progress }
     }
 
     /// Returns the same moment under the policy that this one is compared with: LRU, or FIFO if this is LRU.
-    pub fn rival(self) -> Moment<'a> {
+    pub fn rival(self) -> SlotsMoment<'a> {
         let policy = if self.policy == EvictionPolicy::Lru { EvictionPolicy::Fifo } else { EvictionPolicy::Lru };
-        Moment { policy, ..self }
+        SlotsMoment { policy, ..self }
     }
 
     pub fn is_done(self) -> bool {

@@ -61,21 +61,30 @@ fn curves(config: &CacheConfig, counts: &[HitCounts], props: &CacheTabProps) -> 
 pub fn guarantees(props: &CacheTabProps) -> Html {
     let CacheRun::ColdStart(run) = &props.finished.run else { return placeholder() };
     let outage = outage(run);
-    let line = |name: &str, holds: bool, sentence: String| VerdictLine {
+    let show_at = outage.map(|(first, _)| Tick::from_secs(u64::from(first + 1)));
+
+    let has_recovered = outage.is_none_or(|(_, end)| end.is_some());
+    let mut recovery = verdict(strings::RECOVERS, has_recovered, strings::recovers(run), show_at);
+    if outage.is_none() {
+        recovery.status = VerdictStatus::NotTested;
+    }
+
+    let lines = [
+        verdict(strings::ANSWERED, outage.is_none(), strings::answered(run), show_at),
+        recovery,
+        verdict(strings::WARM, run.warm_ppm >= 500_000, strings::warm_hits(run), show_at),
+    ];
+    panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &props.playhead)])
+}
+
+/// Builds a verdict. Only a violation keeps its `show_at`.
+fn verdict(name: &str, holds: bool, sentence: String, show_at: Option<Tick>) -> VerdictLine {
+    VerdictLine {
         name: name.to_owned(),
         status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
         sentence,
-        show_at: outage.filter(|_| !holds).map(|(first, _)| Tick::from_secs(u64::from(first + 1))),
-    };
-    let mut lines = [
-        line(strings::ANSWERED, outage.is_none(), strings::answered(run)),
-        line(strings::RECOVERS, outage.is_none_or(|(_, end)| end.is_some()), strings::recovers(run)),
-        line(strings::WARM, run.warm_ppm >= 500_000, strings::warm_hits(run)),
-    ];
-    if outage.is_none() {
-        lines[1].status = VerdictStatus::NotTested;
+        show_at: if holds { None } else { show_at },
     }
-    panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &props.playhead)])
 }
 
 /// Renders the metrics of the run.

@@ -1,5 +1,6 @@
 //! The main idea of the caching lab: the database sees only the misses, so it depends on the hit ratio.
 
+use faultline_model::caching::cold_start::ColdStartOutcome;
 use yew::prelude::*;
 
 use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
@@ -20,22 +21,26 @@ pub fn theory(config: &CacheConfig, run: &CacheRun) -> Html {
                 .to_owned(),
         ],
         figure: match run {
-            CacheRun::ColdStart(run) => {
-                let warm = format!("Misses of the warm cache, at {} hits", percent_from_ppm(run.warm_ppm, 1));
-                let rows = [
-                    ("Capacity of the database".to_owned(), config.capacity),
-                    (warm, warm_misses(run)),
-                    ("Misses of an empty cache: all the traffic".to_owned(), run.rate),
-                ];
-                load_bars("Queries per second", rows.into(), config.capacity)
-            }
-            _ => {
-                let row = |percent: u32| (format!("Hit ratio {percent}\u{a0}%"), 10 * (100 - percent));
-                load_bars("Database queries per 1,000 requests", [0, 80, 90, 95].map(row).into(), u32::MAX)
-            }
+            CacheRun::ColdStart(run) => cold_start_figure(config, run),
+            _ => hit_ratio_figure(),
         },
         note: Html::default(),
     })
+}
+
+fn cold_start_figure(config: &CacheConfig, run: &ColdStartOutcome) -> Html {
+    let warm = format!("Misses of the warm cache, at {} hits", percent_from_ppm(run.warm_ppm, 1));
+    let rows = vec![
+        ("Capacity of the database".to_owned(), config.capacity),
+        (warm, warm_misses(run)),
+        ("Misses of an empty cache: all the traffic".to_owned(), run.rate),
+    ];
+    load_bars("Queries per second", rows, config.capacity)
+}
+
+fn hit_ratio_figure() -> Html {
+    let row = |percent: u32| (format!("Hit ratio {percent}\u{a0}%"), 10 * (100 - percent));
+    load_bars("Database queries per 1,000 requests", [0, 80, 90, 95].map(row).into(), u32::MAX)
 }
 
 /// Renders a bar for each number of queries, and marks those above `capacity`.

@@ -6,8 +6,8 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::art::art;
-use super::{Scene, wording};
-use crate::labs::cache::run::slots::{Moment, Outcome, Score};
+use super::{SlotsScene, wording};
+use crate::labs::cache::run::slots::{Outcome, Score, SlotsMoment};
 use crate::labs::cache::strings::policy_name;
 use crate::viz::shapes::{SMALL, Tone, chip, lines, rect, rounded_rect, text};
 
@@ -16,7 +16,7 @@ const N_ENTRIES_MAX: usize = 3;
 /// The distance between two operations in the strip.
 const STRIP_PITCH: i32 = 36;
 
-pub fn history(Scene { moment, options, .. }: &Scene) -> Html {
+pub fn history(SlotsScene { moment, options, .. }: &SlotsScene) -> Html {
     let paper = || rounded_rect(Tone::Paper, [482, 10], [198, 301], 6);
     match (options.is_narrow, options.compares) {
         (false, false) => html! { <>{ paper() }{ response_times(*moment) }</> },
@@ -27,13 +27,13 @@ pub fn history(Scene { moment, options, .. }: &Scene) -> Html {
 }
 
 /// Returns the last `n` finished operations, numbered from 0.
-fn latest(moment: Moment<'_>, n: usize) -> impl Iterator<Item = (i32, &Step)> {
+fn latest(moment: SlotsMoment<'_>, n: usize) -> impl Iterator<Item = (i32, &Step)> {
     let steps = moment.finished();
     (0..).zip(&steps[steps.len().saturating_sub(n)..])
 }
 
 /// Renders the version that an operation read or wrote.
-fn icon(moment: Moment, step: &Step, centre: [i32; 2], scale: i32) -> Html {
+fn icon(moment: SlotsMoment, step: &Step, centre: [i32; 2], scale: i32) -> Html {
     let version = step.read.map_or(step.versions[step.key as usize], |read| read.version);
     art(moment.run, step.key, version, centre, scale)
 }
@@ -51,13 +51,13 @@ fn tone(read: Read) -> Tone {
 }
 
 /// Renders "Hits: 2 of 6", once there has been a request.
-fn total(moment: Moment, class: &'static str, position: [i32; 2], font_size: i32) -> Html {
+fn total(moment: SlotsMoment, class: &'static str, position: [i32; 2], font_size: i32) -> Html {
     let Score { n_hits, n_requests } = Score::new(moment.finished());
     let label = if n_requests > 0 { format!("Hits: {n_hits} of {n_requests}") } else { String::new() };
     text(class, position, font_size, label)
 }
 
-fn response_times(moment: Moment) -> Html {
+fn response_times(moment: SlotsMoment) -> Html {
     let row = |(nth, step): (i32, &Step)| {
         let y = 56 + nth * 32;
         html! { <g>{ icon(moment, step, [506, y], 72) }{ response_bar(step, [526, y]) }</g> }
@@ -83,10 +83,10 @@ fn response_bar(step: &Step, [x, y]: [i32; 2]) -> Html {
     html! { <g>{ rect(tone(read), [x, y - 10], [width, 20]) }{ lines(class, [x + 10, y], 13, &label) }</g> }
 }
 
-fn compared_columns(moment: Moment) -> Html {
+fn compared_columns(moment: SlotsMoment) -> Html {
     const N_ROWS: usize = 9;
     let row_y = |nth: i32| 50 + nth * 23;
-    let column = |moment: Moment, x: i32| {
+    let column = |moment: SlotsMoment, x: i32| {
         let Score { n_hits, n_requests } = Score::new(moment.finished());
         html! {
             <g>
@@ -109,7 +109,7 @@ fn compared_columns(moment: Moment) -> Html {
 }
 
 /// Renders a small copy of a policy's cache around a point, if it fits.
-fn held(moment: Moment, [x, y]: [i32; 2]) -> Html {
+fn held(moment: SlotsMoment, [x, y]: [i32; 2]) -> Html {
     if moment.run.n_slots > N_ENTRIES_MAX {
         return Html::default();
     }
@@ -119,7 +119,7 @@ fn held(moment: Moment, [x, y]: [i32; 2]) -> Html {
     html! { <g>{ rect(Tone::Plain, [x - 35, y - 10], [70, 20]) }<g>{ for icons }</g></g> }
 }
 
-fn strip(moment: Moment) -> Html {
+fn strip(moment: SlotsMoment) -> Html {
     let item = |(nth, step): (i32, &Step)| {
         let x = 23 + nth * STRIP_PITCH;
         html! { <g>{ icon(moment, step, [x, 255], 70) }{ result_chip(step, [x, 280], [33, 18]) }</g> }
@@ -127,11 +127,11 @@ fn strip(moment: Moment) -> Html {
     html! { <g><g>{ for latest(moment, 7).map(item) }</g>{ total(moment, "end", [353, 284], SMALL) }</g> }
 }
 
-fn compared_strips(moment: Moment) -> Html {
+fn compared_strips(moment: SlotsMoment) -> Html {
     let has_entries = moment.run.n_slots <= N_ENTRIES_MAX;
     let n_items = if has_entries { 5 } else { 7 };
     let item_x = |nth: i32| 116 + nth * STRIP_PITCH;
-    let row = |moment: Moment, y: i32| {
+    let row = |moment: SlotsMoment, y: i32| {
         let n_hits = Score::new(moment.finished()).n_hits;
         html! {
             <g>

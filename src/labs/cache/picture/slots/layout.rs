@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
-use crate::labs::cache::run::slots::Moment;
+use crate::labs::cache::run::slots::SlotsMoment;
 
 /// Maximum number of keys in the rows of the user and the database.
 const KEYS_MAX: usize = 8;
 
 /// Positions and sizes, in SVG units.
-pub struct Layout {
+pub struct SlotsLayout {
     pub is_narrow: bool,
     /// The middle of each row.
     pub user_y: i32,
@@ -27,8 +27,8 @@ pub struct Layout {
     pitch: i32,
 }
 
-impl Layout {
-    pub fn new(moment: Moment, is_narrow: bool) -> Layout {
+impl SlotsLayout {
+    pub fn new(moment: SlotsMoment, is_narrow: bool) -> SlotsLayout {
         let n_keys = moment.run.names.len();
         let first = moment.step().map_or(0, |step| step.key as usize / KEYS_MAX * KEYS_MAX);
         // An evicted entry needs a column after the last slot.
@@ -37,7 +37,7 @@ impl Layout {
         let [user_y, cache_y, database_y] = if is_narrow { [28, 112, 202] } else { [42, 156, 274] };
         let pitch = (columns[1] - columns[0]) / n_columns;
         let gap = if n_columns == 4 { pitch - height } else { pitch / 7 };
-        Layout {
+        SlotsLayout {
             is_narrow,
             user_y,
             cache_y,

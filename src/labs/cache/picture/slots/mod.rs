@@ -14,9 +14,9 @@ pub mod wording;
 use faultline_model::caching::cache_aside::Operation;
 use yew::prelude::*;
 
-use self::layout::Layout;
+use self::layout::SlotsLayout;
 use crate::lab_kit::editing::presses::Presses;
-use crate::labs::cache::run::slots::Moment;
+use crate::labs::cache::run::slots::SlotsMoment;
 use crate::viz::shapes::{self, picture_size};
 
 /// What the picture shows besides its run.
@@ -33,19 +33,19 @@ pub struct Options {
 }
 
 /// Everything that the parts of the picture draw from.
-struct Scene<'a> {
-    moment: Moment<'a>,
+struct SlotsScene<'a> {
+    moment: SlotsMoment<'a>,
     options: &'a Options,
-    layout: Layout,
+    layout: SlotsLayout,
 }
 
-/// The phases of an operation, as ranges of [`Moment::progress`].
+/// The phases of an operation, as ranges of [`SlotsMoment::progress`].
 const LOOKUP: [i32; 2] = [0, 25];
 const QUERY: [i32; 2] = [30, 60];
 const REPLY: [i32; 2] = [60, 100];
 
-pub fn picture(moment: Moment, options: &Options) -> Html {
-    let scene = Scene { moment, options, layout: Layout::new(moment, options.is_narrow) };
+pub fn picture(moment: SlotsMoment, options: &Options) -> Html {
+    let scene = SlotsScene { moment, options, layout: SlotsLayout::new(moment, options.is_narrow) };
     // Each layer keeps its own group, so that a button is not recreated while it has the focus.
     let content = html! {
         <g class="cache-slots">

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::art::art;
 use super::layout::mix;
-use super::{QUERY, REPLY, Scene, wording};
+use super::{QUERY, REPLY, SlotsScene, wording};
 use crate::lab_kit::editing::presses::PressTarget;
 use crate::labs::cache::run::slots::Outcome;
 use crate::labs::cache::strings;
@@ -21,8 +21,8 @@ const BUTTON_HEIGHT: i32 = 44;
 const NEXT_OUT_WIDTH: i32 = 48;
 
 /// Renders the cache with its empty slots, and the database with its queue.
-pub fn boxes(scene: &Scene) -> Html {
-    let Scene { moment, layout, .. } = scene;
+pub fn boxes(scene: &SlotsScene) -> Html {
+    let SlotsScene { moment, layout, .. } = scene;
     let slot = |index| tile_rect(scene, [layout.column(index), layout.cache_y], Tone::Well);
     let n_keys = moment.run.names.len();
     let stampede = moment.read().filter(|read| Outcome::of(*read) == Outcome::Stampede && moment.phase(QUERY) == 100);
@@ -49,7 +49,13 @@ pub fn boxes(scene: &Scene) -> Html {
 }
 
 /// Renders a server's box around a row of tiles, with its name and two notes.
-fn tier(Scene { layout, .. }: &Scene, y: i32, n_tiles: usize, name: &'static str, notes: [String; 2]) -> Html {
+fn tier(
+    SlotsScene { layout, .. }: &SlotsScene,
+    y: i32,
+    n_tiles: usize,
+    name: &'static str,
+    notes: [String; 2],
+) -> Html {
     let half_width = (layout.box_right(n_tiles) - layout.left) / 2;
     let size = [2 * half_width, layout.tile[1] + 2 * layout.padding[1]];
     let x = layout.left + 9;
@@ -65,7 +71,7 @@ fn tier(Scene { layout, .. }: &Scene, y: i32, n_tiles: usize, name: &'static str
 }
 
 /// Renders a square for each query of a stampede. Those that time out are last.
-fn queue(Scene { layout, .. }: &Scene, read: Read) -> Html {
+fn queue(SlotsScene { layout, .. }: &SlotsScene, read: Read) -> Html {
     let (pitch, size) = layout.pick((11, [8, 15]), (9, [6, 11]));
     let query = |nth: u32| {
         let tone = if nth + read.n_timeouts < read.n_queries { Tone::Wait } else { Tone::Red };
@@ -75,7 +81,7 @@ fn queue(Scene { layout, .. }: &Scene, read: Read) -> Html {
 }
 
 /// Renders a "get" button for each key.
-pub fn request_buttons(Scene { moment, options, layout }: &Scene) -> Html {
+pub fn request_buttons(SlotsScene { moment, options, layout }: &SlotsScene) -> Html {
     let size = [layout.tile[0] + layout.padding[0].min(4), BUTTON_HEIGHT];
     let font_size = if size[0] < 40 { SMALL } else { layout.pick(15, 13) };
     let verb = if options.n_users > 1 { format!("get ×{}", options.n_users) } else { "get".to_owned() };
@@ -91,8 +97,8 @@ pub fn request_buttons(Scene { moment, options, layout }: &Scene) -> Html {
 }
 
 /// Renders the database's version of each key. A press on a photo edits it.
-pub fn database_tiles(scene: &Scene) -> Html {
-    let Scene { moment, options, layout } = scene;
+pub fn database_tiles(scene: &SlotsScene) -> Html {
+    let SlotsScene { moment, options, layout } = scene;
     let stored = |key: u32| {
         let centre = [layout.key_x(key), layout.database_y];
         let is_edited = moment.step().is_some_and(|step| step.key == key && step.read.is_none());
@@ -114,36 +120,46 @@ fn target(press: Operation, label: String, [x, y]: [i32; 2], [width, height]: [i
 }
 
 /// Renders the cached copies. They slide to their new slots, and a new one rises from the database.
-pub fn entries(scene: &Scene) -> Html {
-    let Scene { moment, options, layout } = scene;
-    let entry = |(slot, entry): (usize, &Entry)| {
-        let Some(before) = moment.slot_before(entry.key) else {
-            let risen = moment.phase(REPLY);
-            let x = mix(layout.key_x(entry.key), layout.column(slot), risen);
-            let y = mix(layout.database_y, layout.cache_y, risen);
-            return (risen > 0).then(|| tile(scene, [x, y], entry.key, entry.version, Tone::New));
-        };
-        let x = mix(layout.column(before), layout.column(slot), shift(scene));
-        let is_marked = moment.is_stale(*entry) && !options.is_asking;
-        Some(html! {
-            <g>
-                if is_marked && !moment.is_miss() {
-                    { stale_link(scene, x, entry.key) }
-                }
-                { tile(scene, [x, layout.cache_y], entry.key, entry.version, if is_marked { Tone::Bad } else { Tone::Ink }) }
-            </g>
+pub fn entries(scene: &SlotsScene) -> Html {
+    let entries = scene.moment.entries().iter().enumerate();
+    entries
+        .filter_map(|(slot, entry)| match scene.moment.slot_before(entry.key) {
+            Some(before) => Some(sliding_entry(scene, *entry, [before, slot])),
+            None => rising_entry(scene, *entry, slot),
         })
-    };
-    moment.entries().iter().enumerate().filter_map(entry).collect()
+        .collect()
+}
+
+fn rising_entry(scene: &SlotsScene, entry: Entry, slot: usize) -> Option<Html> {
+    let SlotsScene { moment, layout, .. } = scene;
+    let risen = moment.phase(REPLY);
+    let x = mix(layout.key_x(entry.key), layout.column(slot), risen);
+    let y = mix(layout.database_y, layout.cache_y, risen);
+    (risen > 0).then(|| tile(scene, [x, y], entry.key, entry.version, Tone::New))
+}
+
+fn sliding_entry(scene: &SlotsScene, entry: Entry, [from, to]: [usize; 2]) -> Html {
+    let SlotsScene { moment, options, layout } = scene;
+    let x = mix(layout.column(from), layout.column(to), shift(scene));
+    let is_marked = moment.is_stale(entry) && !options.is_asking;
+    let tone = if is_marked { Tone::Bad } else { Tone::Ink };
+    html! {
+        <g>
+            if is_marked && !moment.is_miss() {
+                { stale_link(scene, x, entry.key) }
+            }
+            { tile(scene, [x, layout.cache_y], entry.key, entry.version, tone) }
+        </g>
+    }
 }
 
 /// Returns how far the entries have moved, in per cent. After a miss, they make room while the query is under way.
-fn shift(scene: &Scene) -> i32 {
+fn shift(scene: &SlotsScene) -> i32 {
     scene.moment.phase(if scene.moment.is_miss() { QUERY } else { REPLY })
 }
 
 /// Renders "≠" on a line from a stale entry to its newer version.
-fn stale_link(Scene { layout, .. }: &Scene, entry_x: i32, key: u32) -> Html {
+fn stale_link(SlotsScene { layout, .. }: &SlotsScene, entry_x: i32, key: u32) -> Html {
     let from = [entry_x, layout.cache_y + layout.half_height()];
     let to = [layout.key_x(key), layout.database_y - layout.half_height()];
     let [x, y] = [mix(from[0], to[0], 50), mix(from[1], to[1], 50)];
@@ -157,8 +173,8 @@ fn stale_link(Scene { layout, .. }: &Scene, entry_x: i32, key: u32) -> Html {
 }
 
 /// Renders the entry that falls off the end of the cache, or else points to where the next one will.
-pub fn removed_entry(scene: &Scene) -> Html {
-    let Scene { moment, layout, .. } = scene;
+pub fn removed_entry(scene: &SlotsScene) -> Html {
+    let SlotsScene { moment, layout, .. } = scene;
     let Some(entry) = moment.step().and_then(|step| step.removed) else { return next_out(scene) };
     let moved = shift(scene);
     let from = layout.column(moment.slot_before(entry.key).unwrap_or_default());
@@ -179,7 +195,7 @@ pub fn removed_entry(scene: &Scene) -> Html {
     }
 }
 
-fn next_out(Scene { moment, layout, .. }: &Scene) -> Html {
+fn next_out(SlotsScene { moment, layout, .. }: &SlotsScene) -> Html {
     let evicts_last = matches!(moment.policy, EvictionPolicy::Lru | EvictionPolicy::Fifo | EvictionPolicy::Lfu);
     let left = layout.box_right(moment.run.n_slots) + 6;
     let right = left + NEXT_OUT_WIDTH;
@@ -195,25 +211,29 @@ fn next_out(Scene { moment, layout, .. }: &Scene) -> Html {
     }
 }
 
-fn tile_rect(Scene { layout, .. }: &Scene, [x, y]: [i32; 2], tone: Tone) -> Html {
+fn tile_rect(SlotsScene { layout, .. }: &SlotsScene, [x, y]: [i32; 2], tone: Tone) -> Html {
     let [width, height] = layout.tile;
     rounded_rect(tone, [x - width / 2, y - height / 2], layout.tile, 4)
 }
 
 /// Renders a version of a key around its centre. A photo has a label, with its version once it has been edited.
-fn tile(scene: &Scene, [x, y]: [i32; 2], key: u32, version: u32, tone: Tone) -> Html {
-    let Scene { moment, layout, .. } = scene;
+fn tile(scene: &SlotsScene, [x, y]: [i32; 2], key: u32, version: u32, tone: Tone) -> Html {
+    let SlotsScene { moment, layout, .. } = scene;
     let shape = tile_rect(scene, [x, y], tone);
     let name = moment.run.name(key);
     if !moment.run.has_photos {
         let font_size = (layout.tile[0] * 2 / 5).clamp(SMALL, 18);
         return html! { <g class={tone.class()}>{ shape }{ lines("toned", [x, y], font_size, name) }</g> };
     }
-    let label = match moment.version(key) {
-        _ if tone == Tone::New => "copied".to_owned(),
-        1 => name.to_owned(),
-        _ if layout.is_narrow && version > 9 => format!("v{version}"),
-        _ => format!("{name} v{version}"),
+
+    let label = if tone == Tone::New {
+        "copied".to_owned()
+    } else if moment.version(key) == 1 {
+        name.to_owned()
+    } else if layout.is_narrow && version > 9 {
+        format!("v{version}")
+    } else {
+        format!("{name} v{version}")
     };
     html! {
         <g class={tone.class()}>
@@ -225,7 +245,7 @@ fn tile(scene: &Scene, [x, y]: [i32; 2], key: u32, version: u32, tone: Tone) -> 
 }
 
 /// Renders who made the latest request, or else who will make the next one.
-pub fn users(scene: &Scene) -> Html {
+pub fn users(scene: &SlotsScene) -> Html {
     match scene.moment.read().map_or(scene.options.n_users, |read| read.n_users) {
         1 => ana(scene),
         n_users => crowd(scene, n_users),
@@ -233,13 +253,15 @@ pub fn users(scene: &Scene) -> Html {
 }
 
 /// Renders Ana, with what she got in a speech bubble.
-fn ana(Scene { moment, layout, .. }: &Scene) -> Html {
+fn ana(SlotsScene { moment, layout, .. }: &SlotsScene) -> Html {
     let size = layout.tile[1];
     let y = layout.user_y;
     let face = |expression| avatar(0, [layout.left + size / 2, y], layout.pick("0.7", "0.52"), expression);
-    let Some((step, read)) = moment.step().zip(moment.read()).filter(|_| moment.is_done()) else {
+    let finished = if moment.is_done() { moment.step().zip(moment.read()) } else { None };
+    let Some((step, read)) = finished else {
         return html! { <>{ face(Expression::Calm) }{ text("start", [layout.left + size + 8, y + 6], 14, "Ana") }</> };
     };
+
     let expression = if read.is_stale { Expression::Bad } else { Expression::Good };
     let centre = [layout.left + size * 3 / 2 + 15, y];
     html! {
@@ -251,16 +273,20 @@ fn ana(Scene { moment, layout, .. }: &Scene) -> Html {
     }
 }
 
-fn crowd(Scene { moment, layout, .. }: &Scene, n_users: u32) -> Html {
+fn crowd(SlotsScene { moment, layout, .. }: &SlotsScene, n_users: u32) -> Html {
+    const PER_ROW: i32 = 6;
+
     let [dx, dy] = layout.pick([24, 29], [18, 24]);
-    let user = |nth: u32| {
-        let expression = match moment.read().filter(|_| moment.is_done()) {
+    let finished = if moment.is_done() { moment.read() } else { None };
+    let users = (0..n_users).map(|nth| {
+        let expression = match finished {
             None => Expression::Calm,
             Some(read) if read.is_stale || nth + read.n_timeouts >= n_users => Expression::Bad,
             Some(_) => Expression::Good,
         };
-        let position = [layout.left + 9 + nth as i32 % 6 * dx, layout.user_y - 13 + nth as i32 / 6 * dy];
-        avatar(nth as u8 % 3, position, layout.pick("0.31", "0.24"), expression)
-    };
-    (0..n_users).map(user).collect()
+        let x = layout.left + 9 + nth as i32 % PER_ROW * dx;
+        let y = layout.user_y - 13 + nth as i32 / PER_ROW * dy;
+        avatar(nth as u8 % 3, [x, y], layout.pick("0.31", "0.24"), expression)
+    });
+    users.collect()
 }

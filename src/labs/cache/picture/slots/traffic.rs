@@ -4,13 +4,13 @@ use faultline_model::caching::cache_aside::{Read, Step};
 use yew::prelude::*;
 
 use super::layout::mix;
-use super::{LOOKUP, QUERY, REPLY, Scene, wording};
+use super::{LOOKUP, QUERY, REPLY, SlotsScene, wording};
 use crate::labs::cache::run::slots::Outcome;
 use crate::ui::format::counted;
 use crate::viz::shapes::{Curve, Tone, arrow, chip, curve_path, disc, falling, stroke};
 
 /// Renders the messages of the latest operation.
-pub fn traffic(scene: &Scene) -> Html {
+pub fn traffic(scene: &SlotsScene) -> Html {
     let Some(step) = scene.moment.step() else { return Html::default() };
     match step.read {
         Some(read) => html! { <><g>{ lookup(scene, step, read) }</g><g>{ queries(scene, step, read) }</g></> },
@@ -19,14 +19,14 @@ pub fn traffic(scene: &Scene) -> Html {
 }
 
 /// Returns the middle of the slot that a read ends in, which a hit's entry may still be moving to.
-fn slot_x(Scene { moment, layout, .. }: &Scene, step: &Step) -> i32 {
+fn slot_x(SlotsScene { moment, layout, .. }: &SlotsScene, step: &Step) -> i32 {
     let slot = step.entries.iter().position(|entry| entry.key == step.key).unwrap_or_default();
     let before = moment.slot_before(step.key).unwrap_or(slot);
     mix(layout.column(before), layout.column(slot), moment.phase(REPLY))
 }
 
-fn lookup(scene: &Scene, step: &Step, read: Read) -> Html {
-    let Scene { moment, layout, .. } = scene;
+fn lookup(scene: &SlotsScene, step: &Step, read: Read) -> Html {
+    let SlotsScene { moment, layout, .. } = scene;
     let from = [layout.key_x(step.key), layout.user_y + 21];
     let to = [slot_x(scene, step), layout.cache_y - layout.half_height() - 1];
     let tone = match Outcome::of(read) {
@@ -45,8 +45,8 @@ fn lookup(scene: &Scene, step: &Step, read: Read) -> Html {
     }
 }
 
-fn queries(scene: &Scene, step: &Step, read: Read) -> Html {
-    let Scene { moment, layout, .. } = scene;
+fn queries(scene: &SlotsScene, step: &Step, read: Read) -> Html {
+    let SlotsScene { moment, layout, .. } = scene;
     if read.is_hit || moment.phase(QUERY) == 0 {
         return Html::default();
     }
@@ -63,8 +63,8 @@ fn queries(scene: &Scene, step: &Step, read: Read) -> Html {
 }
 
 /// Renders the message that deletes an edited photo's copy, if there is one.
-fn invalidation(scene: &Scene, step: &Step) -> Html {
-    let Scene { moment, layout, .. } = scene;
+fn invalidation(scene: &SlotsScene, step: &Step) -> Html {
+    let SlotsScene { moment, layout, .. } = scene;
     let Some(slot) = step.removed.and_then(|entry| moment.slot_before(entry.key)) else { return Html::default() };
     let from = [layout.key_x(step.key), layout.database_y - layout.half_height()];
     let x = mix(layout.column(slot), layout.column(moment.run.n_slots), moment.phase(REPLY));
@@ -73,7 +73,7 @@ fn invalidation(scene: &Scene, step: &Step) -> Html {
 }
 
 /// Renders an arrow, or a line for each of several messages. They are `percent` of the way along.
-fn messages(scene: &Scene, n: u32, [from, to]: [[i32; 2]; 2], tone: Tone, percent: i32) -> Html {
+fn messages(scene: &SlotsScene, n: u32, [from, to]: [[i32; 2]; 2], tone: Tone, percent: i32) -> Html {
     let spacing = scene.layout.pick(48, 38);
     let message = |nth: i32| {
         let dx = (2 * nth + 1 - n as i32) * spacing / 20;
@@ -102,7 +102,7 @@ fn along([a, b, c, d]: Curve, percent: i32) -> [i32; 2] {
 }
 
 /// Renders a label to the left of the columns.
-fn note(Scene { layout, .. }: &Scene, y: i32, tone: Tone, label: &str) -> Html {
+fn note(SlotsScene { layout, .. }: &SlotsScene, y: i32, tone: Tone, label: &str) -> Html {
     let size = layout.pick([90, 23], [82, 19]);
     chip([layout.columns[0] - size[0] / 2, y], size, tone, layout.pick(14, 13), label)
 }

@@ -5,7 +5,7 @@ use faultline_model::caching::cache_aside::{Entry, Read, Step};
 
 use super::Options;
 use crate::content::strip_terms;
-use crate::labs::cache::run::slots::{Moment, Outcome, Score, SlotsRun};
+use crate::labs::cache::run::slots::{Outcome, Score, SlotsMoment, SlotsRun};
 use crate::labs::cache::strings::policy_name;
 use crate::ui::format::{counted, join_words, milliseconds, pluralise, whole_seconds};
 
@@ -15,8 +15,12 @@ pub fn noun(run: &SlotsRun, key: u32) -> String {
 }
 
 /// Says what the latest operation did. It may link glossary terms.
-pub fn caption(moment: Moment, options: &Options) -> String {
-    let Some(step) = moment.step().filter(|_| !options.is_asking) else { return situation(moment) };
+pub fn caption(moment: SlotsMoment, options: &Options) -> String {
+    if options.is_asking {
+        return situation(moment);
+    }
+    let Some(step) = moment.step() else { return situation(moment) };
+
     let name = noun(moment.run, step.key);
     match step.read {
         None => edit(step, &name),
@@ -34,7 +38,7 @@ pub fn caption(moment: Moment, options: &Options) -> String {
 }
 
 /// Says what the cache holds, and before the first of the typed requests what they are.
-fn situation(moment: Moment) -> String {
+fn situation(moment: SlotsMoment) -> String {
     let run = moment.run;
     if moment.step().is_some() || run.has_photos {
         return contents(moment);
@@ -43,7 +47,7 @@ fn situation(moment: Moment) -> String {
     format!("The cache is empty. The requests to come: {}.", requests.join(" "))
 }
 
-fn contents(moment: Moment) -> String {
+fn contents(moment: SlotsMoment) -> String {
     let name = |entry: &Entry| noun(moment.run, entry.key);
     match moment.entries() {
         [] => "The cache is empty.".to_owned(),
@@ -80,24 +84,25 @@ fn result(read: Read, name: &str, latest_version: u32) -> String {
 }
 
 /// Says what a read evicted.
-fn eviction(moment: Moment) -> Option<String> {
+fn eviction(moment: SlotsMoment) -> Option<String> {
     let entry = moment.step()?.removed?;
     Some(format!("{} evicts {}.", policy_name(moment.policy), noun(moment.run, entry.key)))
 }
 
 /// Says what the rival policy did with a read, if that is something else.
-fn difference(moment: Moment) -> Option<String> {
+fn difference(moment: SlotsMoment) -> Option<String> {
     let rival = moment.rival();
     if rival.is_miss() != moment.is_miss() {
         let outcome = if rival.is_miss() { "miss" } else { "hit" };
         return Some(format!("With {}, it is a {outcome}.", policy_name(rival.policy)));
     }
-    let evicted = |moment: Moment| Some(moment.step()?.removed?.key);
-    eviction(rival).filter(|_| evicted(rival) != evicted(moment))
+
+    let evicted = |moment: SlotsMoment| Some(moment.step()?.removed?.key);
+    if evicted(rival) == evicted(moment) { None } else { eviction(rival) }
 }
 
 /// Returns the picture's text alternative.
-pub fn describe(moment: Moment, options: &Options) -> String {
+pub fn describe(moment: SlotsMoment, options: &Options) -> String {
     let mut sentences = vec![format!("A cache with {} in front of a database.", pluralise(moment.run.n_slots, "slot"))];
     sentences.push(contents(moment));
     if moment.step().is_some() && !options.is_asking {

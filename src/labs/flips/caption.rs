@@ -24,6 +24,7 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
             "At {length}, CRC-32 has a Hamming distance of {distance}: it detects any error with fewer flips."
         );
     }
+
     let damage = match (config.arriving_flips().count_ones(), config.lost) {
         (0, 0) => return "No bit is flipped, so every code accepts the message. Press a bit to flip it.".to_owned(),
         (1, 0) => "1 flipped bit".to_owned(),
@@ -31,40 +32,51 @@ pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
         (0, lost) => format!("{lost} of 8 characters lost"),
         (n, lost) => format!("{} flipped and {lost} of 8 characters lost", bits(n)),
     };
-    let corrects = |code| results.iter().any(|result| result.code == code && result.outcome == CheckOutcome::Repaired);
+    let outcome = silent_corruption(config, results).unwrap_or_else(|| detection(config, results));
+    format!("With {damage}, {outcome}")
+}
+
+fn corrects(results: &[CodeResult], code: Code) -> bool {
+    results.iter().any(|result| result.code == code && result.outcome == CheckOutcome::Repaired)
+}
+
+/// Says how many codes accept a corrupt message and why, if any does.
+fn silent_corruption(config: &FlipsConfig, results: &[CodeResult]) -> Option<String> {
     let mut failed = results.iter().filter(|result| result.outcome.is_silent_corruption());
     // The codes are listed weakest first, and the strongest one that fails is the most instructive.
-    if let Some(strongest) = failed.next_back() {
-        let n_failed = 1 + failed.count();
-        let accept = if n_failed == 1 { "code accepts" } else { "codes accept" };
-        let rescue = if corrects(Code::ReedSolomon) { " Reed–Solomon corrects the error." } else { "" };
-        return format!(
-            "With {damage}, {n_failed} {accept} a corrupt message. {}{rescue}",
-            cause_of_miss(strongest.code, config)
-        );
-    }
+    let strongest = failed.next_back()?;
+    let n_failed = 1 + failed.count();
+
+    let accept = if n_failed == 1 { "code accepts" } else { "codes accept" };
+    let cause = cause_of_miss(strongest.code, config);
+    let rescue = if corrects(results, Code::ReedSolomon) { " Reed–Solomon corrects the error." } else { "" };
+    Some(format!("{n_failed} {accept} a corrupt message. {cause}{rescue}"))
+}
+
+/// Says how the damage is detected, and which codes also correct it.
+fn detection(config: &FlipsConfig, results: &[CodeResult]) -> String {
     if results.len() < CODES.len() {
-        return if corrects(Code::Hamming) {
-            format!("With {damage}, the failed checks add up to the position of the error.")
+        return if corrects(results, Code::Hamming) {
+            "the failed checks add up to the position of the error.".to_owned()
         } else {
-            format!("With {damage}, the check bits differ. They do not say which bit is wrong.")
+            "the check bits differ. They do not say which bit is wrong.".to_owned()
         };
     }
-    let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
-        (false, true) if config.lost > 0 => {
+
+    let has_erasure = config.lost > 0;
+    let detection =
+        if has_erasure { "the bank knows where the gap is: an erasure" } else { "every code detects the error" };
+    let correction = match (corrects(results, Code::Hamming), corrects(results, Code::ReedSolomon)) {
+        (false, true) if has_erasure => {
             "Reed–Solomon restores what is missing. Here, no other code is used for erasures."
         }
-        (false, false) if config.lost > 0 => {
-            "That is more damage than Reed–Solomon’s four check characters can repair."
-        }
+        (false, false) if has_erasure => "That is more damage than Reed–Solomon’s four check characters can repair.",
         (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
         (true, false) => "ECC memory can also locate the error, so it corrects it.",
         (false, true) => "Reed–Solomon also corrects it from its check characters.",
         (false, false) => "The damage is beyond what ECC memory and Reed–Solomon can repair.",
     };
-    let detection =
-        if config.lost > 0 { "the bank knows where the gap is: an erasure" } else { "every code detects the error" };
-    format!("With {damage}, {detection}. {correction}")
+    format!("{detection}. {correction}")
 }
 
 fn cause_of_miss(code: Code, config: &FlipsConfig) -> &'static str {

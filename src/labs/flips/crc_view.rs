@@ -28,10 +28,12 @@ pub fn render(length: u32, is_narrow: bool, is_asking: bool) -> Html {
     } else {
         BitGrid { size: [900, 560], top: 60, left: 66, pitch: [12, (420 / n_rows).min(12)], font_size: 22 }
     };
-    let [width, height] = grid.size;
+
     let [heading, detected, missed] = strings::crc_captions(length);
     let [detected, missed] = if is_asking { Default::default() } else { [detected, missed] };
-    let pattern = undetected_error(length).filter(|_| !is_asking).unwrap_or_default();
+    let pattern = if is_asking { None } else { undetected_error(length) }.unwrap_or_default();
+
+    let [width, height] = grid.size;
     let line = grid.font_size * 4 / 3;
     let below = grid.top + grid.pitch[1] * n_rows + line * 3 / 2;
     html! {

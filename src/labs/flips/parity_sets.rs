@@ -31,15 +31,16 @@ const NARROW: Geometry = Geometry { origin: [234, 84], pitch: [42, 56], n_column
 /// Renders the sets of ECC memory's `result`. If `is_asking`, it does not show which checks fail.
 pub fn render(config: &FlipsConfig, result: &CodeResult, is_narrow: bool, is_asking: bool) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let failed = failed_checks(result).filter(|_| !is_asking);
-    let set = |(nth, check): (i32, u8)| {
+    let failed = if is_asking { None } else { failed_checks(result) };
+    let sets = (0..).zip(CHECKS).map(|(nth, check)| {
         let has_failed = failed.as_ref().map(|failed| failed.contains(&check));
         geometry.set(nth, check, config.arriving_flips(), has_failed)
-    };
+    });
+
     let sum = failed.as_deref().map(|failed| sum_text(failed, is_narrow)).unwrap_or_default();
     html! {
         <g class="parity-sets">
-            { for (0..).zip(CHECKS).map(set) }
+            { for sets }
             { text("start", geometry.sum, 13, sum) }
         </g>
     }

@@ -106,14 +106,19 @@ fn format_message(message: &u64) -> String {
 
 /// Parses bit numbers separated by hyphens. Bit 0 is the most significant bit of the first character.
 fn parse_flips(text: &str) -> Result<u64, String> {
-    let add = |flips: u64, number: &str| {
-        let bit = mask(number.trim().parse().ok().filter(|number| *number < N_BITS)?);
-        (flips & bit == 0).then_some(flips | bit)
-    };
-    let mut numbers = text.split('-').filter(|_| !text.is_empty());
-    numbers.try_fold(0, add).ok_or_else(|| {
+    if text.is_empty() {
+        return Ok(0);
+    }
+
+    text.split('-').try_fold(0, with_flip).ok_or_else(|| {
         format!("expected bit positions from 0 to 63, each once, such as `47-55`, not `{}`", truncate(text))
     })
+}
+
+/// Adds a bit to the mask, or returns `None` if its number is invalid or already there.
+fn with_flip(flips: u64, number: &str) -> Option<u64> {
+    let bit = mask(number.trim().parse().ok().filter(|number| *number < N_BITS)?);
+    (flips & bit == 0).then_some(flips | bit)
 }
 
 fn format_flips(flips: &u64) -> String {

@@ -64,11 +64,13 @@ const NARROW: Geometry = Geometry {
 /// Renders the message and each code's comparison. If `is_asking`, all that the bank computes is a question mark.
 pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_asking: bool) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let flipped_by_ecc = bit_flipped_by_ecc(config).filter(|_| !is_asking && has_code(results, Code::Hamming));
+    let shows_ecc_repair = !is_asking && has_code(results, Code::Hamming);
+    let flipped_by_ecc = if shows_ecc_repair { bit_flipped_by_ecc(config) } else { None };
     let parity_sets = match results {
         [result] if result.code == Code::Hamming => Some(parity_sets::render(config, result, is_narrow, is_asking)),
         _ => None,
     };
+
     let content = html! {
         <g class="flips-picture">
             { geometry.headings() }
@@ -116,34 +118,40 @@ impl Geometry {
         let [sent, arrived] = [config.message, config.arriving()].map(|message| message.to_be_bytes()[at as usize]);
         let is_lost = at + u32::from(config.lost) >= N_CHARACTERS;
         let y = self.bit_centre(8 * at)[1] + 5;
-        let with_value = |x, byte: Option<u8>| {
-            let (class, value_class) = if byte == Some(sent) { ("", "soft") } else { ("red", "red") };
-            html! {
-                <>
-                    { text(class, [x, y], 16, byte.map_or_else(|| "?".to_owned(), strings::letter)) }
-                    if !self.is_narrow {
-                        { text(value_class, [x + VALUE_OFFSET, y], SMALL, byte.map(|byte| byte.to_string()).unwrap_or_default()) }
-                    }
-                </>
-            }
-        };
         html! {
             <g>
-                { with_value(self.characters[0], Some(sent)) }
+                { self.letter([self.characters[0], y], Some(sent), sent) }
                 { for (8 * at..8 * at + 8).map(|bit| self.bit(config, bit, is_lost)) }
-                { with_value(self.characters[1], (!is_lost).then_some(arrived)) }
+                { self.letter([self.characters[1], y], (!is_lost).then_some(arrived), sent) }
             </g>
+        }
+    }
+
+    /// Renders a character with its value, in red if it is missing or is not the one that was `sent`.
+    fn letter(&self, [x, y]: [i32; 2], byte: Option<u8>, sent: u8) -> Html {
+        let (class, value_class) = if byte == Some(sent) { ("", "soft") } else { ("red", "red") };
+        let value = || byte.map(|byte| byte.to_string()).unwrap_or_default();
+        html! {
+            <>
+                { text(class, [x, y], 16, byte.map_or_else(|| "?".to_owned(), strings::letter)) }
+                if !self.is_narrow {
+                    { text(value_class, [x + VALUE_OFFSET, y], SMALL, value()) }
+                }
+            </>
         }
     }
 
     fn bit(&self, config: &FlipsConfig, number: u32, is_lost: bool) -> Html {
         let [is_one, is_flipped] = [config.arriving(), config.flips].map(|bits| bits & mask(number) != 0);
         let digit = if is_one { "1" } else { "0" };
-        let (tone, digit) = match () {
-            () if is_lost => (Tone::Ghost, ""),
-            () if is_flipped => (Tone::Red, digit),
-            () if is_one => (Tone::Wash, digit),
-            () => (Tone::Paper, digit),
+        let (tone, digit) = if is_lost {
+            (Tone::Ghost, "")
+        } else if is_flipped {
+            (Tone::Red, digit)
+        } else if is_one {
+            (Tone::Wash, digit)
+        } else {
+            (Tone::Paper, digit)
         };
         chip(self.bit_centre(number), self.bit_size(), tone, self.font_size + 1, digit)
     }
@@ -165,30 +173,35 @@ impl Geometry {
 
     /// Renders the two totals from which the checksum and the parity bit follow, as sent and as they arrive.
     fn totals(&self, config: &FlipsConfig, results: &[CodeResult], is_asking: bool) -> Html {
+        let sent = config.message;
         let arrived = (config.lost == 0 && !is_asking).then(|| config.arriving());
+
         let [left, right] = self.totals_x;
-        let line = |name: &'static str, y: i32, total: fn(u64) -> u32| {
-            let sent = total(config.message);
-            let arrived = arrived.map(total);
-            let class = if arrived.is_some_and(|arrived| arrived != sent) { "red" } else { "" };
-            html! {
-                <>
-                    { text("", [left, y], self.font_size, sent.to_string()) }
-                    { text("soft", [self.bits[0] + 4 * self.pitch[0], y], SMALL, name) }
-                    { text(class, [right, y], self.font_size, arrived.map_or_else(|| "?".to_owned(), |it| it.to_string())) }
-                </>
-            }
-        };
-        let rules = format!("M{} {y}h28M{} {y}h28", left - 14, right - 14, y = self.totals[0] - self.font_size - 1);
+        let [sum_y, ones_y] = self.totals;
+        let rule_y = sum_y - self.font_size - 1;
+        let rules = format!("M{} {rule_y}h28M{} {rule_y}h28", left - 14, right - 14);
         html! {
             <>
                 if has_code(results, Code::Sum) {
                     { stroke("thin", rules, Tone::Ink) }
-                    { line(strings::SUM, self.totals[0], byte_sum) }
+                    { self.total(strings::SUM, sum_y, byte_sum(sent), arrived.map(byte_sum)) }
                 }
                 if has_code(results, Code::Parity) {
-                    { line(strings::ONES, self.totals[1], u64::count_ones) }
+                    { self.total(strings::ONES, ones_y, sent.count_ones(), arrived.map(u64::count_ones)) }
                 }
+            </>
+        }
+    }
+
+    fn total(&self, name: &'static str, y: i32, sent: u32, arrived: Option<u32>) -> Html {
+        let [left, right] = self.totals_x;
+        let class = if arrived.is_some_and(|arrived| arrived != sent) { "red" } else { "" };
+        let arrived = arrived.map_or_else(|| "?".to_owned(), |it| it.to_string());
+        html! {
+            <>
+                { text("", [left, y], self.font_size, sent.to_string()) }
+                { text("soft", [self.bits[0] + 4 * self.pitch[0], y], SMALL, name) }
+                { text(class, [right, y], self.font_size, arrived) }
             </>
         }
     }
@@ -198,19 +211,16 @@ impl Geometry {
         let [left, right, first] = self.table;
         let [sent_x, recomputed_x, verdict_x] = self.columns;
         let top = first + self.row_height * row;
-        let code = result.code;
         let y = top + self.row_height / 2;
-        let (tone, sign, recomputed) = match result.recomputed_check {
-            _ if is_asking => (Tone::Ghost, "", "?".to_owned()),
-            None => (Tone::Ghost, "", strings::INCOMPLETE.to_owned()),
-            Some(check) if check == result.sent_check => (Tone::Wash, "=", strings::check_bits(code, check)),
-            Some(check) => (Tone::Lit, "≠", strings::check_bits(code, check)),
-        };
-        let (class, verdict, action) = match result.outcome {
-            _ if is_asking => ("start soft", String::new(), String::new()),
-            outcome => (verdict_class(outcome), strings::verdict_with_symbol(outcome), strings::action(result)),
-        };
+
+        let code = result.code;
+        let Comparison { tone, sign, recomputed } = Comparison::new(result, is_asking);
+        let class = if is_asking { "start soft" } else { verdict_class(result.outcome) };
+        let verdict = if is_asking { String::new() } else { strings::verdict_with_symbol(result.outcome) };
+        let action = if is_asking { String::new() } else { strings::action(result) };
+
         let font_size = if matches!(code, Code::Parity | Code::Sum) { self.font_size + 2 } else { SMALL };
+        let recomputed_size = if sign.is_empty() { SMALL } else { font_size };
         // A narrow row has the name above the check bits, and the verdict below them.
         let name_y = if self.is_narrow { y - 14 } else { y - 2 };
         let verdict_y = if self.is_narrow { y + 22 } else { y - 2 };
@@ -222,7 +232,7 @@ impl Geometry {
                 { text("start", [left, name_y], self.font_size, strings::code(code)) }
                 { chip([sent_x, y], chip_size, Tone::Wash, font_size, &strings::check_bits(code, result.sent_check)) }
                 { text("", [(sent_x + recomputed_x) / 2, y + 5], sign_size, sign) }
-                { chip([recomputed_x, y], chip_size, tone, if sign.is_empty() { SMALL } else { font_size }, &recomputed) }
+                { chip([recomputed_x, y], chip_size, tone, recomputed_size, &recomputed) }
                 { text(class, [verdict_x, verdict_y], self.font_size, verdict) }
                 if !self.is_narrow {
                     { text(class, [verdict_x, y + SMALL], SMALL, action) }
@@ -230,6 +240,28 @@ impl Geometry {
                 }
             </g>
         }
+    }
+}
+
+/// The check bits that the bank has recomputed, and how they compare with those that were sent.
+struct Comparison {
+    tone: Tone,
+    /// Empty if there are no bits to compare.
+    sign: &'static str,
+    recomputed: String,
+}
+
+impl Comparison {
+    fn new(result: &CodeResult, is_asking: bool) -> Comparison {
+        if is_asking {
+            return Comparison { tone: Tone::Ghost, sign: "", recomputed: "?".to_owned() };
+        }
+        let Some(check) = result.recomputed_check else {
+            return Comparison { tone: Tone::Ghost, sign: "", recomputed: strings::INCOMPLETE.to_owned() };
+        };
+
+        let (tone, sign) = if check == result.sent_check { (Tone::Wash, "=") } else { (Tone::Lit, "≠") };
+        Comparison { tone, sign, recomputed: strings::check_bits(result.code, check) }
     }
 }
 

@@ -31,16 +31,11 @@ fn figure(is_narrow: bool) -> Html {
     let config = FlipsConfig { flips: mask(FLIPPED_BIT), ..FlipsConfig::default() };
     let [sent, arrived] = [config.message, config.arriving()].map(strings::message);
     let [sent_check, recomputed] = [config.message, config.arriving()].map(|it| Code::Sum.check(it).to_string());
-    let (width, font_size) = if is_narrow { (320, SMALL) } else { (520, 14) };
-    let [ana, bank] = [50, width - 66];
-    let compute = |x| {
-        html! {
-            <>
-                { arrow("", straight([x, 66], [x, 122]), Tone::Ink) }
-                { text("haloed soft", [x, 96], font_size, strings::recipe(Code::Sum)) }
-            </>
-        }
-    };
+
+    let width = if is_narrow { 320 } else { 520 };
+    let font_size = if is_narrow { SMALL } else { 14 };
+    let ana = 50;
+    let bank = width - 66;
     let content = html! {
         <>
             { text("", [ana, 18], 15, "Ana") }
@@ -49,8 +44,8 @@ fn figure(is_narrow: bool) -> Html {
             { arrow("", straight([ana + 48, 46], [bank - 48, 46]), Tone::Bad) }
             { text("red", [(ana + bank) / 2, 38], font_size, "one bit flips") }
             { chip([bank, 46], [88, 34], Tone::Bad, 15, &arrived) }
-            { compute(ana) }
-            { compute(bank) }
+            { computation(ana, font_size) }
+            { computation(bank, font_size) }
             { chip([ana, 140], [48, 30], Tone::Wash, 15, &sent_check) }
             { arrow("", straight([ana + 28, 140], [bank - 98, 140]), Tone::Pen) }
             { text("pen", [(ana + bank - 70) / 2, 132], font_size, "sent too") }
@@ -60,9 +55,20 @@ fn figure(is_narrow: bool) -> Html {
             { text("", [bank - 35, 176], font_size, "They differ: error detected") }
         </>
     };
+
     let description = format!(
         "Ana sends “{sent}” with its checksum, {sent_check}. One bit flips, and “{arrived}” arrives. The bank computes \
          {recomputed}, which differs, so it detects the error."
     );
     shapes::picture([width, 186], description, false, content)
+}
+
+/// Renders the arrow from a message down to its checksum.
+fn computation(x: i32, font_size: i32) -> Html {
+    html! {
+        <>
+            { arrow("", straight([x, 66], [x, 122]), Tone::Ink) }
+            { text("haloed soft", [x, 96], font_size, strings::recipe(Code::Sum)) }
+        </>
+    }
 }

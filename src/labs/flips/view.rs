@@ -32,26 +32,14 @@ pub fn FlipsLab() -> Html {
     let rest = use_rest(&REST, &layout);
     let config = &session.config;
     let results = use_memo(config.clone(), decode_all);
-    let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
+
     let is_asking = layout.is_asking();
     let codes = shown_codes(session.mode());
     let shown: Vec<CodeResult> = results.iter().filter(|result| codes.contains(&result.code)).cloned().collect();
     let caption = if is_asking { question(config) } else { caption(config, &shown) };
-    let is_narrow = layout.viewport.is_narrow;
-    let svg = if config.is_long() {
-        crc_view::render(config.length, is_narrow, is_asking)
-    } else {
-        html! {
-            <div class={classes!("with-bits", is_narrow.then_some("upright"))}>
-                { render(config, &shown, is_narrow, is_asking) }<Bits session={session.clone()} />
-            </div>
-        }
-    };
-    let controls = if config.is_long() {
-        Controls::default().fields(&session, &["length"]).with("codes", back_button(&session))
-    } else {
-        Controls::default().fields(&session, &["message", "lost"]).with("flips", restore_button(&session))
-    };
+    let svg = picture(&session, &shown, layout.viewport.is_narrow, is_asking);
+
+    let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
     let page = PageSlots {
         class: "flips simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
@@ -59,11 +47,32 @@ pub fn FlipsLab() -> Html {
         picture: frame::squared(svg),
         caption: frame::caption_of(dynamic_text(caption)),
         play_prompt: config.is_long().then_some(strings::LONG_PROMPT),
-        controls,
+        controls: controls(&session),
         tabs: rest.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)
+}
+
+fn picture(session: &Session<FlipsConfig>, shown: &[CodeResult], is_narrow: bool, is_asking: bool) -> Html {
+    let config = &session.config;
+    if config.is_long() {
+        return crc_view::render(config.length, is_narrow, is_asking);
+    }
+
+    html! {
+        <div class={classes!("with-bits", is_narrow.then_some("upright"))}>
+            { render(config, shown, is_narrow, is_asking) }<Bits session={session.clone()} />
+        </div>
+    }
+}
+
+fn controls(session: &Session<FlipsConfig>) -> Controls {
+    if session.config.is_long() {
+        Controls::default().fields(session, &["length"]).with("codes", back_button(session))
+    } else {
+        Controls::default().fields(session, &["message", "lost"]).with("flips", restore_button(session))
+    }
 }
 
 /// Returns the codes that the picture compares. The story introduces them one by one.

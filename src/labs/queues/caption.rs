@@ -13,35 +13,44 @@ pub fn caption(run: &QueuesRun, target: Option<Tick>) -> String {
     if !run.is_stable() {
         return format!("{} So the queue grows without bound.", strings::stability_sentence(run));
     }
-    let setup = &run.setup;
-    let mean = run.mean.value;
-    let p99 = format::response_time(run.p99().0 as f64);
-    let has_waits = run.outcome.n_waited > 0;
-    let is_wait_tiny = run.mean_wait.0 < setup.service.0 / 100;
-    let parts = match setup.slowness {
-        1 if is_wait_tiny => ", with hardly any wait on average".to_owned(),
+
+    let mean = format::response_time(run.mean.value);
+    let parts = match run.setup.slowness {
+        1 if is_wait_tiny(run) => ", with hardly any wait on average".to_owned(),
         1 => format!(", including {} in the queue", strings::mean_wait(run)),
         n => format!(", with one server {n} times slower than normal"),
     };
-    let cause = match setup.work {
-        ServiceTimeDist::Uneven if has_waits => " A few very slow requests hold up the rest.",
-        _ if setup.n_queues > 1 => " A request can wait while another server is idle.",
-        _ if setup.n_servers > 1 && has_waits && setup.slowness == 1 && is_wait_tiny => {
-            " Requests wait only in rare peaks, when every server is busy."
-        }
-        _ if setup.n_servers > 1 => " A request waits only if every server is busy.",
-        _ => "",
-    };
-    let verdict = target.map(|target| {
-        let verb = if run.p99() <= target { "meets" } else { "misses" };
-        format!(" The [p99](term:percentile) is {p99}, which {verb} your target.")
-    });
-    format!(
-        "The mean [response time](term:response-time) is {}{parts}.{}{cause}{}",
-        format::response_time(mean),
-        verdict.unwrap_or_default(),
-        untypical_run(run.mean, run.closed_form.as_ref().ok().map(|closed| closed.mean_us())),
-    )
+    let verdict = target.map(|target| target_verdict(run, target)).unwrap_or_default();
+    let cause = cause_of_waits(run);
+    let caveat = untypical_run(run.mean, run.closed_form.as_ref().ok().map(|closed| closed.mean_us()));
+    format!("The mean [response time](term:response-time) is {mean}{parts}.{verdict}{cause}{caveat}")
+}
+
+/// Returns whether the mean wait is less than a hundredth of the service time.
+fn is_wait_tiny(run: &QueuesRun) -> bool {
+    run.mean_wait.0 < run.setup.service.0 / 100
+}
+
+fn target_verdict(run: &QueuesRun, target: Tick) -> String {
+    let p99 = format::response_time(run.p99().0 as f64);
+    let verb = if run.p99() <= target { "meets" } else { "misses" };
+    format!(" The [p99](term:percentile) is {p99}, which {verb} your target.")
+}
+
+fn cause_of_waits(run: &QueuesRun) -> &'static str {
+    let setup = &run.setup;
+    let has_waits = run.outcome.n_waited > 0;
+    if setup.work == ServiceTimeDist::Uneven && has_waits {
+        " A few very slow requests hold up the rest."
+    } else if setup.n_queues > 1 {
+        " A request can wait while another server is idle."
+    } else if setup.n_servers <= 1 {
+        ""
+    } else if has_waits && setup.slowness == 1 && is_wait_tiny(run) {
+        " Requests wait only in rare peaks, when every server is busy."
+    } else {
+        " A request waits only if every server is busy."
+    }
 }
 
 /// Returns the formulae with the run's numbers, or nothing if the queue is unstable or the servers differ in speed.
@@ -50,11 +59,13 @@ pub fn working(run: &QueuesRun) -> Vec<String> {
     if !run.is_stable() || setup.slowness > 1 {
         return Vec::new();
     }
+
     let n = setup.n_queues * setup.n_servers;
     let service = setup.service.0 as f64;
     let rho = run.workload().busy_permille() as f64 / 1_000.0;
     let rate = 1e9 / run.workload().gap_ns() as f64;
     let response = run.closed_form.as_ref().map_or(run.mean.value, |closed| closed.mean_us());
+
     let lambda = decimal(rate, if rate < 1.0 { 4 } else { 2 });
     let s = format::response_time(service);
     let r = format::response_time(response);
@@ -62,6 +73,7 @@ pub fn working(run: &QueuesRun) -> Vec<String> {
         (1, ServiceTimeDist::Random) => format!("M/M/1: R = {s} / (1 − {}) = {r}", decimal(rho, 3)),
         _ => format!("Utilisation: {lambda}/s × {s} / {n} = {}\u{a0}%", utilisation(run)),
     };
+
     let n_present = rate * response / 1e6;
     // At least two significant figures.
     let present = decimal(n_present, (1..7).find(|n| n_present * f64::from(10_u32.pow(*n)) >= 10.0).unwrap_or(7));

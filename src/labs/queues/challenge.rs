@@ -37,6 +37,7 @@ pub fn measures() -> Table<QueuesConfig, Option<Rc<QueuesRun>>> {
     table.bound("calls_min", "100", whole, |config, run, min| {
         in_long_run(run, strings::goal_calls(min.value), min.admits(config.fan_out))
     });
+
     table.bound("slowest_max", "1000", whole_millis, |_, run, max| {
         let Some(run) = run else { return needs_long_run() };
         let p99 = run.is_stable().then(|| run.p99());

@@ -4,7 +4,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::example::{ExampleRun, PERIOD_MS};
-use super::example_svg::Layout;
+use super::example_svg::ExampleLayout;
 use super::presses::Press;
 use super::settings::QueuesConfig;
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
@@ -44,11 +44,11 @@ pub fn use_arrival_drag() -> ArrivalDrag {
 impl ArrivalDrag {
     /// Wraps the picture of `example`.
     pub fn view(&self, picture: Html, mover: Mover, is_narrow: bool) -> Html {
-        let on_pointer = self.on_pointer(mover.clone(), Layout::new(&mover.example, is_narrow));
+        let on_pointer = self.on_pointer(mover.clone(), ExampleLayout::new(&mover.example, is_narrow));
         self.surface.view(picture, picture_size(is_narrow), on_pointer, on_key(mover))
     }
 
-    fn on_pointer(&self, mover: Mover, layout: Layout) -> Callback<Pointer> {
+    fn on_pointer(&self, mover: Mover, layout: ExampleLayout) -> Callback<Pointer> {
         let surface = self.surface.clone();
         let grip = self.grip.clone();
         Callback::from(move |Pointer { phase, at: [x, y], event }| {
@@ -71,7 +71,7 @@ impl ArrivalDrag {
 }
 
 /// Grips the arrival nearest to a point. Their targets overlap, so the one that was hit may be a neighbour's.
-fn nearest_arrival(example: &ExampleRun, layout: &Layout, [x, y]: [i32; 2]) -> Option<Grip> {
+fn nearest_arrival(example: &ExampleRun, layout: &ExampleLayout, [x, y]: [i32; 2]) -> Option<Grip> {
     let centres = example.requests.iter().enumerate().map(|(index, request)| (index, layout.arrival(index, request)));
     let (index, [centre, _]) = centres.min_by_key(|(_, [cx, cy])| (cx - x).pow(2) + (cy - y).pow(2))?;
     Some(Grip { index, offset: centre - x, has_moved: false })

@@ -44,7 +44,7 @@ impl ExampleScene {
 
 /// Positions in the picture, in SVG units.
 #[derive(Clone, Copy)]
-pub struct Layout {
+pub struct ExampleLayout {
     /// The ends of the time axis, and its height.
     left: i32,
     right: i32,
@@ -61,12 +61,12 @@ pub struct Layout {
     end: Tick,
 }
 
-impl Layout {
-    pub fn new(example: &ExampleRun, is_narrow: bool) -> Layout {
+impl ExampleLayout {
+    pub fn new(example: &ExampleRun, is_narrow: bool) -> ExampleLayout {
         let count = example.requests.len() as i32;
         let end = example.end();
         if is_narrow {
-            Layout {
+            ExampleLayout {
                 left: 56,
                 right: 354,
                 axis: 22,
@@ -78,7 +78,7 @@ impl Layout {
                 end,
             }
         } else {
-            Layout {
+            ExampleLayout {
                 left: 70,
                 right: 504,
                 axis: 28,
@@ -114,7 +114,7 @@ impl Layout {
 /// Renders the example as far as `now`.
 pub fn render(scene: &ExampleScene, now: Tick) -> Html {
     let example = &scene.example;
-    let painter = Painter { scene, example, layout: Layout::new(example, scene.is_narrow), now };
+    let painter = Painter { scene, example, layout: ExampleLayout::new(example, scene.is_narrow), now };
     let each_request = |view: &dyn Fn(usize, &Request) -> Html| {
         let keyed = |(index, request)| html! { <g key={index}>{ view(index, request) }</g> };
         by_key(example.requests.iter().enumerate().map(keyed))
@@ -141,7 +141,7 @@ pub fn render(scene: &ExampleScene, now: Tick) -> Html {
 struct Painter<'a> {
     scene: &'a ExampleScene,
     example: &'a ExampleRun,
-    layout: Layout,
+    layout: ExampleLayout,
     now: Tick,
 }
 
@@ -152,24 +152,30 @@ impl Painter<'_> {
 
     /// Renders the time axis, with a dot for each arrival and a line from there to its row.
     fn axis(&self) -> Html {
-        let Layout { left, axis, .. } = self.layout;
-        let tick = |(ms, label): (u32, &'static str)| {
-            let x = self.layout.x(from_ms(ms));
-            html! { <>{ stroke("thin", format!("M{x} {axis}v-5"), Tone::Ink) }{ text("soft", [x, axis - 9], SMALL, label) }</> }
-        };
-        let dot = |(index, request): (usize, &Request)| {
-            let [x, y] = self.layout.arrival(index, request);
-            let line = stroke("thin dashed", format!("M{x} {axis}V{y}"), Tone::Well);
-            html! { <g key={index}>{ line }{ disc([x, axis], 3, Tone::Solid) }</g> }
-        };
+        let ExampleLayout { left, axis, .. } = self.layout;
+        let ticks = [(0, "0"), (PERIOD_MS / 2, "0.5 s"), (PERIOD_MS, "1 s")].map(|(ms, label)| self.tick(ms, label));
+        let dots = self.example.requests.iter().enumerate().map(|(index, request)| self.axis_dot(index, request));
         html! {
             <g>
                 { stroke("thin", format!("M{left} {axis}H{}", self.layout.x(from_ms(PERIOD_MS))), Tone::Ink) }
                 { text("end", [left - 8, axis + 4], SMALL, "Arrivals") }
-                { for [(0, "0"), (PERIOD_MS / 2, "0.5 s"), (PERIOD_MS, "1 s")].map(tick) }
-                { by_key(self.example.requests.iter().enumerate().map(dot)) }
+                { for ticks }
+                { by_key(dots) }
             </g>
         }
+    }
+
+    fn tick(&self, ms: u32, label: &'static str) -> Html {
+        let x = self.layout.x(from_ms(ms));
+        let y = self.layout.axis;
+        html! { <>{ stroke("thin", format!("M{x} {y}v-5"), Tone::Ink) }{ text("soft", [x, y - 9], SMALL, label) }</> }
+    }
+
+    fn axis_dot(&self, index: usize, request: &Request) -> Html {
+        let axis = self.layout.axis;
+        let [x, y] = self.layout.arrival(index, request);
+        let line = stroke("thin dashed", format!("M{x} {axis}V{y}"), Tone::Well);
+        html! { <g key={index}>{ line }{ disc([x, axis], 3, Tone::Solid) }</g> }
     }
 
     /// Renders as much of a period as has passed. A finished one gets the first of `labels` that fits.
@@ -237,7 +243,7 @@ impl Painter<'_> {
 
     /// Renders the button that lies over a request's service, clear of its arrival.
     fn slow_button(&self, index: usize, request: &Request) -> Html {
-        let Layout { row_height, radius, .. } = self.layout;
+        let ExampleLayout { row_height, radius, .. } = self.layout;
         let [arrival, y] = self.layout.arrival(index, request);
         let is_shown = self.now > request.arrived;
         let began = if is_shown { request.began } else { request.arrived };
@@ -255,7 +261,7 @@ impl Painter<'_> {
 
     /// Renders a server's lane, with the requests that it serves and the gaps between them.
     fn lane(&self, server: u16) -> Html {
-        let Layout { left, right, lane_height: height, .. } = self.layout;
+        let ExampleLayout { left, right, lane_height: height, .. } = self.layout;
         let y = self.layout.lanes[usize::from(server)];
         let name = if self.example.n_servers == 1 { "Server" } else { ["Server A", "Server B"][usize::from(server)] };
         let served = || self.example.requests.iter().enumerate().filter(|(_, request)| request.server == server);
@@ -280,7 +286,7 @@ impl Painter<'_> {
 
     /// Renders the second server or the offer of one, as a button that removes or adds it.
     fn second_lane(&self) -> Html {
-        let Layout { left, right, lanes: [_, y], lane_height, .. } = self.layout;
+        let ExampleLayout { left, right, lanes: [_, y], lane_height, .. } = self.layout;
         let (label, content) = match self.example.n_servers {
             1 if !self.scene.offers_server => return html! { <g /> },
             1 => (
@@ -309,22 +315,25 @@ impl Painter<'_> {
     /// Renders the legend in the top right corner, unless a request needs that room.
     fn legend(&self) -> Html {
         const LINE_HEIGHT: i32 = 17;
-        let [left, top] = [self.layout.right - 74, self.layout.rows_top + 4];
-        let is_in_the_way = |(index, request): (usize, &Request)| {
-            self.layout.row_middle(index) - 10 < top + 3 * LINE_HEIGHT && self.layout.x(request.done) > left - 4
-        };
-        if self.example.requests.iter().enumerate().any(is_in_the_way) {
+
+        let left = self.layout.right - 74;
+        let line_top = |line: i32| self.layout.rows_top + 4 + line * LINE_HEIGHT;
+        let is_room_taken = self.example.requests.iter().enumerate().any(|(index, request)| {
+            self.layout.row_middle(index) - 10 < line_top(3) && self.layout.x(request.done) > left - 4
+        });
+        if is_room_taken {
             return html! { <g /> };
         }
-        let y = |line: i32| top + line * LINE_HEIGHT;
-        let label =
-            |(line, label): (i32, &'static str)| text("start soft haloed", [left + 20, y(line) + 10], SMALL, label);
+
+        let labels = (0..).zip(["arrives", "waits", "is served"]);
+        let labels =
+            labels.map(|(line, label)| text("start soft haloed", [left + 20, line_top(line) + 10], SMALL, label));
         html! {
             <g>
-                { disc([left + 7, y(0) + 6], 5, Tone::Ink) }
-                { rounded_rect(Tone::Wait, [left, y(1)], [14, 11], 2) }
-                { rounded_rect(Tone::Pen, [left, y(2)], [14, 11], 2) }
-                { for (0..).zip(["arrives", "waits", "is served"]).map(label) }
+                { disc([left + 7, line_top(0) + 6], 5, Tone::Ink) }
+                { rounded_rect(Tone::Wait, [left, line_top(1)], [14, 11], 2) }
+                { rounded_rect(Tone::Pen, [left, line_top(2)], [14, 11], 2) }
+                { for labels }
             </g>
         }
     }
@@ -354,19 +363,28 @@ impl Painter<'_> {
         }
     }
 
-    fn ana(&self) -> Html {
+    /// Returns Ana's expression, and the two lines that she says.
+    fn ana_reaction(&self) -> (Expression, &'static str, String) {
+        if !self.is_finished() {
+            return (Expression::Calm, "Will I wait?", String::new());
+        }
+
         let wait = self.example.anas_wait();
-        let (expression, first, second) = match wait {
-            _ if !self.is_finished() => (Expression::Calm, "Will I wait?", String::new()),
-            Tick::ZERO => (Expression::Good, "No wait!", String::new()),
-            _ if wait > wait_limit(SERVICE) => (Expression::Bad, "I waited", whole_ms(wait)),
-            _ => (Expression::Calm, "I waited", whole_ms(wait)),
-        };
+        if wait == Tick::ZERO {
+            return (Expression::Good, "No wait!", String::new());
+        }
+        let expression = if wait > wait_limit(SERVICE) { Expression::Bad } else { Expression::Calm };
+        (expression, "I waited", whole_ms(wait))
+    }
+
+    fn ana(&self) -> Html {
+        let (expression, first, second) = self.ana_reaction();
         if self.scene.is_narrow {
             let speech = [format!("{first} {second}").into(), AttrValue::default()];
             let bubble = speech_bubble([286, 285], [136, 24], SpeakerSide::Left, expression, 14, speech);
             return html! { <g>{ avatar(0, [188, 284], "0.33", expression) }{ bubble }</g> };
         }
+
         let speech = [first.into(), second.into()];
         html! {
             <g>

@@ -50,11 +50,12 @@ impl Scale {
 pub fn render(scene: &LongRunScene, n_known: usize) -> Html {
     let runs = scene.sweep.as_ref().map_or(&[][..], |sweep| &sweep.runs);
     let scale = Scale::new(runs, scene.run.setup.service);
-    let column = |(nth, load): (usize, u16)| column(scene, scale, nth, load, runs.get(nth).filter(|_| nth < n_known));
+    let known = &runs[..n_known.min(runs.len())];
+    let columns = LOADS.into_iter().enumerate().map(|(nth, load)| column(scene, scale, nth, load, known.get(nth)));
     html! {
         <g class="by-load">
             { panel(scene.is_narrow, scale.unit_name) }
-            { for LOADS.into_iter().enumerate().map(column) }
+            { for columns }
         </g>
     }
 }
@@ -84,8 +85,8 @@ fn column(scene: &LongRunScene, scale: Scale, nth: usize, load: u16, run: Option
         Some(run) if !run.is_stable() => (full, "∞".to_owned(), Tone::Lost),
         Some(run) => ((run.mean_wait.0 * full as u64 / scale.top.0) as i32, scale.number(run.mean_wait), tone),
     };
+
     let name = if scene.is_narrow { with_percent_sign(load) } else { load.to_string() };
-    let mean_wait = run.map(|run| format!(". Mean wait: {}", super::strings::mean_wait(run))).unwrap_or_default();
     let content = html! {
         <g>
             { rounded_rect(tone, [x - 11, base - height], [22, height], 1) }
@@ -94,6 +95,8 @@ fn column(scene: &LongRunScene, scale: Scale, nth: usize, load: u16, run: Option
         </g>
     };
     let Some(on_load) = &scene.on_load else { return content };
+
+    let mean_wait = run.map(|run| format!(". Mean wait: {}", super::strings::mean_wait(run))).unwrap_or_default();
     let target = rect("touch-target", [x - pitch / 2, base - full - 14], [pitch, full + 30]);
     let label = format!("Set the utilisation to {}{mean_wait}", with_percent_sign(load));
     pressable_over(content, target, label, Some(is_current), on_load.reform(move |()| load))

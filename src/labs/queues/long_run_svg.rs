@@ -95,15 +95,13 @@ pub fn render(scene: &LongRunScene, now: Tick) -> Html {
     let now = if scene.concealed == Concealed::Nothing { now.min(length) } else { Tick::ZERO };
     let top = if scene.has_comparison() { geometry.comparison_bottom } else { 0 };
     let own = Strip { run: &scene.run, geometry, top, bottom: geometry.bottom, now, has_details: true };
-    let compared = scene.sweep.as_ref().and_then(|sweep| sweep.runs.first()).filter(|_| scene.has_comparison());
-    let comparison = compared.map(|run| {
-        let now = if scene.concealed == Concealed::Everything { Tick::ZERO } else { run.setup.window_length() };
-        Strip { run, geometry, top: 0, bottom: top, now, has_details: false }
-    });
+    let comparison = comparison(scene, geometry);
+
     let least_scale = scene.run.setup.service.0 * AXIS_SERVICES_MIN / own.waits_height();
     let us_per_unit = comparison.iter().chain([&own]).map(Strip::us_per_unit).fold(least_scale, u64::max);
     let n_known =
         if own.is_finished() { LOADS.len() } else { comparison.iter().filter(|strip| strip.is_finished()).count() };
+
     let content = html! {
         <g class="wait-strips">
             <g>{ for comparison.as_ref().map(|strip| strip.view(us_per_unit)) }</g>
@@ -114,6 +112,17 @@ pub fn render(scene: &LongRunScene, now: Tick) -> Html {
     };
     let sentences: Vec<String> = comparison.iter().chain([&own]).map(Strip::description).collect();
     shapes::picture(picture_size(scene.is_narrow), sentences.join(" "), scene.on_load.is_some(), content)
+}
+
+/// Returns the strip of the run at the lowest utilisation, if it belongs in the picture and has been computed.
+fn comparison<'a>(scene: &'a LongRunScene, geometry: &'a Geometry) -> Option<Strip<'a>> {
+    if !scene.has_comparison() {
+        return None;
+    }
+
+    let run = scene.sweep.as_ref()?.runs.first()?;
+    let now = if scene.concealed == Concealed::Everything { Tick::ZERO } else { run.setup.window_length() };
+    Some(Strip { run, geometry, top: 0, bottom: geometry.comparison_bottom, now, has_details: false })
 }
 
 fn n_servers(run: &QueuesRun) -> u16 {
@@ -185,10 +194,12 @@ impl Strip<'_> {
     fn description(&self) -> String {
         let run = self.run;
         let setting = format!("{} at {} utilisation", strings::queue_kind(&run.setup), self.utilisation());
-        match self.is_finished() {
-            false => format!("{setting}, before its result is shown."),
-            true if !run.is_stable() => format!("{setting}. {}", strings::outcome(run)),
-            true => format!("{setting}. The mean wait is {}. {}", strings::mean_wait(run), strings::outcome(run)),
+        if !self.is_finished() {
+            format!("{setting}, before its result is shown.")
+        } else if run.is_stable() {
+            format!("{setting}. The mean wait is {}. {}", strings::mean_wait(run), strings::outcome(run))
+        } else {
+            format!("{setting}. {}", strings::outcome(run))
         }
     }
 
@@ -212,12 +223,12 @@ impl Strip<'_> {
         let Geometry { right, title_size, .. } = *self.geometry;
         let run = self.run;
         let y = self.title_baseline();
+
+        let is_finished = self.is_finished();
         let is_bad = !run.is_stable() || run.mean_wait > wait_limit(run.setup.service);
-        let (class, wait, response) = if self.is_finished() {
-            (if is_bad { "end red" } else { "end" }, strings::mean_wait(run), strings::response_times(run))
-        } else {
-            ("end", "?".to_owned(), String::new())
-        };
+        let class = if is_finished && is_bad { "end red" } else { "end" };
+        let wait = if is_finished { strings::mean_wait(run) } else { "?".to_owned() };
+        let response = if is_finished { strings::response_times(run) } else { String::new() };
         html! {
             <g>
                 { text("start", [6, y], title_size, format!("{} utilisation", self.utilisation())) }
@@ -238,6 +249,7 @@ impl Strip<'_> {
             let slot = &mut longest[((self.x(request.arrived) - left) / BAR_WIDTH) as usize];
             *slot = (*slot).max(Some(request.wait()));
         }
+
         let mut short = String::new();
         let mut long = String::new();
         for (slot, wait) in (0..).zip(longest).filter_map(|(slot, wait)| Some((slot, wait?))) {
@@ -258,10 +270,15 @@ impl Strip<'_> {
     fn marks(&self, us_per_unit: u64) -> Html {
         let Geometry { left, right, .. } = *self.geometry;
         let y = |wait: Tick| self.base() - (wait.0 / us_per_unit) as i32;
-        let mean = || stroke("thin dashed", format!("M{left} {}H{right}", y(self.run.mean_wait)), Tone::Ink);
+        let mean_line = self.run.is_stable().then(|| {
+            let mean_y = y(self.run.mean_wait);
+            stroke("thin dashed", format!("M{left} {mean_y}H{right}"), Tone::Ink)
+        });
+
         let longest = self.longest_wait();
-        let label = || text("end soft", [left - 5, y(longest) + 7], SMALL, short_time(longest));
-        html! { <>{ for self.run.is_stable().then(mean) }{ for (self.base() - y(longest) > 26).then(label) }</> }
+        let has_room = self.base() - y(longest) > 26;
+        let label = has_room.then(|| text("end soft", [left - 5, y(longest) + 7], SMALL, short_time(longest)));
+        html! { <>{ for mean_line }{ for label }</> }
     }
 
     /// Renders when each server is busy, and when its own queue is not empty.

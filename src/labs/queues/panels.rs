@@ -47,33 +47,42 @@ pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: b
     if !run.is_stable() {
         return panel("times", strings::TIMES, vec![paragraph(strings::TIMES_UNBOUNDED)]);
     }
+
+    let fan_out = paragraph(strings::fan_out_summary(config, run));
+    panel("times", strings::TIMES, vec![percentile_table(run), fan_out, tail_plot(config, run, is_narrow)])
+}
+
+fn percentile_table(run: &QueuesRun) -> Html {
+    let rows = strings::PERCENTILES.map(|(ppm, name)| {
+        let simulated = time_in_ms(run.outcome.times.quantile(ppm));
+        let exact = run.closed_form.as_ref().ok().and_then(|closed| closed.quantile(ppm));
+        row(name, vec![simulated, exact.map_or_else(strings::no_formula, time_in_ms)])
+    });
+    table(strings::TIMES, &head(&strings::TIMES_COLUMNS), rows.to_vec())
+}
+
+/// Renders the share of requests that take longer than each time, up to the p99.9.
+fn tail_plot(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let times = &run.outcome.times;
-    let closed = run.closed_form.as_ref().ok();
-    let line = |(ppm, name): (u32, &'static str)| {
-        let exact = closed.and_then(|closed| closed.quantile(ppm));
-        row(name, vec![time_in_ms(times.quantile(ppm)), exact.map_or_else(strings::no_formula, time_in_ms)])
-    };
     let last = times.quantile(999_000).0.max(1);
-    let at = |nth: u32| Tick(last * u64::from(nth) / u64::from(N_POINTS));
+    let samples = || (0..=N_POINTS).map(|nth| Tick(last * u64::from(nth) / u64::from(N_POINTS)));
     let point = |time: Tick, share: f64| (time.0 as f64 / MS, share * 100.0);
-    let simulated = (0..=N_POINTS).map(at).map(|time| point(time, f64::from(times.slower_ppm(time)) / 1e6)).collect();
-    let exact: Option<Vec<(f64, f64)>> =
-        (0..=N_POINTS).map(at).map(|time| Some(point(time, closed?.slower(time)?))).collect();
-    let spec = Chart {
+
+    let closed = run.closed_form.as_ref().ok();
+    let exact: Option<Vec<(f64, f64)>> = samples().map(|time| Some(point(time, closed?.slower(time)?))).collect();
+    let simulated = samples().map(|time| point(time, f64::from(times.slower_ppm(time)) / 1e6)).collect();
+    let exact = exact.map(|points| series(strings::FORMULA, points));
+
+    let last_ms = last as f64 / MS;
+    chart(&Chart {
         description: strings::outcome(run),
-        x: axis(strings::TIMES_X, last as f64 / MS, 0),
+        x: axis(strings::TIMES_X, last_ms, 0),
         y: axis(strings::TIMES_Y, 100.0, 2),
-        series: exact
-            .map(|points| series(strings::FORMULA, points))
-            .into_iter()
-            .chain([series(strings::SIMULATED, simulated)])
-            .collect(),
+        series: exact.into_iter().chain([series(strings::SIMULATED, simulated)]).collect(),
         markers: Vec::new(),
-        cursor: Some(config.slo.0 as f64 / MS).filter(|slo| *slo <= last as f64 / MS),
+        cursor: Some(config.slo.0 as f64 / MS).filter(|slo| *slo <= last_ms),
         is_narrow,
-    };
-    let table = table(strings::TIMES, &head(&strings::TIMES_COLUMNS), strings::PERCENTILES.map(line).to_vec());
-    panel("times", strings::TIMES, vec![table, paragraph(strings::fan_out_summary(config, run)), chart(&spec)])
+    })
 }
 
 /// Renders the number of requests in the system over time.
@@ -120,14 +129,21 @@ pub fn arrangements(workload: &Workload) -> Html {
 
 /// Renders the universal scalability law: throughput against the number of machines that must coordinate.
 pub fn scalability(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
-    let config = &session.config;
-    let work = |coherency: Decimal| -> Vec<(f64, f64)> {
-        (1..=u32::from(SERVERS_MAX)).map(|n| (f64::from(n), scaled(n, config.serial, coherency))).collect()
-    };
-    let with = work(config.coherency);
-    let without = work(Decimal::ZERO);
+    let children = vec![
+        status(strings::scalability_summary(&session.config)),
+        throughput_chart(&session.config, is_narrow),
+        client_only(|| fields(session, "inline", &["serial", "talk"])),
+        hint(strings::MACHINES_HINT),
+    ];
+    panel("machines", strings::MACHINES, children)
+}
+
+fn throughput_chart(config: &QueuesConfig, is_narrow: bool) -> Html {
+    let with = throughput_curve(config.serial, config.coherency);
+    let without = throughput_curve(config.serial, Decimal::ZERO);
     let y_max = without.iter().map(|(_, work)| *work).fold(1.0, f64::max);
-    let spec = Chart {
+
+    chart(&Chart {
         description: strings::scalability_summary(config),
         x: Axis { from: 1.0, ..axis(strings::MACHINES_X, f64::from(SERVERS_MAX), 0) },
         y: axis(strings::MACHINES_Y, y_max, 2),
@@ -135,15 +151,9 @@ pub fn scalability(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
         markers: Vec::new(),
         cursor: Some(f64::from(config.n)),
         is_narrow,
-    };
-    panel(
-        "machines",
-        strings::MACHINES,
-        vec![
-            status(strings::scalability_summary(config)),
-            chart(&spec),
-            client_only(|| fields(session, "inline", &["serial", "talk"])),
-            hint(strings::MACHINES_HINT),
-        ],
-    )
+    })
+}
+
+fn throughput_curve(serial: Decimal, coherency: Decimal) -> Vec<(f64, f64)> {
+    (1..=u32::from(SERVERS_MAX)).map(|n| (f64::from(n), scaled(n, serial, coherency))).collect()
 }

@@ -119,10 +119,12 @@ pub fn queue_kind(setup: &Setup) -> String {
 
 /// Formats the mean wait, for the picture and its caption.
 pub fn mean_wait(run: &QueuesRun) -> String {
-    match run.is_stable() {
-        true if run.mean_wait < Tick::from_micros(50) => "0 ms".to_owned(),
-        true => format::response_time(run.mean_wait.0 as f64),
-        false => "grows without bound".to_owned(),
+    if !run.is_stable() {
+        "grows without bound".to_owned()
+    } else if run.mean_wait < Tick::from_micros(50) {
+        "0 ms".to_owned()
+    } else {
+        format::response_time(run.mean_wait.0 as f64)
     }
 }
 
@@ -222,13 +224,14 @@ pub fn meets_slo(config: &QueuesConfig, run: &QueuesRun) -> bool {
 }
 
 pub fn stability_sentence(run: &QueuesRun) -> String {
-    match run.is_stable() {
-        true => "Every server can work faster than its requests arrive.".to_owned(),
-        false if run.workload().busy_permille() < 1_000 => {
-            "The total capacity is enough, but the slow server receives more requests than it can handle.".to_owned()
-        }
-        false => "Requests arrive at least as fast as the servers can handle them.".to_owned(),
-    }
+    let sentence = if run.is_stable() {
+        "Every server can work faster than its requests arrive."
+    } else if run.workload().busy_permille() < 1_000 {
+        "The total capacity is enough, but the slow server receives more requests than it can handle."
+    } else {
+        "Requests arrive at least as fast as the servers can handle them."
+    };
+    sentence.to_owned()
 }
 
 fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
@@ -253,11 +256,14 @@ fn agreement(run: &QueuesRun) -> (VerdictStatus, String) {
         Ok(closed) => closed.mean_us(),
         Err(reason) => return (VerdictStatus::NotTested, format!("No formula: {reason}.")),
     };
+
     let difference = (closed - value).abs();
-    let position = match () {
-        () if difference <= half => "inside",
-        () if difference <= 2.0 * half => "just outside, as it does for about 5 % of seeds",
-        () => "outside",
+    let position = if difference <= half {
+        "inside"
+    } else if difference <= 2.0 * half {
+        "just outside, as it does for about 5 % of seeds"
+    } else {
+        "outside"
     };
     let sentence = format!(
         "The formula gives a mean of {}, and the simulation {}. Its 95 % confidence interval is {}, so the formula lies {position}.",

@@ -2,6 +2,7 @@
 
 use faultline_model::maths::queueing::closed_form;
 use faultline_model::queueing::Setup;
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::settings::QueuesConfig;
@@ -14,13 +15,8 @@ const UTILISATIONS: [u16; 4] = [60, 80, 90, 95];
 pub fn theory(config: &QueuesConfig) -> Html {
     let own_permille = config.example.is_none().then(|| config.workload().busy_permille());
     let service = config.service;
-    let row = |busy_percent: u16| {
-        let setup = Setup { busy_percent, service, ..Setup::DEFAULT };
-        let mean = closed_form(&setup).ok()?.mean_us();
-        let name = format!("{} busy, {} idle", with_percent_sign(busy_percent), with_percent_sign(100 - busy_percent));
-        let class = if Some(u64::from(busy_percent) * 10) == own_permille { "own" } else { "" };
-        Some(NamedBar { name, length: mean, value: response_time(mean), class })
-    };
+    let bars = UTILISATIONS.into_iter().filter_map(|busy_percent| bar(busy_percent, service, own_permille));
+
     main_idea(Chapter {
         part: "",
         title: "Half the idle time, twice the response time",
@@ -35,8 +31,17 @@ pub fn theory(config: &QueuesConfig) -> Html {
         ],
         figure: named_bars(
             format!("Mean response time of one server, S = {}", response_time(service.0 as f64)),
-            UTILISATIONS.into_iter().filter_map(row).collect(),
+            bars.collect(),
         ),
         note: "The M/M/1 queue: Poisson arrivals and exponential service times. Kleinrock, Queueing Systems, 1975.".into(),
     })
+}
+
+/// Returns the bar of the mean response time at one utilisation, highlighted if that is the student's own.
+fn bar(busy_percent: u16, service: Tick, own_permille: Option<u64>) -> Option<NamedBar> {
+    let setup = Setup { busy_percent, service, ..Setup::DEFAULT };
+    let mean = closed_form(&setup).ok()?.mean_us();
+    let name = format!("{} busy, {} idle", with_percent_sign(busy_percent), with_percent_sign(100 - busy_percent));
+    let class = if Some(u64::from(busy_percent) * 10) == own_permille { "own" } else { "" };
+    Some(NamedBar { name, length: mean, value: response_time(mean), class })
 }

@@ -47,26 +47,31 @@ pub fn QueuesLab() -> Html {
     let session = page.session.clone();
     let config = &session.config;
     let example = ExampleRun::new(config);
+
     // This runs beside an example too, so that the page has a picture at once when the student switches.
     let workload = config.workload();
     let job = use_job(workload, || Some(QueuesJob::new(workload)));
     let sweep_key = LoadSweep::key(config);
     let sweep = use_job_if(example.is_none(), sweep_key, || Some(SweepJob::new(sweep_key)));
+
     let end = example.as_ref().map_or(workload.setup.window_length(), ExampleRun::end);
     // The picture has a time axis, so at rest it shows all of it.
     let playhead = use_clip(AT_MAX, end);
     let playhead = use_autoplay(&session, playhead);
     let drag = use_arrival_drag();
-    let long_run = job.output.filter(|_| example.is_none());
+
+    let long_run = if example.is_none() { job.output } else { None };
     // The tabs are memoised on the identity of their run.
     let tab_run = use_memo(long_run.as_ref().map(Identity::of), |_| long_run.clone());
     let is_settled = job.is_settled || example.is_some();
     let progress_bar =
         if example.is_some() { Html::default() } else { jobs::progress_bar(&job.progress, &JOB_STRINGS) };
-    let stage = Stage { session: &session, playhead: &playhead, is_narrow: page.layout.viewport.is_narrow };
+    let sweep = if sweep.is_settled { sweep.output } else { None };
+
+    let view = RunView { session: &session, playhead: &playhead, is_narrow: page.layout.viewport.is_narrow };
     let Parts { picture, caption, controls, play_prompt } = match (example, &long_run) {
-        (Some(example), _) => stage.example(example, &drag),
-        (None, Some(run)) => stage.long_run(run.clone(), sweep.output.filter(|_| sweep.is_settled)),
+        (Some(example), _) => view.example(example, &drag),
+        (None, Some(run)) => view.long_run(run.clone(), sweep),
         (None, None) => return page.pending(progress_bar),
     };
     page.view(QueuePageSpec {
@@ -98,15 +103,15 @@ struct Parts {
 }
 
 /// What both kinds of run need in order to be shown.
-struct Stage<'a> {
+struct RunView<'a> {
     session: &'a Session<QueuesConfig>,
     playhead: &'a Playhead,
     is_narrow: bool,
 }
 
-impl Stage<'_> {
+impl RunView<'_> {
     fn example(&self, example: ExampleRun, drag: &ArrivalDrag) -> Parts {
-        let Stage { session, playhead, is_narrow } = *self;
+        let RunView { session, playhead, is_narrow } = *self;
         let mode = session.mode();
         let presses = Presses::new(session, Some(playhead));
         // A story keeps the second server for the step that asks for it.
@@ -128,19 +133,22 @@ impl Stage<'_> {
     }
 
     fn long_run(&self, run: Rc<QueuesRun>, sweep: Option<Rc<LoadSweep>>) -> Parts {
-        let Stage { session, playhead, is_narrow } = *self;
+        let RunView { session, playhead, is_narrow } = *self;
         let config = &session.config;
         let mode = session.mode();
-        let concealed = match mode.is_asking() {
-            false => Concealed::Nothing,
-            true if mode.is_story() => Concealed::Run,
-            true => Concealed::Everything,
+        let concealed = if !mode.is_asking() {
+            Concealed::Nothing
+        } else if mode.is_story() {
+            Concealed::Run
+        } else {
+            Concealed::Everything
         };
         let caption = match concealed {
             Concealed::Run | Concealed::Everything => strings::ASKING.to_owned(),
             Concealed::Nothing if playhead.at < playhead.end => strings::PLAYING.to_owned(),
             Concealed::Nothing => caption(&run, config.arrivals.map(|_| config.slo)),
         };
+
         let mut controls = service_controls(session, &["example", "busy", "n", "line"]);
         controls.result = working_box(&working(&run));
         let scene = LongRunScene { run, sweep, concealed, is_narrow, on_load: self.on_load() };

@@ -2,7 +2,7 @@
 
 use faultline_model::storage::power_cut::{self, FsyncMode, Page, Plan, RecoveryResult, Step};
 
-use super::settings::{Moment, SavedConfig};
+use super::settings::{CrashPhase, SavedConfig};
 use super::view_model::{Snapshot, is_violation};
 use super::{payment, strings};
 
@@ -18,19 +18,19 @@ pub fn question(snapshot: &Snapshot) -> String {
 /// Explains the picture in a sentence or two, which may link to the glossary and have bold text.
 pub fn caption(config: &SavedConfig, snapshot: &Snapshot) -> String {
     match snapshot.moment {
-        Moment::Before => before_the_cut(snapshot).to_owned(),
-        Moment::PowerCut => {
+        CrashPhase::Before => before_the_cut(snapshot).to_owned(),
+        CrashPhase::PowerCut => {
             let total = payment::format_balance(payment::total(&snapshot.pages()));
             let invitation = if snapshot.disks().len() > 1 { " Press a yellow tag for another outcome." } else { "" };
             format!("Memory is wiped. Before any recovery, the balances on disk total {total}.{invitation}")
         }
-        Moment::Recovered if is_violation(snapshot.result()) => violation(snapshot),
-        Moment::Recovered if config.group_size > 1 && config.order.n_forces_before_ack() > Some(0) => format!(
+        CrashPhase::Recovered if is_violation(snapshot.result()) => violation(snapshot),
+        CrashPhase::Recovered if config.group_size > 1 && config.order.n_forces_before_ack() > Some(0) => format!(
             "With *group commit*, {} changes share each fsync: {} changes per second.",
             config.group_size,
             strings::per_second(config)
         ),
-        Moment::Recovered => safe_recovery(snapshot).to_owned(),
+        CrashPhase::Recovered => safe_recovery(snapshot).to_owned(),
     }
 }
 

@@ -12,7 +12,13 @@ use crate::lab_kit::goals::{Condition, Table};
 /// Returns the lab's table of goal measures.
 pub fn measures() -> Table<SavedConfig, [CrashPoint]> {
     let mut table = Table::<SavedConfig, [CrashPoint]>::default();
+    add_guarantee_measures(&mut table);
+    add_step_measures(&mut table);
+    add_throughput_measures(&mut table);
+    table
+}
 
+fn add_guarantee_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
     table.flag("whole", "yes", |config, cuts| {
         let [is_atomic, _] = kept_guarantees(config, cuts);
         Condition::new(strings::ATOMICITY, is_atomic)
@@ -25,7 +31,9 @@ pub fn measures() -> Table<SavedConfig, [CrashPoint]> {
         let [_, is_durable] = kept_guarantees(config, cuts);
         Condition::new(strings::GOAL_LOST, !is_durable && !cuts.is_empty())
     });
+}
 
+fn add_step_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
     let steps: Vec<_> = STEPS.iter().map(|(_, step)| (report::step(*step), *step)).collect();
     table.choice("does", "clear the log", &steps, |config, _, step| {
         Condition::new(strings::goal_has_step(strings::step(step)), config.order.steps.contains(&step))
@@ -43,7 +51,9 @@ pub fn measures() -> Table<SavedConfig, [CrashPoint]> {
         let n = config.order.steps.iter().filter(|step| matches!(step, Step::ForceLog | Step::ForcePages)).count();
         Condition::new(strings::goal_forces(max.value, n), max.admits(n as u32))
     });
+}
 
+fn add_throughput_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
     table.parsed("takes", "5ms", parse_force_time, |config, _, time| {
         Condition::new(strings::goal_force_time(&time), config.force_time.compact() == time)
     });
@@ -53,7 +63,6 @@ pub fn measures() -> Table<SavedConfig, [CrashPoint]> {
             && saved_per_second(config.group_size, config.force_time, n_forces).is_none_or(|saved| min.admits(saved));
         Condition::new(strings::goal_per_second(min.value), is_met)
     });
-    table
 }
 
 /// Returns whether atomicity and durability hold at every power cut. Neither does if there is no cut.

@@ -3,7 +3,7 @@
 use faultline_model::storage::power_cut::{CrashPoint, Plan, RecoveryResult, Step, all_disks};
 
 use super::payment::format_sum;
-use super::settings::{Moment, SavedConfig};
+use super::settings::{CrashPhase, SavedConfig};
 use super::strings::{closed_forms, guarantees};
 use super::view_model::{Snapshot, tally};
 
@@ -39,9 +39,9 @@ pub fn report(config: &SavedConfig, cuts: &[CrashPoint]) -> String {
 /// Describes the one outcome in the picture: `Balances on disk: 50 + 20 = 70, at a power cut after write the pages`.
 fn balances(snapshot: &Snapshot) -> String {
     let moment = match snapshot.moment {
-        Moment::Before => "with the power on",
-        Moment::PowerCut => "at a power cut",
-        Moment::Recovered => "recovered from a power cut",
+        CrashPhase::Before => "with the power on",
+        CrashPhase::PowerCut => "at a power cut",
+        CrashPhase::Recovered => "recovered from a power cut",
     };
     let after = step(snapshot.plan.steps[snapshot.at]);
     format!("Balances on disk: {}, {moment} after {after}", format_sum(&snapshot.pages()))

@@ -15,14 +15,14 @@ use crate::platform::query_values::{Choices, parse_count};
 const FORCES: Choices<FsyncMode> =
     &[("works", FsyncMode::Works), ("fails", FsyncMode::FailsOnce), ("lies", FsyncMode::Lies)];
 
-pub const MOMENTS: Choices<Moment> =
-    &[("before", Moment::Before), ("cut", Moment::PowerCut), ("recovered", Moment::Recovered)];
+pub const MOMENTS: Choices<CrashPhase> =
+    &[("before", CrashPhase::Before), ("cut", CrashPhase::PowerCut), ("recovered", CrashPhase::Recovered)];
 /// The value of `arrived` when no block did.
 const NO_BLOCK: &str = "none";
 
 /// The moment that the picture shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Moment {
+pub enum CrashPhase {
     /// The power is still on.
     Before,
     PowerCut,
@@ -54,7 +54,7 @@ pub struct SavedConfig {
     pub cut_after: Option<u8>,
     /// The blocks that reached the disk without an fsync. Without a list, the picture shows the worst outcome.
     pub arrived: Option<Vec<Block>>,
-    pub moment: Moment,
+    pub moment: CrashPhase,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
@@ -75,7 +75,7 @@ impl Default for SavedConfig {
             mtbf: Tick::DAY,
             cut_after: None,
             arrived: None,
-            moment: Moment::Recovered,
+            moment: CrashPhase::Recovered,
             trace: None,
         }
     }
@@ -89,12 +89,12 @@ impl SavedConfig {
     }
 
     /// Returns the moment in the picture, which is before the power cut if the power cannot fail.
-    pub fn shown_moment(&self) -> Moment {
-        if self.has_cut { self.moment } else { Moment::Before }
+    pub fn shown_moment(&self) -> CrashPhase {
+        if self.has_cut { self.moment } else { CrashPhase::Before }
     }
 
     /// Shows another moment, and lets the power fail if that moment needs it.
-    pub fn set_moment(&mut self, moment: Moment) {
+    pub fn set_moment(&mut self, moment: CrashPhase) {
         self.moment = moment;
         self.has_cut = true;
     }

@@ -27,7 +27,7 @@ struct Drag {
 pub fn use_stage(session: &Session<SavedConfig>, snapshot: &Snapshot, is_narrow: bool) -> Html {
     let surface = use_drag_surface();
     let drag = use_mut_ref(|| None::<Drag>);
-    let is_asking = session.mode().is_asking();
+
     let on_pointer = {
         let session = session.clone();
         Callback::from(move |pointer: Pointer| {
@@ -37,28 +37,35 @@ pub fn use_stage(session: &Session<SavedConfig>, snapshot: &Snapshot, is_narrow:
     };
     let on_key = {
         let session = session.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let (Some(handle), Some(by)) = (index_in(&event, HANDLE), arrow_step(&event)) else { return };
-            event.prevent_default();
-            session.change(false, move |config| {
-                move_handle(config, handle, position(config, handle).saturating_add_signed(by as isize));
-            });
-        })
+        Callback::from(move |event: KeyboardEvent| nudge(&session, &event))
     };
+    let is_asking = session.mode().is_asking();
     let on_toggle = (!is_asking).then(|| {
         let session = session.clone();
-        Callback::from(move |block: Block| {
-            session.change(false, move |config| {
-                config.arrived = Some(Snapshot::new(config).arrived_after_toggling(block))
-            });
-        })
+        Callback::from(move |block: Block| toggle_arrival(&session, block))
     });
+
     let picture = Picture { snapshot, geometry: Geometry::new(is_narrow), is_asking, on_toggle }.render();
     html! {
         <div class="saved-stage" data-setting="order row arrived">
             { surface.view(picture, picture_size(is_narrow), on_pointer, on_key) }
         </div>
     }
+}
+
+/// Moves the focused handle by an arrow key.
+fn nudge(session: &Session<SavedConfig>, event: &KeyboardEvent) {
+    let Some(handle) = index_in(event, HANDLE) else { return };
+    let Some(by) = arrow_step(event) else { return };
+
+    event.prevent_default();
+    session.change(false, move |config| {
+        move_handle(config, handle, position(config, handle).saturating_add_signed(by as isize));
+    });
+}
+
+fn toggle_arrival(session: &Session<SavedConfig>, block: Block) {
+    session.change(false, move |config| config.arrived = Some(Snapshot::new(config).arrived_after_toggling(block)));
 }
 
 /// Applies a pointer event, and returns the drag that is then in progress.
@@ -88,8 +95,11 @@ fn position(config: &SavedConfig, handle: usize) -> usize {
 
 fn move_handle(config: &mut SavedConfig, handle: usize, to: usize) {
     let to = to.min(config.order.steps.len() - 1);
+    if to == position(config, handle) {
+        return;
+    }
+
     match STEPS.get(handle) {
-        _ if to == position(config, handle) => {}
         Some((_, step)) => config.reorder(config.order.with_step_at(*step, to)),
         None => config.move_cut(to),
     }

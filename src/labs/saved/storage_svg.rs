@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::geometry::{BLOCK_HEIGHT, Column, Geometry, LEFT, TAG_SIZE};
 use super::payment::{accounts, format_balance};
-use super::settings::Moment;
+use super::settings::CrashPhase;
 use super::strings;
 use super::svg::Picture;
 use super::view_model::{Flush, Snapshot, is_violation};
@@ -34,7 +34,7 @@ impl Picture<'_> {
                 { heading(log, if self.snapshot.has_log() { strings::LOG } else { strings::NO_LOG }) }
                 { heading(pages, if pages.len() > 1 { strings::PAGES } else { strings::ONE_PAGE }) }
                 { by_key(shown.map(|(nth, column)| html! { <g key={nth}>{ self.column(column) }</g> })) }
-                if self.moment() == Moment::Recovered {
+                if self.moment() == CrashPhase::Recovered {
                     { self.recovery(log, pages) }
                 }
             </g>
@@ -45,7 +45,7 @@ impl Picture<'_> {
     fn devices(&self) -> Html {
         let Geometry { is_narrow, width, memory, disk, .. } = self.geometry;
         let (tone, state) =
-            if self.moment() == Moment::Before { (Tone::Ink, "page cache") } else { (Tone::Ghost, "wiped") };
+            if self.moment() == CrashPhase::Before { (Tone::Ink, "page cache") } else { (Tone::Ghost, "wiped") };
         let memory_y = memory[0] + if is_narrow { 15 } else { 34 };
         let disk_y = disk[0] + if is_narrow { 82 } else { 32 };
         html! {
@@ -91,8 +91,8 @@ impl Picture<'_> {
         }
         let is_new = cached == Some(true);
         let y = self.geometry.cached_y();
-        let tone = if self.moment() == Moment::Before { tone(column.block, is_new) } else { Tone::Ghost };
-        let class = (self.moment() != Moment::Before).then_some("wiped");
+        let tone = if self.moment() == CrashPhase::Before { tone(column.block, is_new) } else { Tone::Ghost };
+        let class = (self.moment() != CrashPhase::Before).then_some("wiped");
         html! { <g {class}>{ block_chip(column, y, tone, &self.label(column, is_new)) }</g> }
     }
 
@@ -121,10 +121,15 @@ impl Picture<'_> {
     fn stored(&self, column: &Column) -> Html {
         let block = column.block;
         let y = self.geometry.stored_y();
+        if self.is_asking && self.snapshot.flush(block).is_some() {
+            return block_chip(column, y, Tone::Ghost, "?");
+        }
+
         let is_new = self.snapshot.disk.has(block);
         match block.page() {
-            _ if self.is_asking && self.snapshot.flush(block).is_some() => block_chip(column, y, Tone::Ghost, "?"),
-            Some(page) if !block.is_log() && self.moment() == Moment::Recovered => self.recovered_page(column, page),
+            Some(page) if !block.is_log() && self.moment() == CrashPhase::Recovered => {
+                self.recovered_page(column, page)
+            }
             // Recovery reads such a block if the commit record is there, and cannot tell that it was never written.
             Some(_) if block.is_log() && !is_new && self.snapshot.disk.has(Block::COMMIT) => {
                 block_chip(column, y, tone(block, is_new), if column.width < 40 { "old" } else { "old\nbytes" })
@@ -137,23 +142,28 @@ impl Picture<'_> {
     fn recovered_page(&self, column: &Column, page: u8) -> Html {
         let contents = self.snapshot.pages()[usize::from(page)];
         let y = self.geometry.stored_y();
-        let tone = match contents {
-            Page::New => Tone::Pen,
-            _ if is_violation(self.snapshot.result()) => Tone::Bad,
-            _ => Tone::Ink,
+        let tone = if contents == Page::New {
+            Tone::Pen
+        } else if is_violation(self.snapshot.result()) {
+            Tone::Bad
+        } else {
+            Tone::Ink
         };
+
         let is_repaired = contents == Page::New && !self.snapshot.disk.has_page(page);
-        let (&[account], true) = (&accounts(self.snapshot.plan.n_pages, page)[..], is_repaired) else {
-            return block_chip(column, y, tone, &self.page_label(page, contents));
+        let account = match accounts(self.snapshot.plan.n_pages, page)[..] {
+            [account] if is_repaired => account,
+            _ => return block_chip(column, y, tone, &self.page_label(page, contents)),
         };
+
         let size = font_size(column);
-        let x = column.x;
-        let [offset, baseline] = [size * 2 / 3, y + size * 17 / 20 + 1];
+        let offset = size * 2 / 3;
+        let baseline = y + size * 17 / 20 + 1;
         html! {
             <g class={tone.class()}>
                 { block_chip(column, y, tone, &format!("{}\n", account.owner)) }
-                { text("toned struck", [x - offset, baseline], size, account.old.to_string()) }
-                { text("toned", [x + offset, baseline], size, account.new.to_string()) }
+                { text("toned struck", [column.x - offset, baseline], size, account.old.to_string()) }
+                { text("toned", [column.x + offset, baseline], size, account.new.to_string()) }
             </g>
         }
     }
@@ -186,26 +196,32 @@ impl Picture<'_> {
         let Snapshot { plan, disk, .. } = self.snapshot;
         let y = self.geometry.stored_y() + 21;
         let is_redone = disk.is_redone(plan);
-        let redo = |(record, page): (&Column, &Column)| {
+
+        let redone_pages = if is_redone { pages } else { &[] };
+        let arrows = log.iter().zip(redone_pages).map(|(record, page)| {
             let curve = [[record.x, y], [record.x + 10, y + 31], [page.x - 10, y + 31], [page.x, y]];
             arrow("", curve, if disk.has(record.block) { Tone::Pen } else { Tone::Bad })
-        };
+        });
+
         let lift = if self.geometry.is_narrow { 5 } else { 0 };
-        let at = [(log[0].x + pages[pages.len() - 1].x) / 2, y - lift + if is_redone { 40 } else { 26 }];
+        let label_x = (log[0].x + pages[pages.len() - 1].x) / 2;
+        let label_y = y - lift + if is_redone { 40 } else { 26 };
         html! {
             <g class="recovery">
-                { for log.iter().zip(pages).filter(|_| is_redone).map(redo) }
-                { text(if is_redone { "pen" } else { "soft" }, at, 13, strings::recovery(self.snapshot)) }
+                { for arrows }
+                { text(if is_redone { "pen" } else { "soft" }, [label_x, label_y], 13, strings::recovery(self.snapshot)) }
             </g>
         }
     }
 }
 
 fn tone(block: Block, is_new: bool) -> Tone {
-    match is_new {
-        true => Tone::Pen,
-        false if block.is_log() => Tone::Ghost,
-        false => Tone::Ink,
+    if is_new {
+        Tone::Pen
+    } else if block.is_log() {
+        Tone::Ghost
+    } else {
+        Tone::Ink
     }
 }
 

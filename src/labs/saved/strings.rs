@@ -7,7 +7,7 @@ use faultline_model::storage::power_cut::{
 };
 
 use super::payment::{self, TOTAL};
-use super::settings::{Moment, SavedConfig};
+use super::settings::{CrashPhase, SavedConfig};
 use super::view_model::{Flush, Snapshot, tally};
 use crate::lab_kit::goals::ConditionText;
 use crate::ui::format::{self, fixed, format_thousands};
@@ -89,11 +89,11 @@ pub fn step_card(step: Step) -> &'static str {
     }
 }
 
-pub fn moment(moment: Moment) -> &'static str {
+pub fn moment(moment: CrashPhase) -> &'static str {
     match moment {
-        Moment::Before => "Before",
-        Moment::PowerCut => POWER_CUT,
-        Moment::Recovered => "Recovered",
+        CrashPhase::Before => "Before",
+        CrashPhase::PowerCut => POWER_CUT,
+        CrashPhase::Recovered => "Recovered",
     }
 }
 
@@ -101,8 +101,7 @@ pub const SAFE: &str = "safe";
 
 /// Names the harm that a power cut can do.
 pub fn verdict(plan: &Plan, cut: &CrashPoint) -> &'static str {
-    let can_end_as = |result| cut.disks.iter().any(|disk| disk.recovery_result(plan) == result);
-    match [RecoveryResult::Half, RecoveryResult::Lost].map(can_end_as) {
+    match [RecoveryResult::Half, RecoveryResult::Lost].map(|result| can_end_as(plan, cut, result)) {
         [false, false] => SAFE,
         [true, false] => "can tear",
         [false, true] => "can lose",
@@ -129,11 +128,11 @@ pub fn block(snapshot: &Snapshot, block: Block) -> String {
 }
 
 /// Returns the text of a block's tag.
-pub fn flush(flush: Flush, moment: Moment) -> &'static str {
+pub fn flush(flush: Flush, moment: CrashPhase) -> &'static str {
     match flush {
         Flush::Synced => "fsynced",
         Flush::Arrived => "arrived",
-        Flush::Pending if moment == Moment::Before => "not yet",
+        Flush::Pending if moment == CrashPhase::Before => "not yet",
         Flush::Pending => "too late",
     }
 }
@@ -150,19 +149,29 @@ pub fn recovery(snapshot: &Snapshot) -> &'static str {
 
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana_says(snapshot: &Snapshot, is_recovered: bool) -> [&'static str; 2] {
+    if !is_recovered {
+        return if snapshot.disk.is_told {
+            ["It said “Saved”", ""]
+        } else {
+            payment_request(snapshot.plan.n_pages)
+        };
+    }
+
     match (snapshot.result(), payment::total(&snapshot.pages())) {
-        _ if !is_recovered && snapshot.disk.is_told => ["It said “Saved”", ""],
-        _ if !is_recovered => match snapshot.plan.n_pages {
-            ..=2 => ["Pay Ben 30", ""],
-            3 => ["Pay Ben and Cleo", "15 each"],
-            _ => ["Pay Ben, Cleo and", "Dev 10 each"],
-        },
         (RecoveryResult::New, _) => ["My payment", "went through"],
         (RecoveryResult::Old, _) => ["No answer.", "I’ll try again"],
         (RecoveryResult::Lost, _) => ["It said “Saved”,", "but it is gone"],
         (RecoveryResult::Half, None) => ["The data", "is corrupt"],
         (RecoveryResult::Half, Some(..TOTAL)) => ["Money has", "vanished"],
         (RecoveryResult::Half, Some(_)) => ["Money appeared", "from nowhere"],
+    }
+}
+
+fn payment_request(n_pages: u8) -> [&'static str; 2] {
+    match n_pages {
+        ..=2 => ["Pay Ben 30", ""],
+        3 => ["Pay Ben and Cleo", "15 each"],
+        _ => ["Pay Ben, Cleo and", "Dev 10 each"],
     }
 }
 
@@ -202,8 +211,8 @@ pub fn line(plan: &Plan, cut: &CrashPoint) -> String {
 pub fn describe(snapshot: &Snapshot) -> String {
     let steps: Vec<&str> = snapshot.plan.steps.iter().copied().map(step).collect();
     let [pages, log, ..] = disk(&snapshot.plan, snapshot.disk);
-    let power = if snapshot.moment == Moment::Before { "is still on" } else { "fails" };
-    let recovered = (snapshot.moment == Moment::Recovered).then(|| format!(" Recovery: {}.", recovery(snapshot)));
+    let power = if snapshot.moment == CrashPhase::Before { "is still on" } else { "fails" };
+    let recovered = (snapshot.moment == CrashPhase::Recovered).then(|| format!(" Recovery: {}.", recovery(snapshot)));
     format!(
         "The steps: {}. The power {power} after “{}”. Pages on disk: {pages}. Log on disk: {log}.{} Balances: {}.",
         steps.join(", "),
@@ -215,12 +224,18 @@ pub fn describe(snapshot: &Snapshot) -> String {
 
 /// Returns the two guarantees, atomicity and durability, each with the first power cut that violates it, if any.
 pub fn guarantees(plan: &Plan, cuts: &[CrashPoint]) -> [(&'static str, Option<String>); 2] {
-    let has = |cut: &CrashPoint, result| cut.disks.iter().any(|disk| disk.recovery_result(plan) == result);
-    let violation = |result| cuts.iter().find(|cut| has(cut, result)).map(|cut| line(plan, cut));
+    let torn = cuts.iter().find(|cut| can_end_as(plan, cut, RecoveryResult::Half));
+
     // An acknowledged change that is torn has not survived either.
     let is_damaged = |disk: &Disk| disk.is_told && disk.recovery_result(plan) == RecoveryResult::Half;
-    let damaged = || cuts.iter().find(|cut| cut.disks.iter().any(is_damaged)).map(|cut| line(plan, cut));
-    [(ATOMICITY, violation(RecoveryResult::Half)), (DURABILITY, violation(RecoveryResult::Lost).or_else(damaged))]
+    let lost = cuts.iter().find(|cut| can_end_as(plan, cut, RecoveryResult::Lost));
+    let not_durable = lost.or_else(|| cuts.iter().find(|cut| cut.disks.iter().any(is_damaged)));
+
+    [(ATOMICITY, torn.map(|cut| line(plan, cut))), (DURABILITY, not_durable.map(|cut| line(plan, cut)))]
+}
+
+fn can_end_as(plan: &Plan, cut: &CrashPoint, result: RecoveryResult) -> bool {
+    cut.disks.iter().any(|disk| disk.recovery_result(plan) == result)
 }
 
 /// Counts the distinct disk states and those that violate a guarantee.

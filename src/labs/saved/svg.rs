@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::geometry::{Geometry, LEFT, STEPS_Y, TRACK_Y};
 use super::payment::{self, TOTAL};
-use super::settings::Moment;
+use super::settings::CrashPhase;
 use super::step_order::STEPS;
 use super::view_model::{Snapshot, is_violation};
 use super::{caption, strings};
@@ -34,7 +34,16 @@ impl Picture<'_> {
         let description =
             if self.is_asking { caption::question(self.snapshot) } else { strings::describe(self.snapshot) };
         let ana = (!self.geometry.is_narrow).then(|| self.ana());
-        let content = html! { <>{ self.steps() }{ self.track() }{ self.power_cut() }{ self.storage() }{ for ana }{ self.total() }</> };
+        let content = html! {
+            <>
+                { self.steps() }
+                { self.track() }
+                { self.power_cut() }
+                { self.storage() }
+                { for ana }
+                { self.total() }
+            </>
+        };
         shapes::picture(picture_size(self.geometry.is_narrow), description, self.has_controls(), content)
     }
 
@@ -43,8 +52,8 @@ impl Picture<'_> {
     }
 
     /// Returns the moment to draw. An open question stops before the recovery that would answer it.
-    pub(super) fn moment(&self) -> Moment {
-        if self.is_asking { Moment::PowerCut } else { self.snapshot.moment }
+    pub(super) fn moment(&self) -> CrashPhase {
+        if self.is_asking { CrashPhase::PowerCut } else { self.snapshot.moment }
     }
 
     /// Makes `content` a slider along the steps, if the picture has controls.
@@ -60,51 +69,43 @@ impl Picture<'_> {
 
     /// Renders the steps. Their elements keep one order, so that a moved step keeps the focus.
     fn steps(&self) -> Html {
+        by_key(STEPS.iter().enumerate().filter_map(|(index, &(key, step))| self.step_card(index, key, step)))
+    }
+
+    /// Renders one of [`STEPS`] at its place in the program, if the program has it.
+    fn step_card(&self, index: usize, key: &'static str, step: Step) -> Option<Html> {
+        let Geometry { step_pitch, is_narrow, .. } = self.geometry;
         let steps = &self.snapshot.plan.steps;
-        let Geometry { step_pitch, is_narrow, .. } = &self.geometry;
-        let card = |(index, &(key, step)): (usize, &(&'static str, Step))| {
-            let position = steps.iter().position(|other| *other == step)?;
-            let tone = if position <= self.snapshot.at { Tone::Wash } else { Tone::Ghost };
-            let name = strings::step_card(step);
-            let width = step_pitch - if *is_narrow { 4 } else { 10 };
-            let label = if *is_narrow { name.replace(' ', "\n") } else { name.to_owned() };
-            let content = html! {
-                <>
-                    { chip([0, 0], [width, 34], tone, if *is_narrow { SMALL } else { 13 }, &label) }
-                    if self.has_controls() && !is_narrow {
-                        { stroke("grip-dots", format!("M{} -5v11m3-11v11", 5 - width / 2), Tone::Plain) }
-                    }
-                </>
-            };
-            let value = (position, format!("step {} of {}", position + 1, steps.len()));
-            let at = [self.geometry.cut_x(position) - step_pitch / 2, STEPS_Y];
-            Some(gliding(key, at, self.handle(index, name.to_owned(), value, content)))
+        let position = steps.iter().position(|other| *other == step)?;
+
+        let tone = if position <= self.snapshot.at { Tone::Wash } else { Tone::Ghost };
+        let name = strings::step_card(step);
+        let width = step_pitch - if is_narrow { 4 } else { 10 };
+        let label = if is_narrow { name.replace(' ', "\n") } else { name.to_owned() };
+        let content = html! {
+            <>
+                { chip([0, 0], [width, 34], tone, if is_narrow { SMALL } else { 13 }, &label) }
+                if self.has_controls() && !is_narrow {
+                    { stroke("grip-dots", format!("M{} -5v11m3-11v11", 5 - width / 2), Tone::Plain) }
+                }
+            </>
         };
-        by_key(STEPS.iter().enumerate().filter_map(card))
+
+        let value = (position, format!("step {} of {}", position + 1, steps.len()));
+        let at = [self.geometry.cut_x(position) - step_pitch / 2, STEPS_Y];
+        Some(gliding(key, at, self.handle(index, name.to_owned(), value, content)))
     }
 
     /// Renders the line of crash points, each with the worst that a power cut there can do. Pressing it moves the cut.
     fn track(&self) -> Html {
-        let Snapshot { plan, cuts, at, has_cut, .. } = self.snapshot;
+        let Snapshot { cuts, at, has_cut, .. } = self.snapshot;
         let line_to = |step| format!("M{} {TRACK_Y}H{}", LEFT + 2, self.geometry.cut_x(step));
-        let stop = |(step, cut): (usize, &CrashPoint)| {
-            let x = self.geometry.cut_x(step);
-            let verdict = if self.is_asking { "?" } else { strings::verdict(plan, cut) };
-            let is_harmful = *has_cut && !self.is_asking && verdict != strings::SAFE;
-            let (tone, class) = if is_harmful { (Tone::Bad, "red") } else { (Tone::Plain, "soft") };
-            html! {
-                <g key={step}>
-                    { disc([x, TRACK_Y], 5, tone) }
-                    { for has_cut.then(|| text(class, [x, TRACK_Y + 28], SMALL, verdict)) }
-                </g>
-            }
-        };
         let reach = format!("M{LEFT} {}H{}v48H{LEFT}Z", TRACK_Y - 16, self.geometry.cut_x(cuts.len() - 1) + 20);
         html! {
             <g>
                 { stroke("thin dashed", line_to(cuts.len() - 1), Tone::Plain) }
                 { stroke("thick", line_to(*at), Tone::Pen) }
-                { by_key(cuts.iter().enumerate().map(stop)) }
+                { by_key(cuts.iter().enumerate().map(|(step, cut)| self.crash_point(step, cut))) }
                 if *has_cut && !self.geometry.is_narrow {
                     { text("start soft", [LEFT + 2, TRACK_Y + 28], SMALL, strings::IF_CUT) }
                 }
@@ -115,9 +116,23 @@ impl Picture<'_> {
         }
     }
 
+    fn crash_point(&self, step: usize, cut: &CrashPoint) -> Html {
+        let Snapshot { plan, has_cut, .. } = self.snapshot;
+        let x = self.geometry.cut_x(step);
+        let verdict = if self.is_asking { "?" } else { strings::verdict(plan, cut) };
+        let is_harmful = *has_cut && !self.is_asking && verdict != strings::SAFE;
+        let (tone, class) = if is_harmful { (Tone::Bad, "red") } else { (Tone::Plain, "soft") };
+        html! {
+            <g key={step}>
+                { disc([x, TRACK_Y], 5, tone) }
+                { for has_cut.then(|| text(class, [x, TRACK_Y + 28], SMALL, verdict)) }
+            </g>
+        }
+    }
+
     fn power_cut(&self) -> Html {
         let Snapshot { plan, cuts, at, has_cut, .. } = self.snapshot;
-        let (tone, bolt) = if self.moment() == Moment::Before { (Tone::Ink, "") } else { (Tone::Red, "on-red") };
+        let (tone, bolt) = if self.moment() == CrashPhase::Before { (Tone::Ink, "") } else { (Tone::Red, "on-red") };
         let content = html! {
             <>
                 { stroke("", format!("M0 {}V-13", 7 - TRACK_Y), tone) }
@@ -133,11 +148,13 @@ impl Picture<'_> {
     }
 
     fn ana(&self) -> Html {
-        let is_recovered = self.moment() == Moment::Recovered;
-        let expression = match () {
-            () if is_recovered && is_violation(self.snapshot.result()) => Expression::Bad,
-            () if self.snapshot.disk.is_told && !self.is_asking => Expression::Good,
-            () => Expression::Calm,
+        let is_recovered = self.moment() == CrashPhase::Recovered;
+        let expression = if is_recovered && is_violation(self.snapshot.result()) {
+            Expression::Bad
+        } else if self.snapshot.disk.is_told && !self.is_asking {
+            Expression::Good
+        } else {
+            Expression::Calm
         };
         let words = strings::ana_says(self.snapshot, is_recovered).map(AttrValue::from);
         html! {
@@ -152,17 +169,23 @@ impl Picture<'_> {
     /// Renders the sum of the balances on the disk.
     fn total(&self) -> Html {
         let pages = self.snapshot.pages();
-        let (tone, sum) = match self.moment() {
-            _ if self.is_asking => (Tone::Ghost, "?".to_owned()),
-            _ if payment::total(&pages) == Some(TOTAL) => (Tone::Ink, payment::format_sum(&pages)),
-            Moment::Recovered => (Tone::Bad, payment::format_sum(&pages)),
-            Moment::Before | Moment::PowerCut => (Tone::Glow, payment::format_sum(&pages)),
+        let total = if self.is_asking { None } else { payment::total(&pages) };
+        let tone = if self.is_asking {
+            Tone::Ghost
+        } else if total == Some(TOTAL) {
+            Tone::Ink
+        } else if self.moment() == CrashPhase::Recovered {
+            Tone::Bad
+        } else {
+            Tone::Glow
         };
+
         if self.geometry.is_narrow {
-            let total = payment::total(&pages).filter(|_| !self.is_asking);
             let total = total.map_or("?".to_owned(), |total| total.to_string());
             return chip([316, 283], [62, 18], tone, SMALL, &format!("total {total}"));
         }
+
+        let sum = if self.is_asking { "?".to_owned() } else { payment::format_sum(&pages) };
         let [x, y] = [608, 290];
         let font_size = [17, 17, 14, SMALL][pages.len() - 1];
         html! {

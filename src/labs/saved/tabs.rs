@@ -88,7 +88,13 @@ fn step_list(session: &Session<SavedConfig>) -> Html {
     let on_move = Callback::from(move |by: [usize; 2]| {
         session.change(false, move |config| config.reorder(config.order.moved(by)));
     });
-    html! { <Lockable setting="order"><div role="group" aria-label={strings::ORDER_LABEL} data-setting="order">{ sortable_list(&names, &on_move) }</div></Lockable> }
+    html! {
+        <Lockable setting="order">
+            <div role="group" aria-label={strings::ORDER_LABEL} data-setting="order">
+                { sortable_list(&names, &on_move) }
+            </div>
+        </Lockable>
+    }
 }
 
 /// Renders a button for each power cut, and the disk states of the one in the picture.
@@ -96,37 +102,47 @@ fn disks_tab(props: &SavedTabProps, plan: &Plan) -> Html {
     if props.cuts.is_empty() {
         return panel("listed", strings::DISKS, vec![paragraph(strings::NO_POWER_CUT)]);
     }
+
     let selected = Snapshot::new(&props.session.config).at;
-    let button = |(at, cut): (usize, &CrashPoint)| {
-        let session = props.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.change(false, move |config| config.move_cut(at)));
-        html! {
-            <li key={at}>
-                <button type="button" {onclick} aria-pressed={(at == selected).to_string()}>{ strings::line(plan, cut) }</button>
-            </li>
-        }
+    let cuts = props.cuts.iter().enumerate();
+    let buttons = cuts.map(|(at, cut)| cut_button(&props.session, at, strings::line(plan, cut), at == selected));
+    let buttons = html! {
+        <Lockable setting="row">
+            <ul class="presets" aria-label={strings::CUT_AFTER_LABEL}>{ for buttons }</ul>
+        </Lockable>
     };
-    let mut disks = props.cuts[selected].disks.clone();
+
+    let cut = &props.cuts[selected];
+    let n_more = cut.disks.len().saturating_sub(N_LISTED_MAX);
+    let children = vec![
+        hint(strings::DISKS_HINT),
+        buttons,
+        worst_disks_table(plan, cut),
+        if n_more > 0 { paragraph(strings::and_more(n_more)) } else { placeholder() },
+        paragraph(strings::total(plan, &props.cuts)),
+    ];
+    panel("listed", strings::DISKS, children)
+}
+
+fn cut_button(session: &Session<SavedConfig>, at: usize, label: String, is_selected: bool) -> Html {
+    let session = session.clone();
+    let onclick = Callback::from(move |_: MouseEvent| session.change(false, move |config| config.move_cut(at)));
+    html! {
+        <li key={at}>
+            <button type="button" {onclick} aria-pressed={is_selected.to_string()}>{ label }</button>
+        </li>
+    }
+}
+
+fn worst_disks_table(plan: &Plan, cut: &CrashPoint) -> Html {
+    let mut disks = cut.disks.clone();
     disks.sort_by_key(|disk| std::cmp::Reverse(disk.recovery_result(plan)));
-    let n_more = disks.len().saturating_sub(N_LISTED_MAX);
-    let line = |disk| {
+
+    let rows = disks.into_iter().take(N_LISTED_MAX).map(|disk| {
         let [pages, log, after, result] = strings::disk(plan, disk);
         row(pages, vec![log, after, result])
-    };
-    let rows = disks.into_iter().take(N_LISTED_MAX).map(line).collect();
-    panel(
-        "listed",
-        strings::DISKS,
-        vec![
-            hint(strings::DISKS_HINT),
-            html! {
-                <Lockable setting="row"><ul class="presets" aria-label={strings::CUT_AFTER_LABEL}>{ for props.cuts.iter().enumerate().map(button) }</ul></Lockable>
-            },
-            table(strings::DISKS, &head(&strings::DISKS_HEAD), rows),
-            if n_more > 0 { paragraph(strings::and_more(n_more)) } else { placeholder() },
-            paragraph(strings::total(plan, &props.cuts)),
-        ],
-    )
+    });
+    table(strings::DISKS, &head(&strings::DISKS_HEAD), rows.collect())
 }
 
 /// Renders throughput, data loss and checkpoint cost. The simulation takes several milliseconds, so it only runs while

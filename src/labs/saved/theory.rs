@@ -47,41 +47,51 @@ pub fn main_idea(is_narrow: bool) -> Html {
 fn figure(is_narrow: bool) -> Html {
     let plan = SavedConfig::default().plan();
     let cuts = power_cut::cuts(&plan);
-    let (pitch, font_size) = if is_narrow { (52, SMALL) } else { (92, 14) };
-    let row_top = |row: i32| 90 + 56 * row;
-    let column = |(nth, cut): (i32, &CrashPoint)| {
-        let x = pitch * nth + pitch / 2;
-        let cell = |(row, answer): (i32, &str)| {
-            let tone = match answer {
-                "yes" => Tone::Pen,
-                "no" => Tone::Ghost,
-                _ => Tone::Lit,
-            };
-            chip([x, row_top(row) + 20], [pitch - 4, 26], tone, font_size, answer)
-        };
-        html! {
-            <g>
-                { chip([x, 44], [pitch - 4, 38], Tone::Wash, font_size, &strings::step_card(cut.after).replace(' ', "\n")) }
-                { for (0..).zip(answers(&plan, cut)).map(cell) }
-            </g>
-        }
-    };
+    let pitch = if is_narrow { 52 } else { 92 };
+    let font_size = if is_narrow { SMALL } else { 14 };
+
     let content = html! {
         <>
             { text("start", [2, 16], font_size, "The power fails after …") }
             { for (0..).zip(ROWS).map(|(row, question)| text("start", [2, row_top(row)], font_size, question)) }
-            { for (0..).zip(&cuts).map(column) }
+            { for (0..).zip(&cuts).map(|(nth, cut)| column(&plan, cut, nth, pitch, font_size)) }
         </>
     };
-    let describe = |cut: &CrashPoint| {
-        let [log, pages, recovered] = answers(&plan, cut);
-        format!(
-            "After “{}”: in the log, {log}; in the pages, {pages}; after recovery, {recovered}.",
-            strings::step(cut.after)
-        )
-    };
-    let description = format!("Where the change is. {}", cuts.iter().map(describe).collect::<Vec<_>>().join(" "));
+
+    let sentences: Vec<String> = cuts.iter().map(|cut| describe(&plan, cut)).collect();
+    let description = format!("Where the change is. {}", sentences.join(" "));
     shapes::picture([pitch * cuts.len() as i32, 240], description, false, content)
+}
+
+fn row_top(row: i32) -> i32 {
+    90 + 56 * row
+}
+
+/// Draws a step, with the answers for a power cut after it.
+fn column(plan: &Plan, cut: &CrashPoint, nth: i32, pitch: i32, font_size: i32) -> Html {
+    let x = pitch * nth + pitch / 2;
+    let name = strings::step_card(cut.after).replace(' ', "\n");
+    let cells = (0..).zip(answers(plan, cut)).map(|(row, answer)| {
+        let tone = match answer {
+            "yes" => Tone::Pen,
+            "no" => Tone::Ghost,
+            _ => Tone::Lit,
+        };
+        chip([x, row_top(row) + 20], [pitch - 4, 26], tone, font_size, answer)
+    });
+
+    html! {
+        <g>
+            { chip([x, 44], [pitch - 4, 38], Tone::Wash, font_size, &name) }
+            { for cells }
+        </g>
+    }
+}
+
+fn describe(plan: &Plan, cut: &CrashPoint) -> String {
+    let step = strings::step(cut.after);
+    let [log, pages, recovered] = answers(plan, cut);
+    format!("After “{step}”: in the log, {log}; in the pages, {pages}; after recovery, {recovered}.")
 }
 
 #[cfg(test)]

@@ -34,19 +34,10 @@ pub fn SavedLab() -> Html {
     let config = &session.config;
     let snapshot = use_memo(config.clone(), Snapshot::new);
     let cuts = Rc::new(cuts(&snapshot.plan, config.has_cut));
+
     let picture = use_stage(&session, &snapshot, layout.viewport.is_narrow);
     let caption = if layout.is_asking() { question(&snapshot) } else { caption(config, &snapshot) };
     let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), layout: layout.clone() };
-    // The menu of programs would solve a goal.
-    let checksum =
-        html! { <fieldset disabled={!snapshot.has_log()}>{ basic_fields(&session, "", &["checksum"]) }</fieldset> };
-    let mut controls = Controls::default().with("moment", moment_switch(&session)).with("checksum", checksum);
-    if layout.mode.goal().is_none() {
-        controls = controls.with_first(
-            "order",
-            html! { <div role="group" aria-label={strings::ORDER_LABEL}>{ program_menu(&session) }</div> },
-        );
-    }
     let page = PageSlots {
         class: "saved simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
@@ -54,11 +45,24 @@ pub fn SavedLab() -> Html {
         picture,
         caption: caption_of(with_emphasis(&caption)),
         clock: (!layout.mode.is_scripted()).then(|| outcome_button(&session, &snapshot)),
-        controls,
+        controls: controls(&session, &snapshot, layout.mode.goal().is_some()),
         tabs: rest.render(&props),
         ..PageSlots::default()
     };
     layout.view(&session, page)
+}
+
+fn controls(session: &Session<SavedConfig>, snapshot: &Snapshot, has_goal: bool) -> Controls {
+    let checksum =
+        html! { <fieldset disabled={!snapshot.has_log()}>{ basic_fields(session, "", &["checksum"]) }</fieldset> };
+    let controls = Controls::default().with("moment", moment_switch(session)).with("checksum", checksum);
+
+    // The menu of programs would solve a goal.
+    if has_goal {
+        return controls;
+    }
+    let menu = html! { <div role="group" aria-label={strings::ORDER_LABEL}>{ program_menu(session) }</div> };
+    controls.with_first("order", menu)
 }
 
 /// Renders the menu of standard orders. Each opens at its most instructive power cut.

@@ -2,7 +2,7 @@
 
 use faultline_model::storage::power_cut::{self, Block, CrashPoint, Disk, Page, Plan, RecoveryResult, Step};
 
-use super::settings::{Moment, SavedConfig};
+use super::settings::{CrashPhase, SavedConfig};
 
 /// How far a block's latest write has got.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub struct Snapshot {
     /// Index of the last step that has run.
     pub at: usize,
     pub disk: Disk,
-    pub moment: Moment,
+    pub moment: CrashPhase,
     /// Whether the power can fail.
     pub has_cut: bool,
 }
@@ -72,19 +72,18 @@ impl Snapshot {
     pub fn pages(&self) -> Vec<Page> {
         let stored = |page| if self.disk.has_page(page) { Page::New } else { Page::Old };
         match self.moment {
-            Moment::Recovered => self.disk.recovered(&self.plan).collect(),
-            Moment::Before | Moment::PowerCut => (0..self.plan.n_pages).map(stored).collect(),
+            CrashPhase::Recovered => self.disk.recovered(&self.plan).collect(),
+            CrashPhase::Before | CrashPhase::PowerCut => (0..self.plan.n_pages).map(stored).collect(),
         }
     }
 
     /// Returns how far a block's write has got, or `None` if the program has not written it.
     pub fn flush(&self, block: Block) -> Option<Flush> {
         let cached = block.cached_after(self.done())?;
-        Some(match self.cuts[self.at].is_uncertain(block) {
-            false => Flush::Synced,
-            true if self.disk.has(block) == cached => Flush::Arrived,
-            true => Flush::Pending,
-        })
+        if !self.cuts[self.at].is_uncertain(block) {
+            return Some(Flush::Synced);
+        }
+        Some(if self.disk.has(block) == cached { Flush::Arrived } else { Flush::Pending })
     }
 
     /// Returns the blocks that may or may not be on the disk.

@@ -9,6 +9,9 @@ use super::strings;
 use super::view_model::{n_changed_rows, shown_entries};
 use crate::ui::format::pluralise_large;
 
+/// The number of changed rows from which a statement counts as a bulk change.
+const BULK_ROWS_MIN: u64 = 10;
+
 /// Explains the run. Text between asterisks is bold.
 pub fn caption(config: &LogConfig, run: &Replication) -> String {
     let remarks = run.outcome.remarks.first().map(|remark| format!(" Note: {remark}.")).unwrap_or_default();
@@ -18,37 +21,42 @@ pub fn caption(config: &LogConfig, run: &Replication) -> String {
 fn explanation(config: &LogConfig, run: &Replication) -> String {
     let shown = &run.entries[shown_entries(run)];
     let Some(last) = shown.last() else { return strings::EMPTY.to_owned() };
+    if run.outcome.is_unreadable {
+        return "A *write-ahead log* describes A’s disk layout, so a follower with a newer storage format cannot use it."
+            .to_owned();
+    }
+
     let n_differing = n_differing_rows(&run.outcome, 1);
     let n_changed = n_changed_rows(run, &last.leader);
-    let is_bulk = n_changed >= 10 && divergences(last).is_empty();
+    let is_bulk = n_changed >= BULK_ROWS_MIN && divergences(last).is_empty();
     let cause = shown.iter().rev().find_map(|entry| divergences(entry).first().copied());
+
     match cause {
-        _ if run.outcome.is_unreadable => {
-            "A *write-ahead log* describes A’s disk layout, so a follower with a newer storage format cannot use it."
-                .to_owned()
-        }
         Some(_) if n_differing == 0 => {
             "An entry has a different effect on B, but the tables happen to end up equal.".to_owned()
         }
-        Some(_) if is_bulk => {
-            format!(
-                "One short entry {} {}. Because of earlier divergence, {}.",
-                if matches!(last.statement, Statement::Delete(_)) { "deletes" } else { "updates" },
-                pluralise_large(n_changed, "row"),
-                strings::verdict(n_differing)
-            )
-        }
+        Some(_) if is_bulk => bulk_after_divergence(last, n_changed, n_differing),
         Some(cause) => divergence(config, cause),
         None if !run.outcome.differences.is_empty() => {
             "B happens to match A, but C diverges: see “This run”.".to_owned()
         }
-        None if is_bulk && config.format == LogFormat::Row => {
-            let statements = run::replication(&LogConfig { format: LogFormat::Statement, ..config.clone() });
-            let [size, alternative] = [run, &statements].map(|run| strings::bytes(run.n_bytes()));
-            format!("Every changed row is an entry: {size} of log, where statements need {alternative}.")
-        }
+        None if is_bulk && config.format == LogFormat::Row => row_log_size(config, run),
         None => agreement(config.format, &run.entries).to_owned(),
     }
+}
+
+fn bulk_after_divergence(entry: &Entry, n_changed: u64, n_differing: u64) -> String {
+    let verb = if matches!(entry.statement, Statement::Delete(_)) { "deletes" } else { "updates" };
+    let rows = pluralise_large(n_changed, "row");
+    format!("One short entry {verb} {rows}. Because of earlier divergence, {}.", strings::verdict(n_differing))
+}
+
+/// Compares the size of a row-based log with that of the same statements.
+fn row_log_size(config: &LogConfig, run: &Replication) -> String {
+    let statements = run::replication(&LogConfig { format: LogFormat::Statement, ..config.clone() });
+    let size = strings::bytes(run.n_bytes());
+    let alternative = strings::bytes(statements.n_bytes());
+    format!("Every changed row is an entry: {size} of log, where statements need {alternative}.")
 }
 
 fn divergence(config: &LogConfig, cause: Divergence) -> String {

@@ -1,5 +1,6 @@
 //! The main idea of the replication log lab, with a figure of one statement in the three log formats.
 
+use faultline_model::replication_log::Replication;
 use yew::prelude::*;
 
 use super::scripts::N_BULK_ROWS;
@@ -38,7 +39,9 @@ pub fn main_idea(is_narrow: bool) -> Html {
 
 fn figure(is_narrow: bool) -> Html {
     let title = format!("One UPDATE with NOW() changes {} rows", format_thousands(N_BULK_ROWS.into()));
-    let (width, pitch) = if is_narrow { (330, 128) } else { (600, 76) };
+    let width = if is_narrow { 330 } else { 600 };
+    let pitch = if is_narrow { 128 } else { 76 };
+
     let (descriptions, lanes): (Vec<String>, Vec<Html>) =
         (0..).zip(FORMATS).map(|(nth, (format, name))| lane(format, name, 30 + nth * pitch, is_narrow)).unzip();
     let content = html! { <g class="log-picture">{ text("start", [2, 16], 15, title.clone()) }{ for lanes }</g> };
@@ -47,23 +50,21 @@ fn figure(is_narrow: bool) -> Html {
 
 /// Returns the description and the drawing of one format: its entry, and the result on either kind of follower.
 fn lane(format: LogFormat, name: &'static str, top: i32, is_narrow: bool) -> (String, Html) {
-    let runs = [false, true].map(|is_upgraded| {
-        let statements = parse_builtin("update at=NOW()");
-        let n_older_rows = N_BULK_ROWS;
-        run::replication(&LogConfig { format, is_upgraded, statements, n_older_rows, lag_s: 3, ..LogConfig::default() })
-    });
-    let results = runs.each_ref().map(|run| match run::n_differing_rows(&run.outcome, 1) {
-        _ if run.outcome.is_unreadable => ("B cannot read the log".to_owned(), Tone::Bad),
-        0 => (strings::verdict(0), Tone::Good),
-        n_rows => (strings::verdict(n_rows), Tone::Bad),
-    });
+    let runs = [false, true].map(|is_upgraded| bulk_update(format, is_upgraded));
+    let results = runs.each_ref().map(result_on_b);
     let line = Line::new(format, &runs[0], &runs[0].entries[0]);
+
     let [left, y] = if is_narrow { [4, top + 102] } else { [274, top + 42] };
     let entry_end = ENTRY_SIZE[0] + 10;
-    let result = |(nth, (verdict, tone)): (usize, &(String, Tone))| {
+    let chips = results.iter().enumerate().map(|(nth, (verdict, tone))| {
         let x = left + RESULT_WIDTH / 2 + nth as i32 * (RESULT_WIDTH + 10);
-        html! { <>{ text("soft", [x, y - 19], 13, VERSIONS[nth]) }{ chip([x, y], [RESULT_WIDTH, 26], *tone, 14, verdict) }</> }
-    };
+        html! {
+            <>
+                { text("soft", [x, y - 19], 13, VERSIONS[nth]) }
+                { chip([x, y], [RESULT_WIDTH, 26], *tone, 14, verdict) }
+            </>
+        }
+    });
     let drawing = html! {
         <>
             { text("start", [2, top + 16], 14, name) }
@@ -71,9 +72,26 @@ fn lane(format: LogFormat, name: &'static str, top: i32, is_narrow: bool) -> (St
             if !is_narrow {
                 { arrow("", straight([entry_end, y], [left - 5, y]), Tone::Pen) }
             }
-            { for results.iter().enumerate().map(result) }
+            { for chips }
         </>
     };
+
     let [(same, _), (newer, _)] = &results;
     (format!("{name}: {}. {}: {same}. {}: {newer}.", line.size, VERSIONS[0], VERSIONS[1]), drawing)
+}
+
+/// Replicates the figure's statement.
+fn bulk_update(format: LogFormat, is_upgraded: bool) -> Replication {
+    let statements = parse_builtin("update at=NOW()");
+    let n_older_rows = N_BULK_ROWS;
+    run::replication(&LogConfig { format, is_upgraded, statements, n_older_rows, lag_s: 3, ..LogConfig::default() })
+}
+
+fn result_on_b(run: &Replication) -> (String, Tone) {
+    if run.outcome.is_unreadable {
+        return ("B cannot read the log".to_owned(), Tone::Bad);
+    }
+
+    let n_differing = run::n_differing_rows(&run.outcome, 1);
+    (strings::verdict(n_differing), if n_differing == 0 { Tone::Good } else { Tone::Bad })
 }

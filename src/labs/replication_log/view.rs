@@ -11,7 +11,7 @@ use super::tabs::{self, LogTabProps};
 use super::view_model::{Concealed, LogPicture};
 use super::{run, strings};
 use crate::lab_kit::frame::{PageSlots, caption_of};
-use crate::lab_kit::layout::use_layout;
+use crate::lab_kit::layout::{LabLayout, use_layout};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::platform::browser;
@@ -31,23 +31,20 @@ pub fn ReplicationLogLab() -> Html {
     let rest = use_rest(&REST, &layout);
     let config = &session.config;
     let is_asking = layout.is_asking();
+
     let is_user_edit = session.is_user_edit;
     use_effect_with(config.statements.clone(), move |_| {
         if is_user_edit {
             browser::focus_if_lost(NEXT_FOCUS);
         }
     });
-    let concealed = match is_asking {
-        false => Concealed::Nothing,
-        // The story has already shown the earlier entries.
-        true if layout.mode.is_story() => Concealed::LastEntry,
-        true => Concealed::AllEntries,
-    };
+
     let run = run::replication(config);
-    let picture = LogPicture::new(config, &run, concealed);
+    let picture = LogPicture::new(config, &run, concealed(&layout));
     // Animate the latest entry when it changes, but not on the first render.
     let first_lines = use_state(|| picture.lines.clone());
     let changed = (*first_lines != picture.lines).then_some("changed");
+
     let offers = (!is_asking && !session.access.locks("script")).then(|| offers(&session));
     let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, &run) };
     let svg = render(&picture, layout.viewport.is_narrow, offers.as_ref());
@@ -62,6 +59,17 @@ pub fn ReplicationLogLab() -> Html {
         ..PageSlots::default()
     };
     layout.view(&session, page)
+}
+
+fn concealed(layout: &LabLayout) -> Concealed {
+    if !layout.is_asking() {
+        Concealed::Nothing
+    } else if layout.mode.is_story() {
+        // The story has already shown the earlier entries.
+        Concealed::LastEntry
+    } else {
+        Concealed::AllEntries
+    }
 }
 
 fn offers(session: &Session<LogConfig>) -> Offers {

@@ -27,6 +27,17 @@ pub enum Concealed {
     AllEntries,
 }
 
+impl Concealed {
+    /// Returns whether B's side of an entry is hidden, in a picture that shows the entries before `end`.
+    fn hides_effect(self, index: usize, end: usize) -> bool {
+        match self {
+            Concealed::Nothing => false,
+            Concealed::LastEntry => index + 1 == end,
+            Concealed::AllEntries => true,
+        }
+    }
+}
+
 /// The colour of a value or a remark.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mark {
@@ -122,27 +133,22 @@ impl LogPicture {
         let last = run.entries[shown.clone()].last();
         let is_asking = concealed != Concealed::Nothing;
         let hides_entries = concealed == Concealed::AllEntries && !config.format.has_statements();
-        let is_hidden = |index: usize| concealed == Concealed::AllEntries || is_asking && index + 1 == shown.end;
-        let line = |index: usize| {
-            let mut line = Line::new(config.format, run, &run.entries[index]);
-            let later = || index + 1..shown.end;
-            let [leader, follower] = compared_changes(&run.entries[index]);
-            line.effects[0].strike_out(leader, later().map(|later| &run.entries[later].leader));
-            let revealed = later().filter(|later| !is_hidden(*later));
-            line.effects[1].strike_out(follower, revealed.filter_map(|later| run.entries[later].follower.as_ref()));
-            if is_hidden(index) { line.concealed(hides_entries) } else { line }
-        };
+        let lines = shown.clone().map(|index| {
+            let line = Line::in_picture(config.format, run, index..shown.end, concealed);
+            if concealed.hides_effect(index, shown.end) { line.concealed(hides_entries) } else { line }
+        });
         let title = match run.entries.len() {
             n if n > N_SLOTS => format!("Log: {} to {} of {n}", shown.start + 1, shown.end),
             _ => strings::TAPE.to_owned(),
         };
+
         LogPicture {
             request: last.map(|entry| split_sql(&entry.sql)),
             servers: [Server::leader(config, last), Server::follower(config, &run.entries[..shown.end], is_asking)],
             heading: [title, strings::log_contents(config.format).to_owned()],
             size: if hides_entries { UNKNOWN.to_owned() } else { strings::bytes(run.n_bytes()) },
             is_large: !hides_entries && run.n_bytes() > LARGE_BYTES,
-            lines: shown.clone().map(line).collect(),
+            lines: lines.collect(),
             verdict: if is_asking { UNKNOWN.to_owned() } else { verdict(run) },
             is_consistent: (!is_asking).then(|| !run.outcome.is_unreadable && n_differing_rows(&run.outcome, 1) == 0),
         }
@@ -185,30 +191,41 @@ impl Server {
     }
 
     fn follower(config: &LogConfig, entries: &[Entry], is_asking: bool) -> Server {
-        let last_logged = entries.iter().rfind(|entry| !is_asking && !entry.records.is_empty());
         let last = entries.last();
+        let revealed = if is_asking { &[] } else { entries };
+        let last_logged = revealed.iter().rfind(|entry| !entry.records.is_empty());
         let applied = last_logged.and_then(|entry| entry.follower.as_ref());
-        let prefix = match config.format.has_statements() {
-            // A skewed clock may be behind A's, although B applies the entry later.
-            _ if config.lag_s == 0 => "its clock:",
-            true => "reran it at",
-            false => "copied it at",
-        };
-        let status = match (last.filter(|_| !is_asking), applied) {
-            (Some(last), Some(_)) if last.records.is_empty() => ("nothing new to apply".to_owned(), Mark::Plain),
-            (_, Some(applied)) => (format!("{prefix} {}", time_of_day(applied.at)), Mark::Plain),
-            (Some(Entry { follower: None, .. }), None) => {
-                (format!("cannot read format {STORAGE_VERSION}"), Mark::Wrong)
-            }
-            (_, None) => ("waiting".to_owned(), Mark::Plain),
-        };
+
         Server {
             role: role("follower", config.is_upgraded.then_some(config.setting().follower_version)),
-            status,
+            status: follower_status(config, revealed.last(), applied),
             clock: applied.or(last.map(|entry| &entry.leader)).map_or(0, |applied| applied.at),
             has_read_clock: last_logged.and_then(|it| it.logged_sql.as_ref()).is_some_and(|sql| sql.contains("NOW()")),
         }
     }
+}
+
+/// Says what B did with the `last` entry shown, given the last one that it has `applied`.
+fn follower_status(config: &LogConfig, last: Option<&Entry>, applied: Option<&Applied>) -> (String, Mark) {
+    let Some(applied) = applied else {
+        return match last {
+            Some(Entry { follower: None, .. }) => (format!("cannot read format {STORAGE_VERSION}"), Mark::Wrong),
+            _ => ("waiting".to_owned(), Mark::Plain),
+        };
+    };
+    if last.is_some_and(|last| last.records.is_empty()) {
+        return ("nothing new to apply".to_owned(), Mark::Plain);
+    }
+
+    let prefix = if config.lag_s == 0 {
+        // A skewed clock may be behind A's, although B applies the entry later.
+        "its clock:"
+    } else if config.format.has_statements() {
+        "reran it at"
+    } else {
+        "copied it at"
+    };
+    (format!("{prefix} {}", time_of_day(applied.at)), Mark::Plain)
 }
 
 fn role(name: &str, version: Option<u8>) -> String {
@@ -218,12 +235,16 @@ fn role(name: &str, version: Option<u8>) -> String {
 impl Line {
     pub fn new(format: LogFormat, run: &Replication, entry: &Entry) -> Line {
         let n_records = if format.has_statements() { 1 } else { n_changed_rows(run, &entry.leader) };
-        let transfer = match () {
-            () if entry.follower.is_none() => ("rejected", Mark::Wrong),
-            () if !divergences(entry).is_empty() => ("rerun", Mark::Wrong),
-            () if format.has_statements() => ("rerun", Mark::Plain),
-            () => ("copy", Mark::Plain),
+        let transfer = if entry.follower.is_none() {
+            ("rejected", Mark::Wrong)
+        } else if !divergences(entry).is_empty() {
+            ("rerun", Mark::Wrong)
+        } else if format.has_statements() {
+            ("rerun", Mark::Plain)
+        } else {
+            ("copy", Mark::Plain)
         };
+
         Line {
             transaction: entry.transaction,
             entry: entry_text(format, entry, n_records),
@@ -232,6 +253,19 @@ impl Line {
             transfer,
             effects: [leader_effect(run, entry), follower_effect(run, entry)],
         }
+    }
+
+    /// Returns the line of the first of `entries`, with a row struck out if the others visibly change it.
+    fn in_picture(format: LogFormat, run: &Replication, entries: Range<usize>, concealed: Concealed) -> Line {
+        let entry = &run.entries[entries.start];
+        let mut line = Line::new(format, run, entry);
+        let [leader, follower] = compared_changes(entry);
+
+        let later = entries.start + 1..entries.end;
+        line.effects[0].strike_out(leader, later.clone().map(|later| &run.entries[later].leader));
+        let revealed = later.filter(|later| !concealed.hides_effect(*later, entries.end));
+        line.effects[1].strike_out(follower, revealed.filter_map(|later| run.entries[later].follower.as_ref()));
+        line
     }
 
     fn concealed(mut self, hides_entry: bool) -> Line {
@@ -295,13 +329,14 @@ fn leader_effect(run: &Replication, entry: &Entry) -> Effect {
 }
 
 fn follower_effect(run: &Replication, entry: &Entry) -> Effect {
-    let applied = match &entry.follower {
-        _ if entry.records.is_empty() => return Effect::Message("nothing to apply".to_owned(), Mark::Plain),
-        None => return Effect::Message("not applied".to_owned(), Mark::Wrong),
-        Some(applied) => applied,
-    };
+    if entry.records.is_empty() {
+        return Effect::Message("nothing to apply".to_owned(), Mark::Plain);
+    }
+    let Some(applied) = &entry.follower else { return Effect::Message("not applied".to_owned(), Mark::Wrong) };
+
     let [other, own] = compared_changes(entry);
     let Some(own) = own else { return unmatched(applied, other, other.map_or(Mark::Plain, |_| Mark::Wrong)) };
+
     let name = |cause| match cause {
         Divergence::Id(_) => "id",
         Divergence::Call(set, _) => strings::call(set.to),
@@ -314,7 +349,8 @@ fn follower_effect(run: &Replication, entry: &Entry) -> Effect {
 
 /// Returns the effect on a replica whose condition has missed the row of the other's `change`.
 fn unmatched(applied: &Applied, change: Option<Change>, mark: Mark) -> Effect {
-    let text = match change.filter(|_| !applied.changes.is_empty()) {
+    let missed = if applied.changes.is_empty() { None } else { change };
+    let text = match missed {
         None => format!("no match at {}", time_of_day(applied.at)),
         Some(Change { id: OLDER_ID, .. }) => "the older rows do not match".to_owned(),
         Some(change) => format!("row {} does not match", change.id),
@@ -324,25 +360,40 @@ fn unmatched(applied: &Applied, change: Option<Change>, mark: Mark) -> Effect {
 
 /// `leaders` is the leader's change to compare with, if the row is B's.
 fn row_effect(entry: &Entry, change: Change, leaders: Option<Option<Change>>, note: Option<Note>) -> Effect {
-    let row_of = |change: Change| change.after.or(change.before);
     let row = row_of(change).expect("a change has a row before or after it");
-    let cell = |column: Column| {
-        // If the leader has left the row alone, then what B has changed is wrong.
-        let unchanged = change.before.filter(|_| change.after.is_some());
-        let is_wrong = |leaders: Option<Change>| {
-            leaders.map_or(unchanged, row_of).map(|expected| expected.cell(column)) != Some(row.cell(column))
-        };
-        let mark = match () {
-            () if leaders.is_some_and(is_wrong) => Mark::Wrong,
-            () if calls(entry).any(|set| set.column == column) => Mark::Computed,
-            () => Mark::Plain,
+    let cells = Column::ALL.map(|column| {
+        let is_wrong = leaders.is_some_and(|leaders| {
+            expected_row(change, leaders).is_none_or(|expected| expected.cell(column) != row.cell(column))
+        });
+        let mark = if is_wrong {
+            Mark::Wrong
+        } else if calls(entry).any(|set| set.column == column) {
+            Mark::Computed
+        } else {
+            Mark::Plain
         };
         (cell_text(&row, column), mark)
-    };
+    });
+
     let state = if change.after.is_some() { RowState::Current } else { RowState::Deleted };
     let verb = if change.after.is_some() { "updated" } else { "deleted" };
     let verb_note = change.before.map(|_| Note { text: verb.to_owned(), mark: Mark::Plain, is_essential: false });
-    Effect::Row { cells: Column::ALL.map(cell), state, note: note.or(verb_note) }
+    Effect::Row { cells, state, note: note.or(verb_note) }
+}
+
+/// Returns the row that a change leaves, or the one that it deletes.
+fn row_of(change: Change) -> Option<Row> {
+    change.after.or(change.before)
+}
+
+/// Returns the row that B's `change` should have left, or `None` if no row would be right.
+fn expected_row(change: Change, leaders: Option<Change>) -> Option<Row> {
+    match leaders {
+        Some(leaders) => row_of(leaders),
+        // If the leader has left the row alone, then what B has changed is wrong.
+        None if change.after.is_some() => change.before,
+        None => None,
+    }
 }
 
 fn more_rows(run: &Replication, applied: &Applied) -> Option<Note> {

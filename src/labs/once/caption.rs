@@ -11,22 +11,31 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
         1 => cause_of_one_charge(run),
         _ => cause_of_duplicate(plan, run, &runs[0]),
     };
+    format!("Ana is {}: {cause}.{}", charged(run.n_paid), remark(plan, runs, run))
+}
+
+/// Says that the message is dead-lettered, or whether the other crash points are as safe as this one. May be empty.
+fn remark(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
     let is_put_aside = run.events.iter().any(|event| event.what == Kind::PutAside);
     let is_skipped = run.events.iter().any(|event| matches!(event.what, Kind::Known { .. }));
-    let dead_letter = format!(
-        " At its delivery limit of {}, the queue moves it to the [dead-letter queue](term:dead-letter-queue).",
-        plan.tries_max
-    );
-    let elsewhere = match () {
-        () if is_put_aside && (run.n_paid > 1 || run.n_paid == 0 && is_skipped) => dead_letter.as_str(),
-        () if run.n_paid != 1 || runs.len() == 1 => "",
-        () if runs.iter().any(|other| other.n_paid != 1) => " Not every crash point is safe.",
-        () if plan.tied.is_some_and(|steps| steps.contains(&Step::Confirm)) => {
-            " Every crash point is safe, provided that the queue lives in the same database."
-        }
-        () => " Every crash point is safe.",
+    if is_put_aside && (run.n_paid > 1 || run.n_paid == 0 && is_skipped) {
+        return format!(
+            " At its delivery limit of {}, the queue moves it to the [dead-letter queue](term:dead-letter-queue).",
+            plan.tries_max
+        );
+    }
+    if run.n_paid != 1 || runs.len() == 1 {
+        return String::new();
+    }
+
+    let remark = if runs.iter().any(|other| other.n_paid != 1) {
+        " Not every crash point is safe."
+    } else if plan.tied.is_some_and(|steps| steps.contains(&Step::Confirm)) {
+        " Every crash point is safe, provided that the queue lives in the same database."
+    } else {
+        " Every crash point is safe."
     };
-    format!("Ana is {}: {cause}.{elsewhere}", charged(run.n_paid))
+    remark.to_owned()
 }
 
 fn cause_of_one_charge(run: &DeliveryRun) -> &'static str {
@@ -65,12 +74,15 @@ fn cause_of_loss(run: &DeliveryRun) -> &'static str {
 }
 
 fn cause_of_duplicate(plan: &Plan, run: &DeliveryRun, without_crash: &DeliveryRun) -> &'static str {
+    if run.crash.is_none() {
+        return "the charge outlasts the visibility timeout, so the message is redelivered";
+    }
+    if without_crash.n_paid > 1 {
+        return "the charge outlasts the visibility timeout, so the message is redelivered to one consumer after another";
+    }
+
     let has_stored_key = run.events.iter().any(|event| event.server == 0 && event.what == Kind::Did(Step::Note));
     match plan.numbered {
-        _ if run.crash.is_none() => "the charge outlasts the visibility timeout, so the message is redelivered",
-        _ if without_crash.n_paid > 1 => {
-            "the charge outlasts the visibility timeout, so the message is redelivered to one consumer after another"
-        }
         KeyScope::Nothing => "the message is redelivered and has no [idempotency key](term:idempotency-key)",
         KeyScope::Try => "the redelivered message has a new key, so it looks like a new payment",
         KeyScope::Payment if has_stored_key => "the key has expired by the time the message is redelivered",

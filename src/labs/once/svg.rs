@@ -214,35 +214,44 @@ impl Frame {
         let [right, bottom] = self.at(gap_time(consumer, consumer.steps.len()), far);
         let centre = [left.midpoint(right), top.midpoint(bottom)];
         let size = [right - left, bottom - top];
+
+        let delivered = start + DELIVERED;
+        let name_at = self.at(delivered + self.pick(1, 3), self.middle());
         let is_first = consumer.index == 0;
-        let (name, gap) = if is_first { ("deliver", self.pick(10, 14)) } else { ("redeliver", self.pick(17, 30)) };
-        let name_at = self.at(start + DELIVERED + self.pick(1, 3), self.middle());
-        let lookup = consumer.lookup.map(|lookup| {
-            let label = match lookup {
-                Lookup::Missing => "no key",
-                Lookup::Found => "key found",
-                Lookup::FoundError => "error found",
-            };
-            let time = start + DELIVERED + self.pick(-5, 17);
-            self.labelled_arrow(time, [self.database - 3, far + 3], Tone::Grey, label)
-        });
-        let crash = consumer.crash_at.map(|step| {
-            let time = gap_time(consumer, step);
-            // The first consumer's crash is drawn with the crash points.
-            let mark = (!is_first).then(|| crash_mark(self.at(time, far), true));
-            html! { <>{ self.line("thick", [time, near], [time, far], Tone::Red) }{ for mark }</> }
-        });
+        let verb = if is_first { "deliver" } else { "redeliver" };
+        let gap = if is_first { self.pick(10, 14) } else { self.pick(17, 30) };
+
         html! {
             <g>
                 <g class="server">{ server_box_with_overshoot(centre, size, 2) }</g>
                 { lines("", name_at, self.pick(16, 13), &strings::server(consumer.index).to_string()) }
                 <g>{ for vm.transaction.map(|first| self.transaction(consumer, first)) }</g>
-                { self.labelled_arrow(start + DELIVERED, [self.queue + gap, near - 3], Tone::Pen, name) }
-                <g>{ for lookup }</g>
+                { self.labelled_arrow(delivered, [self.queue + gap, near - 3], Tone::Pen, verb) }
+                <g>{ for consumer.lookup.map(|lookup| self.lookup(lookup, delivered)) }</g>
                 <g>{ for consumer.steps.iter().map(|(step, status)| self.step(consumer, *step, *status)) }</g>
-                <g>{ for crash }</g>
+                <g>{ for consumer.crash_at.map(|step| self.crash(consumer, step)) }</g>
             </g>
         }
+    }
+
+    /// Renders the database's answer about the key of a message that is `delivered` at this time.
+    fn lookup(&self, lookup: Lookup, delivered: i32) -> Html {
+        let label = match lookup {
+            Lookup::Missing => "no key",
+            Lookup::Found => "key found",
+            Lookup::FoundError => "error found",
+        };
+        let [_, far] = self.consumers;
+        self.labelled_arrow(delivered + self.pick(-5, 17), [self.database - 3, far + 3], Tone::Grey, label)
+    }
+
+    /// Renders a consumer's crash before the step with this index.
+    fn crash(&self, consumer: &ConsumerVm, step: usize) -> Html {
+        let [near, far] = self.consumers;
+        let time = gap_time(consumer, step);
+        // The first consumer's crash is drawn with the crash points.
+        let mark = (consumer.index > 0).then(|| crash_mark(self.at(time, far), true));
+        html! { <>{ self.line("thick", [time, near], [time, far], Tone::Red) }{ for mark }</> }
     }
 
     /// Renders the border around the two steps of a transaction, given the index of the first.
@@ -273,6 +282,7 @@ impl Frame {
             StepStatus::RolledBack => (Tone::Ghost, with_remark("undone")),
             StepStatus::NotDone => (Tone::Ghost, name.to_owned()),
         };
+
         let is_done = matches!(status, StepStatus::Done | StepStatus::Duplicate);
         let effect = match step {
             Step::Pay if is_done => {
@@ -282,6 +292,7 @@ impl Frame {
             Step::Confirm if is_done => Some(self.ack(time, consumer)),
             _ => None,
         };
+
         let at = self.at(time, self.middle() + self.pick(3, 0));
         html! { <g>{ chip(at, self.pick([58, 29], [78, 18]), tone, SMALL, &label) }<g>{ for effect }</g></g> }
     }
@@ -318,7 +329,8 @@ impl Frame {
 
     /// Renders the final states of the queue and of Ana's account.
     fn result(&self, vm: &PictureVm) -> Html {
-        let (queue, queue_tone) = match vm.removal.filter(|_| vm.n_paid.is_some()) {
+        let removal = if vm.n_paid.is_some() { vm.removal } else { None };
+        let (queue, queue_tone) = match removal {
             None => ("?", Tone::Ghost),
             Some(Removal::Ack(_)) => ("message\ndeleted", Tone::Ink),
             Some(Removal::DeadLetter) => ("dead-letter\nqueue", Tone::Glow),
@@ -329,6 +341,7 @@ impl Frame {
             Some(_) => (Tone::Bad, Expression::Bad),
         };
         let account = vm.n_paid.map_or("?".to_owned(), |n| strings::charged(n).replacen(' ', "\n", 1));
+
         let place = |across| self.pick([638, across], [across, 284]);
         let size = self.pick([84, 40], [66, 30]);
         html! {

@@ -13,8 +13,8 @@ use super::{fingerprint, strings, svg};
 use crate::content::ViewOption;
 use crate::lab_kit::editing::crash_drag::use_crash_drag;
 use crate::lab_kit::frame::{self, PageSlots};
-use crate::lab_kit::layout::use_layout;
-use crate::lab_kit::page_state::session::use_session;
+use crate::lab_kit::layout::{LabLayout, use_layout};
+use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::ui::lazy::RenderFn;
 
@@ -28,15 +28,46 @@ pub fn OnceLab() -> Html {
     let rest = use_rest(&REST, &layout);
     let config = &session.config;
     let runs = use_memo(config.plan, table);
-    let (reveal, caption) = match layout.is_asking() {
-        true if layout.mode.has_view(ViewOption::AnyPoint) => (Reveal::PlanOnly, strings::ASKING.to_owned()),
-        true => (Reveal::UpToCrash, strings::ASKING.to_owned()),
-        false => (Reveal::Everything, caption(&config.plan, &runs, config.selected_run(&runs))),
-    };
+
+    let reveal = reveal(&layout);
     let vm = PictureVm::new(config, &runs, reveal);
-    let is_narrow = layout.viewport.is_narrow;
-    let is_locked = session.access.locks("row") || config.plan.crashes == 0 && session.access.locks("crashes");
-    let on_move = (reveal == Reveal::Everything && !is_locked).then(|| {
+    let picture = use_picture(&session, &vm, reveal, layout.viewport.is_narrow);
+    let caption = match reveal {
+        Reveal::Everything => caption(&config.plan, &runs, config.selected_run(&runs)),
+        Reveal::UpToCrash | Reveal::PlanOnly => strings::ASKING.to_owned(),
+    };
+
+    let props = OnceTabProps { session: session.clone(), runs: runs.clone(), layout: layout.clone() };
+    let page = PageSlots {
+        class: "once simulated",
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        fingerprint: Some(&|| fingerprint(&runs)),
+        picture,
+        caption: frame::caption(&caption),
+        controls: steps(&session),
+        tabs: rest.render(&props),
+        ..PageSlots::default()
+    };
+    layout.view(&session, page)
+}
+
+/// Returns how much of the run the picture can show without answering an open question.
+fn reveal(layout: &LabLayout) -> Reveal {
+    if !layout.is_asking() {
+        Reveal::Everything
+    } else if layout.mode.has_view(ViewOption::AnyPoint) {
+        Reveal::PlanOnly
+    } else {
+        Reveal::UpToCrash
+    }
+}
+
+/// Renders the picture on a drag surface. While a question is open, it has no controls.
+#[hook]
+fn use_picture(session: &Session<OnceConfig>, vm: &PictureVm, reveal: Reveal, is_narrow: bool) -> Html {
+    let may_crash = session.config.plan.crashes > 0 || !session.access.locks("crashes");
+    let is_movable = reveal == Reveal::Everything && !session.access.locks("row") && may_crash;
+    let on_move = is_movable.then(|| {
         let session = session.clone();
         let rows: Vec<u8> = vm.points.iter().map(|point| point.row).collect();
         Callback::from(move |(index, is_gesture): (usize, bool)| {
@@ -44,20 +75,8 @@ pub fn OnceLab() -> Html {
             session.change(is_gesture, move |config| config.select(row));
         })
     });
+
     let on_point = on_move.as_ref().map(|on_move| on_move.reform(|index| (index, false)));
-    let picture = svg::render(&vm, is_narrow, on_point.as_ref());
-    let picture = use_crash_drag(picture, &svg::crash_points(&vm, is_narrow), on_move);
-    let props = OnceTabProps { session: session.clone(), runs: runs.clone(), layout: layout.clone() };
-    let controls = steps(&session);
-    let page = PageSlots {
-        class: "once simulated",
-        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        fingerprint: Some(&|| fingerprint(&runs)),
-        picture,
-        caption: frame::caption(&caption),
-        controls,
-        tabs: rest.render(&props),
-        ..PageSlots::default()
-    };
-    layout.view(&session, page)
+    let picture = svg::render(vm, is_narrow, on_point.as_ref());
+    use_crash_drag(picture, &svg::crash_points(vm, is_narrow), on_move)
 }

@@ -103,30 +103,24 @@ impl PictureVm {
         let plan = &config.plan;
         let run = config.selected_run(runs);
         let is_open = reveal == Reveal::Everything;
-        let n_shown = match reveal {
-            Reveal::Everything => run.events.len(),
-            Reveal::UpToCrash => {
-                let before_redelivery = run.events.iter().take_while(|event| event.server == 0);
-                (1..)
-                    .zip(before_redelivery)
-                    .find(|(_, it)| matches!(it.what, Kind::Crashed { .. }))
-                    .map_or(1, |(n, _)| n)
-            }
-            Reveal::PlanOnly => 1,
-        };
-        let events = &run.events[..n_shown];
+        let events = shown_events(run, reveal);
+
         let last = events.iter().map(|event| event.server).max().unwrap_or_default();
+        let n_charges_between = events
+            .iter()
+            .filter(|event| (1..last).contains(&event.server) && event.what == Kind::Did(Step::Pay))
+            .count();
         let removal = events.iter().find_map(|event| match event.what {
             Kind::Did(Step::Confirm) => Some(Removal::Ack(event.server)),
             Kind::PutAside => Some(Removal::DeadLetter),
             _ => None,
         });
+
         let points = points(plan, runs, is_open);
         let before = run.crash.map(|unit| n_steps_before(plan, unit));
-        let n_charges_between = events
-            .iter()
-            .filter(|event| (1..last).contains(&event.server) && event.what == Kind::Did(Step::Pay))
-            .count();
+        let chosen =
+            if reveal == Reveal::PlanOnly { None } else { points.iter().position(|point| point.before == before) };
+
         PictureVm {
             first: consumer(plan, events, 0),
             last: (last > 0).then(|| consumer(plan, events, last)),
@@ -136,10 +130,23 @@ impl PictureVm {
             visibility_timeout: plan.hidden.to_string(),
             removal,
             n_paid: is_open.then_some(run.n_paid),
-            chosen: points.iter().position(|point| point.before == before).filter(|_| reveal != Reveal::PlanOnly),
+            chosen,
             points,
             description: strings::describe(plan, events, is_open.then_some(run)),
         }
+    }
+}
+
+/// Returns the events of a run that the picture may show. They always include the first delivery.
+fn shown_events(run: &DeliveryRun, reveal: Reveal) -> &[Event] {
+    match reveal {
+        Reveal::Everything => &run.events,
+        Reveal::UpToCrash => {
+            let mut before_redelivery = run.events.iter().take_while(|event| event.server == 0);
+            let crash = before_redelivery.position(|event| matches!(event.what, Kind::Crashed { .. }));
+            &run.events[..=crash.unwrap_or_default()]
+        }
+        Reveal::PlanOnly => &run.events[..1],
     }
 }
 
@@ -148,62 +155,113 @@ fn n_steps_before(plan: &Plan, unit: usize) -> usize {
 }
 
 fn points(plan: &Plan, runs: &[DeliveryRun], is_open: bool) -> Vec<PointVm> {
-    let point = |crash: Option<usize>| {
-        let run = runs.iter().find(|run| run.crash == crash).filter(|_| is_open);
-        let label = match run {
-            Some(run) => strings::charged(run.n_paid).replacen(' ', "\n", 1),
-            None if is_open => "crash\nhere".to_owned(),
-            None => "?".to_owned(),
-        };
-        PointVm {
-            before: crash.map(|unit| n_steps_before(plan, unit)),
-            row: crash.map_or(0, |unit| unit as u8 + 1),
-            n_paid: run.map(|run| run.n_paid),
-            label,
-            name: run.map_or_else(|| strings::crash_point(plan, crash), |run| strings::line(plan, run)),
-        }
+    let crashes = (0..plan.units().len()).map(Some).chain([None]);
+    crashes.map(|crash| point(plan, runs, crash, is_open)).collect()
+}
+
+fn point(plan: &Plan, runs: &[DeliveryRun], crash: Option<usize>, is_open: bool) -> PointVm {
+    let run = if is_open { runs.iter().find(|run| run.crash == crash) } else { None };
+    let label = match run {
+        Some(run) => strings::charged(run.n_paid).replacen(' ', "\n", 1),
+        None if is_open => "crash\nhere".to_owned(),
+        None => "?".to_owned(),
     };
-    (0..plan.units().len()).map(Some).chain([None]).map(point).collect()
+
+    PointVm {
+        before: crash.map(|unit| n_steps_before(plan, unit)),
+        row: crash.map_or(0, |unit| unit as u8 + 1),
+        n_paid: run.map(|run| run.n_paid),
+        label,
+        name: run.map_or_else(|| strings::crash_point(plan, crash), |run| strings::line(plan, run)),
+    }
 }
 
 fn consumer(plan: &Plan, events: &[Event], index: u8) -> ConsumerVm {
-    let position = |server, kind| events.iter().position(|event| event.server == server && event.what == kind);
-    let has = |kind| position(index, kind).is_some();
-    let first_payer = events.iter().find(|event| event.what == Kind::Did(Step::Pay)).map(|event| event.server);
+    let delivery = Delivery { plan, events, index };
     let units = plan.units();
-    // A consumer works through the units in order, so a rollback undoes the first one that it has not done.
-    let undone = units.iter().find(|unit| !has(Kind::Did(unit[0]))).filter(|_| has(Kind::Undone));
-    let status = |step: Step| match step {
-        Step::Pay if has(Kind::Did(step)) && first_payer != Some(index) => StepStatus::Duplicate,
-        _ if has(Kind::Did(step)) => StepStatus::Done,
-        Step::Pay if has(Kind::Failed) => StepStatus::Failed,
-        _ if undone.is_some_and(|unit| unit.contains(&step)) => StepStatus::RolledBack,
-        _ => StepStatus::NotDone,
-    };
-    let lookup = match () {
-        () if index == 0 || plan.numbered == KeyScope::Nothing => None,
-        () if has(Kind::Known { is_error: false }) => Some(Lookup::Found),
-        () if has(Kind::Known { is_error: true }) => Some(Lookup::FoundError),
-        () => Some(Lookup::Missing),
-    };
-    let record = match () {
-        () if has(Kind::Did(Step::Note)) => Some(strings::key(plan.numbered, index)),
-        () if has(Kind::Failed)
-            && plan.first_try == FirstTry::FailsAndIsNoted
-            && plan.numbered != KeyScope::Nothing =>
-        {
-            Some("error".to_owned())
-        }
-        () => None,
-    };
-    let redelivery = position(index + 1, Kind::Taken);
+    let undone = delivery.undone_unit(&units);
+    let crash_unit = (0..units.len()).find(|&before| delivery.has(Kind::Crashed { before }));
+
     ConsumerVm {
         index,
-        steps: units.iter().flatten().map(|step| (*step, status(*step))).collect(),
-        crash_at: (0..units.len()).find(|&before| has(Kind::Crashed { before })).map(|unit| n_steps_before(plan, unit)),
-        lookup,
-        record,
-        is_ack_late: redelivery.is_some() && position(index, Kind::Did(Step::Confirm)) > redelivery,
+        steps: units.iter().flatten().map(|step| (*step, delivery.status(*step, undone))).collect(),
+        crash_at: crash_unit.map(|unit| n_steps_before(plan, unit)),
+        lookup: delivery.lookup(),
+        record: delivery.record(),
+        is_ack_late: delivery.is_ack_late(),
+    }
+}
+
+/// What the consumer with this `index` does among the `events` of a run.
+struct Delivery<'a> {
+    plan: &'a Plan,
+    events: &'a [Event],
+    index: u8,
+}
+
+impl Delivery<'_> {
+    fn position(&self, server: u8, kind: Kind) -> Option<usize> {
+        self.events.iter().position(|event| event.server == server && event.what == kind)
+    }
+
+    fn has(&self, kind: Kind) -> bool {
+        self.position(self.index, kind).is_some()
+    }
+
+    /// Returns the steps that have been rolled back.
+    fn undone_unit<'u>(&self, units: &'u [Vec<Step>]) -> &'u [Step] {
+        if !self.has(Kind::Undone) {
+            return &[];
+        }
+        // A consumer works through the units in order, so a rollback undoes the first one that it has not done.
+        units.iter().find(|unit| !self.has(Kind::Did(unit[0]))).map_or(&[], Vec::as_slice)
+    }
+
+    fn status(&self, step: Step, undone: &[Step]) -> StepStatus {
+        if self.has(Kind::Did(step)) {
+            let is_duplicate = step == Step::Pay && !self.is_first_to_charge();
+            return if is_duplicate { StepStatus::Duplicate } else { StepStatus::Done };
+        }
+
+        if step == Step::Pay && self.has(Kind::Failed) {
+            StepStatus::Failed
+        } else if undone.contains(&step) {
+            StepStatus::RolledBack
+        } else {
+            StepStatus::NotDone
+        }
+    }
+
+    fn is_first_to_charge(&self) -> bool {
+        let first_charge = self.events.iter().find(|event| event.what == Kind::Did(Step::Pay));
+        first_charge.is_some_and(|event| event.server == self.index)
+    }
+
+    fn lookup(&self) -> Option<Lookup> {
+        if self.index == 0 || self.plan.numbered == KeyScope::Nothing {
+            None
+        } else if self.has(Kind::Known { is_error: false }) {
+            Some(Lookup::Found)
+        } else if self.has(Kind::Known { is_error: true }) {
+            Some(Lookup::FoundError)
+        } else {
+            Some(Lookup::Missing)
+        }
+    }
+
+    fn record(&self) -> Option<String> {
+        if self.has(Kind::Did(Step::Note)) {
+            return Some(strings::key(self.plan.numbered, self.index));
+        }
+
+        let stores_errors = self.plan.first_try == FirstTry::FailsAndIsNoted && self.plan.numbered != KeyScope::Nothing;
+        (stores_errors && self.has(Kind::Failed)).then(|| "error".to_owned())
+    }
+
+    fn is_ack_late(&self) -> bool {
+        let redelivery = self.position(self.index + 1, Kind::Taken);
+        let ack = self.position(self.index, Kind::Did(Step::Confirm));
+        redelivery.zip(ack).is_some_and(|(redelivery, ack)| ack > redelivery)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The capstone lab, "Design a key-value store": sharding and replication in one running cluster.
 //!
 //! ```text
-//! config ──▶ Playable { run, pace } ──at(t)──▶ Frame ──▶ picture, bars, caption
+//! config ──▶ Playable { run, pace } ──at(t)──▶ StoreFrame ──▶ picture, bars, caption
 //!    └──▶ Cluster ──▶ scorecard, drills
 //! ```
 //!

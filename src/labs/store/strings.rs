@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use faultline_model::maths::probability::Probability;
 use faultline_model::quorum_system::members;
 use faultline_model::store::{
-    Change, Client, Cluster, Epoch, Faults, NODE_CAPACITY_GB, Part, Placement, RequestRecord, Status, Topology,
+    Change, Client, Cluster, Epoch, Faults, NODE_CAPACITY_GB, Part, Placement, Quota, RequestRecord, Status, Topology,
     node_name, set_of,
 };
 use faultline_model::tick::Tick;
@@ -193,8 +193,9 @@ pub fn change(before: &Epoch, epoch: &Epoch) -> Option<String> {
         Some(Change::Heal(it)) => format!("The link to {} works again.", region(*it)),
         Some(Change::Join(_)) => opening(format!("{} begins to join.", subject(topology.joiner()?.name()))),
         Some(_) => key_placement(epoch),
+        None if topology.joiner().is_some() => return None,
         None => {
-            let joined = before.cluster.topology().joiner().filter(|_| topology.joiner().is_none())?;
+            let joined = before.cluster.topology().joiner()?;
             let name = opening(subject(joined.name()));
             let sources = named(topology, members(before.cluster.sources()));
             format!("{name} has joined. It now serves the ranges that it took over from {sources}.")
@@ -206,18 +207,15 @@ pub fn change(before: &Epoch, epoch: &Epoch) -> Option<String> {
 pub fn pending(playable: &Playable, request: &RequestRecord) -> String {
     let topology = playable.epoch(request.invoked).cluster.topology();
     let asked = replicas(topology, request.plan.contacts);
-    let n_needed = request.plan.n_needed().into();
-    match request.client == Client::Writer {
-        true if request.plan.contacts == 0 && n_needed == 0 => "Ana’s coordinator can reach no replica.".to_owned(),
-        true if n_needed == 0 => {
-            format!("Ana sends the {} to {asked}. One confirmation or a hint is enough.", request.value)
-        }
-        true => format!(
-            "Ana sends the {} to {asked}, and waits for {}.",
-            request.value,
-            pluralise(n_needed, "confirmation")
-        ),
-        false => format!("Ben asks {asked} for “{}”.", request.key),
+    if request.client != Client::Writer {
+        return format!("Ben asks {asked} for “{}”.", request.key);
+    }
+
+    let value = request.value;
+    match request.plan.n_needed() {
+        0 if request.plan.contacts == 0 => "Ana’s coordinator can reach no replica.".to_owned(),
+        0 => format!("Ana sends the {value} to {asked}. One confirmation or a hint is enough."),
+        n => format!("Ana sends the {value} to {asked}, and waits for {}.", pluralise(n.into(), "confirmation")),
     }
 }
 
@@ -231,6 +229,7 @@ pub fn result(playable: &Playable, index: usize) -> String {
     let subject = format!("{}’s {}", client(request.client), operation(request.client));
     let topology = playable.epoch(returned).cluster.topology();
     let by = replicas(topology, set_of(request.counted.iter().map(|(_, node)| *node)));
+
     match status {
         Status::Refused => format!("{subject} is refused: {}.", refusal(request, playable.epoch(request.invoked))),
         Status::TimedOut => format!(
@@ -242,14 +241,22 @@ pub fn result(playable: &Playable, index: usize) -> String {
         Status::Stale => {
             format!("Ben got the old {value} from {by}, a stale read: Ana’s saved write had not arrived there.")
         }
-        _ if request.counted.is_empty() => {
+        Status::Ok if request.counted.is_empty() => {
             format!("Ana’s coordinator kept the {value} as a hint. That meets ANY, so her write is saved after {took}.")
         }
-        _ if is_write => opening(format!("{by} confirmed the {value}, so Ana’s write is saved after {took}.")),
-        _ if playable.goes_back(index) => {
+        Status::Ok if is_write => opening(format!("{by} confirmed the {value}, so Ana’s write is saved after {took}.")),
+        Status::Ok if playable.goes_back(index) => {
             format!("Ben got the older {value} from {by}, a non-monotonic read: he had already got a newer value.")
         }
         _ => format!("Ben asked {by} for “{key}” and got the latest value, {value}, after {took}."),
+    }
+}
+
+/// Returns ` in Europe` for a quota of one region among several, and otherwise nothing.
+pub fn in_region(quota: &Quota, topology: &Topology) -> String {
+    match quota.region {
+        Some(it) if topology.n_regions() > 1 => format!(" in {}", region(it)),
+        _ => String::new(),
     }
 }
 
@@ -258,13 +265,14 @@ fn refusal(request: &RequestRecord, Epoch { cluster, .. }: &Epoch) -> String {
     let topology = cluster.topology();
     let is_raised = topology.joiner().is_some_and(|joiner| quota.among >> joiner.id & 1 == 1);
     let level = cluster.level(request.client).name();
+
     if !cluster.has_replicas_for(request.client) {
         return format!("{level} needs more replicas than the {} that a key has", cluster.n_replicas());
     }
     if cluster.n_replicas() == 1 && !is_raised {
         return format!("the only node that stores “{}” is down", request.key);
     }
-    let place = quota.region.filter(|_| topology.n_regions() > 1).map(|it| format!(" in {}", region(it)));
+
     let reached = match quota.among & request.plan.reachable {
         0 => "none".to_owned(),
         set if set.count_ones() > 3 => format!("only {}", set.count_ones()),
@@ -273,7 +281,7 @@ fn refusal(request: &RequestRecord, Epoch { cluster, .. }: &Epoch) -> String {
     format!(
         "{level} needs {}{}{}, but {} can reach {reached}",
         pluralise(quota.needed.into(), "replica"),
-        place.unwrap_or_default(),
+        in_region(&quota, topology),
         if is_raised { " while a node joins" } else { "" },
         ["she", "he"][request.client as usize]
     )

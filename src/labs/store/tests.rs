@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::picture::caption::caption;
 use super::run::brief::{pairs, par, requirement, run_drills};
-use super::run::frame::Frame;
+use super::run::frame::StoreFrame;
 use super::run::playable::Playable;
 use super::run::report;
 use super::settings::StoreConfig;
@@ -218,7 +218,7 @@ fn bubbles_bars_and_caption_agree_at_every_stop() {
     let playable = Playable::new(&scenario, Tick(2_000_000));
     let mut seen = Vec::new();
     for at in std::iter::successors(Some(Tick::ZERO), |at| playable.stop_after(*at)) {
-        let frame = Frame::at(&playable, at);
+        let frame = StoreFrame::at(&playable, at);
         let (text, epoch) = (caption(&playable, &frame, at, false), &frame.epoch);
         let statuses = frame.bubbles.each_ref().map(|bubble| Some(bubble.as_ref()?.result?.0));
         for (client, status) in Client::BOTH.into_iter().zip(statuses) {

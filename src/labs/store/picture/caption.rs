@@ -4,7 +4,7 @@ use faultline_model::quorum_system::members;
 use faultline_model::store::{Client, Epoch, Status};
 use faultline_model::tick::Tick;
 
-use crate::labs::store::run::frame::{Bubble, Frame};
+use crate::labs::store::run::frame::{Bubble, StoreFrame};
 use crate::labs::store::run::playable::Playable;
 use crate::labs::store::settings::query::TIME_MAX;
 use crate::labs::store::strings;
@@ -15,7 +15,7 @@ const LIMIT_REACHED: &str = "This run has reached its end. Press anything in the
 
 /// Returns the caption. A problem comes first. Other requests are described only if `tells_all`, because they follow
 /// each other faster than anybody can read.
-pub fn caption(playable: &Playable, frame: &Frame, at: Tick, tells_all: bool) -> String {
+pub fn caption(playable: &Playable, frame: &StoreFrame, at: Tick, tells_all: bool) -> String {
     let mut bubbles: Vec<&Bubble> = frame.bubbles.iter().flatten().collect();
     bubbles.sort_unstable_by_key(|bubble| bubble.request);
     let describe = |bubble: &&Bubble| match bubble.result {
@@ -23,21 +23,23 @@ pub fn caption(playable: &Playable, frame: &Frame, at: Tick, tells_all: bool) ->
         None => strings::pending(playable, &playable.run.requests()[bubble.request]),
     };
     let problem = bubbles.iter().rfind(|bubble| bubble.result.is_some_and(|(status, _)| status != Status::Ok));
+
     let epochs = playable.epochs_until(at);
     let change = epochs.windows(2).rev().find_map(|pair| Some((pair[1].from, strings::change(&pair[0], &pair[1])?)));
     let changed_at = change.as_ref().map_or(Tick::ZERO, |(at, _)| *at);
     let latest = bubbles
         .last()
         .filter(|it| tells_all && (it.result.is_some() || playable.run.requests()[it.request].invoked > changed_at));
-    match () {
-        () if at >= TIME_MAX => LIMIT_REACHED.to_owned(),
-        () => problem
-            .map(describe)
-            .or_else(|| joining(&frame.epoch))
-            .or_else(|| latest.map(describe))
-            .or(change.map(|(_, sentence)| sentence))
-            .unwrap_or_else(|| situation(&frame.epoch)),
+
+    if at >= TIME_MAX {
+        return LIMIT_REACHED.to_owned();
     }
+    problem
+        .map(describe)
+        .or_else(|| joining(&frame.epoch))
+        .or_else(|| latest.map(describe))
+        .or(change.map(|(_, sentence)| sentence))
+        .unwrap_or_else(|| situation(&frame.epoch))
 }
 
 /// Describes the faults and the selected key, and gives no outcome away.

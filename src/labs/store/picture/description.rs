@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::Picture;
 use super::caption::situation;
-use crate::labs::store::run::frame::{Bubble, Frame};
+use crate::labs::store::run::frame::{Bubble, StoreFrame};
 use crate::labs::store::run::playable::Playable;
 use crate::labs::store::strings;
 use crate::ui::format::pluralise;
@@ -14,7 +14,7 @@ use crate::viz::description::{grouped_sentences, holding};
 
 /// Describes a run at `at` as `picture` shows it. While a question is open, nothing is said about the clients.
 pub fn describe(picture: &Picture, playable: &Playable, at: Tick) -> String {
-    let frame = Frame::at(playable, at);
+    let frame = StoreFrame::at(playable, at);
     let mut sentences = vec![design(&frame.epoch.cluster), situation(&frame.epoch)];
     sentences.extend(replicas(&frame));
     if !picture.is_asking {
@@ -52,7 +52,7 @@ fn design(cluster: &Cluster) -> String {
 }
 
 /// Says where each replica of the selected key is, and what it holds.
-fn replicas(frame: &Frame) -> Vec<String> {
+fn replicas(frame: &StoreFrame) -> Vec<String> {
     let topology = frame.epoch.cluster.topology();
     let statement = |&(id, value): &(u8, i64)| {
         let node = topology.nodes().iter().find(|node| node.id == id)?;

@@ -55,6 +55,11 @@ const NARROW: Metrics = Metrics {
 /// On a phone, the room for one ring beside its region. Several regions have no rings there.
 pub const RING_BESIDE: f64 = 146.0;
 
+const REGION_WIDTH_MAX: f64 = 380.0;
+const NODE_HEIGHT_MAX: f64 = 52.0;
+/// The height of the bars, in font sizes.
+const BARS_HEIGHT: f64 = 2.9;
+
 /// A node's box.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct NodeBox {
@@ -65,7 +70,7 @@ pub struct NodeBox {
     pub port: Point,
 }
 
-pub struct Layout {
+pub struct StoreLayout {
     pub is_narrow: bool,
     pub metrics: &'static Metrics,
     pub size: Point,
@@ -85,82 +90,86 @@ pub fn column(region: u8, n_regions: u8) -> u8 {
     if n_regions == 3 { [0, 2, 1][usize::from(region)] } else { region }
 }
 
-impl Layout {
-    pub fn new(is_narrow: bool, epoch: &Epoch, can_join: bool) -> Layout {
+impl StoreLayout {
+    pub fn new(is_narrow: bool, epoch: &Epoch, can_join: bool) -> StoreLayout {
         let topology = epoch.cluster.topology();
-        let n_regions = epoch.cluster.topology().n_regions();
-        let metrics = if is_narrow { &NARROW } else { &WIDE };
-        let left = match is_narrow {
-            true if n_regions == 1 => RING_BESIDE,
-            true => 5.0,
-            false => WIDE.panel + 7.0,
-        };
-        let right = metrics.width - 2.0 * metrics.padding;
-        let gap = metrics.gaps[usize::from(n_regions) - 1];
-        let n = f64::from(n_regions);
-        let width = ((right - left - gap * (n - 1.0)) / n).min(380.0);
-        let middle = f64::midpoint(left, right);
-        let region = |region: u8| {
-            let x = middle + (f64::from(column(region, n_regions)) - (n - 1.0) / 2.0) * (width + gap);
-            Rect::new((x, f64::midpoint(metrics.top, metrics.bottom)), (width, metrics.bottom - metrics.top))
-        };
-        let cut = |region: u8| (region, middle + (f64::from(region) - (n - 2.0) / 2.0) * (width + gap));
-        let bars_top = metrics.bottom + 5.0;
-        let mut layout = Layout {
-            is_narrow,
-            metrics,
-            size: (metrics.width, (bars_top + metrics.font * 2.9).round()),
-            bars_top,
-            regions: (0..n_regions).map(region).collect(),
-            zones: Vec::new(),
-            nodes: Vec::new(),
-            slots: Vec::new(),
-            cuts: (0..n_regions - 1).map(cut).collect(),
-        };
+        let mut layout = StoreLayout::with_empty_regions(is_narrow, topology.n_regions());
+
         // A free place is kept while another node joins, so that nothing moves.
         let settled = topology.without_joiner();
-        for region in 0..n_regions {
+        for region in 0..topology.n_regions() {
             let has_place = can_join && topology.joiner().is_none_or(|joiner| joiner.region != region);
-            let newcomer = settled.newcomer(region, epoch.key.position).filter(|_| has_place);
+            let newcomer = if has_place { settled.newcomer(region, epoch.key.position) } else { None };
             let nodes: Vec<&Node> = topology.all_nodes().filter(|node| node.region == region).collect();
             layout.fill_region(region, &nodes, newcomer, topology.n_zones());
         }
-        layout.slots.retain(|_| topology.joiner().is_none());
+
+        if topology.joiner().is_some() {
+            layout.slots.clear();
+        }
         layout
     }
 
+    /// Places the regions, the cuts between them and the bars.
+    fn with_empty_regions(is_narrow: bool, n_regions: u8) -> StoreLayout {
+        let metrics = if is_narrow { &NARROW } else { &WIDE };
+        let left = regions_left(is_narrow, n_regions);
+        let right = metrics.width - 2.0 * metrics.padding;
+        let middle = f64::midpoint(left, right);
+
+        let gap = metrics.gaps[usize::from(n_regions) - 1];
+        let n = f64::from(n_regions);
+        let width = ((right - left - gap * (n - 1.0)) / n).min(REGION_WIDTH_MAX);
+        let step = width + gap;
+        let regions = (0..n_regions).map(|region| {
+            let x = middle + (f64::from(column(region, n_regions)) - (n - 1.0) / 2.0) * step;
+            Rect::new((x, f64::midpoint(metrics.top, metrics.bottom)), (width, metrics.bottom - metrics.top))
+        });
+        let cuts = (0..n_regions - 1).map(|region| (region, middle + (f64::from(region) - (n - 2.0) / 2.0) * step));
+
+        let bars_top = metrics.bottom + 5.0;
+        StoreLayout {
+            is_narrow,
+            metrics,
+            size: (metrics.width, (bars_top + metrics.font * BARS_HEIGHT).round()),
+            bars_top,
+            regions: regions.collect(),
+            zones: Vec::new(),
+            nodes: Vec::new(),
+            slots: Vec::new(),
+            cuts: cuts.collect(),
+        }
+    }
+
+    /// Places a region's zones, and in them its nodes and the slot for a newcomer.
     fn fill_region(&mut self, region: u8, nodes: &[&Node], newcomer: Option<NewNode>, n_zones: u8) {
-        let metrics = self.metrics;
         let outer = self.regions[usize::from(region)];
-        let aisle = metrics.aisles[self.regions.len() - 1];
-        let (head, title) = metrics.titles;
-        let padding = metrics.padding;
-        let in_zone = |zone: u8| {
-            let free = newcomer.as_ref().filter(|new| new.zone == zone).map(|_| None);
-            (
-                zone,
-                nodes.iter().filter(|node| node.zone == zone).map(|node| Some(node.id)).chain(free).collect::<Vec<_>>(),
-            )
-        };
-        let zones: Vec<(u8, Vec<Option<u8>>)> = (0..n_zones).map(in_zone).filter(|(_, ids)| !ids.is_empty()).collect();
-        let n_rows = |ids: &[Option<u8>]| ids.len().div_ceil(2) as f64;
-        let step = (outer.size.1 - head - zones.len() as f64 * (title + padding))
-            / zones.iter().map(|(_, ids)| n_rows(ids)).sum::<f64>();
+        let aisle = self.metrics.aisles[self.regions.len() - 1];
+        let (region_title, zone_title) = self.metrics.titles;
+        let padding = self.metrics.padding;
+        let zones: Vec<ZoneSeats> = (0..n_zones)
+            .map(|zone| ZoneSeats::new(zone, nodes, newcomer.as_ref()))
+            .filter(|zone| !zone.seats.is_empty())
+            .collect();
+
+        let room_for_rows = outer.size.1 - region_title - zones.len() as f64 * (zone_title + padding);
+        let row_height = room_for_rows / zones.iter().map(ZoneSeats::n_rows).sum::<f64>();
         let widest = if self.regions.len() > 1 { 86.0 } else { 112.0 };
-        let size = (((outer.size.0 - aisle) / 2.0 - 2.0 * padding - 1.0).min(widest), (step - padding - 4.0).min(52.0));
+        let node_width = ((outer.size.0 - aisle) / 2.0 - 2.0 * padding - 1.0).min(widest);
+        let node_height = (row_height - padding - 4.0).min(NODE_HEIGHT_MAX);
+
         let x = outer.centre.0;
-        let mut y = outer.top() + head;
-        for (zone, ids) in zones {
-            let height = title + n_rows(&ids) * step;
-            self.zones.push((
-                Part::Zone(region, zone),
-                Rect::new((x, y + height / 2.0), (outer.size.0 - 2.0 * padding, height)),
-            ));
-            for (nth, id) in ids.into_iter().enumerate() {
+        let mut y = outer.top() + region_title;
+        for zone in zones {
+            let height = zone_title + zone.n_rows() * row_height;
+            let place = Rect::new((x, y + height / 2.0), (outer.size.0 - 2.0 * padding, height));
+            self.zones.push((Part::Zone(region, zone.zone), place));
+
+            for (nth, seat) in zone.seats.into_iter().enumerate() {
                 let side = if nth % 2 == 0 { -0.5 } else { 0.5 };
-                let middle = y + title + ((nth / 2) as f64 + 0.5) * step - 2.0;
-                let rect = Rect::new((x + side * (aisle + size.0), middle), size);
-                match id {
+                let middle = y + zone_title + ((nth / 2) as f64 + 0.5) * row_height - 2.0;
+                let rect = Rect::new((x + side * (aisle + node_width), middle), (node_width, node_height));
+                match seat {
                     Some(id) => self.nodes.push(NodeBox { id, region, rect, port: (x + side * aisle, middle) }),
                     None => self.slots.extend(newcomer.clone().map(|new| (new, rect))),
                 }
@@ -195,5 +204,32 @@ impl Layout {
         let start = self.client(client);
         let [top, corner, port] = self.drop(node);
         [start, (start.0, top.1), top, corner, port]
+    }
+}
+
+/// Returns the left edge of the room for the regions, which leaves room for the ring if there is one.
+fn regions_left(is_narrow: bool, n_regions: u8) -> f64 {
+    if !is_narrow {
+        return WIDE.panel + 7.0;
+    }
+    if n_regions == 1 { RING_BESIDE } else { 5.0 }
+}
+
+/// The boxes in a zone, two to a row.
+struct ZoneSeats {
+    zone: u8,
+    /// The nodes' ids, and `None` for the free slot.
+    seats: Vec<Option<u8>>,
+}
+
+impl ZoneSeats {
+    fn new(zone: u8, nodes: &[&Node], newcomer: Option<&NewNode>) -> ZoneSeats {
+        let taken = nodes.iter().filter(|node| node.zone == zone).map(|node| Some(node.id));
+        let has_free_slot = newcomer.is_some_and(|new| new.zone == zone);
+        ZoneSeats { zone, seats: taken.chain(has_free_slot.then_some(None)).collect() }
+    }
+
+    fn n_rows(&self) -> f64 {
+        self.seats.len().div_ceil(2) as f64
     }
 }

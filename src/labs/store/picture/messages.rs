@@ -4,16 +4,18 @@
 //! one until their routes part.
 
 use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Hop, REMOTE_ROUND_TRIP_MAX};
+use faultline_model::store::{Client, Hop, REMOTE_ROUND_TRIP_MAX, RequestRecord};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::layout::Layout;
-use crate::labs::store::run::frame::Frame;
+use super::layout::{NodeBox, StoreLayout};
+use crate::labs::store::run::frame::StoreFrame;
 use crate::labs::store::run::playable::Playable;
 use crate::viz::cluster::draw::message_glyph;
 use crate::viz::cluster::view_model::{MessageGlyph, ValueCard, ValueStyle};
 use crate::viz::shapes::{Point, coord, distance, legible_text, rounded_path, towards};
+
+const GLYPH_SCALE: f64 = 0.66;
 
 fn length(route: &[Point]) -> f64 {
     route.windows(2).map(|pair| distance(pair[0], pair[1])).sum()
@@ -26,56 +28,96 @@ fn point_along(route: &[Point], by: f64) -> Point {
     }
 }
 
-pub fn view(playable: &Playable, frame: &Frame, layout: &Layout, at: Tick) -> Html {
+pub fn view(playable: &Playable, frame: &StoreFrame, layout: &StoreLayout, at: Tick) -> Html {
     let hops = playable.run.hops();
-    let scale = 0.66;
-    let recent =
-        hops.partition_point(|hop| hop.sent + REMOTE_ROUND_TRIP_MAX < at)..hops.partition_point(|hop| hop.sent <= at);
-    let message = |(key, hop): (usize, &Hop)| {
+    let first = hops.partition_point(|hop| hop.sent + REMOTE_ROUND_TRIP_MAX < at);
+    let end = hops.partition_point(|hop| hop.sent <= at);
+
+    let mut trails = Vec::new();
+    let mut glyphs = Vec::new();
+    for (key, hop) in (first..).zip(&hops[first..end]).filter(|(_, hop)| playable.is_drawn(hop, at)) {
+        let Some(node) = layout.node(hop.node) else { continue };
         let request = &playable.run.requests()[hop.request];
-        let node = layout.node(hop.node)?;
         let route = layout.route(request.client, node);
-        let home = request.client.home(layout.regions.len() as u8);
-        let siblings =
-            members(request.plan.contacts).filter_map(|id| layout.node(id)).filter(|it| it.region == node.region);
-        let farthest = siblings.map(|it| length(&layout.route(request.client, it))).fold(0.0, f64::max);
-        let [near, far] = [home, node.region].map(|region| length(&[route[0], route[1], layout.coordinator(region)]));
-        let [took, age] = [hop.due - hop.sent, if hop.is_reply { hop.due - at } else { at - hop.sent }]
-            .map(|it| it.0 as f64 / 1_000.0);
-        let travelled = match age {
-            _ if took <= 1.0 => farthest * age,
-            ..1.0 => near * age,
-            _ if age < took - 1.0 => near + (far - near) * (age - 1.0) / (took - 2.0),
-            _ => far + (farthest - far) * (age - took + 1.0),
-        };
-        let travelled = travelled.min(length(&route));
-        let whole = length(&route);
-        let glyph = match hop.value {
-            Some(value) => MessageGlyph::Value(ValueCard {
-                value,
-                style: if value < frame.saved { ValueStyle::Stale } else { ValueStyle::Latest },
-            }),
-            None if hop.is_reply => MessageGlyph::Ack,
-            None => MessageGlyph::Request,
-        };
-        let dashes = format!("{}{} 9999", if hop.is_reply { "0 " } else { "" }, coord(travelled));
-        let class = if request.client == Client::Writer { "trail write" } else { "trail" };
-        let trail = html! { <path {key} {class} pathLength={coord(whole)} stroke-dasharray={dashes} d={rounded_path(&route)} /> };
-        Some((trail, html! { <g {key}>{ message_glyph(glyph, point_along(&route, travelled), scale) }</g> }))
+        let travelled = distance_from_client(layout, request, hop, node, at);
+
+        let glyph = message_glyph(glyph_of(hop, frame), point_along(&route, travelled), GLYPH_SCALE);
+        trails.push(trail(key, request.client, hop, &route, travelled));
+        glyphs.push(html! { <g {key}>{ glyph }</g> });
+    }
+
+    html! {
+        <g class="flying">
+            <g>{ for trails }</g>
+            <g>{ for glyphs }</g>
+            <g>{ for delayed(playable, layout, at) }</g>
+        </g>
+    }
+}
+
+/// Returns how far along the route from its client to `node` a message is. A reply travels that route backwards.
+fn distance_from_client(layout: &StoreLayout, request: &RequestRecord, hop: &Hop, node: &NodeBox, at: Tick) -> f64 {
+    let route = layout.route(request.client, node);
+    let home = request.client.home(layout.regions.len() as u8);
+    let [to_home_coordinator, to_far_coordinator] =
+        [home, node.region].map(|region| length(&[route[0], route[1], layout.coordinator(region)]));
+
+    // The copies for one region all move at the speed of the one that has farthest to go.
+    let contacts = members(request.plan.contacts).filter_map(|id| layout.node(id));
+    let siblings = contacts.filter(|it| it.region == node.region);
+    let farthest = siblings.map(|it| length(&layout.route(request.client, it))).fold(0.0, f64::max);
+
+    let took_ms = in_ms(hop.due - hop.sent);
+    let age_ms = in_ms(if hop.is_reply { hop.due - at } else { at - hop.sent });
+    let travelled = if took_ms <= 1.0 {
+        farthest * age_ms
+    } else if age_ms < 1.0 {
+        to_home_coordinator * age_ms
+    } else if age_ms < took_ms - 1.0 {
+        to_home_coordinator + (to_far_coordinator - to_home_coordinator) * (age_ms - 1.0) / (took_ms - 2.0)
+    } else {
+        to_far_coordinator + (farthest - to_far_coordinator) * (age_ms - took_ms + 1.0)
     };
-    let drawn = recent.clone().zip(&hops[recent]).filter(|(_, hop)| playable.is_drawn(hop, at));
-    let (trails, glyphs): (Vec<Html>, Vec<Html>) = drawn.filter_map(message).unzip();
-    html! { <g class="flying"><g>{ for trails }</g><g>{ for glyphs }</g><g>{ for delayed(playable, layout, at, scale) }</g></g> }
+    travelled.min(length(&route))
+}
+
+fn in_ms(span: Tick) -> f64 {
+    span.0 as f64 / 1_000.0
+}
+
+fn glyph_of(hop: &Hop, frame: &StoreFrame) -> MessageGlyph {
+    match hop.value {
+        Some(value) => {
+            let style = if value < frame.saved { ValueStyle::Stale } else { ValueStyle::Latest };
+            MessageGlyph::Value(ValueCard { value, style })
+        }
+        None if hop.is_reply => MessageGlyph::Ack,
+        None => MessageGlyph::Request,
+    }
+}
+
+/// Draws the part of its route that a message has left behind.
+fn trail(key: usize, client: Client, hop: &Hop, route: &[Point], travelled: f64) -> Html {
+    let dashes = format!("{}{} 9999", if hop.is_reply { "0 " } else { "" }, coord(travelled));
+    let class = if client == Client::Writer { "trail write" } else { "trail" };
+    html! { <path {key} {class} pathLength={coord(length(route))} stroke-dasharray={dashes} d={rounded_path(route)} /> }
 }
 
 /// Renders a write that still waits at Ana's coordinator for some of its replicas.
-fn delayed(playable: &Playable, layout: &Layout, at: Tick, scale: f64) -> Option<Html> {
+fn delayed(playable: &Playable, layout: &StoreLayout, at: Tick) -> Option<Html> {
     let write = playable.requests_until(at).iter().rfind(|request| request.client == Client::Writer)?;
-    let is_waiting = write.plan.shortfall().is_none() && write.plan.contacts & playable.delayed != 0;
+    let is_held_up = write.plan.shortfall().is_none() && write.plan.contacts & playable.delayed != 0;
+    let sent = write.invoked + playable.epoch(at).cluster.write_delay();
+    if !is_held_up || at >= sent || !playable.is_followed(write, at) {
+        return None;
+    }
+
     let (x, y) = layout.coordinator(0);
     let card = ValueCard { value: write.value, style: ValueStyle::Uncommitted };
-    let sent = write.invoked + playable.epoch(at).cluster.write_delay();
-    (is_waiting && at < sent && playable.is_followed(write, at)).then(|| {
-        html! { <g>{ message_glyph(MessageGlyph::Value(card), (x, y), scale) }{ legible_text("start held-up", (x + 16.0, y), layout.metrics.font, "delayed") }</g> }
+    Some(html! {
+        <g>
+            { message_glyph(MessageGlyph::Value(card), (x, y), GLYPH_SCALE) }
+            { legible_text("start held-up", (x + 16.0, y), layout.metrics.font, "delayed") }
+        </g>
     })
 }

@@ -1,7 +1,7 @@
 //! The picture: where a key lives on the ring, the same nodes in their zones, and the share of the keys that can be
 //! written and read. Yellow always marks the selected key.
 //!
-//! Everything but the `messages` is drawn from a [`Frame`], and so changes only on events.
+//! Everything but the `messages` is drawn from a [`StoreFrame`], and so changes only on events.
 
 mod bars;
 pub mod caption;
@@ -23,9 +23,9 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use self::description::describe;
-use self::layout::Layout;
+use self::layout::StoreLayout;
 pub use self::ring::rings;
-use super::run::frame::Frame;
+use super::run::frame::StoreFrame;
 use super::run::playable::Playable;
 use super::settings::StoreConfig;
 use crate::lab_kit::descriptor::InLesson;
@@ -63,20 +63,15 @@ pub struct Picture {
 }
 
 impl Picture {
-    fn layout(&self, frame: &Frame) -> Layout {
-        Layout::new(self.is_narrow, &frame.epoch, self.input.as_ref().is_some_and(|input| input.can_join))
+    fn layout(&self, frame: &StoreFrame) -> StoreLayout {
+        StoreLayout::new(self.is_narrow, &frame.epoch, self.input.as_ref().is_some_and(|input| input.can_join))
     }
 
     /// Renders the picture on the lab's page.
-    pub fn view(&self, playable: &Playable, frame: Rc<Frame>, at: Tick) -> Html {
+    pub fn view(&self, playable: &Playable, frame: Rc<StoreFrame>, at: Tick) -> Html {
         let layout = self.layout(&frame);
-        let topology = frame.epoch.cluster.topology();
-        let name = format!(
-            "A cluster of {} in {}, with its hash ring.{}",
-            pluralise(topology.nodes().len(), "node"),
-            pluralise(topology.n_regions().into(), "region"),
-            if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" }
-        );
+        let name = self.accessible_name(&frame);
+
         let messages = messages::view(playable, &frame, &layout, at);
         let deps = (self.clone(), frame);
         let drawing = html! {
@@ -90,14 +85,26 @@ impl Picture {
             Some(lit) => spotlight::apply(lit, &layout, drawing),
             None => drawing,
         };
+
         html! {
-            <svg class="people-picture store-picture" role="group" aria-label={name} viewBox={view_box(layout.size)} data-setting="do key">
+            <svg class="people-picture store-picture" role="group" aria-label={name} viewBox={view_box(layout.size)}
+                data-setting="do key">
                 { drawing }
             </svg>
         }
     }
 
-    fn scenery(&self, frame: &Frame, layout: &Layout) -> Html {
+    fn accessible_name(&self, frame: &StoreFrame) -> String {
+        let topology = frame.epoch.cluster.topology();
+        format!(
+            "A cluster of {} in {}, with its hash ring.{}",
+            pluralise(topology.nodes().len(), "node"),
+            pluralise(topology.n_regions().into(), "region"),
+            if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" }
+        )
+    }
+
+    fn scenery(&self, frame: &StoreFrame, layout: &StoreLayout) -> Html {
         html! {
             <g aria-hidden="true">
                 { ring_panel::view(&frame.epoch, &self.keys, layout) }
@@ -109,10 +116,10 @@ impl Picture {
     }
 
     /// Renders what can be pressed, which is nothing in a prerendered page.
-    fn controls(&self, frame: &Frame) -> Html {
+    fn controls(&self, frame: &StoreFrame) -> Html {
         let layout = self.layout(frame);
-        let targets =
-            self.input.as_ref().filter(|_| IS_BROWSER).map(|it| targets::view(&frame.epoch, &self.keys, &layout, it));
+        let input = if IS_BROWSER { self.input.as_ref() } else { None };
+        let targets = input.map(|input| targets::view(&frame.epoch, &self.keys, &layout, input));
         html! { <g><g>{ for targets }</g>{ people::labels(frame, &layout, true) }</g> }
     }
 }
@@ -133,12 +140,14 @@ struct StillProps {
 fn Still(&StillProps { ref config, is_narrow }: &StillProps) -> Html {
     let presses = use_state(Vec::<Change>::new);
     let is_in_lesson = use_context::<InLesson>().is_some() && IS_BROWSER;
+
     let mut config = config.clone();
     for change in presses.iter() {
         config.add_event(config.last_event(), change.clone());
         config = config.resumed();
     }
     let on_press = Callback::from(move |change| presses.set(presses.iter().cloned().chain([change]).collect()));
+
     let playable = Playable::new(&config.scenario, config.now() + Tick::SECOND);
     let at = config.at.unwrap_or_else(|| playable.next_result(Client::Reader, config.last_event()));
     let picture = Picture {
@@ -149,8 +158,9 @@ fn Still(&StillProps { ref config, is_narrow }: &StillProps) -> Html {
         spotlight: None,
         input: is_in_lesson.then_some(Input { on_press, suggested: None, can_join: false, can_follow: true }),
     };
-    let frame = Frame::at(&playable, at);
+    let frame = StoreFrame::at(&playable, at);
     let layout = picture.layout(&frame);
+
     html! {
         <svg class="people-picture store-picture" role={if is_in_lesson { "group" } else { "img" }}
             aria-label={describe(&picture, &playable, at)} viewBox={view_box(layout.size)}>

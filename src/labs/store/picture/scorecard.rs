@@ -59,59 +59,92 @@ fn figure(main: Html, note: String) -> Html {
 }
 
 pub fn scorecard(&(ref cluster, parts, key, reveal): &(Rc<Cluster>, PartAvailability, Key, Reveal)) -> Html {
-    let n_nodes = cluster.topology().nodes().len();
-    let n_copies = cluster.n_replicas();
-    let copies = format!("{n_copies} {} of the data", if n_copies == 1 { "copy" } else { "copies" });
-    let (weaker, available) = weaker_client(cluster, parts);
-    let figure_text = html! {
-        <>{ dynamic_text(strings::availability(available)) }<span class="hidden-name">{ ": open as a block diagram" }</span></>
-    };
-    let downtime = format!("down {} a year", leading_units(available.downtime(Period::Year)));
-    let latency = |client| {
-        let time = if reveal.is_asking { Some("?".to_owned()) } else { strings::latency(cluster, client) };
-        let Some(time) = time else {
-            return html! { <span>{ strings::client(client) }{ " is " }<strong>{ "refused" }</strong>{ " " }</span> };
-        };
-        html! { <span>{ strings::client(client) }<span class="verb">{ format!(" {}s in", strings::operation(client)) }</span>{ " " }<strong>{ dynamic_text(time) }</strong>{ " " }</span> }
-    };
-    let stale = match cluster.overlap().is_guaranteed() {
-        _ if reveal.is_asking => figure(dynamic_text("?"), String::new()),
-        true => figure(dynamic_text("Never"), "quorums overlap".to_owned()),
-        false => figure(html! { <span class="bad">{ "Possible" }</span> }, "may not overlap".to_owned()),
-    };
-    let availability = if reveal.awaits_test {
-        figure(dynamic_text("?"), "not tested yet".to_owned())
-    } else {
-        figure(diagram_link(cluster, weaker, key, parts, figure_text), downtime)
-    };
-    let cells = [
-        cell("Cost", figure(dynamic_text(pluralise(n_nodes, "node")), copies)),
-        cell("Availability", availability),
-        cell(
-            "Survives any one",
-            html! { <ul>{ for FaultKind::ALL.into_iter().filter_map(|kind| survival(cluster, kind, reveal)) }</ul> },
-        ),
-        cell("Latency without faults", Client::BOTH.into_iter().map(latency).collect()),
-        cell("Stale reads", stale),
+    let survivals = FaultKind::ALL.into_iter().filter_map(|kind| survival(cluster, kind, reveal));
+    let mut cells = vec![
+        cell("Cost", cost(cluster)),
+        cell("Availability", availability(cluster, parts, key, reveal)),
+        cell("Survives any one", html! { <ul>{ for survivals }</ul> }),
     ];
+    if reveal.has_consistency {
+        let latencies = Client::BOTH.into_iter().map(|client| latency(cluster, client, reveal));
+        cells.push(cell("Latency without faults", latencies.collect()));
+        cells.push(cell("Stale reads", stale_reads(cluster, reveal)));
+    }
+
     html! {
         <div class="design-score" role="group" aria-label={TITLE}>
-            <dl>{ for cells.into_iter().take(if reveal.has_consistency { 5 } else { 3 }) }</dl>
+            <dl>{ for cells }</dl>
         </div>
     }
 }
 
-fn survival(cluster: &Cluster, kind: FaultKind, reveal: Reveal) -> Option<Html> {
-    let (class, sign, answer) = match cluster.survives(kind)? {
-        _ if !reveal.survival[kind as usize] => ("unknown", dynamic_text("?"), ": not tried yet"),
-        true => ("yes", icon(icon::TICK), ": yes"),
-        false => ("no", icon(icon::CROSS), ": no"),
+fn cost(cluster: &Cluster) -> Html {
+    let n_nodes = cluster.topology().nodes().len();
+    let n_copies = cluster.n_replicas();
+    let copies = format!("{n_copies} {} of the data", if n_copies == 1 { "copy" } else { "copies" });
+    figure(dynamic_text(pluralise(n_nodes, "node")), copies)
+}
+
+fn availability(cluster: &Cluster, parts: PartAvailability, key: Key, reveal: Reveal) -> Html {
+    if reveal.awaits_test {
+        return figure(dynamic_text("?"), "not tested yet".to_owned());
+    }
+
+    let (weaker, available) = weaker_client(cluster, parts);
+    let link_text = html! {
+        <>
+            { dynamic_text(strings::availability(available)) }
+            <span class="hidden-name">{ ": open as a block diagram" }</span>
+        </>
     };
-    Some(html! {
+    let downtime = format!("down {} a year", leading_units(available.downtime(Period::Year)));
+    figure(diagram_link(cluster, weaker, key, parts, link_text), downtime)
+}
+
+fn latency(cluster: &Cluster, client: Client, reveal: Reveal) -> Html {
+    let time = if reveal.is_asking { Some("?".to_owned()) } else { strings::latency(cluster, client) };
+    let Some(time) = time else {
+        return html! { <span>{ strings::client(client) }{ " is " }<strong>{ "refused" }</strong>{ " " }</span> };
+    };
+    html! {
+        <span>
+            { strings::client(client) }
+            <span class="verb">{ format!(" {}s in", strings::operation(client)) }</span>
+            { " " }<strong>{ dynamic_text(time) }</strong>{ " " }
+        </span>
+    }
+}
+
+fn stale_reads(cluster: &Cluster, reveal: Reveal) -> Html {
+    if reveal.is_asking {
+        figure(dynamic_text("?"), String::new())
+    } else if cluster.overlap().is_guaranteed() {
+        figure(dynamic_text("Never"), "quorums overlap".to_owned())
+    } else {
+        figure(html! { <span class="bad">{ "Possible" }</span> }, "may not overlap".to_owned())
+    }
+}
+
+fn survival(cluster: &Cluster, kind: FaultKind, reveal: Reveal) -> Option<Html> {
+    let survives = cluster.survives(kind)?;
+    let item = if !reveal.survival[kind as usize] {
+        survival_item(kind, "unknown", dynamic_text("?"), ": not tried yet")
+    } else if survives {
+        survival_item(kind, "yes", icon(icon::TICK), ": yes")
+    } else {
+        survival_item(kind, "no", icon(icon::CROSS), ": no")
+    };
+    Some(item)
+}
+
+fn survival_item(kind: FaultKind, class: &'static str, sign: Html, spoken_answer: &'static str) -> Html {
+    html! {
         <li key={kind.name()} {class}>
-            <i aria-hidden="true">{ sign }</i>{ kind.name() }<span class="hidden-name">{ dynamic_text(answer) }</span>
+            <i aria-hidden="true">{ sign }</i>
+            { kind.name() }
+            <span class="hidden-name">{ dynamic_text(spoken_answer) }</span>
         </li>
-    })
+    }
 }
 
 /// Returns the option that hides the result for a kind of fault.

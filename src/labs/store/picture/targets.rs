@@ -4,7 +4,7 @@ use faultline_model::store::{Change, Epoch, Key, Part};
 use yew::prelude::*;
 
 use super::Input;
-use super::layout::Layout;
+use super::layout::StoreLayout;
 use super::ring_panel::{chip, tracks};
 use super::sites::{corner, is_cut};
 use crate::labs::store::strings;
@@ -23,6 +23,12 @@ struct Target {
     anchor: Point,
 }
 
+impl Target {
+    fn new(id: String, change: Change, place: Rect) -> Target {
+        Target { id, change, name: None, place, anchor: place.centre }
+    }
+}
+
 /// Returns the press on a part, which restarts the largest part that keeps it down, or else crashes it.
 fn crash_target(epoch: &Epoch, chain: &[Part], place: Rect, anchor: Point) -> Target {
     let cause = chain.iter().rfind(|part| epoch.faults.down().contains(part));
@@ -34,77 +40,97 @@ fn crash_target(epoch: &Epoch, chain: &[Part], place: Rect, anchor: Point) -> Ta
     Target { id: chain[0].to_string(), change, name, place, anchor }
 }
 
-fn targets(epoch: &Epoch, keys: &[Key], layout: &Layout) -> Vec<Target> {
-    let titles = layout.metrics.titles;
-    let mut all = Vec::new();
-    for (region, &place) in (0..).zip(&layout.regions) {
-        all.push(crash_target(epoch, &[Part::Region(region)], place, corner(place, titles.0)));
-        for &(zone, place) in layout.zones.iter().filter(|(zone, _)| matches!(zone, Part::Zone(of, _) if *of == region))
-        {
-            all.push(crash_target(epoch, &[zone, Part::Region(region)], place, corner(place, titles.1)));
-        }
-    }
-    for (node, place) in layout.nodes.iter().filter_map(|it| Some((epoch.cluster.topology().node(it.id)?, it.rect))) {
-        all.push(crash_target(
-            epoch,
-            &node.parts(),
-            Rect::new(place.centre, (place.size.0 + 5.0, place.size.1 + 5.0)),
-            place.centre,
-        ));
-    }
-    let mut push =
-        |id: String, change, place: Rect| all.push(Target { id, change, name: None, place, anchor: place.centre });
+fn targets(epoch: &Epoch, keys: &[Key], layout: &StoreLayout) -> Vec<Target> {
+    let mut all = crash_targets(epoch, layout);
     for (node, place) in &layout.slots {
-        push(format!("join {}", node.region), Change::Join(node.clone()), *place);
+        all.push(Target::new(format!("join {}", node.region), Change::Join(node.clone()), *place));
     }
     for &(region, x) in &layout.cuts {
         let change = if is_cut(epoch, region) { Change::Heal(region) } else { Change::Cut(region) };
-        push(format!("link {region}"), change, Rect::new((x, layout.metrics.link - 5.0), (40.0, 36.0)));
+        let place = Rect::new((x, layout.metrics.link - 5.0), (40.0, 36.0));
+        all.push(Target::new(format!("link {region}"), change, place));
     }
+    all.extend(key_targets(epoch, keys, layout));
+    all
+}
+
+/// Returns the presses on each region and its zones, and then on the nodes.
+fn crash_targets(epoch: &Epoch, layout: &StoreLayout) -> Vec<Target> {
+    let (region_title, zone_title) = layout.metrics.titles;
+    let mut all = Vec::new();
+
+    for (region, &place) in (0..).zip(&layout.regions) {
+        all.push(crash_target(epoch, &[Part::Region(region)], place, corner(place, region_title)));
+        let zones = layout.zones.iter().filter(|(zone, _)| matches!(zone, Part::Zone(of, _) if *of == region));
+        for &(zone, place) in zones {
+            all.push(crash_target(epoch, &[zone, Part::Region(region)], place, corner(place, zone_title)));
+        }
+    }
+
+    for node_box in &layout.nodes {
+        let Some(node) = epoch.cluster.topology().node(node_box.id) else { continue };
+        let Rect { centre, size: (width, height) } = node_box.rect;
+        all.push(crash_target(epoch, &node.parts(), Rect::new(centre, (width + 5.0, height + 5.0)), centre));
+    }
+    all
+}
+
+fn key_targets(epoch: &Epoch, keys: &[Key], layout: &StoreLayout) -> Vec<Target> {
+    let mut all = Vec::new();
     for (nth, key) in keys.iter().enumerate() {
+        if let Some(place) = chip(nth, layout) {
+            all.push(Target::new(format!("key {nth}"), Change::Follow(key.name), place));
+            continue;
+        }
+
         // On a phone, the ring's middle selects the next key.
         let is_next = keys[(nth + keys.len() - 1) % keys.len()] == epoch.key;
-        match chip(nth, layout) {
-            Some(place) => push(format!("key {nth}"), Change::Follow(key.name), place),
-            None => (0..).zip(tracks(layout, keys.len())).filter(|_| is_next).for_each(|(region, track): (u8, _)| {
-                push(format!("next key {region}"), Change::Follow(key.name), Rect::new(track.centre, (56.0, 56.0)));
-            }),
+        if is_next {
+            for (region, track) in (0u8..).zip(tracks(layout, keys.len())) {
+                let place = Rect::new(track.centre, (56.0, 56.0));
+                all.push(Target::new(format!("next key {region}"), Change::Follow(key.name), place));
+            }
         }
     }
     all
 }
 
-pub fn view(epoch: &Epoch, keys: &[Key], layout: &Layout, input: &Input) -> Html {
+pub fn view(epoch: &Epoch, keys: &[Key], layout: &StoreLayout, input: &Input) -> Html {
     let offered_keys = if input.can_follow { keys } else { &[] };
     let all = targets(epoch, offered_keys, layout);
+
     let changes: Vec<Change> = all.iter().map(|target| target.change.clone()).collect();
     let onkeydown = roving_keys(
         all.iter().map(|it| it.anchor).collect(),
         input.on_press.reform(move |nth: usize| changes[nth].clone()),
     );
-    let first = layout.regions.len() + layout.zones.len();
-    let button = |(nth, Target { id, change, name, place, .. }): (usize, Target)| {
-        let name = name.unwrap_or_else(|| strings::press(&change, epoch.cluster.topology()));
-        let knob = match change {
-            Change::Cut(_) => Some(icon::SCISSORS),
-            Change::Heal(_) => Some(icon::LINK),
-            _ => None,
-        };
-        let class = classes!(
-            "hand",
-            if knob.is_some() { "knob" } else { "box" },
-            (input.suggested.as_ref() == Some(&change)).then_some("asked")
-        );
-        let at = (place.centre.0, layout.metrics.link);
-        let radius = layout.metrics.font;
-        html! {
-            <g key={id} {class} role="button" data-hand={nth.to_string()} tabindex={if nth == first { "0" } else { "-1" }}
-                aria-label={name.clone()} onclick={input.on_press.reform(move |_| change.clone())}>
-                { centred_rect("", place, 6.0) }
-                { for knob.map(|d| html! { <>{ circle("", at, radius) }{ glyph("icon", d, at, radius / 17.0) }</> }) }
-                <title>{ name }</title>
-            </g>
-        }
+
+    let buttons = all.into_iter().enumerate().map(|(nth, target)| button(nth, target, epoch, layout, input));
+    html! { <g class="hands" {onkeydown}>{ for buttons }</g> }
+}
+
+fn button(nth: usize, target: Target, epoch: &Epoch, layout: &StoreLayout, input: &Input) -> Html {
+    let Target { id, change, name, place, .. } = target;
+    let name = name.unwrap_or_else(|| strings::press(&change, epoch.cluster.topology()));
+    let is_first_node = nth == layout.regions.len() + layout.zones.len();
+    let is_suggested = input.suggested.as_ref() == Some(&change);
+
+    let knob_icon = match change {
+        Change::Cut(_) => Some(icon::SCISSORS),
+        Change::Heal(_) => Some(icon::LINK),
+        _ => None,
     };
-    html! { <g class="hands" {onkeydown}>{ for all.into_iter().enumerate().map(button) }</g> }
+    let at = (place.centre.0, layout.metrics.link);
+    let radius = layout.metrics.font;
+    let knob = knob_icon.map(|d| html! { <>{ circle("", at, radius) }{ glyph("icon", d, at, radius / 17.0) }</> });
+    let class = classes!("hand", if knob.is_some() { "knob" } else { "box" }, is_suggested.then_some("asked"));
+
+    html! {
+        <g key={id} {class} role="button" data-hand={nth.to_string()} tabindex={if is_first_node { "0" } else { "-1" }}
+            aria-label={name.clone()} onclick={input.on_press.reform(move |_| change.clone())}>
+            { centred_rect("", place, 6.0) }
+            { for knob }
+            <title>{ name }</title>
+        </g>
+    }
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_model::maths::probability::Probability;
 use faultline_model::maths::store::{from_percent, weaker_client};
 use faultline_model::store::{
     Client, Cluster, Failure, FaultKind, NODE_CAPACITY_GB, REMOTE_ROUND_TRIP_MAX, Requirement, Scenario,
@@ -154,25 +155,8 @@ fn explain(
     config: &StoreConfig,
 ) -> String {
     match requirement {
-        Requirement::Fits(gb) => {
-            let (node, n_stored) = cluster.fullest_node();
-            let share = strings::share(n_stored, cluster.topology().positions().count());
-            let needed = terabytes(stored_gb(cluster, node, gb));
-            let disk = terabytes(NODE_CAPACITY_GB.into());
-            format!(
-                "{} would store {share} of the keys. That is {needed} on a {disk} disk.",
-                cluster.topology().name(node)
-            )
-        }
-        Requirement::Available(target) => {
-            let (client, available) = weaker_client(cluster, config.parts);
-            let available = strings::availability(available);
-            let target = with_percent_sign(target.percent());
-            capitalised(format!(
-                "{}s succeed {available} of the time, which is below {target}.",
-                strings::operation(client)
-            ))
-        }
+        Requirement::Fits(gb) => explain_full_disk(cluster, gb),
+        Requirement::Available(target) => explain_low_availability(cluster, config, target),
         Requirement::NoStaleReads if drill.delayed == 0 => "Drill: the replicas are down while Ana writes.".to_owned(),
         Requirement::NoStaleReads if !drill.events.is_empty() => {
             "Drill: the replicas that confirm Ana’s write crash before the others have it.".to_owned()
@@ -181,15 +165,38 @@ fn explain(
         Requirement::ReadsWithin(_) if !cluster.has_replicas_for(Client::Reader) => "Too few replicas.".to_owned(),
         Requirement::ReadsWithin(_) => "Too slow.".to_owned(),
         Requirement::Survives(_, limit) if drill.faults != Default::default() => {
-            let verdict = match witness.filter(|it| cluster.serves(*it, drill.selected_key().position, &drill.faults)) {
-                Some(client) if cluster.latency(client) > limit => {
-                    format!(" The limit is {limit}, which this design misses even without a fault.")
-                }
-                Some(_) => format!(" Over the limit of {limit}."),
-                None => String::new(),
-            };
-            format!("Drill: {}.{verdict}", strings::faults(&drill.faults, &drill.topology))
+            explain_fault_drill(drill, witness, cluster, limit)
         }
         _ => "This brief has users on more than one continent. Add a region.".to_owned(),
     }
+}
+
+fn explain_full_disk(cluster: &Cluster, data_gb: u32) -> String {
+    let (node, n_stored) = cluster.fullest_node();
+    let name = cluster.topology().name(node);
+    let share = strings::share(n_stored, cluster.topology().positions().count());
+    let needed = terabytes(stored_gb(cluster, node, data_gb));
+    let disk = terabytes(NODE_CAPACITY_GB.into());
+    format!("{name} would store {share} of the keys. That is {needed} on a {disk} disk.")
+}
+
+fn explain_low_availability(cluster: &Cluster, config: &StoreConfig, target: Probability) -> String {
+    let (client, available) = weaker_client(cluster, config.parts);
+    let operation = strings::operation(client);
+    let available = strings::availability(available);
+    let target = with_percent_sign(target.percent());
+    capitalised(format!("{operation}s succeed {available} of the time, which is below {target}."))
+}
+
+/// Names a drill's faults. If the witness is served despite them, adds that it waits for longer than `limit`.
+fn explain_fault_drill(drill: &Scenario, witness: Option<Client>, cluster: &Cluster, limit: Tick) -> String {
+    let served = witness.filter(|client| cluster.serves(*client, drill.selected_key().position, &drill.faults));
+    let too_slow = match served {
+        Some(client) if cluster.latency(client) > limit => {
+            format!(" The limit is {limit}, which this design misses even without a fault.")
+        }
+        Some(_) => format!(" Over the limit of {limit}."),
+        None => String::new(),
+    };
+    format!("Drill: {}.{too_slow}", strings::faults(&drill.faults, &drill.topology))
 }

@@ -18,7 +18,7 @@ pub struct Bubble {
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Frame {
+pub struct StoreFrame {
     pub epoch: Epoch,
     /// Ana's and Ben's.
     pub bubbles: [Option<Bubble>; 2],
@@ -28,40 +28,61 @@ pub struct Frame {
     pub saved: i64,
 }
 
-impl Frame {
-    /// A result goes when the system changes, and a read's value also when a newer write has been sent.
-    pub fn at(playable: &Playable, at: Tick) -> Frame {
+impl StoreFrame {
+    pub fn at(playable: &Playable, at: Tick) -> StoreFrame {
         let epoch = playable.epoch(at);
-        let requests = playable.requests_until(at);
-        let last_change = playable.epochs_until(at).iter().rfind(|it| it.change.is_some()).map(|it| it.from);
-        let bubble = |client: Client| {
-            let index = requests.iter().rposition(|request| request.client == client)?;
-            let request = &requests[index];
-            let result = request.result.filter(|(returned, _)| *returned <= at);
-            let is_retired = result.is_some_and(|(returned, status)| {
-                let is_overtaken = client == Client::Reader && status != Status::Refused && index + 1 < requests.len();
-                is_overtaken || last_change >= Some(returned) && last_change > Some(request.invoked)
-            });
-            (!is_retired && playable.is_followed(request, at)).then(|| Bubble {
-                request: index,
-                value: request.value,
-                result: result.map(|(returned, status)| (status, returned - request.invoked)),
-                counted: set_of(request.counted.iter().filter(|(arrived, _)| *arrived <= at).map(|(_, node)| *node)),
-            })
-        };
-        let stored = &playable.run.stored()[..playable.run.stored().partition_point(|write| write.at <= at)];
-        let value = |&node: &u8| {
-            (node, stored.iter().rfind(|it| (it.node, it.key) == (node, epoch.key.name)).map_or(0, |it| it.value))
-        };
-        let is_saved = |it: &&RequestRecord| {
-            (it.client, it.key) == (Client::Writer, epoch.key.name)
-                && it.result.is_some_and(|(returned, status)| status == Status::Ok && returned <= at)
-        };
-        Frame {
-            bubbles: Client::BOTH.map(bubble),
-            values: epoch.cluster.range(epoch.key.position).replicas.iter().map(value).collect(),
-            saved: requests.iter().rfind(is_saved).map_or(0, |write| write.value),
+        let replicas = &epoch.cluster.range(epoch.key.position).replicas;
+        let writes = playable.run.stored();
+        let stored = &writes[..writes.partition_point(|write| write.at <= at)];
+        let values = replicas.iter().map(|&node| {
+            let latest = stored.iter().rfind(|write| write.node == node && write.key == epoch.key.name);
+            (node, latest.map_or(0, |write| write.value))
+        });
+
+        let mut requests = playable.requests_until(at).iter();
+        let last_saved = requests.rfind(|request| request.key == epoch.key.name && is_saved_write(request, at));
+        StoreFrame {
+            bubbles: Client::BOTH.map(|client| Bubble::at(playable, client, at)),
+            values: values.collect(),
+            saved: last_saved.map_or(0, |write| write.value),
             epoch: epoch.clone(),
         }
     }
+}
+
+impl Bubble {
+    /// Returns the bubble for a client's latest request.
+    ///
+    /// A result goes when the system changes, and a read's value also when a newer write has been sent.
+    fn at(playable: &Playable, client: Client, at: Tick) -> Option<Bubble> {
+        let requests = playable.requests_until(at);
+        let index = requests.iter().rposition(|request| request.client == client)?;
+        let request = &requests[index];
+        if !playable.is_followed(request, at) {
+            return None;
+        }
+
+        let result = request.result.filter(|(returned, _)| *returned <= at);
+        if let Some((returned, status)) = result {
+            let is_overtaken = client == Client::Reader && status != Status::Refused && index + 1 < requests.len();
+            let last_change = playable.epochs_until(at).iter().rfind(|epoch| epoch.change.is_some());
+            let is_outdated = last_change.is_some_and(|epoch| epoch.from >= returned && epoch.from > request.invoked);
+            if is_overtaken || is_outdated {
+                return None;
+            }
+        }
+
+        let replies = request.counted.iter().filter(|(arrived, _)| *arrived <= at);
+        Some(Bubble {
+            request: index,
+            value: request.value,
+            result: result.map(|(returned, status)| (status, returned - request.invoked)),
+            counted: set_of(replies.map(|(_, node)| *node)),
+        })
+    }
+}
+
+fn is_saved_write(request: &RequestRecord, at: Tick) -> bool {
+    request.client == Client::Writer
+        && request.result.is_some_and(|(returned, status)| status == Status::Ok && returned <= at)
 }

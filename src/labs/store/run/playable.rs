@@ -38,38 +38,47 @@ impl Playable {
 
     /// Simulates a scenario up to `end`.
     pub fn new(scenario: &Scenario, end: Tick) -> Playable {
-        let n = (end.0 / MS + 1) as usize;
-        let mut playable = Playable {
-            run: StoreRun::new(scenario, end),
-            delayed: scenario.delayed,
-            end,
-            pace: Vec::new(),
-            has_event: Vec::new(),
+        let run = StoreRun::new(scenario, end);
+        let mut playable = Playable { run, delayed: scenario.delayed, end, pace: Vec::new(), has_event: Vec::new() };
+        (playable.pace, playable.has_event) = playable.pace_and_events();
+        playable
+    }
+
+    /// Returns the screen time of each millisecond, and whether something happens at its start.
+    fn pace_and_events(&self) -> (Vec<u16>, Vec<bool>) {
+        let n_ms = (self.end.0 / MS + 1) as usize;
+        let mut pace = vec![QUICK; n_ms];
+        let mut has_event = vec![false; n_ms];
+        let mut mark = |event_at: Tick, slow_at: Tick, screen_ms: u16| {
+            if let Some(has_event) = has_event.get_mut((event_at.0 / MS) as usize) {
+                *has_event = true;
+            }
+            if let Some(pace) = pace.get_mut((slow_at.0 / MS) as usize) {
+                *pace = screen_ms.max(*pace);
+            }
         };
-        let mut pace = vec![QUICK; n];
-        let mut has_event = vec![false; n];
-        let mut mark = |at: Tick, slow: Tick, screen_ms: u16| {
-            has_event.get_mut((at.0 / MS) as usize).into_iter().for_each(|it| *it = true);
-            pace.get_mut((slow.0 / MS) as usize).into_iter().for_each(|it| *it = screen_ms.max(*it));
-        };
-        for hop in playable.run.hops() {
+
+        // A message is slow in its first and in its last millisecond.
+        for hop in self.run.hops() {
             let screen_ms = if hop.due - hop.sent > Tick::MILLISECOND { REMOTE } else { LOCAL };
-            for (at, slow) in [(hop.sent, hop.sent), (hop.due, hop.due - Tick::MILLISECOND)] {
-                if playable.is_drawn(hop, slow) {
-                    mark(at, slow, screen_ms);
+            for (event_at, slow_at) in [(hop.sent, hop.sent), (hop.due, hop.due - Tick::MILLISECOND)] {
+                if self.is_drawn(hop, slow_at) {
+                    mark(event_at, slow_at, screen_ms);
                 }
             }
         }
-        for request in playable.run.requests() {
+
+        for request in self.run.requests() {
             mark(request.invoked, request.invoked, QUICK);
-            if let Some((at, status)) = request.result.filter(|(at, _)| playable.is_followed(request, *at)) {
+            if let Some((at, status)) = request.result.filter(|(at, _)| self.is_followed(request, *at)) {
                 mark(at, at, if status == Status::Ok { REST } else { LONG_REST });
             }
         }
-        playable.run.epochs().iter().for_each(|epoch| mark(epoch.from, epoch.from, QUICK));
-        playable.pace = pace;
-        playable.has_event = has_event;
-        playable
+
+        for epoch in self.run.epochs() {
+            mark(epoch.from, epoch.from, QUICK);
+        }
+        (pace, has_event)
     }
 
     /// Returns the states up to a time, ending with the one in force.

@@ -99,41 +99,64 @@ fn departure_lines(departure: &Departure, keys: &[Key]) -> Vec<String> {
 }
 
 fn design(config: &StoreConfig, epoch: &Epoch) -> Vec<String> {
-    let Epoch { cluster, faults, .. } = epoch;
+    let cluster = &epoch.cluster;
     let topology = cluster.topology();
     let overlap = cluster.overlap();
-    let (fullest, n_stored) = cluster.fullest_node();
-    let share = |n: u32| format!("{n} of {} positions", topology.positions().count());
+
     let mut lines = vec![
         format!("Nodes: {}", topology.nodes().len()),
         format!("Quorums: N = {}, W = {}, R = {}", overlap.n, overlap.w, overlap.r),
     ];
     lines.extend(config.scenario.keys.iter().map(|key| key_line(cluster, key)));
-    lines.extend(topology.joiner().map(|joiner| {
-        let received = share(cluster.n_positions(|range| range.leaving.is_some()));
-        format!(
-            "Joining: {} receives {received} from {}",
-            strings::subject(joiner.name()),
-            names(topology, members(cluster.sources()))
-        )
-    }));
-    let noun = |client| capitalised(strings::operation(client).to_owned());
-    lines.extend(Client::BOTH.map(|it| {
-        format!("{} can {}: {}", strings::client(it), strings::operation(it), share(cluster.n_served(it, faults)))
-    }));
-    lines.extend(Client::BOTH.map(|it| format!("{} level: {}", noun(it), levels::working(epoch, it))));
-    lines.extend(Client::BOTH.map(|it| {
-        format!("{} availability: {} %", noun(it), fixed(100.0 * availability(cluster, it, config.parts).up, 6))
-    }));
-    let latency = |client| strings::latency(cluster, client).unwrap_or_else(|| "always refused".to_owned());
-    lines.extend(Client::BOTH.map(|it| format!("{} latency: {}", noun(it), latency(it))));
+    lines.extend(topology.joiner().map(|joiner| joiner_line(cluster, joiner)));
+
+    let [of_ana, of_ben] = Client::BOTH.map(|client| client_lines(config, epoch, client));
+    for (ana_line, ben_line) in of_ana.into_iter().zip(of_ben) {
+        lines.extend([ana_line, ben_line]);
+    }
+
     lines.push(format!("Stale reads: {}", if overlap.is_guaranteed() { "never" } else { "possible" }));
-    let survived = FaultKind::ALL.into_iter().filter(|kind| cluster.survives(*kind) == Some(true));
-    let survived = survived.map(FaultKind::name).collect::<Vec<_>>().join(", ");
-    lines.push(format!("Survives: {}", if survived.is_empty() { "nothing" } else { &survived }));
-    lines.push(format!("Fullest node: {} stores {}", strings::named(topology, [fullest]), share(n_stored)));
+    lines.push(survival_line(cluster));
+    lines.push(fullest_node_line(cluster));
     lines.extend(ring_exercise(config, cluster));
     lines
+}
+
+fn of_all_positions(cluster: &Cluster, n: u32) -> String {
+    format!("{n} of {} positions", cluster.topology().positions().count())
+}
+
+fn joiner_line(cluster: &Cluster, joiner: &Node) -> String {
+    let received = of_all_positions(cluster, cluster.n_positions(|range| range.leaving.is_some()));
+    let sources = names(cluster.topology(), members(cluster.sources()));
+    format!("Joining: {} receives {received} from {sources}", strings::subject(joiner.name()))
+}
+
+fn client_lines(config: &StoreConfig, epoch: &Epoch, client: Client) -> [String; 4] {
+    let Epoch { cluster, faults, .. } = epoch;
+    let operation = strings::operation(client);
+    let noun = capitalised(operation.to_owned());
+    let served = of_all_positions(cluster, cluster.n_served(client, faults));
+    let percent = fixed(100.0 * availability(cluster, client, config.parts).up, 6);
+    let latency = strings::latency(cluster, client).unwrap_or_else(|| "always refused".to_owned());
+    [
+        format!("{} can {operation}: {served}", strings::client(client)),
+        format!("{noun} level: {}", levels::working(epoch, client)),
+        format!("{noun} availability: {percent} %"),
+        format!("{noun} latency: {latency}"),
+    ]
+}
+
+fn survival_line(cluster: &Cluster) -> String {
+    let survived = FaultKind::ALL.into_iter().filter(|kind| cluster.survives(*kind) == Some(true));
+    let survived = survived.map(FaultKind::name).collect::<Vec<_>>().join(", ");
+    format!("Survives: {}", if survived.is_empty() { "nothing" } else { &survived })
+}
+
+fn fullest_node_line(cluster: &Cluster) -> String {
+    let (fullest, n_stored) = cluster.fullest_node();
+    let name = strings::named(cluster.topology(), [fullest]);
+    format!("Fullest node: {name} stores {}", of_all_positions(cluster, n_stored))
 }
 
 /// Returns the design's figures at the playhead, for `faultline report --json`.
@@ -142,6 +165,7 @@ pub fn numbers(config: &StoreConfig) -> Numbers {
     let cluster = scenario.cluster();
     let n_positions = f64::from(scenario.topology.positions().count());
     let overlap = cluster.overlap();
+
     let design = [
         ("nodes", scenario.topology.nodes().len() as f64),
         ("n", overlap.n.into()),
@@ -150,21 +174,22 @@ pub fn numbers(config: &StoreConfig) -> Numbers {
         ("stale_reads_possible", u8::from(!overlap.is_guaranteed()).into()),
         ("fullest_node_share", f64::from(cluster.fullest_node().1) / n_positions),
     ];
-    let of_client = |client| {
-        let latency_ms = cluster.latency(client).0 as f64 / 1_000.0;
-        [
-            ("share", f64::from(cluster.n_served(client, &scenario.faults)) / n_positions),
-            ("availability", availability(&cluster, client, config.parts).up),
-        ]
-        .into_iter()
-        .chain(cluster.has_replicas_for(client).then_some(("latency_ms", latency_ms)))
-        .map(move |(name, value)| (format!("{}_{name}", strings::operation(client)), value))
-    };
-    let survives =
-        |kind: FaultKind| Some((format!("survives_{}", kind.name()), u8::from(cluster.survives(kind)?).into()));
-    let design = design.into_iter().map(|(name, value)| (name.to_owned(), value));
-    design
-        .chain(Client::BOTH.into_iter().flat_map(of_client))
-        .chain(FaultKind::ALL.into_iter().filter_map(survives))
-        .collect()
+    let mut numbers: Numbers = design.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
+
+    for client in Client::BOTH {
+        let operation = strings::operation(client);
+        let share = f64::from(cluster.n_served(client, &scenario.faults)) / n_positions;
+        numbers.push((format!("{operation}_share"), share));
+        numbers.push((format!("{operation}_availability"), availability(&cluster, client, config.parts).up));
+        if cluster.has_replicas_for(client) {
+            numbers.push((format!("{operation}_latency_ms"), cluster.latency(client).0 as f64 / 1_000.0));
+        }
+    }
+
+    for kind in FaultKind::ALL {
+        if let Some(survives) = cluster.survives(kind) {
+            numbers.push((format!("survives_{}", kind.name()), u8::from(survives).into()));
+        }
+    }
+    numbers
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::explain::{AnomalyKind, Fact, RunFacts};
 use faultline_model::quorum_system::members;
 use faultline_model::scenario::ms;
-use faultline_model::store::{Change, Client, Level, Scenario, StoreRun, region_id};
+use faultline_model::store::{Change, Client, Level, Scenario, StoreRun, Topology, region_id};
 use faultline_model::tick::Tick;
 
 use crate::lab_kit::why::{Case, Explained, Fault, Remedy, Rerun};
@@ -38,6 +38,15 @@ fn repair(change: &Change) -> Option<Change> {
         Change::Crash(part) => Some(Change::Restart(*part)),
         Change::Cut(region) => Some(Change::Heal(*region)),
         _ => None,
+    }
+}
+
+/// Removes the first event that ends a fault, among those from the index `first` on.
+fn remove_repair(scenario: &mut Scenario, fault: &Change, first: usize) {
+    let repair = repair(fault);
+    let found = scenario.events.iter().skip(first).position(|(_, change)| Some(change) == repair.as_ref());
+    if let Some(nth) = found {
+        scenario.events.remove(first + nth);
     }
 }
 
@@ -81,6 +90,60 @@ impl StoreConfig {
             .find(|level| self.with_level(client, *level).scenario.cluster().overlap().is_guaranteed())
     }
 
+    /// Returns the number of replies that a client would wait for at a level, without faults.
+    fn n_needed_at(&self, client: Client, level: Level) -> u8 {
+        self.with_level(client, level).scenario.cluster().healthy_plan(client, 0).n_needed()
+    }
+
+    /// Returns the common levels that ask for less than a client's own.
+    fn weaker_levels(&self, client: Client) -> Vec<(Client, Level)> {
+        let cluster = self.scenario.cluster();
+        let common = [Level::Quorum, Level::LocalQuorum, Level::One].into_iter();
+        let weaker = common.filter(|level| match cluster.level(client) {
+            Level::EachQuorum => true,
+            Level::LocalOne => *level == Level::One,
+            _ => self.n_needed_at(client, *level) < cluster.healthy_plan(client, 0).n_needed(),
+        });
+        weaker.map(|level| (client, level)).collect()
+    }
+
+    /// Returns each client's weakest level that gives an overlap, and QUORUM for writes if they now wait for less.
+    fn stronger_levels(&self) -> Vec<(Client, Level)> {
+        let clients = [Client::Reader, Client::Writer].into_iter();
+        let mut levels: Vec<_> = clients.filter_map(|client| Some((client, self.overlapping(client)?))).collect();
+
+        let n_needed_now = self.scenario.cluster().healthy_plan(Client::Writer, 0).n_needed();
+        if self.n_needed_at(Client::Writer, Level::Quorum) > n_needed_now {
+            levels.push((Client::Writer, Level::Quorum));
+        }
+        levels
+    }
+
+    fn fault(&self, source: Source, topology: &Topology) -> Fault {
+        match source {
+            Source::Initial(change) => {
+                let notation = match change {
+                    Change::Cut(region) => format!("cut={}", region_id(region)),
+                    Change::Crash(part) => format!("down={}", topology.format_part(part)),
+                    _ => change.to_string(),
+                };
+                Fault { at: Tick::ZERO, notation, name: self.fault_name(&change) }
+            }
+            Source::Lag => {
+                let nodes: Vec<&str> = members(self.scenario.delayed).map(|id| topology.name(id)).collect();
+                let notation = format!("lag={}", nodes.join(","));
+                Fault { at: Tick::ZERO, notation, name: "the delayed writes".to_owned() }
+            }
+            Source::Event(index) => {
+                let (at, change) = &self.scenario.events[index];
+                let is_repeated = self.scenario.events.iter().filter(|(_, other)| other == change).count() > 1;
+                let time = if is_repeated { format!(" at {}\u{a0}ms", ms(*at)) } else { String::new() };
+                let notation = format!("{} {}", ms(*at), topology.format_change(change));
+                Fault { at: *at, notation, name: self.fault_name(change) + &time }
+            }
+        }
+    }
+
     fn fault_name(&self, change: &Change) -> String {
         match change {
             Change::Crash(part) => format!("the crash of {}", strings::part(*part, &self.scenario.final_topology())),
@@ -98,57 +161,25 @@ impl Rerun for StoreConfig {
 
     fn faults(&self, _: Names) -> Vec<Fault> {
         let topology = self.scenario.final_topology();
-        let fault = |source| match source {
-            Source::Initial(change) => {
-                let notation = match change {
-                    Change::Cut(region) => format!("cut={}", region_id(region)),
-                    Change::Crash(part) => format!("down={}", topology.format_part(part)),
-                    _ => change.to_string(),
-                };
-                Fault { at: Tick::ZERO, notation, name: self.fault_name(&change) }
-            }
-            Source::Lag => {
-                let nodes: Vec<&str> = members(self.scenario.delayed).map(|id| topology.name(id)).collect();
-                Fault {
-                    at: Tick::ZERO,
-                    notation: format!("lag={}", nodes.join(",")),
-                    name: "the delayed writes".to_owned(),
-                }
-            }
-            Source::Event(index) => {
-                let (at, change) = &self.scenario.events[index];
-                let is_repeated = self.scenario.events.iter().filter(|(_, other)| other == change).count() > 1;
-                let time = if is_repeated { format!(" at {}\u{a0}ms", ms(*at)) } else { String::new() };
-                let notation = format!("{} {}", ms(*at), topology.format_change(change));
-                Fault { at: *at, notation, name: self.fault_name(change) + &time }
-            }
-        };
-        sources(&self.scenario).into_iter().map(fault).collect()
+        sources(&self.scenario).into_iter().map(|source| self.fault(source, &topology)).collect()
     }
 
     fn without_fault(&self, index: usize) -> StoreConfig {
-        self.edited(|scenario| {
-            let n_regions = scenario.topology.n_regions();
-            let (fault, first_later) = match sources(scenario).into_iter().nth(index) {
-                Some(Source::Initial(change)) => (change, 0),
-                Some(Source::Event(index)) => (scenario.events.remove(index).1, index),
-                Some(Source::Lag) => return scenario.delayed = 0,
-                None => return,
-            };
-            match fault {
-                _ if index >= scenario.faults.down().len() + scenario.faults.cut().len() => {}
-                Change::Crash(part) => scenario.faults.restart(part),
-                Change::Cut(region) => scenario.faults.heal(region, n_regions),
-                _ => {}
+        self.edited(|scenario| match sources(scenario).into_iter().nth(index) {
+            Some(Source::Initial(fault)) => {
+                match fault {
+                    Change::Crash(part) => scenario.faults.restart(part),
+                    Change::Cut(region) => scenario.faults.heal(region, scenario.topology.n_regions()),
+                    _ => {}
+                }
+                remove_repair(scenario, &fault, 0);
             }
-            let repaired = scenario
-                .events
-                .iter()
-                .skip(first_later)
-                .position(|(_, change)| Some(change) == repair(&fault).as_ref());
-            if let Some(nth) = repaired {
-                scenario.events.remove(first_later + nth);
+            Some(Source::Event(index)) => {
+                let (_, fault) = scenario.events.remove(index);
+                remove_repair(scenario, &fault, index);
             }
+            Some(Source::Lag) => scenario.delayed = 0,
+            None => {}
         })
     }
 
@@ -201,32 +232,11 @@ impl Explained for StoreConfig {
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
-        let client = if case.anomaly.kind == AnomalyKind::FailedWrite { Client::Writer } else { Client::Reader };
-        let cluster = self.scenario.cluster();
-        let n_needed =
-            |client, level| self.with_level(client, level).scenario.cluster().healthy_plan(client, 0).n_needed();
-        let compared = |client, level| n_needed(client, level).cmp(&cluster.healthy_plan(client, 0).n_needed());
-        let levels: Vec<(Client, Level)> = match case.anomaly.kind {
-            AnomalyKind::FailedWrite | AnomalyKind::FailedRead => {
-                let is_weaker = |level: &Level| match cluster.level(client) {
-                    Level::EachQuorum => true,
-                    Level::LocalOne => *level == Level::One,
-                    _ => compared(client, *level).is_lt(),
-                };
-                [Level::Quorum, Level::LocalQuorum, Level::One]
-                    .into_iter()
-                    .filter(is_weaker)
-                    .map(|level| (client, level))
-                    .collect()
-            }
+        let levels = match case.anomaly.kind {
+            AnomalyKind::FailedWrite => self.weaker_levels(Client::Writer),
+            AnomalyKind::FailedRead => self.weaker_levels(Client::Reader),
             AnomalyKind::NonMonotonicRead => vec![(Client::Reader, Level::All)],
-            _ => {
-                let overlapping = [Client::Reader, Client::Writer]
-                    .into_iter()
-                    .filter_map(|client| Some((client, self.overlapping(client)?)));
-                let quorum = compared(Client::Writer, Level::Quorum).is_gt().then_some((Client::Writer, Level::Quorum));
-                overlapping.chain(quorum).collect()
-            }
+            _ => self.stronger_levels(),
         };
         levels.into_iter().map(|(client, level)| self.level_remedy(client, level)).collect()
     }

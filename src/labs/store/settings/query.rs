@@ -327,8 +327,11 @@ fn list<T: Display>(items: impl IntoIterator<Item = T>, separator: &str) -> Stri
 /// Formats the value of a key.
 pub fn value(config: &StoreConfig, key: &str) -> String {
     let Scenario { topology, replication, keys, faults, delayed, events, .. } = &config.scenario;
+    if SIZES.contains(&key) {
+        return config.size(key).to_string();
+    }
+
     match key {
-        _ if SIZES.contains(&key) => config.size(key).to_string(),
         "ring" => topology.positions().to_string(),
         "tokens" => topology.format_tokens(),
         "place" => choice_name(replication.placement, PLACEMENTS).to_owned(),
@@ -347,14 +350,19 @@ pub fn value(config: &StoreConfig, key: &str) -> String {
             let all = config.scenario.final_topology();
             list(events.iter().map(|(at, change)| format!("{} {}", ms(*at), all.format_change(change))), ";")
         }
-        "test" => match config.test {
-            Test::Off => String::new(),
-            Test::On(index) => index.map_or("on".to_owned(), |index| (index + 1).to_string()),
-            Test::Impossible(None) => "impossible".to_owned(),
-            Test::Impossible(Some(index)) => format!("impossible-{}", index + 1),
-        },
+        "test" => format_test(config.test),
         "at" => config.at.map(Tick::compact).unwrap_or_default(),
         _ => list(PARTS.iter().zip(config.parts).filter(|((other, _), _)| *other == key).map(|(_, it)| it), ""),
+    }
+}
+
+fn format_test(test: Test) -> String {
+    match test {
+        Test::Off => String::new(),
+        Test::On(None) => "on".to_owned(),
+        Test::On(Some(index)) => (index + 1).to_string(),
+        Test::Impossible(None) => "impossible".to_owned(),
+        Test::Impossible(Some(index)) => format!("impossible-{}", index + 1),
     }
 }
 
@@ -376,7 +384,9 @@ fn pairs(config: &StoreConfig) -> Vec<(&'static str, String)> {
         at: None,
         trace: None,
     };
-    let is_needed = |key: &&str| match *key {
+
+    let keys = StoreConfig::SETTINGS.iter().map(|row| row.key);
+    let needed = keys.filter(|key| match *key {
         "regions" => is_even && regions != REGIONS_DEFAULT,
         "zones" if is_even => zones != ZONES_MAX.min(nodes),
         "zones" => topology.nodes().iter().all(|node| node.zone + 1 < zones),
@@ -386,11 +396,10 @@ fn pairs(config: &StoreConfig) -> Vec<(&'static str, String)> {
         "names" => topology.has_position_names(),
         "key" => config.scenario.selected > 0,
         key => value(config, key) != value(&plain, key),
-    };
-    let keys = StoreConfig::SETTINGS.iter().map(|row| row.key).filter(is_needed);
-    keys.map(|key| (key, value(config, key)))
-        .chain(config.trace.clone().map(|trace| (FINGERPRINT_KEY, trace)))
-        .collect()
+    });
+
+    let fingerprint = config.trace.clone().map(|trace| (FINGERPRINT_KEY, trace));
+    needed.map(|key| (key, value(config, key))).chain(fingerprint).collect()
 }
 
 /// Formats a configuration, omitting defaults.

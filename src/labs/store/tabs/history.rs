@@ -28,20 +28,7 @@ pub fn history(playable: &Playable, playhead: &Playhead, why: &Why) -> Html {
     let marks = (n_requests.saturating_sub(MARKS_MAX)..n_requests).filter_map(|index| mark(playable, index));
     let model = Rc::new(LiveViewModel::new(Vec::new(), marks.collect(), Vec::new()));
     let actions = Rc::new(playable.epochs_until(now).iter().filter_map(press).collect());
-    let on_select = {
-        let model = model.clone();
-        let playhead = playhead.clone();
-        let on_ask = why.on_ask.clone();
-        Callback::from(move |index: usize| {
-            let Some(&ClientResult { invoked, returned, origin, .. }) = model.results.get(index) else { return };
-            match on_ask.as_ref().zip(origin) {
-                Some((on_ask, origin)) => on_ask.emit(origin),
-                None => {
-                    playhead.request_segment(PlaySegment { from: Some(invoked), until: Some(returned), lasts_ms: None })
-                }
-            }
-        })
-    };
+
     let chart = HistoryChart {
         model: &model,
         actions: &actions,
@@ -57,7 +44,21 @@ pub fn history(playable: &Playable, playhead: &Playhead, why: &Why) -> Html {
         aside: why.aside.as_deref(),
         asks_why: why.on_ask.is_some(),
     };
+    let on_select = on_select(model.clone(), playhead.clone(), why);
     html! { <div class="store-history">{ chart.view(&on_select) }</div> }
+}
+
+fn on_select(model: Rc<LiveViewModel>, playhead: Playhead, why: &Why) -> Callback<usize> {
+    let on_ask = why.on_ask.clone();
+    Callback::from(move |index: usize| {
+        let Some(&ClientResult { invoked, returned, origin, .. }) = model.results.get(index) else { return };
+        match on_ask.as_ref().zip(origin) {
+            Some((on_ask, origin)) => on_ask.emit(origin),
+            None => {
+                playhead.request_segment(PlaySegment { from: Some(invoked), until: Some(returned), lasts_ms: None })
+            }
+        }
+    })
 }
 
 /// Returns the mark of a request with its explanation, unless the run ends first.

@@ -34,8 +34,8 @@ fn step(Epoch { cluster, key, .. }: &Epoch, client: Client, quota: &Quota, reach
     if u32::from(quota.needed) > n_replicas {
         return format!("{level} needs {} replicas, but “{}” has only {n_replicas}.", quota.needed, key.name);
     }
-    let region = quota.region.filter(|_| cluster.topology().n_regions() > 1);
-    let place = region.map(|region| format!(" in {}", strings::region(region))).unwrap_or_default();
+
+    let place = strings::in_region(quota, cluster.topology());
     let needed = match n_replicas {
         1 => "the only replica".to_owned(),
         n => format!("{} of the {n} replicas", quota.needed),

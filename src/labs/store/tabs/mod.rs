@@ -65,8 +65,10 @@ impl StoreTabProps {
 
     /// Returns the configuration that shows this moment.
     fn moment(&self) -> StoreConfig {
-        let at = Some(self.playhead.at).filter(|_| self.testing.exhibit().is_none());
-        StoreConfig { at: at.filter(|at| *at > Tick::ZERO), ..self.session.config.clone() }
+        let at = self.playhead.at;
+        // A drill has its own time.
+        let is_own_run = self.testing.exhibit().is_none();
+        StoreConfig { at: (is_own_run && at > Tick::ZERO).then_some(at), ..self.session.config.clone() }
     }
 
     fn awaits_test(&self) -> bool {
@@ -146,11 +148,10 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
         let tokens: Vec<String> = node.tokens.iter().map(|token| strings::position(*token)).collect();
         let n_stored = cluster.n_stored(node.id);
         let share = format!("{} ({n_stored} of {n_positions} positions)", strings::share(n_stored, n_positions));
-        row(
-            node.name().to_owned(),
-            vec![capitalised(strings::part(node.parts()[1], cluster.topology())), tokens.join(", "), share],
-        )
+        let zone = capitalised(strings::part(node.parts()[1], cluster.topology()));
+        row(node.name().to_owned(), vec![zone, tokens.join(", "), share])
     });
+
     let replication = cluster.replication();
     let n_zones = cluster.topology().n_zones();
     let note = if replication.placement == Placement::Zone && replication.n == n_zones {
@@ -159,14 +160,9 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
     } else {
         "Each replica of a key counts, so a region’s shares add up to 100 % for each replica."
     };
-    panel(
-        "held",
-        DATA,
-        vec![
-            table(DATA, &head(&["Node", "Zone", "Tokens (ring positions)", "Share of the keys"]), rows.collect()),
-            hint(note),
-        ],
-    )
+
+    let columns = head(&["Node", "Zone", "Tokens (ring positions)", "Share of the keys"]);
+    panel("held", DATA, vec![table(DATA, &columns, rows.collect()), hint(note)])
 }
 
 fn own_ring(props: &StoreTabProps) -> Html {

@@ -106,21 +106,17 @@ fn control(key: &'static str, text: &str, is_invalid: bool, on_text: &Callback<S
 
 #[component]
 pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
-    let positions = session.config.scenario.topology.positions();
-    let current = FIELDS.map(|(key, _)| match key {
-        "ring" => format!("{}..{}", positions.first(), positions.last()),
-        // A new exercise usually knows its nodes by their positions.
-        "names" if is_even(&session.config.scenario.topology) => "position".to_owned(),
-        _ => value(&session.config, key),
-    });
+    let current = field_texts(&session.config);
     let draft = use_state(|| current.clone());
     let error = use_state(|| None::<Invalid>);
+
     let set_draft = draft.setter();
     let set_error = error.setter();
     use_effect_with(current, move |current| {
         set_draft.set(current.clone());
         set_error.set(None);
     });
+
     let onsubmit = {
         let session = session.clone();
         let draft = draft.clone();
@@ -128,35 +124,58 @@ pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let result = entered(&session.config, &draft).map(|config| session.play(config));
-            result.as_ref().err().into_iter().for_each(|(key, _)| browser::focus_into_view(&format!("#ring-{key}")));
+            if let Err((key, _)) = &result {
+                browser::focus_into_view(&format!("#ring-{key}"));
+            }
             error.set(result.err());
         })
     };
-    let field = |(nth, (key, hint)): (usize, (&'static str, &'static str))| {
-        let label = StoreConfig::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label);
-        let texts = draft.clone();
-        let fault = error.as_ref().filter(|(invalid, _)| *invalid == key);
-        let on_text = Callback::from(move |text: String| {
-            let mut next = (*texts).clone();
-            next[nth] = text;
-            texts.set(next);
-        });
-        let id = format!("ring-{key}");
-        html! {
-            <Lockable {key} setting={key}>
-                <div class={classes!("field", key)}>
-                    <label for={id.clone()}>{ if key == "n" { "Replication factor" } else { label } }</label>
-                    { control(key, &draft[nth], fault.is_some(), &on_text) }
-                    <p id={format!("{id}-fault")} class="fault" data-announce="">{ for fault.map(|(_, text)| error_sentence(text.clone())) }</p>
-                    <p id={format!("{id}-hint")} class="hint">{ for hint.split('`').enumerate().map(hint_piece) }</p>
-                </div>
-            </Lockable>
-        }
-    };
+
     html! {
         <form class="ring-form" {onsubmit}>
-            { for FIELDS.into_iter().enumerate().map(field) }
+            { for (0..FIELDS.len()).map(|nth| field(nth, &draft, error.as_ref())) }
             <p class="actions"><button type="submit" class="primary">{ "Use this ring" }</button></p>
         </form>
+    }
+}
+
+/// Returns the text that each field has for a configuration.
+fn field_texts(config: &StoreConfig) -> [String; 7] {
+    let topology = &config.scenario.topology;
+    let positions = topology.positions();
+    FIELDS.map(|(key, _)| match key {
+        "ring" => format!("{}..{}", positions.first(), positions.last()),
+        // A new exercise usually knows its nodes by their positions.
+        "names" if is_even(topology) => "position".to_owned(),
+        _ => value(config, key),
+    })
+}
+
+/// Renders one of the [`FIELDS`], with the form's error if it is about this field.
+fn field(nth: usize, draft: &UseStateHandle<[String; 7]>, error: Option<&Invalid>) -> Html {
+    let (key, hint) = FIELDS[nth];
+    let id = format!("ring-{key}");
+    let label = match key {
+        "n" => "Replication factor",
+        _ => StoreConfig::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label),
+    };
+    let fault = error.filter(|(invalid, _)| *invalid == key).map(|(_, text)| error_sentence(text.clone()));
+
+    let texts = draft.clone();
+    let on_text = Callback::from(move |text: String| {
+        let mut next = (*texts).clone();
+        next[nth] = text;
+        texts.set(next);
+    });
+
+    html! {
+        <Lockable {key} setting={key}>
+            <div class={classes!("field", key)}>
+                <label for={id.clone()}>{ label }</label>
+                { control(key, &draft[nth], fault.is_some(), &on_text) }
+                <p id={format!("{id}-fault")} class="fault" data-announce="">{ for fault }</p>
+                <p id={format!("{id}-hint")} class="hint">{ for hint.split('`').enumerate().map(hint_piece) }</p>
+            </div>
+        </Lockable>
     }
 }

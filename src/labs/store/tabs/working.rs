@@ -19,18 +19,30 @@ fn token(position: i32, name: &str, remark: &str) -> String {
 
 /// Describes one region's walk: `5 (A), 8 (A again: skip), 11 (B)`.
 pub fn walk(cluster: &Cluster, region: u8, position: i32) -> String {
+    let topology = cluster.topology();
     let steps = cluster.walk(region, position);
-    let step = |(nth, step): (usize, &WalkStep)| {
-        let before = nth.checked_sub(1).map_or(position, |before| steps[before].token);
-        let remark = match cluster.topology().node(step.node) {
-            _ if step.is_taken => String::new(),
-            _ if steps[..nth].iter().any(|it| it.node == step.node && it.is_taken) => " again: skip".to_owned(),
-            node => format!(", zone {} again: skip", node.map_or(0, |node| node.zone) + 1),
-        };
-        let wrap = if step.token < before { "wrap around to " } else { "" };
-        format!("{wrap}{}", token(step.token, cluster.topology().name(step.node), &remark))
-    };
-    steps.iter().enumerate().map(step).collect::<Vec<_>>().join(" → ")
+
+    let mut described = Vec::new();
+    let mut previous = position;
+    for (nth, step) in steps.iter().enumerate() {
+        let wrap = if step.token < previous { "wrap around to " } else { "" };
+        let remark = skip_remark(topology, step, &steps[..nth]);
+        described.push(format!("{wrap}{}", token(step.token, topology.name(step.node), &remark)));
+        previous = step.token;
+    }
+    described.join(" → ")
+}
+
+/// Says why the walk skips a token, or nothing if it takes it.
+fn skip_remark(topology: &Topology, step: &WalkStep, earlier: &[WalkStep]) -> String {
+    if step.is_taken {
+        return String::new();
+    }
+    if earlier.iter().any(|it| it.node == step.node && it.is_taken) {
+        return " again: skip".to_owned();
+    }
+    let zone = topology.node(step.node).map_or(0, |node| node.zone);
+    format!(", zone {} again: skip", zone + 1)
 }
 
 /// Formats a range: `(8, 9]`.
@@ -95,10 +107,13 @@ fn join(cluster: &Cluster, name: &str, keys: &[Key]) -> Html {
     let streamed = (cluster.replication().n > 1).then(|| {
         moves(format!("All ranges that {name} will store"), [copies, "Streamed from"], topology, &cluster.handovers())
     });
+    let title = format!("Primary ranges that {name} takes over");
+    let taken_over = moves(title, [OWNER_RULE, "Previous owner"], topology, &cluster.primary_handovers());
+
     html! {
         <>
             { ring_at(&format!("before {name} joins"), cluster, keys) }
-            { moves(format!("Primary ranges that {name} takes over"), [OWNER_RULE, "Previous owner"], topology, &cluster.primary_handovers()) }
+            { taken_over }
             { for streamed }
             { ring_at(&format!("after {name} has joined"), &Cluster::new(topology.joined(), cluster.replication()), keys) }
         </>
@@ -117,9 +132,12 @@ fn leave(departure: &Departure, keys: &[Key]) -> Html {
             &departure.handovers(),
         )
     });
+    let title = format!("Primary ranges that {name} hands over");
+    let handed_over = moves(title, [OWNER_RULE, "New owner"], after.topology(), &departure.primary_handovers());
+
     html! {
         <>
-            { moves(format!("Primary ranges that {name} hands over"), [OWNER_RULE, "New owner"], after.topology(), &departure.primary_handovers()) }
+            { handed_over }
             { for copied }
             { ring_at(&format!("after {name} has left"), &after, keys) }
         </>
@@ -132,7 +150,10 @@ pub fn view(cluster: &Cluster, config: &StoreConfig) -> Html {
     let start = match topology.joiner() {
         Some(joiner) => join(cluster, &strings::subject(joiner.name()), keys),
         None => html! {
-            <>{ walks("The walk for each key".to_owned(), cluster, keys) }{ for finger_tables("Finger tables".to_owned(), topology) }</>
+            <>
+                { walks("The walk for each key".to_owned(), cluster, keys) }
+                { for finger_tables("Finger tables".to_owned(), topology) }
+            </>
         },
     };
     let departure = config.leaver.map(|id| match cluster.departure(id) {

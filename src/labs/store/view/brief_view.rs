@@ -33,6 +33,14 @@ struct Brief<'a> {
     reasons: Vec<Pair>,
 }
 
+/// How the list shows the state of a requirement.
+struct CheckMark {
+    class: &'static str,
+    sign: &'static str,
+    /// What a screen reader says in place of the sign.
+    spoken: &'static str,
+}
+
 /// Judges and renders the open brief, if there is one.
 pub fn open_brief(session: &Session<StoreConfig>, layout: &LabLayout, testing: &Testing) -> Option<OwnGoal> {
     let (goal, Phase::Attempt { help, .. }) = session.mode().exercise()? else { return None };
@@ -68,7 +76,9 @@ impl Brief<'_> {
 
     /// Lists the requirements and, once a test is over, its result. A guard counts only if it is broken, as in the list.
     fn summary(&self) -> String {
-        let drills = self.testing.drills.as_ref().as_ref().filter(|_| self.testing.touring().is_none());
+        let is_touring = self.testing.touring().is_some();
+        let drills = if is_touring { None } else { self.testing.drills.as_ref().as_ref() };
+
         let mut required = Vec::new();
         let mut failed = Vec::new();
         let mut n_passed = 0;
@@ -79,8 +89,11 @@ impl Brief<'_> {
             } else if !condition.is_kept {
                 n_passed += 1;
             }
-            required.extend((!condition.is_kept).then_some(text));
+            if !condition.is_kept {
+                required.push(text);
+            }
         }
+
         let mut text = format!("Requirements: {}. ", required.join("; "));
         if drills.is_some() {
             text += &format!("{n_passed} of {} passed. ", n_passed + failed.len());
@@ -134,23 +147,35 @@ impl Brief<'_> {
     fn check(&self, index: usize, condition: &Requirement) -> Option<Html> {
         let (_, text) = requirement(&condition.name, &condition.value)?;
         let is_done = self.testing.touring().is_none_or(|(current, _)| index < *current);
-        let result = self.testing.drills.as_ref().as_ref().filter(|_| is_done).and_then(|it| it.failures.get(index));
-        let (class, sign, state) = match result {
-            Some(Some(_)) => ("broken", "✗", "Failed: "),
-            _ if condition.is_kept => ("kept", "✓", ""),
-            Some(None) => ("met", "✓", "Passed: "),
-            None => ("open", "○", "Not tested: "),
+        let drills = if is_done { self.testing.drills.as_ref().as_ref() } else { None };
+        let result = drills.and_then(|drills| drills.failures.get(index));
+        let failure = result.and_then(Option::as_ref);
+
+        let CheckMark { class, sign, spoken } = if failure.is_some() {
+            CheckMark { class: "broken", sign: "✗", spoken: "Failed: " }
+        } else if condition.is_kept {
+            CheckMark { class: "kept", sign: "✓", spoken: "" }
+        } else if result.is_some() {
+            CheckMark { class: "met", sign: "✓", spoken: "Passed: " }
+        } else {
+            CheckMark { class: "open", sign: "○", spoken: "Not tested: " }
         };
-        let is_intact_guard = condition.is_kept && !matches!(result, Some(Some(_)));
-        let replay = result.and_then(Option::as_ref).map(|failure| {
+        let is_intact_guard = condition.is_kept && failure.is_none();
+
+        let replay = failure.map(|failure| {
             let name = if failure.witness.is_some() { "Replay" } else { "Show" };
             let onclick = self.on_answer(Test::On(Some(index as u8)), false);
-            html! { <button type="button" class="plain" aria-label={format!("{name}: {text}")} {onclick}>{ dynamic_text(name) }</button> }
+            html! {
+                <button type="button" class="plain" aria-label={format!("{name}: {text}")} {onclick}>
+                    { dynamic_text(name) }
+                </button>
+            }
         });
+
         Some(html! {
             <li key={condition.name.clone()} {class} hidden={is_intact_guard} data-condition={condition.to_option()}>
                 <span aria-hidden="true">{ sign }</span>
-                <span><span class="hidden-name">{ state }</span>{ dynamic_text(text) }</span>
+                <span><span class="hidden-name">{ spoken }</span>{ dynamic_text(text) }</span>
                 { for replay }
             </li>
         })
@@ -177,9 +202,15 @@ impl Brief<'_> {
 
     fn answers(&self) -> Vec<Html> {
         let name = if self.testing.touring().is_some() { "Testing …" } else { "Test my design" };
+        let on_test = self.on_answer(Test::On(None), true);
+        let on_impossible = self.on_answer(Test::Impossible(None), false);
         vec![
-            html! { <button type="button" class="primary" data-setting="test" onclick={self.on_answer(Test::On(None), true)}>{ dynamic_text(name) }</button> },
-            html! { <button type="button" onclick={self.on_answer(Test::Impossible(None), false)}>{ "It is impossible" }</button> },
+            html! {
+                <button type="button" class="primary" data-setting="test" onclick={on_test}>
+                    { dynamic_text(name) }
+                </button>
+            },
+            html! { <button type="button" onclick={on_impossible}>{ "It is impossible" }</button> },
         ]
     }
 
@@ -195,13 +226,17 @@ impl Brief<'_> {
             _ => format!("Goal reached with the minimum, {nodes}."),
         };
         let text = cheaper.map(|par| format!("The cheapest design that passes has {par} nodes. Can you find it?"));
-        let words = html! { <div class="takeaway">{ praise(&verdict) }<p>{ with_terms(text.as_ref().unwrap_or(&self.goal.takeaway)) }</p></div> };
-        let other = match cheaper {
-            _ if !self.layout.access.can_replace_scene => None,
-            Some(_) => Some(self.layout.move_button("", "Show the cheapest", Move::ShowSolution)),
-            None => {
-                (self.help == Help::Solution).then(|| self.layout.move_button("", "Try it myself", Move::StartAgain))
-            }
+        let takeaway = with_terms(text.as_ref().unwrap_or(&self.goal.takeaway));
+        let words = html! { <div class="takeaway">{ praise(&verdict) }<p>{ takeaway }</p></div> };
+
+        let other = if !self.layout.access.can_replace_scene {
+            None
+        } else if cheaper.is_some() {
+            Some(self.layout.move_button("", "Show the cheapest", Move::ShowSolution))
+        } else if self.help == Help::Solution {
+            Some(self.layout.move_button("", "Try it myself", Move::StartAgain))
+        } else {
+            None
         };
         (words, onward(self.layout, self.goal).into_iter().chain(other).collect())
     }

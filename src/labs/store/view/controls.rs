@@ -20,40 +20,55 @@ use crate::ui::widgets::{dynamic_text, select};
 use crate::viz::description::{headline, overlap_sentence};
 
 pub fn controls(session: &Session<StoreConfig>) -> Controls {
-    let placements: Vec<(&str, &str)> = PLACEMENTS.iter().map(|(id, it)| (*id, strings::placement(*it))).collect();
     let mode = session.mode();
-    let size = |all: Controls, (key, name)| all.with(key, stepper(session, key, name));
-    let others = [("regions", "Regions"), ("zones", "Zones"), ("nodes", "Nodes")];
+    let is_brief = mode.goal().is_some();
+
     // A brief has its sizes in one row. Play begins with the replicas and their levels.
-    let (before, after) = others.split_at(if mode.goal().is_some() { others.len() } else { 0 });
-    let mut controls = before.iter().copied().chain([("n", "Replicas")]).fold(Controls::default(), size);
-    controls = match mode.goal() {
-        Some(_) => controls.with("w", brief_level(session, "w")).with("r", brief_level(session, "r")),
-        None => controls.basic_fields(session, &["w", "r"]),
+    let mut controls = if is_brief {
+        with_cluster_sizes(Controls::default(), session)
+            .with("n", stepper(session, "n", "Replicas"))
+            .with("w", brief_level(session, "w"))
+            .with("r", brief_level(session, "r"))
+    } else {
+        let replicas = Controls::default().with("n", stepper(session, "n", "Replicas"));
+        with_cluster_sizes(replicas.basic_fields(session, &["w", "r"]), session)
     };
-    controls = after.iter().copied().fold(controls, size);
-    controls = controls
-        .with("place", setting_switch(session, ["place", "Placement"], &placements, &value(&session.config, "place")));
-    controls.settings = html! {
-        <p class="hint">
-            { "Zones, nodes and replicas are counted in each region. " }
-            <span hidden={is_even(&session.config.scenario.topology)}>
-                { "Changing the regions, zones or nodes replaces these tokens with evenly spaced ones." }
-            </span>
-        </p>
-    };
+    controls = controls.with("place", placement_switch(session));
+    controls.settings = sizes_hint(&session.config);
+
     if mode.has_view(ViewOption::SizesOnly) {
         return controls.with_n_main(1);
     }
     // Every brief has all the controls, because a choice among them would give its design away.
-    if mode.goal().is_some() {
+    if is_brief {
         controls = controls.with_n_main(usize::MAX);
     }
-    controls.with_result(if session.config.awaits_test(mode) {
-        html! { <p class="working">{ headline(html! { "R + W > N?" }, "Is R plus W greater than N?".to_owned()) }<span>{ "Work it out, then test your design." }</span></p> }
-    } else {
-        rule(&session.config.scenario.cluster())
-    })
+
+    let result = if session.config.awaits_test(mode) { open_rule() } else { rule(&session.config.scenario.cluster()) };
+    controls.with_result(result)
+}
+
+fn with_cluster_sizes(mut controls: Controls, session: &Session<StoreConfig>) -> Controls {
+    for (key, name) in [("regions", "Regions"), ("zones", "Zones"), ("nodes", "Nodes")] {
+        controls = controls.with(key, stepper(session, key, name));
+    }
+    controls
+}
+
+fn placement_switch(session: &Session<StoreConfig>) -> Html {
+    let placements: Vec<(&str, &str)> = PLACEMENTS.iter().map(|(id, it)| (*id, strings::placement(*it))).collect();
+    setting_switch(session, ["place", "Placement"], &placements, &value(&session.config, "place"))
+}
+
+fn sizes_hint(config: &StoreConfig) -> Html {
+    html! {
+        <p class="hint">
+            { "Zones, nodes and replicas are counted in each region. " }
+            <span hidden={is_even(&config.scenario.topology)}>
+                { "Changing the regions, zones or nodes replaces these tokens with evenly spaced ones." }
+            </span>
+        </p>
+    }
 }
 
 /// Renders a level's dropdown without the rare levels, because a brief's par is that of the common ones.
@@ -65,75 +80,105 @@ fn brief_level(session: &Session<StoreConfig>, key: &'static str) -> Html {
     let class = wrapper_classes(session, key);
     let session = session.clone();
     let on_select = Callback::from(move |text| session.set(key, InputValue { text, is_gesture: false }));
-    html! { <Lockable setting={key}><div {class} data-setting={key}>{ select(label, options, &selected, on_select) }</div></Lockable> }
+    html! {
+        <Lockable setting={key}>
+            <div {class} data-setting={key}>{ select(label, options, &selected, on_select) }</div>
+        </Lockable>
+    }
 }
 
 fn stepper(session: &Session<StoreConfig>, key: &'static str, name: &'static str) -> Html {
     let config = &session.config;
-    let size = session.config.size(key);
+    let size = config.size(key);
     let label = StoreConfig::SETTINGS.iter().find(|row| row.key == key).map(|row| row.label);
-    let button = |sign: &'static str, verb: &str, next: u8| {
-        let session = session.clone();
-        let is_enabled = (1..=config.size_max(key)).contains(&next);
-        let onclick = Callback::from(move |_| {
-            if is_enabled {
-                session.set(key, InputValue { text: next.to_string(), is_gesture: false });
-            }
-        });
-        let name = format!("{verb} {}", name.to_ascii_lowercase());
-        html! { <button type="button" aria-label={name} aria-disabled={(!is_enabled).to_string()} {onclick}>{ sign }</button> }
-    };
     let is_uneven =
         key == "nodes" && config.scenario.topology.nodes().len() > usize::from(size * config.size("regions"));
     let is_per_region = key != "regions" && config.size("regions") > 1;
-    let noun = name.to_ascii_lowercase();
-    let noun = if size == 1 && !is_uneven { noun.trim_end_matches('s') } else { &noun };
+
+    let plural = name.to_ascii_lowercase();
+    let noun = if size == 1 && !is_uneven { plural.trim_end_matches('s') } else { &plural };
+    let shown_size = format!("{size}{}", if is_uneven { "+" } else { "" });
+    let spoken_unit = format!(" {noun}{}.", if is_per_region { " per region" } else { "" });
+
     html! {
-        <div class={classes!("size-stepper", wrapper_classes(session, key))} role="group" aria-label={label} data-setting={key}>
+        <div class={classes!("size-stepper", wrapper_classes(session, key))} role="group" aria-label={label}
+            data-setting={key}>
             <span aria-hidden="true">{ name }<small hidden={!is_per_region}>{ " per region" }</small></span>
             <div>
-                { button("−", "Fewer", size - 1) }
+                { step_button(session, key, "−", format!("Fewer {plural}"), size - 1) }
                 <span class="size-value" data-announce="">
-                    { dynamic_text(format!("{size}{}", if is_uneven { "+" } else { "" })) }
-                    <span class="hidden-name">{ dynamic_text(format!(" {noun}{}.", if is_per_region { " per region" } else { "" })) }</span>
+                    { dynamic_text(shown_size) }
+                    <span class="hidden-name">{ dynamic_text(spoken_unit) }</span>
                 </span>
-                { button("+", "More", size + 1) }
+                { step_button(session, key, "+", format!("More {plural}"), size + 1) }
             </div>
         </div>
+    }
+}
+
+/// Renders a button that sets a size to `next`, if that is within its range.
+fn step_button(session: &Session<StoreConfig>, key: &'static str, sign: &'static str, name: String, next: u8) -> Html {
+    let is_enabled = (1..=session.config.size_max(key)).contains(&next);
+    let session = session.clone();
+    let onclick = Callback::from(move |_| {
+        if is_enabled {
+            session.set(key, InputValue { text: next.to_string(), is_gesture: false });
+        }
+    });
+    html! {
+        <button type="button" aria-label={name} aria-disabled={(!is_enabled).to_string()} {onclick}>{ sign }</button>
+    }
+}
+
+/// Renders R + W > N as a question, for a design that has not been tested.
+fn open_rule() -> Html {
+    html! {
+        <p class="working">
+            { headline(html! { "R + W > N?" }, "Is R plus W greater than N?".to_owned()) }
+            <span>{ "Work it out, then test your design." }</span>
+        </p>
     }
 }
 
 /// Renders R + W > N for the design, counted inside one region if that is where the quorums overlap.
 fn rule(cluster: &Cluster) -> Html {
     let overlap = cluster.overlap();
-    let per_region = cluster.replication().n;
-    let n_regions = cluster.topology().n_regions();
-    let Overlap { n, w, r, shared_w, shared_r, .. } = overlap;
+    let is_in_one_region = overlap.shared_region.is_some();
+    let n = if is_in_one_region { cluster.replication().n } else { overlap.n };
+    let w = if is_in_one_region { overlap.shared_w } else { overlap.w };
+    let r = if is_in_one_region { overlap.shared_r } else { overlap.r };
+
     let sign = if overlap.is_guaranteed() { ">" } else { "≤" };
-    let replicas = pluralise(per_region.into(), "replica")
-        + &if n_regions > 1 { format!(" × {n_regions} regions") } else { String::new() };
-    let ((r, w, n), text) = match overlap.shared_region {
-        Some(region) => (
-            (shared_r, shared_w, per_region),
-            format!(
-                "Counted inside {}, where reads and writes [overlap](term:quorum-overlap).",
-                strings::region(region)
-            ),
-        ),
-        None if w.max(r) > n => ((r, w, n), format!("N = {replicas}, too few for this level.")),
-        None if w == 0 => {
-            ((r, w, n), format!("N = {replicas}. A hint is no replica, so a read can be [stale](term:stale-read)."))
-        }
-        None if overlap.is_guaranteed() => {
-            ((r, w, n), format!("N = {replicas}. Reads and writes [overlap](term:quorum-overlap)."))
-        }
-        None => ((r, w, n), format!("N = {replicas}. A read can be [stale](term:stale-read).")),
+    let formula = html! {
+        <>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</>
     };
-    let formula = html! { <>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</> };
     html! {
         <p class={classes!("working", overlap.is_guaranteed().then_some("lit"))}>
             { headline(formula, overlap_sentence(("R plus W", (r + w).into()), ("N", n.into()))) }
-            <span>{ with_terms(&text) }</span>
+            <span>{ with_terms(&explain_rule(cluster, overlap)) }</span>
         </p>
+    }
+}
+
+fn explain_rule(cluster: &Cluster, overlap: Overlap) -> String {
+    if let Some(region) = overlap.shared_region {
+        let region = strings::region(region);
+        return format!("Counted inside {region}, where reads and writes [overlap](term:quorum-overlap).");
+    }
+
+    let n_regions = cluster.topology().n_regions();
+    let mut replicas = pluralise(cluster.replication().n.into(), "replica");
+    if n_regions > 1 {
+        replicas += &format!(" × {n_regions} regions");
+    }
+
+    if overlap.w.max(overlap.r) > overlap.n {
+        format!("N = {replicas}, too few for this level.")
+    } else if overlap.w == 0 {
+        format!("N = {replicas}. A hint is no replica, so a read can be [stale](term:stale-read).")
+    } else if overlap.is_guaranteed() {
+        format!("N = {replicas}. Reads and writes [overlap](term:quorum-overlap).")
+    } else {
+        format!("N = {replicas}. A read can be [stale](term:stale-read).")
     }
 }

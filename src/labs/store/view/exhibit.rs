@@ -64,15 +64,14 @@ impl Testing {
 #[hook]
 pub fn use_testing(session: &Session<StoreConfig>, run_drills: Option<RunDrills>) -> Testing {
     let config = &session.config;
-    let goal = session.mode().goal();
-    let task = goal
-        .filter(|_| matches!(config.test, Test::On(_)))
-        .map(|goal| (config.resumed(), goal.requirements().to_vec()));
+    let tested_goal = if matches!(config.test, Test::On(_)) { session.mode().goal() } else { None };
+    let task = tested_goal.map(|goal| (config.resumed(), goal.requirements().to_vec()));
     let drills = use_memo((task, run_drills.is_some()), |(task, _)| {
         let (design, requirements) = task.as_ref()?;
         Some(run_drills?(design, requirements))
     });
     let testing = Testing { drills, stop: use_state_eq(|| None), test: config.test };
+
     let setter = testing.stop.setter();
     let next = testing.touring().and(*testing.stop).map(|stop| stop + 1);
     use_effect_with((*testing.stop, next), move |&(stop, next)| {

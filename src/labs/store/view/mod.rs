@@ -19,7 +19,7 @@ use super::picture::description::describe;
 use super::picture::scorecard::{Reveal, scorecard};
 use super::picture::{Input, Picture};
 use super::run::brief::run_drills;
-use super::run::frame::Frame;
+use super::run::frame::StoreFrame;
 use super::run::playable::Playable;
 use super::settings::{SIZES, StoreConfig};
 use super::tabs::{self, StoreTabProps};
@@ -29,7 +29,7 @@ use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::page_state::{Cause, Mode, Move};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
-use crate::lab_kit::why::{RenderWhy, RunOnScreen, render_why, use_why};
+use crate::lab_kit::why::{RenderWhy, RunOnScreen, Why, render_why, use_why};
 use crate::ui::memo::{memo, use_stable_callback};
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::dynamic_text;
@@ -68,49 +68,27 @@ pub fn StoreLab() -> Html {
     let testing = use_testing(&session, rest.get().map(|rest| rest.run_drills));
     let exhibit = testing.exhibit();
     let (playable, playhead) = use_playback(&session, &exhibit);
-    let run = RunOnScreen {
-        systems: vec![playable.run.facts().clone()],
-        titles: Vec::new(),
-        names: super::strings::names(&session.config.scenario.final_topology()),
-        is_live: true,
-        moves: session.config.scenario.events.iter().map(|(at, _)| *at).collect(),
-        reached: playhead.at,
-        on_hold: Callback::noop(),
-    };
+    let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
+
     // Only Play pauses at an anomaly.
     let loaded = if layout.mode == Mode::Play { rest.require() } else { rest.get() };
-    let why = use_why(loaded.map(|rest| rest.why), &session, &layout, &playhead, run);
-    let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
+    let why = use_why(loaded.map(|rest| rest.why), &session, &layout, &playhead, page.run_on_screen(&playable));
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
-    let mode = session.mode();
+
     let epoch = playable.epoch(playhead.at);
     let mut current = session.config.clone();
     current.scenario.topology = epoch.cluster.topology().clone();
     let current = session.at_playhead(current, DESIGN_KEYS, on_set);
-    let is_narrow = layout.viewport.is_narrow;
-    let picture = Picture {
-        is_narrow,
-        keys: page.scenario_keys(),
-        is_asking: mode.is_asking(),
-        data_gb: page.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),
-        spotlight: why.spotlight.as_ref().map(|lighting| lighting.spotlight().clone()),
-        input: (session.access.can_inject_faults && why.held_at.is_none()).then(|| Input {
-            on_press,
-            suggested: page.suggestion().map(|(_, it)| it),
-            can_join: mode.goal().is_none() && !session.access.locks("join"),
-            can_follow: !session.access.locks("key"),
-        }),
-    };
+
+    let picture = page.picture_options(layout.viewport.is_narrow, &why, on_press);
     let description = description(describe(&picture, &playable, playhead.at));
+    let mode = session.mode();
     let reveal = Reveal::new(mode, session.config.awaits_test(mode));
     let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, reveal), scorecard);
-    let counted = playable.clone();
-    let tally = animated(&playhead, move |at| {
-        memo(tally(&counted, at), |text| html! { <p class="felt">{ dynamic_text(text.clone()) }</p> })
-    });
-    let player = transport(&playhead, Progress::Tally(tally), Callback::noop());
+    let player = page.player(playable.clone());
     let controls = use_memo(current.memo_key(), |memo_key| controls(&current).memoised(memo_key));
+
     let props = StoreTabProps {
         session: session.clone(),
         current: current.clone(),
@@ -182,14 +160,57 @@ impl Page {
         self.session.set(key, input);
     }
 
+    fn run_on_screen(&self, playable: &Playable) -> RunOnScreen {
+        let scenario = &self.session.config.scenario;
+        RunOnScreen {
+            systems: vec![playable.run.facts().clone()],
+            titles: Vec::new(),
+            names: super::strings::names(&scenario.final_topology()),
+            is_live: true,
+            moves: scenario.events.iter().map(|(at, _)| *at).collect(),
+            reached: self.playhead.at,
+            on_hold: Callback::noop(),
+        }
+    }
+
+    fn picture_options(&self, is_narrow: bool, why: &Why, on_press: Callback<Change>) -> Picture {
+        let can_press = self.session.access.can_inject_faults && why.held_at.is_none();
+        Picture {
+            is_narrow,
+            keys: self.scenario_keys(),
+            is_asking: self.session.mode().is_asking(),
+            data_gb: self.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),
+            spotlight: why.spotlight.as_ref().map(|lighting| lighting.spotlight().clone()),
+            input: can_press.then(|| self.input(on_press)),
+        }
+    }
+
+    fn input(&self, on_press: Callback<Change>) -> Input {
+        let access = &self.session.access;
+        Input {
+            on_press,
+            suggested: self.suggestion().map(|(_, change)| change),
+            can_join: self.session.mode().goal().is_none() && !access.locks("join"),
+            can_follow: !access.locks("key"),
+        }
+    }
+
+    fn player(&self, playable: Rc<Playable>) -> Html {
+        let tally = animated(&self.playhead, move |at| {
+            memo(tally(&playable, at), |text| html! { <p class="felt">{ dynamic_text(text.clone()) }</p> })
+        });
+        transport(&self.playhead, Progress::Tally(tally), Callback::noop())
+    }
+
     fn picture(&self, playable: Rc<Playable>, picture: Picture) -> Html {
-        let svg = animated(&self.playhead, move |at| picture.view(&playable, Rc::new(Frame::at(&playable, at)), at));
+        let svg =
+            animated(&self.playhead, move |at| picture.view(&playable, Rc::new(StoreFrame::at(&playable, at)), at));
         html! { <div class="living"><div class="pictures"><div class="scene">{ svg }</div></div></div> }
     }
 
     fn caption(&self, playable: Rc<Playable>) -> Html {
-        let is_asking = self.session.mode().is_asking();
-        let mode: &Mode = self.session.mode();
+        let mode = self.session.mode();
+        let is_asking = mode.is_asking();
         let exhibit = self.exhibit.clone();
         let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
         let tells_all = !self.playhead.is_playing || mode.is_scripted();
@@ -197,19 +218,11 @@ impl Page {
             && self.session.state.cause == Cause::Edit
             && self.session.config.scenario.events.is_empty();
         let first_read = playable.next_result(Client::Reader, Tick::ZERO);
+
         animated(&self.playhead, move |at| {
-            let frame = Frame::at(&playable, at);
+            let frame = StoreFrame::at(&playable, at);
             let text = match (&exhibit, &scripted) {
-                (Some(exhibit), _) if exhibit.witness.is_none() => exhibit.note.clone(),
-                (Some(exhibit), _) => {
-                    let latest =
-                        frame.bubbles.iter().flatten().max_by_key(|it| it.request).filter(|it| it.result.is_some());
-                    format!(
-                        "{} {}",
-                        exhibit.note,
-                        latest.map(|it| super::strings::result(&playable, it.request)).unwrap_or_default()
-                    )
-                }
+                (Some(exhibit), _) => drill_caption(exhibit, &playable, &frame),
                 (None, Some(text)) => text.clone(),
                 (None, None) if is_asking => situation(&frame.epoch),
                 (None, None) if has_restarted && at < first_read => restart(&frame.epoch),
@@ -218,4 +231,15 @@ impl Page {
             caption_of(dynamic_text(text))
         })
     }
+}
+
+/// Returns a drill's note, followed by the result of its latest request if its run plays.
+fn drill_caption(exhibit: &Exhibit, playable: &Playable, frame: &StoreFrame) -> String {
+    if exhibit.witness.is_none() {
+        return exhibit.note.clone();
+    }
+    let latest = frame.bubbles.iter().flatten().max_by_key(|bubble| bubble.request);
+    let ended = latest.filter(|bubble| bubble.result.is_some());
+    let result = ended.map(|bubble| super::strings::result(playable, bubble.request)).unwrap_or_default();
+    format!("{} {result}", exhibit.note)
 }

@@ -28,6 +28,11 @@ fn first_result(scenario: &Scenario, client: Client) -> Tick {
     Playable::new(scenario, Tick::SECOND).next_result(client, Tick::ZERO)
 }
 
+/// Returns how far to simulate an open-ended run: to a whole second, more than one second ahead of the playhead.
+fn simulated_until(reached: Tick) -> Tick {
+    Tick::from_secs(reached.0 / Tick::SECOND.0 + 2).min(TIME_MAX)
+}
+
 /// Returns the run of the exhibit or else of the scene, and the playhead.
 #[hook]
 pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>>) -> (Rc<Playable>, Playhead) {
@@ -39,23 +44,32 @@ pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>
         (_, Some(scenario), _) => Some(first_result(scenario, Client::Reader).max(config.now())),
         (.., end) => *end,
     });
+
     // Undo, navigation and every press move the run to the time in its configuration.
     let has_moved = use_has_moved(session, (scenario.clone(), config.at, stop));
     let previous = use_mut_ref(|| None::<Playhead>);
-    let reached = previous.borrow().as_ref().filter(|_| !has_moved).map_or(config.now(), Playhead::now);
-    let end = stop.unwrap_or(Tick::from_secs(reached.0 / Tick::SECOND.0 + 2).min(TIME_MAX));
+    let reached = if has_moved { config.now() } else { previous.borrow().as_ref().map_or(config.now(), Playhead::now) };
+    let end = stop.unwrap_or(simulated_until(reached));
     let playable = use_memo((scenario.clone(), end), |(scenario, end)| Playable::new(scenario, *end));
+
     let on_rest = {
         let session = stop.is_none().then(|| session.clone());
-        Callback::from(move |at| session.iter().for_each(|it| it.update_view_state(move |config| config.at = Some(at))))
+        Callback::from(move |at| {
+            if let Some(session) = &session {
+                session.update_view_state(move |config| config.at = Some(at));
+            }
+        })
     };
     let at = stop.unwrap_or(config.now());
     let playhead = use_timeline(playable.clone(), at, &on_rest);
-    let playhead = match exhibit {
-        _ if !has_moved => playhead,
-        Some(_) => playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None }),
-        None => playhead.jumped(at, stop.is_none() && config.at.is_none()),
+    let playhead = if !has_moved {
+        playhead
+    } else if exhibit.is_some() {
+        playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
+    } else {
+        playhead.jumped(at, stop.is_none() && config.at.is_none())
     };
+
     let playhead = use_autoplay(session, playhead);
     previous.replace(Some(playhead.clone()));
     (playable, playhead)

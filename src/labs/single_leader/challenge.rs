@@ -77,17 +77,19 @@ fn time_limit(label: &str, bound: &Bound<Tick>, time: Option<Tick>) -> Condition
 /// Finds a replica and a time, just after a response to a client, at which one more permanent crash would lose an
 /// acknowledged write.
 fn losing_crash(config: &LeaderConfig, experiment: &Experiment) -> Option<(u8, Tick)> {
-    let answers =
-        experiment.recording.operations().iter().filter(|it| it.outcome.is_done()).filter_map(|it| it.returned);
-    let times: Vec<Tick> = answers.map(|at| at + Tick::from_micros(1)).collect();
-    let crashes = (0..config.n_replicas()).flat_map(|replica| times.iter().map(move |at| (replica, *at)));
-    crashes.into_iter().find(|(replica, at)| {
-        let mut config = config.clone();
-        let steps = &mut config.scenario.steps;
-        steps.retain(|step| step.at < *at || step.deed != Action::Restart(*replica));
-        steps.push(Step::once(*at, Action::Crash(*replica)));
-        run::experiment(&config).loses_write_without_restart()
-    })
+    let done = experiment.recording.operations().iter().filter(|it| it.outcome.is_done());
+    let times: Vec<Tick> = done.filter_map(|it| it.returned).map(|at| at + Tick::from_micros(1)).collect();
+    let mut crashes = (0..config.n_replicas()).flat_map(|replica| times.iter().map(move |at| (replica, *at)));
+    crashes.find(|(replica, at)| loses_write(config, *replica, *at))
+}
+
+/// Returns whether a write is lost if a replica also crashes at `at`, and never restarts.
+fn loses_write(config: &LeaderConfig, replica: u8, at: Tick) -> bool {
+    let mut config = config.clone();
+    let steps = &mut config.scenario.steps;
+    steps.retain(|step| step.at < at || step.deed != Action::Restart(replica));
+    steps.push(Step::once(at, Action::Crash(replica)));
+    run::experiment(&config).loses_write_without_restart()
 }
 
 /// Returns the number of successful writes or reads, so that rejecting requests cannot solve a challenge.

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use faultline_model::leadership::leadership_intervals;
-use faultline_model::protocols::single_leader::{Entry, Replica};
+use faultline_model::protocols::single_leader::{Entry, InSyncHistory, Replica};
+use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::World;
 
@@ -48,9 +49,34 @@ fn add_logs(panel: &mut Panel, config: &LeaderConfig, recording: &dyn Recording)
     let protocol = config.protocol();
     let setup = config.setup();
     let has_several_keys = has_several_keys(recording.operations());
+    let history = in_sync::history(config, recording.end());
     let mut world = World::new(&protocol, &setup);
     panel.servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
-    let history = in_sync::history(config, recording.end());
+
+    for at in times_to_show(recording, &history) {
+        world.advance(at);
+        let in_sync = history.until(at).last().map_or(u32::MAX, |set| set.members);
+        let longest = world.replicas().map(|(replica, _)| replica.entries().count()).max().unwrap_or_default();
+        let has_failed_over = world.replicas().any(|(replica, _)| replica.leads().is_some_and(|term| term.number > 1));
+
+        let mut leaders = Vec::new();
+        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
+            let is_leader = is_up && replica.leads().is_some();
+            if is_leader {
+                leaders.push(Label { term: &labels::SPLIT_BRAIN, anchor: Anchor::Server(server) });
+            }
+
+            let notes = vec![role(replica, in_sync >> server & 1 == 1, has_failed_over)];
+            let values = log_cards(replica, longest, has_several_keys);
+            let view = ServerView { is_down: !is_up, is_leader, notes, values, cards: Vec::new() };
+            panel.servers[usize::from(server)].push(at, view);
+        }
+        panel.labels.push(at, if leaders.len() > 1 { leaders } else { Vec::new() });
+    }
+}
+
+/// Returns the times at which a server's log or role may change, in order.
+fn times_to_show(recording: &dyn Recording, history: &InSyncHistory) -> Vec<Tick> {
     let mut times: Vec<_> = change_times(recording).collect();
     // A follower leaves the set on a timer, which the trace does not record.
     for set in history.until(recording.end()) {
@@ -58,29 +84,16 @@ fn add_logs(panel: &mut Panel, config: &LeaderConfig, recording: &dyn Recording)
             times.insert(place, set.from);
         }
     }
-    for at in times {
-        world.advance(at);
-        let in_sync = history.until(at).last().map_or(u32::MAX, |set| set.members);
-        let longest = world.replicas().map(|(replica, _)| replica.entries().count()).max().unwrap_or_default();
-        let has_failed_over = world.replicas().any(|(replica, _)| replica.leads().is_some_and(|term| term.number > 1));
-        let mut leaders = Vec::new();
-        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
-            let role = match replica.leads() {
-                Some(term) if has_failed_over => format!("leader, term {}", term.number),
-                Some(_) => "leader".to_owned(),
-                None if in_sync >> server & 1 == 0 => OUT_OF_SYNC.to_owned(),
-                None if replica.entries().any(|(_, is_applied)| !is_applied) => "not applied yet".to_owned(),
-                None => "follower".to_owned(),
-            };
-            let is_leader = is_up && replica.leads().is_some();
-            if is_leader {
-                leaders.push(Label { term: &labels::SPLIT_BRAIN, anchor: Anchor::Server(server) });
-            }
-            let values = log_cards(replica, longest, has_several_keys);
-            panel.servers[usize::from(server)]
-                .push(at, ServerView { is_down: !is_up, is_leader, notes: vec![role], values, cards: Vec::new() });
-        }
-        panel.labels.push(at, if leaders.len() > 1 { leaders } else { Vec::new() });
+    times
+}
+
+fn role(replica: &Replica, is_in_sync: bool, shows_term: bool) -> String {
+    match replica.leads() {
+        Some(term) if shows_term => format!("leader, term {}", term.number),
+        Some(_) => "leader".to_owned(),
+        None if !is_in_sync => OUT_OF_SYNC.to_owned(),
+        None if replica.entries().any(|(_, is_applied)| !is_applied) => "not applied yet".to_owned(),
+        None => "follower".to_owned(),
     }
 }
 

@@ -42,32 +42,42 @@ fn servers(set: u32) -> String {
 /// Returns the steps of the working, each with its label.
 fn working(rules: InSyncRules, n_replicas: u8, set: InSyncSet) -> Vec<(&'static str, String)> {
     let n_in_sync = set.members.count_ones() as u8;
-    let min = rules.min_replicas;
-    let minimum = match rules.acks {
-        ProducerAcks::Leader => format!("{min}, which acks=1 ignores"),
-        _ if n_in_sync >= min => format!("{min}, which is met ({n_in_sync} ≥ {min})"),
-        _ => format!("{min}, which is not met ({n_in_sync} < {min})"),
-    };
-    let copies = match rules.n_copies(n_in_sync) {
-        _ if set.leader.is_none() => "no write is accepted until there is a leader again".to_owned(),
-        None => "the leader refuses every write until enough followers have caught up".to_owned(),
-        Some(n) if rules.acks == ProducerAcks::Leader => format!("{n}, because acks=1 waits only for the leader"),
-        Some(n) => format!("{n}, because acks=all waits for every in-sync replica"),
-    };
+    let followers = pluralise(usize::from(n_replicas) - 1, "follower");
     let mut steps = vec![
-        (
-            "Replication factor",
-            format!("{n_replicas} (the leader and {})", pluralise(usize::from(n_replicas) - 1, "follower")),
-        ),
+        ("Replication factor", format!("{n_replicas} (the leader and {followers})")),
         ("In-sync replicas", format!("{n_in_sync} ({})", servers(set.members))),
-        ("Minimum in sync", minimum),
-        ("Replicas that must store a write", copies),
+        ("Minimum in sync", explain_minimum(rules, n_in_sync)),
+        ("Replicas that must store a write", explain_copies(rules, n_in_sync, set.leader.is_some())),
     ];
+
+    let min = rules.min_replicas;
     if rules.acks == ProducerAcks::All && n_in_sync >= min && set.leader.is_some() {
         let spare = n_in_sync - min;
         steps.push(("Followers that may still drop out", format!("{spare} ({n_in_sync} − {min})")));
     }
     steps
+}
+
+fn explain_minimum(rules: InSyncRules, n_in_sync: u8) -> String {
+    let min = rules.min_replicas;
+    if rules.acks == ProducerAcks::Leader {
+        format!("{min}, which acks=1 ignores")
+    } else if n_in_sync >= min {
+        format!("{min}, which is met ({n_in_sync} ≥ {min})")
+    } else {
+        format!("{min}, which is not met ({n_in_sync} < {min})")
+    }
+}
+
+fn explain_copies(rules: InSyncRules, n_in_sync: u8, has_leader: bool) -> String {
+    if !has_leader {
+        return "no write is accepted until there is a leader again".to_owned();
+    }
+    match rules.n_copies(n_in_sync) {
+        None => "the leader refuses every write until enough followers have caught up".to_owned(),
+        Some(n) if rules.acks == ProducerAcks::Leader => format!("{n}, because acks=1 waits only for the leader"),
+        Some(n) => format!("{n}, because acks=all waits for every in-sync replica"),
+    }
 }
 
 /// Returns the report's lines for the set at a time, which are none unless the lab is like Kafka.

@@ -20,6 +20,17 @@ struct Geometry {
     seat_widths: [f64; 2],
 }
 
+impl Geometry {
+    fn middle(&self) -> f64 {
+        self.size.0 / 2.0
+    }
+
+    /// Returns the upper edge of the row of followers.
+    fn row_top(&self) -> f64 {
+        self.size.1 - 26.0 - self.server.1
+    }
+}
+
 const WIDE: Geometry =
     Geometry { size: (688.0, 316.0), server: (200.0, 72.0), pitch: 262.0, seat_widths: [134.0, 190.0] };
 const NARROW: Geometry = Geometry { size: (390.0, 276.0), server: (144.0, 64.0), pitch: 190.0, seat_widths: [96.0; 2] };
@@ -31,56 +42,76 @@ pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
 
 /// Lays out a run. Like the first server, each of the `leaders` has a link to all others.
 pub fn cluster_layout(cast: &Cast, leaders: &[u8], is_narrow: bool) -> ClusterLayout {
-    let Geometry { mut size, server, pitch, seat_widths } = if is_narrow { NARROW } else { WIDE };
+    let mut geometry = if is_narrow { NARROW } else { WIDE };
     if is_narrow && cast.clients.len() > 4 {
-        size.1 += BELOW_HEIGHT;
+        geometry.size.1 += BELOW_HEIGHT;
     }
+
+    let size = geometry.size;
     let mut layout = ClusterLayout { style: PictureStyle::Logs, is_narrow, size, ..ClusterLayout::default() };
-    let middle = size.0 / 2.0;
-    let first = Rect::new((middle, 24.0 + server.1 / 2.0), server);
-    let n_followers = f64::from(cast.n_servers - 1);
-    let pitch = pitch.min((size.0 - 4.0) / n_followers);
-    let row_top = size.1 - 26.0 - server.1;
+    place_servers(&mut layout, &geometry, cast.n_servers);
+    link_followers(&mut layout, leaders);
+
+    // The label of a partition goes where it covers no link.
+    let label_spot = Some((geometry.middle(), 12.0));
+    layout.label_spots.extend((0..layout.links.len()).map(|link| (Anchor::Link(link), label_spot)));
+
+    for (edge, clients) in Edge::BOTH.into_iter().zip(cast.left_and_right()) {
+        seat_clients(&mut layout, &geometry, cast, edge, &clients);
+    }
+    layout
+}
+
+/// Places the first server above the row of the others, and links it to each of them.
+fn place_servers(layout: &mut ClusterLayout, geometry: &Geometry, n_servers: u8) {
+    let (width, height) = geometry.server;
+    let middle = geometry.middle();
+    let first = Rect::new((middle, 24.0 + height / 2.0), geometry.server);
     layout.servers.push(first);
-    for follower in 1..cast.n_servers {
+
+    let n_followers = f64::from(n_servers - 1);
+    let pitch = geometry.pitch.min((geometry.size.0 - 4.0) / n_followers);
+    let row_top = geometry.row_top();
+    for follower in 1..n_servers {
         let offset = f64::from(follower) - (n_followers + 1.0) / 2.0;
-        let rect =
-            Rect::new((middle + offset * pitch, row_top + server.1 / 2.0), (server.0.min(pitch * 0.9), server.1));
+        let rect = Rect::new((middle + offset * pitch, row_top + height / 2.0), (width.min(pitch * 0.9), height));
         layout.servers.push(rect);
-        let from = (middle + offset * server.0 * 0.8 / n_followers, first.bottom());
+
+        let from = (middle + offset * width * 0.8 / n_followers, first.bottom());
         let to = (rect.centre.0 - offset * rect.size.0 * 0.5 / n_followers, row_top);
         let curve = [from, (from.0, row_top - 30.0), (to.0, row_top - 40.0), to];
         layout.add_link(Participant::Server(0), Participant::Server(follower), curve, true);
     }
-    link_followers(&mut layout, leaders);
-    // The label of a partition goes where it covers no link.
-    layout.label_spots.extend((0..layout.links.len()).map(|link| (Anchor::Link(link), Some((middle, 12.0)))));
-    for (edge, clients) in Edge::BOTH.into_iter().zip(cast.left_and_right()) {
-        let width = seat_widths[usize::from(clients.len() > 1)];
-        let height = row_top - 22.0;
-        let area = Rect::new((edge.away(middle, middle - width / 2.0 - 1.0), height / 2.0 + 2.0), (width, height));
-        let lane = edge.away(middle, (middle - width).midpoint(server.0 / 2.0));
-        for (nth, &client) in clients.iter().enumerate() {
-            let port = layout.seat(client, cell(area, nth, clients.len()), edge);
-            for server in 0..cast.n_servers {
-                let rect = layout.servers[usize::from(server)];
+}
+
+/// Seats the clients of one edge above the followers, and links each client to every server.
+fn seat_clients(layout: &mut ClusterLayout, geometry: &Geometry, cast: &Cast, edge: Edge, clients: &[u8]) {
+    let middle = geometry.middle();
+    let row_top = geometry.row_top();
+    let width = geometry.seat_widths[usize::from(clients.len() > 1)];
+    let height = row_top - 22.0;
+    let area = Rect::new((edge.away(middle, middle - width / 2.0 - 1.0), height / 2.0 + 2.0), (width, height));
+    // Halfway between the seats and the first server.
+    let lane = edge.away(middle, (middle - width).midpoint(geometry.server.0 / 2.0));
+
+    for (nth, &client) in clients.iter().enumerate() {
+        let port = layout.seat(client, cell(area, nth, clients.len()), edge);
+        for server in 0..cast.n_servers {
+            let rect = layout.servers[usize::from(server)];
+            let curve = if server == 0 {
+                elbow(port, lane, (edge.away(middle, rect.size.0 / 2.0), rect.centre.1 + 14.0 * nth as f64))
+            } else {
                 let x = edge.away(rect.centre.0, rect.size.0 * (0.26 + 0.09 * nth as f64));
                 // From an upper seat, the link swings outwards to pass the first server.
                 let turn = if clients.len() > 1 { lane + (lane - x) * 0.4 } else { x.midpoint(lane) };
-                let curve = match server {
-                    0 => elbow(port, lane, (edge.away(middle, rect.size.0 / 2.0), rect.centre.1 + 14.0 * nth as f64)),
-                    _ => [port, (edge.away(lane, -24.0), port.1), (turn, row_top - 30.0), (x, row_top)],
-                };
-                let link = LinkCurve::new(Participant::Client(client), Participant::Server(server), curve);
-                layout.links.push(LinkCurve {
-                    can_partition: false,
-                    is_quiet: cast.server_of(client) != Some(server),
-                    ..link
-                });
-            }
+                [port, (edge.away(lane, -24.0), port.1), (turn, row_top - 30.0), (x, row_top)]
+            };
+
+            let link = LinkCurve::new(Participant::Client(client), Participant::Server(server), curve);
+            let is_quiet = cast.server_of(client) != Some(server);
+            layout.links.push(LinkCurve { can_partition: false, is_quiet, ..link });
         }
     }
-    layout
 }
 
 /// Links neighbours directly, and all other followers by arcs under the row.

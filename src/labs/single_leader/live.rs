@@ -10,16 +10,17 @@ use std::rc::Rc;
 use faultline_model::closed_loop::{Phase, play};
 use faultline_model::explain::{Elections, RunFacts};
 use faultline_model::history::Value;
-use faultline_model::protocols::single_leader::{Batched, InSyncHistory, Message, ProducerAcks, WithOptions};
+use faultline_model::protocols::single_leader::{Batched, InSyncHistory, Message, ProducerAcks, Replica, WithOptions};
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
+use faultline_model::trace::Trace;
 use faultline_model::world::Setup;
 
 use super::layout::{N_CARDS, cluster_layout};
 use super::settings::LeaderConfig;
 use super::{description, in_sync};
 use crate::lab_kit::live::{
-    ClientHistory, ClientResult, ClusterLayout, Counter, LivePicture, LiveRun, LiveStrings, LiveViewModel, LiveWords,
+    ClientHistory, ClusterLayout, Counter, GoalContext, LivePicture, LiveRun, LiveStrings, LiveViewModel, LiveWords,
     LogRecorder, LogState, MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ValueCard,
     ValueStyle, client_history, explain_from_facts, leader_workload, message_hops, participant_name, trace_fingerprint,
     with_clients,
@@ -43,87 +44,111 @@ impl LiveRun for LeaderConfig {
     const COUNTERS: &'static [Counter] = &[
         ("lost_writes", |attempt| u32::from(attempt.has_lost_write(attempt.since))),
         ("safe_failovers", |attempt| {
-            let is_survived = |(at, server): (Tick, u8)| {
-                let panel = &attempt.model.panels[0];
-                let was_leader = panel.leader.at(Tick(at.0 - 1)) == Some(&server);
-                let accepts_writes = attempt
-                    .results()
-                    .any(|result| !result.is_read && result.status == OpStatus::Ok && result.invoked > at);
-                let waits_at = |at| attempt.value_at(at, "acks").is_some_and(|acks| acks != "0");
-                let has_safe_write = attempt.results().any(|result| {
-                    !result.is_read
-                        && result.status == OpStatus::Ok
-                        && waits_at(result.invoked)
-                        && result.returned <= at
-                });
-                was_leader && accepts_writes && has_safe_write && waits_at(at) && !attempt.has_lost_write(at)
-            };
-            u32::from(attempt.crashes().any(is_survived))
+            u32::from(attempt.crashes().any(|(at, server)| is_safe_failover(attempt, at, server)))
         }),
-        ("timeouts_with_a_leader", |attempt| {
-            let is_refused = |result: &&ClientResult| !result.is_read && result.status == OpStatus::Failed;
-            let has_leader = |at: Tick| {
-                let panel = &attempt.model.panels[0];
-                let leader = panel.leader.at(at).and_then(|leader| panel.servers.get(usize::from(*leader)));
-                leader.and_then(|server| server.at(at)).is_some_and(|server| !server.is_down)
-            };
-            u32::from(
-                attempt
-                    .results()
-                    .filter(is_refused)
-                    .any(|result| has_leader(result.invoked) && has_leader(result.returned)),
-            )
-        }),
+        ("timeouts_with_a_leader", |attempt| u32::from(has_failed_write_with_leader(attempt))),
     ];
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
         let phases: Vec<Phase<WithOptions<Batched>>> =
             phases.iter().map(|(from, config)| config.phase(*from)).collect();
-        let mut logs = LogRecorder::new(config.followers + 1);
+
+        let mut servers = ServerRecorder::new(config.followers + 1);
         let mut elections = Elections::default();
-        let mut history = InSyncHistory::new(config.followers + 1);
-        let mut states = vec![LogState::default(); usize::from(config.followers + 1)];
         let run = play(&config.live_setup(), &phases, until, &mut |moment| {
-            let replica = &moment.state.inner;
-            let term = replica.leads().filter(|_| moment.is_up).map(|term| term.number);
-            let entries = LogState::newest(replica.newest_entries().map(|entry| Value::number(entry.value.as_ref())));
-            states[usize::from(moment.replica)] =
-                LogState { is_down: !moment.is_up, is_leader: term.is_some(), notes: Vec::new(), entries };
-            let before = history.latest().members;
-            history.observe(moment.at, replica);
-            let in_sync = history.latest().members;
-            // An event at the leader also changes the role of a follower that leaves or joins the set.
-            for server in members((before ^ in_sync) | (1 << moment.replica)) {
-                let state = &states[usize::from(server)];
-                let role = match state.is_leader {
-                    true => "leader",
-                    false if in_sync >> server & 1 == 0 => OUT_OF_SYNC,
-                    false => "follower",
-                };
-                let log = LogState { notes: vec![role.to_owned()], ..state.clone() };
-                logs.observe(moment.at, server, log, term.filter(|_| server == moment.replica));
-            }
+            servers.observe(moment.at, moment.replica, &moment.state.inner, moment.is_up);
             elections.observe(moment);
         });
+
         let trace = Rc::new(run.trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
-        let ClientHistory { ops, results, requests, speech, .. } =
-            client_history(&facts, 0, 2, |client| client, REFUSED);
-        // An entry in the leader's log counts as committed unless another leader takes over. `collect` would link a sort.
-        let writes = results.iter().filter(|result| !result.is_read);
-        let mut committed_at = BTreeMap::new();
-        committed_at.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
-        let hops = message_hops(&trace, glyph);
-        let panel =
-            Panel { hops, requests, speech, facts: Some(facts.clone()), ..logs.into_panel(N_CARDS, &committed_at) };
-        let explain = explain_from_facts(facts, ops, |_| None);
-        with_failovers(LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] })
+        with_failovers(view_model(trace, facts, servers.logs))
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
         trace_fingerprint::<WithOptions<Batched>>(&*traces[0])
     }
+}
+
+/// Returns whether the crash of `server` at `at` was a leader's, and the synchronous writes before it all survived.
+fn is_safe_failover(attempt: &GoalContext, at: Tick, server: u8) -> bool {
+    let is_synchronous_at = |at| attempt.value_at(at, "acks").is_some_and(|acks| acks != "0");
+    let saved_writes = || attempt.results().filter(|result| !result.is_read && result.status == OpStatus::Ok);
+
+    let was_leader = attempt.model.panels[0].leader.at(Tick(at.0 - 1)) == Some(&server);
+    let has_earlier_write = saved_writes().any(|write| is_synchronous_at(write.invoked) && write.returned <= at);
+    let has_later_write = saved_writes().any(|write| write.invoked > at);
+    was_leader && has_earlier_write && has_later_write && is_synchronous_at(at) && !attempt.has_lost_write(at)
+}
+
+/// Returns whether a write failed although a leader was running both when it was sent and when it ended.
+fn has_failed_write_with_leader(attempt: &GoalContext) -> bool {
+    let panel = &attempt.model.panels[0];
+    let mut failed = attempt.results().filter(|result| !result.is_read && result.status == OpStatus::Failed);
+    failed.any(|write| is_leader_up(panel, write.invoked) && is_leader_up(panel, write.returned))
+}
+
+fn is_leader_up(panel: &Panel, at: Tick) -> bool {
+    let leader = panel.leader.at(at).and_then(|leader| panel.servers.get(usize::from(*leader)));
+    leader.and_then(|server| server.at(at)).is_some_and(|server| !server.is_down)
+}
+
+/// Records each server's role and log during a run.
+struct ServerRecorder {
+    logs: LogRecorder,
+    in_sync: InSyncHistory,
+    /// Each server's latest state, without its role.
+    latest: Vec<LogState>,
+}
+
+impl ServerRecorder {
+    fn new(n_servers: u8) -> ServerRecorder {
+        ServerRecorder {
+            logs: LogRecorder::new(n_servers),
+            in_sync: InSyncHistory::new(n_servers),
+            latest: vec![LogState::default(); usize::from(n_servers)],
+        }
+    }
+
+    fn observe(&mut self, at: Tick, server: u8, replica: &Replica, is_up: bool) {
+        let term = if is_up { replica.leads().map(|term| term.number) } else { None };
+        let entries = LogState::newest(replica.newest_entries().map(|entry| Value::number(entry.value.as_ref())));
+        self.latest[usize::from(server)] =
+            LogState { is_down: !is_up, is_leader: term.is_some(), notes: Vec::new(), entries };
+
+        let before = self.in_sync.latest().members;
+        self.in_sync.observe(at, replica);
+        let in_sync = self.in_sync.latest().members;
+
+        // An event at the leader also changes the role of a follower that leaves or joins the set.
+        for changed in members((before ^ in_sync) | (1 << server)) {
+            let state = &self.latest[usize::from(changed)];
+            let role = if state.is_leader {
+                "leader"
+            } else if in_sync >> changed & 1 == 0 {
+                OUT_OF_SYNC
+            } else {
+                "follower"
+            };
+            let log = LogState { notes: vec![role.to_owned()], ..state.clone() };
+            self.logs.observe(at, changed, log, if changed == server { term } else { None });
+        }
+    }
+}
+
+fn view_model(trace: Rc<Trace<WithOptions<Batched>>>, facts: Rc<RunFacts>, logs: LogRecorder) -> LiveViewModel {
+    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, REFUSED);
+
+    // An entry in the leader's log counts as committed unless another leader takes over. `collect` would link a sort.
+    let writes = results.iter().filter(|result| !result.is_read);
+    let mut committed_at = BTreeMap::new();
+    committed_at.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
+
+    let hops = message_hops(&trace, glyph);
+    let panel = Panel { hops, requests, speech, facts: Some(facts.clone()), ..logs.into_panel(N_CARDS, &committed_at) };
+    let explain = explain_from_facts(facts, ops, |_| None);
+    LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
 }
 
 impl LiveWords for LeaderConfig {
@@ -143,20 +168,24 @@ impl LiveWords for LeaderConfig {
     }
 
     fn explain_settings(&self) -> String {
-        match self.acks {
-            _ if self.kafka == Some(ProducerAcks::All) => format!(
+        if self.kafka == Some(ProducerAcks::All) {
+            return format!(
                 "Kafka’s acks=all: a write waits for every in-sync replica. It is refused if fewer than {} are in sync.",
                 self.min_in_sync
-            ),
-            _ if self.kafka.is_some() => {
-                "Kafka’s acks=1: the leader acknowledges at once, and replicates later.".to_owned()
-            }
+            );
+        }
+        if self.kafka.is_some() {
+            return "Kafka’s acks=1: the leader acknowledges at once, and replicates later.".to_owned();
+        }
+
+        let is_too_small_to_elect = self.followers == 1 && self.failover.majority;
+        match self.acks {
             0 if !self.has_failover => "Asynchronous: the leader acknowledges at once. Failover is off.".to_owned(),
-            0 if self.followers == 1 && self.failover.majority => {
+            0 if is_too_small_to_elect => {
                 "Asynchronous, and no failover: one server of two is not a majority.".to_owned()
             }
             0 => "Asynchronous: the leader acknowledges at once, and replicates later.".to_owned(),
-            _ if self.followers == 1 && self.failover.majority => {
+            1.. if is_too_small_to_elect => {
                 "Synchronous: every follower must confirm. No failover: one server of two is not a majority.".to_owned()
             }
             acks if acks < self.followers => {

@@ -121,13 +121,14 @@ pub fn fencing(is_on: bool) -> &'static str {
 pub fn ack_guarantee(config: &LeaderConfig) -> String {
     let acks = config.acks;
     let n = config.followers;
-    let (name, guarantee) = match acks {
-        _ if config.kafka == Some(ProducerAcks::All) => ("Kafka’s acks=all", "every in-sync replica has it".to_owned()),
-        _ if config.kafka.is_some() => ("Kafka’s acks=1", "the leader has it".to_owned()),
-        0 => ("Asynchronous", "the leader has it".to_owned()),
-        acks if acks == n => ("Synchronous to all", format!("the leader and {} have it", followers(n))),
-        acks => ("Semi-synchronous", format!("the leader and {acks} of {n} followers have it")),
+    let (name, guarantee) = match config.kafka {
+        Some(ProducerAcks::All) => ("Kafka’s acks=all", "every in-sync replica has it".to_owned()),
+        Some(_) => ("Kafka’s acks=1", "the leader has it".to_owned()),
+        None if acks == 0 => ("Asynchronous", "the leader has it".to_owned()),
+        None if acks == n => ("Synchronous to all", format!("the leader and {} have it", followers(n))),
+        None => ("Semi-synchronous", format!("the leader and {acks} of {n} followers have it")),
     };
+
     let latency = closed_form_write_latency(config)
         .map(|span| format!(", after {} if nothing delays it", strings::duration(span)));
     format!("{name}: “done” means that {guarantee}{}.", latency.unwrap_or_default())

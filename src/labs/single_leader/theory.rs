@@ -7,6 +7,11 @@ use crate::lab_kit::sections::sequence_figure::{Sent, Sequence};
 use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::viz::shapes::Tone;
 
+/// Lanes of the figure. The asynchronous followers have the last.
+const ANA: i32 = 0;
+const LEADER: i32 = 1;
+const SYNC_FOLLOWERS: i32 = 2;
+
 pub fn theory(config: &LeaderConfig, is_narrow: bool) -> Html {
     main_idea(Chapter {
         part: "",
@@ -25,33 +30,44 @@ pub fn theory(config: &LeaderConfig, is_narrow: bool) -> Html {
 }
 
 fn one_write(n_synchronous: u8, n_asynchronous: u8) -> Sequence {
-    let followers =
-        |n: u8, kind: &str| (n > 0).then(|| format!("{n} {kind}\nfollower{}", if n == 1 { "" } else { "s" }));
-    let groups = [followers(n_synchronous, "sync"), followers(n_asynchronous, "async")];
-    let lanes: Vec<String> =
-        ["Ana".to_owned(), "Leader".to_owned()].into_iter().chain(groups.into_iter().flatten()).collect();
-    let mut messages = vec![Sent::new((0, 2), (1, 14), "write")];
-    messages.extend((n_asynchronous > 0).then(|| Sent::new((1, 68), (lanes.len() as i32 - 1, 92), "copy")));
-    let (description, interval, interval_label, interval_tone) = if n_synchronous == 0 {
-        messages.push(Sent::new((1, 24), (0, 36), "saved"));
-        (
-            "The leader acknowledges the write, and copies it to the followers later.",
-            [36, 92],
-            "A failover loses the write",
-            Tone::Bad,
-        )
-    } else {
-        messages.extend([
-            Sent::new((1, 16), (2, 30), "copy"),
-            Sent::new((2, 40), (1, 54), "stored"),
-            Sent::new((1, 56), (0, 68), "saved"),
-        ]);
-        (
-            "The leader acknowledges the write only after the synchronous followers have stored it.",
-            [2, 68],
-            "Ana waits",
-            Tone::Glow,
-        )
-    };
-    Sequence { description: description.to_owned(), lanes, messages, interval, interval_label, interval_tone }
+    let mut lanes = vec!["Ana".to_owned(), "Leader".to_owned()];
+    let mut messages = vec![Sent::new((ANA, 2), (LEADER, 14), "write")];
+    if n_synchronous > 0 {
+        lanes.push(followers(n_synchronous, "sync"));
+    }
+    if n_asynchronous > 0 {
+        messages.push(Sent::new((LEADER, 68), (lanes.len() as i32, 92), "copy"));
+        lanes.push(followers(n_asynchronous, "async"));
+    }
+
+    if n_synchronous == 0 {
+        messages.push(Sent::new((LEADER, 24), (ANA, 36), "saved"));
+        return Sequence {
+            description: "The leader acknowledges the write, and copies it to the followers later.".to_owned(),
+            lanes,
+            messages,
+            interval: [36, 92],
+            interval_label: "A failover loses the write",
+            interval_tone: Tone::Bad,
+        };
+    }
+
+    messages.extend([
+        Sent::new((LEADER, 16), (SYNC_FOLLOWERS, 30), "copy"),
+        Sent::new((SYNC_FOLLOWERS, 40), (LEADER, 54), "stored"),
+        Sent::new((LEADER, 56), (ANA, 68), "saved"),
+    ]);
+    let description = "The leader acknowledges the write only after the synchronous followers have stored it.";
+    Sequence {
+        description: description.to_owned(),
+        lanes,
+        messages,
+        interval: [2, 68],
+        interval_label: "Ana waits",
+        interval_tone: Tone::Glow,
+    }
+}
+
+fn followers(n: u8, kind: &str) -> String {
+    format!("{n} {kind}\nfollower{}", if n == 1 { "" } else { "s" })
 }

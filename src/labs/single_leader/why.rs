@@ -17,30 +17,20 @@ impl Explained for LeaderConfig {
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
-        let acks = self
-            .in_force(case.moments.first().map_or(case.anomaly.at, |first| case.facts.operation(first.op).invoked))
-            .min_followers();
-        let mut durable: Vec<Remedy> = [self.majority_acks(), self.followers, acks + 1]
-            .into_iter()
-            .filter(|more| *more >= acks)
-            .map(|acks| self.waiting_for(acks))
-            .collect();
-        // More copies do not help while a server that lacks them can lead.
-        if acks >= self.majority_acks() || case.anomaly.kind == AnomalyKind::TwoLeaders {
-            durable.insert(0, Remedy::new("fencing", "on", "Fencing", "every message carries a term"));
-            durable.insert(0, Remedy::new("majority", "on", "Majority elections", "a minority cannot fail over"));
-        }
+        let began = case.moments.first().map_or(case.anomaly.at, |first| case.facts.operation(first.op).invoked);
+        let acks = self.in_force(began).min_followers();
+
         match case.anomaly.kind {
-            AnomalyKind::LostWrite | AnomalyKind::TwoLeaders => durable,
-            AnomalyKind::StaleRead | AnomalyKind::NonMonotonicRead
-                if has_election(case) || self.reads == Reads::Leader =>
-            {
-                durable
+            AnomalyKind::LostWrite | AnomalyKind::TwoLeaders => self.durability_remedies(case, acks),
+            AnomalyKind::StaleRead | AnomalyKind::NonMonotonicRead => {
+                if has_election(case) || self.reads == Reads::Leader {
+                    return self.durability_remedies(case, acks);
+                }
+                vec![
+                    Remedy::new("reads", "leader", "Read from the leader", "the followers serve no reads"),
+                    Remedy::new("reads", "wait", "Wait for what the client has seen", "a read may have to wait"),
+                ]
             }
-            AnomalyKind::StaleRead | AnomalyKind::NonMonotonicRead => vec![
-                Remedy::new("reads", "leader", "Read from the leader", "the followers serve no reads"),
-                Remedy::new("reads", "wait", "Wait for what the client has seen", "a read may have to wait"),
-            ],
             _ if !self.has_failover && has_lost_its_leader(case) => {
                 vec![Remedy::new("failover", "on", "Failover", "a failover can lose writes")]
             }
@@ -68,39 +58,21 @@ impl Explained for LeaderConfig {
     }
 
     fn rule(&self, case: &Case) -> Option<&'static str> {
-        let needs = case.fact_list().find_map(|fact| match fact {
-            Fact::Acknowledged(replies) => Some(replies.needs),
-            _ => None,
-        });
+        let is_failed_write = case.anomaly.kind == AnomalyKind::FailedWrite;
         let is_waiting = |fact: &Fact| matches!(fact, Fact::Failed { shortfall: Shortfall::TooFewReplies, .. });
-        match (case.anomaly.kind, needs) {
-            (AnomalyKind::FailedWrite, _) if case.anomaly.is_refused => {
-                Some("With acks=all, a leader refuses writes while fewer replicas than the minimum are in sync.")
-            }
-            (AnomalyKind::FailedWrite, _) if case.fact_list().any(is_waiting) => {
-                Some("A synchronous write cannot finish without its followers, and a timeout does not undo it.")
-            }
-            _ if self.is_live() && has_lost_its_leader(case) => {
-                Some(match (self.has_failover, self.failover.majority) {
-                    (false, _) => "Failover is off, so no follower takes over.",
-                    (true, true) => {
-                        "Requests go to the old leader until a majority of the servers has elected a new one."
-                    }
-                    (true, false) => "Requests go to the old leader until a new one has been elected.",
-                })
-            }
-            (AnomalyKind::TwoLeaders, _) => Some("A leader that is cut off cannot know that it has been replaced."),
-            (_, Some(Needs::OwnCopy)) => {
-                Some("Asynchronous replication acknowledges a write that only the leader has.")
-            }
-            (_, Some(Needs::InSync(min))) if min <= self.majority_acks() && has_election(case) => Some(
-                "The lab’s election can choose a replica that was out of sync, which Kafka calls an unclean election.",
-            ),
-            (_, Some(Needs::Followers(acks))) if acks < self.majority_acks() && has_election(case) => {
-                Some("Only a write that a majority has stored is sure to survive an election.")
-            }
-            _ => None,
+        if is_failed_write && case.anomaly.is_refused {
+            return Some("With acks=all, a leader refuses writes while fewer replicas than the minimum are in sync.");
         }
+        if is_failed_write && case.fact_list().any(is_waiting) {
+            return Some("A synchronous write cannot finish without its followers, and a timeout does not undo it.");
+        }
+        if self.is_live() && has_lost_its_leader(case) {
+            return Some(self.failover_rule());
+        }
+        if case.anomaly.kind == AnomalyKind::TwoLeaders {
+            return Some("A leader that is cut off cannot know that it has been replaced.");
+        }
+        self.acknowledgement_rule(case)
     }
 }
 
@@ -108,6 +80,48 @@ impl LeaderConfig {
     /// Returns the fewest followers that make a majority with their leader.
     fn majority_acks(&self) -> u8 {
         self.followers.div_ceil(2)
+    }
+
+    /// Returns the changes that help a write to survive a failover, if it now waits for `acks` followers.
+    fn durability_remedies(&self, case: &Case, acks: u8) -> Vec<Remedy> {
+        let mut remedies = Vec::new();
+        // More copies do not help while a server that lacks them can lead.
+        if acks >= self.majority_acks() || case.anomaly.kind == AnomalyKind::TwoLeaders {
+            remedies.push(Remedy::new("majority", "on", "Majority elections", "a minority cannot fail over"));
+            remedies.push(Remedy::new("fencing", "on", "Fencing", "every message carries a term"));
+        }
+
+        let candidates = [self.majority_acks(), self.followers, acks + 1].into_iter();
+        remedies.extend(candidates.filter(|more| *more >= acks).map(|more| self.waiting_for(more)));
+        remedies
+    }
+
+    fn failover_rule(&self) -> &'static str {
+        if !self.has_failover {
+            "Failover is off, so no follower takes over."
+        } else if self.failover.majority {
+            "Requests go to the old leader until a majority of the servers has elected a new one."
+        } else {
+            "Requests go to the old leader until a new one has been elected."
+        }
+    }
+
+    /// Returns the rule by which a write was acknowledged with too few copies, if it was.
+    fn acknowledgement_rule(&self, case: &Case) -> Option<&'static str> {
+        let needs = case.fact_list().find_map(|fact| match fact {
+            Fact::Acknowledged(replies) => Some(replies.needs),
+            _ => None,
+        });
+        match needs? {
+            Needs::OwnCopy => Some("Asynchronous replication acknowledges a write that only the leader has."),
+            Needs::InSync(min) if min <= self.majority_acks() && has_election(case) => Some(
+                "The lab’s election can choose a replica that was out of sync, which Kafka calls an unclean election.",
+            ),
+            Needs::Followers(acks) if acks < self.majority_acks() && has_election(case) => {
+                Some("Only a write that a majority has stored is sure to survive an election.")
+            }
+            _ => None,
+        }
     }
 
     /// Returns the change after which every acknowledged write is on this many followers. With `acks=1`, the minimum has

@@ -260,7 +260,6 @@ pub fn propagation_cells(stats: &PropagationStats) -> Vec<String> {
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
     let stats = &run.stats;
-    let single = &single_leader_stats(config);
     let mut lines = vec![
         format!("Data centres: {}, followers in each: {}", config.sites, config.followers),
         format!("Topology: {}", topology(config.topology)),
@@ -269,27 +268,43 @@ pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
     ];
     lines.extend(strings::outcome(&stats.experiment));
     lines.push(format!("{NO_ANSWER}: {}", stats.n_refused()));
-    lines.push(format!("Conflicts: {}", stats.conflicts.len()));
-    for conflict in stats.conflicts.iter() {
-        lines.push(strings::conflict(conflict, stats.operations()));
-        lines.extend(vectors(conflict, run).map(|vectors| format!("Versions: {vectors}")));
-    }
-    lines.push(format!("{LOST}: {}", run.losses.len()));
-    lines.extend(run.lost_writes().iter().map(|it| lost(it, stats.operations(), Operation::to_string)));
-    for at in 0..config.sites {
-        let latency = |stats: &ClientStats| latencies(write_latencies(stats, config, at));
-        lines.push(format!("{}, write: {}; with one leader: {}", site(at), latency(stats), latency(single)));
-    }
-    lines.push(format!("With one leader, {NO_ANSWER}: {}", single.n_refused()));
-    lines.push(format!(
-        "Updates between leaders: {}, passed on: {}",
-        run.propagation.n_sent, run.propagation.n_forwarded
-    ));
-    lines.push(format!("{OUT_OF_ORDER}: {}", run.propagation.n_out_of_order));
+    lines.extend(conflict_lines(run));
+    lines.extend(single_leader_lines(config, stats));
+
+    let PropagationStats { n_sent, n_forwarded, n_out_of_order, .. } = run.propagation;
+    lines.push(format!("Updates between leaders: {n_sent}, passed on: {n_forwarded}"));
+    lines.push(format!("{OUT_OF_ORDER}: {n_out_of_order}"));
+
     let [a, b] = config.compared_vectors();
     lines.push(format!("A and B: {}", comparison(&a, &b)));
     lines.extend(strings::log(&stats.experiment));
     lines.join("\n")
+}
+
+/// Lists the conflicts, and the writes that they lost.
+fn conflict_lines(run: &MultiLeaderRun) -> Vec<String> {
+    let stats = &run.stats;
+    let mut lines = vec![format!("Conflicts: {}", stats.conflicts.len())];
+    for conflict in stats.conflicts.iter() {
+        lines.push(strings::conflict(conflict, stats.operations()));
+        lines.extend(vectors(conflict, run).map(|vectors| format!("Versions: {vectors}")));
+    }
+
+    lines.push(format!("{LOST}: {}", run.losses.len()));
+    lines.extend(run.lost_writes().iter().map(|it| lost(it, stats.operations(), Operation::to_string)));
+    lines
+}
+
+/// Compares a run with that of the same requests under a single leader.
+fn single_leader_lines(config: &MultiConfig, multi: &ClientStats) -> Vec<String> {
+    let single = &single_leader_stats(config);
+    let mut lines = Vec::new();
+    for index in 0..config.sites {
+        let latency = |stats: &ClientStats| latencies(write_latencies(stats, config, index));
+        lines.push(format!("{}, write: {}; with one leader: {}", site(index), latency(multi), latency(single)));
+    }
+    lines.push(format!("With one leader, {NO_ANSWER}: {}", single.n_refused()));
+    lines
 }
 
 /// Formats a closed-form latency.

@@ -63,22 +63,33 @@ fn latest_answered(record: &RunRecord, at: Tick) -> Option<(Tick, &Operation)> {
 /// Chooses the latest event. Of simultaneous ones, the last in the list below wins.
 fn subject<'a>(record: &'a RunRecord, instant: &Instant<'a>) -> Option<Subject<'a>> {
     let at = instant.at;
-    let fault =
-        instant.run.actions.iter().rev().filter(|action| action.at <= at).find_map(|action| match &action.kind {
-            UserActionKind::Step(Action::Ask(_)) | UserActionKind::Set(..) => None,
-            UserActionKind::Step(step) => Some((action.at, Subject::Fault(step))),
-        });
-    let request = record.operations_until(at).last().map(|it| (it.invoked, Subject::Request(it)));
     let answer = latest_answered(record, at).map(|(returned, it)| (returned, Subject::Answer(it)));
-    let replicated = record.writes_until(at).last().and_then(|write| {
-        let time = record.replicated_at(write).filter(|time| *time <= at)?;
-        Some((time, Subject::Replicated(write)))
-    });
-    let comparison = record.comparison(at).filter(|_| !instant.is_asking()).map(|it| (it.at, Subject::Comparison(it)));
+    let fault = latest_fault(instant);
+    let request = record.operations_until(at).last().map(|it| (it.invoked, Subject::Request(it)));
+
     // The caption stays with a comparison for as long as the picture does.
-    let replicated = replicated.filter(|_| comparison.is_none());
-    let candidates = [answer, fault, request, replicated, comparison].into_iter().flatten();
+    let comparison = if instant.is_asking() { None } else { record.comparison(at) };
+    let replication = match comparison {
+        Some(compared) => Some((compared.at, Subject::Comparison(compared))),
+        None => latest_write_if_replicated(record, at),
+    };
+
+    let candidates = [answer, fault, request, replication].into_iter().flatten();
     candidates.max_by_key(|(time, _)| *time).map(|(_, subject)| subject)
+}
+
+fn latest_fault<'a>(instant: &Instant<'a>) -> Option<(Tick, Subject<'a>)> {
+    let mut latest_first = instant.run.actions.iter().rev().filter(|action| action.at <= instant.at);
+    latest_first.find_map(|action| match &action.kind {
+        UserActionKind::Step(Action::Ask(_)) | UserActionKind::Set(..) => None,
+        UserActionKind::Step(step) => Some((action.at, Subject::Fault(step))),
+    })
+}
+
+fn latest_write_if_replicated(record: &RunRecord, at: Tick) -> Option<(Tick, Subject<'_>)> {
+    let write = record.writes_until(at).last()?;
+    let time = record.replicated_at(write).filter(|time| *time <= at)?;
+    Some((time, Subject::Replicated(write)))
 }
 
 fn city_of(record: &RunRecord, request: &Operation) -> &'static str {

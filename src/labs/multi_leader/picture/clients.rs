@@ -5,7 +5,7 @@ use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::ShortStr;
 use yew::prelude::*;
 
-use super::Scene;
+use super::CityScene;
 use super::layout::{Area, Seat, Site, area};
 use super::values::{GOODS, good, n_letters, placed, wrapped};
 use crate::lab_kit::editing::presses::PressTarget;
@@ -25,17 +25,22 @@ const LIVE_CLIENTS: [&[u8]; 2] = [&[0, 1], &[2]];
 /// What a client says, and the face that goes with it.
 type Remark = (String, Expression);
 
-pub fn clients(scene: &Scene, site: u8, place: &Site) -> Html {
-    let tray = place.tray.filter(|_| scene.offers_cart());
+pub fn clients(scene: &CityScene, site: u8, place: &Site) -> Html {
+    let tray = if scene.offers_cart() { place.tray } else { None };
     // The tray's buttons are those of one client.
     let shown = if tray.is_some() { vec![site] } else { residents(scene, site, place.seats.len()) };
     let seats = if shown.len() == 1 { std::slice::from_ref(&place.single_seat) } else { place.seats.as_slice() };
-    let people = shown.iter().zip(seats).map(|(client, seat)| seated(scene, *client, site, seat));
-    html! { <><g>{ for people }</g><g>{ for tray.map(|tray| buttons(scene, site, tray)) }</g></> }
+
+    html! {
+        <>
+            <g>{ for shown.iter().zip(seats).map(|(client, seat)| seated(scene, *client, site, seat)) }</g>
+            <g>{ for tray.map(|tray| buttons(scene, site, tray)) }</g>
+        </>
+    }
 }
 
 /// Returns the clients of a data centre. If there are too few seats, those with the latest requests get them.
-pub fn residents(scene: &Scene, site: u8, n_seats: usize) -> Vec<u8> {
+pub fn residents(scene: &CityScene, site: u8, n_seats: usize) -> Vec<u8> {
     if scene.is_live() {
         return LIVE_CLIENTS[usize::from(site)].to_vec();
     }
@@ -50,53 +55,74 @@ pub fn residents(scene: &Scene, site: u8, n_seats: usize) -> Vec<u8> {
     if clients.is_empty() { vec![site] } else { clients }
 }
 
-fn seated(scene: &Scene, client: u8, site: u8, seat: &Seat) -> Html {
+fn seated(scene: &CityScene, client: u8, site: u8, seat: &Seat) -> Html {
     let (words, expression) = remark(scene, client, site).unwrap_or((String::new(), Expression::Calm));
-    let is_large = seat.side == SpeakerSide::Below;
-    let font_size = if is_large { 15 } else { 13 };
-    let lines = wrapped(&words, n_letters(seat.bubble.width - 8, font_size)).map(AttrValue::from);
-    let bubble = (!words.is_empty())
-        .then(|| speech_bubble(seat.bubble.centre(), seat.bubble.size(), seat.side, expression, font_size, lines));
+    let bubble = (!words.is_empty()).then(|| bubble(seat, &words, expression));
+
+    html! {
+        <g class={scene.dimming(Participant::Client(client))}>
+            { figure(scene, client, seat, expression) }
+            <g aria-hidden="true">{ for bubble }</g>
+        </g>
+    }
+}
+
+fn is_large(seat: &Seat) -> bool {
+    seat.side == SpeakerSide::Below
+}
+
+fn bubble(seat: &Seat, words: &str, expression: Expression) -> Html {
+    let font_size = if is_large(seat) { 15 } else { 13 };
+    let lines = wrapped(words, n_letters(seat.bubble.width - 8, font_size)).map(AttrValue::from);
+    speech_bubble(seat.bubble.centre(), seat.bubble.size(), seat.side, expression, font_size, lines)
+}
+
+/// Draws a client with its name. In a finite scenario with menus, it opens the menu of requests.
+fn figure(scene: &CityScene, client: u8, seat: &Seat, expression: Expression) -> Html {
     let [x, y] = seat.face;
     let figure = html! {
         <>
             { avatar(client, seat.face, seat.scale, expression) }
-            { text("", [x, y + seat.name_offset], if is_large { 14 } else { SMALL }, person(client)) }
+            { text("", [x, y + seat.name_offset], if is_large(seat) { 14 } else { SMALL }, person(client)) }
         </>
     };
-    let figure = match scene.menu_opener(Participant::Client(client)).filter(|_| !scene.is_live()) {
-        Some(on_press) => {
-            let target = Area::around([x, y + 8], if is_large { [52, 72] } else { [34, 40] });
-            let content = html! { <>{ figure }{ rect("touch-target", target.corner(), target.size()) }</> };
-            pressable(format!("Send a request as {}", person(client)), None, on_press, content)
-        }
-        None => figure,
-    };
-    html! { <g class={scene.dimming(Participant::Client(client))}>{ figure }<g aria-hidden="true">{ for bubble }</g></g> }
+    if scene.is_live() {
+        return figure;
+    }
+    let Some(on_press) = scene.menu_opener(Participant::Client(client)) else { return figure };
+
+    let target = Area::around([x, y + 8], if is_large(seat) { [52, 72] } else { [34, 40] });
+    let content = html! { <>{ figure }{ rect("touch-target", target.corner(), target.size()) }</> };
+    pressable(format!("Send a request as {}", person(client)), None, on_press, content)
 }
 
-pub fn remark(scene: &Scene, client: u8, site: u8) -> Option<Remark> {
+pub fn remark(scene: &CityScene, client: u8, site: u8) -> Option<Remark> {
     let latest = scene.record.operations_until(scene.at).iter().rfind(|request| request.client == client);
     let (words, expression) = match &scene.utterances {
         Some(utterances) => live_remark(&utterances.get(usize::from(client))?.speech)?,
         None => {
             let is_reading = latest.is_some_and(|latest| latest.action == Command::Read);
-            if let Some(complaint) = complaint(scene, client, site).filter(|_| !is_reading) {
+            if !is_reading && let Some(complaint) = complaint(scene, client, site) {
                 return Some(complaint);
             }
             result(scene, latest?)
         }
     };
+
     let Some(latest) = latest else { return Some((words, expression)) };
-    let asked = scene.record.protocol().site_of(latest.replica);
-    let ends = (Participant::Client(client), Participant::Server(latest.replica));
-    let is_cut_off = !latest.outcome.is_answer() && is_link_down(scene.actions, latest.invoked, ends.0, ends.1);
-    let words = match asked == site {
-        _ if is_cut_off => format!("{words} (link\u{a0}cut)"),
-        true => words,
-        false => format!("{words} in\u{a0}{}", city(asked)),
-    };
-    Some((words, expression))
+    Some((with_whereabouts(scene, words, latest, site), expression))
+}
+
+/// Adds that a request could not pass a cut link, or that it went to another data centre than the client's `site`.
+fn with_whereabouts(scene: &CityScene, words: String, request: &Operation, site: u8) -> String {
+    let client = Participant::Client(request.client);
+    let server = Participant::Server(request.replica);
+    if !request.outcome.is_answer() && is_link_down(scene.actions, request.invoked, client, server) {
+        return format!("{words} (link\u{a0}cut)");
+    }
+
+    let asked = scene.record.protocol().site_of(request.replica);
+    if asked == site { words } else { format!("{words} in\u{a0}{}", city(asked)) }
 }
 
 fn live_remark(speech: &Speech) -> Option<Remark> {
@@ -110,12 +136,12 @@ fn live_remark(speech: &Speech) -> Option<Remark> {
     (!words.is_empty()).then_some((words, expression))
 }
 
-fn carts<'a>(scene: &Scene<'a>, site: u8) -> Vec<&'a Stored> {
+fn carts<'a>(scene: &CityScene<'a>, site: u8) -> Vec<&'a Stored> {
     scene.record.values_of(scene.record.leader(site), parse_builtin(CART), scene.at)
 }
 
 /// Returns what a client has to say about a lost write, an undone removal or sibling carts.
-fn complaint(scene: &Scene, client: u8, site: u8) -> Option<Remark> {
+fn complaint(scene: &CityScene, client: u8, site: u8) -> Option<Remark> {
     let record = scene.record;
     let carts = carts(scene, site);
     let removal = |item: ShortStr| format!("I removed the\u{a0}{item}!");
@@ -139,7 +165,7 @@ fn complaint(scene: &Scene, client: u8, site: u8) -> Option<Remark> {
 }
 
 /// Describes a request while it is under way, and then its result.
-fn result(scene: &Scene, request: &Operation) -> Remark {
+fn result(scene: &CityScene, request: &Operation) -> Remark {
     if request.returned.is_none_or(|returned| returned > scene.at) {
         return (if request.action.is_write() { "Writing…" } else { "Reading…" }.to_owned(), Expression::Calm);
     }
@@ -158,13 +184,18 @@ fn result(scene: &Scene, request: &Operation) -> Remark {
     (words, if is_bad { Expression::Bad } else { Expression::Good })
 }
 
-fn saved(scene: &Scene, request: &Operation, value: &Value) -> String {
-    let write = scene.record.write_of(request.id).filter(|_| matches!(value, Value::Set(_)));
-    match write.map(|write| (write.removed.first(), write.resolves_siblings)) {
-        Some((Some(item), _)) => format!("Removed {item}"),
-        Some((None, true)) => "Merged them".to_owned(),
-        _ => format!("Saved {}", strings::value(value)),
+fn saved(scene: &CityScene, request: &Operation, value: &Value) -> String {
+    if let Value::Set(_) = value
+        && let Some(write) = scene.record.write_of(request.id)
+    {
+        if let Some(item) = write.removed.first() {
+            return format!("Removed {item}");
+        }
+        if write.resolves_siblings {
+            return "Merged them".to_owned();
+        }
     }
+    format!("Saved {}", strings::value(value))
 }
 
 fn values_read(request: &Operation) -> String {
@@ -178,25 +209,30 @@ fn values_read(request: &Operation) -> String {
 }
 
 /// Draws a button for each item, which adds it or removes it.
-fn buttons(scene: &Scene, site: u8, tray: Area) -> Html {
+fn buttons(scene: &CityScene, site: u8, tray: Area) -> Html {
     let carts = carts(scene, site);
-    let button = |(index, name): (i32, &'static str)| {
+    let buttons = (0..).zip(GOODS).map(|(index, name)| {
         let column = tray.column(index, GOODS.len() as i32);
         let room = area(column.x + 1, column.y, column.width - 2, column.height);
         let is_in_cart = carts.iter().flat_map(|cart| items(&cart.value)).any(|item| item.as_str() == name);
-        let (tone, sign, verb) = if is_in_cart { (Tone::Ghost, '−', "Remove") } else { (Tone::Wash, '+', "Add") };
-        let [x, y] = room.centre();
-        let content = html! {
-            <g class={tone.class()}>
-                { rounded_rect(if is_in_cart { Tone::Plain } else { tone }, room.corner(), room.size(), 5) }
-                { placed([x, y - 7], 72, good(name)) }
-                { text("toned", [x, y + 17], SMALL, format!("{sign}{name}")) }
-            </g>
-        };
-        let label = format!("{verb} {name} for {}", person(site));
-        let target =
-            PressTarget { press: CartPress::Toggle(site, name), label, corner: room.corner(), size: room.size() };
-        scene.inputs.presses.button(target, content)
+        item_button(scene, site, name, is_in_cart, room)
+    });
+    buttons.collect()
+}
+
+fn item_button(scene: &CityScene, site: u8, name: &'static str, is_in_cart: bool, room: Area) -> Html {
+    let tone = if is_in_cart { Tone::Ghost } else { Tone::Wash };
+    let sign = if is_in_cart { '−' } else { '+' };
+    let [x, y] = room.centre();
+    let content = html! {
+        <g class={tone.class()}>
+            { rounded_rect(if is_in_cart { Tone::Plain } else { tone }, room.corner(), room.size(), 5) }
+            { placed([x, y - 7], 72, good(name)) }
+            { text("toned", [x, y + 17], SMALL, format!("{sign}{name}")) }
+        </g>
     };
-    (0..).zip(GOODS).map(button).collect()
+
+    let label = format!("{} {name} for {}", if is_in_cart { "Remove" } else { "Add" }, person(site));
+    let target = PressTarget { press: CartPress::Toggle(site, name), label, corner: room.corner(), size: room.size() };
+    scene.inputs.presses.button(target, content)
 }

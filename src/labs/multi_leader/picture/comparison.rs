@@ -8,9 +8,9 @@ use faultline_model::ids::ShortStr;
 use faultline_model::protocols::multi_leader::Conflicts;
 use yew::prelude::*;
 
-use super::layout::{Area, Layout};
+use super::layout::{Area, CityLayout};
 use super::values::{fitted_text, keyed_value};
-use super::{Scene, links, timestamp_text};
+use super::{CityScene, links, timestamp_text};
 use crate::labs::multi_leader::run::comparison::{Comparison, Fate};
 use crate::labs::multi_leader::run::record::Write;
 use crate::labs::multi_leader::strings::city;
@@ -25,12 +25,18 @@ struct VersionCard<'a> {
     status: &'static str,
 }
 
-pub fn comparison(scene: &Scene, layout: &Layout) -> Html {
+pub fn comparison(scene: &CityScene, layout: &CityLayout) -> Html {
     let [left, rest] = layout.comparison.split_left(layout.version_width);
     let [middle, right] = rest.split_left(rest.width - layout.version_width);
-    let content = match scene.record.comparison(scene.at).filter(|_| !scene.is_asking) {
+
+    let compared = if scene.is_asking { None } else { scene.record.comparison(scene.at) };
+    let content = match compared {
         Some(compared) => html! {
-            <>{ card(&decided(compared, 0), left) }{ decision(scene, compared, middle) }{ card(&decided(compared, 1), right) }</>
+            <>
+                { card(&decided(compared, 0), left) }
+                { decision(scene, compared, middle) }
+                { card(&decided(compared, 1), right) }
+            </>
         },
         None => {
             let writes = scene.record.undelivered(scene.at);
@@ -55,13 +61,13 @@ fn decided(compared: &Comparison, side: usize) -> VersionCard<'_> {
     VersionCard { site: *site, key: compared.key, value: &version.value, tone, status }
 }
 
-fn undelivered<'a>(scene: &Scene, write: &'a Write) -> VersionCard<'a> {
+fn undelivered<'a>(scene: &CityScene, write: &'a Write) -> VersionCard<'a> {
     let is_flying = scene.record.in_flight(scene.at).iter().any(|it| it.entry.version.dot == write.version.dot);
     let status = if is_flying { "on its way" } else { "not delivered" };
     VersionCard { site: write.site, key: write.key, value: &write.version.value, tone: Tone::Glow, status }
 }
 
-fn network_status(scene: &Scene) -> &'static str {
+fn network_status(scene: &CityScene) -> &'static str {
     if links::pairs(scene).into_iter().any(|pair| links::is_cut(scene, pair)) {
         "partitioned"
     } else if scene.record.writes_until(scene.at).is_empty() {
@@ -97,7 +103,7 @@ fn card(card: &VersionCard, room: Area) -> Html {
     }
 }
 
-fn decision(scene: &Scene, compared: &Comparison, room: Area) -> Html {
+fn decision(scene: &CityScene, compared: &Comparison, room: Area) -> Html {
     match (compared.rule, compared.winner()) {
         (Conflicts::LastWriteWins, Some(winner)) if !compared.is_conflict() => replication(winner, room),
         (Conflicts::LastWriteWins, _) => timestamps(compared, room),
@@ -152,7 +158,7 @@ fn timestamps(compared: &Comparison, room: Area) -> Html {
     }
 }
 
-fn vectors(scene: &Scene, compared: &Comparison, room: Area) -> Html {
+fn vectors(scene: &CityScene, compared: &Comparison, room: Area) -> Html {
     let [heading, middle, footer] = three_rows(room);
     let vectors = compared.sides.each_ref().map(|(_, version)| version.vector());
     let verdict = match compared.winner() {
@@ -160,23 +166,36 @@ fn vectors(scene: &Scene, compared: &Comparison, room: Area) -> Html {
         None => "concurrent: a conflict".to_owned(),
     };
     let verdict = fitted_text("", footer, 15, &verdict);
+
     if scene.n_sites() > 2 {
         let texts = vectors.map(|vector| scene.vector_text(vector));
-        return html! { <>{ soft_text(heading, 13, "version vectors") }{ pair(middle, texts, compared.winner(), "") }{ verdict }</> };
-    }
-    let rows = Area { height: heading.height + middle.height, ..room };
-    let entry = |site: u8| {
-        let counts = vectors.map(|vector| vector.count(scene.record.leader(site)));
-        let row = rows.row(site.into(), 2).inset(2);
-        let [left, rest] = row.split_left(30);
-        let [label, right] = rest.split_left(rest.width - 30);
-        html! {
+        return html! {
             <>
-                { number(left, counts[0] > counts[1], &counts[0].to_string()) }
-                { soft_text(label, 15, &format!("writes in {}", city(site))) }
-                { number(right, counts[1] > counts[0], &counts[1].to_string()) }
+                { soft_text(heading, 13, "version vectors") }
+                { pair(middle, texts, compared.winner(), "") }
+                { verdict }
             </>
-        }
-    };
-    html! { <>{ entry(0) }{ entry(1) }{ verdict }</> }
+        };
+    }
+
+    let rows = Area { height: heading.height + middle.height, ..room };
+    let [first, second] = [0, 1].map(|site: u8| {
+        let counts = vectors.map(|vector| vector.count(scene.record.leader(site)));
+        vector_entry(site, counts, rows.row(site.into(), 2).inset(2))
+    });
+    html! { <>{ first }{ second }{ verdict }</> }
+}
+
+/// Draws how many of a data centre's writes each of the two versions builds on.
+fn vector_entry(site: u8, [left_count, right_count]: [u16; 2], row: Area) -> Html {
+    const COUNT_WIDTH: i32 = 30;
+    let [left, rest] = row.split_left(COUNT_WIDTH);
+    let [label, right] = rest.split_left(rest.width - COUNT_WIDTH);
+    html! {
+        <>
+            { number(left, left_count > right_count, &left_count.to_string()) }
+            { soft_text(label, 15, &format!("writes in {}", city(site))) }
+            { number(right, right_count > left_count, &right_count.to_string()) }
+        </>
+    }
 }

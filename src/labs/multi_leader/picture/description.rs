@@ -2,7 +2,7 @@
 
 use faultline_model::protocols::multi_leader::Conflicts;
 
-use super::{Scene, clients, links};
+use super::{CityScene, clients, links};
 use crate::labs::multi_leader::run::record::Stored;
 use crate::labs::multi_leader::strings::{self, city, person};
 use crate::ui::format::join_words;
@@ -11,7 +11,7 @@ use crate::viz::cluster::view_model::Participant;
 use crate::viz::description::holding;
 use crate::viz::names::Names;
 
-impl Scene<'_> {
+impl CityScene<'_> {
     pub fn description(&self) -> String {
         let rule = match self.record.rule(self.at) {
             Conflicts::LastWriteWins => "Of two conflicting writes, the last write wins.",

@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::captions;
-use super::{Inputs, Scene};
+use super::{CityScene, Inputs};
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::descriptor::StaticViewProps;
@@ -92,7 +92,7 @@ fn page_picture(host: &PictureHost<MultiConfig>) -> DrawPicture {
     Rc::new(move |canvas: &Canvas, at| {
         let on_press = canvas.input.as_ref().map(|input| input.on_press.clone());
         let presses = if on_press.is_some() { presses.clone() } else { Presses::default() };
-        let scene = Scene {
+        let scene = CityScene {
             inputs: Inputs { presses, on_press, has_menus },
             spotlight: canvas.spotlight.as_ref().map(|lighting| lighting.spotlight()),
             ..scene(&canvas.instant(at), has_cart, is_narrow)
@@ -104,10 +104,17 @@ fn page_picture(host: &PictureHost<MultiConfig>) -> DrawPicture {
 /// Draws a finite scenario where its link has put the playhead, without the code that plays it.
 fn still_picture(host: &PictureHost<MultiConfig>) -> Option<Html> {
     let config = &host.session.config;
-    let at = config.scenario.at.filter(|_| config.scenario.live.until.is_none())?;
+    if config.scenario.live.until.is_some() {
+        return None;
+    }
+
+    let at = config.scenario.at?;
     let record = RunRecord::from_scenario(config);
     let actions = user_actions(config);
-    Some(Scene::new(&record, &actions, at, config.has_cart(), host.is_narrow).view(config.strings().label.to_owned()))
+    Some(
+        CityScene::new(&record, &actions, at, config.has_cart(), host.is_narrow)
+            .view(config.strings().label.to_owned()),
+    )
 }
 
 /// Draws a live run or a finite scenario at its playhead, for lesson figures and previews.
@@ -130,20 +137,20 @@ pub fn static_picture(config: &MultiConfig, is_narrow: bool) -> Html {
 /// Describes the picture in plain sentences.
 pub fn describe(canvas: &Canvas, at: Tick, has_cart: bool) -> String {
     let spotlight = canvas.spotlight.as_ref().map(|lighting| lighting.spotlight());
-    Scene { spotlight, ..scene(&canvas.instant(at), has_cart, false) }.description()
+    CityScene { spotlight, ..scene(&canvas.instant(at), has_cart, false) }.description()
 }
 
 fn record_of(run: &ClusterRun) -> &RunRecord {
     run.model.panels[0].lab_data.get::<Rc<RunRecord>>().expect("each of the lab's runs has a record")
 }
 
-fn scene<'a>(instant: &Instant<'a>, has_cart: bool, is_narrow: bool) -> Scene<'a> {
+fn scene<'a>(instant: &Instant<'a>, has_cart: bool, is_narrow: bool) -> CityScene<'a> {
     let run = instant.run;
     let is_live = run.kind != RunKind::Finite;
-    Scene {
+    CityScene {
         is_asking: instant.is_asking(),
         utterances: is_live.then(|| instant.utterances(&run.model.panels[0], Vec::new())),
-        ..Scene::new(record_of(run), &run.actions, instant.at, has_cart, is_narrow)
+        ..CityScene::new(record_of(run), &run.actions, instant.at, has_cart, is_narrow)
     }
 }
 

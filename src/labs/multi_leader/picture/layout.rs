@@ -93,7 +93,7 @@ pub struct Site {
 }
 
 /// The whole picture.
-pub struct Layout {
+pub struct CityLayout {
     pub sites: Vec<Site>,
     /// The ends of the links Oslo–Rome, Oslo–Lima and Rome–Lima, as far as they exist.
     pub links: Vec<[[i32; 2]; 2]>,
@@ -103,8 +103,8 @@ pub struct Layout {
     pub version_width: i32,
 }
 
-impl Layout {
-    pub fn new(n_sites: u8, has_cart: bool, is_narrow: bool) -> Layout {
+impl CityLayout {
+    pub fn new(n_sites: u8, has_cart: bool, is_narrow: bool) -> CityLayout {
         match (n_sites, is_narrow) {
             (2, false) => two_wide(),
             (2, true) => two_narrow(has_cart),
@@ -125,7 +125,7 @@ fn seat_beside(bubble: Area) -> Seat {
     Seat { face: [bubble.x - 27, bubble.y + 12], scale: "0.3", name_offset: 26, bubble, side: SpeakerSide::Left }
 }
 
-fn two_wide() -> Layout {
+fn two_wide() -> CityLayout {
     let bubble = area(18, 16, 120, 40);
     let oslo = Site {
         ground: Some(area(5, 6, 307, 200)),
@@ -135,7 +135,7 @@ fn two_wide() -> Layout {
         tray: Some(area(9, 150, 141, 46)),
     };
     let rome = oslo.mirrored(false);
-    Layout {
+    CityLayout {
         sites: vec![oslo, rome],
         links: vec![[[304, 105], [384, 105]]],
         comparison: area(98, 224, 492, 88),
@@ -143,7 +143,7 @@ fn two_wide() -> Layout {
     }
 }
 
-fn two_narrow(has_cart: bool) -> Layout {
+fn two_narrow(has_cart: bool) -> CityLayout {
     let first = seat_beside(area(48, 5, 104, 34));
     let second = seat_beside(area(48, 50, 104, 34));
     let oslo = Site {
@@ -154,7 +154,7 @@ fn two_narrow(has_cart: bool) -> Layout {
         tray: Some(area(4, 48, 147, 44)),
     };
     let rome = oslo.mirrored(true);
-    Layout {
+    CityLayout {
         sites: vec![oslo, rome],
         links: vec![[[146, 156], [212, 156]]],
         comparison: area(4, 229, 350, 68),
@@ -162,7 +162,7 @@ fn two_narrow(has_cart: bool) -> Layout {
     }
 }
 
-fn three_wide() -> Layout {
+fn three_wide() -> CityLayout {
     let first = seat_beside(area(52, 12, 90, 36));
     let oslo = Site {
         ground: Some(area(5, 4, 282, 106)),
@@ -173,7 +173,7 @@ fn three_wide() -> Layout {
     };
     let rome = oslo.mirrored(false);
     let lima = oslo.mapped(&|[x, y]| [x + 130, y + 138], false);
-    Layout {
+    CityLayout {
         sites: vec![oslo, rome, lima],
         links: vec![[[280, 50], [408, 50]], [[236, 102], [308, 148]], [[452, 102], [380, 148]]],
         comparison: area(118, 255, 452, 62),
@@ -181,13 +181,13 @@ fn three_wide() -> Layout {
     }
 }
 
-fn three_narrow() -> Layout {
+fn three_narrow() -> CityLayout {
     let seat = seat_beside(area(48, 3, 104, 32));
     let oslo = Site { ground: None, leader: area(6, 47, 132, 66), single_seat: seat, seats: vec![seat], tray: None };
     let rome = oslo.mirrored(true);
     let seat = Seat { face: [20, 184], ..seat_beside(area(46, 172, 94, 34)) };
     let lima = Site { ground: None, leader: area(148, 158, 132, 64), single_seat: seat, seats: vec![seat], tray: None };
-    Layout {
+    CityLayout {
         sites: vec![oslo, rome, lima],
         links: vec![[[138, 72], [220, 72]], [[124, 113], [180, 158]], [[304, 113], [248, 158]]],
         comparison: area(4, 236, 350, 62),

@@ -4,7 +4,7 @@ use faultline_model::history::Command;
 use faultline_model::ids::ShortStr;
 use yew::prelude::*;
 
-use super::Scene;
+use super::CityScene;
 use super::layout::{Area, area};
 use super::values::{cart, fitted_text, is_cart, keyed_value};
 use crate::lab_kit::editing::presses::PressTarget;
@@ -22,7 +22,7 @@ const ROW_HEIGHT_MIN: i32 = 14;
 /// The side of the menu button.
 const MENU_SIZE: i32 = 26;
 
-pub fn leader(scene: &Scene, site: u8, frame: Area) -> Html {
+pub fn leader(scene: &CityScene, site: u8, frame: Area) -> Html {
     let replica = scene.record.leader(site);
     let is_down = scene.record.replica(replica, scene.at).is_down;
     let followers_height = if scene.record.protocol().followers > 0 { FOLLOWERS_HEIGHT } else { 0 };
@@ -54,7 +54,7 @@ fn name(site: u8, replica: u8, header: Area) -> Html {
     }
 }
 
-fn menu_button(scene: &Scene, site: u8, header: Area) -> Option<Html> {
+fn menu_button(scene: &CityScene, site: u8, header: Area) -> Option<Html> {
     let on_press = scene.menu_opener(Participant::Server(scene.record.leader(site)))?;
     let button = area(header.right() - MENU_SIZE - 2, header.y, MENU_SIZE, MENU_SIZE);
     let [x, y] = button.centre();
@@ -67,7 +67,7 @@ fn menu_button(scene: &Scene, site: u8, header: Area) -> Option<Html> {
     Some(pressable(format!("More faults for {}", city(site)), None, on_press, content))
 }
 
-fn holdings(scene: &Scene, site: u8, body: Area) -> Html {
+fn holdings(scene: &CityScene, site: u8, body: Area) -> Html {
     let values = &scene.record.replica(scene.record.leader(site), scene.at).values;
     let Some(first) = values.first() else {
         return if scene.has_cart {
@@ -118,7 +118,7 @@ fn split_metadata(room: Area) -> [Area; 2] {
 }
 
 /// Draws a value with its timestamp or version vector.
-fn version(scene: &Scene, stored: &Stored, room: Area) -> Html {
+fn version(scene: &CityScene, stored: &Stored, room: Area) -> Html {
     let [above, below] = split_metadata(room);
     let value = if is_cart(stored.key, &stored.value) {
         cart(above, items(&stored.value), &wrong_items(scene, stored))
@@ -138,7 +138,7 @@ fn version(scene: &Scene, stored: &Stored, room: Area) -> Html {
 }
 
 /// Returns the items of a cart that are missing although they were added, or present although they were removed.
-fn wrong_items(scene: &Scene, stored: &Stored) -> Vec<ShortStr> {
+fn wrong_items(scene: &CityScene, stored: &Stored) -> Vec<ShortStr> {
     let mut wrong: Vec<ShortStr> = scene.record.undone_removals(stored).iter().map(|(_, item)| *item).collect();
     let present = items(&stored.value);
     for lost in scene.record.recent_losses(scene.at).into_iter().filter(|lost| lost.key == stored.key) {
@@ -154,31 +154,37 @@ fn wrong_items(scene: &Scene, stored: &Stored) -> Vec<ShortStr> {
 }
 
 /// Draws each follower as a chip that says whether it has what its leader has.
-fn followers(scene: &Scene, leader: u8, footer: Area) -> Html {
+fn followers(scene: &CityScene, leader: u8, footer: Area) -> Html {
     let n_followers = scene.record.protocol().followers;
     let footer = area(footer.x + 3, footer.y, footer.width - 6, footer.height - 4);
-    let follower = |index: u8| {
-        let replica = leader + 1 + index;
-        let state = scene.record.replica(replica, scene.at);
-        let (tone, status) = match state.values == scene.record.replica(leader, scene.at).values {
-            _ if state.is_down => (Tone::Ghost, "down"),
-            true => (Tone::Well, "in sync"),
-            false => (Tone::Glow, "behind"),
-        };
-        let role = if n_followers == 1 { "follower " } else { "" };
-        let label = format!("{role}{} {status}", Names::LETTERS.server(replica));
+    let chips = (0..n_followers).map(|index| {
         let room = footer.column(index.into(), n_followers.into());
-        html! {
-            <g class={scene.dimming(Participant::Server(replica))}>
-                { chip(room.centre(), [room.width - 2, room.height], tone, SMALL, &label) }
-            </g>
-        }
+        follower(scene, leader, leader + 1 + index, room)
+    });
+    html! { <g>{ for chips }</g> }
+}
+
+fn follower(scene: &CityScene, leader: u8, replica: u8, room: Area) -> Html {
+    let state = scene.record.replica(replica, scene.at);
+    let (tone, status) = if state.is_down {
+        (Tone::Ghost, "down")
+    } else if state.values == scene.record.replica(leader, scene.at).values {
+        (Tone::Well, "in sync")
+    } else {
+        (Tone::Glow, "behind")
     };
-    html! { <g>{ for (0..n_followers).map(follower) }</g> }
+    let role = if scene.record.protocol().followers == 1 { "follower " } else { "" };
+    let label = format!("{role}{} {status}", Names::LETTERS.server(replica));
+
+    html! {
+        <g class={scene.dimming(Participant::Server(replica))}>
+            { chip(room.centre(), [room.width - 2, room.height], tone, SMALL, &label) }
+        </g>
+    }
 }
 
 /// Draws a chip on the lower edge: what "Why?" says about the data centre, or else its leader's faults.
-fn status(scene: &Scene, leader: u8, frame: Area) -> Option<Html> {
+fn status(scene: &CityScene, leader: u8, frame: Area) -> Option<Html> {
     let replicas = leader..=leader + scene.record.protocol().followers;
     let spotlight = scene.spotlight.filter(|it| replicas.clone().any(|replica| it.servers >> replica & 1 == 1));
     let (tone, label) = match spotlight {

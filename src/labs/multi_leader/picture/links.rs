@@ -4,8 +4,8 @@ use faultline_model::protocols::multi_leader::Topology;
 use faultline_model::scenario::Action;
 use yew::prelude::*;
 
-use super::Scene;
-use super::layout::{Area, Layout};
+use super::CityScene;
+use super::layout::{Area, CityLayout};
 use super::values::bare_value;
 use crate::lab_kit::editing::presses::{PressTarget, press_button};
 use crate::labs::multi_leader::run::record::Update;
@@ -24,7 +24,7 @@ const UPDATES_MAX: usize = 8;
 const UPDATE_SIZE: [i32; 2] = [62, 24];
 
 /// Returns the pairs of data centres that exchange updates. In a ring, the first sends to the second.
-pub fn pairs(scene: &Scene) -> Vec<[u8; 2]> {
+pub fn pairs(scene: &CityScene) -> Vec<[u8; 2]> {
     match scene.record.protocol().topology {
         _ if scene.n_sites() == 2 => vec![[0, 1]],
         Topology::AllToAll => vec![[0, 1], [0, 2], [1, 2]],
@@ -33,16 +33,16 @@ pub fn pairs(scene: &Scene) -> Vec<[u8; 2]> {
     }
 }
 
-pub fn is_cut(scene: &Scene, pair: [u8; 2]) -> bool {
+pub fn is_cut(scene: &CityScene, pair: [u8; 2]) -> bool {
     let [one, other] = pair.map(|site| Participant::Server(scene.record.leader(site)));
     is_link_down(scene.actions, scene.at, one, other)
 }
 
-pub fn links(scene: &Scene, layout: &Layout) -> Html {
+pub fn links(scene: &CityScene, layout: &CityLayout) -> Html {
     html! { <g>{ for pairs(scene).into_iter().map(|pair| link(scene, layout, pair)) }</g> }
 }
 
-fn link(scene: &Scene, layout: &Layout, pair: [u8; 2]) -> Html {
+fn link(scene: &CityScene, layout: &CityLayout, pair: [u8; 2]) -> Html {
     let ends = layout.link(pair[0], pair[1]);
     let is_cut = is_cut(scene, pair);
     let (class, tone) = if is_cut { ("dashed", Tone::Grey) } else { ("", Tone::Ink) };
@@ -68,7 +68,7 @@ fn rift([x, y]: [i32; 2], n_sites: u8) -> Html {
 }
 
 /// Draws the button that cuts or repairs a link, if that is offered.
-fn handle(scene: &Scene, pair: [u8; 2], middle: [i32; 2]) -> Option<Html> {
+fn handle(scene: &CityScene, pair: [u8; 2], middle: [i32; 2]) -> Option<Html> {
     let is_cut = is_cut(scene, pair);
     let verb = if is_cut { "Repair" } else { "Cut" };
     let label = format!("{verb} the link between {} and {}", city(pair[0]), city(pair[1]));
@@ -87,12 +87,12 @@ fn handle(scene: &Scene, pair: [u8; 2], middle: [i32; 2]) -> Option<Html> {
     Some(press_button(target, false, scene.inputs.on_press.as_ref()?, content))
 }
 
-pub fn updates(scene: &Scene, layout: &Layout) -> Html {
+pub fn updates(scene: &CityScene, layout: &CityLayout) -> Html {
     let newest = scene.record.in_flight(scene.at).into_iter().rev().take(UPDATES_MAX).rev();
     html! { <g class="updates">{ for newest.map(|flying| update(scene, layout, flying)) }</g> }
 }
 
-fn update(scene: &Scene, layout: &Layout, Update { from, to, entry, message }: &Update) -> Html {
+fn update(scene: &CityScene, layout: &CityLayout, Update { from, to, entry, message }: &Update) -> Html {
     let is_held = message.was_held && message.due <= scene.at;
     let duration = (message.due - message.sent).0.max(1);
     let percent = ((scene.at - message.sent).0 * 100 / duration).min(100) as i32;

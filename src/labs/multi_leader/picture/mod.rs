@@ -17,7 +17,7 @@ use faultline_model::tick::Tick;
 use faultline_model::version::VersionVector;
 use yew::prelude::*;
 
-use self::layout::Layout;
+use self::layout::CityLayout;
 use super::run::record::{RunRecord, Stored};
 use super::settings::presses::CartPress;
 use crate::lab_kit::editing::presses::Presses;
@@ -29,7 +29,7 @@ use crate::viz::cluster::view_model::Participant;
 use crate::viz::shapes::{self, Tone, picture_size, rounded_rect};
 
 /// A run at one time, and how to draw it.
-pub struct Scene<'a> {
+pub struct CityScene<'a> {
     pub record: &'a RunRecord,
     /// The faults of the whole run.
     pub actions: &'a [UserAction],
@@ -56,11 +56,21 @@ pub struct Inputs {
     pub has_menus: bool,
 }
 
-impl<'a> Scene<'a> {
+impl<'a> CityScene<'a> {
     /// Creates the scene of a finite scenario in which nothing can be pressed.
     pub fn new(record: &'a RunRecord, actions: &'a [UserAction], at: Tick, has_cart: bool, is_narrow: bool) -> Self {
         let inputs = Inputs::default();
-        Scene { record, actions, at, has_cart, is_narrow, is_asking: false, utterances: None, spotlight: None, inputs }
+        CityScene {
+            record,
+            actions,
+            at,
+            has_cart,
+            is_narrow,
+            is_asking: false,
+            utterances: None,
+            spotlight: None,
+            inputs,
+        }
     }
 
     /// Renders the picture as one image, with its description as its name.
@@ -70,7 +80,7 @@ impl<'a> Scene<'a> {
 
     /// Renders the picture with this accessible name.
     pub fn view(&self, label: String) -> Html {
-        let layout = Layout::new(self.n_sites(), self.has_cart, self.is_narrow);
+        let layout = CityLayout::new(self.n_sites(), self.has_cart, self.is_narrow);
         let grounds = layout.sites.iter().filter_map(|site| site.ground);
         let grounds = grounds.map(|ground| rounded_rect(Tone::Paper, ground.corner(), ground.size(), 8));
         let sites = (0..).zip(&layout.sites).map(|(site, place)| {
@@ -103,7 +113,10 @@ impl<'a> Scene<'a> {
 
     /// Returns the handler that opens a participant's menu, if menus are offered.
     fn menu_opener(&self, participant: Participant) -> Option<Callback<()>> {
-        let on_press = self.inputs.on_press.as_ref().filter(|_| self.inputs.has_menus)?;
+        if !self.inputs.has_menus {
+            return None;
+        }
+        let on_press = self.inputs.on_press.as_ref()?;
         Some(on_press.reform(move |()| Press::Menu(participant)))
     }
 

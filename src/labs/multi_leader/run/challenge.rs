@@ -20,30 +20,12 @@ pub fn measures() -> Table<MultiConfig, MultiLeaderRun> {
     table.bound("conflicts_*", "1", whole, |_, run, bound| {
         at_least_one(&bound, strings::GOAL_CONFLICTS, strings::GOAL_ANY_CONFLICT, run.stats.conflicts.len())
     });
-    table.bound("lost_*", "1", whole, |_, run, bound| {
-        let n = run.losses.len();
-        if bound.is_max && bound.text == "0" {
-            return Condition::new(
-                ConditionText::this_run(strings::GOAL_NONE_LOST.into(), format!("{n} lost")),
-                n == 0,
-            );
-        }
-        at_least_one(&bound, strings::LOST, strings::GOAL_ANY_LOST, n)
-    });
+    table.bound("lost_*", "1", whole, |_, run, bound| lost_writes(&bound, run.losses.len()));
     table.bound("newer_lost_*", "1", whole, |_, run, bound| {
         let n = run.lost_writes().iter().filter(|it| it.loser.at > it.winner.at).count();
         at_least_one(&bound, strings::GOAL_NEWER_LOST, strings::GOAL_ANY_NEWER_LOST, n)
     });
-    table.bound("values_*", "1", whole::<u64>, |config, run, bound| {
-        let n = n_values(config, &run.stats);
-        if bound.is_max && bound.text == "1" {
-            return Condition::new(
-                ConditionText::this_run(strings::GOAL_ONE_VALUE.into(), pluralise(n, "value")),
-                n <= 1,
-            );
-        }
-        bound.on_count(strings::GOAL_VALUES, n)
-    });
+    table.bound("values_*", "1", whole, |config, run, bound| remaining_values(&bound, n_values(config, &run.stats)));
     table.choice("converged", "yes", labels::CONVERGENCE, |_, run, wanted| {
         labels::goal_converged(strings::GOAL_CONVERGED, wanted, &run.stats)
     });
@@ -61,6 +43,20 @@ pub fn measures() -> Table<MultiConfig, MultiLeaderRun> {
     goal::add_breaks(&mut table, "no acknowledged write is lost", &[], |run| Some(&run.stats.experiment));
     goal::add_fixed_settings(&mut table, "conflicts=lww");
     table
+}
+
+fn lost_writes(bound: &Bound<u64>, n: usize) -> Condition {
+    if bound.is_max && bound.text == "0" {
+        return Condition::new(ConditionText::this_run(strings::GOAL_NONE_LOST.into(), format!("{n} lost")), n == 0);
+    }
+    at_least_one(bound, strings::LOST, strings::GOAL_ANY_LOST, n)
+}
+
+fn remaining_values(bound: &Bound<u64>, n: usize) -> Condition {
+    if bound.is_max && bound.text == "1" {
+        return Condition::new(ConditionText::this_run(strings::GOAL_ONE_VALUE.into(), pluralise(n, "value")), n <= 1);
+    }
+    bound.on_count(strings::GOAL_VALUES, n)
 }
 
 /// Evaluates a bound on a count. `any` is the sentence for a minimum of one.
@@ -99,12 +95,12 @@ fn slowest_write_ms(stats: &ClientStats) -> usize {
 /// Returns the largest number of data centres whose clients successfully wrote the same key.
 fn n_writers(config: &MultiConfig, stats: &ClientStats) -> usize {
     let writes = || stats.operations().iter().filter(|it| it.action.is_write() && it.outcome.is_done());
-    let n_sites_writing = |key| {
-        let is_writing =
-            |site: &u8| writes().any(|write| write.key == key && config.site_layout().of_client(write.client) == *site);
-        (0..config.sites).filter(is_writing).count()
-    };
-    writes().map(|write| n_sites_writing(write.key)).max().unwrap_or_default()
+    let n_sites_by_write = writes().map(|write| {
+        let of_same_key = || writes().filter(|other| other.key == write.key);
+        let sites = 0..config.sites;
+        sites.filter(|site| of_same_key().any(|it| config.site_layout().of_client(it.client) == *site)).count()
+    });
+    n_sites_by_write.max().unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -58,22 +58,22 @@ impl LiveRun for MultiConfig {
         let config = &phases[0].1;
         let phases: Vec<Phase<MultiLeader>> = phases.iter().map(|(from, config)| config.phase(*from)).collect();
         let key = parse_builtin("x");
+
         let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); 2];
-        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, replica_view(&[], true)));
+        for server in &mut servers {
+            server.push(Tick::ZERO, replica_view(&[], true));
+        }
         let mut recorder = Recorder::new(phases.iter().map(|phase| (phase.from, phase.protocol)).collect());
         let run = play(&config.live_setup(), &phases, until, &mut |moment| {
             recorder.observe(moment);
             if let Some(server) = servers.get_mut(usize::from(moment.replica)) {
-                let mut values: Vec<i64> = moment
-                    .state
-                    .stored_versions(key)
-                    .iter()
-                    .map(|version| Value::number(Some(&version.value)))
-                    .collect();
+                let versions = moment.state.stored_versions(key).iter();
+                let mut values: Vec<i64> = versions.map(|version| Value::number(Some(&version.value))).collect();
                 values.sort_unstable();
                 server.push(moment.at, replica_view(&values, moment.is_up));
             }
         });
+
         let trace = Rc::new(run.trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
         let record = recorder.finish(&trace, facts.clone());
@@ -172,31 +172,22 @@ fn view_model(
     servers: Vec<TimeSeries<ServerView>>,
     record: RunRecord,
 ) -> LiveViewModel {
-    let hops = message_hops(&trace, |message| match message {
-        Message::Update { entry, .. } => {
-            let value = Value::number(Some(&entry.version.value));
-            Some((MessageGlyph::Value(ValueCard { value, style: ValueStyle::Latest }), true))
-        }
-        _ => None,
-    });
+    let hops = message_hops(&trace, glyph);
+    // The chart has the two writers above the reader.
     let row = |client| [0, 2, 1][usize::from(client)];
     let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 3, row, REFUSED);
+
     let lab_data = LabData::new(Rc::new(record));
-    LiveViewModel {
-        panels: vec![Panel {
-            hops,
-            servers,
-            requests,
-            speech,
-            facts: Some(facts.clone()),
-            lab_data,
-            ..Panel::default()
-        }],
-        results,
-        bands: Vec::new(),
-        explain: explain_from_facts(facts, ops, |_| None),
-        traces: vec![trace],
-    }
+    let panel = Panel { hops, servers, requests, speech, facts: Some(facts.clone()), lab_data, ..Panel::default() };
+    let explain = explain_from_facts(facts, ops, |_| None);
+    LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
+}
+
+/// Returns the glyph of a message between leaders, and whether it is part of a write.
+fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
+    let Message::Update { entry, .. } = message else { return None };
+    let value = Value::number(Some(&entry.version.value));
+    Some((MessageGlyph::Value(ValueCard { value, style: ValueStyle::Latest }), true))
 }
 
 #[cfg(test)]

@@ -168,28 +168,26 @@ fn accepted_writes(trace: &Trace<MultiLeader>) -> Vec<AcceptedWrite> {
 impl PropagationStats {
     /// Counts the updates between leaders in a trace.
     fn from_trace(protocol: &MultiLeader, trace: &Trace<MultiLeader>) -> PropagationStats {
-        let mut propagation = PropagationStats::default();
         let all = accepted_writes(trace);
-        let mut known: Vec<Vec<Dot>> = vec![Vec::new(); trace.n_replicas.into()];
+        let mut propagation = PropagationStats::default();
+        let mut known_by_replica: Vec<Vec<Dot>> = vec![Vec::new(); trace.n_replicas.into()];
+
         for event in &trace.events {
             match event.what {
                 EventKind::Noted { replica, note } => {
-                    if let Note::Takes { version, .. } = &trace.notes[note as usize] {
-                        known[usize::from(replica)].push(version.dot);
-                    }
+                    let Note::Takes { version, .. } = &trace.notes[note as usize] else { continue };
+                    known_by_replica[usize::from(replica)].push(version.dot);
                 }
                 EventKind::Sent(message) => {
-                    if let Some((entry, from, _)) = update(protocol, trace, message) {
-                        propagation.n_sent += 1;
-                        propagation.n_forwarded += usize::from(entry.version.dot.replica != from);
-                    }
+                    let Some(LeaderUpdate { entry, from, .. }) = update(protocol, trace, message) else { continue };
+                    propagation.n_sent += 1;
+                    propagation.n_forwarded += usize::from(entry.version.dot.replica != from);
                 }
                 EventKind::Delivered(message) => {
-                    if let Some((entry, _, to)) = update(protocol, trace, message) {
-                        let seen = &mut known[usize::from(to)];
-                        propagation.n_out_of_order += usize::from(is_out_of_order(entry, seen, &all));
-                        seen.push(entry.version.dot);
-                    }
+                    let Some(LeaderUpdate { entry, to, .. }) = update(protocol, trace, message) else { continue };
+                    let known = &mut known_by_replica[usize::from(to)];
+                    propagation.n_out_of_order += usize::from(is_out_of_order(entry, known, &all));
+                    known.push(entry.version.dot);
                 }
                 _ => {}
             }
@@ -198,12 +196,19 @@ impl PropagationStats {
     }
 }
 
-/// Returns the update that a leader-to-leader message carries, with its sender and receiver.
+/// An update between two leaders.
+struct LeaderUpdate<'a> {
+    entry: &'a Entry,
+    from: u8,
+    to: u8,
+}
+
+/// Returns the update that a leader-to-leader message carries.
 fn update<'a>(
     protocol: &MultiLeader,
     trace: &'a Trace<MultiLeader>,
     mut message: MessageId,
-) -> Option<(&'a Entry, u8, u8)> {
+) -> Option<LeaderUpdate<'a>> {
     let MessageRecord { from: Endpoint::Replica(from), to: Endpoint::Replica(to), .. } =
         trace.journeys[message.0 as usize]
     else {
@@ -213,7 +218,9 @@ fn update<'a>(
         message = *original;
     }
     match &trace.parcels[message.0 as usize] {
-        Payload::Peer(Message::Update { entry, .. }) if protocol.is_leader(to) => Some((entry, from, to)),
+        Payload::Peer(Message::Update { entry, .. }) if protocol.is_leader(to) => {
+            Some(LeaderUpdate { entry, from, to })
+        }
         _ => None,
     }
 }

@@ -95,17 +95,23 @@ pub fn action_menu(page: &SimPage<MultiConfig>) -> Html {
 
 /// Returns the client operations that the user can trigger for a workload.
 fn client_operations(workload: Workload) -> Vec<ClientOpButton> {
-    let button = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
-    let (label, key) = strings::read(workload);
-    let read = button(label, key, Some(Command::Read));
-    let rename = |label, title| button(label, key, Some(Command::Write(Value::Word(parse_builtin(title)))));
-    match workload {
-        Workload::Register => vec![button(strings::WRITE, key, None), read],
-        Workload::Cart => {
-            let add = |label, item| button(label, key, Some(Command::Add(parse_builtin(item))));
-            vec![add(strings::ADD_BREAD, "bread"), add(strings::ADD_MILK, "milk"), add(strings::ADD_EGGS, "eggs"), read]
+    let (read_label, key) = strings::read(workload);
+    let button = |label, action| ClientOpButton { label, key: parse_builtin(key), action };
+    let add = |item| Some(Command::Add(parse_builtin(item)));
+    let rename = |title| Some(Command::Write(Value::Word(parse_builtin(title))));
+
+    let mut buttons = match workload {
+        Workload::Register => vec![button(strings::WRITE, None)],
+        Workload::Cart => vec![
+            button(strings::ADD_BREAD, add("bread")),
+            button(strings::ADD_MILK, add("milk")),
+            button(strings::ADD_EGGS, add("eggs")),
+        ],
+        Workload::Likes => vec![button(strings::LIKE, Some(Command::Increment(1)))],
+        Workload::Text => {
+            vec![button(strings::CALL_NOON, rename("noon")), button(strings::CALL_NIGHT, rename("night"))]
         }
-        Workload::Likes => vec![button(strings::LIKE, key, Some(Command::Increment(1))), read],
-        Workload::Text => vec![rename(strings::CALL_NOON, "noon"), rename(strings::CALL_NIGHT, "night"), read],
-    }
+    };
+    buttons.push(button(read_label, Some(Command::Read)));
+    buttons
 }

@@ -17,68 +17,67 @@ use crate::viz::names::Names;
 
 /// Renders the conflicting writes with their version vectors, and the writes that were lost.
 pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
-    let stats = &run.stats;
     let names = Names::of(&*run.stats.experiment.recording);
-    let item = |(at, conflict): (usize, &crate::lab_kit::sim::conflicts::Conflict)| {
-        html! {
-            <li key={at}>
-                { labels::conflict_with(conflict, stats.operations(), labels::named_request) }{ ". " }
-                <code>{ names.replace_ids(&strings::vectors(conflict, run).unwrap_or_default()) }</code>
-            </li>
-        }
-    };
-    let mut children = vec![if stats.conflicts.is_empty() {
-        paragraph(labels::NO_CONFLICT)
-    } else {
-        html! { <ul>{ for stats.conflicts.iter().enumerate().map(item) }</ul> }
-    }];
+    let mut children = vec![conflict_list(run, names)];
     if config.conflicts == Conflicts::LastWriteWins {
-        let lost = run.lost_writes();
-        let sentence = |lost| names.replace_ids(&strings::lost(lost, stats.operations(), labels::named_request));
-        let line = |(at, lost)| html! { <li key={at}>{ sentence(lost) }</li> };
         children.push(html! { <h3>{ strings::LOST }</h3> });
-        children.push(if lost.is_empty() {
-            paragraph(strings::NOTHING_LOST)
-        } else {
-            html! { <ul>{ for lost.iter().enumerate().map(line) }</ul> }
-        });
+        children.push(lost_write_list(run, names));
     }
     children.push(hint(strings::CONFLICTS_HINT));
     panel("conflicts-of-leaders", strings::CONFLICTS_PANEL, children)
+}
+
+fn conflict_list(run: &MultiLeaderRun, names: Names) -> Html {
+    let stats = &run.stats;
+    if stats.conflicts.is_empty() {
+        return paragraph(labels::NO_CONFLICT);
+    }
+
+    let items = stats.conflicts.iter().enumerate().map(|(index, conflict)| {
+        let requests = labels::conflict_with(conflict, stats.operations(), labels::named_request);
+        let vectors = names.replace_ids(&strings::vectors(conflict, run).unwrap_or_default());
+        html! { <li key={index}>{ requests }{ ". " }<code>{ vectors }</code></li> }
+    });
+    html! { <ul>{ for items }</ul> }
+}
+
+fn lost_write_list(run: &MultiLeaderRun, names: Names) -> Html {
+    let lost_writes = run.lost_writes();
+    if lost_writes.is_empty() {
+        return paragraph(strings::NOTHING_LOST);
+    }
+
+    let items = lost_writes.iter().enumerate().map(|(index, lost)| {
+        let sentence = strings::lost(lost, run.stats.operations(), labels::named_request);
+        html! { <li key={index}>{ names.replace_ids(&sentence) }</li> }
+    });
+    html! { <ul>{ for items }</ul> }
 }
 
 /// Renders write latency with a leader in each data centre and with a single leader in the first.
 pub fn single_leader_comparison(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     let multi = &run.stats;
     let single = &run::single_leader_stats(config);
-    let site_row = |site: u8| {
-        let times = |stats: &ClientStats| strings::latencies(write_latencies(stats, config, site));
-        let cell = |stats: &ClientStats, closed_form| {
-            let closed_form: Option<_> = closed_form;
-            html! { <>{ times(stats) }<small>{ closed_form.map(strings::closed_form).unwrap_or_default() }</small></> }
-        };
-        let closed_form = closed_form_latency(config, site);
-        let cells = vec![
-            cell(multi, closed_form.map(|closed_form| closed_form.0)),
-            cell(single, closed_form.map(|closed_form| closed_form.1)),
-        ];
-        Row { class: "", name: text(strings::city(site).to_owned()), cells }
-    };
+    let mut rows: Vec<Row> = (0..config.sites).map(|site| latency_row(config, site, multi, single)).collect();
+
     let count = |name, metric: fn(&ClientStats) -> usize| {
         row(name, vec![metric(multi).to_string(), metric(single).to_string()])
     };
-    let mut rows: Vec<Row> = (0..config.sites).map(site_row).collect();
     rows.push(count(strings::NO_ANSWER, ClientStats::n_refused));
     rows.push(count(strings::LOST_WRITES, |stats| stats.n_violations(Property::NoAckedWriteLost)));
     rows.push(count(strings::N_CONFLICTS, |stats| stats.conflicts.len()));
-    panel(
-        "far",
-        strings::REMOTE_LEADER,
-        vec![
-            table(strings::REMOTE_LEADER, &head(&strings::REMOTE_LEADER_COLUMNS), rows),
-            hint(strings::REMOTE_LEADER_HINT),
-        ],
-    )
+
+    let table = table(strings::REMOTE_LEADER, &head(&strings::REMOTE_LEADER_COLUMNS), rows);
+    panel("far", strings::REMOTE_LEADER, vec![table, hint(strings::REMOTE_LEADER_HINT)])
+}
+
+fn latency_row(config: &MultiConfig, site: u8, multi: &ClientStats, single: &ClientStats) -> Row {
+    let (multi_formula, single_formula) = closed_form_latency(config, site).unzip();
+    let cells = [(multi, multi_formula), (single, single_formula)].map(|(stats, formula)| {
+        let measured = strings::latencies(write_latencies(stats, config, site));
+        html! { <>{ measured }<small>{ formula.map(strings::closed_form).unwrap_or_default() }</small></> }
+    });
+    Row { class: "", name: text(strings::city(site).to_owned()), cells: cells.into() }
 }
 
 /// Renders a small diagram of a topology, with arrows for the ring.

@@ -8,7 +8,22 @@ use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::viz::shapes::Tone;
 
 pub fn theory(conflicts: Conflicts, is_narrow: bool) -> Html {
-    let resolution = match conflicts {
+    main_idea(Chapter {
+        part: "",
+        title: "Concurrent means that neither knew of the other",
+        paragraphs: vec![
+            "Each leader acknowledges a write at once, and replicates it later. Until the copy arrives, the other leader \
+             can accept a write to the same key: a [write conflict](term:write-conflict). A partition stretches that time."
+                .to_owned(),
+            resolution(conflicts).to_owned(),
+        ],
+        figure: crossing_writes().view(is_narrow),
+        note: "Time runs to the right, and is not to scale.".into(),
+    })
+}
+
+fn resolution(conflicts: Conflicts) -> &'static str {
+    match conflicts {
         Conflicts::LastWriteWins => {
             "With [last write wins](term:last-write-wins), both leaders keep the value with the later timestamp. They \
              agree, but *an acknowledged write is lost*."
@@ -21,8 +36,11 @@ pub fn theory(conflicts: Conflicts, is_narrow: bool) -> Html {
             "A merge combines both writes, as a union does for a cart. That works only for *data whose updates commute*, \
              so not for two overwrites of a number."
         }
-    };
-    let figure = Sequence {
+    }
+}
+
+fn crossing_writes() -> Sequence {
+    Sequence {
         description: "Ana writes to A. Before that write reaches B, Cleo writes to B, and the two copies cross."
             .to_owned(),
         lanes: ["Ana", "Leader A", "Leader B", "Cleo"].map(str::to_owned).into(),
@@ -35,17 +53,5 @@ pub fn theory(conflicts: Conflicts, is_narrow: bool) -> Html {
         interval: [14, 70],
         interval_label: "A write to B is concurrent",
         interval_tone: Tone::Glow,
-    };
-    main_idea(Chapter {
-        part: "",
-        title: "Concurrent means that neither knew of the other",
-        paragraphs: vec![
-            "Each leader acknowledges a write at once, and replicates it later. Until the copy arrives, the other leader \
-             can accept a write to the same key: a [write conflict](term:write-conflict). A partition stretches that time."
-                .to_owned(),
-            resolution.to_owned(),
-        ],
-        figure: figure.view(is_narrow),
-        note: "Time runs to the right, and is not to scale.".into(),
-    })
+    }
 }

@@ -20,6 +20,12 @@ const ORIGIN: (i32, i32) = (40, 208);
 /// Margin around the grid.
 const MARGIN: i32 = 18;
 
+/// The edges of the plot.
+const LEFT: i32 = ORIGIN.0 - MARGIN;
+const RIGHT: i32 = ORIGIN.0 + STEP * COUNT_MAX as i32 + MARGIN;
+const TOP: i32 = ORIGIN.1 - STEP * COUNT_MAX as i32 - MARGIN;
+const BOTTOM: i32 = ORIGIN.1 + MARGIN;
+
 /// Renders the comparison panel.
 pub fn comparison_panel(session: &MultiLeaderSession) -> Html {
     let config = &session.config;
@@ -86,56 +92,58 @@ fn position(VectorCounts([right, up, _]): VectorCounts) -> (i32, i32) {
 /// Plots A and B for two leaders, shading the regions before, after and concurrent with B.
 fn plot(config: &MultiConfig, order: CausalOrder) -> Html {
     let (a, b) = config.compared;
-    let (ax, ay) = position(a);
     let (bx, by) = position(b);
-    let left = ORIGIN.0 - MARGIN;
-    let right = ORIGIN.0 + STEP * i32::from(COUNT_MAX) + MARGIN;
-    let top = ORIGIN.1 - STEP * i32::from(COUNT_MAX) - MARGIN;
-    let bottom = ORIGIN.1 + MARGIN;
-    let area = |class: &'static str, (x0, y0): (i32, i32), (x1, y1): (i32, i32), name: &'static str| {
-        let width = x1 - x0;
-        let height = y1 - y0;
-        let label_fits = width > 70 && height > 20;
-        // Put the label in the corner farthest from B.
-        let is_right = x1 == right;
-        let is_low = y1 == bottom;
-        let (x, end) = if is_right { (x1 - 6, "end") } else { (x0 + 6, "start") };
-        let y = if is_low { y1 - 7 } else { y0 + 15 };
-        html! {
-            <g {class}>
-                <rect x={x0.to_string()} y={y0.to_string()} width={width.to_string()} height={height.to_string()} />
-                <text class={end} x={x.to_string()} y={y.to_string()}>{ if label_fits { name } else { "" } }</text>
-            </g>
-        }
-    };
-    let dots: String = (0..=COUNT_MAX)
-        .flat_map(|right| (0..=COUNT_MAX).map(move |up| position(VectorCounts([right, up, 0]))))
-        .map(|(x, y)| format!("M{x} {y}h0"))
-        .collect();
-    let mark = |class: &'static str, (x, y): (i32, i32), name: &'static str| {
-        html! {
-            <g {class} transform={format!("translate({x} {y})")}>
-                <circle r="11" /><text y="5">{ name }</text>
-            </g>
-        }
-    };
     let is_equal = a.0[..2] == b.0[..2];
     let label = strings::describe_plot(config, order);
+
     html! {
-        <svg class="plane" viewBox={format!("0 0 {} {}", right + 6, bottom + 26)} role="img" aria-label={label}>
-            { area("area before", (left, by), (bx, bottom), strings::BEFORE_B) }
-            { area("area after", (bx, top), (right, by), strings::AFTER_B) }
-            { area("area concurrent", (left, top), (bx, by), strings::CONCURRENT_B) }
-            { area("area concurrent", (bx, by), (right, bottom), strings::CONCURRENT_B) }
-            <path class="dots" d={dots} />
-            <text class="name" x={left.midpoint(right).to_string()} y={(bottom + 18).to_string()}>
+        <svg class="plane" viewBox={format!("0 0 {} {}", RIGHT + 6, BOTTOM + 26)} role="img" aria-label={label}>
+            { quadrant("area before", (LEFT, by), (bx, BOTTOM), strings::BEFORE_B) }
+            { quadrant("area after", (bx, TOP), (RIGHT, by), strings::AFTER_B) }
+            { quadrant("area concurrent", (LEFT, TOP), (bx, by), strings::CONCURRENT_B) }
+            { quadrant("area concurrent", (bx, by), (RIGHT, BOTTOM), strings::CONCURRENT_B) }
+            <path class="dots" d={grid_dots()} />
+            <text class="name" x={LEFT.midpoint(RIGHT).to_string()} y={(BOTTOM + 18).to_string()}>
                 { strings::writes_of("r0") }
             </text>
-            <text class="name" transform={format!("translate(13 {}) rotate(-90)", top.midpoint(bottom))}>
+            <text class="name" transform={format!("translate(13 {}) rotate(-90)", TOP.midpoint(BOTTOM))}>
                 { strings::writes_of(&format!("r{}", 1 + config.followers)) }
             </text>
             { mark("mark b", (bx, by), if is_equal { "" } else { "B" }) }
-            { mark("mark a", (ax, ay), if is_equal { "A=B" } else { "A" }) }
+            { mark("mark a", position(a), if is_equal { "A=B" } else { "A" }) }
         </svg>
+    }
+}
+
+/// Shades the area between an upper left and a lower right corner, and names it if there is room.
+fn quadrant(class: &'static str, (x0, y0): (i32, i32), (x1, y1): (i32, i32), name: &'static str) -> Html {
+    let width = x1 - x0;
+    let height = y1 - y0;
+    let label_fits = width > 70 && height > 20;
+
+    // Put the label in the corner farthest from B.
+    let (x, anchor) = if x1 == RIGHT { (x1 - 6, "end") } else { (x0 + 6, "start") };
+    let y = if y1 == BOTTOM { y1 - 7 } else { y0 + 15 };
+
+    html! {
+        <g {class}>
+            <rect x={x0.to_string()} y={y0.to_string()} width={width.to_string()} height={height.to_string()} />
+            <text class={anchor} x={x.to_string()} y={y.to_string()}>{ if label_fits { name } else { "" } }</text>
+        </g>
+    }
+}
+
+fn grid_dots() -> String {
+    (0..=COUNT_MAX)
+        .flat_map(|right| (0..=COUNT_MAX).map(move |up| position(VectorCounts([right, up, 0]))))
+        .map(|(x, y)| format!("M{x} {y}h0"))
+        .collect()
+}
+
+fn mark(class: &'static str, (x, y): (i32, i32), name: &'static str) -> Html {
+    html! {
+        <g {class} transform={format!("translate({x} {y})")}>
+            <circle r="11" /><text y="5">{ name }</text>
+        </g>
     }
 }

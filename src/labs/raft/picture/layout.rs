@@ -53,65 +53,115 @@ fn narrow_row_height(n_servers: f64) -> f64 {
 
 /// Lays out a cluster. `routes` lists the (client, server) pairs that get a link; at most four clients are drawn.
 pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narrow: bool) -> ClusterLayout {
-    let n = f64::from(n_servers);
     let n_clients = n_clients.min(4);
     let mut layout = ClusterLayout { is_narrow, ..ClusterLayout::default() };
-    let slot = |client: u8| {
-        let ((x, y), scale, width, font_size) = if is_narrow {
-            (([24.0, 258.0][usize::from(client % 2)], 24.0 + f64::from(client / 2) * CLIENT_ROW), 0.44, 102.0, 15.5)
-        } else {
-            (([34.0, 312.0, 520.0, 700.0][usize::from(client)], 34.0), 0.6, 116.0, 18.0)
-        };
-        let left = x + 60.0 * scale;
-        let height = font_size * 2.7;
-        let bubble = Bubble::new((left, y - height / 2.0), (width, height), font_size, (left - 7.0, y));
-        Some(ClientSlot { at: (x, y), scale, bubble })
-    };
-    layout.clients = (0..n_clients).map(slot).collect();
+    layout.clients = (0..n_clients).map(|client| Some(client_slot(client, is_narrow))).collect();
     if is_narrow {
         // A client's label would cover a server, and its bubble says the same.
         layout.label_spots.extend((0..n_clients).map(|client| (Anchor::Client(client), None)));
     }
-    // The ring spans the same height whether or not a server lies at its very bottom.
-    let extra = if is_narrow && n_clients > 2 { CLIENT_ROW } else { 0.0 };
-    let (x, radius_x, top, bottom, size) = match is_narrow {
-        true if n_servers > 5 => (195.0, 156.0, 52.0 + extra, 220.0 + extra, (56.0, 45.0)),
-        // The two upper servers stay below the clients' names.
-        true if n_servers > 3 => (195.0, 150.0, 46.0 + extra, 168.0 + extra, (56.0, 45.0)),
-        true => (195.0, 150.0, 38.0 + extra, 140.0 + extra, (56.0, 45.0)),
-        false if n_servers > 5 => (236.0, 172.0, 104.0, 334.0, (72.0, 58.0)),
-        false => (236.0, 172.0, 122.0, 334.0, (72.0, 58.0)),
+
+    let ring = if is_narrow { ServerRing::narrow(n_servers, n_clients) } else { ServerRing::wide(n_servers) };
+    layout.servers = ring.boxes(n_servers);
+    let n = f64::from(n_servers);
+    layout.size =
+        if is_narrow { (390.0, ring.bottom + 49.0 + HEADER + n * narrow_row_height(n)) } else { (856.0, 400.0) };
+
+    link_servers(&mut layout);
+    link_clients(&mut layout, routes);
+    layout
+}
+
+fn client_slot(client: u8, is_narrow: bool) -> ClientSlot {
+    let (x, y) = if is_narrow {
+        ([24.0, 258.0][usize::from(client % 2)], 24.0 + f64::from(client / 2) * CLIENT_ROW)
+    } else {
+        ([34.0, 312.0, 520.0, 700.0][usize::from(client)], 34.0)
     };
-    let lowest = -direction(n_servers / 2, n_servers).1;
-    let radius_y = (bottom - top) / (1.0 - lowest);
-    let centre = |server| {
-        let (dx, dy) = direction(server, n_servers);
-        (x + radius_x * dx, top + radius_y * (1.0 + dy))
-    };
-    layout.servers = (0..n_servers).map(|server| Rect::new(centre(server), size)).collect();
-    layout.size = if is_narrow { (390.0, bottom + 49.0 + HEADER + n * narrow_row_height(n)) } else { (856.0, 400.0) };
+    let scale = if is_narrow { 0.44 } else { 0.6 };
+
+    let font_size = if is_narrow { 15.5 } else { 18.0 };
+    let width = if is_narrow { 102.0 } else { 116.0 };
+    let height = font_size * 2.7;
+    let left = x + 60.0 * scale;
+    let bubble = Bubble::new((left, y - height / 2.0), (width, height), font_size, (left - 7.0, y));
+    ClientSlot { at: (x, y), scale, bubble }
+}
+
+/// The ellipse on which the servers' centres lie.
+struct ServerRing {
+    centre_x: f64,
+    radius_x: f64,
+    /// The y of the highest and of the lowest centre.
+    top: f64,
+    bottom: f64,
+    box_size: Point,
+}
+
+impl ServerRing {
+    fn wide(n_servers: u8) -> ServerRing {
+        let top = if n_servers > 5 { 104.0 } else { 122.0 };
+        ServerRing { centre_x: 236.0, radius_x: 172.0, top, bottom: 334.0, box_size: (72.0, 58.0) }
+    }
+
+    fn narrow(n_servers: u8, n_clients: u8) -> ServerRing {
+        let (top, bottom) = match n_servers {
+            6.. => (52.0, 220.0),
+            // The two upper servers stay below the clients' names.
+            4.. => (46.0, 168.0),
+            _ => (38.0, 140.0),
+        };
+        let second_client_row = if n_clients > 2 { CLIENT_ROW } else { 0.0 };
+        ServerRing {
+            centre_x: 195.0,
+            radius_x: if n_servers > 5 { 156.0 } else { 150.0 },
+            top: top + second_client_row,
+            bottom: bottom + second_client_row,
+            box_size: (56.0, 45.0),
+        }
+    }
+
+    fn boxes(&self, n_servers: u8) -> Vec<Rect> {
+        // The ring spans the same height whether or not a server lies at its very bottom.
+        let lowest = -direction(n_servers / 2, n_servers).1;
+        let radius_y = (self.bottom - self.top) / (1.0 - lowest);
+        let boxes = (0..n_servers).map(|server| {
+            let (dx, dy) = direction(server, n_servers);
+            Rect::new((self.centre_x + self.radius_x * dx, self.top + radius_y * (1.0 + dy)), self.box_size)
+        });
+        boxes.collect()
+    }
+}
+
+/// Links every pair of servers, and puts each server's label below it.
+fn link_servers(layout: &mut ClusterLayout) {
+    let n_servers = layout.servers.len() as u8;
     for one in 0..n_servers {
         let rect = layout.servers[usize::from(one)];
-        let spot = (rect.centre.0, rect.bottom() + if is_narrow { 15.0 } else { 22.0 });
+        let spot = (rect.centre.0, rect.bottom() + if layout.is_narrow { 15.0 } else { 22.0 });
         layout.label_spots.push((Anchor::Server(one), Some(spot)));
+
         for other in one + 1..n_servers {
             // The cracks show a partition; its label would cover other links.
             layout.label_spots.push((Anchor::Link(layout.links.len()), None));
-            let ends = [rect.edge_towards(centre(other)), layout.servers[usize::from(other)].edge_towards(rect.centre)];
-            layout.add_link(Participant::Server(one), Participant::Server(other), straight(ends[0], ends[1]), true);
+            let other_rect = layout.servers[usize::from(other)];
+            let curve = straight(rect.edge_towards(other_rect.centre), other_rect.edge_towards(rect.centre));
+            layout.add_link(Participant::Server(one), Participant::Server(other), curve, true);
         }
     }
+}
+
+/// Links each (client, server) pair of `routes`, around the bubbles and the other servers.
+fn link_clients(layout: &mut ClusterLayout, routes: &[(u8, u8)]) {
     let bubbles = layout.clients.iter().flatten().map(|slot| {
         let Bubble { corner, size, .. } = slot.bubble;
         Rect::new((corner.0 + size.0 / 2.0, corner.1 + size.1 / 2.0), size)
     });
     let obstacles: Vec<Rect> = bubbles.chain(layout.servers.iter().copied()).collect();
+
     for &(client, server) in routes {
-        let (Some(Some(slot)), Some(rect)) =
-            (layout.clients.get(usize::from(client)), layout.servers.get(usize::from(server)))
-        else {
-            continue;
-        };
+        let Some(Some(slot)) = layout.clients.get(usize::from(client)) else { continue };
+        let Some(rect) = layout.servers.get(usize::from(server)) else { continue };
         let Bubble { corner, size, .. } = slot.bubble;
         let from = if client % 2 == 0 {
             (corner.0 + size.0, corner.1 + size.1)
@@ -119,12 +169,12 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
             (slot.at.0 - 38.0 * slot.scale, slot.at.1 + 14.0)
         };
         let curve = route(Rect::new(from, (0.0, 0.0)), *rect, &obstacles, layout.size);
+
         layout.label_spots.push((Anchor::Link(layout.links.len()), None));
         layout.ports.push(from);
         layout.stems += &format!("M{} {}H{}", coord(from.0), coord(from.1), coord(slot.at.0));
         layout.add_link(Participant::Client(client), Participant::Server(server), curve, false);
     }
-    layout
 }
 
 /// Returns the unit vector from the centre of the ring to a server, clockwise from the top.

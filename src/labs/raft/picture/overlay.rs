@@ -33,49 +33,78 @@ struct LogTable {
     faults: Vec<String>,
 }
 
-pub fn overlay(&OverlayContext { run, layout, snapshot, at, .. }: &OverlayContext) -> Html {
+pub fn overlay(context: &OverlayContext) -> Html {
+    let &OverlayContext { run, layout, at, .. } = context;
     let Some(history) = ClusterHistory::of(&run.model) else {
         return Html::default();
     };
-    let servers: Vec<_> = (0..history.n_servers()).filter_map(|server| history.state(server, at).cloned()).collect();
-    let n_slots = history.n_slots as u32;
-    let first = servers.iter().map(|state| state.log_len + 1).max().unwrap_or_default().saturating_sub(n_slots).max(1);
-    let texts = |state: &Rc<ServerState>| {
-        let text = |index| Some(history.appended.get(&state.entry(index)?.1)?.text.clone());
-        (first..first + n_slots).map(|index| text(index).unwrap_or_default()).collect()
-    };
-    let past = &history.overwritten[..history.overwritten.partition_point(|entry| entry.at <= at)];
-    let overwritten = past[past.len().saturating_sub(OVERWRITTEN_MAX)..].to_vec();
-    let area = TableArea::of(layout);
-    let boxes = layout.servers.clone();
-    let texts = servers.iter().map(texts).collect();
-    let faults = snapshot.servers.iter().map(|server| server.notes.join(", ")).collect();
-    let timer = |(server, rect): (u8, &Rect)| {
-        let Some(left) = history.timer_left(server, at) else { return html! { <g></g> } };
-        let radius = if layout.is_narrow { 6.0 } else { 8.0 };
-        html! {
-            <g class="election-timer" transform={format!("translate({} {}) rotate(-90)", coord(rect.left()), coord(rect.top()))}>
-                <circle r={coord(radius + 3.0)} />
-                <circle class="left" r={coord(radius)} pathLength="100" stroke-dasharray={format!("{} 101", coord(left * 100.0))} />
-            </g>
-        }
-    };
+
+    let timers = (0..)
+        .zip(&layout.servers)
+        .map(|(server, rect)| election_timer(history.timer_left(server, at), rect, layout.is_narrow));
     html! {
         <>
-            <g>{ for (0..).zip(&layout.servers).map(timer) }</g>
-            { memo(LogTable { area, boxes, first, n_slots, servers, texts, overwritten, faults }, LogTable::view) }
+            <g>{ for timers }</g>
+            { memo(LogTable::new(history, context), LogTable::view) }
         </>
     }
 }
 
+/// Draws the share of its election timeout that a server has left, as a ring on the corner of its box.
+fn election_timer(share_left: Option<f64>, rect: &Rect, is_narrow: bool) -> Html {
+    let Some(share_left) = share_left else { return html! { <g></g> } };
+    let radius = if is_narrow { 6.0 } else { 8.0 };
+    let transform = format!("translate({} {}) rotate(-90)", coord(rect.left()), coord(rect.top()));
+    let dashes = format!("{} 101", coord(share_left * 100.0));
+
+    html! {
+        <g class="election-timer" {transform}>
+            <circle r={coord(radius + 3.0)} />
+            <circle class="left" r={coord(radius)} pathLength="100" stroke-dasharray={dashes} />
+        </g>
+    }
+}
+
+/// Returns what the entry at an index of a server's log does, or nothing if there is none.
+fn entry_text(history: &ClusterHistory, state: &ServerState, index: u32) -> String {
+    let appended = state.entry(index).and_then(|(_, op)| history.appended.get(&op));
+    appended.map(|entry| entry.text.clone()).unwrap_or_default()
+}
+
 impl LogTable {
+    fn new(history: &ClusterHistory, &OverlayContext { layout, snapshot, at, .. }: &OverlayContext) -> LogTable {
+        let servers: Vec<_> =
+            (0..history.n_servers()).filter_map(|server| history.state(server, at).cloned()).collect();
+
+        // The columns scroll with the longest log.
+        let n_slots = history.n_slots as u32;
+        let end = servers.iter().map(|state| state.log_len + 1).max().unwrap_or_default();
+        let first = end.saturating_sub(n_slots).max(1);
+        let texts = servers
+            .iter()
+            .map(|state| (first..first + n_slots).map(|index| entry_text(history, state, index)).collect())
+            .collect();
+
+        let past = &history.overwritten[..history.overwritten.partition_point(|entry| entry.at <= at)];
+        LogTable {
+            area: TableArea::of(layout),
+            boxes: layout.servers.clone(),
+            first,
+            n_slots,
+            servers,
+            texts,
+            overwritten: past[past.len().saturating_sub(OVERWRITTEN_MAX)..].to_vec(),
+            faults: snapshot.servers.iter().map(|server| server.notes.join(", ")).collect(),
+        }
+    }
+
     fn view(&self) -> Html {
         let TableArea { left, right, top, row_height, entries_left, is_narrow } = self.area;
         let bottom = top + row_height * self.servers.len() as f64;
+        let card_top = top - if is_narrow { HEADER } else { 56.0 };
+        let card_bottom = bottom + if is_narrow { 2.0 } else { 34.0 };
+
         let small = self.area.small_font();
-        let index = |index: u32| text("soft", (self.x(index), top - 6.0), small, index.to_string());
-        let (card_top, card_bottom) =
-            if is_narrow { (top - HEADER, bottom + 2.0) } else { (top - 56.0, bottom + 34.0) };
         let title = (!is_narrow).then(|| {
             html! {
                 <>
@@ -86,13 +115,15 @@ impl LogTable {
             }
         });
         let corner = if is_narrow { "Term at index" } else { "Index" };
+        let indexes = self.indexes().map(|index| text("soft", (self.x(index), top - 6.0), small, index.to_string()));
+
         html! {
             <g class="log-table">
                 <g aria-hidden="true">
                     { rect("card", (left, card_top), (right - left, card_bottom - card_top)) }
                     <g>{ for title }</g>
                     { text("end soft", (entries_left - 4.0, top - 6.0), small, corner.to_owned()) }
-                    <g>{ for self.indexes().map(index) }</g>
+                    <g>{ for indexes }</g>
                 </g>
                 <g>{ for (0..).zip(&self.servers).map(|(server, state)| self.row(server, state)) }</g>
             </g>
@@ -112,78 +143,93 @@ impl LogTable {
         self.area.entries_left + self.pitch() * (f64::from(index) - f64::from(self.first) + 0.5)
     }
 
+    /// Returns the x of the right edge of an index's column.
+    fn right_of(&self, index: u32) -> f64 {
+        self.x(index) + self.pitch() / 2.0
+    }
+
     fn row(&self, server: u8, state: &ServerState) -> Html {
-        let TableArea { left, right, top, row_height, is_narrow, .. } = self.area;
+        let TableArea { left, right, top, row_height, entries_left, is_narrow } = self.area;
         let y = top + row_height * (f64::from(server) + 0.5);
-        let small = self.area.small_font();
-        let (class, role) = match state.status {
-            Status::Down => ("down", "down".to_owned()),
-            Status::Follower { voted_for: Some(other) } if other != server => {
-                ("", format!("voted for {}", name(other)))
-            }
-            Status::Follower { .. } => ("", "follower".to_owned()),
-            Status::PreCandidate => ("candidate", "pre-vote".to_owned()),
-            Status::Candidate { n_votes } => ("candidate", format!("{n_votes} of {} votes", self.servers.len())),
-            Status::Leader => ("leader", "leader".to_owned()),
-        };
-        let role = match (state.status, self.faults.get(usize::from(server)).filter(|faults| !faults.is_empty())) {
-            (Status::Leader, Some(faults)) if faults == "slow" => "slow leader".to_owned(),
-            (Status::Follower { .. }, Some(faults)) => faults.clone(),
-            _ => role,
-        };
-        let terms: Vec<String> = self.indexes().filter_map(|index| Some(state.entry(index)?.0.to_string())).collect();
-        let log = match state.log_len {
-            0 => "none".to_owned(),
-            last if terms.is_empty() => format!("none, as its log ends at index {last}"),
-            _ => terms.join(" "),
-        };
-        let label = format!(
-            "{}: {role}, term {}, commit index {}. Terms from index {}: {log}",
-            name(server),
-            state.term,
-            state.commit_index,
-            self.first
-        );
         let height = (row_height - if is_narrow { 3.0 } else { 12.0 }).min(42.0);
-        let marker = if state.commit_index + 1 >= self.first && state.commit_index > 0 {
-            commit_marker((self.x(state.commit_index) + self.pitch() / 2.0, y), height + 2.0)
+        let small = self.area.small_font();
+        let role = self.role(server, state.status);
+        let label = self.describe_row(server, state, &role);
+
+        // Otherwise a log that has scrolled out of view would look wiped.
+        let has_scrolled_out = (1..self.first).contains(&state.log_len);
+        let earlier = has_scrolled_out.then(|| {
+            text("start soft", (entries_left + 6.0, y + 5.0), small, format!("… ends at index {}", state.log_len))
+        });
+        let n_shown = if has_scrolled_out { 0 } else { self.n_slots as usize };
+        let entries = self.indexes().zip(&self.texts[usize::from(server)]).take(n_shown);
+
+        let shows_commit_index = state.commit_index + 1 >= self.first && state.commit_index > 0;
+        let marker = if shows_commit_index {
+            commit_marker((self.right_of(state.commit_index), y), height + 2.0)
         } else {
             String::new()
         };
-        let overwritten =
-            self.overwritten.iter().filter(|entry| entry.server == server && self.indexes().contains(&entry.index));
-        let own_box = self.boxes.get(usize::from(server)).filter(|_| state.status != Status::Down);
-        let term = own_box.map(|own| {
-            text(
-                "current-term",
-                (own.centre.0, own.bottom() - if is_narrow { 5.0 } else { 9.0 }),
-                if is_narrow { 13.0 } else { 16.0 },
-                format!("term {}", state.term),
-            )
-        });
-        // Otherwise a log that has scrolled out of view would look wiped.
-        let earlier = (1..self.first).contains(&state.log_len).then(|| {
-            text(
-                "start soft",
-                (self.area.entries_left + 6.0, y + 5.0),
-                small,
-                format!("… ends at index {}", state.log_len),
-            )
-        });
-        let n_shown = if earlier.is_some() { 0 } else { self.n_slots as usize };
-        let entries = self.indexes().zip(&self.texts[usize::from(server)]).take(n_shown);
+        let overwritten = self
+            .overwritten
+            .iter()
+            .filter(|entry| entry.server == server && self.indexes().contains(&entry.index))
+            .map(|entry| overwritten_mark(entry, small, (self.right_of(entry.index) - 3.0, y - height / 2.0 - 2.0)));
+
         html! {
-            <g class={classes!("log-row", class)} role="img" aria-label={label}>
+            <g class={classes!("log-row", status_class(state.status))} role="img" aria-label={label}>
                 { rect("band", (left + 3.0, y - row_height / 2.0 + 1.0), (right - left - 6.0, row_height - 2.0)) }
                 { text("", (left + 16.0, y + 6.0), if is_narrow { 16.0 } else { 19.0 }, name(server).to_owned()) }
                 { text("start role", (left + 30.0, y + 5.0), small, role) }
                 <g>{ for entries.map(|(index, what)| self.entry(state, index, what, y, height)) }</g>
                 <g>{ for earlier }</g>
                 <path class="commit-marker" d={marker} />
-                <g>{ for overwritten.map(|entry| overwritten_mark(entry, small, (self.x(entry.index) + self.pitch() / 2.0 - 3.0, y - height / 2.0 - 2.0))) }</g>
-                <g>{ for term }</g>
+                <g>{ for overwritten }</g>
+                <g>{ for self.current_term(server, state) }</g>
             </g>
         }
+    }
+
+    fn role(&self, server: u8, status: Status) -> String {
+        let faults = self.faults.get(usize::from(server)).map_or("", String::as_str);
+        match status {
+            Status::Down => "down".to_owned(),
+            Status::Follower { .. } if !faults.is_empty() => faults.to_owned(),
+            Status::Follower { voted_for: Some(other) } if other != server => format!("voted for {}", name(other)),
+            Status::Follower { .. } => "follower".to_owned(),
+            Status::PreCandidate => "pre-vote".to_owned(),
+            Status::Candidate { n_votes } => format!("{n_votes} of {} votes", self.servers.len()),
+            Status::Leader if faults == "slow" => "slow leader".to_owned(),
+            Status::Leader => "leader".to_owned(),
+        }
+    }
+
+    /// Returns a row's accessible name.
+    fn describe_row(&self, server: u8, state: &ServerState, role: &str) -> String {
+        let terms: Vec<String> = self.indexes().filter_map(|index| Some(state.entry(index)?.0.to_string())).collect();
+        let log = match state.log_len {
+            0 => "none".to_owned(),
+            last if terms.is_empty() => format!("none, as its log ends at index {last}"),
+            _ => terms.join(" "),
+        };
+        format!(
+            "{}: {role}, term {}, commit index {}. Terms from index {}: {log}",
+            name(server),
+            state.term,
+            state.commit_index,
+            self.first
+        )
+    }
+
+    /// Writes a running server's term into its box in the ring.
+    fn current_term(&self, server: u8, state: &ServerState) -> Option<Html> {
+        if state.status == Status::Down {
+            return None;
+        }
+        let own_box = self.boxes.get(usize::from(server))?;
+        let baseline = own_box.bottom() - if self.area.is_narrow { 5.0 } else { 9.0 };
+        let size = if self.area.is_narrow { 13.0 } else { 16.0 };
+        Some(text("current-term", (own_box.centre.0, baseline), size, format!("term {}", state.term)))
     }
 
     fn entry(&self, state: &ServerState, index: u32, what: &str, y: f64, height: f64) -> Html {
@@ -209,6 +255,15 @@ impl LogTable {
                 { text("command", (x, y + height / 2.0 - 4.0), small, what) }
             </g>
         }
+    }
+}
+
+fn status_class(status: Status) -> &'static str {
+    match status {
+        Status::Down => "down",
+        Status::Follower { .. } => "",
+        Status::PreCandidate | Status::Candidate { .. } => "candidate",
+        Status::Leader => "leader",
     }
 }
 

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::world::World;
+use faultline_model::protocols::raft::RaftWithLogs;
+use faultline_model::trace::Recording;
+use faultline_model::world::{Setup, World};
 
 use super::history::ClusterHistory;
 use super::narration;
@@ -26,34 +28,42 @@ pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
     let experiment = run::experiment(config);
     let protocol = config.protocol_with_logs();
     let setup = config.setup();
-    // A trace does not record the servers' states, so replay the run and observe them after each event.
-    let mut history = ClusterHistory::new(&protocol, &setup);
-    let mut world = World::new(&protocol, &setup);
-    for events in experiment.recording.events().chunk_by(|one, other| one.at == other.at) {
-        world.advance(events[0].at);
-        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
-            history.observe(&protocol.raft, events[0].at, server, replica, is_up);
-        }
-    }
-    history.add_notes(&world.finish().trace);
-    let mut routes: Vec<(u8, u8)> =
-        experiment.recording.operations().iter().map(|op| (op.client, op.replica)).collect();
-    routes.sort_unstable();
-    routes.dedup();
-    let layout = cluster_layout(config.servers, setup.n_clients, &routes, is_narrow);
-    let mut system = System::new(
-        crate::labs::raft::LAB.title,
-        experiment,
-        RAFT,
-        Rc::new(move |at| stored_at(&protocol, &setup, at)),
-    );
+    let history = replay(&protocol, &setup, &*experiment.recording);
+    let layout = cluster_layout(config.servers, setup.n_clients, &routes(&*experiment.recording), is_narrow);
+
+    let stored = Rc::new(move |at| stored_at(&protocol, &setup, at));
+    let mut system = System::new(crate::labs::raft::LAB.title, experiment, RAFT, stored);
     system.facts = config.facts().pop();
+
     let mut finite = FiniteRun::new(vec![system], is_narrow);
     let panel = finite.panel_mut(0);
     panel.servers = history.server_views();
     panel.labels = narration::labels(&history);
     panel.lab_data = LabData::new(Rc::new(history));
     FiniteRun { layouts: vec![Rc::new(layout)], ..finite }
+}
+
+/// Replays a run and observes the servers after each event, because a trace does not record their states.
+fn replay(protocol: &RaftWithLogs, setup: &Setup, recording: &dyn Recording) -> ClusterHistory {
+    let mut history = ClusterHistory::new(protocol, setup);
+    let mut world = World::new(protocol, setup);
+    for events in recording.events().chunk_by(|one, other| one.at == other.at) {
+        let at = events[0].at;
+        world.advance(at);
+        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
+            history.observe(&protocol.raft, at, server, replica, is_up);
+        }
+    }
+    history.add_notes(&world.finish().trace);
+    history
+}
+
+/// Returns the (client, server) pairs that have a request, in order and each once.
+fn routes(recording: &dyn Recording) -> Vec<(u8, u8)> {
+    let mut routes: Vec<(u8, u8)> = recording.operations().iter().map(|op| (op.client, op.replica)).collect();
+    routes.sort_unstable();
+    routes.dedup();
+    routes
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = raft_static::raft_clip(clip); }

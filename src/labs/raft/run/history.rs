@@ -91,6 +91,18 @@ pub struct ClusterHistory {
     pub n_slots: usize,
 }
 
+impl Status {
+    fn of_running(replica: &Replica) -> Status {
+        match *replica.role() {
+            Role::Follower { leader: Some(_) } => Status::Follower { voted_for: None },
+            Role::Follower { leader: None } => Status::Follower { voted_for: replica.voted_for() },
+            Role::Wondering { .. } => Status::PreCandidate,
+            Role::Candidate { votes } => Status::Candidate { n_votes: votes.count_ones() },
+            Role::Leader { .. } => Status::Leader,
+        }
+    }
+}
+
 impl ServerState {
     /// Returns the term and operation of the entry at `index`, if it is one of the last entries.
     pub fn entry(&self, index: u32) -> Option<(u16, OpId)> {
@@ -122,31 +134,31 @@ impl ClusterHistory {
 
     /// Records a server's state after an event.
     pub fn observe(&mut self, raft: &Raft, at: Tick, server: u8, replica: &Replica, is_up: bool) {
-        let status = match *replica.role() {
-            _ if !is_up => Status::Down,
-            Role::Follower { leader } => {
-                Status::Follower { voted_for: replica.voted_for().filter(|_| leader.is_none()) }
-            }
-            Role::Wondering { .. } => Status::PreCandidate,
-            Role::Candidate { votes } => Status::Candidate { n_votes: votes.count_ones() },
-            Role::Leader { .. } => Status::Leader,
-        };
+        let status = if is_up { Status::of_running(replica) } else { Status::Down };
         let term = replica.term();
-        let entries = replica.entries();
-        let before = self.state(server, at).map(|state| (state.status, state.term));
-        if status == Status::Leader && before != Some((Status::Leader, term)) {
-            let n_votes = match before {
-                Some((Status::Candidate { n_votes }, stood_in)) if stood_in == term => n_votes + 1,
-                _ => 1,
-            };
-            self.elections.push(Election { at, leader: server, term, n_votes });
+        if status == Status::Leader {
+            self.record_election(at, server, term);
         }
+
+        let entries = replica.entries();
         let tail = entries[entries.len().saturating_sub(self.n_slots)..].iter().map(|entry| (entry.term, entry.op));
         let commit_index = replica.n_committed();
         let log_len = entries.len() as u32;
         let state = ServerState { status, term, commit_index, log_len, tail: tail.collect() };
         self.servers[usize::from(server)].push(at, Rc::new(state));
         self.timers[usize::from(server)].push(at, raft.election_timer(replica));
+    }
+
+    /// Records that a server has won a term, unless it was already that term's leader.
+    fn record_election(&mut self, at: Tick, leader: u8, term: u16) {
+        let status_in_term = self.state(leader, at).filter(|state| state.term == term).map(|state| state.status);
+        let n_votes = match status_in_term {
+            Some(Status::Leader) => return,
+            // The deciding vote made it leader, so no state has counted that vote.
+            Some(Status::Candidate { n_votes }) => n_votes + 1,
+            _ => 1,
+        };
+        self.elections.push(Election { at, leader, term, n_votes });
     }
 
     /// Adds the appended, committed and overwritten entries of the finished run.

@@ -46,6 +46,7 @@ impl LiveRun for RaftConfig {
         let first = config.logs.as_ref().map(|_| phase(Tick::ZERO, config, FIRST_PAUSE));
         let phases: Vec<_> =
             first.into_iter().chain(phases.iter().map(|(from, current)| phase(*from, current, PAUSE))).collect();
+
         let setup = with_clients(config.setup(), 2, Tick::from_millis(6), CLIENT_TIMEOUT);
         let mut history = ClusterHistory::new(&phases[0].protocol, &setup);
         let raft = config.protocol();
@@ -55,6 +56,7 @@ impl LiveRun for RaftConfig {
             elections.observe(snapshot);
         });
         history.add_notes(&run.trace);
+
         let trace = Rc::new(run.trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
         view_model(trace, facts, Rc::new(history))
@@ -86,35 +88,7 @@ impl LiveWords for RaftConfig {
     }
 
     fn describe_change(key: &str, value: &str) -> (String, String) {
-        let (label, off, on) = match key {
-            "majority" => (
-                "majority",
-                "one server is enough to win an election or commit an entry.",
-                "elections and commits need a majority again.",
-            ),
-            "newest" => (
-                "up to date",
-                "servers vote for a candidate even if its log is out of date.",
-                "servers vote only for an up-to-date log again.",
-            ),
-            "own" => (
-                "current term",
-                "a leader commits any entry that a majority holds, even from an earlier term.",
-                "a leader commits only via entries of its own term again.",
-            ),
-            "first" => (
-                "commit first",
-                "the leader acknowledges a write before it is committed.",
-                "the leader acknowledges only committed writes again.",
-            ),
-            "match" => (
-                "check",
-                "followers append entries without the consistency check.",
-                "followers check the preceding entry again.",
-            ),
-            "log" => ("log", "a crash erases the server’s log.", "the log survives a crash again."),
-            _ => ("vote", "a crash erases the server’s term and vote.", "the term and vote survive a crash again."),
-        };
+        let RuleWords { label, off, on } = rule_words(key);
         let (effect, sign) = if value == "on" { (on, "+") } else { (off, "−") };
         // The simulator keeps the old rules while a request is pending.
         (format!("From the next request on, {effect}"), format!("{sign} {label}"))
@@ -122,6 +96,51 @@ impl LiveWords for RaftConfig {
 
     fn report_details(&self, model: &LiveViewModel, now: Tick) -> String {
         server_report(self, model, now)
+    }
+}
+
+/// A safety rule's short name, and the effects of switching it off and on.
+struct RuleWords {
+    label: &'static str,
+    off: &'static str,
+    on: &'static str,
+}
+
+fn rule_words(key: &str) -> RuleWords {
+    match key {
+        "majority" => RuleWords {
+            label: "majority",
+            off: "one server is enough to win an election or commit an entry.",
+            on: "elections and commits need a majority again.",
+        },
+        "newest" => RuleWords {
+            label: "up to date",
+            off: "servers vote for a candidate even if its log is out of date.",
+            on: "servers vote only for an up-to-date log again.",
+        },
+        "own" => RuleWords {
+            label: "current term",
+            off: "a leader commits any entry that a majority holds, even from an earlier term.",
+            on: "a leader commits only via entries of its own term again.",
+        },
+        "first" => RuleWords {
+            label: "commit first",
+            off: "the leader acknowledges a write before it is committed.",
+            on: "the leader acknowledges only committed writes again.",
+        },
+        "match" => RuleWords {
+            label: "check",
+            off: "followers append entries without the consistency check.",
+            on: "followers check the preceding entry again.",
+        },
+        "log" => {
+            RuleWords { label: "log", off: "a crash erases the server’s log.", on: "the log survives a crash again." }
+        }
+        _ => RuleWords {
+            label: "vote",
+            off: "a crash erases the server’s term and vote.",
+            on: "the term and vote survive a crash again.",
+        },
     }
 }
 

@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::{EventKind, Trace};
 
 use super::history::{ClusterHistory, Election, Status};
-use crate::lab_kit::live::{CompletedOp, Participant, TimeSeries, participant_name};
+use crate::lab_kit::live::{CompletedOp, Participant, TimeSeries, participant_name, server_list};
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::time_order::sort_by_time;
 
@@ -26,43 +26,57 @@ pub fn name(server: u8) -> &'static str {
 /// Returns a sentence for each step of an election, each new leader's first commit, and each log repair.
 pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSeries<String> {
     let mut sentences = TimeSeries::default();
-    let n = history.n_servers();
-    let mut new_leader = None;
+    let mut leader_without_commit = None;
     let mut is_about_commit = false;
+
     for event in trace.events.iter().filter(|event| event.at > Tick::ZERO) {
         let at = event.at;
         let sentence = match event.what {
             EventKind::Leads { replica, .. } => {
-                new_leader = Some(replica);
-                let mut elections = history.elections.iter();
-                elections.find(|it| (it.at, it.leader) == (at, replica)).map(|election| elected(election, history))
+                leader_without_commit = Some(replica);
+                let election = history.elections.iter().find(|it| it.at == at && it.leader == replica);
+                election.map(|election| elected(election, history))
             }
-            EventKind::Follows { replica } => history.state(replica, at).map(|state| {
-                format!("{} learns of term {} and steps down to follower.", name(replica), state.term)
-            }),
+            EventKind::Follows { replica } => history.state(replica, at).map(|state| stepped_down(replica, state.term)),
             EventKind::Noted { replica, note } => match trace.notes[note as usize] {
-                Note::Commits { index, n_holders, .. } => new_leader.take_if(|leader| *leader == replica).map(|_| {
-                    let leader = name(replica);
-                    format!("{leader} knows that {n_holders} of {n} servers have entry {index}, so it advances its [commit index](term:commit-index).")
-                }),
+                Note::Commits { index, n_holders, .. } if leader_without_commit == Some(replica) => {
+                    leader_without_commit = None;
+                    sentences.restate(at, first_commit(replica, index, n_holders, history));
+                    is_about_commit = true;
+                    continue;
+                }
+                // The next commit makes the sentence about the first one outdated.
+                Note::Commits { .. } => is_about_commit.then(String::new),
                 ref note => describe_note(note, replica, at, history),
             },
             _ => None,
         };
-        // The next commit makes the sentence about the first one outdated.
-        let is_commit = matches!(event.what, EventKind::Noted { note, .. } if matches!(trace.notes[note as usize], Note::Commits { .. }));
-        if let Some(sentence) = sentence.or_else(|| (is_commit && is_about_commit).then(String::new)) {
-            is_about_commit = is_commit && !sentence.is_empty();
+
+        if let Some(sentence) = sentence {
             sentences.restate(at, sentence);
+            is_about_commit = false;
         }
     }
     sentences
+}
+
+fn stepped_down(server: u8, term: u16) -> String {
+    format!("{} learns of term {term} and steps down to follower.", name(server))
+}
+
+fn first_commit(leader: u8, index: u32, n_holders: u32, history: &ClusterHistory) -> String {
+    format!(
+        "{} knows that {n_holders} of {} servers have entry {index}, so it advances its [commit index](term:commit-index).",
+        name(leader),
+        history.n_servers()
+    )
 }
 
 fn describe_note(note: &Note, server: u8, at: Tick, history: &ClusterHistory) -> Option<String> {
     let me = name(server);
     // Once the election is decided, its late votes are no news.
     let is_running = |candidate| history.state(candidate, at).is_some_and(|state| state.status != Status::Leader);
+
     Some(match *note {
         Note::Wonders { .. } => {
             format!(
@@ -74,31 +88,13 @@ fn describe_note(note: &Note, server: u8, at: Tick, history: &ClusterHistory) ->
         ),
         Note::Votes { candidate, term } if is_running(candidate) => {
             let voters: Vec<u8> = (0..history.n_servers())
-                .filter(|voter| {
-                    let vote = (Status::Follower { voted_for: Some(candidate) }, term);
-                    *voter == server
-                        || history.state(*voter, at).is_some_and(|state| (state.status, state.term) == vote)
-                })
+                .filter(|voter| *voter == server || has_voted(history, *voter, at, candidate, term))
                 .collect();
             let verb = if voters.len() == 1 { "votes" } else { "vote" };
-            format!("{} {verb} for {} in term {term}.", crate::lab_kit::live::server_list(&voters), name(candidate))
+            format!("{} {verb} for {} in term {term}.", server_list(&voters), name(candidate))
         }
         Note::Refuses { candidate, why } if is_running(candidate) => {
-            let reason = match why {
-                VoteRejection::OldTerm { term } => format!("term {term} has already begun"),
-                VoteRejection::HasVoted { candidate } if candidate == server => "it has voted for itself".to_owned(),
-                VoteRejection::HasVoted { candidate } => {
-                    format!("it has already voted for {}", name(candidate))
-                }
-                VoteRejection::NewerLog { own, theirs } if own.term > theirs.term => {
-                    format!("its own log is more up to date (last term {} > {})", own.term, theirs.term)
-                }
-                VoteRejection::NewerLog { own, theirs } => {
-                    format!("its own log is more up to date (same last term, length {} > {})", own.index, theirs.index)
-                }
-                VoteRejection::HearsLeader => "it still hears from a leader".to_owned(),
-            };
-            format!("{me} refuses to vote for {}, because {reason}.", name(candidate))
+            format!("{me} refuses to vote for {}, because {}.", name(candidate), refusal_reason(why, server))
         }
         Note::Discards { leader, .. } => {
             let first = history.overwritten.iter().find(|entry| (entry.at, entry.server) == (at, server))?;
@@ -111,6 +107,26 @@ fn describe_note(note: &Note, server: u8, at: Tick, history: &ClusterHistory) ->
         }
         _ => return None,
     })
+}
+
+fn has_voted(history: &ClusterHistory, voter: u8, at: Tick, candidate: u8, term: u16) -> bool {
+    let status = Status::Follower { voted_for: Some(candidate) };
+    history.state(voter, at).is_some_and(|state| state.status == status && state.term == term)
+}
+
+fn refusal_reason(why: VoteRejection, voter: u8) -> String {
+    match why {
+        VoteRejection::OldTerm { term } => format!("term {term} has already begun"),
+        VoteRejection::HasVoted { candidate } if candidate == voter => "it has voted for itself".to_owned(),
+        VoteRejection::HasVoted { candidate } => format!("it has already voted for {}", name(candidate)),
+        VoteRejection::NewerLog { own, theirs } if own.term > theirs.term => {
+            format!("its own log is more up to date (last term {} > {})", own.term, theirs.term)
+        }
+        VoteRejection::NewerLog { own, theirs } => {
+            format!("its own log is more up to date (same last term, length {} > {})", own.index, theirs.index)
+        }
+        VoteRejection::HearsLeader => "it still hears from a leader".to_owned(),
+    }
 }
 
 fn elected(election: &Election, history: &ClusterHistory) -> String {

@@ -41,28 +41,38 @@ fn majorities(n_servers: u8, width: i32) -> Html {
     let majority = Raft::new(n_servers).quorum_size() as i32;
     let pitch = (width / n).min(90);
     let edge = |nth: i32| (width - n * pitch) / 2 + nth * pitch;
-    let server = |server: u8| {
+
+    let servers = (0..n_servers).map(|server| {
         let nth = i32::from(server);
-        let tone = if (n - majority..majority).contains(&nth) { Tone::Lit } else { Tone::Ink };
+        let is_in_both = (n - majority..majority).contains(&nth);
+        let tone = if is_in_both { Tone::Lit } else { Tone::Ink };
         chip([edge(nth) + pitch / 2, 70], [pitch - 12, 44], tone, 20, name(server))
-    };
-    let brace = |[from, to]: [i32; 2], y: i32, bend: i32, label_y: i32, label: &'static str| {
-        let left = edge(from) + 6;
-        let right = edge(to) - 6;
-        html! { <>{ stroke("", format!("M{left} {y}v{bend}H{right}V{y}"), Tone::Pen) }{ text("", [(left + right) / 2, label_y], 15, label) }</> }
-    };
+    });
     let content = html! {
         <>
-            { brace([0, majority], 42, -10, 22, "store the entry") }
-            { for (0..n_servers).map(server) }
-            { brace([n - majority, n], 98, 10, 128, "elect the next leader") }
+            { brace([edge(0), edge(majority)], 42, -10, 22, "store the entry") }
+            { for servers }
+            { brace([edge(n - majority), edge(n)], 98, 10, 128, "elect the next leader") }
         </>
     };
+
     let description = format!(
         "Of {n} servers, {majority} store the entry and {majority} vote, so at least {} do both.",
         2 * majority - n
     );
     picture([width, 138], description, false, content)
+}
+
+/// Draws a labelled bracket over or under the servers between two edges. A negative `bend` goes upwards.
+fn brace([from, to]: [i32; 2], y: i32, bend: i32, label_y: i32, label: &'static str) -> Html {
+    let left = from + 6;
+    let right = to - 6;
+    html! {
+        <>
+            { stroke("", format!("M{left} {y}v{bend}H{right}V{y}"), Tone::Pen) }
+            { text("", [(left + right) / 2, label_y], 15, label) }
+        </>
+    }
 }
 
 pub fn view() -> Html {
@@ -71,9 +81,10 @@ pub fn view() -> Html {
         let majority = Raft::new(n).quorum_size();
         html! { <tr><th scope="row">{ n }</th><td>{ majority }</td><td>{ u32::from(n) - majority }</td></tr> }
     };
+    let headings = ["Servers", "Majority", "Crashes tolerated"].map(|name| html! { <th scope="col">{ name }</th> });
     let sizes = html! {
         <table>
-            <thead><tr>{ for ["Servers", "Majority", "Crashes tolerated"].map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+            <thead><tr>{ for headings }</tr></thead>
             <tbody>{ for (3..=7).map(row) }</tbody>
         </table>
     };

@@ -41,6 +41,7 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
     let setup = config.trials_setup();
     let job = use_job_if(*is_open, (protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
     job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
+
     let lost = job.output.clone().unwrap_or_default();
     let verdict = match &job.output {
         Some(lost) if job.is_settled => strings::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
@@ -51,17 +52,12 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
         let session = session.clone();
         let base = config.clone();
         Callback::from(move |_: MouseEvent| {
-            let Some(seed) = next else { return };
-            let mut config = base.clone();
-            let steps = steps(seed, config.servers);
-            let scenario = config.scenario_mut();
-            scenario.seed = seed.into();
-            scenario.steps = steps;
-            scenario.at = None;
-            scenario.trace = None;
-            session.edit(config);
+            if let Some(seed) = next {
+                session.edit(trial(&base, seed));
+            }
         })
     };
+
     html! {
         <section class="panel trials" aria-label={strings::TRIALS}>
             <h2>{ strings::TRIALS }</h2>
@@ -74,6 +70,17 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
             { jobs::progress_bar(&job.progress, &strings::PROGRESS) }
         </section>
     }
+}
+
+/// Returns the configuration that replays one trial.
+fn trial(base: &RaftConfig, seed: u32) -> RaftConfig {
+    let mut config = base.clone();
+    let scenario = config.scenario_mut();
+    scenario.seed = seed.into();
+    scenario.steps = steps(seed, base.servers);
+    scenario.at = None;
+    scenario.trace = None;
+    config
 }
 
 /// Returns the seed of the next losing run after the one shown, wrapping around.

@@ -23,7 +23,9 @@ pub fn controls(session: &Session<RaftConfig>) -> Controls {
         controls.editor = Some(placeholder());
         return controls;
     }
-    let switches = html! { <div class="whole-row" role="group" aria-label={strings::RULES}>{ basic_fields(session, "rules", RULES) }</div> };
+    let switches = html! {
+        <div class="whole-row" role="group" aria-label={strings::RULES}>{ basic_fields(session, "rules", RULES) }</div>
+    };
     // The list changes all rules at once, so a lock on one of them needs the switches.
     if !session.access.can_replace_scene || RULES.iter().any(|key| session.is_fixed(key)) {
         return controls.with(RULE_KEYS, switches);

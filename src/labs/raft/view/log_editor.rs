@@ -146,35 +146,47 @@ impl Editor {
         let log = self.logs.log(server);
         let me = name(server);
         let blamed = self.problem.map(blamed_entries).unwrap_or_default();
-        let cell = |(index, term): (u32, &u16)| {
-            let (class, outlook) = match self.problem {
-                Some(_) if blamed.contains(&(server, index)) => ("blamed", "part of the problem"),
-                Some(_) => ("", "not part of the problem"),
-                None => outlook_strings(self.logs.outlook(LogPosition { term: *term, index })),
-            };
-            // Terms cycle up to one more than the highest term of any other entry.
-            let n_at_least = self.logs.logs().iter().flatten().filter(|other| *other >= term).count();
-            let next = if n_at_least == 1 && *term > 1 { 1 } else { term + 1 };
-            let label = format!("{me}, index {index}: term {term}. {outlook}. Change the term");
-            let onclick = self.edit(server, move |log| log[index as usize - 1] = next);
-            html! { <button type="button" class={classes!("cell", class)} aria-label={label} {onclick}>{ term }</button> }
-        };
-        let is_full = log.len() >= InitialLogs::ENTRIES_MAX;
         let is_picked = self.problem.is_none() && server == self.candidate();
+        let cells = (1..)
+            .zip(log)
+            .map(|(index, &term)| self.cell(server, LogPosition { term, index }, blamed.contains(&(server, index))));
+
+        let is_full = log.len() >= InitialLogs::ENTRIES_MAX;
+        let on_add = self.edit(server, |log| log.push(log.last().copied().unwrap_or(1)));
+        let on_remove = self.edit(server, |log| log.truncate(log.len().saturating_sub(1)));
+
         html! {
             <div class={classes!("log-line", is_picked.then_some("picked"))}>
                 <b>{ me }</b>
                 { self.text_field(server, blamed.iter().any(|(other, _)| *other == server)) }
                 <span class="cells">
-                    <span>{ for (1..).zip(log).map(cell) }</span>
-                    <button type="button" class="cell tool" aria-label={format!("Add an entry to {me}")} aria-disabled={is_full.to_string()}
-                        onclick={self.edit(server, |log| log.push(log.last().copied().unwrap_or(1)))}>{ "+" }</button>
+                    <span>{ for cells }</span>
+                    <button type="button" class="cell tool" aria-label={format!("Add an entry to {me}")}
+                        aria-disabled={is_full.to_string()} onclick={on_add}>{ "+" }</button>
                     <button type="button" class="cell tool" aria-label={format!("Remove the last entry of {me}")}
-                        aria-disabled={log.is_empty().to_string()} onclick={self.edit(server, |log| log.truncate(log.len().saturating_sub(1)))}>{ "−" }</button>
+                        aria-disabled={log.is_empty().to_string()} onclick={on_remove}>{ "−" }</button>
                 </span>
                 { self.outcome(server) }
             </div>
         }
+    }
+
+    /// Renders an entry as a button that changes its term.
+    fn cell(&self, server: u8, entry: LogPosition, is_blamed: bool) -> Html {
+        let LogPosition { term, index } = entry;
+        let (class, outlook) = match self.problem {
+            Some(_) if is_blamed => ("blamed", "part of the problem"),
+            Some(_) => ("", "not part of the problem"),
+            None => outlook_strings(self.logs.outlook(entry)),
+        };
+        let label = format!("{}, index {index}: term {term}. {outlook}. Change the term", name(server));
+
+        // Terms cycle up to one more than the highest term of any other entry.
+        let n_at_least = self.logs.logs().iter().flatten().filter(|other| **other >= term).count();
+        let next = if n_at_least == 1 && term > 1 { 1 } else { term + 1 };
+        let onclick = self.edit(server, move |log| log[index as usize - 1] = next);
+
+        html! { <button type="button" class={classes!("cell", class)} aria-label={label} {onclick}>{ term }</button> }
     }
 
     fn text_field(&self, server: u8, is_blamed: bool) -> Html {
@@ -209,7 +221,8 @@ impl Editor {
         let verdict = if logs.can_win(server) { "can win" } else { "cannot win" };
         let text = format!("{} of {}: {verdict}", logs.n_votes(server), logs.n_servers());
         html! {
-            <button type="button" class="outcome" hidden={self.problem.is_some()} aria-pressed={(server == self.candidate()).to_string()}
+            <button type="button" class="outcome" hidden={self.problem.is_some()}
+                aria-pressed={(server == self.candidate()).to_string()}
                 aria-label={format!("{} gets {text}. Why?", name(server))} onclick={move |_| set_candidate.set(server)}>
                 <span class="voters">{ for (0..logs.n_servers()).map(voter) }</span>
                 <b class={classes!(logs.can_win(server).then_some("good"))}>{ dynamic_text(text) }</b>
@@ -221,22 +234,12 @@ impl Editor {
     fn sidebar(&self) -> Html {
         let logs = &self.logs;
         let candidate = self.candidate();
-        let vote = |voter| {
-            let (class, answer) = if logs.would_vote(voter, candidate) { ("good", "✓ yes") } else { ("", "✗ no") };
-            html! { <li><b>{ name(voter) }</b><b {class}>{ answer }</b>{ dynamic_text(comparison(logs, voter, candidate)) }</li> }
+        let sentence = match self.problem {
+            Some(problem) => impossibility(logs, problem),
+            None => election_outcome(logs, candidate),
         };
-        let sentence = self.problem.map_or_else(
-            || {
-                format!(
-                    "{}{} {} win. It needs {} votes, and a server refuses if its own log is more up to date.",
-                    name(candidate),
-                    paper_name(logs, candidate).map(|name| format!(", {name} in the paper,")).unwrap_or_default(),
-                    if logs.can_win(candidate) { "can" } else { "cannot" },
-                    logs.majority()
-                )
-            },
-            |problem| impossibility(logs, problem),
-        );
+        let votes = (0..logs.n_servers()).map(|voter| vote(logs, voter, candidate));
+
         let is_ready = self.problem.is_none() && self.draft_error().is_none();
         let editor = self.clone();
         let session = self.session.clone();
@@ -247,10 +250,11 @@ impl Editor {
         });
         let leave =
             Callback::from(move |_| session.edit(RaftConfig { rules: session.config.rules, ..initial_config() }));
+
         html! {
             <div class="log-guide">
                 <p class="say" data-announce="guide">{ with_terms(&sentence) }</p>
-                <ul class="votes" hidden={self.problem.is_some()}>{ for (0..logs.n_servers()).map(vote) }</ul>
+                <ul class="votes" hidden={self.problem.is_some()}>{ for votes }</ul>
                 <button type="button" class="primary" aria-disabled={(!is_ready).to_string()} onclick={play_on}>
                     { dynamic_text(format!("Start an election at {}", name(candidate))) }
                 </button>
@@ -279,6 +283,28 @@ impl Editor {
         config.scenario.live.until = Some(Tick::ZERO);
         self.session.restart(config);
         browser::focus_after_render(".living .play".to_owned(), browser::focus_if_lost);
+    }
+}
+
+fn election_outcome(logs: &InitialLogs, candidate: u8) -> String {
+    format!(
+        "{}{} {} win. It needs {} votes, and a server refuses if its own log is more up to date.",
+        name(candidate),
+        paper_name(logs, candidate).map(|name| format!(", {name} in the paper,")).unwrap_or_default(),
+        if logs.can_win(candidate) { "can" } else { "cannot" },
+        logs.majority()
+    )
+}
+
+/// Renders whether a server would vote for a candidate, and why.
+fn vote(logs: &InitialLogs, voter: u8, candidate: u8) -> Html {
+    let (class, answer) = if logs.would_vote(voter, candidate) { ("good", "✓ yes") } else { ("", "✗ no") };
+    html! {
+        <li>
+            <b>{ name(voter) }</b>
+            <b {class}>{ answer }</b>
+            { dynamic_text(comparison(logs, voter, candidate)) }
+        </li>
     }
 }
 

@@ -2,7 +2,7 @@
 //! faults.
 //!
 //! ```text
-//! config ──▶ Comparison of three Lanes ──at(t)──▶ Frame ──▶ picture, caption, scores
+//! config ──▶ Comparison of three Lanes ──at(t)──▶ ComparisonFrame ──▶ picture, caption, scores
 //! ```
 //!
 //! - `settings` maps the configuration and its `cases` to the query string

@@ -169,14 +169,14 @@ fn downtime(
     recording: &dyn Recording,
     format: fn(Tick) -> String,
 ) -> String {
-    let n_needed = if strategy == Family::SingleLeader { config.acks + 1 } else { 1 };
-    let [in_run, later] =
-        [Tick::ZERO, Tick::SECOND].map(|more| without_able_leader(recording, n_needed, recording.end() + more));
-    match leadership_intervals(recording).is_empty() {
-        true => "needs no leader".to_owned(),
-        false if later > in_run => "ongoing at the end".to_owned(),
-        false => format(in_run),
+    if leadership_intervals(recording).is_empty() {
+        return "needs no leader".to_owned();
     }
+
+    let n_needed = if strategy == Family::SingleLeader { config.acks + 1 } else { 1 };
+    let in_run = without_able_leader(recording, n_needed, recording.end());
+    let a_second_later = without_able_leader(recording, n_needed, recording.end() + Tick::SECOND);
+    if a_second_later > in_run { "ongoing at the end".to_owned() } else { format(in_run) }
 }
 
 /// Returns the label of a conflict-resolution strategy.

@@ -1,6 +1,6 @@
 //! The sentence under the picture: the most important things that the frame shows.
 
-use super::view_model::{Client, Frame, LaneFrame, Role, Status, written};
+use super::view_model::{Client, ComparisonFrame, LaneFrame, Role, Status, written};
 use super::words::{client_name, server_name, verb};
 use crate::labs::families::run::Family;
 use crate::labs::families::run::lane::LossCause;
@@ -17,7 +17,7 @@ const FINDINGS: [fn(&LaneFrame) -> Option<String>; 8] =
     [lost_write, split_brain, stale_read, conflict, failure, failover, ordering, waiting];
 
 /// Describes a frame. It may link glossary terms.
-pub fn caption(frame: &Frame) -> String {
+pub fn caption(frame: &ComparisonFrame) -> String {
     let mut unexplained: Vec<&LaneFrame> = frame.lanes.iter().collect();
     let mut findings: Vec<(String, Vec<Family>)> = Vec::new();
     for find in FINDINGS {
@@ -46,7 +46,7 @@ fn designs(families: &[Family]) -> String {
     }
 }
 
-fn latest_request(frame: &Frame) -> Option<String> {
+fn latest_request(frame: &ComparisonFrame) -> Option<String> {
     let clients = frame.lanes.iter().flat_map(|lane| lane.clients.iter().flatten());
     let latest = clients.map(Client::operation).max_by_key(|operation| operation.invoked)?;
     Some(format!("{} {} {}.", client_name(latest.client), verb(&latest.action), written(latest)))

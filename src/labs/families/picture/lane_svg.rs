@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::geometry::{Geometry, SERVER_HEIGHT, along, chip_width, fitted, middle, top};
-use super::view_model::{ArrowFrame, Client, Frame, Item, LaneFrame, Role, Server, Status};
+use super::view_model::{ArrowFrame, Client, ComparisonFrame, Item, LaneFrame, Role, Server, Status};
 use super::words;
 use crate::labs::families::strings::family;
 use crate::ui::icon;
@@ -21,7 +21,7 @@ const ITEM_GAP: i32 = 2;
 
 /// A lane with its place in the picture.
 pub struct LaneView<'a> {
-    pub frame: &'a Frame<'a>,
+    pub frame: &'a ComparisonFrame<'a>,
     pub geometry: Geometry,
     pub index: i32,
 }
@@ -163,31 +163,54 @@ fn cross(at: [i32; 2]) -> Html {
     html! { <g class="dropped">{ disc(at, 7, Tone::Ink) }{ toned_glyph(icon::CROSS, at, Tone::Ink) }</g> }
 }
 
+/// An item of a server, or the count of those that do not fit.
+struct CartChip {
+    label: String,
+    tone: Tone,
+}
+
 /// Draws a server's items in a row. Those that do not fit are counted, oldest first.
 fn cart(items: &[Item], [x, y]: [i32; 2], room: i32) -> Html {
-    let row_width = |chips: &[(String, Tone)]| chips.iter().map(|(it, _)| chip_width(it) + ITEM_GAP).sum::<i32>();
-    let without_oldest = |n_hidden: usize| {
-        let more = (n_hidden > 0).then(|| (format!("+{n_hidden}"), Tone::Well));
-        let label_room = room - 7 - more.as_ref().map_or(0, |(more, _)| chip_width(more) + ITEM_GAP);
-        let shown = items[n_hidden..].iter().map(|item| (fitted(&item.label, label_room), tone(item)));
-        more.into_iter().chain(shown).collect::<Vec<_>>()
-    };
-    let chips = (0..items.len()).map(without_oldest).find(|chips| row_width(chips) - ITEM_GAP <= room);
-    let chips = chips.unwrap_or_default();
+    let chips = (0..items.len())
+        .map(|n_hidden| cart_chips(items, n_hidden, room))
+        .find(|chips| row_width(chips) - ITEM_GAP <= room)
+        .unwrap_or_default();
+
+    let width = row_width(&chips);
+    let fits_in_half = 2 * width <= room;
     let mut left = match items {
         // A lone item stays on its writer's side, so that a missing one leaves a gap.
-        [item] if 2 * row_width(&chips) <= room && item.client % 3 == 0 => x - row_width(&chips),
-        [item] if 2 * row_width(&chips) <= room && item.client % 3 == 1 => x,
-        _ => x - row_width(&chips) / 2,
+        [item] if fits_in_half && item.client % 3 == 0 => x - width,
+        [item] if fits_in_half && item.client % 3 == 1 => x,
+        _ => x - width / 2,
     };
-    let draw = |(label, tone): (String, Tone)| {
-        let width = chip_width(&label);
-        let centre = left + (width + ITEM_GAP) / 2;
-        left += width + ITEM_GAP;
-        let strike = (tone == Tone::Bad).then(|| rect(Tone::Red, [centre - width / 2 + 2, y], [width - 4, 1]));
-        html! { <g>{ chip([centre, y], [width, 16], tone, SMALL, &label) }<g class="strike">{ for strike }</g></g> }
-    };
-    chips.into_iter().map(draw).collect()
+
+    let drawn = chips.iter().map(|chip| {
+        let step = chip_width(&chip.label) + ITEM_GAP;
+        let centre = left + step / 2;
+        left += step;
+        draw_chip(chip, [centre, y])
+    });
+    drawn.collect()
+}
+
+/// Returns the chips of a row in which the `n_hidden` oldest items are only counted.
+fn cart_chips(items: &[Item], n_hidden: usize, room: i32) -> Vec<CartChip> {
+    let count = (n_hidden > 0).then(|| CartChip { label: format!("+{n_hidden}"), tone: Tone::Well });
+    let label_room = room - 7 - row_width(count.as_slice());
+    let shown = items[n_hidden..].iter().map(|it| CartChip { label: fitted(&it.label, label_room), tone: tone(it) });
+    count.into_iter().chain(shown).collect()
+}
+
+/// Returns the width of a row, with a gap after each chip.
+fn row_width(chips: &[CartChip]) -> i32 {
+    chips.iter().map(|chip| chip_width(&chip.label) + ITEM_GAP).sum()
+}
+
+fn draw_chip(CartChip { label, tone }: &CartChip, [x, y]: [i32; 2]) -> Html {
+    let width = chip_width(label);
+    let strike = (*tone == Tone::Bad).then(|| rect(Tone::Red, [x - width / 2 + 2, y], [width - 4, 1]));
+    html! { <g>{ chip([x, y], [width, 16], *tone, SMALL, label) }<g class="strike">{ for strike }</g></g> }
 }
 
 fn tone(item: &Item) -> Tone {

@@ -40,32 +40,39 @@ impl Scorecard {
     }
 
     fn column(&self, case: Case) -> Html {
-        let index = case as i32;
         let is_current = self.current == Some(case);
-        let scores = &self.columns[case as usize];
-        let x = 512 + index * 99 / 2;
-        let name = words::case(case).replace('\n', " ");
-        let cell = |row: i32| {
-            let score = scores.as_ref().map(|scores| &scores[row as usize]);
-            let (label, tone) = score.map_or(("?", Tone::Ghost), |score| (&score.text, tone(score.grade)));
-            // Beside a run of the user's own, a red or green result would seem to be about that run.
-            let tone = if self.current.is_none() { Tone::Ghost } else { tone };
-            chip([x, middle(row) + 2], [COLUMN_WIDTH, 58], tone, SMALL, &label.replace(' ', "\n"))
-        };
-        let tone = if is_current { Tone::Pen } else { Tone::Wash };
-        let heading = chip([x, 20], [COLUMN_WIDTH, 34], tone, SMALL, words::case(case));
+        let x = 512 + case as i32 * 99 / 2;
         let [left, top, width, height] = [x - COLUMN_WIDTH / 2, 3, COLUMN_WIDTH, 286].map(|n| n.to_string());
+        let heading_tone = if is_current { Tone::Pen } else { Tone::Wash };
         let content = html! {
-            <><rect class="touch-target" x={left} y={top} {width} {height} />{ heading }{ for (0..3).map(cell) }</>
+            <>
+                <rect class="touch-target" x={left} y={top} {width} {height} />
+                { chip([x, 20], [COLUMN_WIDTH, 34], heading_tone, SMALL, words::case(case)) }
+                { for (0..3).map(|row| self.cell(case, row, x)) }
+            </>
         };
-        let result = |(design, score): (_, &Score)| format!(" {}: {}.", family(design), score.text);
-        let results: String = FAMILIES.into_iter().zip(scores.iter().flatten()).map(result).collect();
-        match &self.on_run {
-            Some(on_run) => {
-                pressable(format!("{name}.{results}"), Some(is_current), on_run.reform(move |()| case), content)
-            }
-            None => html! { <g>{ content }</g> },
+
+        let Some(on_run) = &self.on_run else { return html! { <g>{ content }</g> } };
+        pressable(self.describe_column(case), Some(is_current), on_run.reform(move |()| case), content)
+    }
+
+    fn cell(&self, case: Case, row: i32, x: i32) -> Html {
+        let score = self.columns[case as usize].as_ref().map(|scores| &scores[row as usize]);
+        let label = score.map_or("?", |score| &score.text);
+        let tone = match score {
+            // Beside a run of the user's own, a red or green result would seem to be about that run.
+            Some(score) if self.current.is_some() => tone(score.grade),
+            _ => Tone::Ghost,
+        };
+        chip([x, middle(row) + 2], [COLUMN_WIDTH, 58], tone, SMALL, &label.replace(' ', "\n"))
+    }
+
+    fn describe_column(&self, case: Case) -> String {
+        let mut text = words::case(case).replace('\n', " ") + ".";
+        for (design, score) in FAMILIES.into_iter().zip(self.columns[case as usize].iter().flatten()) {
+            text += &format!(" {}: {}.", family(design), score.text);
         }
+        text
     }
 }
 

@@ -8,7 +8,7 @@ use yew::Html;
 use super::caption::caption;
 use super::scorecard::Scorecard;
 use super::svg::{Panel, Picture};
-use super::view_model::Frame;
+use super::view_model::ComparisonFrame;
 use crate::content::strip_terms;
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::descriptor::StaticViewProps;
@@ -31,11 +31,13 @@ pub fn picture(config: &FamiliesConfig, is_narrow: bool) -> Html {
     let comparison = Comparison::new(config, playhead.unwrap_or_default());
     let at = playhead.unwrap_or(comparison.end());
     let mut picture = plain_picture(&config_at(config, at), &comparison, is_narrow);
-    if let current @ Some(_) = Case::of(config).filter(|_| at >= comparison.end()) {
+
+    let current = Case::of(config);
+    if current.is_some() && at >= comparison.end() {
         let columns = CASES.map(|case| Some(scores(config, case)));
         picture.panel = Panel::Scorecard(Box::new(Scorecard { columns, current, on_run: None }));
     }
-    picture.view(&Frame::at(&comparison, at, false))
+    picture.view(&ComparisonFrame::at(&comparison, at, false))
 }
 
 fn plain_picture(config: &FamiliesConfig, comparison: &Comparison, is_narrow: bool) -> Picture {
@@ -52,8 +54,8 @@ fn clip(props: &StaticViewProps) -> RunClip {
     let captioned = comparison.clone();
     RunClip {
         stops: comparison.stops.clone(),
-        frame: Rc::new(move |at| picture.view(&Frame::at(&drawn, at, false))),
-        caption: Rc::new(move |at| strip_terms(&caption(&Frame::at(&captioned, at, false)))),
+        frame: Rc::new(move |at| picture.view(&ComparisonFrame::at(&drawn, at, false))),
+        caption: Rc::new(move |at| strip_terms(&caption(&ComparisonFrame::at(&captioned, at, false)))),
         result: Rc::new(move |at| latest_results(&comparison, at)),
     }
 }

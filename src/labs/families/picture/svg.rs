@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::geometry::{COLUMNS, Geometry, HEIGHT, top};
 use super::lane_svg::LaneView;
 use super::scorecard::Scorecard;
-use super::view_model::Frame;
+use super::view_model::ComparisonFrame;
 use super::words;
 use crate::labs::families::run::faults::SiteState;
 use crate::viz::shapes::{SMALL, Tone, picture, pressable, rounded_rect, stroke, text};
@@ -34,7 +34,7 @@ pub struct Picture {
 }
 
 impl Picture {
-    pub fn view(&self, frame: &Frame) -> Html {
+    pub fn view(&self, frame: &ComparisonFrame) -> Html {
         let geometry = match self.panel {
             Panel::Scorecard(_) => Geometry::with_scorecard(self.is_narrow),
             Panel::ThirdClient => Geometry::with_third_client(self.is_narrow),
@@ -76,7 +76,7 @@ impl Picture {
     }
 
     /// Renders a data centre's button, which covers its server in all three lanes.
-    fn site_button(&self, frame: &Frame, geometry: Geometry, server: u8) -> Option<Html> {
+    fn site_button(&self, frame: &ComparisonFrame, geometry: Geometry, server: u8) -> Option<Html> {
         let is_down = frame.faults.is_down(server);
         let label = format!("{} {}", if is_down { "Restart" } else { "Crash" }, words::server_name(server));
         let ([x, y], [width, height]) = site_bounds(geometry, server);
@@ -94,7 +94,7 @@ fn site_bounds(geometry: Geometry, server: u8) -> ([i32; 2], [i32; 2]) {
     ([geometry.server_x(server) - width / 2, 3], [width, SITE_HEIGHT])
 }
 
-fn site(frame: &Frame, geometry: Geometry, server: u8) -> Html {
+fn site(frame: &ComparisonFrame, geometry: Geometry, server: u8) -> Html {
     let state = frame.faults.site(server);
     let (corner, size) = site_bounds(geometry, server);
     let class = if state == SiteState::Normal { "soft" } else { "" };
@@ -107,7 +107,7 @@ fn site(frame: &Frame, geometry: Geometry, server: u8) -> Html {
 }
 
 /// Draws the partition between C and another server across all lanes. A healed one leaves a faint trace.
-fn rift(frame: &Frame, geometry: Geometry, server: u8) -> Html {
+fn rift(frame: &ComparisonFrame, geometry: Geometry, server: u8) -> Html {
     let x = geometry.gap_x(server);
     let swing = if geometry.is_narrow { 2 } else { 4 };
     let corner = |i: i32| format!("L{} {}", x + if i % 2 == 0 { -swing } else { swing }, 18 + i * 14);

@@ -13,7 +13,7 @@ use crate::labs::families::run::faults::Faults;
 use crate::labs::families::run::lane::{Lane, LossCause, Request};
 
 /// The whole picture at one time.
-pub struct Frame<'a> {
+pub struct ComparisonFrame<'a> {
     pub faults: Faults,
     pub lanes: [LaneFrame<'a>; 3],
     /// The time that a message takes to another data centre, roughly.
@@ -100,6 +100,20 @@ pub struct ArrowFrame {
 }
 
 impl Status {
+    /// Returns the status of a request that has ended by `at`.
+    fn of_ended(request: &Request, at: Tick) -> Status {
+        if let Some(loss) = request.loss.filter(|loss| loss.at <= at) {
+            return Status::Lost(loss.cause);
+        }
+        match request.operation.outcome {
+            Outcome::Refused { .. } => Status::Refused,
+            Outcome::Failed { .. } => Status::Failed,
+            Outcome::TimedOut => Status::TimedOut,
+            _ if request.is_stale_read => Status::StaleRead,
+            _ => Status::Answered,
+        }
+    }
+
     pub fn is_failure(self) -> bool {
         matches!(self, Status::Refused | Status::Failed | Status::TimedOut)
     }
@@ -109,10 +123,10 @@ impl Status {
     }
 }
 
-impl<'a> Frame<'a> {
-    pub fn at(comparison: &'a Comparison, at: Tick, is_asking: bool) -> Frame<'a> {
+impl<'a> ComparisonFrame<'a> {
+    pub fn at(comparison: &'a Comparison, at: Tick, is_asking: bool) -> ComparisonFrame<'a> {
         let lanes = comparison.lanes.each_ref().map(|lane| LaneFrame::at(lane, at, is_asking));
-        Frame { faults: comparison.lanes[0].faults_at(at), lanes, hop: comparison.hop }
+        ComparisonFrame { faults: comparison.lanes[0].faults_at(at), lanes, hop: comparison.hop }
     }
 }
 
@@ -148,15 +162,10 @@ fn latest_news(request: &Request, at: Tick) -> (Tick, bool) {
 impl<'a> Client<'a> {
     pub fn at(request: &'a Request, at: Tick, is_asking: bool) -> Client<'a> {
         let returned = request.operation.returned.filter(|returned| *returned <= at);
-        let status = match (&request.operation.outcome, request.loss) {
-            _ if returned.is_none() && is_asking => Status::Unknown,
-            _ if returned.is_none() => Status::Waiting,
-            (_, Some(loss)) if loss.at <= at => Status::Lost(loss.cause),
-            (Outcome::Refused { .. }, _) => Status::Refused,
-            (Outcome::Failed { .. }, _) => Status::Failed,
-            (Outcome::TimedOut, _) => Status::TimedOut,
-            _ if request.is_stale_read => Status::StaleRead,
-            _ => Status::Answered,
+        let status = match returned {
+            Some(_) => Status::of_ended(request, at),
+            None if is_asking => Status::Unknown,
+            None => Status::Waiting,
         };
         let waited = returned.unwrap_or(at) - request.operation.invoked;
         Client { request, status, waited, waits_for_peer: request.waits_for_peer(at) }
@@ -193,35 +202,57 @@ impl ArrowFrame {
 
 impl Server {
     fn at(lane: &Lane, server: u8, at: Tick, clients: &[Option<Client>]) -> Server {
-        let stored = lane.stores.at(server, at);
-        let mut items: Vec<Item> = Vec::new();
-        let losers = clients.iter().flatten().filter(|client| matches!(client.status, Status::Lost(_)));
-        let discarded = losers.filter(|client| {
-            client.request.loss.is_some_and(|loss| loss.had_it[usize::from(server)])
-                && !lane.stores.has(server, at, client.operation())
-        });
-        let discarded = discarded.map(|client| Item::new(written(client.operation()), client.operation(), true));
-        for item in stored.iter().flat_map(|value| items_of(lane, value)).chain(discarded) {
-            if !items.contains(&item) {
-                items.insert(items.partition_point(|older| older.write <= item.write), item);
-            }
-        }
         let leadership = lane.leaderships.iter().find(|leader| leader.replica == server && leader.is_at(at));
-        let term = leadership.map(|leader| leader.term).filter(|_| lane.family == Family::SingleLeader);
-        let is_replaced = |term| lane.leaderships.iter().any(|other| other.term > term && other.from <= at);
-        let conflict = stored.windows(2).find(|pair| pair[0].key == pair[1].key);
-        let is_mergeable = |pair: &[StoredValue]| pair.iter().all(|it| matches!(it.value, Value::Set(_)));
-        let role = match (lane.family, conflict) {
-            _ if lane.faults_at(at).is_down(server) => Role::Down,
-            (_, Some(pair)) if lane.conflicts == Conflicts::Merge && is_mergeable(pair) => Role::Merged,
-            (_, Some(_)) => Role::Siblings,
-            (Family::Leaderless, _) => Role::Replica,
-            _ if term.is_some_and(is_replaced) => Role::StaleLeader,
-            _ if leadership.is_some() => Role::Leader,
-            _ => Role::Follower,
+        let term = if lane.family == Family::SingleLeader { leadership.map(|leader| leader.term) } else { None };
+        let is_replaced =
+            term.is_some_and(|term| lane.leaderships.iter().any(|other| other.term > term && other.from <= at));
+
+        let role = if lane.faults_at(at).is_down(server) {
+            Role::Down
+        } else if let Some(role) = conflict_role(lane, lane.stores.at(server, at)) {
+            role
+        } else if lane.family == Family::Leaderless {
+            Role::Replica
+        } else if is_replaced {
+            Role::StaleLeader
+        } else if leadership.is_some() {
+            Role::Leader
+        } else {
+            Role::Follower
         };
-        Server { role, term, items }
+        Server { role, term, items: items_at(lane, server, at, clients) }
     }
+}
+
+/// Returns what a server does with two values of one key, if it has such.
+fn conflict_role(lane: &Lane, stored: &[StoredValue]) -> Option<Role> {
+    let pair = stored.windows(2).find(|pair| pair[0].key == pair[1].key)?;
+    let is_mergeable = pair.iter().all(|it| matches!(it.value, Value::Set(_)));
+    Some(if lane.conflicts == Conflicts::Merge && is_mergeable { Role::Merged } else { Role::Siblings })
+}
+
+/// Returns what a server stores and which of the `clients`' lost writes it has discarded, oldest first.
+fn items_at(lane: &Lane, server: u8, at: Tick, clients: &[Option<Client>]) -> Vec<Item> {
+    let stored = lane.stores.at(server, at).iter().flat_map(|value| items_of(lane, value));
+    let discarded = clients
+        .iter()
+        .flatten()
+        .filter(|client| has_discarded(lane, server, at, client))
+        .map(|client| Item::new(written(client.operation()), client.operation(), true));
+
+    let mut items: Vec<Item> = Vec::new();
+    for item in stored.chain(discarded) {
+        if !items.contains(&item) {
+            items.insert(items.partition_point(|older| older.write <= item.write), item);
+        }
+    }
+    items
+}
+
+fn has_discarded(lane: &Lane, server: u8, at: Tick, client: &Client) -> bool {
+    matches!(client.status, Status::Lost(_))
+        && client.request.loss.is_some_and(|loss| loss.had_it[usize::from(server)])
+        && !lane.stores.has(server, at, client.operation())
 }
 
 impl Item {

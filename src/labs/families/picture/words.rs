@@ -4,7 +4,7 @@ use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::Endpoint;
 use faultline_model::tick::Tick;
 
-use super::view_model::{Client, Frame, Item, LaneFrame, Role, Server, Status, written};
+use super::view_model::{Client, ComparisonFrame, Item, LaneFrame, Role, Server, Status, written};
 use crate::labs::families::run::faults::SiteState;
 use crate::labs::families::settings::cases::Case;
 use crate::labs::families::strings::family;
@@ -111,18 +111,25 @@ pub fn read_value(read: &Operation) -> String {
 }
 
 /// Describes the picture for those who cannot see it.
-pub fn description(frame: &Frame) -> String {
+pub fn description(frame: &ComparisonFrame) -> String {
     let sites = [0, 1, 2].map(|server| site(server, frame.faults.site(server), false)).join(", ");
     format!("Three designs over the same servers: {sites}. {}", frame.lanes.each_ref().map(describe_lane).join(" "))
 }
 
 fn describe_lane(lane: &LaneFrame) -> String {
-    let server = |(server, Server { role: its_role, items, .. }): (u8, &Server)| {
-        let item = |item: &Item| format!("{}{}", item.label, if item.is_discarded { " (discarded)" } else { "" });
-        let items = Some(items.iter().map(item).collect::<Vec<_>>().join(", ")).filter(|items| !items.is_empty());
-        format!("{} ({}) has {}.", server_name(server), role(*its_role), items.as_deref().unwrap_or("nothing"))
-    };
-    let client = |client: &Client| format!("{}: {}.", client_name(client.operation().client), status(client, false));
-    let parts = (0..).zip(&lane.servers).map(server).chain(lane.clients.iter().flatten().map(client));
-    format!("{}: {}", family(lane.family), parts.collect::<Vec<_>>().join(" "))
+    let mut sentences: Vec<String> = (0..).zip(&lane.servers).map(|(id, server)| describe_server(id, server)).collect();
+    for client in lane.clients.iter().flatten() {
+        sentences.push(format!("{}: {}.", client_name(client.operation().client), status(client, false)));
+    }
+    format!("{}: {}", family(lane.family), sentences.join(" "))
+}
+
+fn describe_server(id: u8, server: &Server) -> String {
+    let items = server.items.iter().map(describe_item).collect::<Vec<_>>().join(", ");
+    let items = if items.is_empty() { "nothing" } else { &items };
+    format!("{} ({}) has {items}.", server_name(id), role(server.role))
+}
+
+fn describe_item(item: &Item) -> String {
+    format!("{}{}", item.label, if item.is_discarded { " (discarded)" } else { "" })
 }

@@ -7,7 +7,7 @@ use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::{leaderless, multi_leader, single_leader};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, EventKind, MessageRecord, Payload, Trace};
+use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Payload, Trace};
 
 /// What a message between servers does for the clients' requests.
 #[derive(Debug, Clone, PartialEq)]
@@ -104,9 +104,16 @@ pub fn arrows<P: Protocol<Message: Purposeful>>(trace: &Trace<P>) -> Vec<Vec<Arr
         }
         purposes.push(if let Payload::Peer(message) = payload { message.purpose() } else { Purpose::Other });
     }
+
+    let replies = replies(&trace.events, &purposes);
+    Messages { records: &trace.journeys, purposes, replies, waits }.fold()
+}
+
+/// Returns the index of each message's reply or rejection. A reply answers the message that was delivered last.
+fn replies(events: &[Event], purposes: &[Purpose]) -> Vec<Option<usize>> {
     let mut replies = vec![None; purposes.len()];
     let mut handled = 0;
-    for event in &trace.events {
+    for event in events {
         match event.what {
             EventKind::Delivered(message) => handled = message.0 as usize,
             EventKind::Sent(reply) if matches!(purposes[reply.0 as usize], Purpose::Reply | Purpose::Rejection) => {
@@ -115,7 +122,7 @@ pub fn arrows<P: Protocol<Message: Purposeful>>(trace: &Trace<P>) -> Vec<Vec<Arr
             _ => {}
         }
     }
-    Messages { records: &trace.journeys, purposes, replies, waits }.fold()
+    replies
 }
 
 /// How long a request was waited for.
@@ -170,20 +177,24 @@ impl Messages<'_> {
         let is_rejected = self.replies[message].is_some_and(|reply| self.purposes[reply] == Purpose::Rejection);
         let is_lost = is_rejected || !matches!(record.fate, DeliveryStatus::Delivered | DeliveryStatus::Underway);
         let is_fetch = matches!(purpose, Purpose::Fetch(_));
-        let until = if is_fetch { self.end_of_fetch(message, op).min(wait.until) } else { wait.until };
         let is_forward = matches!(purpose, Purpose::Forward(_));
-        let replied = if is_forward {
+
+        let until = if is_fetch { self.end_of_fetch(message, op).min(wait.until) } else { wait.until };
+        let replied = if is_lost {
+            None
+        } else if is_forward {
             wait.answer.as_ref().filter(|answer| answer.from == record.to).and_then(arrival)
         } else {
             self.replies[message].and_then(|reply| arrival(&self.records[reply])).filter(|at| *at <= until)
         };
-        let replied = replied.filter(|_| !is_lost);
         // A request that failed waited in vain for everything that was sent for it.
         let is_awaited = record.sent < until && (is_forward || replied.is_some() || wait.answer.is_none());
+        let replied = if is_awaited { replied } else { None };
+
         // A cut link drops a message as it is sent, which would leave nothing to see.
         let halfway = Tick(record.sent.0.midpoint(record.due.0));
         let ended = record.ended.unwrap_or(record.due).max(halfway);
-        Trip { sent: record.sent, ended, is_lost, is_fetch, is_awaited, replied: replied.filter(|_| is_awaited) }
+        Trip { sent: record.sent, ended, is_lost, is_fetch, is_awaited, replied }
     }
 
     /// Returns when the second round of a read-modify-write began, or else when the request ended.
@@ -196,7 +207,7 @@ impl Messages<'_> {
 }
 
 fn arrival(record: &MessageRecord) -> Option<Tick> {
-    record.ended.filter(|_| record.fate == DeliveryStatus::Delivered)
+    if record.fate == DeliveryStatus::Delivered { record.ended } else { None }
 }
 
 /// Returns whether `next` adds nothing to its arrow: it is lost again and begins no wait, or its value has arrived before.

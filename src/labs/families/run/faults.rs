@@ -72,14 +72,20 @@ impl Faults {
     pub fn site(&self, server: u8) -> SiteState {
         let index = usize::from(server);
         let unreachable = (0..SITES).find(|peer| self.is_cut(server, *peer) && !self.is_cut_off(*peer));
-        match unreachable {
-            _ if self.is_down[index] => SiteState::Down,
-            _ if self.is_cut_off(server) => SiteState::CutOff,
-            Some(peer) => SiteState::CutFrom(peer),
-            None if self.is_slow[index] || self.held.iter().any(|to| to[index]) => SiteState::Lagging,
-            None if self.was_down[index] => SiteState::Restarted,
-            None if self.was_cut_off[index] => SiteState::Reconnected,
-            None => SiteState::Normal,
+        if self.is_down[index] {
+            SiteState::Down
+        } else if self.is_cut_off(server) {
+            SiteState::CutOff
+        } else if let Some(peer) = unreachable {
+            SiteState::CutFrom(peer)
+        } else if self.is_slow[index] || self.held.iter().any(|to| to[index]) {
+            SiteState::Lagging
+        } else if self.was_down[index] {
+            SiteState::Restarted
+        } else if self.was_cut_off[index] {
+            SiteState::Reconnected
+        } else {
+            SiteState::Normal
         }
     }
 

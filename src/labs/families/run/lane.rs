@@ -82,6 +82,7 @@ impl Lane {
     pub fn finite<P: Protocol<Message: Purposeful>>(family: Family, protocol: &P, config: &FamiliesConfig) -> Lane {
         let setup = config.setup();
         let finished = run(protocol, &setup);
+
         // A trace has no states, so a second run stops at each of its events.
         let mut world = World::new(protocol, &setup);
         let mut stores = Stores::default();
@@ -91,6 +92,7 @@ impl Lane {
                 stores.record(protocol, events[0].at, server, state);
             }
         }
+
         let verdict = acked_write_lost::check_with_awaited(
             &WriteOrder::new(&finished.trace.operations),
             &finished.origins(protocol),
@@ -137,6 +139,7 @@ impl Lane {
         if self.family == Family::SingleLeader {
             at = at.max(self.end_of_failover(at)?);
         }
+
         let mut had_it = [false; 3];
         let mut is_stranded = false;
         for (server, series) in (0..).zip(&self.stores.0) {
@@ -144,11 +147,13 @@ impl Lane {
             let has_arrived = |arrow: &Arrow| arrow.trips.iter().any(|trip| !trip.is_lost && !trip.is_fetch);
             had_it[usize::from(server)] =
                 last_held.is_some() || arrows.iter().any(|arrow| arrow.to == server && has_arrived(arrow));
+
             let Some(last_held) = last_held else { continue };
             let dropped = series.times().find(|at| *at > last_held);
             is_stranded |= dropped.is_none();
             at = at.max(dropped.or_else(|| self.final_crash(server))?);
         }
+
         let cause = match self.family {
             Family::SingleLeader => LossCause::Failover,
             _ if self.conflicts == Conflicts::LastWriteWins && !is_stranded => LossCause::LastWriteWins,
@@ -168,7 +173,11 @@ impl Lane {
 
     /// Returns when a server crashed, if it stays down until the end.
     fn final_crash(&self, server: u8) -> Option<Tick> {
-        self.faults.times().fold(None, |since, at| since.or(Some(at)).filter(|_| self.faults_at(at).is_down(server)))
+        let mut down_since = None;
+        for at in self.faults.times() {
+            down_since = if self.faults_at(at).is_down(server) { down_since.or(Some(at)) } else { None };
+        }
+        down_since
     }
 }
 

@@ -36,8 +36,10 @@ pub fn play_design<P: Protocol>(
 /// Returns the times at which the settings change or a client may turn to another server, starting with zero.
 fn phase_starts(config: &FamiliesConfig) -> Vec<Tick> {
     let mut starts: Vec<Tick> = config.scenario.live.changes.iter().map(|change| change.at).collect();
-    for step in config.scenario.steps.iter().filter(|_| config.clients != Clients::Fixed) {
-        starts.insert(starts.partition_point(|start| *start <= step.at), step.at);
+    if config.clients != Clients::Fixed {
+        for step in &config.scenario.steps {
+            starts.insert(starts.partition_point(|start| *start <= step.at), step.at);
+        }
     }
     starts.insert(0, Tick::ZERO);
     starts

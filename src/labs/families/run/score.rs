@@ -3,7 +3,7 @@
 use faultline_model::tick::Tick;
 
 use super::comparison::Comparison;
-use crate::labs::families::picture::view_model::{Client, Frame, LaneFrame, Role, Status, written};
+use crate::labs::families::picture::view_model::{Client, ComparisonFrame, LaneFrame, Role, Status, written};
 use crate::labs::families::picture::words::{client_name, failure};
 use crate::labs::families::settings::FamiliesConfig;
 use crate::labs::families::settings::cases::Case;
@@ -15,6 +15,12 @@ pub struct Score {
     /// One or two short words.
     pub text: String,
     pub grade: Grade,
+}
+
+impl Score {
+    fn new(grade: Grade, text: &str) -> Score {
+        Score { text: text.to_owned(), grade }
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,27 +35,42 @@ pub enum Grade {
 /// Runs a case with the settings of `config`, and scores each design once every fault has been repaired.
 pub fn scores(config: &FamiliesConfig, case: Case) -> [Score; 3] {
     let comparison = Comparison::new(&case.applied_to(config), Tick::ZERO);
-    Frame::at(&comparison, comparison.end(), false).lanes.each_ref().map(|lane| score(lane, case))
+    ComparisonFrame::at(&comparison, comparison.end(), false).lanes.each_ref().map(|lane| score(lane, case))
 }
 
+/// Names the worst thing that a design does in a case.
 fn score(lane: &LaneFrame, case: Case) -> Score {
-    let those = |is_meant: fn(&Client) -> bool| lane.clients.iter().flatten().filter(|it| is_meant(it)).collect();
-    let [lost, failed, waiting]: [Vec<&Client>; 3] =
-        [those(|it| it.status.is_anomaly()), those(|it| it.status.is_failure()), those(|it| it.waits_for_peer)];
-    let (text, grade) = match (&lost[..], &failed[..], &waiting[..]) {
-        ([one], ..) => (format!("{} lost", written(one.operation())), Grade::Harm),
-        ([_, ..], ..) => ("both lost".to_owned(), Grade::Harm),
-        (_, [one], _) => (failure(one.status).to_owned(), Grade::Cost),
-        (_, [_, ..], _) => ("both fail".to_owned(), Grade::Cost),
-        _ if lane.clients.iter().flatten().any(|it| it.status == Status::Waiting) => ("no end".to_owned(), Grade::Cost),
-        _ if lane.servers.iter().any(|it| it.items != lane.servers[0].items) => {
-            ("carts differ".to_owned(), Grade::Cost)
-        }
-        _ if lane.has_role(Role::Siblings) => ("two carts".to_owned(), Grade::Cost),
-        _ if case != Case::NoFault => ("both kept".to_owned(), Grade::Good),
-        (.., []) => ("no wait".to_owned(), Grade::Good),
-        (.., [one]) => (format!("{} waits", client_name(one.operation().client)), Grade::Cost),
-        _ => ("both wait".to_owned(), Grade::Cost),
+    let clients_with = |is_meant: fn(&Client) -> bool| -> Vec<&Client> {
+        lane.clients.iter().flatten().filter(|client| is_meant(client)).collect()
     };
-    Score { text, grade }
+
+    match clients_with(|client| client.status.is_anomaly())[..] {
+        [] => {}
+        [one] => return Score::new(Grade::Harm, &format!("{} lost", written(one.operation()))),
+        _ => return Score::new(Grade::Harm, "both lost"),
+    }
+    match clients_with(|client| client.status.is_failure())[..] {
+        [] => {}
+        [one] => return Score::new(Grade::Cost, failure(one.status)),
+        _ => return Score::new(Grade::Cost, "both fail"),
+    }
+    if lane.clients.iter().flatten().any(|client| client.status == Status::Waiting) {
+        return Score::new(Grade::Cost, "no end");
+    }
+
+    if lane.servers.iter().any(|server| server.items != lane.servers[0].items) {
+        return Score::new(Grade::Cost, "carts differ");
+    }
+    if lane.has_role(Role::Siblings) {
+        return Score::new(Grade::Cost, "two carts");
+    }
+    if case != Case::NoFault {
+        return Score::new(Grade::Good, "both kept");
+    }
+
+    match clients_with(|client| client.waits_for_peer)[..] {
+        [] => Score::new(Grade::Good, "no wait"),
+        [one] => Score::new(Grade::Cost, &format!("{} waits", client_name(one.operation().client))),
+        _ => Score::new(Grade::Cost, "both wait"),
+    }
 }

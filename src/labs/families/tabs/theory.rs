@@ -25,6 +25,10 @@ const NOTE: &str = "The figure shows the cases “No fault” and “Both at onc
 const FONT_SIZE: i32 = 14;
 const ROW_HEIGHT: i32 = 72;
 
+const HEADER_HEIGHT: i32 = 28;
+/// The part of the figure's width that the longest bar leaves for the text and the score.
+const BESIDE_BARS: u64 = 215;
+
 pub fn chapter(config: &FamiliesConfig, is_narrow: bool) -> Html {
     main_idea(Chapter {
         part: "",
@@ -39,42 +43,61 @@ pub fn chapter(config: &FamiliesConfig, is_narrow: bool) -> Html {
 fn figure(config: &FamiliesConfig, width: i32) -> Html {
     let calm = Comparison::new(&Case::NoFault.applied_to(config), Tick::ZERO);
     let concurrent = scores(config, Case::BothAtOnce);
-    let requests = calm.lanes.iter().flat_map(|lane| clients(lane, calm.end()));
-    let longest = requests.map(|client| client.waited.0).max().unwrap_or_default().max(1);
-    let row = |(row, (lane, score)): (i32, (&Lane, &Score))| {
-        let top = 28 + row * ROW_HEIGHT;
-        let bar = |(nth, client): (i32, Client)| {
-            let y = top + 24 + nth * 20;
-            let length = (client.waited.0 * (width as u64 - 215) / longest) as i32 + 1;
-            html! {
-                <>
-                    { text("start soft", [2, y + 12], FONT_SIZE, client_name(client.operation().client)) }
-                    { rect(if nth == 0 { Tone::Pen } else { Tone::Wash }, [36, y], [length, 14]) }
-                    { text("start", [42 + length, y + 12], FONT_SIZE, status(&client, true)) }
-                </>
-            }
-        };
-        html! {
-            <>
-                { text("start", [2, top + 16], FONT_SIZE + 1, family(lane.family)) }
-                { for (0..).zip(clients(lane, calm.end())).map(bar) }
-                { chip([width - 52, top + 41], [96, 34], tone(score.grade), FONT_SIZE, &score.text) }
-            </>
-        }
-    };
-    let describe = |(lane, score): (&Lane, &Score)| {
-        let wait = |it: Client| format!("{}: {}", client_name(it.operation().client), status(&it, false));
-        let waits: Vec<String> = clients(lane, calm.end()).map(wait).collect();
-        format!("{}. {}. Both at once: {}. ", family(lane.family), waits.join(". "), score.text)
-    };
+    let end = calm.end();
+    let waits = calm.lanes.iter().flat_map(|lane| clients(lane, end)).map(|client| client.waited);
+    let figure = WaitFigure { width, end, longest: waits.max().unwrap_or_default().max(Tick::from_micros(1)) };
+
+    let designs = || calm.lanes.iter().zip(&concurrent);
     let content = html! {
         <>
             { text("start soft", [2, 16], FONT_SIZE, "Time to add an item") }
             { text("soft", [width - 52, 16], FONT_SIZE, "Both at once") }
-            { for (0..).zip(calm.lanes.iter().zip(&concurrent)).map(row) }
+            { for (0..).zip(designs()).map(|(row, (lane, score))| figure.row(row, lane, score)) }
         </>
     };
-    picture([width, 28 + 3 * ROW_HEIGHT], calm.lanes.iter().zip(&concurrent).map(describe).collect(), false, content)
+    let description = designs().map(|(lane, score)| figure.describe_row(lane, score)).collect();
+    picture([width, HEADER_HEIGHT + 3 * ROW_HEIGHT], description, false, content)
+}
+
+/// What the rows of the figure share.
+struct WaitFigure {
+    width: i32,
+    /// The end of the run without a fault.
+    end: Tick,
+    /// The longest wait of any client in that run.
+    longest: Tick,
+}
+
+impl WaitFigure {
+    fn row(&self, row: i32, lane: &Lane, score: &Score) -> Html {
+        let top = HEADER_HEIGHT + row * ROW_HEIGHT;
+        html! {
+            <>
+                { text("start", [2, top + 16], FONT_SIZE + 1, family(lane.family)) }
+                { for (0..).zip(clients(lane, self.end)).map(|(nth, client)| self.bar(top, nth, &client)) }
+                { chip([self.width - 52, top + 41], [96, 34], tone(score.grade), FONT_SIZE, &score.text) }
+            </>
+        }
+    }
+
+    fn bar(&self, row_top: i32, nth: i32, client: &Client) -> Html {
+        let y = row_top + 24 + nth * 20;
+        let length = (client.waited.0 * (self.width as u64 - BESIDE_BARS) / self.longest.0) as i32 + 1;
+        html! {
+            <>
+                { text("start soft", [2, y + 12], FONT_SIZE, client_name(client.operation().client)) }
+                { rect(if nth == 0 { Tone::Pen } else { Tone::Wash }, [36, y], [length, 14]) }
+                { text("start", [42 + length, y + 12], FONT_SIZE, status(client, true)) }
+            </>
+        }
+    }
+
+    fn describe_row(&self, lane: &Lane, score: &Score) -> String {
+        let waits: Vec<String> = clients(lane, self.end)
+            .map(|client| format!("{}: {}", client_name(client.operation().client), status(&client, false)))
+            .collect();
+        format!("{}. {}. Both at once: {}. ", family(lane.family), waits.join(". "), score.text)
+    }
 }
 
 fn clients(lane: &Lane, at: Tick) -> impl Iterator<Item = Client<'_>> {

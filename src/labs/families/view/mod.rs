@@ -13,7 +13,7 @@ use self::playback::use_playback;
 use super::picture::caption::{ASKING, caption};
 use super::picture::scorecard::Scorecard;
 use super::picture::svg::{Panel, Picture};
-use super::picture::view_model::Frame;
+use super::picture::view_model::ComparisonFrame;
 use super::picture::words;
 use super::run::comparison::Comparison;
 use super::run::score::scores;
@@ -60,19 +60,14 @@ pub fn FamiliesLab() -> Html {
     let layout = use_layout(&session);
     let rest = use_rest(&REST, &layout);
     let (comparison, playhead) = use_playback(&session);
-    let linked = session.config.scenario.trace.as_ref().map(|_| session.config.run_key());
-    let hash = linked.as_ref().and_then(|_| rest.require()).map(|rest| rest.fingerprint);
+
+    // Only a link with a fingerprint needs one on the first screen.
+    let linked = session.config.scenario.trace.is_some().then(|| session.config.run_key());
+    let hash = if linked.is_some() { rest.require().map(|rest| rest.fingerprint) } else { None };
     let fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
+
     let actions = Actions { session: session.clone(), playhead: playhead.clone() };
-    let current = if playhead.is_open_ended() {
-        session.at_playhead(
-            config_at(&session.config, playhead.at),
-            FamiliesConfig::TIMED_KEYS,
-            actions.handler(Actions::set_live),
-        )
-    } else {
-        session.clone()
-    };
+    let current = session_at_playhead(&actions);
     let scorecard = use_scorecard(&current, &actions);
     let props = FamiliesTabProps {
         config: session.config.clone(),
@@ -82,6 +77,7 @@ pub fn FamiliesLab() -> Html {
         selection: use_state_eq(ControlsState::default),
         shows_routine: use_state(|| false),
     };
+
     let can_act = can_change_steps(&session) && !embed::hides("act");
     let has_scorecard = !comparison.has_third_client();
     let case_list = case_list(&scorecard);
@@ -92,6 +88,7 @@ pub fn FamiliesLab() -> Html {
         on_toggle: can_act.then(|| actions.handler(Actions::toggle_server)),
     };
     let fault_button = can_act.then(|| fault_button(&comparison, &actions, &props.selection));
+
     let known_fingerprint = || (*fingerprint).clone().unwrap_or_default();
     let page = PageSlots {
         class: "simulated families side-by-side",
@@ -109,6 +106,16 @@ pub fn FamiliesLab() -> Html {
     layout.view(&session, page)
 }
 
+/// Returns the session as the controls see it. In a live run, they show and change the settings at the playhead.
+fn session_at_playhead(actions: &Actions) -> Session<FamiliesConfig> {
+    let Actions { session, playhead } = actions;
+    if !playhead.is_open_ended() {
+        return session.clone();
+    }
+    let config = config_at(&session.config, playhead.at);
+    session.at_playhead(config, FamiliesConfig::TIMED_KEYS, actions.handler(Actions::set_live))
+}
+
 /// Another run could answer an open question, or would answer a different one.
 fn can_change_steps(session: &Session<FamiliesConfig>) -> bool {
     session.access.can_inject_faults && !session.mode().is_asking()
@@ -121,25 +128,28 @@ fn use_scorecard(session: &Session<FamiliesConfig>, actions: &Actions) -> Scorec
     let playhead = &actions.playhead;
     let mode = session.mode();
     let all = use_memo(Case::NoFault.applied_to(&config.run_key()), |config| CASES.map(|case| scores(config, case)));
-    let current = Case::of(config).filter(|_| !playhead.is_open_ended());
-    let finished = current.filter(|_| playhead.at >= playhead.end && !mode.is_asking());
+
+    let current = if playhead.is_open_ended() { None } else { Case::of(config) };
+    let shows_result = playhead.at >= playhead.end && !mode.is_asking();
+    let finished = if shows_result { current } else { None };
     let watched = use_mut_ref(|| [false; 4]);
     if let Some(case) = finished {
         watched.borrow_mut()[case as usize] = true;
     }
+
     let told = use_memo((), |()| story_cases(&session.state.exercises().story));
-    let is_scored = |case: Case| match *mode {
-        _ if finished == Some(case) => true,
-        // A step shows what the story has told so far, however the student got there.
-        Mode::Story { index, .. } if mode.is_scripted() => current != Some(case) && told[..index].contains(&Some(case)),
-        Mode::Summary => true,
-        _ => !mode.is_asking() && watched.borrow()[case as usize],
-    };
-    Scorecard {
-        columns: CASES.map(|case| is_scored(case).then(|| all[case as usize].clone())),
-        current,
-        on_run: can_change_steps(session).then(|| actions.handler(Actions::run_case)),
-    }
+    let columns = CASES.map(|case| {
+        let is_known = match *mode {
+            // A step shows what the story has told so far, however the student got there.
+            Mode::Story { index, .. } if mode.is_scripted() => {
+                current != Some(case) && told[..index].contains(&Some(case))
+            }
+            Mode::Summary => true,
+            _ => !mode.is_asking() && watched.borrow()[case as usize],
+        };
+        (is_known || finished == Some(case)).then(|| all[case as usize].clone())
+    });
+    Scorecard { columns, current, on_run: can_change_steps(session).then(|| actions.handler(Actions::run_case)) }
 }
 
 /// Returns the case of each step of the story.
@@ -151,14 +161,14 @@ fn picture_view(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhea
     let onkeydown = (!is_asking).then(|| playhead.on_key());
     html! {
         <div class="squared" role="group" tabindex="0" aria-label={strings::KEYBOARD_HELP} data-setting="run do" {onkeydown}>
-            { animated(playhead, move |at| picture.view(&Frame::at(&comparison, at, is_asking))) }
+            { animated(playhead, move |at| picture.view(&ComparisonFrame::at(&comparison, at, is_asking))) }
         </div>
     }
 }
 
 fn caption_view(comparison: Rc<Comparison>, playhead: &Playhead, is_asking: bool) -> Html {
     let text = animated(playhead, move |at| {
-        let text = if is_asking { ASKING.to_owned() } else { caption(&Frame::at(&comparison, at, false)) };
+        let text = if is_asking { ASKING.to_owned() } else { caption(&ComparisonFrame::at(&comparison, at, false)) };
         memo(text, |text| with_terms(text))
     });
     caption_of(text)

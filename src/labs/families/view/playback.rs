@@ -18,15 +18,17 @@ pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playh
     let scenario = &session.config.scenario;
     let until = scenario.live.until;
     let given = scenario.at.or(scenario.live.until);
+
     // Undo, navigation and every user action move a live run to the time in its configuration.
     let position = (until, scenario.at, scenario.steps.len(), scenario.live.changes.len());
     let has_moved = use_has_moved(session, position);
     let previous = use_mut_ref(|| None::<Playhead>);
-    let played = previous.borrow().as_ref().filter(|_| !has_moved).map(Playhead::now);
-    let reached = until.and(played.max(given).max(until)).unwrap_or_default();
+    let played = if has_moved { None } else { previous.borrow().as_ref().map(Playhead::now) };
+    let reached = if until.is_some() { played.max(given).max(until).unwrap_or_default() } else { Tick::ZERO };
     let comparison = use_memo((session.config.run_key(), horizon(reached)), |(run, _)| Comparison::new(run, reached));
+
     let end = comparison.end();
-    let at = given.unwrap_or(comparison.end());
+    let at = given.unwrap_or(end);
     let on_rest = {
         let session = session.clone();
         Callback::from(move |at| session.update_view_state(move |config| rest_at(config, at, end)))
@@ -37,6 +39,7 @@ pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playh
     } else {
         playhead
     };
+
     let playhead = use_autoplay(session, playhead);
     previous.replace(Some(playhead.clone()));
     (comparison, playhead)

@@ -8,7 +8,7 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::protocols::membership::{CrashDetection, MembershipViews, State};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
-use faultline_model::trace::Event;
+use faultline_model::trace::Recording;
 
 use super::run::MembershipRun;
 use super::run::challenge::Measure;
@@ -164,85 +164,84 @@ pub fn describe(snapshot: &Snapshot) -> String {
 
 /// Returns verdicts on the two properties of a failure detector: completeness and accuracy.
 pub fn verdicts(views: &MembershipViews) -> Vec<VerdictLine> {
-    let (complete, known) = match views.is_complete() {
-        None => (VerdictStatus::NotTested, "No server has crashed for good.".to_owned()),
-        Some(true) => (VerdictStatus::Holds, "Every running server detected every crash.".to_owned()),
-        Some(false) => (VerdictStatus::Violated, "Not all servers knew of each crash when the run ended.".to_owned()),
+    vec![completeness(views), accuracy(views)]
+}
+
+fn completeness(views: &MembershipViews) -> VerdictLine {
+    let (status, sentence) = match views.is_complete() {
+        None => (VerdictStatus::NotTested, "No server has crashed for good."),
+        Some(true) => (VerdictStatus::Holds, "Every running server detected every crash."),
+        Some(false) => (VerdictStatus::Violated, "Not all servers knew of each crash when the run ended."),
     };
-    let first = views.alarms.first();
-    let wrong = first.map_or_else(
-        || "No running server was declared dead.".to_owned(),
-        |false_positive| {
-            let by = node_name(false_positive.by.into());
-            let about = node_name(false_positive.about.into());
-            let others = match views.alarms.len() {
-                1 => String::new(),
-                n => format!(" False positives about other servers: {}.", n - 1),
-            };
-            format!("{about} was running when {by} declared it dead.{others}")
-        },
-    );
-    let accurate = if first.is_some() { VerdictStatus::Violated } else { VerdictStatus::Holds };
-    vec![
-        VerdictLine {
-            name: "Completeness: every crash is detected".to_owned(),
-            status: complete,
-            sentence: known,
-            show_at: None,
-        },
-        VerdictLine {
-            name: "Accuracy: no false positives".to_owned(),
-            status: accurate,
-            sentence: wrong,
-            show_at: first.map(|false_positive| false_positive.at),
-        },
-    ]
+    let name = "Completeness: every crash is detected".to_owned();
+    VerdictLine { name, status, sentence: sentence.to_owned(), show_at: None }
+}
+
+fn accuracy(views: &MembershipViews) -> VerdictLine {
+    let name = "Accuracy: no false positives".to_owned();
+    let Some((first, others)) = views.alarms.split_first() else {
+        let sentence = "No running server was declared dead.".to_owned();
+        return VerdictLine { name, status: VerdictStatus::Holds, sentence, show_at: None };
+    };
+
+    let by = node_name(first.by.into());
+    let about = node_name(first.about.into());
+    let mut sentence = format!("{about} was running when {by} declared it dead.");
+    if !others.is_empty() {
+        sentence += &format!(" False positives about other servers: {}.", others.len());
+    }
+    VerdictLine { name, status: VerdictStatus::Violated, sentence, show_at: Some(first.at) }
 }
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &MembershipConfig, run: &MembershipRun) -> String {
-    let MembershipRun { experiment, record, n_probes, n_sent } = run;
-    let views = &record.views;
-    let recording = &*experiment.recording;
+    let recording = &*run.experiment.recording;
     let mut lines = vec![format!("Servers: {}", config.servers)];
     lines.extend(scenario::missing_replica_warnings(recording.steps(), config.servers));
-    lines.extend(views.deaths.iter().map(describe_crash));
+    lines.extend(detection_lines(&run.record.views));
+
+    let probes = run.per_second(run.n_probes);
+    let sent = run.per_second(run.n_sent);
+    lines.push(format!("Questions and heartbeats: {probes} a second; messages in all: {sent} a second"));
+    lines.extend(sample_means(config).map(|means| large_cluster(config.large_cluster_size, &means)));
+    if config.detector == DetectorKind::Swim {
+        lines.push(closed_forms(config));
+    }
+
+    lines.extend(log_lines(recording));
+    lines.join("\n")
+}
+
+fn detection_lines(views: &MembershipViews) -> Vec<String> {
+    let mut lines: Vec<String> = views.deaths.iter().map(describe_crash).collect();
     let complete = match views.is_complete() {
         None => "not tested",
         Some(true) => "yes",
         Some(false) => "no",
     };
     lines.push(format!("Every crash known to all: {complete}"));
+
     let wrong: Vec<String> = views.alarms.iter().map(|false_positive| format!("r{}", false_positive.about)).collect();
     let names = if wrong.is_empty() { String::new() } else { format!(" ({})", wrong.join(", ")) };
     lines.push(format!("Living servers taken for dead: {}{names}", wrong.len()));
-    lines.push(format!(
-        "Living servers suspected: {}",
-        format::pluralise_large(views.n_false_suspicions as u64, "time")
-    ));
-    let probes = run.per_second(*n_probes);
-    let sent = run.per_second(*n_sent);
-    lines.push(format!("Questions and heartbeats: {probes} a second; messages in all: {sent} a second"));
-    lines.extend(sample_means(config).map(|means| large_cluster(config.large_cluster_size, &means)));
-    if config.detector == DetectorKind::Swim {
-        lines.push(closed_forms(config));
-    }
-    lines.push("Log:".to_owned());
-    let is_logged = |event: &&Event| {
+
+    let times = format::pluralise_large(views.n_false_suspicions as u64, "time");
+    lines.push(format!("Living servers suspected: {times}"));
+    lines
+}
+
+fn log_lines(recording: &dyn Recording) -> Vec<String> {
+    let mut lines = vec!["Log:".to_owned()];
+    for event in recording.events() {
         let is_routine = event.what.message().is_some_and(|message| recording.is_routine(message));
-        recording.is_told(event) && !is_routine
-    };
-    lines.extend(
-        recording
-            .events()
-            .iter()
-            .filter(is_logged)
-            .map(|event| format!("{:<7} {}", ms(event.at), recording.sentence(event))),
-    );
+        if recording.is_told(event) && !is_routine {
+            lines.push(format!("{:<7} {}", ms(event.at), recording.sentence(event)));
+        }
+    }
     if recording.is_cut_short() {
         lines.push(labels::TRUNCATED.to_owned());
     }
-    lines.join("\n")
+    lines
 }
 
 /// Formats the detection of a crash: `r3 crashed: suspected after 2.0 s, declared dead after 6.0 s, known to all after

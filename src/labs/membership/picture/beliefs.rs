@@ -9,16 +9,19 @@ use super::messages::messages;
 use super::ring::{Ring, Scale};
 use super::tally::tally;
 use super::{Style, tone_of};
-use crate::labs::membership::run::observations::{Verdict, name};
+use crate::labs::membership::run::observations::{WatchVerdict, name};
 use crate::viz::shapes::{
     self, SMALL, Tone, along, chip, curve_path, picture_size, rounded_rect, straight, stroke, text,
 };
+
+/// A server's box that is taller than this has larger text.
+const ROOMY_HEIGHT: i32 = 50;
 
 pub fn beliefs_picture(focus: Focus, style: Style, inputs: &Inputs, label: String) -> Html {
     let n = focus.record.protocol.n;
     let ring = Ring::new(n, focus.subject, style.is_narrow);
     let is_numbered = style.shows_incarnations || focus.belief(focus.subject).incarnation > 0;
-    let scene = Scene { focus, ring: &ring, inputs, is_narrow: style.is_narrow, is_numbered };
+    let scene = BeliefRing { focus, ring: &ring, inputs, is_narrow: style.is_narrow, is_numbered };
     let [arrows, labels] = messages(focus, &ring);
     let content = html! {
         <g class="beliefs">
@@ -42,7 +45,7 @@ pub fn state_word(state: State) -> &'static str {
     }
 }
 
-struct Scene<'a> {
+struct BeliefRing<'a> {
     focus: Focus<'a>,
     ring: &'a Ring,
     inputs: &'a Inputs,
@@ -51,7 +54,7 @@ struct Scene<'a> {
     is_numbered: bool,
 }
 
-impl Scene<'_> {
+impl BeliefRing<'_> {
     fn spoke(&self, observer: u8) -> Html {
         let [from, to] = self.ring.wire(observer, self.focus.subject, 0);
         stroke("thin dashed", curve_path(straight(from, to)), Tone::Paper)
@@ -88,15 +91,16 @@ impl Scene<'_> {
         let faults = self.focus.faults;
         let centre = self.ring.centre(server);
         let size = self.ring.size(server);
-        let verdict = self.focus.verdict(server).filter(|_| server != self.focus.subject);
-        let is_large = self.ring.scale == Scale::Large || server == self.focus.subject;
-        let place = ServerPlace { centre, size, has_menu: is_large };
-        let content = match (verdict, self.ring.scale) {
-            (_, Scale::Small) if !is_large => {
-                return self.inputs.server_button(faults, server, centre, size, sign(server, verdict, place));
-            }
-            (Some(verdict), _) => self.observer(server, verdict, place),
-            (None, _) => self.status(server, place),
+        let is_subject = server == self.focus.subject;
+        let place = ServerPlace { centre, size, has_menu: is_subject || self.ring.scale == Scale::Large };
+        let verdict = if is_subject { None } else { self.focus.verdict(server) };
+
+        if self.ring.scale == Scale::Small && !is_subject {
+            return self.inputs.server_button(faults, server, centre, size, sign(server, verdict, place));
+        }
+        let content = match verdict {
+            Some(verdict) => self.observer(server, verdict, place),
+            None => self.status(server, place),
         };
         self.inputs.server(faults, server, place, content)
     }
@@ -104,15 +108,19 @@ impl Scene<'_> {
     /// Draws what the subject or a crashed server is really doing.
     fn status(&self, server: u8, ServerPlace { centre: [x, y], size: [_, height], .. }: ServerPlace) -> Html {
         let faults = self.focus.faults;
-        let (class, status) = match () {
-            () if faults.is_down(server) => ("red", "crashed".to_owned()),
-            () if faults.is_slow(server) => ("pen", self.numbered("slow", server)),
-            () => ("pen", self.numbered("running", server)),
+        let is_down = faults.is_down(server);
+        let status = if is_down {
+            "crashed".to_owned()
+        } else {
+            self.numbered(if faults.is_slow(server) { "slow" } else { "running" }, server)
         };
-        let name_size = height * 2 / 5;
-        let status_size = if height > 50 { 14 } else { SMALL };
+        let status_size = if height > ROOMY_HEIGHT { 14 } else { SMALL };
+
         html! {
-            <>{ text("", [x, y - 1], name_size, name(server)) }{ text(class, [x, y + height / 2 - 6], status_size, status) }</>
+            <>
+                { text("", [x, y - 1], height * 2 / 5, name(server)) }
+                { text(if is_down { "red" } else { "pen" }, [x, y + height / 2 - 6], status_size, status) }
+            </>
         }
     }
 
@@ -125,34 +133,42 @@ impl Scene<'_> {
         }
     }
 
-    fn observer(&self, server: u8, verdict: Verdict, place: ServerPlace) -> Html {
+    fn observer(&self, server: u8, verdict: WatchVerdict, place: ServerPlace) -> Html {
         let ServerPlace { centre: [x, y], size: [width, height], .. } = place;
-        let belief = self.focus.belief(server);
-        let word = state_word(belief.state);
-        let sentence = format!("{} {word}", name(self.focus.subject));
-        let label = match self.ring.scale {
-            Scale::Large if self.is_narrow && self.is_numbered => self.numbered(word, server),
-            Scale::Large => self.numbered(&sentence, server),
-            _ => word.to_owned(),
-        };
-        let is_roomy = height > 50;
-        let font_size = if is_roomy && !self.is_numbered { 14 } else { SMALL };
-        let chip_size = [width - 6, height * 2 / 5];
-        let chip_y = y + height / 2 - chip_size[1] / 2 - 3;
+        let is_roomy = height > ROOMY_HEIGHT;
         let left = x - width / 2 + 5;
         let baseline = y - height / 2 + if is_roomy { 18 } else { 14 };
-        let remark = match self.ring.scale {
-            _ if self.focus.faults.is_slow(server) => "(slow)",
-            Scale::Large => "thinks",
-            _ => "",
+        let remark = if self.focus.faults.is_slow(server) {
+            "(slow)"
+        } else if self.ring.scale == Scale::Large {
+            "thinks"
+        } else {
+            ""
         };
+
+        let belief = self.focus.belief(server);
+        let font_size = if is_roomy && !self.is_numbered { 14 } else { SMALL };
+        let chip_size @ [chip_width, chip_height] = [width - 6, height * 2 / 5];
+        let chip_y = y + height / 2 - chip_height / 2 - 3;
+        let timer = self.timer(belief, [x - chip_width / 2, chip_y - chip_height / 2 - 4], chip_width);
+
         html! {
             <>
                 { text("start", [left, baseline], if is_roomy { 16 } else { 13 }, name(server)) }
                 <g class={Tone::Ghost.class()}>{ text("start toned", [left + 13, baseline], SMALL, remark) }</g>
-                { chip([x, chip_y], chip_size, tone_of(verdict), font_size, &label) }
-                <g>{ for self.timer(belief, [x - chip_size[0] / 2, chip_y - chip_size[1] / 2 - 4], chip_size[0]) }</g>
+                { chip([x, chip_y], chip_size, tone_of(verdict), font_size, &self.belief_label(server, belief)) }
+                <g>{ for timer }</g>
             </>
+        }
+    }
+
+    /// Words an observer's belief, as fully as its box has room for.
+    fn belief_label(&self, observer: u8, belief: Belief) -> String {
+        let word = state_word(belief.state);
+        match self.ring.scale {
+            Scale::Large if self.is_narrow && self.is_numbered => self.numbered(word, observer),
+            Scale::Large => self.numbered(&format!("{} {word}", name(self.focus.subject)), observer),
+            _ => word.to_owned(),
         }
     }
 
@@ -166,11 +182,11 @@ impl Scene<'_> {
 }
 
 /// Draws a server of the largest clusters: its name, with a sign for its belief.
-fn sign(server: u8, verdict: Option<Verdict>, place: ServerPlace) -> Html {
+fn sign(server: u8, verdict: Option<WatchVerdict>, place: ServerPlace) -> Html {
     let sign = match verdict {
-        None | Some(Verdict::Alive) => "",
-        Some(Verdict::Suspected) => "?",
-        Some(Verdict::Dead | Verdict::FalsePositive) => "×",
+        None | Some(WatchVerdict::Alive) => "",
+        Some(WatchVerdict::Suspected) => "?",
+        Some(WatchVerdict::Dead | WatchVerdict::FalsePositive) => "×",
     };
     chip(place.centre, place.size, verdict.map_or(Tone::Ghost, tone_of), 13, &format!("{}{sign}", name(server)))
 }

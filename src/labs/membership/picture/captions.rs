@@ -3,7 +3,7 @@
 use faultline_model::protocols::membership::{Detector, State};
 
 use super::focus::{Activity, Focus, Tally};
-use crate::labs::membership::run::observations::{Verdict, name};
+use crate::labs::membership::run::observations::{WatchVerdict, name};
 use crate::labs::membership::run::record::Probe;
 use crate::ui::format::seconds;
 use crate::viz::cluster::actions::server_list;
@@ -13,9 +13,9 @@ pub fn tally_words(Tally { verdict, count, total }: Tally, subject: u8) -> [Stri
     let who = name(subject);
     let ending = if count == 1 { "s" } else { "" };
     let belief = match verdict {
-        Verdict::Alive => format!("think{ending} {who} is alive"),
-        Verdict::Suspected => format!("suspect{ending} {who}"),
-        Verdict::Dead | Verdict::FalsePositive => format!("think{ending} {who} is dead"),
+        WatchVerdict::Alive => format!("think{ending} {who} is alive"),
+        WatchVerdict::Suspected => format!("suspect{ending} {who}"),
+        WatchVerdict::Dead | WatchVerdict::FalsePositive => format!("think{ending} {who} is dead"),
     };
     [format!("{count} of {total}"), belief]
 }
@@ -34,41 +34,55 @@ pub fn own_doubts(focus: Focus) -> Option<String> {
 pub fn caption(focus: Focus) -> String {
     let who = name(focus.subject);
     let tally = focus.tally();
+    if tally.total == 0 {
+        return format!("No other server is running, so nobody watches {who}.");
+    }
+
     let belief = tally_words(tally, focus.subject).join(" ");
-    match (tally.verdict, focus.activity()) {
-        _ if tally.total == 0 => format!("No other server is running, so nobody watches {who}."),
-        (_, Activity::Gossip { accusation: Some(accusation), .. }) => {
-            let number = accusation.incarnation + 1;
-            format!("{who} has refuted the rumour with “alive #{number}”. Now {belief}.")
-        }
-        (Verdict::FalsePositive, _) => {
+    let activity = focus.activity();
+    if let Activity::Gossip { accusation: Some(accusation), .. } = activity {
+        let number = accusation.incarnation + 1;
+        return format!("{who} has refuted the rumour with “alive #{number}”. Now {belief}.");
+    }
+
+    match tally.verdict {
+        WatchVerdict::FalsePositive => {
             format!("{who} is running, but {belief}: a [false positive](term:false-positive).")
         }
-        (Verdict::Dead, _) => match detection_time(focus) {
+        WatchVerdict::Dead => match detection_time(focus) {
             Some(time) => format!("All running servers had declared {who} dead {time} after the crash."),
             None => format!("{who} has been silent for too long: {belief}."),
         },
-        (Verdict::Suspected, Activity::Gossip { spread, .. })
-            if spread.iter().any(|it| it.state == State::Suspected) =>
-        {
-            format!("{belief}. The arrows show who told whom, round by round.")
+        WatchVerdict::Suspected => format!("{belief}. {}", explain_suspicion(focus, &activity)),
+        WatchVerdict::Alive => describe_activity(focus, &activity),
+    }
+}
+
+fn explain_suspicion(focus: Focus, activity: &Activity) -> String {
+    let who = name(focus.subject);
+    let is_spreading =
+        matches!(activity, Activity::Gossip { spread, .. } if spread.iter().any(|it| it.state == State::Suspected));
+    if is_spreading {
+        "The arrows show who told whom, round by round.".to_owned()
+    } else if focus.is_subject_down() {
+        format!("When a suspicion’s timer runs out, {who} is declared dead.")
+    } else {
+        format!("{who} must refute that before a timer runs out.")
+    }
+}
+
+/// Says what is going on while all think that the subject is alive.
+fn describe_activity(focus: Focus, activity: &Activity) -> String {
+    let who = name(focus.subject);
+    match activity {
+        Activity::Probe(probe) => describe_probe(probe, focus),
+        _ if focus.is_subject_down() => format!("{who} has crashed, but nobody has declared it dead."),
+        Activity::Gossip { .. } => format!("The news has spread that {who} is alive."),
+        Activity::Heartbeats(sent) if !sent.is_empty() => {
+            let n = sent.len();
+            format!("{who} has sent {n} heartbeats. Every other server does the same, but that is not drawn.")
         }
-        (Verdict::Suspected, _) if focus.is_subject_down() => {
-            format!("{belief}. When a suspicion’s timer runs out, {who} is declared dead.")
-        }
-        (Verdict::Suspected, _) => format!("{belief}. {who} must refute that before a timer runs out."),
-        (Verdict::Alive, Activity::Probe(probe)) => describe_probe(probe, focus),
-        (Verdict::Alive, _) if focus.is_subject_down() => {
-            format!("{who} has crashed, but nobody has declared it dead.")
-        }
-        (Verdict::Alive, Activity::Gossip { .. }) => format!("The news has spread that {who} is alive."),
-        (Verdict::Alive, Activity::Heartbeats(sent)) if !sent.is_empty() => {
-            format!(
-                "{who} has sent {} heartbeats. Every other server does the same, but that is not drawn.",
-                sent.len()
-            )
-        }
-        (Verdict::Alive, _) => match focus.record.protocol.detector {
+        _ => match focus.record.protocol.detector {
             Detector::Swim(_) => {
                 format!("Each server probes one other at a time. Only messages about {who} are drawn.")
             }
@@ -108,10 +122,10 @@ pub fn description(focus: Focus) -> String {
         (!servers.is_empty()).then(|| format!("{what} {}", server_list(&servers)))
     };
     for (verdict, what) in [
-        (Verdict::Alive, "It is thought alive by"),
-        (Verdict::Suspected, "It is suspected by"),
-        (Verdict::Dead, "It is declared dead by"),
-        (Verdict::FalsePositive, "It is wrongly declared dead by"),
+        (WatchVerdict::Alive, "It is thought alive by"),
+        (WatchVerdict::Suspected, "It is suspected by"),
+        (WatchVerdict::Dead, "It is declared dead by"),
+        (WatchVerdict::FalsePositive, "It is wrongly declared dead by"),
     ] {
         sentences.extend(listed(what, &|observer| focus.verdict(observer) == Some(verdict)));
     }

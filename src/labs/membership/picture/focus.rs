@@ -4,7 +4,7 @@ use faultline_model::protocols::membership::{Belief, State};
 use faultline_model::tick::Tick;
 
 use crate::labs::membership::run::faults::Faults;
-use crate::labs::membership::run::observations::Verdict;
+use crate::labs::membership::run::observations::WatchVerdict;
 use crate::labs::membership::run::record::{ClusterRecord, Hop, Probe, Rumour};
 use crate::viz::cluster::actions::UserAction;
 
@@ -35,7 +35,7 @@ pub enum Activity<'a> {
 /// The gravest verdict on the subject, and how many of the running observers share it.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Tally {
-    pub verdict: Verdict,
+    pub verdict: WatchVerdict,
     pub count: usize,
     pub total: usize,
 }
@@ -73,24 +73,24 @@ impl<'a> Focus<'a> {
     }
 
     /// Returns an observer's verdict on the subject, or `None` if the observer is down.
-    pub fn verdict(self, observer: u8) -> Option<Verdict> {
+    pub fn verdict(self, observer: u8) -> Option<WatchVerdict> {
         let verdict = match self.belief(observer).state {
-            State::Alive => Verdict::Alive,
-            State::Suspected => Verdict::Suspected,
-            State::Dead if self.is_subject_down() => Verdict::Dead,
-            State::Dead => Verdict::FalsePositive,
+            State::Alive => WatchVerdict::Alive,
+            State::Suspected => WatchVerdict::Suspected,
+            State::Dead if self.is_subject_down() => WatchVerdict::Dead,
+            State::Dead => WatchVerdict::FalsePositive,
         };
         (!self.faults.is_down(observer)).then_some(verdict)
     }
 
     /// Counts the running observers that have a verdict.
-    pub fn count(self, verdict: Verdict) -> usize {
+    pub fn count(self, verdict: WatchVerdict) -> usize {
         self.observers().filter(|observer| self.verdict(*observer) == Some(verdict)).count()
     }
 
     pub fn tally(self) -> Tally {
         let verdicts = || self.observers().filter_map(|observer| self.verdict(observer));
-        let verdict = verdicts().max().unwrap_or(Verdict::Alive);
+        let verdict = verdicts().max().unwrap_or(WatchVerdict::Alive);
         Tally { verdict, count: self.count(verdict), total: verdicts().count() }
     }
 
@@ -120,19 +120,33 @@ impl<'a> Focus<'a> {
         recent.filter(|hop| hop.from == self.subject).collect()
     }
 
+    /// Returns the rumours about the subject that have been sent, in the order received.
+    fn sent_rumours(self) -> impl DoubleEndedIterator<Item = &'a Rumour> {
+        self.record.rumours.iter().filter(move |rumour| {
+            // A delayed message would hide what happens meanwhile.
+            rumour.about == self.subject
+                && rumour.hop.record.sent <= self.at
+                && rumour.hop.end() <= self.at + self.record.protocol.interval
+        })
+    }
+
     fn gossip(self) -> Option<Activity<'a>> {
-        let is_shown = move |rumour: &&Rumour| rumour.about == self.subject && rumour.hop.record.sent <= self.at;
-        // A delayed message would hide what happens meanwhile.
-        let is_timely = move |rumour: &&Rumour| rumour.hop.end() <= self.at + self.record.protocol.interval;
-        let sent = || self.record.rumours.iter().filter(is_shown).filter(is_timely);
-        let latest = sent().rfind(|it| it.hop.end() <= self.at).filter(|latest| self.lingers(latest.hop.end()))?;
+        let latest = self.sent_rumours().rfind(|rumour| rumour.hop.end() <= self.at)?;
+        if !self.lingers(latest.hop.end()) {
+            return None;
+        }
         let is_accusation = |rumour: &Rumour| rumour.hop.to == self.subject;
         if is_accusation(latest) {
             return Some(Activity::Gossip { spread: Vec::new(), accusation: Some(latest) });
         }
-        let spread = sent().filter(|rumour| !is_accusation(rumour) && rumour.is_same_news(latest)).collect();
-        let is_refuted = |rumour: &&Rumour| is_accusation(rumour) && rumour.incarnation + 1 == latest.incarnation;
-        let accusation = sent().find(is_refuted).filter(|_| latest.state == State::Alive);
+
+        let spread = self.sent_rumours().filter(|it| !is_accusation(it) && it.is_same_news(latest)).collect();
+        let is_refutation = latest.state == State::Alive;
+        let accusation = if is_refutation {
+            self.sent_rumours().find(|it| is_accusation(it) && it.incarnation + 1 == latest.incarnation)
+        } else {
+            None
+        };
         Some(Activity::Gossip { spread, accusation })
     }
 

@@ -104,7 +104,11 @@ fn page_picture(host: &PictureHost<MembershipConfig>) -> DrawPicture {
 /// Draws a finite scenario where its link has put the playhead, without the code that plays it.
 fn still_picture(host: &PictureHost<MembershipConfig>) -> Option<Html> {
     let config = &host.session.config;
-    let at = config.scenario.at.filter(|_| config.scenario.live.until.is_none())?;
+    if config.scenario.live.until.is_some() {
+        return None;
+    }
+
+    let at = config.scenario.at?;
     let (record, _) = ClusterRecord::from_scenario(config);
     let actions = user_actions(config);
     let label = config.strings().label.to_owned();

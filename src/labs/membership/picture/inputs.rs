@@ -53,16 +53,22 @@ impl Inputs {
         let class = classes!("server", faults.is_down(server).then_some("down"));
         let content = html! { <><g {class}>{ server_box(centre, size) }</g>{ content }</> };
         let corner = [centre[0] + size[0] / 2 - MENU_SIZE[0], centre[1] - size[1] / 2];
+        let menu = if has_menu { self.menu(server, corner) } else { None };
+
         html! {
             <g>
                 { self.server_button(faults, server, centre, size, content) }
-                <g>{ for self.menu(server, corner).filter(|_| has_menu) }</g>
+                <g>{ for menu }</g>
             </g>
         }
     }
 
     fn menu(&self, server: u8, corner: [i32; 2]) -> Option<Html> {
-        let canvas = self.canvas.as_ref().filter(|_| self.has_menus && self.are_offered())?;
+        if !self.has_menus || !self.are_offered() {
+            return None;
+        }
+
+        let canvas = self.canvas.as_ref()?;
         let on_press = canvas.on_press.reform(move |()| Press::Menu(Participant::Server(server)));
         let dots = format!("M{} {}h.01m5 0h.01m5 0h.01", corner[0] + 10, corner[1] + 10);
         let content = html! { <>{ stroke("thick", dots, Tone::Pen) }{ rect("touch-target", corner, MENU_SIZE) }</> };
@@ -89,10 +95,12 @@ pub struct ServerPlace {
 
 /// Draws the mark of a link that is cut or delayed.
 pub fn link_fault(faults: Faults, link: [u8; 2], centre: [i32; 2]) -> Option<Html> {
-    let (icon, tone) = match () {
-        () if faults.is_cut(link) => (CRASH, Tone::Bad),
-        () if faults.is_held(link) => (CLOCK, Tone::Glow),
-        () => return None,
+    let (icon, tone) = if faults.is_cut(link) {
+        (CRASH, Tone::Bad)
+    } else if faults.is_held(link) {
+        (CLOCK, Tone::Glow)
+    } else {
+        return None;
     };
     Some(html! { <g class="link-fault">{ disc(centre, 10, tone) }{ toned_glyph(icon, centre, tone) }</g> })
 }

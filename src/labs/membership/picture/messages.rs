@@ -103,11 +103,12 @@ fn progress(focus: Focus, ring: &Ring, hop: &Hop) -> i32 {
 fn line(focus: Focus, ring: &Ring, Arrow { hop, tone, .. }: &Arrow) -> Html {
     let wire = ring.wire(hop.from, hop.to, LANE_OFFSET);
     let tip = along(wire, progress(focus, ring, hop));
-    match hop.is_lost(focus.at) {
-        _ if tip == wire[0] => html! { <g /> },
-        true => arrow("dashed", straight(wire[0], tip), Tone::Bad),
-        false => arrow("", straight(wire[0], tip), *tone),
+    if tip == wire[0] {
+        return html! { <g /> };
     }
+
+    let shaft = straight(wire[0], tip);
+    if hop.is_lost(focus.at) { arrow("dashed", shaft, Tone::Bad) } else { arrow("", shaft, *tone) }
 }
 
 fn label(focus: Focus, ring: &Ring, Arrow { hop, label, .. }: &Arrow) -> Option<Html> {

@@ -15,7 +15,7 @@ pub use beliefs::beliefs_picture;
 pub use inputs::Inputs;
 pub use monitor::{monitor_description, monitor_picture};
 
-use super::run::observations::Verdict;
+use super::run::observations::WatchVerdict;
 use crate::viz::shapes::Tone;
 
 /// How a picture is drawn.
@@ -35,11 +35,11 @@ impl Style {
     }
 }
 
-fn tone_of(verdict: Verdict) -> Tone {
+fn tone_of(verdict: WatchVerdict) -> Tone {
     match verdict {
-        Verdict::Alive => Tone::Wash,
-        Verdict::Suspected => Tone::Wait,
-        Verdict::Dead => Tone::Solid,
-        Verdict::FalsePositive => Tone::Red,
+        WatchVerdict::Alive => Tone::Wash,
+        WatchVerdict::Suspected => Tone::Wait,
+        WatchVerdict::Dead => Tone::Solid,
+        WatchVerdict::FalsePositive => Tone::Red,
     }
 }

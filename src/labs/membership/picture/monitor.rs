@@ -10,7 +10,7 @@ use super::inputs::{Inputs, ServerPlace};
 use crate::lab_kit::live::{MessageHop, Panel, Participant};
 use crate::labs::membership::run::faults::Faults;
 use crate::labs::membership::run::monitor::{MONITOR, Monitor, overdue_after};
-use crate::labs::membership::run::observations::{Verdict, name};
+use crate::labs::membership::run::observations::{WatchVerdict, name};
 use crate::ui::format::milliseconds;
 use crate::ui::icon::HEART;
 use crate::ui::memo::memo;
@@ -87,86 +87,104 @@ pub fn monitor_picture(
     let at = faults.at;
     let timeout = monitor.timeout.at(at).copied().unwrap_or_default();
     let verdicts = verdicts(monitor, faults);
-    let silences = (0..).zip(&verdicts).map(|(row, verdict)| silence(geometry, monitor, row, *verdict, at));
-    let heartbeats = panel.hops_near(at, HEARTBEAT_AGE_MAX).filter_map(|(_, hop)| heartbeat(geometry, hop, at));
     let loss = style.shows_gaps.then_some(monitor.loss);
     let has_terms = inputs.canvas.is_some();
+
+    let board = memo((geometry, timeout, loss), |&(geometry, timeout, loss)| background(geometry, timeout, loss));
+    let silences = (0..).zip(&verdicts).map(|(row, verdict)| silence(geometry, monitor, row, *verdict, at));
+    let limit = memo((geometry, timeout, style.shows_gaps), |&(geometry, timeout, is_long)| {
+        timeout_line(geometry, timeout, is_long)
+    });
+    let links = (0..MONITOR).map(|row| inputs.link(faults, [row, MONITOR], along(geometry.wire(row), 50), 32));
+    let heartbeats = panel.hops_near(at, HEARTBEAT_AGE_MAX).filter_map(|(_, hop)| heartbeat(geometry, hop, at));
+    let labels = memo((geometry, verdicts.clone(), has_terms), |(geometry, verdicts, has_terms)| {
+        let rows = (0..).zip(verdicts).map(|(row, verdict)| verdict_labels(*geometry, row, *verdict, *has_terms));
+        html! { <g>{ for rows }</g> }
+    });
+
     let content = html! {
         <g class="monitor">
-            <g aria-hidden="true">
-                { memo((geometry, timeout, loss), |&(geometry, timeout, loss)| background(geometry, timeout, loss)) }
-                <g>{ for silences }</g>
-                { memo((geometry, timeout, style.shows_gaps), |&(geometry, timeout, is_long)| timeout_line(geometry, timeout, is_long)) }
-            </g>
+            <g aria-hidden="true">{ board }<g>{ for silences }</g>{ limit }</g>
             <g>{ for (0..=MONITOR).map(|server| server_box(geometry, faults, server, inputs)) }</g>
-            <g>{ for (0..MONITOR).map(|row| inputs.link(faults, [row, MONITOR], along(geometry.wire(row), 50), 32)) }</g>
+            <g>{ for links }</g>
             <g class="message-labels" aria-hidden="true">{ for heartbeats }</g>
-            { memo((geometry, verdicts.clone(), has_terms), |(geometry, verdicts, has_terms)| {
-                html! { <g>{ for (0..).zip(verdicts).map(|(row, it)| verdict_labels(*geometry, row, *it, *has_terms)) }</g> }
-            }) }
+            { labels }
         </g>
     };
     shapes::picture(geometry.size, label, has_terms, content)
 }
 
 /// Returns the monitor's verdict on each server, or none while it is down.
-fn verdicts(monitor: &Monitor, faults: Faults) -> Vec<Verdict> {
-    let known = monitor.servers.iter().filter(|_| !faults.is_down(MONITOR));
-    known.filter_map(|watched| watched.verdict.at(faults.at).copied()).collect()
+fn verdicts(monitor: &Monitor, faults: Faults) -> Vec<WatchVerdict> {
+    if faults.is_down(MONITOR) {
+        return Vec::new();
+    }
+    monitor.servers.iter().filter_map(|watched| watched.verdict.at(faults.at).copied()).collect()
 }
 
 /// Describes what each server is doing, and what the monitor thinks of it.
 pub fn monitor_description(monitor: &Monitor, faults: Faults) -> String {
     let verdicts = verdicts(monitor, faults);
     let timeout = monitor.timeout.at(faults.at).copied().unwrap_or_default();
-    let server = |server: u8| {
-        let state = match () {
-            () if faults.is_down(server) => "has crashed",
-            () if faults.is_cut([server, MONITOR]) => "is cut off",
-            () if faults.is_slow(server) => "is slow",
-            () => "is running",
-        };
-        let verdict = match verdicts.get(usize::from(server)) {
-            None => "is not watched, because the monitor is down",
-            Some(Verdict::Alive) => "is thought alive",
-            Some(Verdict::Suspected) => "is suspected",
-            Some(Verdict::Dead) => "is declared dead",
-            Some(Verdict::FalsePositive) => "is wrongly declared dead",
-        };
-        format!(" {} {state}, and {verdict}.", name(server))
-    };
-    let servers: String = (0..MONITOR).map(server).collect();
+    let servers: String =
+        (0..MONITOR).map(|server| describe_server(faults, server, verdicts.get(usize::from(server)))).collect();
     format!("Three servers send heartbeats to a monitor with a timeout of {}.{servers}", milliseconds(timeout))
+}
+
+fn describe_server(faults: Faults, server: u8, verdict: Option<&WatchVerdict>) -> String {
+    let state = if faults.is_down(server) {
+        "has crashed"
+    } else if faults.is_cut([server, MONITOR]) {
+        "is cut off"
+    } else if faults.is_slow(server) {
+        "is slow"
+    } else {
+        "is running"
+    };
+    let verdict = match verdict {
+        None => "is not watched, because the monitor is down",
+        Some(WatchVerdict::Alive) => "is thought alive",
+        Some(WatchVerdict::Suspected) => "is suspected",
+        Some(WatchVerdict::Dead) => "is declared dead",
+        Some(WatchVerdict::FalsePositive) => "is wrongly declared dead",
+    };
+    format!(" {} {state}, and {verdict}.", name(server))
 }
 
 /// Draws the wires, the empty bars, and the histogram for a probability of loss.
 fn background(geometry: Geometry, timeout: Tick, loss: Option<f64>) -> Html {
     let Geometry { is_narrow, size: [width, _], monitor: [left, monitor_width], bars, interval, .. } = geometry;
     let board_left = left + monitor_width;
-    let overdue = geometry.x(overdue_after(interval));
-    let end = geometry.x(timeout);
-    let has_label = end - overdue >= 46;
-    let row = |row: u8| {
-        let [top, height] = geometry.bar(row);
-        let [from, to] = geometry.wire(row);
-        html! {
-            <g>
-                { stroke("thin", curve_path(straight(from, to)), Tone::Plain) }
-                { rect(Tone::Well, [bars[0], top], [bars[1] - bars[0], height]) }
-                { rect(Tone::Glow, [overdue, top], [end - overdue, height]) }
-                { text("", [overdue.midpoint(end), top + height / 2 + 4], SMALL, if has_label { "suspect" } else { "" }) }
-            </g>
-        }
-    };
+    let font_size = if is_narrow { SMALL } else { 14 };
     let heading =
         if is_narrow { "Monitor D: time since last heartbeat" } else { "Monitor D: time since the last heartbeat" };
+
     html! {
         <g>
             { rounded_rect(Tone::Paper, [board_left, 4], [width - board_left - 2, geometry.bottom() - 4], 6) }
-            { text("start", [bars[0], 21], if is_narrow { SMALL } else { 14 }, heading) }
-            { text("pen", [along(geometry.wire(0), 50)[0], TOP - 4], if is_narrow { SMALL } else { 14 }, "heartbeats") }
-            { for (0..MONITOR).map(row) }
+            { text("start", [bars[0], 21], font_size, heading) }
+            { text("pen", [along(geometry.wire(0), 50)[0], TOP - 4], font_size, "heartbeats") }
+            { for (0..MONITOR).map(|row| empty_row(geometry, row, timeout)) }
             <g>{ for loss.map(|loss| gaps(geometry, interval, timeout, loss)) }</g>
+        </g>
+    }
+}
+
+/// Draws a server's wire and its empty bar, with the stretch in which the server is suspected.
+fn empty_row(geometry: Geometry, row: u8, timeout: Tick) -> Html {
+    let [from, to] = geometry.wire(row);
+    let [left, right] = geometry.bars;
+    let [top, height] = geometry.bar(row);
+    let overdue = geometry.x(overdue_after(geometry.interval));
+    let end = geometry.x(timeout);
+    let has_label = end - overdue >= 46;
+
+    html! {
+        <g>
+            { stroke("thin", curve_path(straight(from, to)), Tone::Plain) }
+            { rect(Tone::Well, [left, top], [right - left, height]) }
+            { rect(Tone::Glow, [overdue, top], [end - overdue, height]) }
+            { text("", [overdue.midpoint(end), top + height / 2 + 4], SMALL, if has_label { "suspect" } else { "" }) }
         </g>
     }
 }
@@ -205,33 +223,37 @@ fn heartbeat(geometry: Geometry, hop: &MessageHop, at: Tick) -> Option<Html> {
 }
 
 /// Draws a server's silence. If it began before the timeout changed, marks the timeout that applies to it.
-fn silence(geometry: Geometry, monitor: &Monitor, row: u8, verdict: Verdict, at: Tick) -> Html {
+fn silence(geometry: Geometry, monitor: &Monitor, row: u8, verdict: WatchVerdict, at: Tick) -> Html {
     let watched = &monitor.servers[usize::from(row)];
     let silence = Tick(at.0.saturating_sub(watched.silent_since.at(at).copied().unwrap_or_default().0));
-    let [own, current] = [&watched.timeout, &monitor.timeout].map(|it| it.at(at).copied().unwrap_or_default());
-    let tone = match verdict {
-        Verdict::Alive => Tone::Pen,
-        Verdict::Suspected => Tone::Wait,
-        Verdict::Dead | Verdict::FalsePositive => Tone::Solid,
-    };
     let [top, height] = geometry.bar(row);
+    let tone = match verdict {
+        WatchVerdict::Alive => Tone::Pen,
+        WatchVerdict::Suspected => Tone::Wait,
+        WatchVerdict::Dead | WatchVerdict::FalsePositive => Tone::Solid,
+    };
+
+    let [own, current] = [&watched.timeout, &monitor.timeout].map(|it| it.at(at).copied().unwrap_or_default());
     // Once the silence is longer than both timeouts, the difference explains nothing.
-    let has_earlier_timeout = own != current && verdict != Verdict::Alive && silence < own.max(current);
-    let earlier_timeout = has_earlier_timeout.then(|| {
-        let x = geometry.x(own);
-        let (class, label_x) = if x > geometry.bars[1] - 90 { ("end", x - 4) } else { ("start", x + 4) };
-        html! {
-            <>
-                { stroke("", format!("M{x} {}v{}", top - 2, height + 14), Tone::Ink) }
-                { text(class, [label_x, top + height + 11], SMALL, "earlier timeout") }
-            </>
-        }
-    });
+    let has_earlier_timeout = own != current && verdict != WatchVerdict::Alive && silence < own.max(current);
+
     html! {
         <g>
             { rect(tone, [geometry.bars[0], top], [geometry.x(silence) - geometry.bars[0], height]) }
-            <g>{ for earlier_timeout }</g>
+            <g>{ for has_earlier_timeout.then(|| earlier_timeout(geometry, row, own)) }</g>
         </g>
+    }
+}
+
+fn earlier_timeout(geometry: Geometry, row: u8, timeout: Tick) -> Html {
+    let [top, height] = geometry.bar(row);
+    let x = geometry.x(timeout);
+    let (class, label_x) = if x > geometry.bars[1] - 90 { ("end", x - 4) } else { ("start", x + 4) };
+    html! {
+        <>
+            { stroke("", format!("M{x} {}v{}", top - 2, height + 14), Tone::Ink) }
+            { text(class, [label_x, top + height + 11], SMALL, "earlier timeout") }
+        </>
     }
 }
 
@@ -249,7 +271,7 @@ fn timeout_line(geometry: Geometry, timeout: Tick, is_long: bool) -> Html {
 }
 
 /// Draws a verdict. With `has_terms`, its labels open their definitions.
-fn verdict_labels(geometry: Geometry, row: u8, verdict: Verdict, has_terms: bool) -> Html {
+fn verdict_labels(geometry: Geometry, row: u8, verdict: WatchVerdict, has_terms: bool) -> Html {
     let y = geometry.y(row);
     let (alone, pair) = if geometry.is_narrow {
         ([302, y - 11], [[302, y - 11], [194, y - 11]])
@@ -260,10 +282,10 @@ fn verdict_labels(geometry: Geometry, row: u8, verdict: Verdict, has_terms: bool
     let label =
         |term: &Term, [x, y]: [i32; 2]| pill(term, (x.into(), y.into()), font_size, geometry.size[0].into(), has_terms);
     let labels = match verdict {
-        Verdict::Alive => vec![text("pen", [alone[0], alone[1] + 5], 14, "alive")],
-        Verdict::Suspected => vec![label(&SUSPECTED, alone)],
-        Verdict::Dead => vec![label(&DECLARED_DEAD, alone)],
-        Verdict::FalsePositive => vec![label(&DECLARED_DEAD, pair[0]), label(&FALSE_POSITIVE, pair[1])],
+        WatchVerdict::Alive => vec![text("pen", [alone[0], alone[1] + 5], 14, "alive")],
+        WatchVerdict::Suspected => vec![label(&SUSPECTED, alone)],
+        WatchVerdict::Dead => vec![label(&DECLARED_DEAD, alone)],
+        WatchVerdict::FalsePositive => vec![label(&DECLARED_DEAD, pair[0]), label(&FALSE_POSITIVE, pair[1])],
     };
     html! { <g>{ for labels }</g> }
 }

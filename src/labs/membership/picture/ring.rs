@@ -37,32 +37,27 @@ impl Ring {
             7..=12 => Scale::Medium,
             _ => Scale::Small,
         };
-        let (middle, reach, subject_size) = match is_narrow {
-            true if scale == Scale::Small => ([179, 119], [179, 119], [76, 48]),
-            true => ([179, 119], [175, 115], [76, 48]),
-            false => ([238, 160], [230, 152], [92, 58]),
-        };
+        let subject_size = if is_narrow { [76, 48] } else { [92, 58] };
         let observer_size = match scale {
             Scale::Large => subject_size,
             Scale::Medium => [54, 38],
             Scale::Small => [if is_narrow { 24 } else { 28 }, 24],
         };
-        // The first server is on the left, and the others follow clockwise.
-        let direction = |server: u8| {
-            let (sin, cos) = (TAU * f64::from(server) / f64::from(n)).sin_cos();
-            [-cos, -sin]
+
+        let middle = if is_narrow { [179, 119] } else { [238, 160] };
+        let reach = match (is_narrow, scale) {
+            (true, Scale::Small) => [179, 119],
+            (true, _) => [175, 115],
+            (false, _) => [230, 152],
         };
-        let extent = [0, 1].map(|axis| (0..n).map(|server| direction(server)[axis].abs()).fold(0.0, f64::max));
-        let centre = |server: u8| {
-            if server == subject && scale != Scale::Large {
-                return middle;
-            }
-            [0, 1].map(|axis| {
-                let radius = f64::from(reach[axis] - observer_size[axis] / 2);
-                middle[axis] + (direction(server)[axis] / extent[axis] * radius).round() as i32
-            })
-        };
-        Ring { scale, subject, centres: (0..n).map(centre).collect(), observer_size, subject_size }
+        let radii = [0, 1].map(|axis| reach[axis] - observer_size[axis] / 2);
+        let mut centres = around(n, middle, radii);
+        if scale != Scale::Large
+            && let Some(centre) = centres.get_mut(usize::from(subject))
+        {
+            *centre = middle;
+        }
+        Ring { scale, subject, centres, observer_size, subject_size }
     }
 
     pub fn centre(&self, server: u8) -> [i32; 2] {
@@ -107,6 +102,24 @@ impl Ring {
     pub fn handle(&self, observer: u8) -> [i32; 2] {
         along(self.wire(observer, self.subject, 0), self.handle_share(observer))
     }
+}
+
+/// Spaces `n` points round an ellipse, which is stretched until the outermost points reach the `radii`.
+fn around(n: u8, middle: [i32; 2], radii: [i32; 2]) -> Vec<[i32; 2]> {
+    let extent = [0, 1].map(|axis| (0..n).map(|server| direction(server, n)[axis].abs()).fold(0.0, f64::max));
+    let points = (0..n).map(|server| {
+        [0, 1].map(|axis| {
+            let offset = direction(server, n)[axis] / extent[axis] * f64::from(radii[axis]);
+            middle[axis] + offset.round() as i32
+        })
+    });
+    points.collect()
+}
+
+/// Returns the unit vector towards a server. The first is on the left, and the others follow clockwise.
+fn direction(server: u8, n: u8) -> [f64; 2] {
+    let (sin, cos) = (TAU * f64::from(server) / f64::from(n)).sin_cos();
+    [-cos, -sin]
 }
 
 pub fn length([from, to]: Wire) -> i32 {

@@ -6,13 +6,14 @@ use yew::prelude::*;
 use super::captions::{own_doubts, tally_words};
 use super::focus::Focus;
 use super::tone_of;
-use crate::labs::membership::run::observations::{Verdict, name};
+use crate::labs::membership::run::observations::{WatchVerdict, name};
 use crate::ui::memo::memo;
 use crate::viz::shapes::{SMALL, Tone, chip, lines, rect, rounded_rect, text};
 
 const N_COLUMNS: i32 = 14;
 /// From the bottom of a column up, so that the spread of a rumour reads as a curve.
-const STACK: [Verdict; 4] = [Verdict::FalsePositive, Verdict::Dead, Verdict::Suspected, Verdict::Alive];
+const STACK: [WatchVerdict; 4] =
+    [WatchVerdict::FalsePositive, WatchVerdict::Dead, WatchVerdict::Suspected, WatchVerdict::Alive];
 /// Below this height, the servers that share a belief share one bar.
 const CELL_HEIGHT_MIN: i32 = 7;
 
@@ -37,24 +38,41 @@ struct Grid {
 pub fn tally(focus: Focus, is_narrow: bool) -> Html {
     let tally = focus.tally();
     let [count, belief] = tally_words(tally, focus.subject);
-    let is_wrong = tally.verdict == Verdict::FalsePositive;
+    let is_wrong = tally.verdict == WatchVerdict::FalsePositive;
+    let words = TallyWords { count, belief, is_wrong, doubts: own_doubts(focus).unwrap_or_default() };
     let n_rows = i32::from(focus.record.protocol.n) - 1;
-    let doubts = own_doubts(focus).unwrap_or_default();
-    if is_narrow {
-        let class = if is_wrong { "start red" } else { "start" };
-        let grid = Grid { left: 168, bottom: 296, column_width: 13, height: 50, n_rows };
-        return html! {
-            <g class="tally">
-                { rounded_rect(Tone::Paper, [0, 241], [358, 59], 6) }
-                { text(class, [7, 258], 14, format!("{count} {belief}")) }
-                { text(class, [7, 275], SMALL, if is_wrong { "false positive" } else { "Beliefs over time →" }) }
-                { note([7, 292], doubts) }
-                { memo((grid, columns(focus)), |(grid, columns)| history(*grid, columns)) }
-            </g>
-        };
+    if is_narrow { below_ring(focus, words, n_rows) } else { beside_ring(focus, words, n_rows) }
+}
+
+/// What the tally says: `3 of 5`, `suspect D`, and what the subject itself doubts.
+struct TallyWords {
+    count: String,
+    belief: String,
+    is_wrong: bool,
+    doubts: String,
+}
+
+fn below_ring(focus: Focus, TallyWords { count, belief, is_wrong, doubts }: TallyWords, n_rows: i32) -> Html {
+    let class = if is_wrong { "start red" } else { "start" };
+    let grid = Grid { left: 168, bottom: 296, column_width: 13, height: 50, n_rows };
+    html! {
+        <g class="tally">
+            { rounded_rect(Tone::Paper, [0, 241], [358, 59], 6) }
+            { text(class, [7, 258], 14, format!("{count} {belief}")) }
+            { text(class, [7, 275], SMALL, if is_wrong { "false positive" } else { "Beliefs over time →" }) }
+            { note([7, 292], doubts) }
+            { memo((grid, columns(focus)), |(grid, columns)| history(*grid, columns)) }
+        </g>
     }
+}
+
+fn beside_ring(focus: Focus, TallyWords { count, belief, is_wrong, doubts }: TallyWords, n_rows: i32) -> Html {
     let class = if is_wrong { "red" } else { "" };
     let grid = Grid { left: 489, bottom: 254, column_width: 13, height: 100, n_rows };
+    let chart = memo((grid, columns(focus)), |(grid, columns)| {
+        html! { <g>{ history(*grid, columns) }{ truth(*grid, columns) }</g> }
+    });
+
     html! {
         <g class="tally">
             { rounded_rect(Tone::Paper, [478, 8], [202, 304], 6) }
@@ -64,7 +82,7 @@ pub fn tally(focus: Focus, is_narrow: bool) -> Html {
             { text("", [579, 115], 13, doubts) }
             { note([489, 146], "Count of each belief over time".to_owned()) }
             { note([489, 274], format!("What {} was really doing", name(focus.subject))) }
-            { memo((grid, columns(focus)), |(grid, columns)| html! { <g>{ history(*grid, columns) }{ truth(*grid, columns) }</g> }) }
+            { chart }
         </g>
     }
 }

@@ -7,10 +7,11 @@ use faultline_model::closed_loop::{Phase, ReplicaSnapshot, Round, play};
 use faultline_model::protocols::membership::{Membership, MembershipViews, Message, State};
 use faultline_model::scenario::{AT_MAX, Step};
 use faultline_model::tick::Tick;
+use faultline_model::trace::Trace;
 use faultline_model::world::{EVENTS_MAX, Setup};
 
 use super::monitor::{self, MONITOR, Monitor};
-use super::observations::{self, LATE, Verdict, downtime_bands, last_transition, name};
+use super::observations::{self, LATE, WatchVerdict, downtime_bands, last_transition, name};
 use super::record::ClusterRecord;
 use crate::lab_kit::live::{
     ClientResult, Counter, GoalContext, LiveRun, LiveStrings, LiveViewModel, LiveWords, Liveness, MessageGlyph,
@@ -49,42 +50,15 @@ impl LiveRun for MembershipConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
-        let steps = &phases[0].1.scenario.steps;
+        let steps = &config.scenario.steps;
         let has_monitor = config.watcher == Watcher::Monitor;
-        let simulated = |config: &Self| {
-            if has_monitor {
-                MembershipConfig { servers: MONITOR + 1, detector: DetectorKind::Timeout, ..config.clone() }
-            } else {
-                config.clone()
-            }
-        };
-        let protocols: Vec<Phase<_>> = phases
-            .iter()
-            .map(|(from, config)| Phase {
-                from: *from,
-                protocol: simulated(config).protocol(),
-                round: Round::default(),
-            })
-            .collect();
-        let setup = Setup { settle: AT_MAX, n_events_max: EVENTS_MAX, ..simulated(config).setup() };
-        let simulation = |watch: &mut dyn FnMut(&ReplicaSnapshot<Membership>)| play(&setup, &protocols, until, watch);
-        // The monitor's picture shows no probes or beliefs.
-        let (record, run) = if has_monitor {
-            (None, simulation(&mut |_| {}))
-        } else {
-            let (record, run) = ClusterRecord::from_simulation(protocols[0].protocol, &simulation);
-            (Some(record), run)
-        };
-        let trace = run.trace;
-        let mut hops = message_hops(&trace, |message| match message {
-            Message::Beat => Some((MessageGlyph::Heartbeat, false)),
-            Message::Ack { .. } => Some((MessageGlyph::Ack, false)),
-            Message::Ping { .. } => Some((MessageGlyph::Request, false)),
-            _ => None,
-        });
+        let (record, trace) = play_phases(phases, until, has_monitor);
+
+        let mut hops = message_hops(&trace, glyph);
         hops.retain(|hop| !has_monitor || hop.to == Participant::Server(MONITOR));
-        let servers = (0..setup.n_replicas).map(|server| server_views(steps, server)).collect();
+        let servers = (0..trace.n_replicas).map(|server| server_views(steps, server)).collect();
         let mut panel = Panel { hops, servers, time_scale: ONE_MONITOR.time_scale, ..Panel::default() };
+
         let marks = if let Some(record) = record {
             let marks = observations::marks(&record.views, config.detector, &trace.journeys, steps);
             panel.lab_data = LabData::new(Rc::new(record));
@@ -96,6 +70,7 @@ impl LiveRun for MembershipConfig {
             panel.narration = narration;
             marks
         };
+
         let view_model = LiveViewModel::new(vec![panel], marks, vec![Rc::new(trace)]);
         LiveViewModel { bands: downtime_bands(steps), ..view_model }
     }
@@ -160,16 +135,54 @@ impl LiveWords for MembershipConfig {
     }
 }
 
+/// Runs the simulator. A run with a monitor has no record, because its picture shows no probes or beliefs.
+fn play_phases(
+    phases: &[(Tick, MembershipConfig)],
+    until: Tick,
+    has_monitor: bool,
+) -> (Option<ClusterRecord>, Trace<Membership>) {
+    let setup = Setup { settle: AT_MAX, n_events_max: EVENTS_MAX, ..simulated(&phases[0].1, has_monitor).setup() };
+    let phases = phases.iter().map(|(from, config)| {
+        let protocol = simulated(config, has_monitor).protocol();
+        Phase { from: *from, protocol, round: Round::default() }
+    });
+    let phases: Vec<Phase<Membership>> = phases.collect();
+
+    let simulation = |watch: &mut dyn FnMut(&ReplicaSnapshot<Membership>)| play(&setup, &phases, until, watch);
+    if has_monitor {
+        return (None, simulation(&mut |_| {}).trace);
+    }
+    let (record, run) = ClusterRecord::from_simulation(phases[0].protocol, &simulation);
+    (Some(record), run.trace)
+}
+
+/// Returns the cluster that the simulator runs, in which a monitor is one more server.
+fn simulated(config: &MembershipConfig, has_monitor: bool) -> MembershipConfig {
+    if has_monitor {
+        MembershipConfig { servers: MONITOR + 1, detector: DetectorKind::Timeout, ..config.clone() }
+    } else {
+        config.clone()
+    }
+}
+
+fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
+    match message {
+        Message::Beat => Some((MessageGlyph::Heartbeat, false)),
+        Message::Ack { .. } => Some((MessageGlyph::Ack, false)),
+        Message::Ping { .. } => Some((MessageGlyph::Request, false)),
+        _ => None,
+    }
+}
+
 /// Returns the servers that are down at `at`, and that not all their watchers count as dead.
 fn undetected(panel: &Panel, at: Tick) -> Vec<u8> {
     let n = panel.servers.len();
     let is_down = |server: usize| panel.servers[server].at(at).is_some_and(|view| view.is_down);
     let matrix = panel.lab_data.get::<Rc<ClusterRecord>>().map(|record| record.views.at(at));
     let is_missed = |server: usize| match (panel.lab_data.get::<Monitor>(), &matrix) {
-        (Some(monitor), _) => monitor
-            .servers
-            .get(server)
-            .is_some_and(|watched| !matches!(watched.verdict.at(at), Some(Verdict::Dead | Verdict::FalsePositive))),
+        (Some(monitor), _) => monitor.servers.get(server).is_some_and(|watched| {
+            !matches!(watched.verdict.at(at), Some(WatchVerdict::Dead | WatchVerdict::FalsePositive))
+        }),
         (_, Some(matrix)) => (0..n).any(|other| !is_down(other) && matrix[other * n + server] != State::Dead),
         _ => false,
     };
@@ -200,7 +213,7 @@ fn server_views(steps: &[Step], server: u8) -> TimeSeries<ServerView> {
     sort_by_time(&mut times, |at| *at);
     let mut views = TimeSeries::default();
     for at in times {
-        views.push(at, ServerView { is_down: last_transition(steps, server, at).1, ..ServerView::default() });
+        views.push(at, ServerView { is_down: last_transition(steps, server, at).is_down, ..ServerView::default() });
     }
     views
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline_model::ids::Endpoint;
-use faultline_model::protocols::membership::{MembershipViews, State, StateChange};
+use faultline_model::protocols::membership::{CrashDetection, MembershipViews, State, StateChange};
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord};
@@ -13,7 +13,7 @@ use crate::labs::membership::settings::DetectorKind;
 
 /// What a watcher concludes about a server, from the mildest to the gravest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Verdict {
+pub enum WatchVerdict {
     Alive,
     /// It is silent, but the timeout has not run out.
     Suspected,
@@ -31,17 +31,27 @@ pub fn name(server: u8) -> &'static str {
     participant_name(Participant::Server(server))
 }
 
-/// Returns when `server` last crashed or restarted up to `at`, and whether it is down.
-pub fn last_transition(steps: &[Step], server: u8, at: Tick) -> (Tick, bool) {
-    let mut state = (Tick::ZERO, false);
+/// A server's crash or restart, or the start of the run.
+pub struct Transition {
+    pub at: Tick,
+    /// Whether the server is down from then on.
+    pub is_down: bool,
+}
+
+/// Returns the last time up to `at` that `server` went down or came up.
+pub fn last_transition(steps: &[Step], server: u8, at: Tick) -> Transition {
+    let mut last = Transition { at: Tick::ZERO, is_down: false };
     for step in steps.iter().filter(|step| step.at <= at) {
-        match step.deed {
-            Action::Crash(target) if target == server && !state.1 => state = (step.at, true),
-            Action::Restart(target) if target == server && state.1 => state = (step.at, false),
-            _ => {}
+        let is_down = match step.deed {
+            Action::Crash(target) if target == server => true,
+            Action::Restart(target) if target == server => false,
+            _ => continue,
+        };
+        if is_down != last.is_down {
+            last = Transition { at: step.at, is_down };
         }
     }
-    state
+    last
 }
 
 /// Returns a history-chart band for each interval in which the same servers were down. The bands share a row, so they
@@ -70,32 +80,39 @@ pub fn downtime_bands(steps: &[Step]) -> Vec<Band> {
 
 /// Returns a mark for each crash that all servers have detected, and for each false positive.
 pub fn marks(views: &MembershipViews, detector: DetectorKind, messages: &[MessageRecord], steps: &[Step]) -> Vec<Mark> {
-    let mut all = Vec::new();
-    for crash in &views.deaths {
-        // There is nothing to detect if all had already declared the server dead.
-        let Some(known) = crash.known.filter(|known| *known > crash.at) else { continue };
-        let [first, last] = [crash.declared.unwrap_or(known), known].map(|at| (at - crash.at).0 / 1_000);
-        let who = name(crash.replica);
-        let sentence = if crash.declared == Some(crash.at) {
-            format!("{who} crashed. Some had already declared it dead, and the last did after {last} ms.")
-        } else {
-            format!("{who} crashed. The first server declared it dead after {first} ms, and the last after {last} ms.")
-        };
-        all.push(detection(crash.at, known, sentence));
-    }
+    let mut all: Vec<Mark> = views.deaths.iter().filter_map(detection_by_all).collect();
+
     // Only the first accusation is marked, until all servers consider the accused alive again.
-    let mut accused = vec![0_u32; usize::from(views.n)];
+    let mut accusers_by_server = vec![0_u32; usize::from(views.n)];
     for change @ &StateChange { at, replica, about, state, .. } in &views.changes {
-        let accusers = &mut accused[usize::from(about)];
-        if state == State::Dead && *accusers == 0 && !last_transition(steps, about, at).1 {
+        let accusers = &mut accusers_by_server[usize::from(about)];
+        if state != State::Dead {
+            *accusers &= !(1 << replica);
+            continue;
+        }
+
+        if *accusers == 0 && !last_transition(steps, about, at).is_down {
             all.push(match detector {
                 DetectorKind::Swim => false_positive(change, "it did not refute the suspicion in time"),
                 _ => false_positive(change, &cause(change, messages, steps)),
             });
         }
-        *accusers = if state == State::Dead { *accusers | 1 << replica } else { *accusers & !(1 << replica) };
+        *accusers |= 1 << replica;
     }
     all
+}
+
+fn detection_by_all(crash: &CrashDetection) -> Option<Mark> {
+    // There is nothing to detect if all had already declared the server dead.
+    let known = crash.known.filter(|known| *known > crash.at)?;
+    let [first, last] = [crash.declared.unwrap_or(known), known].map(|at| (at - crash.at).0 / 1_000);
+    let who = name(crash.replica);
+    let sentence = if crash.declared == Some(crash.at) {
+        format!("{who} crashed. Some had already declared it dead, and the last did after {last} ms.")
+    } else {
+        format!("{who} crashed. The first server declared it dead after {first} ms, and the last after {last} ms.")
+    };
+    Some(detection(crash.at, known, sentence))
 }
 
 /// Returns the mark of a crash at `crashed` that was detected at `detected`.
@@ -136,28 +153,36 @@ pub fn cause(change: &StateChange, heartbeats: &[MessageRecord], steps: &[Step])
     debug_assert_eq!(change.state, State::Dead);
     let ends = (Endpoint::Replica(change.about), Endpoint::Replica(change.replica));
     let sent = &heartbeats[..heartbeats.partition_point(|record| record.sent <= change.at)];
-    let has_arrived = |record: &MessageRecord| {
-        record.fate == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= change.at)
-    };
-    let on_link = || sent.iter().rev().filter(|record| (record.from, record.to) == ends);
-    let heard = on_link().find(|record| has_arrived(record)).map_or(Tick::ZERO, |record| record.sent);
-    let missing: Vec<&MessageRecord> = on_link().take_while(|record| !has_arrived(record)).collect();
+
+    // Go back to the last heartbeat that had arrived.
+    let mut missing = Vec::new();
+    let mut last_heard_sent = Tick::ZERO;
+    for record in sent.iter().rev().filter(|record| (record.from, record.to) == ends) {
+        if record.fate == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= change.at) {
+            last_heard_sent = record.sent;
+            break;
+        }
+        missing.push(record);
+    }
+
     // Only heartbeats that should have arrived by now count as lost.
     let overdue = || missing.iter().filter(|record| record.due <= change.at);
-    let n_lost =
-        overdue().filter(|record| matches!(record.fate, DeliveryStatus::Lost | DeliveryStatus::Dropped)).count();
-    match n_lost {
-        _ if overdue().any(|record| record.fate == DeliveryStatus::Cut) => "its heartbeats were lost at the cut link",
-        _ if last_transition(steps, change.about, change.at).0 > heard => {
-            "it restarted too recently for a heartbeat to arrive"
-        }
-        _ if overdue().any(|record| record.was_held) => LATE,
-        0 if missing.is_empty() => "the timeout ran out before its next heartbeat was sent",
-        0 => LATE,
-        1 => "one lost heartbeat was enough",
-        n => return format!("{n} heartbeats in a row were lost"),
+    if overdue().any(|record| record.fate == DeliveryStatus::Cut) {
+        return "its heartbeats were lost at the cut link".to_owned();
     }
-    .to_owned()
+    if last_transition(steps, change.about, change.at).at > last_heard_sent {
+        return "it restarted too recently for a heartbeat to arrive".to_owned();
+    }
+    if overdue().any(|record| record.was_held) {
+        return LATE.to_owned();
+    }
+
+    match overdue().filter(|record| matches!(record.fate, DeliveryStatus::Lost | DeliveryStatus::Dropped)).count() {
+        0 if missing.is_empty() => "the timeout ran out before its next heartbeat was sent".to_owned(),
+        0 => LATE.to_owned(),
+        1 => "one lost heartbeat was enough".to_owned(),
+        n => format!("{n} heartbeats in a row were lost"),
+    }
 }
 
 #[cfg(test)]

@@ -28,7 +28,7 @@ impl Hop {
     }
 
     pub fn arrival(&self) -> Option<Tick> {
-        self.record.ended.filter(|_| self.record.fate == DeliveryStatus::Delivered)
+        if self.record.fate == DeliveryStatus::Delivered { self.record.ended } else { None }
     }
 
     /// Returns when the message arrives, or would have.
@@ -144,48 +144,47 @@ impl ClusterRecord {
     /// Returns the round of gossip in which a rumour was sent, counted from 1 since any server first believed it.
     pub fn round_of(&self, rumour: &Rumour) -> u64 {
         let Detector::Swim(swim) = self.protocol.detector else { return 1 };
-        let believed_from = |observer| {
-            let series = self.series(observer, rumour.about);
-            let is_same = |belief: &Belief| (belief.state, belief.incarnation) == (rumour.state, rumour.incarnation);
-            series.times().zip(series.values()).find(|(_, belief)| is_same(belief)).map(|(at, _)| at)
-        };
-        let origin = (0..self.protocol.n).filter_map(believed_from).min().unwrap_or_default();
+        let first_beliefs = (0..self.protocol.n).filter_map(|observer| self.first_believed(observer, rumour));
+        let origin = first_beliefs.min().unwrap_or_default();
         let sent = rumour.hop.record.sent;
         let by_clock = sent.0.saturating_sub(origin.0) / swim.gossip.0 + 1;
+
         // News that rides on a probe can be passed on within the round in which it arrived.
-        let is_source =
-            |it: &&Rumour| it.hop.to == rumour.hop.from && it.hop.record.sent < sent && it.is_same_news(rumour);
-        let by_source = self.rumours.iter().find(is_source).map_or(1, |source| self.round_of(source) + 1);
+        let mut to_sender = self.rumours.iter().filter(|it| it.hop.to == rumour.hop.from);
+        let source = to_sender.find(|it| it.hop.record.sent < sent && it.is_same_news(rumour));
+        let by_source = source.map_or(1, |source| self.round_of(source) + 1);
         by_clock.max(by_source)
     }
 
+    /// Returns when an observer first believed what a rumour says.
+    fn first_believed(&self, observer: u8, rumour: &Rumour) -> Option<Tick> {
+        let series = self.series(observer, rumour.about);
+        let mut beliefs = series.times().zip(series.values());
+        let (at, _) = beliefs.find(|(_, it)| it.state == rumour.state && it.incarnation == rumour.incarnation)?;
+        Some(at)
+    }
+
     fn read_messages(&mut self, trace: &Trace<Membership>) {
-        let messages: Vec<Option<(Hop, &Message)>> = trace
-            .messages()
-            .map(|(record, payload)| match payload {
-                Payload::Peer(message) => Some((Hop::new(record)?, message)),
-                _ => None,
-            })
-            .collect();
+        let messages = peer_messages(trace);
         let mut probe_of = vec![None; messages.len()];
-        let mut delivered = None;
+        let mut last_delivered: Option<Delivery> = None;
+
         for event in &trace.events {
-            // The message that `replica` is handling, with its index.
-            let cause = |replica: u8| {
-                let index: usize = delivered?;
-                let (hop, message) = messages[index]?;
-                (hop.to == replica && hop.arrival() == Some(event.at)).then_some((index, hop, message))
-            };
             match event.what {
-                EventKind::Delivered(id) => delivered = Some(id.0 as usize),
+                EventKind::Delivered(id) => {
+                    let index = id.0 as usize;
+                    last_delivered = messages[index].map(|(hop, message)| Delivery { index, hop, message });
+                }
                 EventKind::Sent(id) => {
                     let Some((hop, message)) = messages[id.0 as usize] else { continue };
-                    let cause = cause(hop.from).map(|(index, _, message)| (message, probe_of[index]));
+                    let cause = last_delivered.filter(|it| it.is_being_handled(hop.from, event.at));
+                    let cause = cause.map(|it| (it.message, probe_of[it.index]));
                     probe_of[id.0 as usize] = self.add_sent(hop, message, cause);
                 }
                 EventKind::Noted { replica, note } => {
-                    let note = &trace.notes[note as usize];
-                    self.rumours.extend(cause(replica).and_then(|(_, hop, message)| rumour(note, hop, message)));
+                    if let Some(cause) = last_delivered.filter(|it| it.is_being_handled(replica, event.at)) {
+                        self.rumours.extend(rumour(&trace.notes[note as usize], cause.hop, cause.message));
+                    }
                 }
                 _ => {}
             }
@@ -221,6 +220,29 @@ impl ClusterRecord {
         self.probes.push(Probe { by: ping.from, about: ping.to, start, end, is_answered: false, legs: Vec::new() });
         self.probes.len() - 1
     }
+}
+
+/// A delivered message between servers, with its index in the trace.
+#[derive(Clone, Copy)]
+struct Delivery<'a> {
+    index: usize,
+    hop: Hop,
+    message: &'a Message,
+}
+
+impl Delivery<'_> {
+    fn is_being_handled(&self, replica: u8, at: Tick) -> bool {
+        self.hop.to == replica && self.hop.arrival() == Some(at)
+    }
+}
+
+/// Returns each message of a trace if it is between servers, and otherwise `None`.
+fn peer_messages(trace: &Trace<Membership>) -> Vec<Option<(Hop, &Message)>> {
+    let messages = trace.messages().map(|(record, payload)| match payload {
+        Payload::Peer(message) => Some((Hop::new(record)?, message)),
+        _ => None,
+    });
+    messages.collect()
 }
 
 /// Returns the news in `message` that its receiver has noted.

@@ -10,7 +10,7 @@ use crate::lab_kit::live::user_actions;
 use crate::lab_kit::page_state::PressableConfig;
 use crate::lab_kit::sim::panels::forked;
 use crate::labs::membership::picture::focus::Focus;
-use crate::labs::membership::run::observations::Verdict;
+use crate::labs::membership::run::observations::WatchVerdict;
 use crate::labs::membership::run::record::ClusterRecord;
 use crate::viz::cluster::actions::link_between;
 
@@ -44,7 +44,7 @@ fn agreement(focus: Focus) -> Option<Tick> {
     let mut times = changes.filter(|change| change.about == focus.subject && change.at > focus.at).map(|it| it.at);
     let is_agreed = |at: &Tick| {
         let tally = focus.moved_to(*at).tally();
-        tally.count == tally.total && tally.verdict != Verdict::Suspected
+        tally.count == tally.total && tally.verdict != WatchVerdict::Suspected
     };
     times.clone().find(is_agreed).or_else(|| times.next_back())
 }

@@ -50,12 +50,15 @@ pub fn LargeCluster(LargeClusterProps { session, is_open }: &LargeClusterProps) 
     let config = &session.config;
     let key = (config.detector, config.large_cluster_size, config.swim(), config.interval);
     let job = use_job_if(*is_open, key, || crash_trials(config));
-    let result = job.output.as_deref().map(Vec::as_slice).filter(|_| job.is_settled).and_then(means);
+
+    let runs = if job.is_settled { job.output.as_deref() } else { None };
+    let result = runs.and_then(|runs| means(runs));
     let sentence = match (config.detector, result) {
         (DetectorKind::Swim, Some(means)) => strings::large_cluster(config.large_cluster_size, &means),
         (DetectorKind::Swim, None) => strings::SIMULATING.to_owned(),
         _ => strings::ONLY_SWIM.to_owned(),
     };
+
     panel(
         "crowd",
         strings::LARGE_CLUSTER,

@@ -11,20 +11,6 @@ const INTERVAL: i32 = 27;
 const DELAY: i32 = 12;
 
 pub fn theory(is_narrow: bool) -> Html {
-    let heartbeat = |nth: i32| {
-        let sent = 2 + nth * INTERVAL;
-        let is_lost = matches!(nth, 1 | 2);
-        Sent { from: (0, sent), to: (1, sent + DELAY), label: if is_lost { "lost" } else { "alive" }, is_lost }
-    };
-    let figure = Sequence {
-        description: "Two heartbeats in a row are lost, so the timeout runs out just before the next one arrives."
-            .to_owned(),
-        lanes: vec!["Healthy\nserver".to_owned(), "Monitor".to_owned()],
-        messages: (0..4).map(heartbeat).collect(),
-        interval: [2 + DELAY, 2 + DELAY + INTERVAL * 5 / 2],
-        interval_label: "Timeout, then declared dead",
-        interval_tone: Tone::Glow,
-    };
     main_idea(Chapter {
         part: "",
         title: "Silence does not prove a crash",
@@ -36,10 +22,29 @@ pub fn theory(is_narrow: bool) -> Html {
              *detection time* against these *false positives*."
                 .to_owned(),
         ],
-        figure: figure.view(is_narrow),
+        figure: lost_heartbeats().view(is_narrow),
         note:
             "The figure shows a false positive, with a timeout of 2½ intervals. Chandra and Toueg, 1996, name the two \
                goals completeness and accuracy."
                 .into(),
     })
+}
+
+fn lost_heartbeats() -> Sequence {
+    let heartbeats = (0..4).map(|nth| {
+        let sent = 2 + nth * INTERVAL;
+        let is_lost = matches!(nth, 1 | 2);
+        Sent { from: (0, sent), to: (1, sent + DELAY), label: if is_lost { "lost" } else { "alive" }, is_lost }
+    });
+    let first_arrival = 2 + DELAY;
+
+    Sequence {
+        description: "Two heartbeats in a row are lost, so the timeout runs out just before the next one arrives."
+            .to_owned(),
+        lanes: vec!["Healthy\nserver".to_owned(), "Monitor".to_owned()],
+        messages: heartbeats.collect(),
+        interval: [first_arrival, first_arrival + INTERVAL * 5 / 2],
+        interval_label: "Timeout, then declared dead",
+        interval_tone: Tone::Glow,
+    }
 }

@@ -49,72 +49,100 @@ impl Snapshot {
     /// Returns a one-word label if the node's messages are held or slowed.
     pub fn fault_label(&self, server: usize) -> &'static str {
         let me = Endpoint::Replica(server as u8);
-        let is_held = |other: usize| self.state.is_held(Endpoint::Replica(other as u8), me);
-        match (0..self.n).filter(|other| *other != server).all(is_held) {
-            true => strings::STUCK,
-            false if self.state.replicas[server].slow > Tick::ZERO => strings::SLOW,
-            false => "",
+        let mut others = (0..self.n).filter(|other| *other != server);
+        if others.all(|other| self.state.is_held(Endpoint::Replica(other as u8), me)) {
+            strings::STUCK
+        } else if self.state.replicas[server].slow > Tick::ZERO {
+            strings::SLOW
+        } else {
+            ""
         }
     }
 }
 
-/// Renders the matrix, with one SVG path for each kind of entry.
-pub fn render_matrix(snapshot: &Snapshot) -> Html {
-    let n = snapshot.n;
-    let left = LEFT;
-    let top = TOP;
-    let cell = (WIDTH / n as i32).min(44);
-    let gap = (cell / 12).max(1);
-    let side = cell - 2 * gap;
-    let mut alive = String::new();
-    let mut crosses = String::new();
-    let mut down_rows = String::new();
-    // Paths of the correct and of the wrong entries.
-    let mut marks = [String::new(), String::new()];
-    for row in 0..n {
-        let y = top + cell * row as i32;
-        if !snapshot.is_up(row) {
-            let _ = write!(down_rows, "M{left} {}h{}", y + cell / 2, cell * n as i32);
-            continue;
-        }
-        for column in (0..n).filter(|column| *column != row) {
-            let x = left + cell * column as i32;
-            let x0 = x + gap;
-            let y0 = y + gap;
-            let is_wrong = snapshot.is_up(column);
-            let mark = &mut marks[usize::from(is_wrong)];
-            let _ = match snapshot.matrix[row * n + column] {
-                State::Alive => write!(alive, "M{} {}h.1", x + cell / 2, y + cell / 2),
-                State::Suspected => write!(mark, "M{x0} {y0}v{side}h{side}z"),
-                State::Dead => write!(mark, "M{x0} {y0}v{side}h{side}v-{side}z"),
-            };
-            if is_wrong && snapshot.matrix[row * n + column] == State::Dead {
-                let _ = write!(crosses, "M{} {}l{} -{}", x0 + side / 4, y0 + side * 3 / 4, side / 2, side / 2);
+/// The entries of the matrix, as one SVG path for each kind.
+#[derive(Default)]
+struct MatrixPaths {
+    /// A line through the row of each observer that is down.
+    down_rows: String,
+    alive: String,
+    /// The suspicions and verdicts about nodes that are down, and about those that are up.
+    right: String,
+    wrong: String,
+    /// The strokes through the false positives.
+    crosses: String,
+}
+
+impl MatrixPaths {
+    fn new(snapshot: &Snapshot, cell: i32) -> MatrixPaths {
+        let n = snapshot.n;
+        let mut paths = MatrixPaths::default();
+        for row in 0..n {
+            let y = TOP + cell * row as i32;
+            if !snapshot.is_up(row) {
+                let _ = write!(paths.down_rows, "M{LEFT} {}h{}", y + cell / 2, cell * n as i32);
+                continue;
+            }
+            for column in (0..n).filter(|column| *column != row) {
+                let x = LEFT + cell * column as i32;
+                paths.add_entry([x, y], cell, snapshot.matrix[row * n + column], snapshot.is_up(column));
             }
         }
+        paths
     }
-    let [right, wrong] = marks;
+
+    /// Adds a belief about a node, in the cell with this upper left corner.
+    fn add_entry(&mut self, [x, y]: [i32; 2], cell: i32, belief: State, is_up: bool) {
+        let gap = (cell / 12).max(1);
+        let side = cell - 2 * gap;
+        let left = x + gap;
+        let top = y + gap;
+
+        let doubts = if is_up { &mut self.wrong } else { &mut self.right };
+        let _ = match belief {
+            State::Alive => write!(self.alive, "M{} {}h.1", x + cell / 2, y + cell / 2),
+            State::Suspected => write!(doubts, "M{left} {top}v{side}h{side}z"),
+            State::Dead => write!(doubts, "M{left} {top}v{side}h{side}v-{side}z"),
+        };
+        if is_up && belief == State::Dead {
+            let _ = write!(self.crosses, "M{} {}l{} -{}", left + side / 4, top + side * 3 / 4, side / 2, side / 2);
+        }
+    }
+}
+
+/// Renders the matrix with its axes and its legend.
+pub fn render_matrix(snapshot: &Snapshot) -> Html {
+    let n = snapshot.n;
+    let cell = (WIDTH / n as i32).min(44);
+    let side = cell * n as i32;
+    let paths = MatrixPaths::new(snapshot, cell);
+
     let size = (cell * 3 / 5).min(17);
-    let whole = (cell * n as i32).to_string();
-    let name = |at: usize| display_name(Endpoint::Replica(at as u8));
-    let class = |at: usize| if snapshot.is_up(at) { "axis" } else { "axis gone" };
-    let middle = |at: usize| cell * at as i32 + cell / 2;
-    let height = top + cell * n as i32 + LEGEND;
+    let middle = |node: usize| cell * node as i32 + cell / 2;
+    let row_names = (0..n).map(|it| axis_label(snapshot, it, [LEFT - 15, TOP + middle(it) + size * 7 / 20], size));
+    let column_names = (0..n).map(|it| axis_label(snapshot, it, [LEFT + middle(it), TOP - 9], size));
+
     html! {
         <svg class="people-picture beliefs-picture square" role="img" aria-label={strings::describe(snapshot)}
-            viewBox={format!("0 0 {} {height}", LEFT + WIDTH + 4)}>
-            <rect class="border" x={left.to_string()} y={top.to_string()} width={whole.clone()} height={whole} />
-            <path class="rests" d={down_rows} />
-            <path class="alive" d={alive} />
-            <path class="right" d={right} />
-            <path class="wrong" d={wrong} />
-            <path class="crosses" d={crosses} />
-            { for (0..n).map(|at| text(class(at), [left - 15, top + middle(at) + size * 7 / 20], size, name(at))) }
-            { for (0..n).map(|at| text(class(at), [left + middle(at), top - 9], size, name(at))) }
-            { text("heading", [left, top - 32], 14, strings::EACH_ROW) }
-            { legend(top + cell * n as i32 + 22) }
+            viewBox={format!("0 0 {} {}", LEFT + WIDTH + 4, TOP + side + LEGEND)}>
+            <rect class="border" x={LEFT.to_string()} y={TOP.to_string()} width={side.to_string()}
+                height={side.to_string()} />
+            <path class="rests" d={paths.down_rows} />
+            <path class="alive" d={paths.alive} />
+            <path class="right" d={paths.right} />
+            <path class="wrong" d={paths.wrong} />
+            <path class="crosses" d={paths.crosses} />
+            { for row_names }
+            { for column_names }
+            { text("heading", [LEFT, TOP - 32], 14, strings::EACH_ROW) }
+            { legend(TOP + side + 22) }
         </svg>
     }
+}
+
+fn axis_label(snapshot: &Snapshot, node: usize, at: [i32; 2], size: i32) -> Html {
+    let class = if snapshot.is_up(node) { "axis" } else { "axis gone" };
+    text(class, at, size, display_name(Endpoint::Replica(node as u8)))
 }
 
 /// Renders the legend.

@@ -70,10 +70,12 @@ fn false_positives_per_hour(config: &MembershipConfig, n: u32) -> f64 {
 
 /// Returns the words after the share of gaps that exceed the timeout. That share leaves out cut links and delays.
 fn explain_share(loss: f64, n_losses: u32) -> String {
+    if loss >= 1.0 {
+        return "of heartbeats are lost, so every server is declared dead for good.".to_owned();
+    }
     match n_losses {
-        _ if loss >= 1.0 => "of heartbeats are lost, so every server is declared dead for good.".to_owned(),
         0 => "of gaps exceed the timeout, which is shorter than the interval.".to_owned(),
-        _ if loss == 0.0 => "random loss. This leaves out cut links and delays.".to_owned(),
+        1.. if loss == 0.0 => "random loss. This leaves out cut links and delays.".to_owned(),
         1 => "of gaps exceed the timeout: one random loss is enough.".to_owned(),
         n => format!("of gaps exceed the timeout, after {n} random losses in a row."),
     }
@@ -81,10 +83,20 @@ fn explain_share(loss: f64, n_losses: u32) -> String {
 
 fn timeout_controls(session: &Session<MembershipConfig>) -> Controls {
     let config = &session.config;
-    let interval = config.interval;
-    let timeout = config.heartbeat_timeout;
-    let loss = config.loss_probability();
-    let n_losses = (timeout.0 / interval.0) as u32;
+    // The number of heartbeats in a row whose loss exceeds the timeout.
+    let n_losses = (config.heartbeat_timeout.0 / config.interval.0) as u32;
+    let mut controls = Controls::default().with("silence", timeout_slider(session, n_losses));
+
+    let mode = session.mode();
+    if mode.is_story() && mode.shown().is_some_and(|shown| shown.has_view(ViewOption::NoTradeOff)) {
+        return controls;
+    }
+    controls.figure = Some(trade_off_table(config, n_losses));
+    controls.with_result(share_of_long_gaps(config.loss_probability(), n_losses))
+}
+
+fn timeout_slider(session: &Session<MembershipConfig>, n_losses: u32) -> Html {
+    let interval = session.config.interval;
     let on_slide = {
         let session = session.clone();
         Callback::from(move |(n, is_gesture): (i32, bool)| {
@@ -97,41 +109,62 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Controls {
         min: 1,
         max: N_STOPS as i32,
         value: n_losses.to_string(),
-        value_text: milliseconds(timeout),
+        value_text: milliseconds(session.config.heartbeat_timeout),
     };
-    let row = |name: &'static str, cell: &dyn Fn(u32) -> String| {
-        let cell = |n| html! { <td class={classes!((n == n_losses).then_some("chosen"))}>{ cell(n) }</td> };
-        html! { <tr><th scope="row">{ name }</th>{ for (1..=N_STOPS).map(cell) }</tr> }
-    };
-    let rate = |n| match false_positives_per_hour(config, n) {
-        _ if loss >= 1.0 => "–".to_owned(),
-        rate if rate >= 0.95 || rate == 0.0 => format_thousands(rate.round() as u64),
-        rate if rate >= 0.05 => fixed(rate, 1),
-        _ => "< 0.1".to_owned(),
-    };
-    let percent = |share| compact_percent(share).replace('%', "\u{a0}%");
-    let power = html! { <span hidden={n_losses < 2 || loss == 0.0}>{ format!("({})", percent(loss)) }<sup>{ n_losses }</sup>{ " = " }</span> };
+
     let slider = slider(field, &session.drag, on_slide);
-    let slider = html! { <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider }</div> };
-    let mut controls = Controls::default().with("silence", slider);
-    if session.mode().is_story() && session.mode().shown().is_some_and(|shown| shown.has_view(ViewOption::NoTradeOff)) {
-        return controls;
-    }
-    controls.figure = Some(html! {
+    html! { <div class={wrapper_classes(session, "silence")} data-setting="silence">{ slider }</div> }
+}
+
+/// Renders the detection time and the false positives at each stop of the slider.
+fn trade_off_table(config: &MembershipConfig, chosen: u32) -> Html {
+    let timeout_ms = |n| (timeout_for(config.interval, n).0 / 1_000).to_string();
+    html! {
         <table class="trade-off">
             <caption>{ "Expected from random loss alone" }</caption>
             <tbody>
-                { row("Timeout ≈ time to detect (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
-                { row("False positives per server per hour", &rate) }
+                { trade_off_row("Timeout ≈ time to detect (ms)", chosen, &timeout_ms) }
+                { trade_off_row("False positives per server per hour", chosen, &|n| format_false_positives(config, n)) }
             </tbody>
         </table>
-    });
-    controls.with_result(html! {
+    }
+}
+
+fn trade_off_row(name: &'static str, chosen: u32, text: &dyn Fn(u32) -> String) -> Html {
+    let cells =
+        (1..=N_STOPS).map(|n| html! { <td class={classes!((n == chosen).then_some("chosen"))}>{ text(n) }</td> });
+    html! { <tr><th scope="row">{ name }</th>{ for cells }</tr> }
+}
+
+fn format_false_positives(config: &MembershipConfig, n_losses: u32) -> String {
+    if config.loss_probability() >= 1.0 {
+        return "–".to_owned();
+    }
+
+    let rate = false_positives_per_hour(config, n_losses);
+    if rate >= 0.95 || rate == 0.0 {
+        format_thousands(rate.round() as u64)
+    } else if rate >= 0.05 {
+        fixed(rate, 1)
+    } else {
+        "< 0.1".to_owned()
+    }
+}
+
+/// Renders the share of the gaps that exceed the timeout, as a power of the loss.
+fn share_of_long_gaps(loss: f64, n_losses: u32) -> Html {
+    let percent = |share| compact_percent(share).replace('%', "\u{a0}%");
+    let power = html! {
+        <span hidden={n_losses < 2 || loss == 0.0}>
+            { format!("({})", percent(loss)) }<sup>{ n_losses }</sup>{ " = " }
+        </span>
+    };
+    html! {
         <p class="working">
             <b><span>{ power }{ dynamic_text(percent(loss.powi(n_losses as i32))) }</span></b>
             <span>{ explain_share(loss, n_losses) }</span>
         </p>
-    })
+    }
 }
 
 /// Renders the choice between the monitor, all-to-all heartbeats and gossip. Each opens its own example.

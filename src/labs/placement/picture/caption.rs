@@ -24,6 +24,7 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
     let (node, most) = busiest_node(run, outcome, measure);
     let load = strings::measure(measure).to_lowercase();
     let work = run.amplification(outcome, measure);
+
     if work > AMPLIFIED {
         let cause = match config.strategy {
             Strategy::Random if run.nodes.n() > 1 => {
@@ -42,86 +43,141 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
     if run.nodes.n() == 1 {
         return format!("The only server gets all the {load}.");
     }
+
     // As precise as a goal's check, and rounded half up like the bars' labels.
     let hundredths = (most + 5) / 10;
     let most = fixed(f64::from(hundredths) / 100.0, 2);
-    let cost = match run.n_nodes_queried(outcome, QueryKind::Next) {
-        _ if config.n_hot > 0 => {
-            format!("But a read of a [salted](term:salting) key fetches {} sub-keys.", config.salts)
-        }
-        _ if config.access == AccessKind::Celebrity && run.placed.kind.is_some_and(DataKind::is_appended) => {
-            "With this kind of data the celebrity has many keys, so no single key is hot.".to_owned()
-        }
-        0 | 1 => "A [range query](term:range-query) needs only one server.".to_owned(),
-        n => format!("But a [range query](term:range-query) must ask {n} servers."),
-    };
+    let cost = cost_of_even_load(config, run, outcome);
     format!("The load is nearly even: the busiest server gets {most} times its fair share of the {load}. {cost}")
 }
 
+fn cost_of_even_load(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome) -> String {
+    if config.n_hot > 0 {
+        return format!("But a read of a [salted](term:salting) key fetches {} sub-keys.", config.salts);
+    }
+    if config.access == AccessKind::Celebrity && run.placed.kind.is_some_and(DataKind::is_appended) {
+        return "With this kind of data the celebrity has many keys, so no single key is hot.".to_owned();
+    }
+    match run.n_nodes_queried(outcome, QueryKind::Next) {
+        0 | 1 => "A [range query](term:range-query) needs only one server.".to_owned(),
+        n => format!("But a [range query](term:range-query) must ask {n} servers."),
+    }
+}
+
+/// Names the first of the possible causes that fits the busiest server's overload.
 fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
-    let n_nodes = run.nodes.n() as u32;
-    let n_shards = run.placed.placer.n_shards();
-    let (node, _) = busiest_node(run, outcome, measure);
-    let hottest = u64::from(match measure {
-        Measure::Data => 0,
-        Measure::Reads => run.placed.hottest.reads,
-        Measure::Writes => run.placed.hottest.writes,
-    });
-    // A key counts as hot if it alone is enough to overload its server, and gets over twice the mean load of a key.
-    let has_hot_key = hottest * u64::from(n_nodes) * 1_000 >= run.total(measure) * u64::from(HOT - 1_000)
-        && hottest * run.placed.n_keys as u64 > 2 * run.total(measure);
-    // With many servers, such a key may still be a small part of the overload.
-    let excess = run.skew(outcome, measure, node).saturating_sub(1_000);
-    let explains_most = hottest * u64::from(n_nodes) * 2_000 >= run.total(measure) * u64::from(excess);
-    // A remainder of shards explains a server that holds one more, but not several times that load.
-    let is_beyond_remainder =
-        u64::from(excess + 1_000) * u64::from(n_shards) > 2_000 * u64::from(n_shards.div_ceil(n_nodes) * n_nodes);
-    let shard_share = run.times_fair(run.n_shards_of(node) * n_nodes * 1_000 / n_shards, node);
-    // Where the keys' order or prefix is a rival cause, the extra shard must explain most of the overload.
-    let has_larger_cause = !matches!(outcome.strategy, Strategy::Hash | Strategy::Random)
-        && 2 * shard_share.saturating_sub(1_000) < excess;
+    let overload = Overload::new(run, outcome, measure);
     let is_salted = config.n_hot > 0;
-    let cause = match outcome.strategy {
-        Strategy::RangeFixed if run.skew(outcome, Measure::Data, node) >= HOT => {
-            "the ranges were fixed in advance, and many keys fall into its range"
+
+    if outcome.strategy == Strategy::RangeFixed && run.skew(outcome, Measure::Data, overload.node) >= HOT {
+        return "the ranges were fixed in advance, and many keys fall into its range".to_owned();
+    }
+    if overload.has_hot_key() && overload.is_mostly_hottest_key() && !is_salted {
+        let share = format::percent_of(overload.hottest, run.total(measure));
+        return format!("one [hot key](term:hot-key) receives {share} of them");
+    }
+    if overload.is_due_to_remainder() {
+        let shards = pluralise_large(overload.n_shards.into(), "shard");
+        return format!("{} servers cannot share {shards} equally", overload.n_nodes);
+    }
+    if overload.has_hot_key() && is_salted {
+        let is_by_range = matches!(outcome.strategy, Strategy::RangeFixed | Strategy::RangeAdapted);
+        if is_by_range && config.salt_position == SaltPosition::Behind {
+            return "the sub-keys of the hot key are adjacent and stay in one range".to_owned();
         }
-        _ if has_hot_key && explains_most && !is_salted => {
-            return format!(
-                "one [hot key](term:hot-key) receives {} of them",
-                format::percent_of(hottest, run.total(measure))
-            );
+        return "it holds more than its share of the hot key’s sub-keys".to_owned();
+    }
+    overload.cause_in_strategy()
+}
+
+/// The busiest server under one strategy and measure, with what may explain its load.
+struct Overload<'a> {
+    run: &'a PlacementRun,
+    strategy: Strategy,
+    measure: Measure,
+    node: usize,
+    n_nodes: u32,
+    n_shards: u32,
+    /// The requests for the hottest key.
+    hottest: u64,
+    /// The server's load beyond its fair share, in thousandths of that share.
+    excess: u32,
+}
+
+impl<'a> Overload<'a> {
+    fn new(run: &'a PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> Overload<'a> {
+        let (node, _) = busiest_node(run, outcome, measure);
+        Overload {
+            run,
+            strategy: outcome.strategy,
+            measure,
+            node,
+            n_nodes: run.nodes.n() as u32,
+            n_shards: run.placed.placer.n_shards(),
+            hottest: run.hottest_key_requests(measure),
+            excess: run.skew(outcome, measure, node).saturating_sub(1_000),
         }
-        _ if n_shards < FEW_SHARDS * n_nodes
-            && !n_shards.is_multiple_of(n_nodes)
-            && !is_beyond_remainder
-            && !has_larger_cause =>
-        {
-            return format!("{n_nodes} servers cannot share {} equally", pluralise_large(n_shards.into(), "shard"));
-        }
-        Strategy::RangeFixed | Strategy::RangeAdapted
-            if has_hot_key && is_salted && config.salt_position == SaltPosition::Behind =>
-        {
-            "the sub-keys of the hot key are adjacent and stay in one range"
-        }
-        _ if has_hot_key && is_salted => "it holds more than its share of the hot key’s sub-keys",
-        Strategy::RangeFixed | Strategy::RangeAdapted if measure == Measure::Data => "its ranges hold more data",
-        Strategy::RangeFixed | Strategy::RangeAdapted
-            if measure == Measure::Writes && run.placed.kind == Some(DataKind::Sensors) =>
-        {
-            "new readings have the latest timestamps, which all fall into its range"
-        }
-        Strategy::Hash | Strategy::Random if n_shards < n_nodes => {
-            return format!("only {n_shards} of the {n_nodes} servers have a shard, and chance loads those unevenly");
-        }
-        Strategy::RangeFixed | Strategy::RangeAdapted => "the busiest keys are adjacent and fall into its range",
-        Strategy::Compound if measure == Measure::Data && run.placed.kind == Some(DataKind::Posts) => {
-            "the key’s prefix is the user, so each user’s posts share a shard, and a few users post far more than the rest"
-        }
-        Strategy::Compound => "all keys with the same prefix stay on one shard",
-        Strategy::Hash | Strategy::Random if shard_share >= HOT => "it holds more than its share of the shards",
-        Strategy::Hash | Strategy::Random => "too few keys carry the load for chance to even it out",
-    };
-    cause.to_owned()
+    }
+
+    /// A key counts as hot if it alone is enough to overload its server, and gets over twice the mean load of a key.
+    fn has_hot_key(&self) -> bool {
+        let total = self.run.total(self.measure);
+        self.hottest * u64::from(self.n_nodes) * 1_000 >= total * u64::from(HOT - 1_000)
+            && self.hottest * self.run.placed.n_keys as u64 > 2 * total
+    }
+
+    /// Returns whether the hottest key makes at least half of the excess. With many servers, a hot key may not.
+    fn is_mostly_hottest_key(&self) -> bool {
+        self.hottest * u64::from(self.n_nodes) * 2_000 >= self.run.total(self.measure) * u64::from(self.excess)
+    }
+
+    /// Returns the server's number of shards, in thousandths of its fair share of them.
+    fn shard_share(&self) -> u32 {
+        self.run.times_fair(self.run.n_shards_of(self.node) * self.n_nodes * 1_000 / self.n_shards, self.node)
+    }
+
+    fn is_due_to_remainder(&self) -> bool {
+        let Overload { n_nodes, n_shards, excess, .. } = *self;
+        let has_remainder = n_shards < FEW_SHARDS * n_nodes && !n_shards.is_multiple_of(n_nodes);
+
+        // A remainder of shards explains a server that holds one more, but not several times that load.
+        let is_beyond_remainder =
+            u64::from(excess + 1_000) * u64::from(n_shards) > 2_000 * u64::from(n_shards.div_ceil(n_nodes) * n_nodes);
+        // Where the keys' order or prefix is a rival cause, the extra shard must explain most of the overload.
+        let has_larger_cause = !matches!(self.strategy, Strategy::Hash | Strategy::Random)
+            && 2 * self.shard_share().saturating_sub(1_000) < excess;
+
+        has_remainder && !is_beyond_remainder && !has_larger_cause
+    }
+
+    /// Returns the cause that lies in how the strategy assigns keys to shards.
+    fn cause_in_strategy(&self) -> String {
+        let Overload { measure, n_nodes, n_shards, .. } = *self;
+        let kind = self.run.placed.kind;
+        let cause = match self.strategy {
+            Strategy::RangeFixed | Strategy::RangeAdapted => match measure {
+                Measure::Data => "its ranges hold more data",
+                Measure::Writes if kind == Some(DataKind::Sensors) => {
+                    "new readings have the latest timestamps, which all fall into its range"
+                }
+                _ => "the busiest keys are adjacent and fall into its range",
+            },
+            Strategy::Compound if measure == Measure::Data && kind == Some(DataKind::Posts) => {
+                "the key’s prefix is the user, so each user’s posts share a shard, and a few users post far more than the rest"
+            }
+            Strategy::Compound => "all keys with the same prefix stay on one shard",
+            Strategy::Hash | Strategy::Random if n_shards < n_nodes => {
+                return format!(
+                    "only {n_shards} of the {n_nodes} servers have a shard, and chance loads those unevenly"
+                );
+            }
+            Strategy::Hash | Strategy::Random if self.shard_share() >= HOT => {
+                "it holds more than its share of the shards"
+            }
+            Strategy::Hash | Strategy::Random => "too few keys carry the load for chance to even it out",
+        };
+        cause.to_owned()
+    }
 }
 
 /// Formats thousandths with at most one decimal.

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::view_model::{self, ColumnVm, Lanes, Layout, format_tenths};
+use super::view_model::{self, ColumnVm, LaneLayout, Lanes, format_tenths};
 use crate::labs::placement::run::{Measure, PlacementRun, StrategyOutcome};
 use crate::labs::placement::strings;
 use crate::ui::viewport::Viewport;
@@ -15,8 +15,11 @@ const LINE: i32 = 150;
 /// Height of a strategy's title in the static visualisation.
 const TITLE: i32 = 180;
 
+/// Height of the column headings in the static visualisation.
+const HEADINGS: i32 = 170;
+
 /// Renders the column headings.
-pub fn headings(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html {
+pub fn headings(run: &PlacementRun, measures: &[Measure], layout: &LaneLayout) -> Html {
     html! {
         <svg class="lanes heads" aria-hidden="true" viewBox={format!("0 0 {} 17", format_tenths(layout.width))}>
             { heading_texts(run, measures, layout) }
@@ -24,7 +27,7 @@ pub fn headings(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Ht
     }
 }
 
-fn heading_texts(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html {
+fn heading_texts(run: &PlacementRun, measures: &[Measure], layout: &LaneLayout) -> Html {
     let (first, _, step) = layout.bars;
     let column = |(at, measure): (i32, &Measure)| {
         html! { <text key={at} x={format_tenths(first + at * step)} y="12">{ strings::measure(*measure) }</text> }
@@ -39,7 +42,7 @@ fn heading_texts(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> H
 }
 
 /// Renders one strategy's lanes as a separate SVG.
-pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
+pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &LaneLayout) -> Html {
     let (height, inner) = lane_contents(run, outcome, measures, layout);
     html! {
         <svg class="lanes" role="img" aria-label={strings::outcome_sentence(run, outcome)}
@@ -51,17 +54,14 @@ pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure]
 
 /// Renders all strategies in one static SVG. A narrow viewport shows only the most skewed measure.
 pub fn render_static(run: &PlacementRun, viewport: Viewport) -> Html {
-    let layout = if viewport.is_narrow { Layout::NARROW } else { Layout::WIDE };
-    let skew = |measure: &Measure| {
-        let max = run.outcomes.iter().flat_map(|outcome| run.shares(outcome, *measure)).max();
-        max.unwrap_or_default()
-    };
+    let layout = if viewport.is_narrow { LaneLayout::NARROW } else { LaneLayout::WIDE };
     let measures = if viewport.is_narrow {
-        Measure::ALL.into_iter().max_by_key(skew).into_iter().collect()
+        Measure::ALL.into_iter().max_by_key(|measure| max_share(run, *measure)).into_iter().collect()
     } else {
         Measure::ALL.to_vec()
     };
-    let mut top = 170;
+
+    let mut top = HEADINGS;
     let mut rows = Vec::new();
     for outcome in &run.outcomes {
         let (height, inner) = lane_contents(run, outcome, &measures, &layout);
@@ -73,6 +73,7 @@ pub fn render_static(run: &PlacementRun, viewport: Viewport) -> Html {
         });
         top += TITLE + height;
     }
+
     let outcomes: Vec<String> = run.outcomes.iter().map(|outcome| strings::outcome_sentence(run, outcome)).collect();
     html! {
         <svg class="lanes" role="img" aria-label={format!("{}. {}", strings::STRATEGIES_LABEL, outcomes.join(" "))}
@@ -83,32 +84,39 @@ pub fn render_static(run: &PlacementRun, viewport: Viewport) -> Html {
     }
 }
 
+/// Returns the largest load of any node under any strategy.
+fn max_share(run: &PlacementRun, measure: Measure) -> u32 {
+    run.outcomes.iter().flat_map(|outcome| run.shares(outcome, measure)).max().unwrap_or_default()
+}
+
 /// Returns the height and contents of a strategy's lanes.
-fn lane_contents(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> (i32, Html) {
+fn lane_contents(
+    run: &PlacementRun,
+    outcome: &StrategyOutcome,
+    measures: &[Measure],
+    layout: &LaneLayout,
+) -> (i32, Html) {
     let shares: Vec<Vec<u32>> = measures.iter().map(|measure| run.shares(outcome, *measure)).collect();
     let loads: Vec<&[u32]> = shares.iter().map(Vec::as_slice).collect();
     let lanes =
         Lanes { cells: &outcome.cells, fair: &run.fair, loads: &loads, scale: view_model::scale(run.max_share) };
     let vm = view_model::lanes(&lanes, layout);
-    let name = |(node, y): &(usize, i32)| {
+
+    let names = vm.names.iter().map(|&(node, y)| {
         let x = format_tenths(layout.map.0 - 40);
-        let name = node_label(*node as u16);
-        html! { <text key={*node} class="node" {x} y={format_tenths(*y)}>{ name }</text> }
-    };
+        html! { <text key={node} class="node" {x} y={format_tenths(y)}>{ node_label(node as u16) }</text> }
+    });
     let columns = vm.columns.iter().enumerate().map(|(at, vm)| {
         let hottest = view_model::busiest(&shares[at], &run.fair);
-        column(
-            at,
-            vm,
-            strings::busiest_label(run, outcome, measures[at]),
-            run.times_fair(shares[at][hottest], hottest) > HOT,
-        )
+        let is_hot = run.times_fair(shares[at][hottest], hottest) > HOT;
+        column(at, vm, strings::busiest_label(run, outcome, measures[at]), is_hot)
     });
+
     let inner = html! {
         <g>
             <path class="stripes" d={vm.stripes.clone()} />
             <path class="marks" d={vm.marks.clone()} />
-            { for vm.names.iter().map(name) }
+            { for names }
             { for columns }
             { for layout.fan_out_x.map(|x| fan_out_labels(run, outcome, x)) }
         </g>

@@ -44,22 +44,24 @@ struct Chart {
 /// Renders the charts: side by side, or stacked on a phone.
 pub fn render_bars(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) -> Html {
     let charts = charts(run, outcome);
-    let width = if is_narrow { 360 } else { 900 };
     let n = charts.len() as i32;
+    let width = if is_narrow { 360 } else { 900 };
     let step = if is_narrow { width } else { (width + GAP) / n };
-    let chart = (step - if is_narrow { 0 } else { GAP }).min(CHART_WIDTH);
-    let left = if is_narrow || n > 1 { 0 } else { (width - chart) / 2 };
+    let chart_width = (step - if is_narrow { 0 } else { GAP }).min(CHART_WIDTH);
+    let left = if is_narrow || n > 1 { 0 } else { (width - chart_width) / 2 };
+
     let row = (BARS_HEIGHT / run.nodes.n().max(1) as i32).clamp(ROW.0, if is_narrow { ROW_NARROW } else { ROW.1 });
-    let height = HEADER + row * run.nodes.n() as i32 + FOOTER;
+    let chart_height = HEADER + row * run.nodes.n() as i32 + FOOTER;
+    let height = if is_narrow { chart_height * n } else { chart_height };
+
     let max_share = charts.iter().flat_map(|chart| &chart.shares).copied().max().unwrap_or_default();
-    let geometry = Geometry { bar_width: chart - NAMES_WIDTH, row, scale: max_share.max(SCALE_MIN) };
-    let origin = |at: i32| if is_narrow { (0, at * height) } else { (left + at * step, 0) };
-    let sentences: Vec<String> = charts.iter().map(|chart| chart.sentence(run, outcome)).collect();
-    let rendered = (0..).zip(&charts).map(|(at, chart)| {
-        let (x, y) = origin(at);
+    let geometry = Geometry { bar_width: chart_width - NAMES_WIDTH, row, scale: max_share.max(SCALE_MIN) };
+    let rendered = (0..).zip(&charts).map(|(at, chart): (i32, &Chart)| {
+        let (x, y) = if is_narrow { (0, at * chart_height) } else { (left + at * step, 0) };
         html! { <g key={at} transform={format!("translate({x} {y})")}>{ geometry.chart(run, outcome, chart) }</g> }
     });
-    let height = if is_narrow { height * n } else { height };
+
+    let sentences: Vec<String> = charts.iter().map(|chart| chart.sentence(run, outcome)).collect();
     html! {
         <svg class="shares" role="img" aria-label={sentences.join(" ")} viewBox={format!("0 0 {width} {height}")}>
             { for rendered }
@@ -108,38 +110,51 @@ impl Geometry {
         (u64::from(share) * self.bar_width as u64 / u64::from(self.scale)) as i32
     }
 
+    fn top(&self, node: usize) -> i32 {
+        HEADER + node as i32 * self.row
+    }
+
     fn chart(&self, run: &PlacementRun, outcome: &StrategyOutcome, chart: &Chart) -> Html {
-        let top = |node: usize| HEADER + node as i32 * self.row;
-        let gap = if self.row >= LABEL_ROW_MIN { 4 } else { 1 };
-        let bar = |(node, share): (usize, &u32)| {
-            let length = self.length(*share);
-            let height = self.row - 2 * gap;
-            let class = if chart.hot == Some(node) { "bar hot" } else { "bar" };
-            let outline = format!("M{NAMES_WIDTH} {}h{length}v{height}h-{length}z", top(node) + gap);
-            html! { <path key={node} {class} d={outline} /> }
-        };
-        let name = |node: usize| {
-            let y = top(node) + self.row / 2 + 6;
-            html! { <text key={node} class="name" x="8" y={y.to_string()}>{ node_label(node as u16) }</text> }
-        };
-        let is_named = |node: &usize| self.row >= LABEL_ROW_MIN || chart.hot == Some(*node);
-        let fair =
-            |(node, share): (usize, &u32)| format!("M{} {}v{}", NAMES_WIDTH + self.length(*share), top(node), self.row);
-        let foot = top(run.fair.len()) + 20;
-        let mark = (NAMES_WIDTH + self.length(run.fair[0])).max(48);
+        let bars = chart.shares.iter().enumerate().map(|(node, share)| self.bar(node, *share, chart.hot == Some(node)));
+        let named = (0..run.fair.len()).filter(|node| self.row >= LABEL_ROW_MIN || chart.hot == Some(*node));
+        let fair_label_x = (NAMES_WIDTH + self.length(run.fair[0])).max(48);
+        let fair_label_y = self.top(run.fair.len()) + 20;
         let fair_share = strings::FAIR_SHARE.to_lowercase();
+
         html! {
             <>
                 <text class="title" x="0" y="18">{ strings::measures(&chart.measures) }</text>
                 <text class={if chart.hot.is_some() { "said hot" } else { "said" }} x="0" y="42">
                     { strings::load_summary(run, outcome, chart.measures[0], chart.hot) }
                 </text>
-                { for chart.shares.iter().enumerate().map(bar) }
-                { for (0..run.fair.len()).filter(is_named).map(name) }
-                <path class="fair" d={run.fair.iter().enumerate().map(fair).collect::<String>()} />
-                <text class="fair" x={mark.to_string()} y={foot.to_string()}>{ fair_share }</text>
+                { for bars }
+                { for named.map(|node| self.name(node)) }
+                <path class="fair" d={self.fair_line(&run.fair)} />
+                <text class="fair" x={fair_label_x.to_string()} y={fair_label_y.to_string()}>{ fair_share }</text>
             </>
         }
+    }
+
+    fn bar(&self, node: usize, share: u32, is_hot: bool) -> Html {
+        let gap = if self.row >= LABEL_ROW_MIN { 4 } else { 1 };
+        let length = self.length(share);
+        let height = self.row - 2 * gap;
+        let class = if is_hot { "bar hot" } else { "bar" };
+        let outline = format!("M{NAMES_WIDTH} {}h{length}v{height}h-{length}z", self.top(node) + gap);
+        html! { <path key={node} {class} d={outline} /> }
+    }
+
+    fn name(&self, node: usize) -> Html {
+        let y = self.top(node) + self.row / 2 + 6;
+        html! { <text key={node} class="name" x="8" y={y.to_string()}>{ node_label(node as u16) }</text> }
+    }
+
+    fn fair_line(&self, fair: &[u32]) -> String {
+        let mut line = String::new();
+        for (node, share) in fair.iter().enumerate() {
+            line += &format!("M{} {}v{}", NAMES_WIDTH + self.length(*share), self.top(node), self.row);
+        }
+        line
     }
 }
 

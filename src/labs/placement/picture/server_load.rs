@@ -1,6 +1,5 @@
 //! The picture of a large run: each server's load under the selected strategy as a bar, against its fair share.
 
-use faultline_model::placement::load::NodeLoad;
 use faultline_model::placement::ring::node_label;
 use faultline_model::placement::strategy::Strategy;
 use yew::prelude::*;
@@ -63,6 +62,12 @@ struct Client {
     words: [String; 2],
 }
 
+impl Client {
+    fn calm(queried: Vec<usize>, words: [String; 2]) -> Client {
+        Client { queried, expression: Expression::Calm, words }
+    }
+}
+
 /// The bars. Loads are in thousandths of an equal share.
 struct Bars<'a> {
     geometry: Geometry,
@@ -88,21 +93,23 @@ pub fn render_servers(
     let n = run.nodes.n();
     let shares = (!is_asking).then(|| run.shares(outcome, measure));
     let hot_key = if is_asking { vec![0; n] } else { celebrity_shares(config, run, outcome, measure) };
-    let (client, description) = match &shares {
-        None => {
-            let words = strings::ASKING_BUBBLE.map(str::to_owned);
-            (Client { queried: Vec::new(), expression: Expression::Calm, words }, strings::ASKING.to_owned())
-        }
-        Some(shares) => {
-            let times: Vec<u32> = shares.iter().enumerate().map(|(node, share)| run.times_fair(*share, node)).collect();
-            (client(config, run, measure, &hot_key), strings::load_description(measure, &times))
-        }
+    let client = if is_asking {
+        Client::calm(Vec::new(), strings::ASKING_BUBBLE.map(str::to_owned))
+    } else {
+        client(config, run, measure, &hot_key)
     };
+    let description = match &shares {
+        Some(shares) => describe_loads(run, measure, shares),
+        None => strings::ASKING.to_owned(),
+    };
+
     // Twice the fair share always fits, so that nearly even loads look even.
     let scale = shares.iter().flatten().copied().chain(run.fair.iter().map(|fair| 2 * fair)).max().unwrap_or(1);
     let bars = Bars { geometry, run, shares, hot_key, scale };
     let all_servers = if bars.step() < NAME_WIDTH_MIN { strings::all_servers(n) } else { String::new() };
+    let below_servers = [geometry.left + geometry.width / 2, geometry.base + SERVER_HEIGHT + 18];
     let busiest_label = strings::busiest_label(run, outcome, measure);
+
     let content = html! {
         <>
             { side_panel(PANEL_WIDTH, is_narrow) }
@@ -110,11 +117,16 @@ pub fn render_servers(
             <g>{ for (0..n).map(|node| bars.column(node, client.queried.contains(&node))) }</g>
             { bars.fair_line() }
             <g>{ for (0..n).filter_map(|node| bars.value(node, &busiest_label)) }</g>
-            { text("soft", [geometry.left + geometry.width / 2, geometry.base + SERVER_HEIGHT + 18], SMALL, all_servers) }
+            { text("soft", below_servers, SMALL, all_servers) }
             { ana(geometry.ana, is_narrow, PANEL_WIDTH - 12, client.expression, client.words) }
         </>
     };
     shapes::picture(geometry.size, description, false, content)
+}
+
+fn describe_loads(run: &PlacementRun, measure: Measure, shares: &[u32]) -> String {
+    let times: Vec<u32> = shares.iter().enumerate().map(|(node, share)| run.times_fair(*share, node)).collect();
+    strings::load_description(measure, &times)
 }
 
 /// Returns the celebrity's part of each server's load, in thousandths of an equal share.
@@ -124,59 +136,63 @@ fn celebrity_shares(
     outcome: &StrategyOutcome,
     measure: Measure,
 ) -> Vec<u32> {
-    let placed = &run.placed;
     let n = run.nodes.n();
-    let hottest = &placed.hottest;
-    let requests = match measure {
-        Measure::Data => 0,
-        Measure::Reads => u64::from(hottest.reads),
-        Measure::Writes => u64::from(hottest.writes),
-    };
+    let requests = run.hottest_key_requests(measure);
     if config.access != AccessKind::Celebrity || requests == 0 || config.n_hot > 1 {
         return vec![0; n];
     }
-    let shard = placed.placer.shard_of(outcome.strategy, hottest.at, &hottest.key);
+
+    let placed = &run.placed;
+    let shard = placed.placer.shard_of(outcome.strategy, placed.hottest.at, &placed.hottest.key);
     let owner = run.nodes.node_of(shard, placed.placer.n_shards());
-    let celebrity_requests = |node: usize| if node == owner { requests } else { 0 };
-    let unsalted = run.unsalted.as_ref().and_then(|all| all.iter().find(|it| it.strategy == outcome.strategy));
-    let celebrity_load = |node: usize| match unsalted {
+    let unsalted = run.unsalted.iter().flatten().find(|it| it.strategy == outcome.strategy);
+
+    let shares = (0..n).map(|node| {
+        let mut load = if node == owner { requests } else { 0 };
         // Load that salting has added to a server is also the celebrity's.
-        Some(unsalted) => {
-            let load = |loads: &[NodeLoad]| measure.value(&loads[node]);
-            (load(&outcome.nodes) + celebrity_requests(node)).saturating_sub(load(&unsalted.nodes))
+        if let Some(unsalted) = unsalted {
+            load = (measure.value(&outcome.nodes[node]) + load).saturating_sub(measure.value(&unsalted.nodes[node]));
         }
-        None => celebrity_requests(node),
-    };
-    (0..n).map(|node| (celebrity_load(node) * n as u64 * 1_000 / run.total(measure).max(1)) as u32).collect()
+        (load * n as u64 * 1_000 / run.total(measure).max(1)) as u32
+    });
+    shares.collect()
 }
 
 fn client(config: &PlacementConfig, run: &PlacementRun, measure: Measure, hot_key: &[u32]) -> Client {
     let outcome = run.outcome(config.strategy);
     let n = run.nodes.n();
-    let calm = |queried, words| Client { queried, expression: Expression::Calm, words };
+
     let busiest_node = busiest(&run.shares(outcome, measure), &run.fair);
     if run.skew(outcome, measure, busiest_node) >= HOT {
         let name = node_label(busiest_node as u16);
         return match measure {
-            Measure::Data => calm(Vec::new(), strings::full_bubble(&name)),
+            Measure::Data => Client::calm(Vec::new(), strings::full_bubble(&name)),
             _ => Client { queried: Vec::new(), expression: Expression::Bad, words: strings::overloaded_bubble(&name) },
         };
     }
-    if config.strategy == Strategy::Random && n > 1 && run.amplification(outcome, measure) > 1_000 {
-        return calm((0..n).collect(), strings::broadcast_bubble(n));
+
+    let is_broadcast = config.strategy == Strategy::Random && n > 1 && run.amplification(outcome, measure) > 1_000;
+    if is_broadcast {
+        return Client::calm((0..n).collect(), strings::broadcast_bubble(n));
     }
+
     let salted: Vec<usize> = (0..n).filter(|node| hot_key[*node] > 0).collect();
     if config.n_hot > 0 && !salted.is_empty() {
-        return calm(salted, strings::salted_read_bubble(config.salts));
+        return Client::calm(salted, strings::salted_read_bubble(config.salts));
     }
+
+    let queried = nodes_of_range_query(run, outcome);
+    let words = strings::scan_bubble(queried.len());
+    Client::calm(queried, words)
+}
+
+fn nodes_of_range_query(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<usize> {
     let fan_out = run.fan_out(outcome, QueryKind::Next);
-    let is_queried = |node: &usize| {
+    let queried = (0..run.nodes.n()).filter(|node| {
         let shards = run.nodes.shards_of(*node, fan_out.read.len() as u32);
         shards.start.max(fan_out.asked.start) < shards.end.min(fan_out.asked.end)
-    };
-    let queried: Vec<usize> = (0..n).filter(is_queried).collect();
-    let words = strings::scan_bubble(queried.len());
-    calm(queried, words)
+    });
+    queried.collect()
 }
 
 impl Bars<'_> {
@@ -253,7 +269,8 @@ impl Bars<'_> {
     fn legend(&self, measure: Measure) -> Html {
         let [x, y] = if self.geometry.is_narrow { [226, 248] } else { [10, 48] };
         let entry = |nth: i32, symbol: Html, label: &'static str| {
-            html! { <g transform={format!("translate({x} {})", y + 19 * nth)}>{ symbol }{ text("start soft", [22, 4], SMALL, label) }</g> }
+            let transform = format!("translate({x} {})", y + 19 * nth);
+            html! { <g {transform}>{ symbol }{ text("start soft", [22, 4], SMALL, label) }</g> }
         };
         let swatch = |tone| rect(tone, [0, -5], [16, 10]);
         let has_hot_key = self.hot_key.iter().any(|share| *share > 0);

@@ -25,7 +25,7 @@ const LABEL_LANE_MIN: i32 = 90;
 
 /// Horizontal positions of the columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Layout {
+pub struct LaneLayout {
     pub width: i32,
     /// Start and total width of the key marks.
     pub map: (i32, i32),
@@ -35,12 +35,13 @@ pub struct Layout {
     pub fan_out_x: Option<i32>,
 }
 
-impl Layout {
+impl LaneLayout {
     /// All three measures side by side.
-    pub const WIDE: Layout =
-        Layout { width: 8_800, map: (280, 4_000), bars: (4_480, 880, 1_080), fan_out_x: Some(7_750) };
+    pub const WIDE: LaneLayout =
+        LaneLayout { width: 8_800, map: (280, 4_000), bars: (4_480, 880, 1_080), fan_out_x: Some(7_750) };
     /// One measure at a time.
-    pub const NARROW: Layout = Layout { width: 3_600, map: (240, 2_100), bars: (2_500, 1_020, 0), fan_out_x: None };
+    pub const NARROW: LaneLayout =
+        LaneLayout { width: 3_600, map: (240, 2_100), bars: (2_500, 1_020, 0), fan_out_x: None };
 }
 
 /// Input data for one strategy's lanes.
@@ -104,7 +105,7 @@ pub fn lane_height(n_nodes: usize) -> i32 {
 }
 
 /// Lays out a strategy's lanes.
-pub fn lanes(lanes: &Lanes, layout: &Layout) -> LanesVm {
+pub fn lanes(lanes: &Lanes, layout: &LaneLayout) -> LanesVm {
     let n = lanes.fair.len();
     let lane = lane_height(n);
     let tops = (0..n as i32).map(|at| HEADER + at * lane);
@@ -123,7 +124,7 @@ pub fn lanes(lanes: &Lanes, layout: &Layout) -> LanesVm {
 }
 
 /// Builds the path of the key marks, merging adjacent keys on the same node.
-fn marks(cells: &[u16], layout: &Layout, lane: i32) -> String {
+fn marks(cells: &[u16], layout: &LaneLayout, lane: i32) -> String {
     let n = cells.len().max(1) as i32;
     let x = |at: usize| layout.map.0 + at as i32 * layout.map.1 / n;
     let gap = if lane >= 40 { 10 } else { 0 };
@@ -140,30 +141,31 @@ fn marks(cells: &[u16], layout: &Layout, lane: i32) -> String {
     path
 }
 
-fn column(lanes: &Lanes, loads: &[u32], layout: &Layout, at: i32) -> ColumnVm {
+fn column(lanes: &Lanes, loads: &[u32], layout: &LaneLayout, at: i32) -> ColumnVm {
     let (first, width, step) = layout.bars;
     let x = first + at * step;
     let lane = lane_height(loads.len());
     let gap = if lane >= 40 { 15 } else { 0 };
     let length = |load: u32| (u64::from(load.min(lanes.scale)) * width as u64 / u64::from(lanes.scale.max(1))) as i32;
     let top = |node: usize| HEADER + node as i32 * lane;
-    let bar = |node: usize| rect(x, top(node) + gap, length(loads[node]), lane - 2 * gap);
+
     let busiest_node = busiest(loads, lanes.fair);
-    let is_busiest = |node: usize| ratio(loads, lanes.fair, node) == ratio(loads, lanes.fair, busiest_node);
     let mut bars = String::new();
     let mut hot = String::new();
-    for (node, load) in loads.iter().enumerate() {
-        let path = if is_busiest(node) { &mut hot } else { &mut bars };
-        path.push_str(&bar(node));
-        if *load > lanes.scale {
+    for (node, &load) in loads.iter().enumerate() {
+        let is_busiest = ratio(loads, lanes.fair, node) == ratio(loads, lanes.fair, busiest_node);
+        let path = if is_busiest { &mut hot } else { &mut bars };
+        path.push_str(&rect(x, top(node) + gap, length(load), lane - 2 * gap));
+        if load > lanes.scale {
             path.push_str(&arrow(x + width, top(node) + lane / 2, (lane / 2 - gap).max(20)));
         }
     }
+
     let mut fair = String::new();
     for (node, share) in lanes.fair.iter().enumerate() {
         let command = if fair.is_empty() { 'M' } else { 'L' };
-        let at = format_tenths(x + length(*share));
-        fair.push_str(&format!("{command}{at} {}V{}", format_tenths(top(node)), format_tenths(top(node) + lane)));
+        let [fair_x, from, to] = [x + length(*share), top(node), top(node) + lane].map(format_tenths);
+        fair.push_str(&format!("{command}{fair_x} {from}V{to}"));
     }
     ColumnVm { x, bars, busiest: hot, fair }
 }
@@ -203,7 +205,7 @@ mod tests {
 
     fn layout_of(cells: &[u16], loads: &[u32]) -> LanesVm {
         let fair = vec![1_000; loads.len()];
-        lanes(&Lanes { cells, fair: &fair, loads: &[loads], scale: scale(4_000) }, &Layout::WIDE)
+        lanes(&Lanes { cells, fair: &fair, loads: &[loads], scale: scale(4_000) }, &LaneLayout::WIDE)
     }
 
     #[test]
@@ -215,7 +217,7 @@ mod tests {
     #[test]
     fn the_last_mark_ends_where_the_keys_end() {
         let vm = layout_of(&[0, 1, 2], &EVEN);
-        let (start, width) = Layout::WIDE.map;
+        let (start, width) = LaneLayout::WIDE.map;
         let last = vm.marks.rsplit('M').next().unwrap_or_default();
         let x = start + 2 * width / 3;
         assert!(last.starts_with(&format!("{} ", format_tenths(x))), "{last}");

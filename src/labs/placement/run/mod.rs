@@ -79,23 +79,27 @@ impl PlacementRun {
     /// Maps already placed shards to the configuration's nodes.
     pub fn from_placed(config: &PlacementConfig, placed: Rc<PlacementResult>) -> PlacementRun {
         let nodes = config.nodes();
-        let equal = |weight: &u16| u64::from(*weight) * nodes.n() as u64 * 1_000 / nodes.weight();
-        let fair = nodes.weights().iter().map(|weight| equal(weight) as u32).collect();
-        let end = |sampled: Option<&SampledKey>| {
-            sampled.map(|sampled| key_import::display_key(&sampled.key)).unwrap_or_default()
-        };
-        let ends = (end(placed.displayed.first()), end(placed.displayed.last()));
-        let all =
-            |loads: &[ShardLoads]| loads.iter().map(|loads| StrategyOutcome::new(&placed, loads, &nodes)).collect();
-        let outcomes = all(&placed.loads);
-        let unsalted = (!placed.unsalted.is_empty()).then(|| all(&placed.unsalted));
-        let mut run = PlacementRun { placed: placed.clone(), nodes, fair, ends, max_share: 0, outcomes, unsalted };
+        let fair = fair_shares(&nodes);
+        let ends = (displayed_name(placed.displayed.first()), displayed_name(placed.displayed.last()));
+        let outcomes = StrategyOutcome::all(&placed, &placed.loads, &nodes);
+        let unsalted = (!placed.unsalted.is_empty()).then(|| StrategyOutcome::all(&placed, &placed.unsalted, &nodes));
+
+        let mut run = PlacementRun { placed, nodes, fair, ends, max_share: 0, outcomes, unsalted };
         for outcome in &run.outcomes {
             for measure in Measure::ALL {
                 run.max_share = run.shares(outcome, measure).into_iter().fold(run.max_share, u32::max);
             }
         }
         run
+    }
+
+    /// Returns the reads or the writes of the hottest key, and 0 for the measure of data.
+    pub fn hottest_key_requests(&self, measure: Measure) -> u64 {
+        match measure {
+            Measure::Data => 0,
+            Measure::Reads => self.placed.hottest.reads.into(),
+            Measure::Writes => self.placed.hottest.writes.into(),
+        }
     }
 
     /// Returns a strategy's outcome.
@@ -171,7 +175,21 @@ impl PlacementRun {
     }
 }
 
+/// Returns each node's fair share by weight, in thousandths of an equal share.
+fn fair_shares(nodes: &Nodes) -> Vec<u32> {
+    let n = nodes.n() as u64;
+    nodes.weights().iter().map(|weight| (u64::from(*weight) * n * 1_000 / nodes.weight()) as u32).collect()
+}
+
+fn displayed_name(sampled: Option<&SampledKey>) -> String {
+    sampled.map(|sampled| key_import::display_key(&sampled.key)).unwrap_or_default()
+}
+
 impl StrategyOutcome {
+    fn all(placed: &PlacementResult, loads: &[ShardLoads], nodes: &Nodes) -> Vec<StrategyOutcome> {
+        loads.iter().map(|loads| StrategyOutcome::new(placed, loads, nodes)).collect()
+    }
+
     fn new(placed: &PlacementResult, loads: &ShardLoads, nodes: &Nodes) -> StrategyOutcome {
         let placer = &placed.placer;
         let strategy = loads.strategy;

@@ -7,7 +7,7 @@ use super::super::strings::DETAILS;
 use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::labs::placement::picture::example::strings;
 use crate::labs::placement::picture::example::svg::{Interaction, keys_and_axis};
-use crate::labs::placement::picture::example::view_model::{AXIS_HEIGHT, Geometry, Scene};
+use crate::labs::placement::picture::example::view_model::{AXIS_HEIGHT, ExampleScene};
 use crate::labs::placement::settings::example::{ExampleConfig, Requests};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel};
@@ -15,36 +15,41 @@ use crate::viz::shapes::{self, picture_size, text};
 
 /// Renders the Theory tab's first chapter. Its figure runs the same range query on key ranges and on hash ranges.
 pub fn main_idea(is_narrow: bool) -> Html {
-    let quartiles = Ranges::new(Axis::FirstLetter, [3, 6, 12]).expect("the boundaries rise");
-    let scenes = [quartiles, Ranges::equal(Axis::Hash)].map(|ranges| {
-        let config = ExampleConfig { is_shown: true, ranges, requests: Requests::RangeQuery, ..Default::default() };
-        Scene::new(&config, is_narrow, false)
-    });
-    let results = scenes.each_ref().map(|scene| strings::idea_result(&scene.config, &scene.outcome));
-    let Geometry { axis_y, .. } = scenes[0].geometry;
-    let names_y = axis_y + AXIS_HEIGHT + 17;
-    let height = axis_y + AXIS_HEIGHT + 56;
-    let half = |(nth, (scene, result)): (i32, (&Scene, &String))| {
-        let name = |server: usize| {
-            let [from, to] = scene.geometry.range_x(scene.config.ranges, server);
-            text("", [(from + to) / 2, names_y], 15, strings::server(server))
-        };
-        html! {
-            <g transform={format!("translate(0 {})", nth * height + 24)}>
-                { text("start", [5, -8], 15, result.clone()) }
-                { keys_and_axis(scene, &Interaction::default()) }
-                { for (0..N_SERVERS).map(name) }
-            </g>
-        }
-    };
-    let halves = (0..).zip(scenes.iter().zip(&results)).map(half).collect();
     theory::main_idea(Chapter {
         part: "",
         title: strings::IDEA,
         paragraphs: strings::IDEA_PARAGRAPHS.map(str::to_owned).to_vec(),
-        figure: shapes::picture([picture_size(is_narrow)[0], 2 * height - 8], results.join(" "), false, halves),
+        figure: figure(is_narrow),
         note: html! { strings::IDEA_SOURCE },
     })
+}
+
+fn figure(is_narrow: bool) -> Html {
+    let quartiles = Ranges::new(Axis::FirstLetter, [3, 6, 12]).expect("the boundaries rise");
+    let scenes = [quartiles, Ranges::equal(Axis::Hash)].map(|ranges| {
+        let config = ExampleConfig { is_shown: true, ranges, requests: Requests::RangeQuery, ..Default::default() };
+        ExampleScene::new(&config, is_narrow, false)
+    });
+    let results = scenes.each_ref().map(|scene| strings::idea_result(&scene.config, &scene.outcome));
+
+    let height = scenes[0].geometry.axis_y + AXIS_HEIGHT + 56;
+    let halves = (0..2).map(|nth| figure_half(&scenes[nth], &results[nth], nth as i32 * height + 24)).collect();
+    shapes::picture([picture_size(is_narrow)[0], 2 * height - 8], results.join(" "), false, halves)
+}
+
+/// Draws one strategy's keys and ranges, with the servers' names below them.
+fn figure_half(scene: &ExampleScene, result: &str, top: i32) -> Html {
+    let names = (0..N_SERVERS).map(|server| {
+        let [from, to] = scene.geometry.range_x(scene.config.ranges, server);
+        text("", [(from + to) / 2, scene.geometry.axis_y + AXIS_HEIGHT + 17], 15, strings::server(server))
+    });
+    html! {
+        <g transform={format!("translate(0 {top})")}>
+            { text("start", [5, -8], 15, result.to_owned()) }
+            { keys_and_axis(scene, &Interaction::default()) }
+            { for names }
+        </g>
+    }
 }
 
 /// Renders a table of the servers and one of the keys.

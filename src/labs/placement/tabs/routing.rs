@@ -76,19 +76,11 @@ pub fn figure(config: &PlacementConfig, is_narrow: bool) -> Html {
 
 /// Charts the share of misrouted requests over time.
 pub fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Chart {
-    let series = |run: &RoutingRun| {
-        let point = |(at, seconds): (usize, &[RoutingStats])| {
-            let n: u32 = seconds.iter().map(|stats| stats.n_requests).sum();
-            let n_wrong: u32 = seconds.iter().map(|stats| stats.n_wrong).sum();
-            ((at * POINT_S) as f64 / 60.0, f64::from(n_wrong) * 100.0 / f64::from(n.max(1)))
-        };
-        let points = run.outcome.seconds.chunks(POINT_S).enumerate().map(point).collect();
-        Series { name: strings::route(run.route).to_owned(), points, band: Vec::new() }
-    };
-    let series: Vec<Series> = all.iter().map(series).collect();
+    let series: Vec<Series> = all.iter().map(misrouted_series).collect();
     let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |max: f64, (_, y)| max.max(*y));
     // The axis rarely changes, so that the figure's settings can be compared.
     let to = if highest <= 50.0 { 50.0 } else { 100.0 };
+
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     Chart {
         description: strings::description(all),
@@ -99,6 +91,17 @@ pub fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Chart {
         cursor: None,
         is_narrow,
     }
+}
+
+/// Returns the percentage of misrouted requests against the time in minutes.
+fn misrouted_series(run: &RoutingRun) -> Series {
+    let points = run.outcome.seconds.chunks(POINT_S).enumerate().map(|(nth, seconds)| {
+        let n_requests: u32 = seconds.iter().map(|stats| stats.n_requests).sum();
+        let n_wrong: u32 = seconds.iter().map(|stats| stats.n_wrong).sum();
+        let minute = (nth * POINT_S) as f64 / 60.0;
+        (minute, f64::from(n_wrong) * 100.0 / f64::from(n_requests.max(1)))
+    });
+    Series { name: strings::route(run.route).to_owned(), points: points.collect(), band: Vec::new() }
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::PlacementTabProps;
 use crate::lab_kit::layout::LabLayout;
 use crate::labs::placement::picture::lanes;
-use crate::labs::placement::picture::view_model::Layout;
+use crate::labs::placement::picture::view_model::LaneLayout;
 use crate::labs::placement::run::{Measure, StrategyOutcome};
 use crate::labs::placement::strings;
 use crate::labs::placement::view::PlacementState;
@@ -17,7 +17,7 @@ pub fn strategies(props: &PlacementTabProps) -> Html {
     let PlacementTabProps { state, layout: LabLayout { viewport, .. }, measure, .. } = props;
     let run = &state.run;
     let is_compact = viewport.is_narrow || viewport.is_medium;
-    let layout = if is_compact { Layout::NARROW } else { Layout::WIDE };
+    let layout = if is_compact { LaneLayout::NARROW } else { LaneLayout::WIDE };
     let measures = if is_compact { vec![*measure] } else { Measure::ALL.to_vec() };
     let row = |outcome: &StrategyOutcome| strategy_row(state, outcome, &measures, &layout);
     html! {
@@ -37,7 +37,7 @@ pub fn strategies(props: &PlacementTabProps) -> Html {
     }
 }
 
-fn strategy_row(state: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
+fn strategy_row(state: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &LaneLayout) -> Html {
     let strategy = outcome.strategy;
     let is_large = !state.config().example.is_shown;
     let is_selected = is_large && state.config().strategy == strategy;

@@ -65,21 +65,14 @@ pub fn PlacementLab() -> Html {
     let session = use_session::<PlacementConfig>();
     let layout = use_layout(&session);
     let rest = use_rest(&REST, &layout);
+
     let job = use_job(session.config.placement_key(), || Some(run::placement_job(&session.config)));
     // Node changes apply immediately, even while a placement job is still running.
     let run = use_nodes(&session.config, job.output.clone());
     let state = run.map(|run| PlacementState { session: session.clone(), run });
     let active_measure =
         session.config.measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
-    let render_tabs = |state: PlacementState| {
-        rest.render(&PlacementTabProps {
-            state,
-            measure: active_measure,
-            layout: layout.clone(),
-            is_settled: job.is_settled,
-            offload: job.offload.clone(),
-        })
-    };
+
     let is_large = !session.config.example.is_shown;
     let example = use_example(&session, layout.viewport.is_narrow);
     let (picture, caption) = if is_large {
@@ -87,17 +80,29 @@ pub fn PlacementLab() -> Html {
     } else {
         example
     };
+    let notice = match &state {
+        Some(state) if is_large => missing_notice(state),
+        _ => placeholder(),
+    };
+
+    let tab_props = state.clone().map(|state| PlacementTabProps {
+        state,
+        measure: active_measure,
+        layout: layout.clone(),
+        is_settled: job.is_settled,
+        offload: job.offload.clone(),
+    });
     let page = PageSlots {
         class: "placement",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
         fingerprint: Some(&|| state.as_ref().map(PlacementState::fingerprint).unwrap_or_default()),
         is_stale: state.is_none() || is_large && (!job.is_settled || is_missing(&session.config)),
-        notice: state.as_ref().filter(|_| is_large).map_or_else(placeholder, missing_notice),
+        notice,
         picture,
         caption: frame::caption(&caption),
         progress: if is_large { jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) } else { placeholder() },
         controls: settings(&session, active_measure),
-        tabs: state.clone().map_or_else(placeholder, render_tabs),
+        tabs: tab_props.map_or_else(placeholder, |props| rest.render(&props)),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::strings;
 use super::svg::{self, Interaction, KEY, KEY_ROW};
-use super::view_model::{Geometry, Scene};
+use super::view_model::{ExampleScene, Geometry};
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::page_state::session::Session;
 use crate::labs::placement::settings::PlacementConfig;
@@ -56,27 +56,36 @@ pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html
     let drag = use_memo((), |()| Cell::new(None));
     let surface = use_drag_surface();
     let picked = use_state_eq(|| None);
+
     let is_asking = session.mode().is_asking();
-    let scene = Scene::new(&session.config.example, is_narrow, is_asking);
+    let scene = ExampleScene::new(&session.config.example, is_narrow, is_asking);
     let is_free = |keys: &[&str]| !is_asking && !keys.iter().any(|key| session.access.locks(key));
     let interaction = Interaction {
         current_key: is_free(&["requests", "scan", "hotkey"]).then_some(*current_key),
         can_move_boundaries: is_free(&["cuts"]),
     };
-    let session = session.clone();
-    let geometry = scene.geometry;
-    let current_key = current_key.setter();
-    let editor = Rc::new(Editor { session, geometry, drag, current_key, picked, surface });
+
+    let editor = Rc::new(Editor {
+        session: session.clone(),
+        geometry: scene.geometry,
+        drag,
+        current_key: current_key.setter(),
+        picked,
+        surface,
+    });
     let picture = editor.surface.view(
         svg::render(&scene, &interaction),
         picture_size(is_narrow),
         editor.callback(Editor::on_pointer),
         editor.callback(Editor::on_key),
     );
-    let caption = match *editor.picked {
-        _ if is_asking => strings::ASKING.to_owned(),
-        Some(_) => strings::PLACE_BOUNDARY.to_owned(),
-        None => strings::caption(&scene.config, &scene.outcome),
+
+    let caption = if is_asking {
+        strings::ASKING.to_owned()
+    } else if editor.picked.is_some() {
+        strings::PLACE_BOUNDARY.to_owned()
+    } else {
+        strings::caption(&scene.config, &scene.outcome)
     };
     (html! { <div class="example-picture" data-setting="cuts requests scan hotkey">{ picture }</div> }, caption)
 }

@@ -149,76 +149,112 @@ pub fn note(config: &ExampleConfig) -> Option<String> {
 /// Returns the two lines of Ana's speech bubble.
 pub fn bubble(config: &ExampleConfig, outcome: &ExampleOutcome) -> [String; 2] {
     let busiest = outcome.busiest();
-    match outcome.n_queried() {
-        n @ 1.. => [format!("I ask {n} of"), format!("{N_SERVERS} servers")],
-        _ if outcome.servers[busiest].is_overloaded() => {
-            crate::labs::placement::strings::overloaded_bubble(&server(busiest))
-        }
-        _ if config.n_sub_keys > 1 => ["One read is".to_owned(), format!("{} lookups", config.n_sub_keys)],
-        _ => ["No waiting".to_owned(), String::new()],
+    let n_queried = outcome.n_queried();
+    if n_queried > 0 {
+        [format!("I ask {n_queried} of"), format!("{N_SERVERS} servers")]
+    } else if outcome.servers[busiest].is_overloaded() {
+        crate::labs::placement::strings::overloaded_bubble(&server(busiest))
+    } else if config.n_sub_keys > 1 {
+        ["One read is".to_owned(), format!("{} lookups", config.n_sub_keys)]
+    } else {
+        ["No waiting".to_owned(), String::new()]
     }
 }
 
 /// Says what the picture shows, and why.
 pub fn caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
     if let Some(ends) = config.queried() {
-        return query_caption(config, outcome, ends);
+        query_caption(config, outcome, ends)
+    } else if config.hot().is_some() {
+        hot_key_caption(config, outcome)
+    } else if outcome.servers[outcome.busiest()].is_overloaded() {
+        overload_caption(config, outcome)
+    } else {
+        no_overload_caption(config, outcome)
     }
-    let index = outcome.busiest();
-    let name = server(index);
-    let load = outcome.servers[index];
-    let takes = format!("takes {} of {TOTAL_WRITES} writes", load.writes);
-    let own = || outcome.records.iter().filter(|record| record.server == index);
-    let n_parts = config.n_sub_keys;
-    let is_appended = config.keys == KeySet::Timestamps;
-    match (config.hot().is_some(), load.is_overloaded(), config.is_hashed()) {
-        (true, ..) if n_parts == 1 => {
-            format!("A [hot key](term:hot-key) has one position, so no boundary can split it: server {name} {takes}.")
-        }
-        (true, _, false) => format!("The sub-keys sort next to each other and stay in one key range: {name} {takes}."),
-        (true, true, true) => {
-            let n = own().filter(|record| record.salt.is_some()).count();
-            let held = match n_parts {
-                2 if n == 2 => "both".to_owned(),
-                _ => format!("{n} of the {n_parts}"),
-            };
-            format!("{name}’s range holds {held} sub-keys, so {name} still {takes}. Drag a boundary.")
-        }
-        (true, false, true) => {
-            format!("With [salting](term:salting), the busiest server {takes}, but a read needs {n_parts} lookups.")
-        }
-        (false, true, false) if is_appended && index == N_SERVERS - 1 => {
-            format!("New timestamps always sort last, so {name} {takes}: a [hot spot](term:hot-spot).")
-        }
-        (false, true, _) if is_appended => {
-            let n = own().filter(|record| record.writes > 0).count();
-            format!("{name}’s range holds {n} of the {N_NEWEST} newest keys and {takes}: a [hot spot](term:hot-spot).")
-        }
-        (false, true, _) => format!(
-            "{name}’s range holds {} of the {N_KEYS} keys and {takes}: [skew](term:skew). Drag a boundary.",
-            load.n_records
-        ),
-        (false, false, false) if is_appended => {
-            format!("That works only for now: every later timestamp will fall in {}’s range.", server(N_SERVERS - 1))
-        }
-        (false, false, false) => match outcome.servers.iter().position(|load| load.n_records == 0) {
-            Some(idle) => format!("No server is overloaded, but {} is idle while {name} {takes}.", server(idle)),
-            None if outcome.servers.iter().all(|other| other.n_records == load.n_records) => {
-                format!("The boundaries fit the keys, so each server {takes}.")
-            }
-            None => format!("No server is overloaded, but the load is uneven: {name} {takes}."),
-        },
-        (false, false, true) => format!("The hash ignores the keys’ order. The busiest server {takes}."),
+}
+
+/// Words the busiest server's load: `takes 90 of 120 writes`.
+fn busiest_takes(outcome: &ExampleOutcome) -> String {
+    format!("takes {} of {TOTAL_WRITES} writes", outcome.servers[outcome.busiest()].writes)
+}
+
+fn hot_key_caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
+    let busiest = outcome.busiest();
+    let name = server(busiest);
+    let takes = busiest_takes(outcome);
+    let n_sub_keys = config.n_sub_keys;
+
+    if n_sub_keys == 1 {
+        return format!(
+            "A [hot key](term:hot-key) has one position, so no boundary can split it: server {name} {takes}."
+        );
     }
+    if !config.is_hashed() {
+        return format!("The sub-keys sort next to each other and stay in one key range: {name} {takes}.");
+    }
+    if !outcome.servers[busiest].is_overloaded() {
+        return format!(
+            "With [salting](term:salting), the busiest server {takes}, but a read needs {n_sub_keys} lookups."
+        );
+    }
+
+    let n = outcome.records.iter().filter(|record| record.server == busiest && record.salt.is_some()).count();
+    let held = if n == 2 && n_sub_keys == 2 { "both".to_owned() } else { format!("{n} of the {n_sub_keys}") };
+    format!("{name}’s range holds {held} sub-keys, so {name} still {takes}. Drag a boundary.")
+}
+
+fn overload_caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
+    let busiest = outcome.busiest();
+    let name = server(busiest);
+    let takes = busiest_takes(outcome);
+
+    if config.keys != KeySet::Timestamps {
+        let n = outcome.servers[busiest].n_records;
+        return format!(
+            "{name}’s range holds {n} of the {N_KEYS} keys and {takes}: [skew](term:skew). Drag a boundary."
+        );
+    }
+    if !config.is_hashed() && busiest == N_SERVERS - 1 {
+        return format!("New timestamps always sort last, so {name} {takes}: a [hot spot](term:hot-spot).");
+    }
+
+    let n = outcome.records.iter().filter(|record| record.server == busiest && record.writes > 0).count();
+    format!("{name}’s range holds {n} of the {N_NEWEST} newest keys and {takes}: a [hot spot](term:hot-spot).")
+}
+
+fn no_overload_caption(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
+    let busiest = outcome.busiest();
+    let name = server(busiest);
+    let takes = busiest_takes(outcome);
+
+    if config.is_hashed() {
+        return format!("The hash ignores the keys’ order. The busiest server {takes}.");
+    }
+    if config.keys == KeySet::Timestamps {
+        let last = server(N_SERVERS - 1);
+        return format!("That works only for now: every later timestamp will fall in {last}’s range.");
+    }
+    if let Some(idle) = outcome.servers.iter().position(|load| load.n_records == 0) {
+        return format!("No server is overloaded, but {} is idle while {name} {takes}.", server(idle));
+    }
+    if outcome.servers.iter().all(|load| load.n_records == outcome.servers[busiest].n_records) {
+        return format!("The boundaries fit the keys, so each server {takes}.");
+    }
+    format!("No server is overloaded, but the load is uneven: {name} {takes}.")
 }
 
 fn query_caption(config: &ExampleConfig, outcome: &ExampleOutcome, ends: [usize; 2]) -> String {
     let [first, last] = ends.map(|key| config.key(key));
+    if first == last {
+        return format!("A lookup computes the position of {first}, and asks only its server.");
+    }
+
     let query = format!("a [range query](term:range-query) from {first} to {last}");
-    match config.is_hashed() {
-        _ if first == last => format!("A lookup computes the position of {first}, and asks only its server."),
-        true => format!("A hash scatters neighbours, so {query} must ask every server."),
-        false => format!("With sorted keys, {query} asks {}.", pluralise(outcome.n_queried(), "server")),
+    if config.is_hashed() {
+        format!("A hash scatters neighbours, so {query} must ask every server.")
+    } else {
+        format!("With sorted keys, {query} asks {}.", pluralise(outcome.n_queried(), "server"))
     }
 }
 

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::super::parts::{ana, server_outline, side_panel};
 use super::strings;
-use super::view_model::{AXIS_HEIGHT, Geometry, HASH_WIDTH, Highlight, KEY_SIZE, Scene, StoredChip};
+use super::view_model::{AXIS_HEIGHT, ExampleScene, Geometry, HASH_WIDTH, Highlight, KEY_SIZE, StoredChip};
 use crate::labs::placement::settings::example::ExampleConfig;
 use crate::ui::widgets::by_key;
 use crate::viz::avatar::Expression;
@@ -33,10 +33,10 @@ pub struct Interaction {
 
 /// Renders the example without interaction.
 pub fn render_static(config: &ExampleConfig, is_narrow: bool) -> Html {
-    render(&Scene::new(config, is_narrow, false), &Interaction::default())
+    render(&ExampleScene::new(config, is_narrow, false), &Interaction::default())
 }
 
-pub(super) fn render(scene: &Scene, interaction: &Interaction) -> Html {
+pub(super) fn render(scene: &ExampleScene, interaction: &Interaction) -> Html {
     let description = if scene.is_asking {
         format!("{}. {}", strings::setup(&scene.config).join(". "), strings::ASKING)
     } else {
@@ -60,29 +60,16 @@ pub(super) fn render(scene: &Scene, interaction: &Interaction) -> Html {
 }
 
 /// Renders the upper half of the picture, from the keys down to the axis.
-pub fn keys_and_axis(scene: &Scene, interaction: &Interaction) -> Html {
-    let Geometry { axis_y, .. } = scene.geometry;
-    let threads = |is_highlighted: bool| -> Html {
-        let records = scene.records().filter(|it| (scene.highlight(it.key) != Highlight::None) == is_highlighted);
-        records.map(|record| thread(scene, record)).collect()
-    };
-    let end = |record: &Record| {
-        let tone = Some(tone_of(scene, record.key)).filter(|tone| *tone != Tone::Plain).unwrap_or(Tone::Solid);
-        disc([scene.record_x(record), axis_y - 4], 3, tone)
-    };
-    let hash = |record: &Record| {
-        let x = scene.record_x(record).clamp(HASH_WIDTH / 2 + 1, scene.geometry.left + scene.geometry.width - 6);
-        chip([x, axis_y - 9], [HASH_WIDTH, 17], tone_of(scene, record.key), SMALL, &record.position.to_string())
-    };
+pub fn keys_and_axis(scene: &ExampleScene, interaction: &Interaction) -> Html {
     html! {
         <>
             { steps(scene) }
-            <g>{ threads(false) }</g>
-            <g>{ threads(true) }</g>
+            <g>{ threads(scene, false) }</g>
+            <g>{ threads(scene, true) }</g>
             <g>{ for (0..N_KEYS).filter(|key| scene.is_hidden(*key)).map(|key| hidden_thread(scene, key)) }</g>
             { for (0..N_SERVERS).map(|index| range(scene, index)) }
-            <g>{ for scene.records().map(end) }</g>
-            <g>{ for scene.labelled_hashes().into_iter().map(hash) }</g>
+            <g>{ for scene.records().map(|record| thread_end(scene, record)) }</g>
+            <g>{ for scene.labelled_hashes().into_iter().map(|record| hash_label(scene, record)) }</g>
             { note(scene, interaction) }
             { keys(scene, interaction.current_key) }
             { for (0..N_SERVERS - 1).map(|index| boundary(scene, index, interaction.can_move_boundaries)) }
@@ -90,7 +77,27 @@ pub fn keys_and_axis(scene: &Scene, interaction: &Interaction) -> Html {
     }
 }
 
-fn tone_of(scene: &Scene, key: usize) -> Tone {
+/// Renders the threads of the keys that are highlighted, or of those that are not.
+fn threads(scene: &ExampleScene, are_highlighted: bool) -> Html {
+    let records = scene.records().filter(|it| (scene.highlight(it.key) != Highlight::None) == are_highlighted);
+    records.map(|record| thread(scene, record)).collect()
+}
+
+fn thread_end(scene: &ExampleScene, record: &Record) -> Html {
+    let tone = match tone_of(scene, record.key) {
+        Tone::Plain => Tone::Solid,
+        highlight => highlight,
+    };
+    disc([scene.record_x(record), scene.geometry.axis_y - 4], 3, tone)
+}
+
+fn hash_label(scene: &ExampleScene, record: &Record) -> Html {
+    let Geometry { left, width, axis_y, .. } = scene.geometry;
+    let x = scene.record_x(record).clamp(HASH_WIDTH / 2 + 1, left + width - 6);
+    chip([x, axis_y - 9], [HASH_WIDTH, 17], tone_of(scene, record.key), SMALL, &record.position.to_string())
+}
+
+fn tone_of(scene: &ExampleScene, key: usize) -> Tone {
     match scene.highlight(key) {
         Highlight::None => Tone::Plain,
         Highlight::Busy => Tone::Pen,
@@ -99,7 +106,7 @@ fn tone_of(scene: &Scene, key: usize) -> Tone {
 }
 
 /// Renders the names of the steps from a key to a range, on the left. A phone has no room for them.
-fn steps(scene: &Scene) -> Html {
+fn steps(scene: &ExampleScene) -> Html {
     let [rule, ranges] = strings::axis_labels(scene.config.ranges.axis());
     let steps = (!scene.geometry.is_narrow).then(|| {
         html! {
@@ -116,7 +123,7 @@ fn steps(scene: &Scene) -> Html {
 }
 
 /// Renders the line from a key to its position. That of a busy key is as thick as its writes.
-fn thread(scene: &Scene, record: &Record) -> Html {
+fn thread(scene: &ExampleScene, record: &Record) -> Html {
     let Geometry { fan_y, axis_y, .. } = scene.geometry;
     let [x, y] = scene.geometry.key_at(record.key);
     let end_x = scene.record_x(record);
@@ -134,7 +141,7 @@ fn thread(scene: &Scene, record: &Record) -> Html {
 }
 
 /// Renders a thread that ends in a question mark.
-fn hidden_thread(scene: &Scene, key: usize) -> Html {
+fn hidden_thread(scene: &ExampleScene, key: usize) -> Html {
     let [x, y] = scene.geometry.key_at(key);
     let end_y = scene.geometry.fan_y + if scene.geometry.is_narrow { 16 } else { 26 };
     html! {
@@ -146,7 +153,7 @@ fn hidden_thread(scene: &Scene, key: usize) -> Html {
 }
 
 /// Renders a server's part of the axis, with the longest label that fits between the boundaries.
-fn range(scene: &Scene, server: usize) -> Html {
+fn range(scene: &ExampleScene, server: usize) -> Html {
     let [from, to] = scene.geometry.range_x(scene.config.ranges, server);
     let y = scene.geometry.axis_y;
     let labels = [strings::range_label(&scene.config, server), strings::range(&scene.config, server)];
@@ -160,7 +167,7 @@ fn range(scene: &Scene, server: usize) -> Html {
     }
 }
 
-fn boundary(scene: &Scene, index: usize, can_move: bool) -> Html {
+fn boundary(scene: &ExampleScene, index: usize, can_move: bool) -> Html {
     let ranges = scene.config.ranges;
     let y = scene.geometry.axis_y;
     let position = ranges.boundaries()[index];
@@ -191,7 +198,7 @@ fn pill([width, height]: [i32; 2], tone: Tone, font_size: i32, label: &str) -> H
 }
 
 /// Renders the row of keys. If they can be pressed, they are a toolbar with a single tab stop, at `current`.
-fn keys(scene: &Scene, current: Option<usize>) -> Html {
+fn keys(scene: &ExampleScene, current: Option<usize>) -> Html {
     let key = |index: usize| {
         let [x, y] = scene.geometry.key_at(index);
         let label = scene.config.key(index);
@@ -217,7 +224,7 @@ fn keys(scene: &Scene, current: Option<usize>) -> Html {
 }
 
 /// Renders the note above the highlighted keys, or else how to highlight some.
-fn note(scene: &Scene, interaction: &Interaction) -> Html {
+fn note(scene: &ExampleScene, interaction: &Interaction) -> Html {
     let Geometry { left, width, .. } = scene.geometry;
     match strings::note(&scene.config) {
         Some(note) => {
@@ -232,7 +239,7 @@ fn note(scene: &Scene, interaction: &Interaction) -> Html {
 }
 
 /// Renders a server with the funnel from its range, and its loads below it.
-fn server(scene: &Scene, index: usize) -> Html {
+fn server(scene: &ExampleScene, index: usize) -> Html {
     let Geometry { axis_y, servers_y: y, server_size: [width, height], .. } = scene.geometry;
     let x = scene.geometry.server_x(index);
     let [from, to] = scene.geometry.range_x(scene.config.ranges, index);
@@ -257,51 +264,76 @@ fn server(scene: &Scene, index: usize) -> Html {
 }
 
 /// Renders a server's writes with their limit, and below them its reads or its part in the range query.
-fn loads(scene: &Scene, server: usize, [x, y]: [i32; 2]) -> Html {
+fn loads(scene: &ExampleScene, server: usize, [x, y]: [i32; 2]) -> Html {
     let load = scene.load(server);
     let width = scene.geometry.server_size[0];
-    // A phone has no legend, so each bar is thin and has its rate and unit above it.
     let is_narrow = scene.geometry.is_narrow;
-    let full_length = if is_narrow { width } else { width - 24 };
-    let thickness = if is_narrow { 5 } else { 10 };
+    let bars = RateBars { x, width, is_narrow };
     let [writes_y, reads_y] = if is_narrow { [y + 7, y + 27] } else { [y, y + 18] };
-    let length = |rate: u32| full_length * rate.min(TOTAL_WRITES) as i32 / TOTAL_WRITES as i32;
-    let bar = |y: i32, rate: Option<u32>, unit: &str, tone: Tone| {
-        let number = rate.map_or_else(|| "?".to_owned(), |rate| rate.to_string());
-        let class = if tone == Tone::Red { "start red" } else { "start" };
-        let label = if is_narrow {
-            text(class, [x, y - 4], SMALL, format!("{number} {unit}"))
-        } else {
-            text(class, [x + width - 20, y + 9], SMALL, number)
-        };
-        let filled = rate.filter(|rate| *rate > 0).map(|rate| rounded_rect(tone, [x, y], [length(rate), thickness], 1));
-        html! { <g>{ rounded_rect(Tone::Well, [x, y], [full_length, thickness], 1) }{ for filled }{ label }</g> }
+
+    let writes_tone = if load.is_some_and(|load| load.is_overloaded()) { Tone::Red } else { Tone::Pen };
+    let limit = format!("M{} {}v{}", x + bars.length(WRITE_LIMIT), writes_y - 2, bars.thickness() + 4);
+
+    let second_row = if scene.config.queried().is_some() {
+        let tone = if load.is_some_and(|load| load.is_queried) { Tone::Glow } else { Tone::Ghost };
+        let label = load.map_or_else(|| "?".to_owned(), strings::query_result);
+        chip([x + width / 2, y + 24], [width + 2, 16], tone, SMALL, &label)
+    } else {
+        bars.bar(reads_y, load.map(|load| load.reads), strings::READS, Tone::Grey)
     };
-    let query_chip = |tone, label: &str| chip([x + width / 2, y + 24], [width + 2, 16], tone, SMALL, label);
-    let second_row = match (scene.config.queried(), load) {
-        (None, _) => bar(reads_y, load.map(|load| load.reads), strings::READS, Tone::Grey),
-        (Some(_), None) => query_chip(Tone::Ghost, "?"),
-        (Some(_), Some(load)) => {
-            let tone = if load.is_queried { Tone::Glow } else { Tone::Ghost };
-            query_chip(tone, &strings::query_result(load))
-        }
-    };
-    let tone = if load.is_some_and(|load| load.is_overloaded()) { Tone::Red } else { Tone::Pen };
+
     html! {
         <>
-            { bar(writes_y, load.map(|load| load.writes), strings::WRITES, tone) }
-            { stroke("", format!("M{} {}v{}", x + length(WRITE_LIMIT), writes_y - 2, thickness + 4), Tone::Ink) }
+            { bars.bar(writes_y, load.map(|load| load.writes), strings::WRITES, writes_tone) }
+            { stroke("", limit, Tone::Ink) }
             { second_row }
         </>
     }
 }
 
-fn stored_chip(scene: &Scene, StoredChip { key, id, label, at, size }: StoredChip) -> Html {
+/// The bars below a server. A phone has no legend, so there each bar is thin and has its rate and unit above it.
+struct RateBars {
+    x: i32,
+    width: i32,
+    is_narrow: bool,
+}
+
+impl RateBars {
+    fn thickness(&self) -> i32 {
+        if self.is_narrow { 5 } else { 10 }
+    }
+
+    fn full_length(&self) -> i32 {
+        if self.is_narrow { self.width } else { self.width - 24 }
+    }
+
+    fn length(&self, rate: u32) -> i32 {
+        self.full_length() * rate.min(TOTAL_WRITES) as i32 / TOTAL_WRITES as i32
+    }
+
+    /// Renders one bar. Its `rate` is `None` while it is hidden.
+    fn bar(&self, y: i32, rate: Option<u32>, unit: &str, tone: Tone) -> Html {
+        let x = self.x;
+        let number = rate.map_or_else(|| "?".to_owned(), |rate| rate.to_string());
+        let class = if tone == Tone::Red { "start red" } else { "start" };
+        let label = if self.is_narrow {
+            text(class, [x, y - 4], SMALL, format!("{number} {unit}"))
+        } else {
+            text(class, [x + self.width - 20, y + 9], SMALL, number)
+        };
+
+        let strip = |tone, length| rounded_rect(tone, [x, y], [length, self.thickness()], 1);
+        let filled = rate.filter(|rate| *rate > 0).map(|rate| strip(tone, self.length(rate)));
+        html! { <g>{ strip(Tone::Well, self.full_length()) }{ for filled }{ label }</g> }
+    }
+}
+
+fn stored_chip(scene: &ExampleScene, StoredChip { key, id, label, at, size }: StoredChip) -> Html {
     gliding(id, at, pill(size, tone_of(scene, key), SMALL, &label))
 }
 
-fn client(scene: &Scene) -> Html {
-    let Scene { config, outcome, .. } = scene;
+fn client(scene: &ExampleScene) -> Html {
+    let ExampleScene { config, outcome, .. } = scene;
     let is_overloaded = outcome.servers[outcome.busiest()].is_overloaded();
     let expression = match outcome.n_queried() {
         _ if scene.is_asking => Expression::Calm,
@@ -314,7 +346,7 @@ fn client(scene: &Scene) -> Html {
 }
 
 /// Renders the names of the two rows below the servers.
-fn legend(scene: &Scene) -> Html {
+fn legend(scene: &ExampleScene) -> Html {
     let second = if scene.config.queried().is_some() { strings::QUERY } else { strings::READS };
     html! {
         <>

@@ -120,7 +120,7 @@ pub struct StoredChip {
 }
 
 /// A run of the example, ready to be drawn.
-pub struct Scene {
+pub struct ExampleScene {
     pub config: ExampleConfig,
     pub outcome: ExampleOutcome,
     pub geometry: Geometry,
@@ -128,9 +128,9 @@ pub struct Scene {
     pub is_asking: bool,
 }
 
-impl Scene {
-    pub fn new(config: &ExampleConfig, is_narrow: bool, is_asking: bool) -> Scene {
-        Scene { config: *config, outcome: config.run(), geometry: Geometry::new(is_narrow), is_asking }
+impl ExampleScene {
+    pub fn new(config: &ExampleConfig, is_narrow: bool, is_asking: bool) -> ExampleScene {
+        ExampleScene { config: *config, outcome: config.run(), geometry: Geometry::new(is_narrow), is_asking }
     }
 
     pub fn highlight(&self, key: usize) -> Highlight {
@@ -228,8 +228,8 @@ mod tests {
     use crate::lab_kit::page_state::scene;
     use crate::labs::placement::settings::PlacementConfig;
 
-    fn scene_of(query: &str, is_narrow: bool, is_asking: bool) -> Scene {
-        Scene::new(&scene::parse::<PlacementConfig>(query).example, is_narrow, is_asking)
+    fn scene_of(query: &str, is_narrow: bool, is_asking: bool) -> ExampleScene {
+        ExampleScene::new(&scene::parse::<PlacementConfig>(query).example, is_narrow, is_asking)
     }
 
     #[test]

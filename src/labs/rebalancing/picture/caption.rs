@@ -1,10 +1,10 @@
 //! The caption of the rebalancing lab: how many keys the selected change moves, and why.
 
-use faultline_model::placement::rebalance::{Change, State};
+use faultline_model::placement::rebalance::{Change, Stage, State};
 use faultline_model::placement::ring::node_label;
 
 use super::rule::Rule;
-use super::view_model::{Photo, ViewModel};
+use super::view_model::{Server, ViewModel};
 use crate::labs::rebalancing::run::{SchemeResult, min_moved_ppm};
 use crate::labs::rebalancing::settings::{RebalancingConfig, SchemeKind};
 use crate::labs::rebalancing::strings;
@@ -12,10 +12,12 @@ use crate::ui::format::{fixed, join_words, nonzero_percent};
 
 /// Explains the selected change, or describes the cluster if it has not changed.
 pub fn caption(config: &RebalancingConfig, result: &SchemeResult, vm: &ViewModel) -> String {
-    match () {
-        () if vm.is_hidden() => strings::ASKING.to_owned(),
-        () if vm.has_photos() => photo_caption(vm),
-        () => generated_caption(config, result),
+    if vm.is_hidden() {
+        strings::ASKING.to_owned()
+    } else if vm.has_photos() {
+        photo_caption(vm)
+    } else {
+        generated_caption(config, result)
     }
 }
 
@@ -26,15 +28,10 @@ pub fn photo_caption(vm: &ViewModel) -> String {
     };
     let name = node_label(changed.node.id);
     let tally = strings::picture::speech(vm);
-    let [from, to] = [0, 1].map(|when| {
-        let ids = vm.servers.iter().map(|server| server.node.id);
-        let ids = ids.filter(|id| vm.moved_photos().any(|photo| photo.owners[when] == *id));
-        join_words(&ids.map(node_label).collect::<Vec<_>>(), "and")
-    });
+
     match &vm.rule {
         Some(Rule::Remainders(_)) => {
-            let is_needless = |photo: &&Photo| !photo.owners.contains(&changed.node.id);
-            let n_needless = vm.moved_photos().filter(is_needless).count();
+            let n_needless = vm.moved_photos().filter(|photo| !photo.owners.contains(&changed.node.id)).count();
             format!("N changes, so most remainders change: {tally}, {n_needless} of them needlessly.")
         }
         Some(Rule::ShardTable(owners)) => {
@@ -42,14 +39,35 @@ pub fn photo_caption(vm: &ViewModel) -> String {
             let verb = if changed.has_joined() { "takes" } else { "hands over" };
             format!("Only whole shards change server: {name} {verb} {n_moved} of the {}, so {tally}.", owners.len())
         }
-        _ if changed.has_left() => format!("{name}’s keys go to the next server clockwise: {tally}, to {to}."),
-        _ if from.is_empty() => format!("No key lies on an arc that ends at {name}, so nothing moves."),
+        _ => ring_caption(vm, changed, &tally),
+    }
+}
+
+/// Explains which photos move on the ring when a server joins or leaves.
+fn ring_caption(vm: &ViewModel, changed: &Server, tally: &str) -> String {
+    let name = node_label(changed.node.id);
+    let [from, to] = [0, 1].map(|when| owners_of_moved(vm, when));
+    if changed.has_left() {
+        return format!("{name}’s keys go to the next server clockwise: {tally}, to {to}.");
+    }
+    if from.is_empty() {
+        return format!("No key lies on an arc that ends at {name}, so nothing moves.");
+    }
+
+    match &vm.rule {
         Some(Rule::Ring(ring)) if ring.n_tokens > vm.servers.len() => {
             let n = ring.n_tokens / vm.servers.len();
             format!("With {n} virtual nodes, {name} takes {n} arcs: {tally}, from {from}.")
         }
         _ => format!("{name} takes only the arc before it: {tally}, from {from}."),
     }
+}
+
+/// Lists the servers that hold the moving photos before (`when` is 0) or after the change.
+fn owners_of_moved(vm: &ViewModel, when: usize) -> String {
+    let ids = vm.servers.iter().map(|server| server.node.id);
+    let owners = ids.filter(|id| vm.moved_photos().any(|photo| photo.owners[when] == *id));
+    join_words(&owners.map(node_label).collect::<Vec<_>>(), "and")
 }
 
 fn photo_lookup(vm: &ViewModel) -> String {
@@ -74,12 +92,34 @@ fn generated_caption(config: &RebalancingConfig, result: &SchemeResult) -> Strin
             None => strings::outcome(result, config.at),
         };
     };
+
+    let yardstick = if result.kind == SchemeKind::ModN && !is_resizing(stage) {
+        format!("Ideally, {} would move.", nonzero_percent(min_moved_ppm(before, after), 1))
+    } else {
+        balance(after)
+    };
+    format!("{} {} {yardstick}", strings::outcome(result, config.at), cause(result.kind, stage))
+}
+
+/// Returns whether a change is to the amount of data, and not to the servers.
+fn is_resizing(stage: &Stage) -> bool {
+    matches!(stage.change, Change::Grow { .. } | Change::Shrink { .. })
+}
+
+/// Says why a scheme moves the keys that it moves.
+fn cause(kind: SchemeKind, stage: &Stage) -> &'static str {
+    if is_resizing(stage) {
+        return match kind {
+            SchemeKind::Dynamic => "Shards split or merge as their size changes.",
+            _ => "The servers are the same, so every key keeps its owner.",
+        };
+    }
+    if stage.n_moved == 0 {
+        return "No key changes its owner.";
+    }
+
     let is_joining = matches!(stage.change, Change::Add { .. });
-    let is_resizing = matches!(stage.change, Change::Grow { .. } | Change::Shrink { .. });
-    let cause = match result.kind {
-        SchemeKind::Dynamic if is_resizing => "Shards split or merge as their size changes.",
-        _ if is_resizing => "The servers are the same, so every key keeps its owner.",
-        _ if stage.n_moved == 0 => "No key changes its owner.",
+    match kind {
         SchemeKind::ModN => "N has changed, so many hashes leave a different remainder.",
         SchemeKind::Fixed | SchemeKind::Dynamic => "Only whole shards change their owner.",
         SchemeKind::PerNode if is_joining => "A new server splits existing shards and takes half of each.",
@@ -87,14 +127,7 @@ fn generated_caption(config: &RebalancingConfig, result: &SchemeResult) -> Strin
         SchemeKind::Ring => "Only its keys move, to its successors on the [ring](term:ring).",
         _ if is_joining => "Keys move only to a new server.",
         _ => "Only that server’s keys move.",
-    };
-    let yardstick = match result.kind {
-        SchemeKind::ModN if !is_resizing => {
-            format!("Ideally, {} would move.", nonzero_percent(min_moved_ppm(before, after), 1))
-        }
-        _ => balance(after),
-    };
-    format!("{} {cause} {yardstick}", strings::outcome(result, config.at))
+    }
 }
 
 /// Says how a scheme assigns keys.

@@ -10,7 +10,7 @@ const LANES_TOP: i32 = 46;
 
 /// The dimensions of one layout, in SVG units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Frame {
+pub struct PictureFrame {
     pub(super) is_upright: bool,
     /// Size of the rule's panel, which starts at the origin.
     pub(super) panel: [i32; 2],
@@ -21,6 +21,28 @@ pub struct Frame {
     pub(super) servers: [[i32; 2]; 2],
 }
 
+const WIDE: PictureFrame = PictureFrame {
+    is_upright: false,
+    panel: [340, 320],
+    ring_radius: 118,
+    key_radius: 146,
+    servers: [[356, 64], [322, 235]],
+};
+const UPRIGHT_PHOTOS: PictureFrame = PictureFrame {
+    is_upright: true,
+    panel: [358, 268],
+    ring_radius: 99,
+    key_radius: 123,
+    servers: [[2, 272], [355, 26]],
+};
+const UPRIGHT_GENERATED: PictureFrame = PictureFrame {
+    is_upright: true,
+    panel: [358, 230],
+    ring_radius: 90,
+    key_radius: 107,
+    servers: [[8, 230], [342, 70]],
+};
+
 /// Equal rows, one for each server.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Rows {
@@ -28,31 +50,15 @@ pub(super) struct Rows {
     pub pitch: i32,
 }
 
-impl Frame {
+impl PictureFrame {
     /// Returns the layout. Photos need a larger rule than generated keys, whose servers need room for their bars.
-    pub fn new(is_upright: bool, has_photos: bool) -> Frame {
-        match is_upright {
-            true if has_photos => Frame {
-                is_upright,
-                panel: [358, 268],
-                ring_radius: 99,
-                key_radius: 123,
-                servers: [[2, 272], [355, 26]],
-            },
-            true => Frame {
-                is_upright,
-                panel: [358, 230],
-                ring_radius: 90,
-                key_radius: 107,
-                servers: [[8, 230], [342, 70]],
-            },
-            false => Frame {
-                is_upright,
-                panel: [340, 320],
-                ring_radius: 118,
-                key_radius: 146,
-                servers: [[356, 64], [322, 235]],
-            },
+    pub fn new(is_upright: bool, has_photos: bool) -> PictureFrame {
+        if !is_upright {
+            WIDE
+        } else if has_photos {
+            UPRIGHT_PHOTOS
+        } else {
+            UPRIGHT_GENERATED
         }
     }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::view_model::ViewModel;
-use super::{Frame, Handlers, photo_at, picture, ring_geometry};
+use super::{Handlers, PictureFrame, photo_at, picture, ring_geometry};
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::page_state::session::Session;
 use crate::labs::rebalancing::settings::RebalancingConfig;
@@ -48,7 +48,7 @@ pub fn use_interaction() -> Interaction {
 
 impl Interaction {
     /// Renders the picture with its listeners. One of generated keys has nothing to press.
-    pub fn view(&self, session: &RebalancingSession, vm: &Rc<ViewModel>, frame: Frame) -> Html {
+    pub fn view(&self, session: &RebalancingSession, vm: &Rc<ViewModel>, frame: PictureFrame) -> Html {
         let handlers = vm.has_photos().then(|| {
             let [joining, selecting] = [session.clone(), session.clone()];
             Handlers {
@@ -79,19 +79,16 @@ impl Interaction {
 fn follow(
     session: &RebalancingSession,
     vm: &ViewModel,
-    frame: &Frame,
+    frame: &PictureFrame,
     grip: Option<Grip>,
     pointer: &Pointer,
 ) -> Option<Grip> {
     match (pointer.phase, grip) {
-        (Phase::Down, _) => Some(match index_in(&pointer.event, "data-handle") {
-            Some(index) => Grip::Token { index, has_moved: false },
-            None if index_in(&pointer.event, "data-join").is_some() => Grip::JoinButton,
-            None => Grip::Point(pointer.at),
-        }),
+        (Phase::Down, _) => Some(grip_at(pointer)),
         (Phase::Move, Some(Grip::Token { index, has_moved })) => {
             let position = ring_geometry(vm, frame)?.position_at(pointer.at) as u16;
-            Some(Grip::Token { index, has_moved: move_token(session, index, position, has_moved) || has_moved })
+            let moves_now = move_token(session, index, position, has_moved);
+            Some(Grip::Token { index, has_moved: has_moved || moves_now })
         }
         (Phase::Move, grip) => grip,
         (Phase::Up, Some(Grip::JoinButton)) => {
@@ -106,8 +103,18 @@ fn follow(
     }
 }
 
+fn grip_at(pointer: &Pointer) -> Grip {
+    if let Some(index) = index_in(&pointer.event, "data-handle") {
+        Grip::Token { index, has_moved: false }
+    } else if index_in(&pointer.event, "data-join").is_some() {
+        Grip::JoinButton
+    } else {
+        Grip::Point(pointer.at)
+    }
+}
+
 /// Moves E's nearest token to a pressed point on the ring, or else selects the nearest photo.
-fn press(session: &RebalancingSession, vm: &ViewModel, frame: &Frame, at: [i32; 2]) {
+fn press(session: &RebalancingSession, vm: &ViewModel, frame: &PictureFrame, at: [i32; 2]) {
     let config = &session.config;
     let track = ring_geometry(vm, frame).filter(|ring| {
         let is_on_track =

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::frame::Rows;
 use super::rule::{Rule, SHARD_WIDTH};
 use super::view_model::{Load, Photo, Server, Tally, ViewModel};
-use super::{CHIP, Frame, Spot, strings};
+use super::{CHIP, PictureFrame, Spot, strings};
 use crate::labs::rebalancing::settings::photos::N_POSITIONS;
 use crate::ui::widgets::by_key;
 use crate::viz::shapes::{SMALL, Tone, arrow, chip, gliding, lines, rect, straight, text};
@@ -15,7 +15,9 @@ use crate::viz::shapes::{SMALL, Tone, arrow, chip, gliding, lines, rect, straigh
 const BOXES_MAX: u32 = 40;
 const SHARD_HEIGHT: i32 = 31;
 
-pub fn view(vm: &ViewModel, rule: Option<&Rule>, frame: &Frame) -> Html {
+const PPM_PER_PERCENT: i32 = 10_000;
+
+pub fn view(vm: &ViewModel, rule: Option<&Rule>, frame: &PictureFrame) -> Html {
     let lanes = frame.lanes(vm.servers.len());
     let per_box = if let Some(Rule::Shards(loads)) = rule { shards_per_box(loads) } else { 1 };
     let content = match rule {
@@ -41,7 +43,7 @@ pub fn view(vm: &ViewModel, rule: Option<&Rule>, frame: &Frame) -> Html {
 }
 
 /// Renders an empty lane, with its server's name or an arrow to its server.
-fn lane(server: &Server, lanes: Rows, nth: usize, frame: &Frame) -> Html {
+fn lane(server: &Server, lanes: Rows, nth: usize, frame: &PictureFrame) -> Html {
     let y = lanes.y(nth);
     let width = frame.panel[0];
     let height = lanes.pitch * 9 / 10;
@@ -56,7 +58,7 @@ fn lane(server: &Server, lanes: Rows, nth: usize, frame: &Frame) -> Html {
 // --- The photos
 
 /// Returns a hash's place when all hashes are dealt to the servers in turn.
-pub fn remainder_spot(hash: u16, slots: &[u16], frame: &Frame) -> Spot {
+pub fn remainder_spot(hash: u16, slots: &[u16], frame: &PictureFrame) -> Spot {
     let [left, width] = frame.lane_span();
     let n = slots.len() as i32;
     let hash = i32::from(hash);
@@ -69,20 +71,21 @@ pub fn remainder_spot(hash: u16, slots: &[u16], frame: &Frame) -> Spot {
 }
 
 /// Renders the hashes that no photo has, and arrows that show the order of dealing.
-fn remainders(vm: &ViewModel, slots: &[u16], frame: &Frame) -> Html {
+fn remainders(vm: &ViewModel, slots: &[u16], frame: &PictureFrame) -> Html {
     let at = |hash: u16| remainder_spot(hash, slots, frame).at;
-    let turn = |hash: u16| {
+    let arrows = (1..slots.len() as u16).map(|hash| {
         let [x, from] = at(hash - 1);
         let [_, to] = at(hash);
         arrow("thin", straight([x, from + 13], [x, to - 12]), Tone::Plain)
-    };
+    });
+
     let unused = (0..N_POSITIONS).filter(|hash| vm.photos.iter().all(|photo| photo.hash != *hash));
-    let number = |hash: u16| gliding(hash, at(hash), lines("soft", [0, 0], SMALL, &hash.to_string()));
-    html! { <><g>{ for (1..slots.len() as u16).map(turn) }</g>{ by_key(unused.map(number)) }</> }
+    let numbers = unused.map(|hash| gliding(hash, at(hash), lines("soft", [0, 0], SMALL, &hash.to_string())));
+    html! { <><g>{ for arrows }</g>{ by_key(numbers) }</> }
 }
 
 /// Returns a shard's place before (`when` is 0) or after the change. Shards that arrive follow a server's own.
-fn shard_box(shard: usize, when: usize, owners: &[[u16; 2]], frame: &Frame) -> Spot {
+fn shard_box(shard: usize, when: usize, owners: &[[u16; 2]], frame: &PictureFrame) -> Spot {
     let row = |id: u16| {
         let own = (0..owners.len()).filter(move |other| owners[*other][0] == id);
         own.chain((0..owners.len()).filter(move |other| owners[*other][0] != id && owners[*other][1] == id))
@@ -96,7 +99,7 @@ fn shard_box(shard: usize, when: usize, owners: &[[u16; 2]], frame: &Frame) -> S
 }
 
 /// Returns a photo's place in its shard, which has room for two.
-pub fn shard_spot(vm: &ViewModel, photo: &Photo, owners: &[[u16; 2]], frame: &Frame) -> Spot {
+pub fn shard_spot(vm: &ViewModel, photo: &Photo, owners: &[[u16; 2]], frame: &PictureFrame) -> Spot {
     let shard = photo.hash / SHARD_WIDTH;
     let Spot { at: [x, y], size: [box_width, _] } = shard_box(shard.into(), 1, owners, frame);
     let is_second = vm.photos.iter().any(|other| other.hash / SHARD_WIDTH == shard && other.hash < photo.hash);
@@ -104,20 +107,29 @@ pub fn shard_spot(vm: &ViewModel, photo: &Photo, owners: &[[u16; 2]], frame: &Fr
     Spot { at: [x + box_width / 2 - 4 - width / 2 - if is_second { 0 } else { width + 2 }, y], size: [width, CHIP[1]] }
 }
 
-fn shard_table(owners: &[[u16; 2]], frame: &Frame) -> Html {
-    let is_moved = |shard: &usize| owners[*shard][0] != owners[*shard][1];
-    let outline = |shard: usize| {
-        let Spot { at, size: [width, _] } = shard_box(shard, 0, owners, frame);
-        chip(at, [width, SHARD_HEIGHT], Tone::Ghost, SMALL, &strings::shard_range(shard as u16))
-    };
-    let shard = |shard: usize| {
-        let Spot { at, size: [width, _] } = shard_box(shard, 1, owners, frame);
-        let tone = if is_moved(&shard) { Tone::Wash } else { Tone::Plain };
-        let range = text("start soft", [3 - width / 2, 4], SMALL, strings::shard_range(shard as u16));
-        let outline = rect(tone, [-width / 2, -SHARD_HEIGHT / 2], [width, SHARD_HEIGHT]);
-        gliding(shard, at, html! { <g class="shard">{ outline }{ range }</g> })
-    };
-    html! { <><g>{ for (0..owners.len()).filter(is_moved).map(outline) }</g>{ by_key((0..owners.len()).map(shard)) }</> }
+fn shard_table(owners: &[[u16; 2]], frame: &PictureFrame) -> Html {
+    let moved = (0..owners.len()).filter(|shard| is_moved(owners[*shard]));
+    let outlines = moved.map(|shard| former_place(shard, owners, frame));
+    let shards = (0..owners.len()).map(|shard| placed_shard(shard, owners, frame));
+    html! { <><g>{ for outlines }</g>{ by_key(shards) }</> }
+}
+
+fn is_moved([before, after]: [u16; 2]) -> bool {
+    before != after
+}
+
+/// Renders the outline that a shard leaves where it was before the change.
+fn former_place(shard: usize, owners: &[[u16; 2]], frame: &PictureFrame) -> Html {
+    let Spot { at, size: [width, _] } = shard_box(shard, 0, owners, frame);
+    chip(at, [width, SHARD_HEIGHT], Tone::Ghost, SMALL, &strings::shard_range(shard as u16))
+}
+
+fn placed_shard(shard: usize, owners: &[[u16; 2]], frame: &PictureFrame) -> Html {
+    let Spot { at, size: [width, _] } = shard_box(shard, 1, owners, frame);
+    let tone = if is_moved(owners[shard]) { Tone::Wash } else { Tone::Plain };
+    let outline = rect(tone, [-width / 2, -SHARD_HEIGHT / 2], [width, SHARD_HEIGHT]);
+    let range = text("start soft", [3 - width / 2, 4], SMALL, strings::shard_range(shard as u16));
+    gliding(shard, at, html! { <g class="shard">{ outline }{ range }</g> })
 }
 
 // --- Generated keys
@@ -129,26 +141,31 @@ fn shards_per_box(loads: &[Load]) -> u32 {
 }
 
 /// Renders each server's shards as boxes.
-fn shard_boxes(loads: &[Load], per_box: u32, frame: &Frame) -> Html {
-    let tones = |load: &Load| {
-        let parts = [(load.n_stayed, Tone::Grey), (load.n_arrived, Tone::Pen), (load.n_left, Tone::Ghost)];
-        parts.into_iter().flat_map(|(n, tone)| std::iter::repeat_n(tone, n.div_ceil(per_box) as usize)).collect()
-    };
-    let rows: Vec<Vec<Tone>> = loads.iter().map(tones).collect();
+fn shard_boxes(loads: &[Load], per_box: u32, frame: &PictureFrame) -> Html {
+    let rows: Vec<Vec<Tone>> = loads.iter().map(|load| box_tones(load, per_box)).collect();
+    let n_columns = rows.iter().map(Vec::len).max().unwrap_or_default().max(1);
+
     let lanes = frame.lanes(loads.len());
     let [left, width] = frame.lane_span();
-    let pitch = (width / rows.iter().map(Vec::len).max().unwrap_or_default().max(1) as i32).min(34);
+    let pitch = (width / n_columns as i32).min(34);
     let size = [pitch - 3, lanes.pitch * 3 / 5];
-    let row = |(nth, tones): (usize, &Vec<Tone>)| {
-        let shard =
-            |(column, tone): (i32, &Tone)| rect(*tone, [left + column * pitch, lanes.y(nth) - size[1] / 2], size);
-        html! { <g class="shards">{ for (0..).zip(tones).map(shard) }</g> }
-    };
-    rows.iter().enumerate().map(row).collect()
+
+    let drawn = rows.iter().enumerate().map(|(nth, tones)| {
+        let top = lanes.y(nth) - size[1] / 2;
+        let boxes = (0..).zip(tones).map(|(column, tone): (i32, _)| rect(*tone, [left + column * pitch, top], size));
+        html! { <g class="shards">{ for boxes }</g> }
+    });
+    drawn.collect()
+}
+
+/// Returns the tone of each of a server's boxes: for the shards that stay, that arrive and that leave.
+fn box_tones(load: &Load, per_box: u32) -> Vec<Tone> {
+    let parts = [(load.n_stayed, Tone::Grey), (load.n_arrived, Tone::Pen), (load.n_left, Tone::Ghost)];
+    parts.into_iter().flat_map(|(n, tone)| std::iter::repeat_n(tone, n.div_ceil(per_box) as usize)).collect()
 }
 
 /// Renders a label in each server's lane, and the selected key in the lanes of its old and new server.
-fn labelled(vm: &ViewModel, frame: &Frame, label: impl Fn(usize) -> String) -> Html {
+fn labelled(vm: &ViewModel, frame: &PictureFrame, label: impl Fn(usize) -> String) -> Html {
     let lanes = frame.lanes(vm.servers.len());
     let [left, width] = frame.lane_span();
     let labels = (0..vm.servers.len()).filter(|nth| vm.holds_keys(&vm.servers[*nth]));
@@ -166,21 +183,34 @@ fn labelled(vm: &ViewModel, frame: &Frame, label: impl Fn(usize) -> String) -> H
 }
 
 /// Renders the share of keys that move as a hundred squares, for a cluster with too many servers for lanes.
-fn moved_share(vm: &ViewModel, frame: &Frame) -> Html {
+fn moved_share(vm: &ViewModel, frame: &PictureFrame) -> Html {
     let ppm = if let Tally::Moved { ppm, .. } = vm.tally { ppm as i32 } else { 0 };
     let [x, y] = [frame.panel[0] / 2, frame.panel[1] / 2 + 14];
     if vm.is_hidden() || vm.tally == Tally::Rejected {
         return lines("soft", [x, y], 40, strings::unknown(vm));
     }
+
     let n_columns = if frame.is_upright { 20 } else { 10 };
     let pitch = if frame.is_upright { 17 } else { 19 };
     let side = pitch - 3;
     let half_width = n_columns * pitch / 2 - 1;
     let half_height = 100 / n_columns * pitch / 2 - 1;
-    let square = |nth: i32| {
+    let squares = (0..100).map(|nth| {
         let corner = [x - half_width + nth % n_columns * pitch, y - half_height + nth / n_columns * pitch];
-        let filled = ((ppm - nth * 10_000).clamp(0, 10_000) as u32 * side as u32).div_ceil(10_000) as i32;
-        html! { <g>{ rect(Tone::Plain, corner, [side, side]) }{ for (filled > 0).then(|| rect(Tone::Pen, corner, [filled, side])) }</g> }
-    };
-    html! { <><g>{ for (0..100).map(square) }</g>{ text("soft", [x, y + half_height + 18], SMALL, strings::PERCENT_SQUARES) }</> }
+        percent_square(corner, side, ppm - nth * PPM_PER_PERCENT)
+    });
+
+    html! {
+        <>
+            <g>{ for squares }</g>
+            { text("soft", [x, y + half_height + 18], SMALL, strings::PERCENT_SQUARES) }
+        </>
+    }
+}
+
+/// Renders a square that stands for 1 %, and fills as much of it as `ppm` covers.
+fn percent_square(corner: [i32; 2], side: i32, ppm: i32) -> Html {
+    let filled = (ppm.clamp(0, PPM_PER_PERCENT) as u32 * side as u32).div_ceil(PPM_PER_PERCENT as u32) as i32;
+    let fill = (filled > 0).then(|| rect(Tone::Pen, corner, [filled, side]));
+    html! { <g>{ rect(Tone::Plain, corner, [side, side]) }{ for fill }</g> }
 }

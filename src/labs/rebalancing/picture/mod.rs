@@ -15,7 +15,7 @@ pub mod view_model;
 
 use yew::prelude::*;
 
-pub use self::frame::Frame;
+pub use self::frame::PictureFrame;
 use self::rule::Rule;
 use self::view_model::{Photo, Tally, ViewModel};
 use super::strings::picture as strings;
@@ -44,21 +44,26 @@ struct Spot {
 }
 
 /// Renders the picture. Without `handlers`, it is a plain image.
-pub fn picture(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Html {
+pub fn picture(vm: &ViewModel, frame: &PictureFrame, handlers: Option<&Handlers>) -> Html {
     let rule = match &vm.rule {
         Some(Rule::Ring(rule)) => ring::view(vm, rule, frame, handlers.is_some()),
         rule => lanes::view(vm, rule.as_ref(), frame),
     };
-    let servers = match vm.has_photos() {
-        true if frame.is_upright => photo_rows::counts(vm, frame, handlers),
-        true => photo_rows::view(vm, frame, handlers),
-        false => loads::view(vm, frame),
+    let servers = if !vm.has_photos() {
+        loads::view(vm, frame)
+    } else if frame.is_upright {
+        photo_rows::counts(vm, frame, handlers)
+    } else {
+        photo_rows::view(vm, frame, handlers)
     };
+
+    // A phone has no rows of photos, so there the photos in the rule are the selector.
     let keys = photo_chips(vm, &rule_spots(vm, frame));
-    let keys = match handlers.filter(|_| frame.is_upright && vm.has_photos()) {
-        Some(handlers) => photo_rows::selector(vm, &handlers.on_select, keys),
-        None => keys,
+    let keys = match handlers {
+        Some(handlers) if frame.is_upright && vm.has_photos() => photo_rows::selector(vm, &handlers.on_select, keys),
+        _ => keys,
     };
+
     let [width, height] = frame.panel;
     let divider = if frame.is_upright { format!("M0 {height}H{width}") } else { format!("M{width} 0V{height}") };
     let content = html! {
@@ -75,7 +80,7 @@ pub fn picture(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Ht
 }
 
 /// Returns the index of the photo that a press at this point selects.
-pub fn photo_at(vm: &ViewModel, frame: &Frame, [x, y]: [i32; 2]) -> Option<usize> {
+pub fn photo_at(vm: &ViewModel, frame: &PictureFrame, [x, y]: [i32; 2]) -> Option<usize> {
     let sides = sides(vm, frame);
     let distances = sides.iter().flat_map(|spots| spots.iter().enumerate());
     let distances = distances.map(|(nth, Spot { at, .. })| ((at[0] - x).pow(2) + (at[1] - y).pow(2), nth));
@@ -83,18 +88,18 @@ pub fn photo_at(vm: &ViewModel, frame: &Frame, [x, y]: [i32; 2]) -> Option<usize
 }
 
 /// Returns the photos' places in the rule and, in the wide picture, on the servers.
-fn sides(vm: &ViewModel, frame: &Frame) -> Vec<Vec<Spot>> {
+fn sides(vm: &ViewModel, frame: &PictureFrame) -> Vec<Vec<Spot>> {
     let on_servers = (!frame.is_upright).then(|| photo_rows::spots(vm, frame, 1));
     std::iter::once(rule_spots(vm, frame)).chain(on_servers).collect()
 }
 
 /// Returns the geometry of the ring, if the picture has one.
-pub fn ring_geometry(vm: &ViewModel, frame: &Frame) -> Option<RingGeometry> {
+pub fn ring_geometry(vm: &ViewModel, frame: &PictureFrame) -> Option<RingGeometry> {
     if let Some(Rule::Ring(rule)) = &vm.rule { Some(frame.ring(rule.n_positions)) } else { None }
 }
 
 /// Returns each photo's place in the rule.
-fn rule_spots(vm: &ViewModel, frame: &Frame) -> Vec<Spot> {
+fn rule_spots(vm: &ViewModel, frame: &PictureFrame) -> Vec<Spot> {
     let spot = |photo: &Photo| match vm.rule.as_ref()? {
         Rule::Ring(rule) => Some(ring::spot(photo.hash.into(), rule, frame)),
         Rule::Remainders(slots) => Some(lanes::remainder_spot(photo.hash, slots, frame)),
@@ -106,20 +111,24 @@ fn rule_spots(vm: &ViewModel, frame: &Frame) -> Vec<Spot> {
 
 /// Renders each photo as a chip with its hash, filled if it has moved.
 fn photo_chips(vm: &ViewModel, spots: &[Spot]) -> Html {
-    let view = |(photo, Spot { at, size }): (&Photo, &Spot)| {
-        let is_selected = u64::from(photo.hash) == vm.lookup.hash;
-        let tone = match () {
-            () if photo.is_moved() => Tone::Pen,
-            () if is_selected => Tone::Lit,
-            () => Tone::Ink,
-        };
-        let outer = size.map(|length| length + 6);
-        let has_halo = is_selected && tone != Tone::Lit;
-        let halo = has_halo.then(|| rounded_rect(Tone::Lit, outer.map(|length| -(length / 2)), outer, 6));
-        let chip = chip([0, 0], *size, tone, SMALL, &photo.hash.to_string());
-        gliding(photo.hash, *at, html! { <g class="photo"><g>{ for halo }</g>{ chip }</g> })
+    let chips = vm.photos.iter().zip(spots);
+    by_key(chips.map(|(photo, spot)| photo_chip(photo, *spot, u64::from(photo.hash) == vm.lookup.hash)))
+}
+
+fn photo_chip(photo: &Photo, Spot { at, size }: Spot, is_selected: bool) -> Html {
+    let tone = if photo.is_moved() {
+        Tone::Pen
+    } else if is_selected {
+        Tone::Lit
+    } else {
+        Tone::Ink
     };
-    by_key(vm.photos.iter().zip(spots).map(view))
+    let outer = size.map(|length| length + 6);
+    let has_halo = is_selected && tone != Tone::Lit;
+    let halo = has_halo.then(|| rounded_rect(Tone::Lit, outer.map(|length| -(length / 2)), outer, 6));
+
+    let chip = chip([0, 0], size, tone, SMALL, &photo.hash.to_string());
+    gliding(photo.hash, at, html! { <g class="photo"><g>{ for halo }</g>{ chip }</g> })
 }
 
 /// Renders Ana with the number of keys that move, and the fair share.
@@ -168,7 +177,7 @@ mod tests {
     #[test]
     fn every_photo_has_a_place_of_its_own_on_both_sides_and_can_be_pressed_there() {
         for (query, is_upright) in photo_queries().iter().flat_map(|query| [(query, false), (query, true)]) {
-            let (vm, frame) = (view_model(query, false), Frame::new(is_upright, true));
+            let (vm, frame) = (view_model(query, false), PictureFrame::new(is_upright, true));
             for spots in sides(&vm, &frame) {
                 assert_eq!(spots.len(), 20, "{query}");
                 for (nth, spot) in spots.iter().enumerate() {

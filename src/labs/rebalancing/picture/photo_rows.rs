@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::loads::server_row;
 use super::view_model::{Photo, Server, ViewModel};
-use super::{CHIP, Frame, Handlers, Spot, photo_chips, strings};
+use super::{CHIP, Handlers, PictureFrame, Spot, photo_chips, strings};
 use crate::labs::rebalancing::settings::SchemeKind;
 use crate::labs::rebalancing::settings::photos::{N_SERVERS, NEWCOMER};
 use crate::viz::shapes::{
@@ -17,7 +17,7 @@ const N_ROWS: usize = NEWCOMER as usize + 1;
 /// The least room for a photo with two digits. A fuller row wraps onto a second line.
 const PITCH_MIN: i32 = 20;
 
-pub fn view(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Html {
+pub fn view(vm: &ViewModel, frame: &PictureFrame, handlers: Option<&Handlers>) -> Html {
     let [before, after] = [0, 1].map(|when| spots(vm, frame, when));
     let moved = || (0..vm.photos.len()).filter(|nth| vm.photos[*nth].is_moved());
     let outline = |nth: usize| {
@@ -46,32 +46,36 @@ pub fn view(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Html 
 }
 
 /// Renders the servers side by side with only their numbers of photos, for a phone.
-pub fn counts(vm: &ViewModel, frame: &Frame, handlers: Option<&Handlers>) -> Html {
+pub fn counts(vm: &ViewModel, frame: &PictureFrame, handlers: Option<&Handlers>) -> Html {
     let [[left, top], [width, height]] = frame.servers;
     let pitch = width / N_ROWS as i32;
     let place =
         |nth: usize| Spot { at: [left + pitch * nth as i32 + pitch / 2, top + height / 2], size: [pitch - 3, height] };
-    let server = |(nth, server): (usize, &Server)| {
-        let Spot { at: [x, y], size } = place(nth);
-        let has_gained = server.load.is_some_and(|load| load.n_arrived > 0);
-        html! {
-            <g class={classes!("server", "slim", server.has_left().then_some("gone"))}>
-                { server_box_with_overshoot([x, y], size, 0) }
-                { lines(if server.has_joined() { "pen" } else { "" }, [x - size[0] / 2 + 11, y], 15, &node_label(server.node.id)) }
-                { lines(if has_gained { "end pen" } else { "end soft" }, [x + size[0] / 2 - 5, y], SMALL, &strings::count(vm, server)) }
-            </g>
-        }
-    };
+    let servers = vm.servers.iter().enumerate().map(|(nth, server)| server_with_count(vm, server, place(nth)));
+
     html! {
         <>
-            <g>{ for vm.servers.iter().enumerate().map(server) }</g>
+            <g>{ for servers }</g>
             <g>{ for join_button(vm, place(NEWCOMER.into()), strings::JOIN_SHORT, handlers) }</g>
         </>
     }
 }
 
+fn server_with_count(vm: &ViewModel, server: &Server, Spot { at: [x, y], size }: Spot) -> Html {
+    let has_gained = server.load.is_some_and(|load| load.n_arrived > 0);
+    let name_class = if server.has_joined() { "pen" } else { "" };
+    let count_class = if has_gained { "end pen" } else { "end soft" };
+    html! {
+        <g class={classes!("server", "slim", server.has_left().then_some("gone"))}>
+            { server_box_with_overshoot([x, y], size, 0) }
+            { lines(name_class, [x - size[0] / 2 + 11, y], 15, &node_label(server.node.id)) }
+            { lines(count_class, [x + size[0] / 2 - 5, y], SMALL, &strings::count(vm, server)) }
+        </g>
+    }
+}
+
 /// Returns each photo's place before (`when` is 0) or after the change. Photos that arrive follow a server's own.
-pub fn spots(vm: &ViewModel, frame: &Frame, when: usize) -> Vec<Spot> {
+pub fn spots(vm: &ViewModel, frame: &PictureFrame, when: usize) -> Vec<Spot> {
     let [[left, _], [width, _]] = frame.servers;
     let spot = |photo: &Photo| {
         let id = photo.owners[when];
@@ -92,7 +96,7 @@ pub fn spots(vm: &ViewModel, frame: &Frame, when: usize) -> Vec<Spot> {
 }
 
 /// Renders one counted arrow for each server that gives keys to E.
-fn flows_to_newcomer(vm: &ViewModel, frame: &Frame) -> Html {
+fn flows_to_newcomer(vm: &ViewModel, frame: &PictureFrame) -> Html {
     let [[left, _], [width, _]] = frame.servers;
     let rows = frame.rows(N_ROWS);
     let senders = vm.servers.iter().enumerate().filter_map(|(nth, server)| Some((nth, server.load?.n_left)));
@@ -107,7 +111,12 @@ fn flows_to_newcomer(vm: &ViewModel, frame: &Frame) -> Html {
 
 /// Renders the button that adds E, if E can join.
 fn join_button(vm: &ViewModel, place: Spot, label: &str, handlers: Option<&Handlers>) -> Option<Html> {
-    let handlers = handlers.filter(|_| vm.n_servers() == [usize::from(N_SERVERS); 2] && !vm.is_hidden())?;
+    let handlers = handlers?;
+    let is_unchanged = vm.n_servers() == [usize::from(N_SERVERS); 2];
+    if !is_unchanged || vm.is_hidden() {
+        return None;
+    }
+
     let face = html! {
         <g data-join="0">
             { chip(place.at, place.size, Tone::Ghost, SMALL, "") }

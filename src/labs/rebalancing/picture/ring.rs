@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::rule::RingRule;
 use super::view_model::ViewModel;
-use super::{CHIP, Frame, Spot, strings};
+use super::{CHIP, PictureFrame, Spot, strings};
 use crate::viz::hash_ring::{HashRing, Token, Walk};
 use crate::viz::shapes::{SMALL, Tone, disc, lines, text};
 
@@ -14,14 +14,17 @@ const NAMED_MAX: usize = 24;
 /// With more tokens that change, not even those are named.
 const CHANGED_MAX: usize = 10;
 
-pub fn view(vm: &ViewModel, rule: &RingRule, frame: &Frame, has_handles: bool) -> Html {
-    let is_sparse = rule.n_tokens <= vm.servers.len().min(13);
-    let (tokens, [changed_ticks, ticks]) = tokens(vm, rule, is_sparse, has_handles && !vm.is_hidden());
+/// The most tokens on a sparse ring, which also has no more tokens than servers.
+const SPARSE_MAX: usize = 13;
+
+pub fn view(vm: &ViewModel, rule: &RingRule, frame: &PictureFrame, has_handles: bool) -> Html {
+    let is_sparse = rule.n_tokens <= vm.servers.len().min(SPARSE_MAX);
+    let DrawnTokens { named, changed_ticks, ticks } = tokens(vm, rule, is_sparse, has_handles && !vm.is_hidden());
     let photos = vm.photos.iter().map(|photo| u64::from(photo.hash));
     let has_large_tokens = is_sparse && (vm.has_photos() || !frame.is_upright);
     let ring = HashRing {
         geometry: frame.ring(rule.n_positions),
-        tokens,
+        tokens: named,
         token_diameter: if has_large_tokens { 28 } else { 23 } - if frame.is_upright { 3 } else { 0 },
         is_numbered: is_sparse && vm.has_photos(),
         ticks,
@@ -30,7 +33,10 @@ pub fn view(vm: &ViewModel, rule: &RingRule, frame: &Frame, has_handles: bool) -
         moved: rule.moved.clone(),
         walk: Walk { from: vm.lookup.hash, to: rule.successor.0, label: strings::hub(vm) },
     };
-    let tally = strings::short_tally(vm).filter(|_| frame.is_upright).map(|[figure, words]| {
+
+    // The wide picture has the tally in Ana's bubble.
+    let tally = if frame.is_upright { strings::short_tally(vm) } else { None };
+    let tally = tally.map(|[figure, words]| {
         html! { <>{ text("start pen", [8, 20], 16, figure) }{ text("start pen", [8, 35], SMALL, words) }</> }
     });
     let generated = (!vm.has_photos()).then(|| {
@@ -41,34 +47,54 @@ pub fn view(vm: &ViewModel, rule: &RingRule, frame: &Frame, has_handles: bool) -
 }
 
 /// Returns the place of a key's label outside the ring.
-pub fn spot(hash: u64, rule: &RingRule, frame: &Frame) -> Spot {
+pub fn spot(hash: u64, rule: &RingRule, frame: &PictureFrame) -> Spot {
     let ring = frame.ring(rule.n_positions);
     Spot { at: ring.point(hash, frame.key_radius), size: CHIP }
 }
 
-/// Returns the tokens that are named, and the positions of the others: first those that change, then the rest.
-fn tokens(vm: &ViewModel, rule: &RingRule, is_sparse: bool, has_handles: bool) -> (Vec<Token>, [Vec<u64>; 2]) {
-    let presence = |id: u16| vm.index_of(id).map_or([true; 2], |nth| vm.servers[nth].is_present);
-    let is_changed = |(_, id): &(u64, u16)| presence(*id) != [true; 2];
+/// The tokens that are named, and the positions of the others.
+struct DrawnTokens {
+    named: Vec<Token>,
+    /// Those of the servers that join or leave.
+    changed_ticks: Vec<u64>,
+    ticks: Vec<u64>,
+}
+
+fn tokens(vm: &ViewModel, rule: &RingRule, is_sparse: bool, has_handles: bool) -> DrawnTokens {
+    let is_changed = |(_, id): &(u64, u16)| presence(vm, *id) != [true; 2];
     let names_changed = rule.tokens.iter().filter(|token| is_changed(token)).count() <= CHANGED_MAX;
-    let is_named = |token: &(u64, u16)| {
+    let (mut named, others): (Vec<(u64, u16)>, Vec<_>) = rule.tokens.iter().copied().partition(|token| {
         rule.n_tokens <= NAMED_MAX || *token == rule.successor || names_changed && is_changed(token)
-    };
-    let (mut named, others): (Vec<(u64, u16)>, Vec<_>) = rule.tokens.iter().copied().partition(is_named);
+    });
     named.sort_by_key(is_changed);
+
     let mut n_handles = 0;
-    let token = |(position, id): (u64, u16)| {
-        let tone = match presence(id) {
-            [false, _] => Tone::New,
-            [_, false] => Tone::Ghost,
-            _ if (position, id) == rule.successor => Tone::Lit,
-            _ if is_sparse => Tone::Plain,
-            _ => Tone::Well,
-        };
+    let named = named.into_iter().map(|(position, id)| {
+        let tone = token_tone(presence(vm, id), (position, id) == rule.successor, is_sparse);
         let handle = (has_handles && tone == Tone::New).then(|| (n_handles, strings::handle(n_handles, id)));
         n_handles += usize::from(handle.is_some());
         Token { position, name: node_label(id), tone, handle }
-    };
+    });
+
     let ticks = |wanted| others.iter().filter(|token| is_changed(token) == wanted).map(|token| token.0).collect();
-    (named.into_iter().map(token).collect(), [true, false].map(ticks))
+    DrawnTokens { named: named.collect(), changed_ticks: ticks(true), ticks: ticks(false) }
+}
+
+/// Returns whether a server is present before and after the change.
+fn presence(vm: &ViewModel, id: u16) -> [bool; 2] {
+    vm.index_of(id).map_or([true; 2], |nth| vm.servers[nth].is_present)
+}
+
+fn token_tone([was_present, is_present]: [bool; 2], is_successor: bool, is_sparse: bool) -> Tone {
+    if !was_present {
+        Tone::New
+    } else if !is_present {
+        Tone::Ghost
+    } else if is_successor {
+        Tone::Lit
+    } else if is_sparse {
+        Tone::Plain
+    } else {
+        Tone::Well
+    }
 }

@@ -51,8 +51,9 @@ impl Rule {
         placements: Option<&[Placement; 2]>,
         vm: &ViewModel,
     ) -> Option<Rule> {
-        let stage = result.stage(config.at).filter(|_| !vm.is_hidden());
+        let stage = if vm.is_hidden() { None } else { result.stage(config.at) };
         let handovers = stage.map(|(_, stage, _)| stage.handovers.as_slice()).unwrap_or_default();
+
         Some(match placements {
             None if config.has_photos() => Rule::Ring(photo_ring(config, handovers, vm)?),
             None if result.kind == SchemeKind::Dynamic && !vm.is_hidden() => {
@@ -64,10 +65,12 @@ impl Rule {
             }
             Some([Placement::Fixed { owners: before }, Placement::Fixed { owners: after }]) => {
                 let owners = before.iter().zip(after).map(|(before, after)| [*before, *after]);
-                match () {
-                    () if config.has_photos() => Rule::ShardTable(owners.collect()),
-                    () if vm.is_hidden() => return None,
-                    () => shards(owners, vm),
+                if config.has_photos() {
+                    Rule::ShardTable(owners.collect())
+                } else if vm.is_hidden() {
+                    return None;
+                } else {
+                    shards(owners, vm)
                 }
             }
             Some([_, Placement::ModN { slots }]) if config.has_photos() => Rule::Remainders(slots.clone()),

@@ -76,29 +76,16 @@ pub enum Tally {
 impl ViewModel {
     pub fn new(config: &RebalancingConfig, run: &RebalancingRun, is_asking: bool) -> ViewModel {
         let result = run.result(config.kind);
-        let stage = result.stage(config.at).filter(|_| !is_asking);
-        let tally = match stage {
-            _ if is_asking => Tally::Hidden,
-            Some((before, stage, after)) => {
-                Tally::Moved { n: stage.n_moved, ppm: stage.moved_ppm(), ideal_ppm: run::min_moved_ppm(before, after) }
-            }
-            None if result.outcome.is_err() => Tally::Rejected,
-            None => Tally::NoChange,
-        };
-        let photos = photos(config, result, stage.is_some());
+        let tally = if is_asking { Tally::Hidden } else { tally(result, config.at) };
+        let photos = photos(config, result, matches!(tally, Tally::Moved { .. }));
         let placements = placements(config, result, is_asking);
         let lookup = match photos.get(config.photo) {
-            Some(Photo { hash, owners }) => {
-                Lookup { name: format!("{}.jpg", PHOTOS[config.photo].0), hash: (*hash).into(), owners: Some(*owners) }
-            }
-            None => {
-                let owners = run::owners_of(&config.key, result, config.at, placements.as_ref());
-                let owners = owners.filter(|_| !is_asking || placements.is_some());
-                Lookup { name: config.key.clone(), hash: hash_key(config.key.as_bytes()), owners }
-            }
+            Some(photo) => photo_lookup(PHOTOS[config.photo].0, photo),
+            None => key_lookup(config, result, placements.as_ref(), is_asking),
         };
         let n_keys = result.states(config.at).map_or(result.n_keys, |[_, after]| after.n_keys);
         let servers = servers(config, result, is_asking);
+
         let vm = ViewModel { kind: config.kind, rule: None, servers, photos, lookup, n_keys, tally };
         ViewModel { rule: Rule::new(config, result, placements.as_ref(), &vm), ..vm }
     }
@@ -165,8 +152,38 @@ impl Photo {
     }
 }
 
+fn tally(result: &SchemeResult, at: usize) -> Tally {
+    match result.stage(at) {
+        Some((before, stage, after)) => {
+            Tally::Moved { n: stage.n_moved, ppm: stage.moved_ppm(), ideal_ppm: run::min_moved_ppm(before, after) }
+        }
+        None if result.outcome.is_err() => Tally::Rejected,
+        None => Tally::NoChange,
+    }
+}
+
+fn photo_lookup(name: &str, photo: &Photo) -> Lookup {
+    Lookup { name: format!("{name}.jpg"), hash: photo.hash.into(), owners: Some(photo.owners) }
+}
+
+fn key_lookup(
+    config: &RebalancingConfig,
+    result: &SchemeResult,
+    placements: Option<&[Placement; 2]>,
+    is_asking: bool,
+) -> Lookup {
+    // Without placements, the owners come from the run's states, which include the one after the change.
+    let would_reveal_answer = is_asking && placements.is_none();
+    let owners = if would_reveal_answer { None } else { run::owners_of(&config.key, result, config.at, placements) };
+    Lookup { name: config.key.clone(), hash: hash_key(config.key.as_bytes()), owners }
+}
+
 fn photos(config: &RebalancingConfig, result: &SchemeResult, has_moved: bool) -> Vec<Photo> {
-    let tracked = result.outcome.iter().filter(|_| config.has_photos()).flat_map(|outcome| &outcome.followed);
+    if !config.has_photos() {
+        return Vec::new();
+    }
+
+    let tracked = result.outcome.iter().flat_map(|outcome| &outcome.followed);
     let photos = tracked.zip(PHOTOS).filter_map(|(key, (_, hash))| {
         Some(Photo { hash, owners: [key.owners[0]?, key.owners[usize::from(has_moved)]?] })
     });
@@ -192,15 +209,17 @@ fn servers(config: &RebalancingConfig, result: &SchemeResult, is_asking: bool) -
         None if is_asking => [config.nodes(), nodes_after(&config.nodes(), &config.changes)],
         None => [config.nodes(), config.nodes()],
     };
-    let find = |when: usize, id: u16| clusters[when].binary_search_by_key(&id, |node| node.id).ok();
+    let is_in = |cluster: &[Node], id: u16| cluster.binary_search_by_key(&id, |node| node.id).is_ok();
+    let joined = clusters[1].iter().filter(|node| !is_in(&clusters[0], node.id));
+
+    let shown_states = if is_asking { None } else { states };
     let stage = result.stage(config.at).map(|(_, stage, _)| stage);
-    let server = |(nth, node): (usize, &Node)| Server {
+    let servers = clusters[0].iter().chain(joined).enumerate().map(|(nth, node)| Server {
         node: *node,
-        is_present: [0, 1].map(|when| find(when, node.id).is_some()),
-        load: states.filter(|_| !is_asking).map(|[before, _]| load(before, stage, nth)),
-    };
-    let joined = clusters[1].iter().filter(|node| find(0, node.id).is_none());
-    clusters[0].iter().chain(joined).enumerate().map(server).collect()
+        is_present: clusters.each_ref().map(|cluster| is_in(cluster, node.id)),
+        load: shown_states.map(|[before, _]| load(before, stage, nth)),
+    });
+    servers.collect()
 }
 
 fn load(before: &State, stage: Option<&Stage>, nth: usize) -> Load {

@@ -15,7 +15,13 @@ use crate::ui::format::{duration_against, fixed_against, format_thousands};
 /// Returns the lab's table of goal measures, which apply to the result of the selected scheme.
 pub fn measures() -> Table<RebalancingConfig, SchemeResult> {
     let mut table = Table::<RebalancingConfig, SchemeResult>::default();
+    add_settings(&mut table);
+    add_costs_of_changes(&mut table);
+    add_final_state(&mut table);
+    table
+}
 
+fn add_settings(table: &mut Table<RebalancingConfig, SchemeResult>) {
     table.choice("scheme", "ring", KINDS, |config, _, kind| {
         Condition::new(strings::goal_scheme(kind), config.kind == kind)
     });
@@ -25,7 +31,10 @@ pub fn measures() -> Table<RebalancingConfig, SchemeResult> {
     table.bound("gb_min", "1000", whole, |config, _, min| {
         Condition::new(strings::goal_gb(&min.text), min.admits(config.gb))
     });
+}
 
+/// Adds the limits that the most costly change must keep.
+fn add_costs_of_changes(table: &mut Table<RebalancingConfig, SchemeResult>) {
     table.bound("moved_keys_max", "2", whole, |_, result, max| {
         let moved = worst_stage(result, |stage| stage.n_moved.into());
         Condition::new(strings::goal_moved_keys(&max.text, moved), is_done(result) && max.admits(moved))
@@ -41,7 +50,9 @@ pub fn measures() -> Table<RebalancingConfig, SchemeResult> {
         let now = duration_against(longest, max.value, |time| time.to_string());
         Condition::new(strings::goal_duration(&max.value.to_string(), &now), is_done(result) && max.admits(longest))
     });
+}
 
+fn add_final_state(table: &mut Table<RebalancingConfig, SchemeResult>) {
     table.bound("nodes_min", "5", whole, |_, result, min| {
         let n = result.end().map_or(0, |state| state.nodes.len());
         Condition::new(strings::goal_nodes(&min.text, n), min.admits(n))
@@ -64,7 +75,6 @@ pub fn measures() -> Table<RebalancingConfig, SchemeResult> {
         let is_gone = result.end().is_some_and(|state| state.nodes.iter().all(|(other, _)| other.id != node));
         Condition::new(strings::goal_gone(node), is_done(result) && is_gone)
     });
-    table
 }
 
 /// Returns whether there are changes, and the scheme has carried out all of them.

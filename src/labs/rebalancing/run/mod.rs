@@ -193,20 +193,15 @@ pub fn setups(config: &RebalancingConfig) -> Vec<Setup> {
 /// Returns the setup for one scheme.
 pub fn setup(config: &RebalancingConfig, kind: SchemeKind) -> ScaledSetup {
     let nodes = config.nodes();
-    let n_keys = match kind {
-        SchemeKind::Rendezvous => {
-            let scores = nodes.len() as u64 * (config.changes.len() as u64 + 1);
-            let max = (SCORES_MAX / scores.max(1)).max(SCORED_KEYS_MIN.into());
-            config.n_keys.min(max.min(u32::MAX.into()) as u32)
-        }
-        _ => config.n_keys,
-    };
+    let n_keys = if kind == SchemeKind::Rendezvous { n_scored_keys(config, nodes.len()) } else { config.n_keys };
+
     let key_bytes = (u64::from(config.gb) * 1_000_000_000 / u64::from(n_keys)).max(1);
     let scale = key_bytes.div_ceil(u32::MAX.into());
     let scheme = match config.scheme(kind) {
         Scheme::Dynamic { split_mb } => Scheme::Dynamic { split_mb: (split_mb / scale as u32).max(1) },
         scheme => scheme,
     };
+
     let setup = Setup {
         scheme,
         nodes,
@@ -220,12 +215,23 @@ pub fn setup(config: &RebalancingConfig, kind: SchemeKind) -> ScaledSetup {
     ScaledSetup { setup, scale }
 }
 
+/// Returns how many keys rendezvous hashing places, which scores each key on each node in each state.
+fn n_scored_keys(config: &RebalancingConfig, n_nodes: usize) -> u32 {
+    let scores_per_key = n_nodes as u64 * (config.changes.len() as u64 + 1);
+    let max = (SCORES_MAX / scores_per_key.max(1)).max(SCORED_KEYS_MIN.into());
+    config.n_keys.min(max.min(u32::MAX.into()) as u32)
+}
+
 /// Returns the placements before and after a change, for looking up keys that the run did not track. Returns `None` if
 /// the scheme rejected the scenario, for dynamic partitioning, whose shards depend on the data, and for the photos'
 /// ring, whose tokens do not come from the seed.
 pub fn placements(config: &RebalancingConfig, result: &SchemeResult, at: usize) -> Option<[Placement; 2]> {
-    let is_chosen = config.has_photos() && result.kind == SchemeKind::Ring;
-    let outcome = result.outcome.as_ref().ok().filter(|_| result.kind != SchemeKind::Dynamic && !is_chosen)?;
+    let has_chosen_tokens = config.has_photos() && result.kind == SchemeKind::Ring;
+    if result.kind == SchemeKind::Dynamic || has_chosen_tokens {
+        return None;
+    }
+
+    let outcome = result.outcome.as_ref().ok()?;
     let scheme = config.scheme(result.kind);
     let is_stateless = !matches!(scheme, Scheme::Fixed { .. } | Scheme::PerNode { .. });
     let from = if is_stateless { at } else { 0 };
@@ -233,6 +239,7 @@ pub fn placements(config: &RebalancingConfig, result: &SchemeResult, at: usize) 
     for state in outcome.states.get(from + 1..=at)? {
         before.on_nodes(scheme, &nodes(state), config.seed);
     }
+
     let mut after = before.clone();
     if let Some(state) = outcome.states.get(at + 1) {
         after.on_nodes(scheme, &nodes(state), config.seed);

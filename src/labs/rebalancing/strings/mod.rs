@@ -381,33 +381,17 @@ pub fn client(owners: [u16; 2]) -> String {
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
-    let mut lines = vec![
-        format!(
-            "Cluster: {}, {}, {}, {} MB/s each, seed {}",
-            pluralise_large(config.n.into(), "server"),
-            pluralise_large(config.n_keys.into(), "key"),
-            bytes(u64::from(config.gb) * 1_000_000_000),
-            format_thousands(config.mbs.into()),
-            config.seed
-        ),
-        format!("Changes: {}", write_changes(&config.changes)),
-    ];
-    run.results.iter().for_each(|result| scheme_lines(config, result, &mut lines));
-    let at = config.at;
-    let result = run.result(config.kind);
-    lines.push(format!("Shown: {}", scheme(config.kind)));
-    if let Some((_, stage, _)) = result.stage(at) {
-        lines.push(migration_source(stage.meanwhile));
-        lines.extend(stage.loads.iter().take(LOADS_MAX).map(|load| {
-            let share = |n: Option<u32>| n.map_or("not there".to_owned(), |n| pluralise_large(n.into(), "key"));
-            format!(
-                "Server {}: {} before, {} after",
-                node_label(load.node.id),
-                share(load.n_before),
-                share(load.n_after)
-            )
-        }));
+    let mut lines = vec![cluster_line(config), format!("Changes: {}", write_changes(&config.changes))];
+    for result in &run.results {
+        scheme_lines(config, result, &mut lines);
     }
+
+    lines.push(format!("Shown: {}", scheme(config.kind)));
+    if let Some((_, stage, _)) = run.result(config.kind).stage(config.at) {
+        lines.push(migration_source(stage.meanwhile));
+        lines.extend(stage.loads.iter().take(LOADS_MAX).map(load_line));
+    }
+
     let vm = ViewModel::new(config, run, false);
     if config.has_photos() {
         lines.push(format!("Photos: {}", picture::description(&vm)));
@@ -416,9 +400,26 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
         lines.push(explain_owner(&vm));
         lines.extend(client_lines(config, run));
     }
+
     lines.extend(overload::lines(&OverloadRuns::compute(&config.overload())));
     // Content files use ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
+}
+
+fn cluster_line(config: &RebalancingConfig) -> String {
+    format!(
+        "Cluster: {}, {}, {}, {} MB/s each, seed {}",
+        pluralise_large(config.n.into(), "server"),
+        pluralise_large(config.n_keys.into(), "key"),
+        bytes(u64::from(config.gb) * 1_000_000_000),
+        format_thousands(config.mbs.into()),
+        config.seed
+    )
+}
+
+fn load_line(load: &Load) -> String {
+    let keys = |n: Option<u32>| n.map_or("not there".to_owned(), |n| pluralise_large(n.into(), "key"));
+    format!("Server {}: {} before, {} after", node_label(load.node.id), keys(load.n_before), keys(load.n_after))
 }
 
 fn scheme_lines(config: &RebalancingConfig, result: &SchemeResult, lines: &mut Vec<String>) {
@@ -428,30 +429,14 @@ fn scheme_lines(config: &RebalancingConfig, result: &SchemeResult, lines: &mut V
         Err(error) => return lines.push(format!("{name}: not possible, {error}")),
     };
     if result.n_keys < config.n_keys {
-        lines.push(format!(
-            "{name}: {} of the keys, too few to compare how even the servers are",
-            format_thousands(result.n_keys.into())
-        ));
+        let n_keys = format_thousands(result.n_keys.into());
+        lines.push(format!("{name}: {n_keys} of the keys, too few to compare how even the servers are"));
     }
-    for (at, stage) in outcome.stages.iter().enumerate() {
-        let before = &outcome.states[at];
-        let after = &outcome.states[at + 1];
-        let closed_form = run::closed_form(config, result, at);
-        let name = if outcome.stages.len() > 1 {
-            format!("{name}, {}", change_heading(at, stage.change))
-        } else {
-            name.to_owned()
-        };
-        lines.push(format!("{name}: {}", moved_sentence(closed_form, stage, before, after)));
-        if stage.n_between_old > 0 {
-            lines.push(format!("{name}: {} of the keys move between servers that stay", between_old(result, at)));
-        }
-        lines.push(format!("{name}: {}", transfer_sentence(result, stage)));
-        lines.push(format!(
-            "{name}: {}",
-            evenness_sentence(closed_form.and_then(|closed_form| closed_form.cv_after), after)
-        ));
+
+    for at in 0..outcome.stages.len() {
+        change_lines(config, result, at, lines);
     }
+
     let Some(state) = outcome.states.last() else { return };
     if outcome.stages.is_empty() {
         lines.push(format!("{name}: {}", evenness_sentence(None, state)));
@@ -460,6 +445,24 @@ fn scheme_lines(config: &RebalancingConfig, result: &SchemeResult, lines: &mut V
     if state.n_shards > 0 {
         lines.push(format!("{name}: {} in the end", pluralise_large(state.n_shards.into(), "shard")));
     }
+}
+
+/// Adds the lines about the change at index `at` under one scheme.
+fn change_lines(config: &RebalancingConfig, result: &SchemeResult, at: usize, lines: &mut Vec<String>) {
+    let Some((before, stage, after)) = result.stage(at) else { return };
+    let closed_form = run::closed_form(config, result, at);
+    let mut name = scheme(result.kind).to_owned();
+    if result.stages().len() > 1 {
+        name += &format!(", {}", change_heading(at, stage.change));
+    }
+
+    lines.push(format!("{name}: {}", moved_sentence(closed_form, stage, before, after)));
+    if stage.n_between_old > 0 {
+        lines.push(format!("{name}: {} of the keys move between servers that stay", between_old(result, at)));
+    }
+    lines.push(format!("{name}: {}", transfer_sentence(result, stage)));
+    let closed_cv = closed_form.and_then(|closed_form| closed_form.cv_after);
+    lines.push(format!("{name}: {}", evenness_sentence(closed_cv, after)));
 }
 
 /// Formats the moved share: `90.9 % of the keys move (formula 90.91 %, even spread 9.09 %)`.

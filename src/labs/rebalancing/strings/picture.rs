@@ -54,19 +54,24 @@ pub fn fair_share(vm: &ViewModel) -> String {
     let [_, n] = vm.n_servers();
     let is_whole = share.fract() == 0.0;
     let rounded = if is_whole || share >= 100.0 { format_thousands(share.round() as u64) } else { fixed(share, 1) };
-    match () {
-        () if vm.has_photos() => format!("{} ÷ {n} {} {rounded}", vm.n_keys, if is_whole { '=' } else { '≈' }),
-        () if vm.is_hidden() => "?".to_owned(),
-        () if vm.servers.iter().any(|server| server.node.weight > 1) => "by weight".to_owned(),
-        () => rounded,
+
+    if vm.has_photos() {
+        format!("{} ÷ {n} {} {rounded}", vm.n_keys, if is_whole { '=' } else { '≈' })
+    } else if vm.is_hidden() {
+        "?".to_owned()
+    } else if vm.servers.iter().any(|server| server.node.weight > 1) {
+        "by weight".to_owned()
+    } else {
+        rounded
     }
 }
 
 /// Returns a server's number of keys after the change.
 pub fn count(vm: &ViewModel, server: &Server) -> String {
+    if server.has_left() {
+        return if vm.is_hidden() { "leaving" } else { "gone" }.to_owned();
+    }
     match server.load {
-        _ if server.has_left() && vm.is_hidden() => "leaving".to_owned(),
-        _ if server.has_left() => "gone".to_owned(),
         Some(load) => pluralise_large(load.n_held().into(), "key"),
         None => unknown(vm).to_owned(),
     }

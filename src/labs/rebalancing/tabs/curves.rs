@@ -16,31 +16,17 @@ pub fn moved_chart(curves: Option<&Curves>, is_narrow: bool) -> Html {
     let Some(curves) = curves.filter(|curves| !curves.moved.is_empty()) else {
         return panel("moved-curve", strings::MOVED_CURVE, vec![hint(strings::SAMPLING)]);
     };
-    let sampled = |scheme: usize, name: &str| Series {
-        name: name.to_owned(),
-        points: curves.moved.iter().map(|(n, samples)| (f64::from(*n), samples[scheme].moved.value * 100.0)).collect(),
-        band: curves
-            .moved
-            .iter()
-            .map(|(_, samples)| samples[scheme].moved)
-            .map(|moved| ((moved.value - moved.half).max(0.0) * 100.0, (moved.value + moved.half).min(1.0) * 100.0))
-            .collect(),
-    };
-    let closed = |name: &str, formula: fn(f64) -> f64| Series {
-        name: name.to_owned(),
-        points: curves.moved.iter().map(|(n, _)| (f64::from(*n), formula(f64::from(*n)) * 100.0)).collect(),
-        band: Vec::new(),
-    };
+
     let last = curves.moved.last().map_or(100.0, |(n, _)| f64::from(*n));
     let spec = Chart {
         description: strings::MOVED_CURVE_DESCRIPTION.to_owned(),
         x: Axis { label: strings::MOVED_X.to_owned(), from: 1.0, to: last, is_log: true, decimals: 0 },
         y: Axis { label: strings::MOVED_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 2 },
         series: vec![
-            sampled(0, strings::MOD_SAMPLED),
-            closed(strings::MOD_CLOSED, |n| n / (n + 1.0)),
-            sampled(1, strings::RING_SAMPLED),
-            closed(strings::RING_CLOSED, |n| 1.0 / (n + 1.0)),
+            sampled_moves(curves, 0, strings::MOD_SAMPLED),
+            predicted_moves(curves, strings::MOD_CLOSED, |n| n / (n + 1.0)),
+            sampled_moves(curves, 1, strings::RING_SAMPLED),
+            predicted_moves(curves, strings::RING_CLOSED, |n| 1.0 / (n + 1.0)),
         ],
         markers: Vec::new(),
         cursor: None,
@@ -49,48 +35,72 @@ pub fn moved_chart(curves: Option<&Curves>, is_narrow: bool) -> Html {
     panel("moved-curve", strings::MOVED_CURVE, vec![chart(&spec), hint(strings::CURVE_HINT)])
 }
 
+/// Returns the sampled percentage of keys that move under the scheme with this index, with its confidence band.
+fn sampled_moves(curves: &Curves, scheme: usize, name: &str) -> Series {
+    let mut series = Series { name: name.to_owned(), points: Vec::new(), band: Vec::new() };
+    for (n, samples) in &curves.moved {
+        let moved = samples[scheme].moved;
+        let low = (moved.value - moved.half).max(0.0);
+        let high = (moved.value + moved.half).min(1.0);
+        series.points.push((f64::from(*n), moved.value * 100.0));
+        series.band.push((low * 100.0, high * 100.0));
+    }
+    series
+}
+
+fn predicted_moves(curves: &Curves, name: &str, formula: fn(f64) -> f64) -> Series {
+    let points = curves.moved.iter().map(|(n, _)| (f64::from(*n), formula(f64::from(*n)) * 100.0));
+    Series { name: name.to_owned(), points: points.collect(), band: Vec::new() }
+}
+
 /// Renders the load imbalance of a hash ring against its number of virtual nodes.
 pub fn balance_chart(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool) -> Html {
     let Some(curves) = curves.filter(|curves| !curves.balance.is_empty()) else {
         return panel("even-curve", strings::EVEN_CURVE, vec![hint(strings::SAMPLING)]);
     };
-    let n = u32::from(curves.n_nodes);
-    let points = |value: &dyn Fn(u16, &faultline_model::maths::placement::PlacementSample) -> f64| -> Vec<(f64, f64)> {
-        curves.balance.iter().map(|(v, sampled)| (f64::from(*v), value(*v, sampled))).collect()
-    };
-    let sampled = Series {
-        name: strings::EVEN_SAMPLED.to_owned(),
-        points: points(&|_, sampled| sampled.cv_before_rms.0),
-        band: curves.balance.iter().map(|(_, sampled)| (sampled.cv_before_rms.1, sampled.cv_before_rms.2)).collect(),
-    };
-    let closed = Series {
-        name: strings::EVEN_CLOSED.to_owned(),
-        points: points(&|v, sampled| {
-            let tokens = ring_cv(n, v.into());
-            let keys = hash_cv(n, sampled.n_keys);
-            (tokens * tokens + keys * keys).sqrt()
-        }),
-        band: Vec::new(),
-    };
+
+    let sampled = sampled_variation(curves);
+    let first = sampled.points.first().map_or(0.0, |(_, cv)| *cv);
     let highest = sampled.band.iter().map(|(_, high)| *high).fold(1.0, f64::max);
     let spec = Chart {
-        description: strings::balance_description(
-            curves.n_nodes,
-            curves.balance.first().map_or(0.0, |(_, first)| first.cv_before_rms.0),
-        ),
+        description: strings::balance_description(curves.n_nodes, first),
         x: Axis { label: strings::EVEN_X.to_owned(), from: 1.0, to: 256.0, is_log: true, decimals: 0 },
         y: Axis { label: strings::EVEN_Y.to_owned(), from: 0.0, to: highest, is_log: false, decimals: 3 },
-        series: vec![sampled, closed],
+        series: vec![sampled, predicted_variation(curves)],
         markers: Vec::new(),
         cursor: Some(f64::from(config.vnodes)),
         is_narrow,
     };
+
+    let n = u32::from(curves.n_nodes);
     let largest = ring_max_share(n) * f64::from(n);
     panel(
         "even-curve",
         strings::EVEN_CURVE,
         vec![chart(&spec), hint(strings::balance_hint(curves.n_nodes, largest)), hint(strings::CURVE_HINT)],
     )
+}
+
+/// Returns the sampled coefficient of variation of the loads, with its confidence band.
+fn sampled_variation(curves: &Curves) -> Series {
+    let mut series = Series { name: strings::EVEN_SAMPLED.to_owned(), points: Vec::new(), band: Vec::new() };
+    for (vnodes, sample) in &curves.balance {
+        let (cv, low, high) = sample.cv_before_rms;
+        series.points.push((f64::from(*vnodes), cv));
+        series.band.push((low, high));
+    }
+    series
+}
+
+/// Returns the variation that the random tokens and the random keys are expected to cause together.
+fn predicted_variation(curves: &Curves) -> Series {
+    let n = u32::from(curves.n_nodes);
+    let points = curves.balance.iter().map(|(vnodes, sample)| {
+        let tokens = ring_cv(n, (*vnodes).into());
+        let keys = hash_cv(n, sample.n_keys);
+        (f64::from(*vnodes), (tokens * tokens + keys * keys).sqrt())
+    });
+    Series { name: strings::EVEN_CLOSED.to_owned(), points: points.collect(), band: Vec::new() }
 }
 
 /// Renders the effect of the current change for several numbers of tokens per node.

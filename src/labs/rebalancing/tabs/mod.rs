@@ -97,7 +97,9 @@ fn own_ring() -> Html {
     const EXAMPLE: &str = "ring=-8..23&tokens=5/8,11/15,-2/12,-5/20&keys=-1&join=eu:9/-4&at=0s";
     let text = "You cannot set every position in this lab. For an exercise with given positions, a replication factor and a \
                 joining node, use “Your own ring” under Settings in the store lab.";
-    let link = html! { <Link class="button" to={Route::lab("store")} query={encode_query(EXAMPLE)}>{ "Open a textbook ring" }</Link> };
+    let link = html! {
+        <Link class="button" to={Route::lab("store")} query={encode_query(EXAMPLE)}>{ "Open a textbook ring" }</Link>
+    };
     panel("textbook-ring", OWN_RING, vec![paragraph(text), html! { <p class="actions">{ link }</p> }])
 }
 

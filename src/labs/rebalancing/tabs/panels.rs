@@ -1,5 +1,6 @@
 //! Panels of the rebalancing lab: the comparison of schemes, their metrics, ten example clients and the load per node.
 
+use faultline_model::placement::rebalance::Stage;
 use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
@@ -62,31 +63,30 @@ pub fn loads(result: &SchemeResult, at: usize) -> Html {
     let Some((_, stage, _)) = result.stage(at) else {
         return panel("loads", strings::LOADS, vec![hint(strings::outcome(result, at))]);
     };
-    let count = |n: Option<u32>| n.map_or_else(|| strings::NONE.to_owned(), |n| format_thousands(n.into()));
-    let load = stage.loads.iter().take(strings::LOADS_MAX).map(|load| {
-        let moved = [load.n_sent, load.n_received].map(|n| format_thousands(n.into()));
-        let cells = [count(load.n_before), count(load.n_after)].into_iter().chain(moved).collect();
-        row(node_label(load.node.id), cells)
+    panel("loads", strings::LOADS, vec![hint(strings::loads_hint(stage)), load_table(stage), transfers(stage)])
+}
+
+fn load_table(stage: &Stage) -> Html {
+    let rows = stage.loads.iter().take(strings::LOADS_MAX).map(|load| {
+        let counts = [load.n_before, load.n_after, Some(load.n_sent), Some(load.n_received)];
+        let cells = counts.map(|n| n.map_or_else(|| strings::NONE.to_owned(), |n| format_thousands(n.into())));
+        row(node_label(load.node.id), cells.into())
     });
-    let flow = stage.flows.iter().map(|flow| {
+    table(strings::LOADS, &head(&strings::LOADS_HEAD), rows.collect())
+}
+
+fn transfers(stage: &Stage) -> Html {
+    let rows = stage.flows.iter().map(|flow| {
         let from = flow.from.map_or_else(|| strings::BACKUP.to_owned(), node_label);
         row(from, vec![node_label(flow.to), format_thousands(flow.n_keys.into())])
     });
-    panel(
-        "loads",
-        strings::LOADS,
-        vec![
-            hint(strings::loads_hint(stage)),
-            table(strings::LOADS, &head(&strings::LOADS_HEAD), load.collect()),
-            html! {
-                <details>
-                    <summary>{ strings::FLOWS }</summary>
-                    { hint(strings::flows_hint(stage)) }
-                    { table(strings::FLOWS, &head(&strings::FLOWS_HEAD), flow.collect()) }
-                </details>
-            },
-        ],
-    )
+    html! {
+        <details>
+            <summary>{ strings::FLOWS }</summary>
+            { hint(strings::flows_hint(stage)) }
+            { table(strings::FLOWS, &head(&strings::FLOWS_HEAD), rows.collect()) }
+        </details>
+    }
 }
 
 /// Renders the comparison of all schemes. Each scheme has a bar and a button that selects it.

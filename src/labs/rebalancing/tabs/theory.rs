@@ -21,34 +21,39 @@ const NOTE: &str = "A fixed example: server E joins four others, so its fair sha
 const ROW_HEIGHT: i32 = 64;
 
 pub fn main_idea(is_narrow: bool) -> Html {
-    let config = RebalancingConfig::default().with_keys(KeySet::Photos);
-    let run = RebalancingRun::compute(&config);
-    let view_model = |kind: SchemeKind| ViewModel::new(&RebalancingConfig { kind, ..config.clone() }, &run, false);
-    let schemes: Vec<ViewModel> = config.kinds().into_iter().map(view_model).collect();
-    let heading = |vm: &ViewModel| format!("{}: {}", strings::scheme(vm.kind), strings::picture::speech(vm));
-    let (width, font_size) = if is_narrow { (320, 13) } else { (600, 15) };
-    let row = |(nth, vm): (i32, &ViewModel)| {
-        let top = nth * ROW_HEIGHT;
-        let pitch = width / vm.photos.len() as i32;
-        let photo = |(column, photo): (i32, &Photo)| {
-            let tone = if photo.is_moved() { Tone::Pen } else { Tone::Plain };
-            chip(
-                [column * pitch + pitch / 2, top + 38],
-                [pitch * 9 / 10 + 1, 24],
-                tone,
-                font_size - 1,
-                &photo.hash.to_string(),
-            )
-        };
-        html! { <g>{ text("start", [1, top + 17], font_size + 2, heading(vm)) }{ for (0..).zip(&vm.photos).map(photo) }</g> }
-    };
-    let description = schemes.iter().map(heading).collect::<Vec<_>>().join(". ");
-    let size = [width, ROW_HEIGHT * schemes.len() as i32 - 8];
     theory::main_idea(Chapter {
         part: "",
         title: TITLE,
         paragraphs: PARAGRAPHS.map(str::to_owned).to_vec(),
-        figure: shapes::picture(size, description, false, (0..).zip(&schemes).map(row).collect()),
+        figure: figure(is_narrow),
         note: html! { NOTE },
     })
+}
+
+/// Draws a row of the photos for each scheme.
+fn figure(is_narrow: bool) -> Html {
+    let config = RebalancingConfig::default().with_keys(KeySet::Photos);
+    let run = RebalancingRun::compute(&config);
+    let view_model = |kind: SchemeKind| ViewModel::new(&RebalancingConfig { kind, ..config.clone() }, &run, false);
+    let schemes: Vec<ViewModel> = config.kinds().into_iter().map(view_model).collect();
+
+    let width = if is_narrow { 320 } else { 600 };
+    let font_size = if is_narrow { 13 } else { 15 };
+    let rows = (0..).zip(&schemes).map(|(nth, vm)| scheme_row(vm, nth * ROW_HEIGHT, width, font_size)).collect();
+    let description = schemes.iter().map(heading).collect::<Vec<_>>().join(". ");
+    shapes::picture([width, ROW_HEIGHT * schemes.len() as i32 - 8], description, false, rows)
+}
+
+fn heading(vm: &ViewModel) -> String {
+    format!("{}: {}", strings::scheme(vm.kind), strings::picture::speech(vm))
+}
+
+fn scheme_row(vm: &ViewModel, top: i32, width: i32, font_size: i32) -> Html {
+    let pitch = width / vm.photos.len() as i32;
+    let photos = (0..).zip(&vm.photos).map(|(column, photo): (i32, &Photo)| {
+        let tone = if photo.is_moved() { Tone::Pen } else { Tone::Plain };
+        let centre = [column * pitch + pitch / 2, top + 38];
+        chip(centre, [pitch * 9 / 10 + 1, 24], tone, font_size - 1, &photo.hash.to_string())
+    });
+    html! { <g>{ text("start", [1, top + 17], font_size + 2, heading(vm)) }{ for photos }</g> }
 }

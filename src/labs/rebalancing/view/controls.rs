@@ -118,31 +118,30 @@ fn node_choice(session: &RebalancingSession, remaining: &[u16]) -> Html {
 pub fn action_menu(session: &RebalancingSession) -> Html {
     let node = session.config.node;
     let remaining = session.config.remaining_nodes();
-    let action_button = |name: &'static str, change: Change| {
-        let is_valid = match change {
-            Change::Remove(node) | Change::Fail(node) => remaining.len() > 1 && remaining.contains(&node),
-            _ => true,
-        };
-        let is_possible = is_valid && session.config.can_change();
-        let session = session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            session.change(false, move |config| {
-                if is_possible && config.can_change() {
-                    config.set_changes(config.changes.iter().copied().chain([change]).collect());
-                }
-            });
-        });
-        tool_button(name, is_possible, onclick)
-    };
+    let can_leave = remaining.len() > 1 && remaining.contains(&node);
+
     html! {
         <div class="deeds whole-row" data-setting="do" role="group" aria-label={strings::ACTIONS}>
-            { action_button(strings::ADD, Change::Add { n: 1, weight: 1 }) }
-            { action_button(strings::GROW, Change::Grow { factor_tenths: 20 }) }
+            { action_button(session, strings::ADD, Change::Add { n: 1, weight: 1 }, true) }
+            { action_button(session, strings::GROW, Change::Grow { factor_tenths: 20 }, true) }
             <span class="on-server">
                 { node_choice(session, &remaining) }
-                { action_button(strings::REMOVE, Change::Remove(node)) }
-                { action_button(strings::FAIL, Change::Fail(node)) }
+                { action_button(session, strings::REMOVE, Change::Remove(node), can_leave) }
+                { action_button(session, strings::FAIL, Change::Fail(node), can_leave) }
             </span>
         </div>
     }
+}
+
+fn action_button(session: &RebalancingSession, name: &'static str, change: Change, is_valid: bool) -> Html {
+    let is_possible = is_valid && session.config.can_change();
+    let session = session.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        session.change(false, move |config| {
+            if is_possible && config.can_change() {
+                config.set_changes(config.changes.iter().copied().chain([change]).collect());
+            }
+        });
+    });
+    tool_button(name, is_possible, onclick)
 }

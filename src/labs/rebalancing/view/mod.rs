@@ -10,13 +10,13 @@ use self::controls::{photo_controls, settings};
 use super::picture::caption::caption;
 use super::picture::interaction::use_interaction;
 use super::picture::view_model::ViewModel;
-use super::picture::{Frame, picture};
+use super::picture::{PictureFrame, picture};
 use super::run::{ComparisonJob, RebalancingRun};
 use super::settings::{KeySet, RebalancingConfig};
 use super::strings;
 use super::tabs::sampling::use_curves;
 use super::tabs::{self, RebalancingTabProps};
-use crate::lab_kit::controls::field;
+use crate::lab_kit::controls::{Controls, field};
 use crate::lab_kit::frame::{self, PageSlots};
 use crate::lab_kit::layout::Tab;
 use crate::lab_kit::layout::{pending_picture, use_layout};
@@ -48,32 +48,30 @@ pub fn RebalancingLab() -> Html {
     let layout = use_layout(&session);
     let rest = use_rest(&REST, &layout);
     let curves = use_curves(config.with_keys(KeySet::Generated), layout.is_open(Tab::Theory));
+
     // Until the new run finishes, keep displaying the old one with its own configuration.
     let displayed =
         job.output.as_ref().map(|run| if job.is_settled { config.clone() } else { run.display_config(config) });
     let run_and_config = job.output.clone().zip(displayed);
     let interaction = use_interaction();
     let is_asking = layout.is_asking();
+
     // The view model is expensive with many virtual nodes.
     let memo_key = run_and_config.as_ref().map(|(run, displayed)| (Identity::of(run), displayed.clone(), is_asking));
     let vm = use_memo(memo_key, |_| {
         run_and_config.as_ref().map(|(run, displayed)| Rc::new(ViewModel::new(displayed, run, is_asking)))
     });
+
     let page = PageSlots {
         class: "rebalancing",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
+        progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
         ..PageSlots::default()
     };
     let (Some((run, displayed)), Some(vm)) = (run_and_config, &*vm) else {
-        return layout.view(
-            &session,
-            PageSlots {
-                picture: pending_picture(None),
-                progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
-                ..page
-            },
-        );
+        return layout.view(&session, PageSlots { picture: pending_picture(None), ..page });
     };
+
     let props = RebalancingTabProps {
         session: session.clone(),
         displayed: displayed.clone(),
@@ -82,27 +80,34 @@ pub fn RebalancingLab() -> Html {
         layout: layout.clone(),
         offload: job.offload.clone(),
     };
-    let frame = Frame::new(layout.viewport.is_narrow, vm.has_photos());
+    let frame = PictureFrame::new(layout.viewport.is_narrow, vm.has_photos());
     let picture = interaction.view(&session, vm, frame);
     let class = classes!("key-picture", (!job.is_settled && job.progress.is_slow).then_some("stale"));
-    let mut controls = if config.has_photos() { photo_controls(&session) } else { settings(&session) };
-    if !vm.has_photos() {
-        // The guide has the list of changes only if there is a choice.
-        let mut list = Some(changes(&session, &displayed));
-        controls.result = list.take_if(|_| displayed.changes.len() > 1);
-        controls.working = Some(html! { <>{ key_lookup(&session, vm) }<div>{ for list }</div></> });
-    }
+
     let page = PageSlots {
         fingerprint: Some(&|| run.fingerprint()),
         is_stale: !job.is_settled,
         picture: html! { <div {class} data-setting={config.has_newcomer().then_some("pos")}>{ picture }</div> },
         caption: frame::caption(&caption(&displayed, run.result(displayed.kind), vm)),
-        progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
-        controls,
+        controls: page_controls(&session, &displayed, vm),
         tabs: rest.render(&props),
         ..page
     };
     layout.view(&session, page)
+}
+
+/// Returns the controls. For generated keys, they come with the key lookup and the list of changes.
+fn page_controls(session: &RebalancingSession, displayed: &RebalancingConfig, vm: &ViewModel) -> Controls {
+    let mut controls = if session.config.has_photos() { photo_controls(session) } else { settings(session) };
+    if vm.has_photos() {
+        return controls;
+    }
+
+    // The guide has the list of changes only if there is a choice.
+    let mut list = Some(changes(session, displayed));
+    controls.result = if displayed.changes.len() > 1 { list.take() } else { None };
+    controls.working = Some(html! { <>{ key_lookup(session, vm) }<div>{ for list }</div></> });
+    controls
 }
 
 /// Renders the key lookup: the input field and the explanation of the key's owner.
@@ -122,7 +127,11 @@ fn changes(session: &RebalancingSession, displayed: &RebalancingConfig) -> Html 
         let onclick = Callback::from(move |_: MouseEvent| session.update_view_state(move |config| config.at = at));
         let is_selected = (at == displayed.at).to_string();
         html! {
-            <li key={at}><button type="button" {onclick} aria-pressed={is_selected}>{ strings::change_heading(at, *change) }</button></li>
+            <li key={at}>
+                <button type="button" {onclick} aria-pressed={is_selected}>
+                    { strings::change_heading(at, *change) }
+                </button>
+            </li>
         }
     };
     html! {
@@ -135,5 +144,5 @@ fn changes(session: &RebalancingSession, displayed: &RebalancingConfig) -> Html 
 /// Renders the static visualisation for a configuration.
 pub fn static_view(config: &RebalancingConfig, is_narrow: bool) -> Html {
     let vm = ViewModel::new(config, &RebalancingRun::compute(config), false);
-    picture(&vm, &Frame::new(is_narrow, vm.has_photos()), None)
+    picture(&vm, &PictureFrame::new(is_narrow, vm.has_photos()), None)
 }

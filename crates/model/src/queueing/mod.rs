@@ -277,11 +277,11 @@ pub fn run(setup: &Setup) -> QueueOutcome {
     crate::job::run(Simulation::new(setup))
 }
 
-#[cfg(test)]
-mod tests;
-
 /// Counts the clients that use `queue`, given each client's home queue.
 fn n_clients_of(queue: u16, homes: &[u16], in_service: &[u16]) -> u64 {
     let used = (0..).zip(homes).map(|(client, home)| sticky_queue(client, *home, in_service));
     used.filter(|other| *other == queue).count() as u64
 }
+
+#[cfg(test)]
+mod tests;

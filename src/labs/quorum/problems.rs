@@ -6,8 +6,8 @@ use std::rc::Rc;
 use faultline_model::maths::probability::Probability;
 use faultline_model::maths::quorum::availability;
 use faultline_model::prng::{SimRng, between, pick};
-use faultline_model::quorum_system::{Family, first, letters, members};
-use faultline_model::scenario::{Action, Step};
+use faultline_model::quorum_system::{Family, Quorum, first, letters, members};
+use faultline_model::scenario::Action;
 use yew::prelude::*;
 
 use super::run::analysis::{Analysis, summands};
@@ -30,6 +30,11 @@ const LISTED_MAX: usize = 10;
 
 pub const SOURCE: ProblemSource<QuorumConfig> = ProblemSource { numbered, ask };
 
+/// The set that has only replica A.
+const REPLICA_A: u32 = 1;
+/// The most replicas in a picture of one row.
+const ONE_ROW_MAX: i32 = 6;
+
 lazy_view! { pub static PAGE: AttrValue = quorum_problem::quorum_problem(page); }
 lazy_view! { pub static FOR_EXAMS: u32 => Option<Problem> = quorum_problem::quorum_for_exams(for_exams); }
 
@@ -48,25 +53,36 @@ fn numbered(number: u32) -> (QuorumConfig, Posed) {
 /// Draws weighted votes for odd numbers, and otherwise equal replicas and a grid in turn.
 fn generate(number: u32, rng: &mut SimRng) -> String {
     let node = pick(rng, &[80, 90, 95]);
-    let sizes = |rng: &mut SimRng, total: u32| {
-        let w = total / 2 + pick(rng, &[1, 1, 2]);
-        format!("w={w}&r={}", total + 1 - w)
-    };
     let quorums = match number % 4 {
         0 => format!("reads={}", pick(rng, &["AB | CD", "ABC | DEF", "AB | CD | EF", "AB | CDE", "A | BC | DE"])),
         2 => {
             let n = between(rng, 4, 7);
-            format!("n={n}&{}", sizes(rng, n))
+            format!("n={n}&{}", draw_sizes(rng, n))
         }
         _ => {
-            let mut votes: Vec<u32> =
-                (0..between(rng, 2, 4)).map(|_| pick(rng, &[1, 1, 2, 2, 3])).chain([3 + number / 2 % 2, 1]).collect();
-            votes.sort_unstable_by(|a, b| b.cmp(a));
+            let votes = draw_votes(number, rng);
             let listed: Vec<String> = votes.iter().map(u32::to_string).collect();
-            format!("votes={}&{}", listed.join(" "), sizes(rng, votes.iter().sum()))
+            format!("votes={}&{}", listed.join(" "), draw_sizes(rng, votes.iter().sum()))
         }
     };
     format!("live=on&{quorums}&node={node}")
+}
+
+/// Draws a W of at least a majority, with the smallest R that overlaps it, as a query.
+fn draw_sizes(rng: &mut SimRng, total: u32) -> String {
+    let w = total / 2 + pick(rng, &[1, 1, 2]);
+    format!("w={w}&r={}", total + 1 - w)
+}
+
+/// Draws the votes of four to six replicas, the heaviest first.
+fn draw_votes(number: u32, rng: &mut SimRng) -> Vec<u32> {
+    let n_drawn = between(rng, 2, 4);
+    let drawn = (0..n_drawn).map(|_| pick(rng, &[1, 1, 2, 2, 3]));
+    let heaviest = 3 + number / 2 % 2;
+
+    let mut votes: Vec<u32> = drawn.chain([heaviest, 1]).collect();
+    votes.sort_unstable_by(|a, b| b.cmp(a));
+    votes
 }
 
 fn ask(config: &QuorumConfig) -> Posed {
@@ -79,30 +95,40 @@ fn ask(config: &QuorumConfig) -> Posed {
     if config.is_sloppy() {
         return Err("A sloppy quorum has no fixed replicas. Switch hinted handoff off under Settings.".to_owned());
     }
-    let (config, analysis) = (Rc::new(config.clone()), Analysis::of(config));
+
+    let config = Rc::new(config.clone());
+    let analysis = Analysis::of(&config);
     let writes = &analysis.writes;
+    let blocking = writes.smallest_blocking().unwrap_or(0);
+
     let mut parts: Vec<Part> = smallest_read_quorum(&config).into_iter().collect();
     parts.push(minimal_write_quorum(&config, writes));
     let crashes_part = parts.len();
-    let blocking = writes.smallest_blocking().unwrap_or(0);
     parts.push(crashes_survived(&config, writes, blocking));
-    let available = Some(ClosedForm::new(&config).availability.1).filter(|it| problem::is_markable(*it));
-    parts.extend(available.map(|right| write_availability(&config, writes, right)));
-    let is_fault = |step: &Step| matches!(step.deed, Action::Crash(_) | Action::Partition(_));
+    let (_, available) = ClosedForm::new(&config).availability;
+    if problem::is_markable(available) {
+        parts.push(write_availability(&config, writes, available));
+    }
+
+    let has_faults =
+        config.scenario.steps.iter().any(|step| matches!(step.deed, Action::Crash(_) | Action::Partition(_)));
     let drawn = config.clone();
-    let run = config.clone();
     Ok(Problem {
         statement: statement(&config),
-        remark: if config.scenario.steps.iter().any(is_fault) { "The faults of the run are left out." } else { "" },
+        remark: if has_faults { "The faults of the run are left out." } else { "" },
         parts,
         picture: Box::new(move |figure| {
-            picture(&drawn, figure, if figure.is_done && figure.part == Some(crashes_part) { blocking } else { 0 })
+            let shows_worst_case = figure.is_done && figure.part == Some(crashes_part);
+            picture(&drawn, figure, if shows_worst_case { blocking } else { 0 })
         }),
-        run: Box::new(move |quorum| {
-            let scene = with_crashed(&run, first(run.n) & !quorum);
-            QuorumConfig { open_panel: OpenPanel::MinimalSets, ..scene }.to_query()
-        }),
+        run: Box::new(move |quorum| query_with_only(&config, quorum)),
     })
+}
+
+/// Returns the query of a live run in which only the replicas in `quorum` are up.
+fn query_with_only(config: &QuorumConfig, quorum: u32) -> String {
+    let scene = with_crashed(config, first(config.n) & !quorum);
+    QuorumConfig { open_panel: OpenPanel::MinimalSets, ..scene }.to_query()
 }
 
 /// Returns what R and W count.
@@ -172,70 +198,84 @@ fn smallest_read_quorum(config: &QuorumConfig) -> Option<Part> {
 
 fn minimal_write_quorum(config: &Rc<QuorumConfig>, writes: &Family) -> Part {
     // With the heaviest replica, a quorum is too easy to find.
-    let without_a = writes.minimal().iter().find(|set| !config.votes().is_empty() && *set & 1 == 0).copied();
+    let has_votes = !config.votes().is_empty();
+    let without_a = writes.minimal().iter().copied().find(|set| has_votes && set & REPLICA_A == 0);
+    let forbids_a = without_a.is_some();
+
     let own = config.clone();
     let quorum = config.quorums().write;
-    let judge = move |set: u32| match members(set).find(|replica| quorum.is_met(set ^ 1 << replica)) {
-        _ if without_a.is_some() && set & 1 == 1 => Some("Your set includes A.".to_owned()),
-        Some(spare) => {
-            Some(format!("That is a quorum, but it is not minimal: it is still one without {}.", letters(1 << spare)))
-        }
-        None if quorum.is_met(set) => None,
-        None if own.total().is_none() => Some("Those replicas are not enough for a write.".to_owned()),
-        None => {
-            Some(format!("That is only {}, but a write needs {}.", pluralise(weight(&own, set), unit(&own)), own.w))
-        }
+    let question = SetQuestion {
+        options: replica_names(config),
+        example: without_a.or(writes.minimal().first().copied()).unwrap_or(0),
+        is_only: false,
+        may_be_empty: false,
+        judge: Rc::new(move |set| objection(&own, &quorum, set, forbids_a)),
     };
+
     let mut listed: Vec<String> = writes.minimal().iter().take(LISTED_MAX).map(|set| letters(*set)).collect();
-    listed.extend((writes.minimal().len() > LISTED_MAX).then(|| "…".to_owned()));
-    let example = without_a.or(writes.minimal().first().copied()).unwrap_or(0);
+    if writes.minimal().len() > LISTED_MAX {
+        listed.push("…".to_owned());
+    }
+    let title = "The sets that can write, with no replica to spare".to_owned();
+
     Part::new(
-        format!("Select a minimal write quorum{}.", if without_a.is_some() { " that does not include A" } else { "" }),
-        Expected::Set(SetQuestion {
-            options: replica_names(config),
-            example,
-            is_only: false,
-            may_be_empty: false,
-            judge: Rc::new(judge),
-        }),
-        vec![Equation::new(
-            "The sets that can write, with no replica to spare".to_owned(),
-            String::new(),
-            listed.join(", "),
-        )],
+        format!("Select a minimal write quorum{}.", if forbids_a { " that does not include A" } else { "" }),
+        Expected::Set(question),
+        vec![Equation::new(title, String::new(), listed.join(", "))],
     )
+}
+
+/// Says why `set` is not the minimal write quorum that was asked for, or returns `None` if it is.
+fn objection(config: &QuorumConfig, quorum: &Quorum, set: u32, forbids_a: bool) -> Option<String> {
+    if forbids_a && set & REPLICA_A != 0 {
+        return Some("Your set includes A.".to_owned());
+    }
+    if let Some(spare) = members(set).find(|replica| quorum.is_met(set ^ 1 << replica)) {
+        let name = letters(1 << spare);
+        return Some(format!("That is a quorum, but it is not minimal: it is still one without {name}."));
+    }
+    if quorum.is_met(set) {
+        return None;
+    }
+    if config.total().is_none() {
+        return Some("Those replicas are not enough for a write.".to_owned());
+    }
+    Some(format!("That is only {}, but a write needs {}.", pluralise(weight(config, set), unit(config)), config.w))
 }
 
 fn crashes_survived(config: &QuorumConfig, writes: &Family, blocking: u32) -> Part {
     let right = u32::from(writes.n_crashes_survived());
     let smallest = writes.minimal().first().map_or(0, |set| set.count_ones());
+    let best_case = u32::from(config.n) - smallest;
+
     let mut mistakes = vec![
-        (
-            f64::from(u32::from(config.n) - smallest),
-            "That is the best case. Crash the most important replicas first.".to_owned(),
-        ),
+        (f64::from(best_case), "That is the best case. Crash the most important replicas first.".to_owned()),
         (f64::from(right + 1), "That many crashes can already stop writes.".to_owned()),
     ];
-    let left = match config.total() {
-        Some(total) => {
-            let votes = "That is how many votes can be lost, but one crash can take several votes.";
-            mistakes.push((f64::from(total - config.w), votes.to_owned()));
-            format!("{}, fewer than {}", pluralise(weight(config, first(config.n) & !blocking), unit(config)), config.w)
-        }
-        None => "no write quorum".to_owned(),
-    };
-    let lost = names(&replica_names(config), blocking);
+    if let Some(total) = config.total() {
+        let votes = "That is how many votes can be lost, but one crash can take several votes.";
+        mistakes.push((f64::from(total - config.w), votes.to_owned()));
+    }
+
     let survived = if right == 0 { "no crash".to_owned() } else { format!("any {}", report::crashes(right as u8)) };
     Part {
         question: "How many crashes can writes survive, whichever replicas crash?".to_owned(),
         expected: Expected::Count { right, unit: "crashes", mistakes },
         answer: right.to_string(),
-        working: vec![Equation::new(
-            format!("The worst case: losing {lost} leaves {left}"),
-            String::new(),
-            format!("Writes survive {survived}"),
-        )],
+        working: vec![Equation::new(worst_case(config, blocking), String::new(), format!("Writes survive {survived}"))],
     }
+}
+
+/// Says what is left once the replicas in `blocking` have crashed.
+fn worst_case(config: &QuorumConfig, blocking: u32) -> String {
+    let lost = names(&replica_names(config), blocking);
+    let left = if config.total().is_some() {
+        let survivors = first(config.n) & !blocking;
+        format!("{}, fewer than {}", pluralise(weight(config, survivors), unit(config)), config.w)
+    } else {
+        "no write quorum".to_owned()
+    };
+    format!("The worst case: losing {lost} leaves {left}")
 }
 
 fn write_availability(config: &QuorumConfig, writes: &Family, right: Probability) -> Part {
@@ -252,6 +292,7 @@ fn write_availability(config: &QuorumConfig, writes: &Family, right: Probability
             "You counted a majority of the replicas, but that is not the write quorum here.",
         ),
     ];
+
     let (counts, formulas): (Vec<String>, Vec<String>) = summands(config, writes)
         .into_iter()
         .map(|it| (format!("{} with {} up", it.n_quorums, it.n_up), it.formula))
@@ -268,24 +309,34 @@ fn write_availability(config: &QuorumConfig, writes: &Family, right: Probability
 fn picture(config: &QuorumConfig, figure: &Figure, down: u32) -> Html {
     let n = i32::from(config.n);
     let [width, _] = tiles::size(figure);
-    let columns = if n > 6 { (n + 1) / 2 } else { n };
-    let dx = ((width - 12) / columns).min(140);
+    let n_columns = if n > ONE_ROW_MAX { (n + 1) / 2 } else { n };
+    let n_rows = (n + n_columns - 1) / n_columns;
+    let dx = ((width - 12) / n_columns).min(140);
     let dy = if figure.is_narrow { 76 } else { 110 };
-    let height = (n + columns - 1) / columns * dy + dy / 3;
-    let votes = |nth: usize| config.votes().get(nth).map(|votes| pluralise((*votes).into(), "vote"));
-    let names = replica_names(config);
-    let tile = |(nth, name): (usize, &String)| {
-        let row = nth as i32 / columns;
-        let column = nth as i32 % columns;
-        let middle = [width / 2 + (2 * column + 1 - columns) * dx / 2, dy / 6 + row * dy + dy / 2];
-        let note = votes(nth).unwrap_or_default();
+    let height = n_rows * dy + dy / 3;
+
+    let tiles = replica_names(config).into_iter().enumerate().map(|(nth, name)| {
+        let row = nth as i32 / n_columns;
+        let column = nth as i32 % n_columns;
+        let middle = [width / 2 + (2 * column + 1 - n_columns) * dx / 2, dy / 6 + row * dy + dy / 2];
+        let note = votes_in_words(config, nth).unwrap_or_default();
         let is_down = down >> nth & 1 == 1;
-        Tile { nth, middle, size: [dx * 5 / 6, dy * 3 / 4], name: name.clone(), note, is_down }.view(figure)
-    };
-    let described =
-        |(nth, name): (usize, &String)| votes(nth).map_or(name.clone(), |votes| format!("{name} with {votes}"));
-    let description = format!("Replicas {}", names.iter().enumerate().map(described).collect::<Vec<_>>().join(", "));
-    tiles::picture([width, height], description, names.iter().enumerate().map(tile).collect())
+        Tile { nth, middle, size: [dx * 5 / 6, dy * 3 / 4], name, note, is_down }.view(figure)
+    });
+    tiles::picture([width, height], describe_replicas(config), tiles.collect())
+}
+
+fn describe_replicas(config: &QuorumConfig) -> String {
+    let replicas = replica_names(config).into_iter().enumerate().map(|(nth, name)| match votes_in_words(config, nth) {
+        Some(votes) => format!("{name} with {votes}"),
+        None => name,
+    });
+    format!("Replicas {}", replicas.collect::<Vec<_>>().join(", "))
+}
+
+/// Formats the votes of the `nth` replica, if the quorums count votes.
+fn votes_in_words(config: &QuorumConfig, nth: usize) -> Option<String> {
+    config.votes().get(nth).map(|votes| pluralise((*votes).into(), "vote"))
 }
 
 #[cfg(test)]

@@ -113,11 +113,12 @@ pub fn switch_name(is_on: bool) -> &'static str {
     if is_on { "on" } else { "off" }
 }
 
-/// Returns what Ben does in a live run.
+/// Returns which replica replies first in a live run.
 pub fn race_name(is_fair: bool) -> &'static str {
     if is_fair { "any (a fair race)" } else { "a stale one (the worst case)" }
 }
 
+/// Returns what Ben does in a live run.
 pub fn ben_name(writes: bool) -> &'static str {
     if writes { "writes too" } else { "reads" }
 }

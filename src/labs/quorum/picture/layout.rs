@@ -14,6 +14,10 @@ use crate::viz::shapes::{Point, Rect};
 pub const SHELF_HEIGHT: f64 = 21.0;
 const RIFT_HEIGHT: f64 = 24.0;
 const SPARE_HEIGHT: f64 = 24.0;
+/// The room above a spare.
+const SPARE_GAP: f64 = 6.0;
+/// The height that the column leaves unused.
+const PADDING: f64 = 6.0;
 /// The room above a replica for its label.
 const LABEL_HEIGHT: f64 = 17.0;
 /// The least height of a replica that has room for a label.
@@ -48,6 +52,13 @@ const WIDE: Geometry = Geometry {
 const NARROW: Geometry =
     Geometry { size: (390.0, 270.0), row_max: 58.0, edge: 52.0, trunk: 80.0, arm: 87.0, lane: 96.0, seat_width: 94.0 };
 
+/// The most by which the distance between rows exceeds the tallest replica.
+const ROW_GAP_MAX: f64 = 26.0;
+/// The least room between replicas without labels.
+const ROW_GAP_MIN: f64 = 4.0;
+/// How far from a server's middle the link of a client without an arm ends, as a share of the server's height.
+const OFF_CENTRE: f64 = 0.36;
+
 /// Lays out a run without spares or hints.
 pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
     cluster_layout(cast, cast.n_servers, &CatchUp::default(), is_narrow)
@@ -60,6 +71,7 @@ pub fn cluster_layout(cast: &Cast, n: u8, catch_up: &CatchUp, is_narrow: bool) -
         ClusterLayout { style: PictureStyle::Column, is_narrow, size: geometry.size, ..ClusterLayout::default() };
     let mut column = Column { layout, geometry, cast, n };
     column.stack_servers(catch_up);
+
     let mut fans = column.seat_clients();
     // A message takes the first link between its ends, which must be that of the newest request.
     if fans.last().map(|(route, _)| route) == cast.latest.first() {
@@ -71,6 +83,7 @@ pub fn cluster_layout(cast: &Cast, n: u8, catch_up: &CatchUp, is_narrow: bool) -
     if !cast.routes.is_empty() || catch_up.transfers.times().next().is_some() {
         column.link_remaining_servers();
     }
+
     // Only a rift is a partition: a client's cut link does not split the replicas.
     column.layout.omit_link_labels();
     column.layout
@@ -83,6 +96,40 @@ fn side_arc(layout: &ClusterLayout, from: Rect, to: Rect) -> [Point; 4] {
     elbow(end(from), from.right() + reach, end(to))
 }
 
+/// Returns the height of the shelves of hints under a server.
+fn shelves_height(catch_up: &CatchUp, server: u8) -> f64 {
+    SHELF_HEIGHT * catch_up.n_shelves(Server(server)) as f64
+}
+
+/// The vertical sizes of the replicas' rows.
+#[derive(Clone, Copy)]
+struct Rows {
+    /// The distance from one row to the next.
+    pitch: f64,
+    replica_height: f64,
+    has_labels: bool,
+}
+
+impl Rows {
+    /// Divides `room` among `n` replicas.
+    fn new(room: f64, n: u8, row_max: f64) -> Rows {
+        // `clamp` would link float formatting, for its panic message.
+        let pitch = (room / f64::from(n)).max(PITCH_MIN).min(row_max + ROW_GAP_MAX).floor();
+        let has_labels = pitch >= LABELLED_MIN + LABEL_HEIGHT;
+        let replica_height = if has_labels {
+            (pitch - LABEL_HEIGHT).min(row_max)
+        } else {
+            (pitch - ROW_GAP_MIN).min(LABELLED_MIN - 2.0)
+        };
+        Rows { pitch, replica_height, has_labels }
+    }
+
+    /// Returns the room above a replica.
+    fn gap(self) -> f64 {
+        self.pitch - self.replica_height
+    }
+}
+
 struct Column<'a> {
     layout: ClusterLayout,
     geometry: &'a Geometry,
@@ -91,8 +138,12 @@ struct Column<'a> {
 }
 
 impl Column<'_> {
+    fn centre_line(&self) -> f64 {
+        self.geometry.size.0 / 2.0
+    }
+
     fn x(&self, edge: Edge, distance: f64) -> f64 {
-        edge.away(self.geometry.size.0 / 2.0, distance)
+        edge.away(self.centre_line(), distance)
     }
 
     fn server(&self, server: u8) -> Rect {
@@ -105,84 +156,105 @@ impl Column<'_> {
 
     /// Places the servers group by group. Rifts, spares and shelves take their height first, and the replicas share the rest.
     fn stack_servers(&mut self, catch_up: &CatchUp) {
-        let Cast { n_servers, groups, .. } = self.cast;
-        let shelves = |server: u8| SHELF_HEIGHT * catch_up.n_shelves(Server(server)) as f64;
-        let reserved = (0..*n_servers).map(shelves).sum::<f64>()
-            + RIFT_HEIGHT * (groups.len() - 1) as f64
-            + (SPARE_HEIGHT + 6.0) * f64::from(n_servers - self.n)
-            + 6.0;
-        let n = f64::from(self.n);
-        // `clamp` would link float formatting, for its panic message.
-        let pitch = ((self.layout.size.1 - reserved) / n).max(PITCH_MIN).min(self.geometry.row_max + 26.0).floor();
-        let has_labels = pitch >= LABELLED_MIN + LABEL_HEIGHT;
-        let row = if has_labels {
-            (pitch - LABEL_HEIGHT).min(self.geometry.row_max)
-        } else {
-            (pitch - 4.0).min(LABELLED_MIN - 2.0)
-        };
-        let height = reserved + pitch * n;
+        let reserved = self.reserved_height(catch_up);
+        let rows = Rows::new(self.layout.size.1 - reserved, self.n, self.geometry.row_max);
+        let height = reserved + rows.pitch * f64::from(self.n);
         self.layout.size.1 = self.layout.size.1.max(height);
-        let middle = self.geometry.size.0 / 2.0;
-        let mut y = (self.layout.size.1 - height) / 2.0 - (pitch - row - LABEL_HEIGHT).max(0.0);
-        self.layout.servers = vec![Rect::new((0.0, 0.0), (0.0, 0.0)); usize::from(*n_servers)];
-        for (nth, group) in groups.iter().enumerate() {
+
+        self.layout.servers = vec![Rect::new((0.0, 0.0), (0.0, 0.0)); usize::from(self.cast.n_servers)];
+        let mut y = (self.layout.size.1 - height) / 2.0 - (rows.gap() - LABEL_HEIGHT).max(0.0);
+        for (nth, group) in self.cast.groups.iter().enumerate() {
             if nth > 0 {
-                let line = y + RIFT_HEIGHT / 2.0 + 2.0;
-                let ends = Edge::BOTH.map(|edge| (self.x(edge, self.geometry.lane), line));
-                self.layout.rifts.push(Rift {
-                    ends,
-                    sides: [groups[..nth].concat(), groups[nth..].concat()],
-                    label: Some((middle, line)),
-                });
+                self.add_rift(nth, y);
                 y += RIFT_HEIGHT;
             }
             for &server in group {
-                let is_spare = server >= self.n;
-                let (gap, height) = if is_spare { (6.0, SPARE_HEIGHT) } else { (pitch - row, row) };
-                let rect = Rect::new((middle, y + gap + height / 2.0), (2.0 * self.geometry.edge, height));
-                self.layout.servers[usize::from(server)] = rect;
-                self.layout
-                    .label_spots
-                    .push((Anchor::Server(server), (has_labels && !is_spare).then_some((middle, rect.top() - 6.0))));
-                y = rect.bottom() + shelves(server);
+                self.place_server(server, y, rows);
+                y = self.server(server).bottom() + shelves_height(catch_up, server);
             }
         }
     }
 
+    /// Returns the height of everything but the replicas' rows.
+    fn reserved_height(&self, catch_up: &CatchUp) -> f64 {
+        let Cast { n_servers, groups, .. } = self.cast;
+        let shelves: f64 = (0..*n_servers).map(|server| shelves_height(catch_up, server)).sum();
+        let rifts = RIFT_HEIGHT * (groups.len() - 1) as f64;
+        let spares = (SPARE_HEIGHT + SPARE_GAP) * f64::from(n_servers - self.n);
+        shelves + rifts + spares + PADDING
+    }
+
+    /// Adds the rift above the `nth` group of servers.
+    fn add_rift(&mut self, nth: usize, top: f64) {
+        let y = top + RIFT_HEIGHT / 2.0 + 2.0;
+        let ends = Edge::BOTH.map(|edge| (self.x(edge, self.geometry.lane), y));
+        let (above, below) = self.cast.groups.split_at(nth);
+        let label = Some((self.centre_line(), y));
+        self.layout.rifts.push(Rift { ends, sides: [above.concat(), below.concat()], label });
+    }
+
+    /// Places a server and its label in the row that starts at `top`.
+    fn place_server(&mut self, server: u8, top: f64, rows: Rows) {
+        let is_spare = server >= self.n;
+        let gap = if is_spare { SPARE_GAP } else { rows.gap() };
+        let height = if is_spare { SPARE_HEIGHT } else { rows.replica_height };
+        let rect = Rect::new((self.centre_line(), top + gap + height / 2.0), (2.0 * self.geometry.edge, height));
+        self.layout.servers[usize::from(server)] = rect;
+
+        let has_label = rows.has_labels && !is_spare;
+        let label_spot = has_label.then_some((self.centre_line(), rect.top() - 6.0));
+        self.layout.label_spots.push((Anchor::Server(server), label_spot));
+    }
+
     /// Seats and links the clients. Returns the latest request of each side, which alone gets an arm and a fan.
     fn seat_clients(&mut self) -> Vec<(Route, Edge)> {
-        let (width, height) = self.layout.size;
-        let seat_width = self.geometry.seat_width;
         let mut fans = Vec::new();
         for (edge, clients) in Edge::BOTH.into_iter().zip(self.cast.left_and_right()) {
-            let area = Rect::new((self.x(edge, (width - seat_width) / 2.0 - 1.0), height / 2.0), (seat_width, height));
             let latest = self.cast.latest.iter().find(|route| clients.contains(&route.client));
             fans.extend(latest.map(|route| (*route, edge)));
+
+            let area = self.seat_area(edge);
             for (nth, &client) in clients.iter().enumerate() {
                 let port = self.layout.seat(client, cell(area, nth, clients.len()), edge);
                 let Some(server) = self.cast.server_of(client) else {
                     self.link_to_all(client, port, edge);
                     continue;
                 };
-                let rect = self.server(server);
-                let end = if latest.is_some_and(|route| route.client == client) {
-                    (self.x(edge, self.geometry.arm), rect.centre.1)
-                } else {
-                    (
-                        self.x(edge, self.geometry.edge),
-                        rect.centre.1 + rect.size.1 * if nth == 0 { -0.36 } else { 0.36 },
-                    )
-                };
+
+                let has_arm = latest.is_some_and(|route| route.client == client);
+                let end = self.link_end(server, edge, nth, has_arm);
                 let curve = elbow(port, self.x(edge, self.geometry.lane), end);
                 self.layout.add_link(Client(client), Server(server), curve, true);
-                // An earlier request may still be answered.
-                for route in self.cast.routes.iter().filter(|route| route.client == client) {
-                    let curve = elbow(port, self.x(edge, self.geometry.lane), self.side_of(route.server, edge));
-                    self.layout.add_quiet_link(Client(client), Server(route.server), curve);
-                }
+                self.link_other_routes(client, port, edge);
             }
         }
         fans
+    }
+
+    /// Returns the area that the clients of one side share.
+    fn seat_area(&self, edge: Edge) -> Rect {
+        let (width, height) = self.layout.size;
+        let seat_width = self.geometry.seat_width;
+        let x = self.x(edge, (width - seat_width) / 2.0 - 1.0);
+        Rect::new((x, height / 2.0), (seat_width, height))
+    }
+
+    /// Returns where the link of a side's `nth` client meets its coordinator.
+    fn link_end(&self, coordinator: u8, edge: Edge, nth: usize, has_arm: bool) -> Point {
+        let rect = self.server(coordinator);
+        if has_arm {
+            return (self.x(edge, self.geometry.arm), rect.centre.1);
+        }
+        let offset = if nth == 0 { -OFF_CENTRE } else { OFF_CENTRE };
+        (self.x(edge, self.geometry.edge), rect.centre.1 + rect.size.1 * offset)
+    }
+
+    /// Links a client to every server that it asks, because an earlier request may still be answered.
+    fn link_other_routes(&mut self, client: u8, port: Point, edge: Edge) {
+        for route in self.cast.routes.iter().filter(|route| route.client == client) {
+            let curve = elbow(port, self.x(edge, self.geometry.lane), self.side_of(route.server, edge));
+            self.layout.add_quiet_link(Client(client), Server(route.server), curve);
+        }
     }
 
     /// Links a client that coordinates for itself. The handles are near the servers, where the links are furthest apart.
@@ -207,6 +279,7 @@ impl Column<'_> {
             (self.x(edge, inner.midpoint(arm)), rect.centre.1),
             (arm - inner, (rect.size.1 - 2.0).min(24.0)),
         ));
+
         let trunk = self.x(edge, trunk);
         for server in (0..self.cast.n_servers).filter(|server| *server != coordinator) {
             let end = self.side_of(server, edge);

@@ -10,6 +10,10 @@ use crate::viz::cluster::draw::{card_grid, quorum_tag};
 use crate::viz::cluster::view_model::TextCard;
 use crate::viz::shapes::{arrowhead, centred_rect, centred_text, curve_path};
 
+const CARD_HEIGHT: f64 = 16.0;
+/// The width that a shelf keeps for its words, to the left of its card.
+const WORDS_WIDTH: f64 = 60.0;
+
 pub fn overlay(context: &OverlayContext) -> Html {
     let Some(catch_up) = context.run.model.panels[0].lab_data.get::<CatchUp>() else { return Html::default() };
     let transfer = catch_up.transfers.at(context.at).copied().flatten();
@@ -21,43 +25,58 @@ pub fn overlay(context: &OverlayContext) -> Html {
     }
 }
 
-fn shelves(holder: &Holder, &OverlayContext { layout, snapshot, at, .. }: &OverlayContext) -> Option<Html> {
-    let above = match holder.participant {
-        Participant::Server(server) => *layout.servers.get(usize::from(server))?,
+/// Draws the shelves under a server or a client.
+fn shelves(holder: &Holder, context: &OverlayContext) -> Option<Html> {
+    let above = holder_area(holder.participant, context.layout)?;
+    let is_under_server = matches!(holder.participant, Participant::Server(_));
+
+    let shelves = holder.shelves.at(context.at)?.iter().enumerate().map(|(nth, hints)| {
+        let y = above.bottom() + SHELF_HEIGHT * (nth as f64 + 0.5);
+        let place = Rect::new((above.centre.0, y), (above.size.0, SHELF_HEIGHT));
+        shelf(hints, place, is_under_server, context)
+    });
+    Some(shelves.collect())
+}
+
+/// Returns the area under which a participant's shelves hang.
+fn holder_area(participant: Participant, layout: &ClusterLayout) -> Option<Rect> {
+    match participant {
+        Participant::Server(server) => layout.servers.get(usize::from(server)).copied(),
         Participant::Client(client) => {
             let slot = (*layout.clients.get(usize::from(client))?)?;
-            Rect::new(slot.at, (slot.bubble.size.0, 94.0 * slot.scale + 42.0))
+            Some(Rect::new(slot.at, (slot.bubble.size.0, 94.0 * slot.scale + 42.0)))
         }
+    }
+}
+
+/// Draws one shelf. A server's has a W badge if its hint counted towards the write.
+fn shelf(Shelf { owners, value }: &Shelf, place: Rect, is_under_server: bool, context: &OverlayContext) -> Html {
+    let words = match owners.len() {
+        1 => format!("hint for {}", server_list(owners)),
+        n => format!("for {n} more"),
     };
-    let can_count = matches!(holder.participant, Participant::Server(_));
-    let shelf = |(nth, Shelf { owners, value }): (usize, &Shelf)| {
-        let y = above.bottom() + SHELF_HEIGHT * (nth as f64 + 0.5);
-        let rect = Rect::new((above.centre.0, y), (above.size.0, SHELF_HEIGHT));
-        let words = match owners.len() {
-            1 => format!("hint for {}", server_list(owners)),
-            n => format!("for {n} more"),
-        };
-        let has_counted = can_count && owners.iter().any(|owner| snapshot.quorums.hinted.contains(owner));
-        let left = rect.left() + if can_count { 13.0 } else { 4.0 };
-        let room = rect.right() - left - 60.0;
-        let card_area = Rect::new((rect.right() - 2.0 - room / 2.0, y), (room, 16.0));
-        html! {
-            <g>
-                { centred_rect("shelf", rect, 0.0) }
-                { centred_text("start", (left, y), layout.small_font(), words) }
-                { card_grid(&[TextCard::new(value, ValueStyle::Latest)], card_area, 16.0) }
-                { for has_counted.then(|| quorum_tag("tag", "W", (rect.left(), y), 10.0)) }
-            </g>
-        }
-    };
-    Some(holder.shelves.at(at)?.iter().enumerate().map(shelf).collect())
+    let has_counted = is_under_server && owners.iter().any(|owner| context.snapshot.quorums.hinted.contains(owner));
+
+    let y = place.centre.1;
+    let words_left = place.left() + if is_under_server { 13.0 } else { 4.0 };
+    let card_width = place.right() - words_left - WORDS_WIDTH;
+    let card_area = Rect::new((place.right() - 2.0 - card_width / 2.0, y), (card_width, CARD_HEIGHT));
+
+    html! {
+        <g>
+            { centred_rect("shelf", place, 0.0) }
+            { centred_text("start", (words_left, y), context.layout.small_font(), words) }
+            { card_grid(&[TextCard::new(value, ValueStyle::Latest)], card_area, CARD_HEIGHT) }
+            { for has_counted.then(|| quorum_tag("tag", "W", (place.left(), y), 10.0)) }
+        </g>
+    }
 }
 
 /// Marks the link of a transfer between two servers. One from a client has only its label.
 fn arrow(Transfer { from, to, .. }: Transfer, layout: &ClusterLayout) -> Option<Html> {
     let (link, is_reversed) = layout.find_link(Participant::Server(from), Participant::Server(to))?;
     let curve = link.part(link.parameter(0.95, is_reversed), is_reversed);
-    Some(
-        html! { <path class="transfer" d={curve_path(curve) + &arrowhead(curve[3].0 - curve[2].0, curve[3].1 - curve[2].1)} /> },
-    )
+    let [.., control, tip] = curve;
+    let head = arrowhead(tip.0 - control.0, tip.1 - control.1);
+    Some(html! { <path class="transfer" d={curve_path(curve) + &head} /> })
 }

@@ -53,55 +53,50 @@ pub struct Summand {
 
 /// Returns the summands of a family's availability, from the largest quorums down.
 pub fn summands(config: &QuorumConfig, family: &Family) -> Vec<Summand> {
-    let n = config.n;
-    let node = config.node;
-    let share = |percent_digits: u128| {
-        let places = node.scale() as usize + 2;
-        let digits = format!("{percent_digits:0>width$}", width = places + 1);
-        let (whole, fraction) = digits.split_at(digits.len() - places);
-        format!("{whole}.{}", fraction.trim_end_matches('0')).trim_end_matches('.').to_owned()
-    };
-    let up = share(node.digits().into());
-    let down = share(node.complement(100).unwrap_or(0));
-    let power = |base: &str, exponent: u8| match exponent {
+    let QuorumConfig { n, node, .. } = *config;
+    let n_places = node.scale() as usize + 2;
+    let up = decimal_text(node.digits().into(), n_places);
+    let down = decimal_text(node.complement(100).unwrap_or(0), n_places);
+
+    let sizes = (0..=n).zip(family.counts_by_size()).rev().filter(|(_, n_quorums)| *n_quorums > 0);
+    let summands = sizes.map(|(n_up, n_quorums)| {
+        let factors = [(n_quorums > 1).then(|| n_quorums.to_string()), power(&up, n_up), power(&down, n - n_up)];
+        let formula = factors.into_iter().flatten().collect::<Vec<_>>().join(" × ");
+        let value = probability_of_sets(n_quorums, n_up, n, node_availability(config));
+        Summand { n_up, n_quorums, formula, value }
+    });
+    summands.collect()
+}
+
+/// Formats `digits` with `n_places` of them after the decimal point, without trailing zeros.
+fn decimal_text(digits: u128, n_places: usize) -> String {
+    let digits = format!("{digits:0>width$}", width = n_places + 1);
+    let (whole, fraction) = digits.split_at(digits.len() - n_places);
+    format!("{whole}.{}", fraction.trim_end_matches('0')).trim_end_matches('.').to_owned()
+}
+
+/// Formats a power as a factor, or returns `None` if the exponent is 0.
+fn power(base: &str, exponent: u8) -> Option<String> {
+    match exponent {
         0 => None,
         1 => Some(base.to_owned()),
         _ => Some(format!("{base}^({exponent})")),
-    };
-    let summand = |(n_up, n_quorums): (u8, u32)| {
-        let factors = [(n_quorums > 1).then(|| n_quorums.to_string()), power(&up, n_up), power(&down, n - n_up)];
-        let formula = factors.into_iter().flatten().collect::<Vec<_>>().join(" × ");
-        Summand { n_up, n_quorums, formula, value: probability_of_sets(n_quorums, n_up, n, node_availability(config)) }
-    };
-    (0..=n).zip(family.counts_by_size()).rev().filter(|(_, n_quorums)| *n_quorums > 0).map(summand).collect()
+    }
 }
 
 /// Returns the report's lines about the quorums, as labels and values.
 pub fn lines(config: &QuorumConfig) -> Vec<(&'static str, String)> {
     let Analysis { reads, writes, completed_reads } = &*Analysis::of(config);
-    let minimal = |family: &Family| {
-        let all = family.minimal();
-        let listed: Vec<String> = all.iter().take(LISTED_MAX).map(|set| letters(*set)).collect();
-        format!("{}: {}{}", all.len(), listed.join(" "), if all.len() > LISTED_MAX { " …" } else { "" })
-    };
-    let overlap = |other: &Family| match writes.first_disjoint(other) {
-        Some((write, other)) => format!("no, {} and {}", letters(write), letters(other)),
-        None if config.is_sloppy() => SLOPPY_NO_OVERLAP.to_owned(),
-        None => "yes".to_owned(),
-    };
-    let working = |family| summands(config, family).into_iter().map(|it| it.formula).collect::<Vec<_>>().join(" + ");
+
     let mut lines = Vec::new();
-    if let (Some(total), votes @ [_, ..]) = (config.total(), config.votes()) {
-        let each: Vec<String> =
-            votes.iter().enumerate().map(|(replica, votes)| format!("{}={votes}", letters(1 << replica))).collect();
-        lines.push(("Votes", format!("{}; total {total}", each.join(", "))));
-    }
+    lines.extend(list_votes(config).map(|votes| ("Votes", votes)));
     lines.extend([
-        ("Minimal read quorums", strict(config, minimal(reads))),
-        ("Minimal write quorums", strict(config, minimal(writes))),
-        ("Read-write overlap", overlap(reads)),
-        ("Write-write overlap", overlap(writes)),
+        ("Minimal read quorums", strict(config, list_minimal(reads))),
+        ("Minimal write quorums", strict(config, list_minimal(writes))),
+        ("Read-write overlap", overlap(config, writes, reads)),
+        ("Write-write overlap", overlap(config, writes, writes)),
     ]);
+
     if let Some(rules) = config.total().map(VotingRules::new) {
         let pairs: Vec<String> = rules.minimal().iter().map(|(r, w)| format!("({r},{w})")).collect();
         lines.extend([
@@ -109,7 +104,44 @@ pub fn lines(config: &QuorumConfig) -> Vec<(&'static str, String)> {
             ("Minimal legal pairs (R,W)", pairs.join(" ")),
         ]);
     }
-    lines.extend([("Read working", working(completed_reads)), ("Write working", working(writes))]);
+
+    lines.extend([("Read working", working(config, completed_reads)), ("Write working", working(config, writes))]);
     lines.extend(config.version_vector_limit().map(|limit| ("Left out", limit.to_owned())));
     lines
+}
+
+/// Lists each replica's votes and their total, if the quorums count votes.
+fn list_votes(config: &QuorumConfig) -> Option<String> {
+    let total = config.total()?;
+    let votes = config.votes();
+    if votes.is_empty() {
+        return None;
+    }
+
+    let each: Vec<String> =
+        votes.iter().enumerate().map(|(replica, votes)| format!("{}={votes}", letters(1 << replica))).collect();
+    Some(format!("{}; total {total}", each.join(", ")))
+}
+
+/// Counts a family's minimal quorums, and lists the first of them.
+fn list_minimal(family: &Family) -> String {
+    let all = family.minimal();
+    let listed: Vec<String> = all.iter().take(LISTED_MAX).map(|set| letters(*set)).collect();
+    let ellipsis = if all.len() > LISTED_MAX { " …" } else { "" };
+    format!("{}: {}{ellipsis}", all.len(), listed.join(" "))
+}
+
+/// Says whether every write quorum overlaps every quorum of `other`, with a counterexample if there is one.
+fn overlap(config: &QuorumConfig, writes: &Family, other: &Family) -> String {
+    match writes.first_disjoint(other) {
+        Some((write, other)) => format!("no, {} and {}", letters(write), letters(other)),
+        None if config.is_sloppy() => SLOPPY_NO_OVERLAP.to_owned(),
+        None => "yes".to_owned(),
+    }
+}
+
+/// Formats a family's availability as a sum.
+fn working(config: &QuorumConfig, family: &Family) -> String {
+    let formulas: Vec<String> = summands(config, family).into_iter().map(|summand| summand.formula).collect();
+    formulas.join(" + ")
 }

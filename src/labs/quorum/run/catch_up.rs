@@ -82,10 +82,12 @@ impl CatchUp {
                 Message::Sync { versions, .. } if !versions.is_empty() => &ANTI_ENTROPY,
                 _ => continue,
             };
+
             if let Some(end) = ends.filter(|end| *end < record.sent) {
                 self.transfers.push(end, None);
             }
             self.transfers.push(record.sent, Some(Transfer { from, to, term }));
+
             let next = trace.operations.partition_point(|operation| operation.invoked <= record.sent);
             ends = trace.operations.get(next).map(|next| next.invoked.max(record.due + LINGER));
         }

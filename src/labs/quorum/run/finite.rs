@@ -13,10 +13,12 @@ use faultline_model::world::{Setup, World};
 use super::catch_up::CatchUp;
 use super::rounds::{Coordinator, QuorumTrace, Round, marks};
 use super::stored::replay;
+use crate::lab_kit::live::{ServerView, TimeSeries};
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::LEADERLESS;
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
+use crate::labs::quorum::LAB;
 use crate::labs::quorum::picture::layout::cluster_layout;
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::viz::captions::result_sentence;
@@ -28,49 +30,55 @@ use crate::viz::wording::Wording;
 
 /// Runs a finite scenario.
 pub fn finite_run(config: &QuorumConfig, is_narrow: bool) -> FiniteRun {
-    let protocol = &config.protocol();
-    let setup = &config.setup();
+    let protocol = config.protocol();
+    let setup = config.setup();
     let experiment = super::experiment(config);
     let recording = &*experiment.recording;
     let trace = Narrated::of(recording).and_then(Narrated::trace_as).expect("a simulated leaderless run");
+
     let mut catch_up = CatchUp::default();
     catch_up.add_transfers(trace);
     let servers = replay(config, &experiment, &mut catch_up);
-    let facts = Rc::new(RunFacts::from_scenario(protocol, setup));
-    let rounds = QuorumTrace {
-        trace,
-        coordinator: Coordinator::Server {
-            n: protocol.inner.n,
-            own: &own_values(protocol, setup, recording.operations()),
-        },
-        phases: &[(Tick::ZERO, protocol)],
-        facts: &facts,
-    }
-    .rounds();
+
+    let facts = Rc::new(RunFacts::from_scenario(&protocol, &setup));
+    let own = own_values(&protocol, &setup, recording.operations());
+    let coordinator = Coordinator::Server { n: protocol.inner.n, own: &own };
+    let rounds = QuorumTrace { trace, coordinator, phases: &[(Tick::ZERO, &protocol)], facts: &facts }.rounds();
     let explanations = rounds.iter().map(|round| explanation(recording, &facts, round)).collect();
-    let is_timed_out = |read: &&Operation| {
-        read.action == Command::Read && matches!(read.outcome, Outcome::Refused { .. }) && !facts.is_refused(read)
-    };
-    let timed_out = recording.operations().iter().filter(is_timed_out).map(|read| read.id).collect();
-    let protocol = protocol.clone();
-    let setup = setup.clone();
+
+    let timed_out = recording.operations().iter().filter(|operation| is_timed_out_read(operation, &facts));
+    let timed_out = timed_out.map(|read| read.id).collect();
+    let experiment = experiment.with_timed_out_reads(timed_out);
     let stored_at = Rc::new(move |at| stored_at(&protocol, &setup, at));
-    let system =
-        System::new(crate::labs::quorum::LAB.title, experiment.with_timed_out_reads(timed_out), LEADERLESS, stored_at);
-    let mut finite =
-        FiniteRun::with_picture(vec![System { explanations, ..system.with_facts(facts) }], is_narrow, &|cast| {
-            cluster_layout(cast, config.n, &catch_up, is_narrow)
-        });
+    let system = System::new(LAB.title, experiment, LEADERLESS, stored_at).with_facts(facts);
+
+    let mut finite = FiniteRun::with_picture(vec![System { explanations, ..system }], is_narrow, &|cast| {
+        cluster_layout(cast, config.n, &catch_up, is_narrow)
+    });
+    fill_panel(&mut finite, &rounds, servers, catch_up);
+    finite
+}
+
+/// Returns whether a read that is recorded as refused has in fact waited for its timeout.
+fn is_timed_out_read(operation: &Operation, facts: &RunFacts) -> bool {
+    operation.action == Command::Read
+        && matches!(operation.outcome, Outcome::Refused { .. })
+        && !facts.is_refused(operation)
+}
+
+/// Adds the badges and the labels and, if the run is drawn as a column, the servers' values and hints.
+fn fill_panel(finite: &mut FiniteRun, rounds: &[Round], servers: Vec<TimeSeries<ServerView>>, catch_up: CatchUp) {
     let has_column = finite.layouts[0].is_in_pixels();
     let panel = finite.panel_mut(0);
-    let (quorums, overlaps) = marks(&rounds);
+
+    let (quorums, overlaps) = marks(rounds);
     panel.quorums = quorums;
     panel.labels = catch_up.labels(&overlaps);
+
     if has_column {
         panel.servers = servers;
         panel.lab_data = LabData::new(catch_up);
     }
-    finite
 }
 
 /// Explains a result. Any client may write or read here, so a success first says whose it is.
@@ -93,6 +101,7 @@ fn own_values(protocol: &WithOptions, setup: &Setup, operations: &[Operation]) -
     let reads = operations.iter().filter(|operation| !operation.action.is_write());
     let mut reads: Vec<(Tick, &Operation)> = reads.filter_map(|read| Some((read.received?, read))).collect();
     sort_by_time(&mut reads, |(at, _)| *at);
+
     let mut world = World::new(protocol, setup);
     let mut values = vec![Vec::new(); operations.len()];
     for (at, read) in reads {

@@ -4,25 +4,24 @@ use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing, play_timed};
 use faultline_model::explain::{Elections, RunFacts};
-use faultline_model::history::Value;
-use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::maths::latency::Latency;
-use faultline_model::protocols::leaderless::{Conflicts, Message, Repair, Version, WithOptions};
+use faultline_model::protocols::leaderless::{Conflicts, Repair, Version, WithOptions};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::trace::Trace;
 use faultline_model::world::Setup;
 
 use super::ClosedForm;
 use super::catch_up::CatchUp;
 use super::coordinators::{Coordinators, SERVERS_MAX};
 use super::goals::COUNTERS;
+use super::hops::{hops, number};
 use super::report;
-use super::rounds::{Coordinator, QuorumTrace, marks};
+use super::rounds::{self, Coordinator, QuorumTrace, marks};
 use crate::lab_kit::live::{
-    ClientHistory, CompletedOp, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MONOTONIC_READS, MessageGlyph,
-    MessageHop, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle,
-    client_history, explain_from_facts, lost_at, participant_name, trace_fingerprint, with_clients,
+    ClientHistory, CompletedOp, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MONOTONIC_READS, Panel,
+    Participant, READ_WRITE_GUARANTEES, REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle, client_history,
+    explain_from_facts, participant_name, trace_fingerprint, with_clients,
 };
 use crate::lab_kit::sim::live_params::config_at;
 use crate::labs::quorum::settings::QuorumConfig;
@@ -31,6 +30,9 @@ use crate::platform::query_values::parse_builtin;
 use crate::ui::format::pluralise;
 use crate::viz::cluster::view_model::{AnyTrace, LabData, TextCard};
 use crate::viz::time_order::sort_by_time;
+
+const ANA: u8 = 0;
+const BEN: u8 = 1;
 
 const DISJOINT_WRITES: &str = "Both writes are saved, but their quorums do not [overlap](term:quorum-overlap). \
                                Ben’s write succeeded without any replica that had confirmed Ana’s.";
@@ -56,23 +58,15 @@ const WORK: Tick = Tick::from_micros(1_200);
 impl LiveRun for QuorumConfig {
     const COUNTERS: &'static [Counter] = COUNTERS;
 
-    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
-        let config = &phases[0].1;
-        let coordinators = Coordinators::new(phases);
-        let configs = phases;
-        let phase = |(from, config): &(Tick, Self)| Phase {
-            from: *from,
-            protocol: config.live_protocol(coordinators),
-            round: workload(coordinators, config),
-        };
-        let phases: Vec<Phase<WithOptions>> = phases.iter().map(phase).collect();
+    fn simulate(configs: &[(Tick, Self)], until: Tick) -> LiveViewModel {
+        let config = &configs[0].1;
+        let coordinators = Coordinators::new(configs);
+        let phases: Vec<_> = configs.iter().map(|(from, config)| config.phase(*from, coordinators)).collect();
+        let setup = config.live_setup(coordinators);
+
         let mut catch_up = CatchUp::default();
-        let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); SERVERS_MAX.into()];
-        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, server_view(&[], true, coordinators)));
-        let mut timing = Timing::default();
-        timing.stream_id = coordinators.stream_ids(config.n);
-        timing.work_max = config.work_max();
-        let run = play_timed(&config.live_setup(coordinators), &phases, until, timing, &mut |snapshot| {
+        let mut servers = initial_servers(coordinators);
+        let run = play_timed(&setup, &phases, until, config.timing(coordinators), &mut |snapshot| {
             let participant = coordinators.participant(snapshot.replica);
             catch_up.observe(snapshot.at, participant, snapshot.state);
             if let Participant::Server(server) = participant {
@@ -80,10 +74,12 @@ impl LiveRun for QuorumConfig {
                 servers[usize::from(server)].push(snapshot.at, server_view(versions, snapshot.is_up, coordinators));
             }
         });
+
         catch_up.add_transfers(&run.trace);
         if configs.iter().any(|(_, config)| config.has_notes()) {
             servers = (0..).zip(&servers).map(|(server, views)| with_notes(server, views, configs)).collect();
         }
+
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
         let trace = Rc::new(run.trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
@@ -122,13 +118,17 @@ impl LiveWords for QuorumConfig {
     }
 
     fn explain_settings(&self) -> String {
-        match self.r + self.w > self.n {
-            true if self.is_sloppy() => strings::SLOPPY_OVERLAP.to_owned(),
-            true => "Every read [overlaps](term:quorum-overlap) every completed write.".to_owned(),
-            false if !self.has_head_start() || self.scenario.live.until.is_none() => {
-                "A read need not overlap the last write, so it can be [stale](term:stale-read).".to_owned()
-            }
-            false => format!("A read can be [stale](term:stale-read). {}", strings::WORST_CASE),
+        let has_overlap = self.r + self.w > self.n;
+        let plays_worst_case = self.has_head_start() && self.scenario.live.until.is_some();
+
+        if has_overlap && self.is_sloppy() {
+            strings::SLOPPY_OVERLAP.to_owned()
+        } else if has_overlap {
+            "Every read [overlaps](term:quorum-overlap) every completed write.".to_owned()
+        } else if plays_worst_case {
+            format!("A read can be [stale](term:stale-read). {}", strings::WORST_CASE)
+        } else {
+            "A read need not overlap the last write, so it can be [stale](term:stale-read).".to_owned()
         }
     }
 
@@ -146,6 +146,15 @@ impl LiveWords for QuorumConfig {
         let last = config_at(self, now);
         report::quorum_report(&last, &ClosedForm::new(&last)) + "\n"
     }
+}
+
+/// Returns a series for every server that a run can have, each starting up and empty.
+fn initial_servers(coordinators: Coordinators) -> Vec<TimeSeries<ServerView>> {
+    let mut servers = vec![TimeSeries::default(); SERVERS_MAX.into()];
+    for server in &mut servers {
+        server.push(Tick::ZERO, server_view(&[], true, coordinators));
+    }
+    servers
 }
 
 /// Returns the view of a replica. Before its first write, it has the 0 that a read returns. Siblings name their writers.
@@ -180,26 +189,26 @@ fn with_notes(server: u8, views: &TimeSeries<ServerView>, phases: &[(Tick, Quoru
 
 /// Returns the workload: Ana writes, then Ben reads or writes as soon as she has her response.
 fn workload(coordinators: Coordinators, config: &QuorumConfig) -> Round {
-    let key = parse_builtin("x");
-    let time_scale = config.strings().time_scale;
-    let round_request = |client: u8, request, after, pause| RoundRequest {
-        client,
-        whom: RequestTarget::Replica(coordinators.0 + client),
-        key,
-        request,
-        after,
-        pause,
+    let ana = RoundRequest {
+        client: ANA,
+        whom: RequestTarget::Replica(coordinators.0 + ANA),
+        key: parse_builtin("x"),
+        request: Request::Count,
+        after: None,
+        pause: Tick::ZERO,
     };
+    let ben = RoundRequest {
+        client: BEN,
+        whom: RequestTarget::Replica(coordinators.0 + BEN),
+        key: ana.key,
+        request: if config.ben_writes { Request::Count } else { Request::Read },
+        after: Some(0),
+        pause: Tick::from_millis(2),
+    };
+
+    let time_scale = config.strings().time_scale;
     Round {
-        turns: vec![
-            round_request(0, Request::Count, None, Tick::ZERO),
-            round_request(
-                1,
-                if config.ben_writes { Request::Count } else { Request::Read },
-                Some(0),
-                Tick::from_millis(2),
-            ),
-        ],
+        turns: vec![ana, ben],
         pause: Tick::from_millis(4 * time_scale),
         period: Tick::from_millis(30 * time_scale),
         work: if config.has_head_start() { WORK } else { Tick::ZERO },
@@ -229,6 +238,18 @@ impl QuorumConfig {
             notes.push(format!("{} ms", ms(self.round_trips.of(server))));
         }
         notes
+    }
+
+    /// Returns the phase of a live run that has these settings.
+    fn phase(&self, from: Tick, coordinators: Coordinators) -> Phase<WithOptions> {
+        Phase { from, protocol: self.live_protocol(coordinators), round: workload(coordinators, self) }
+    }
+
+    fn timing(&self, coordinators: Coordinators) -> Timing {
+        let mut timing = Timing::default();
+        timing.stream_id = coordinators.stream_ids(self.n);
+        timing.work_max = self.work_max();
+        timing
     }
 
     fn live_protocol(&self, coordinators: Coordinators) -> WithOptions {
@@ -283,6 +304,7 @@ fn view_model(
     let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, facts: &facts }.rounds();
     let (quorums, overlaps) = marks(&rounds);
     let tells_times = !phases[0].1.options.round_trips.is_empty();
+
     LiveViewModel {
         panels: vec![Panel {
             hops: hops(&trace, coordinators),
@@ -298,60 +320,27 @@ fn view_model(
         }],
         results,
         bands: Vec::new(),
-        explain: explain_from_facts(facts, ops, move |&CompletedOp { op, client, .. }| {
-            let round = &rounds[op];
-            if client == 1 && rounds[..op].last().is_some_and(|previous| round.is_disjoint_write(previous)) {
-                return Some(DISJOINT_WRITES.to_owned());
-            }
-            let took = round.operation.returned.filter(|_| tells_times).map(|end| end - round.operation.invoked);
-            let took = took.map(|time| format!(" It took {}\u{a0}ms.", ms(time))).unwrap_or_default();
-            round.coordinator().is_none().then(|| round.success() + &took)
-        }),
+        explain: explain_from_facts(facts, ops, move |completed| explain_success(&rounds, completed, tells_times)),
         traces: vec![trace],
     }
 }
 
-/// Returns the messages among the clients' coordinators and the servers.
-fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators) -> Vec<MessageHop> {
-    let hop = |(record, payload): (&MessageRecord, &Payload<Message>)| {
-        let Payload::Peer(message) = payload else { return None };
-        let (from, to) = participants(record, coordinators)?;
-        let (glyph, is_write, task) = message_glyph(message)?;
-        // A reply that arrives after the read has returned is not used.
-        let read = task.filter(|_| !is_write).and_then(|task| trace.operations.get(task.0 as usize));
-        let is_used = record.fate == DeliveryStatus::Delivered
-            && read.is_some_and(|read| read.returned.is_none_or(|returned| record.due <= returned));
-        let lost = lost_at(record, &trace.steps);
-        Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used })
-    };
-    trace.messages().filter_map(hop).collect()
-}
+/// Explains a request that succeeded, unless a server coordinated it. `tells_times` adds how long it took.
+fn explain_success(rounds: &[rounds::Round], completed: &CompletedOp, tells_times: bool) -> Option<String> {
+    let round = &rounds[completed.op];
+    let previous = rounds[..completed.op].last();
+    if completed.client == BEN && previous.is_some_and(|previous| round.is_disjoint_write(previous)) {
+        return Some(DISJOINT_WRITES.to_owned());
+    }
+    if round.coordinator().is_some() {
+        return None;
+    }
 
-/// Returns a message's glyph, whether it belongs to a write, and the operation that it replies to.
-fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool, Option<OpId>)> {
-    let card =
-        |versions: &[Version]| MessageGlyph::Value(ValueCard { value: number(versions), style: ValueStyle::Latest });
-    Some(match message {
-        Message::Store { versions, .. }
-        | Message::Keep { versions, .. }
-        | Message::Repair { versions, .. }
-        | Message::HandOff { versions, .. } => (card(versions), true, None),
-        Message::Stored { task, .. } | Message::Kept { task, .. } => (MessageGlyph::Ack, true, Some(*task)),
-        Message::Sync { versions, .. } if !versions.is_empty() => (card(versions), true, None),
-        Message::Fetch { .. } => (MessageGlyph::Request, false, None),
-        Message::Fetched { task, versions, .. } => (card(versions), false, Some(*task)),
-        _ => return None,
-    })
-}
-
-fn number(versions: &[Version]) -> i64 {
-    versions.iter().map(|version| Value::number(Some(&version.value))).max().unwrap_or_default()
-}
-
-/// Returns a message's sender and receiver as drawn, or `None` if it is between a client and its own coordinator.
-fn participants(record: &MessageRecord, coordinators: Coordinators) -> Option<(Participant, Participant)> {
-    let (Endpoint::Replica(from), Endpoint::Replica(to)) = (record.from, record.to) else { return None };
-    Some((coordinators.participant(from), coordinators.participant(to)))
+    let mut sentence = round.success();
+    if tells_times && let Some(returned) = round.operation.returned {
+        sentence += &format!(" It took {}\u{a0}ms.", ms(returned - round.operation.invoked));
+    }
+    Some(sentence)
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ pub mod challenge;
 pub mod coordinators;
 pub mod finite;
 pub mod goals;
+mod hops;
 pub mod latency;
 mod live;
 pub mod load;

@@ -16,14 +16,29 @@ pub fn numbers(config: &QuorumConfig) -> Numbers {
         Some(until) => (config_at(config, until), live_counts(&QuorumConfig::simulate(&phases(config), until), until)),
         None => (config.clone(), finite_counts(&ClientStats::without_conflicts(experiment(config)))),
     };
-    let exact = ClosedForm::new(&last);
-    let analysis = Analysis::of(&last);
-    let sizes = [("n", last.n), ("r", last.r), ("w", last.w)].map(|(key, size)| (key, f64::from(size)));
-    let sizes = sizes.into_iter().take(if last.total().is_some() { 3 } else { 1 });
-    let [reads, writes] = [&analysis.reads, &analysis.writes].map(Figures::new);
-    let closed_forms = [
-        ("sloppy", u8::from(last.is_sloppy()).into()),
-        ("overlap", if last.is_sloppy() { 0.0 } else { analysis.writes.min_overlap(&analysis.reads).into() }),
+
+    let counts = counts.into_iter().map(|(key, n)| (key, n as f64));
+    let all = counts.chain(sizes(&last)).chain(closed_forms(&last)).chain(latencies(&last));
+    all.map(|(key, value)| (key.to_owned(), value)).collect()
+}
+
+/// Returns N, with R and W unless the quorums are sets.
+fn sizes(config: &QuorumConfig) -> Vec<(&'static str, f64)> {
+    if config.total().is_none() {
+        return vec![("n", config.n.into())];
+    }
+    vec![("n", config.n.into()), ("r", config.r.into()), ("w", config.w.into())]
+}
+
+fn closed_forms(config: &QuorumConfig) -> [(&'static str, f64); 10] {
+    let exact = ClosedForm::new(config);
+    let analysis = Analysis::of(config);
+    let reads = Figures::new(&analysis.reads);
+    let writes = Figures::new(&analysis.writes);
+
+    [
+        ("sloppy", u8::from(config.is_sloppy()).into()),
+        ("overlap", if config.is_sloppy() { 0.0 } else { analysis.writes.min_overlap(&analysis.reads).into() }),
         ("read_crashes_survived", exact.crashes.0.into()),
         ("write_crashes_survived", exact.crashes.1.into()),
         ("read_availability", exact.availability.0.up),
@@ -32,9 +47,11 @@ pub fn numbers(config: &QuorumConfig) -> Numbers {
         ("write_quorum_size", writes.smallest().into()),
         ("read_load", reads.share()),
         ("write_load", writes.share()),
-    ];
-    let waits = Waits::of(&last).map(|waits| [("read_latency_ms", waits.read), ("write_latency_ms", waits.write)]);
-    let waits = waits.into_iter().flatten().map(|(key, time)| (key, time.0 as f64 / 1_000.0));
-    let counts = counts.into_iter().map(|(key, n)| (key, n as f64));
-    counts.chain(sizes).chain(closed_forms).chain(waits).map(|(key, value)| (key.to_owned(), value)).collect()
+    ]
+}
+
+/// Returns the time of a read and of a write, if each replica has its own latency.
+fn latencies(config: &QuorumConfig) -> Vec<(&'static str, f64)> {
+    let Some(Waits { read, write }) = Waits::of(config) else { return Vec::new() };
+    vec![("read_latency_ms", read.0 as f64 / 1_000.0), ("write_latency_ms", write.0 as f64 / 1_000.0)]
 }

@@ -27,6 +27,7 @@ pub fn replay(config: &QuorumConfig, experiment: &Experiment, catch_up: &mut Cat
         shows_timestamps: config.conflicts == Conflicts::LastWriteWins
             && experiment.violates(Property::NoAckedWriteLost),
     };
+
     let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
     let mut world = World::new(&protocol, &setup);
     for at in change_times(&*experiment.recording) {

@@ -40,23 +40,14 @@ impl Explained for QuorumConfig {
             }
             AnomalyKind::StaleRead if has_overwrite(case) => vec![siblings()],
             AnomalyKind::StaleRead => now.larger_quorums(),
-            AnomalyKind::NonMonotonicRead => {
-                let write_back = Remedy::new("repair", "write-back", "Write-back on reads", "the timeout must double");
-                let write_back = write_back.and("timeout", (now.timeout + now.timeout).compact());
-                [Some(write_back), now.total().map(|total| now.size("r", total)), Some(read_repair())]
-                    .into_iter()
-                    .flatten()
-                    .collect()
-            }
-            AnomalyKind::LostWrite => {
-                let majority = now.total().map(|total| now.size("w", (total / 2 + 1).max(now.w + 1)));
-                [has_overwrite(case).then(siblings), majority].into_iter().flatten().collect()
-            }
+            AnomalyKind::NonMonotonicRead => now.against_non_monotonic_read(),
+            AnomalyKind::LostWrite => now.against_lost_write(case),
             AnomalyKind::Conflict => {
                 vec![Remedy::new("conflicts", "lww", "Last write wins", "one of the writes is discarded")]
             }
             _ => now.against_failure(case),
         };
+
         // A size from time zero on must fit the N of that time.
         if phases(self).iter().any(|(_, phase)| phase.n != now.n) {
             for remedy in remedies.iter_mut().filter(|remedy| matches!(remedy.settings[0].0, "r" | "w")) {
@@ -89,6 +80,7 @@ impl Explained for QuorumConfig {
             _ => false,
         });
         let has_failure = case.fact_list().any(|fact| matches!(fact, Fact::Failed { .. }));
+
         match case.anomaly.kind {
             AnomalyKind::LostWrite | AnomalyKind::StaleRead if has_overwrite(case) => Some(LAST_WRITE_WINS),
             AnomalyKind::StaleRead if has_stand_in => Some(SLOPPY),
@@ -109,19 +101,37 @@ impl Explained for QuorumConfig {
 impl QuorumConfig {
     /// Returns the remedy that sets R or W.
     fn size(&self, key: &'static str, size: u8) -> Remedy {
-        let (request, reply) = if key == "r" { ("read", "reply") } else { ("write", "confirmation") };
-        let (current, other) = if key == "r" { (self.r, self.w) } else { (self.w, self.r) };
-        let awaited = match (self.counts_replicas(), size) {
-            (false, _) => pluralise(size.into(), "vote"),
-            (true, 2..) if key == "r" => format!("{size} replies"),
-            (true, _) => pluralise(size.into(), reply),
-        };
-        let cost = match self.total() {
-            _ if size >= current => format!("every {request} waits for {awaited}"),
-            Some(total) if size > total.saturating_sub(other) => "the quorums overlap less".to_owned(),
-            _ => "in general stale reads become more likely".to_owned(),
-        };
-        Remedy::new(key, size, format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase()), cost)
+        let name = format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase());
+        Remedy::new(key, size, name, self.cost_of_size(key == "r", size))
+    }
+
+    /// Says what it costs to change R, or else W, to `size`.
+    fn cost_of_size(&self, is_read: bool, size: u8) -> String {
+        let current = if is_read { self.r } else { self.w };
+        if size >= current {
+            let request = if is_read { "read" } else { "write" };
+            return format!("every {request} waits for {}", self.awaited(is_read, size));
+        }
+
+        let other = if is_read { self.w } else { self.r };
+        if self.total().is_some_and(|total| size > total.saturating_sub(other)) {
+            "the quorums overlap less".to_owned()
+        } else {
+            "in general stale reads become more likely".to_owned()
+        }
+    }
+
+    /// Names what a request with a quorum of `size` waits for: `2 replies`.
+    fn awaited(&self, is_read: bool, size: u8) -> String {
+        if !self.counts_replicas() {
+            pluralise(size.into(), "vote")
+        } else if !is_read {
+            pluralise(size.into(), "confirmation")
+        } else if size >= 2 {
+            format!("{size} replies")
+        } else {
+            pluralise(size.into(), "reply")
+        }
     }
 
     /// Proposes the smallest R and the smallest W that overlap, and something cheaper.
@@ -133,34 +143,48 @@ impl QuorumConfig {
         vec![self.size("r", r), self.size("w", w), cheaper, read_repair()]
     }
 
+    fn against_non_monotonic_read(&self) -> Vec<Remedy> {
+        let write_back = Remedy::new("repair", "write-back", "Write-back on reads", "the timeout must double")
+            .and("timeout", (self.timeout + self.timeout).compact());
+        let read_all = self.total().map(|total| self.size("r", total));
+        [Some(write_back), read_all, Some(read_repair())].into_iter().flatten().collect()
+    }
+
+    fn against_lost_write(&self, case: &Case) -> Vec<Remedy> {
+        let majority = self.total().map(|total| self.size("w", (total / 2 + 1).max(self.w + 1)));
+        [has_overwrite(case).then(siblings), majority].into_iter().flatten().collect()
+    }
+
+    /// Proposes a quorum that the replies would have met, and a longer timeout if they were only late.
     fn against_failure(&self, case: &Case) -> Vec<Remedy> {
         let mut remedies = Vec::new();
         for fact in case.fact_list() {
-            let is_only_late = match fact {
-                Fact::Missed(misses) => misses.iter().all(|miss| miss.reason == Reason::Late),
-                Fact::Failed { replies, shortfall, .. } => {
-                    let n_replies = replies.n_votes.unwrap_or(replies.servers.count_ones()) as u8;
-                    if *shortfall == Shortfall::TooFewReplies && n_replies > 0 && self.total().is_some() {
-                        remedies.insert(
-                            0,
-                            self.size(if case.operation().action.is_write() { "w" } else { "r" }, n_replies),
-                        );
-                    }
-                    *shortfall == Shortfall::FurtherRound
-                }
-                _ => false,
-            };
-            if is_only_late {
-                let timeout = Tick(4 * self.timeout.0);
-                remedies.push(Remedy::new(
-                    "timeout",
-                    timeout.compact(),
-                    format!("A timeout of {timeout}"),
-                    "a real failure takes longer to notice",
-                ));
+            if let Some(smaller) = self.smaller_quorum(case, fact) {
+                remedies.insert(0, smaller);
+            }
+            if is_only_late(fact) {
+                remedies.push(self.longer_timeout());
             }
         }
         remedies
+    }
+
+    /// Returns the remedy that lowers R or W to the replies received, if `fact` is a failure for too few of them.
+    fn smaller_quorum(&self, case: &Case, fact: &Fact) -> Option<Remedy> {
+        let Fact::Failed { replies, shortfall: Shortfall::TooFewReplies, .. } = fact else { return None };
+        let n_replies = replies.n_votes.unwrap_or(replies.servers.count_ones()) as u8;
+        if n_replies == 0 || self.total().is_none() {
+            return None;
+        }
+
+        let key = if case.operation().action.is_write() { "w" } else { "r" };
+        Some(self.size(key, n_replies))
+    }
+
+    fn longer_timeout(&self) -> Remedy {
+        let timeout = Tick(4 * self.timeout.0);
+        let name = format!("A timeout of {timeout}");
+        Remedy::new("timeout", timeout.compact(), name, "a real failure takes longer to notice")
     }
 
     /// Returns the run's smallest R, smallest W and their total, if they overlap and nothing else can make a read stale.
@@ -169,6 +193,7 @@ impl QuorumConfig {
         let r = phases.iter().map(|(_, phase)| phase.r).min()?;
         let w = phases.iter().map(|(_, phase)| phase.w).min()?;
         let total = self.total()?;
+
         let is_constant = phases.iter().all(|(_, phase)| phase.n == self.n);
         let has_skew = self.scenario.steps.iter().any(|step| matches!(step.deed, Action::Skew(..)));
         // Two additions to one set can each miss the other, however large the quorums are.
@@ -189,4 +214,13 @@ fn siblings() -> Remedy {
 
 fn has_overwrite(case: &Case) -> bool {
     case.fact_list().any(|fact| matches!(fact, Fact::Overwritten { .. }))
+}
+
+/// Returns whether a fact shows that a request lacked nothing but time.
+fn is_only_late(fact: &Fact) -> bool {
+    match fact {
+        Fact::Missed(misses) => misses.iter().all(|miss| miss.reason == Reason::Late),
+        Fact::Failed { shortfall, .. } => *shortfall == Shortfall::FurtherRound,
+        _ => false,
+    }
 }

@@ -93,14 +93,9 @@ impl QuorumConfig {
 /// Reads sets in `r` and `w` as `reads` and `writes`, and `grid` as both. Without steps, votes, sets and round trips open
 /// a live run.
 pub fn apply_aliases(params: &mut QueryParams) {
-    let is_sets = |text: &str| {
-        // Letters after L do not count, because `w=N` does not mean the replica N.
-        let joins_letters = text.contains(|c| matches!(c, 'a'..='l')) && text.contains(['*', '+', ',', '(', '{']);
-        let names_grid = text.contains(' ') && text.contains(['x', '×']);
-        joins_letters || names_grid || text.contains(|c| matches!(c, 'A'..='L' | '|' | '>' | '{'))
-    };
-    params.rename("r", "reads", is_sets);
-    params.rename("w", "writes", is_sets);
+    params.rename("r", "reads", looks_like_sets);
+    params.rename("w", "writes", looks_like_sets);
+
     if !params.has("reads")
         && !params.has("writes")
         && let Some(size) = params.take_text("grid")
@@ -109,10 +104,18 @@ pub fn apply_aliases(params: &mut QueryParams) {
         params.imply("reads", &sets);
         params.imply("writes", &sets);
     }
-    if ["votes", "reads", "writes", "rtt"].iter().any(|key| params.has(key)) && !params.has("do") && !params.has("live")
-    {
+
+    let tells_replicas_apart = ["votes", "reads", "writes", "rtt"].iter().any(|key| params.has(key));
+    if tells_replicas_apart && !params.has("do") && !params.has("live") {
         params.imply("live", "on");
     }
+}
+
+fn looks_like_sets(text: &str) -> bool {
+    // Letters after L do not count, because `w=N` does not mean the replica N.
+    let joins_letters = text.contains(|c| matches!(c, 'a'..='l')) && text.contains(['*', '+', ',', '(', '{']);
+    let names_grid = text.contains(' ') && text.contains(['x', '×']);
+    joins_letters || names_grid || text.contains(|c| matches!(c, 'A'..='L' | '|' | '>' | '{'))
 }
 
 /// The setting `live`. A link omits the default steps and `live=off`, so with votes, sets or round trips they need
@@ -146,28 +149,24 @@ pub struct VotesSetting;
 
 impl SettingValue<QuorumConfig> for VotesSetting {
     fn read(&self, config: &mut QuorumConfig, text: &str) -> Result<(), String> {
-        let words: Vec<&str> = text.split([' ', ',', ';']).filter(|word| !word.is_empty()).collect();
-        if words.len() > N_MAX.into() {
-            return Err(format!("expected the votes of at most {N_MAX} replicas, not {}", words.len()));
+        let votes = parse_votes(text)?;
+        if config.votes().is_empty() {
+            config.set_counting(Counting::Votes(votes));
+            return Ok(());
         }
-        let parse = |(replica, word): (usize, &&str)| {
-            let name = letters(1 << replica);
-            let count =
-                word.split_once(['=', ':']).filter(|(own, _)| own.eq_ignore_ascii_case(&name)).map_or(*word, |it| it.1);
-            parse_count(count, 0, VOTES_MAX).map_err(|error| format!("for {name}, {error}"))
-        };
-        let votes = words.iter().enumerate().map(parse).collect::<Result<Vec<u8>, String>>()?;
-        if votes.iter().all(|votes| *votes == 0) {
-            return Err("expected at least one vote, as in `2 1 1`".to_owned());
-        }
+
         // When the votes are retyped, a majority stays a majority, and any other size stays while it can be reached.
-        let before =
-            config.total().filter(|_| !config.votes().is_empty()).map(|total| (total / 2 + 1, config.r, config.w));
+        let QuorumConfig { r, w, .. } = *config;
+        let old_majority = config.total().unwrap_or(0) / 2 + 1;
         config.set_counting(Counting::Votes(votes));
-        if let Some((majority, r, w)) = before {
-            let total = config.total().unwrap_or(0);
-            let kept = |size: u8| Some(size).filter(|_| size != majority && size <= total);
-            (config.r, config.w) = (kept(r).unwrap_or(config.r), kept(w).unwrap_or(config.w));
+
+        let total = config.total().unwrap_or(0);
+        let stays = |size: u8| size != old_majority && size <= total;
+        if stays(r) {
+            config.r = r;
+        }
+        if stays(w) {
+            config.w = w;
         }
         Ok(())
     }
@@ -179,6 +178,29 @@ impl SettingValue<QuorumConfig> for VotesSetting {
     fn control(&self, _: &QuorumConfig) -> Control {
         Control::Text { chars_max: 60 }
     }
+}
+
+/// Parses the votes of each replica, such as `2 1 1` or `A=2, B=1`.
+fn parse_votes(text: &str) -> Result<Vec<u8>, String> {
+    let words: Vec<&str> = text.split([' ', ',', ';']).filter(|word| !word.is_empty()).collect();
+    if words.len() > N_MAX.into() {
+        return Err(format!("expected the votes of at most {N_MAX} replicas, not {}", words.len()));
+    }
+
+    let mut votes = Vec::new();
+    for (replica, word) in words.into_iter().enumerate() {
+        let name = letters(1 << replica);
+        let count = match word.split_once(['=', ':']) {
+            Some((prefix, count)) if prefix.eq_ignore_ascii_case(&name) => count,
+            _ => word,
+        };
+        votes.push(parse_count(count, 0, VOTES_MAX).map_err(|error| format!("for {name}, {error}"))?);
+    }
+
+    if votes.iter().all(|votes| *votes == 0) {
+        return Err("expected at least one vote, as in `2 1 1`".to_owned());
+    }
+    Ok(votes)
 }
 
 /// The setting `reads` (0) or `writes` (1).

@@ -252,15 +252,18 @@ impl QuorumConfig {
             network.latency = Latency::Constant(Tick::ZERO);
             network.client_delay = Tick::ZERO;
         }
+
         // Give anti-entropy and hinted handoff time to take effect.
-        let settle = self.sync.map_or(0, |period| 6 * period.0).max(if self.has_hints { 60_000 } else { 10_000 });
+        let for_sync = self.sync.map_or(Tick::ZERO, |period| Tick(6 * period.0));
+        let settle = for_sync.max(Tick::from_millis(if self.has_hints { 60 } else { 10 }));
+
         Setup {
             seed: self.scenario.seed,
             n_replicas: self.n_replicas(),
             n_clients: n_clients(&self.scenario.steps, 3),
             network,
             patience: Tick(2 * self.timeout.0),
-            settle: Tick(settle + 2 * self.round_trips.slowest().0),
+            settle: Tick(settle.0 + 2 * self.round_trips.slowest().0),
             steps: self.scenario.steps.clone(),
             ..Setup::default()
         }

@@ -28,19 +28,14 @@ pub struct RoundTripsSetting;
 
 impl SettingValue<QuorumConfig> for RoundTripsSetting {
     fn read(&self, config: &mut QuorumConfig, text: &str) -> Result<(), String> {
-        let mut times = Vec::new();
-        for word in text.split([' ', ',', ';']).filter(|word| !matches!(*word, "" | "ms" | "and")) {
-            if times.len() == usize::from(NAMED_MAX) {
-                return Err(format!("expected the times of at most {NAMED_MAX} replicas"));
-            }
-            let time = parse_duration_in(word, ROUND_TRIP_MIN, ROUND_TRIP_MAX);
-            times.push(time.map_err(|error| format!("for {}, {error}", letters(1 << times.len())))?);
-        }
+        let times = parse_round_trips(text)?;
+
         let n = N_MAX.min(times.len() as u8);
         if config.counts_replicas() && n > config.n {
             *config = config.with_n(n);
         }
         config.round_trips = RoundTrips::new(times);
+
         let slowest = config.round_trips.slowest();
         if config.timeout <= slowest + slowest {
             config.timeout = Tick(3 * slowest.0);
@@ -55,6 +50,18 @@ impl SettingValue<QuorumConfig> for RoundTripsSetting {
     fn control(&self, _: &QuorumConfig) -> Control {
         Control::Text { chars_max: 200 }
     }
+}
+
+fn parse_round_trips(text: &str) -> Result<Vec<Tick>, String> {
+    let mut times = Vec::new();
+    for word in text.split([' ', ',', ';']).filter(|word| !matches!(*word, "" | "ms" | "and")) {
+        if times.len() == usize::from(NAMED_MAX) {
+            return Err(format!("expected the times of at most {NAMED_MAX} replicas"));
+        }
+        let time = parse_duration_in(word, ROUND_TRIP_MIN, ROUND_TRIP_MAX);
+        times.push(time.map_err(|error| format!("for {}, {error}", letters(1 << times.len())))?);
+    }
+    Ok(times)
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The quorum lab's metrics panels: availability, staleness and latency.
 
 use faultline_model::maths::confidence::Share;
-use faultline_model::maths::wars::{Evaluated, Quantile, published};
+use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
 use yew::prelude::*;
 
 use crate::lab_kit::controls::field;
@@ -76,27 +76,32 @@ fn freshness(config: &QuorumConfig, sampled: &Evaluated, is_narrow: bool) -> Htm
     let reference = published(config.latency, config.n, config.r, config.w);
     let lines: Vec<Row> =
         report::freshness(config, sampled).into_iter().map(|(name, value)| row(name, vec![value])).collect();
-    let published = match &reference {
-        Some(reference) => html! {
-            <div>
-                { table(strings::PUBLISHED, &[], vec![row(strings::PUBLISHED, vec![report::published_sentence(reference)])]) }
-                { hint(report::published_hint(config.latency)) }
-            </div>
-        },
-        None => placeholder(),
-    };
+    let published = reference.as_ref().map_or_else(placeholder, |reference| published_values(config, reference));
+
     let at_once = sampled.consistent_at(0.0);
     let curve = if at_once.hits == at_once.trials {
         paragraph(strings::ALWAYS_FRESH)
     } else {
         super::staleness_curve::curve(config, sampled, reference.as_ref(), is_narrow)
     };
+
     html! {
         <div>
             <div>{ curve }</div>
             { table(strings::SAMPLED, &[], lines) }
             { published }
             { hint(report::latency_remark(config.latency)) }
+        </div>
+    }
+}
+
+/// Renders the values that were published for these settings, and why the samples differ from them.
+fn published_values(config: &QuorumConfig, reference: &Published) -> Html {
+    let line = row(strings::PUBLISHED, vec![report::published_sentence(reference)]);
+    html! {
+        <div>
+            { table(strings::PUBLISHED, &[], vec![line]) }
+            { hint(report::published_hint(config.latency)) }
         </div>
     }
 }

@@ -4,6 +4,7 @@ pub mod metrics;
 mod sampling;
 mod staleness_curve;
 mod theory;
+mod theory_figures;
 
 use std::rc::Rc;
 

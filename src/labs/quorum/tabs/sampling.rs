@@ -32,6 +32,12 @@ pub enum Demand {
     Ahead,
 }
 
+impl Demand {
+    fn delay_ms(self) -> u32 {
+        if self == Demand::Idle { IDLE_MS } else { 0 }
+    }
+}
+
 /// The state of the sampling.
 pub struct Sampled {
     /// `None` until all trials for this N have been sampled.
@@ -43,37 +49,47 @@ pub struct Sampled {
 /// Returns the evaluated samples for this configuration.
 #[hook]
 pub fn use_samples(config: &QuorumConfig, demand: Demand) -> Sampled {
-    let delay_ms = if demand == Demand::Idle { IDLE_MS } else { 0 };
-    let n_updates = use_state(|| 0_u32);
+    use_sampling(config, demand);
+    use_evaluation(config, demand)
+}
+
+/// Samples in the background, and renders again whenever the trials for an N are complete.
+#[hook]
+fn use_sampling(config: &QuorumConfig, demand: Demand) {
+    let n_updates = use_state(|| 0_u32).setter();
     let timer = use_mut_ref(|| None::<Timeout>);
     let counter = use_memo((), |()| Cell::new(0));
-    {
-        let config = config.clone();
-        let n_updates = n_updates.setter();
-        let timer = timer.clone();
-        let n_largest = if demand == Demand::Ahead { N_MAX } else { config.n };
-        use_effect_with((config.latency, config.scenario.seed, config.n, demand), move |_| {
-            let on_progress = Rc::new(move || {
-                counter.set(counter.get() + 1);
-                n_updates.set(counter.get());
-            });
-            sample_in_slices(config.n..=n_largest, config, on_progress, &timer, delay_ms);
-            move || *timer.borrow_mut() = None
+
+    let config = config.clone();
+    let n_largest = if demand == Demand::Ahead { N_MAX } else { config.n };
+    use_effect_with((config.latency, config.scenario.seed, config.n, demand), move |_| {
+        let on_progress = Rc::new(move || {
+            counter.set(counter.get() + 1);
+            n_updates.set(counter.get());
         });
-    }
+        sample_in_slices(config.n..=n_largest, config, on_progress, &timer, demand.delay_ms());
+        move || *timer.borrow_mut() = None
+    });
+}
+
+/// Evaluates the trials shortly after the settings change or the sampling ends, and returns the latest result.
+#[hook]
+fn use_evaluation(config: &QuorumConfig, demand: Demand) -> Sampled {
     let sizes = config.is_sampled().then_some((config.n, config.r, config.w));
     let key = (config.latency, config.scenario.seed, sizes, run::is_fully_sampled(config));
-    let done = use_state(|| (Some(key), run::sampled_if_complete(config).map(Rc::new)));
-    {
-        let config = config.clone();
-        let done = done.setter();
-        use_effect_with((key, delay_ms), move |_| {
-            let evaluate = move || done.set((Some(key), run::sampled_if_complete(&config).map(Rc::new)));
-            let timer = Timeout::new(PAINT_MS + delay_ms, evaluate);
-            move || drop(timer)
-        });
-    }
-    Sampled { evaluated: done.1.clone(), is_current: done.0 == Some(key) }
+    let latest = use_state(|| (Some(key), run::sampled_if_complete(config).map(Rc::new)));
+
+    let config = config.clone();
+    let setter = latest.setter();
+    let delay_ms = demand.delay_ms();
+    use_effect_with((key, delay_ms), move |_| {
+        let evaluate = move || setter.set((Some(key), run::sampled_if_complete(&config).map(Rc::new)));
+        let timer = Timeout::new(PAINT_MS + delay_ms, evaluate);
+        move || drop(timer)
+    });
+
+    let (evaluated_key, evaluated) = &*latest;
+    Sampled { evaluated: evaluated.clone(), is_current: *evaluated_key == Some(key) }
 }
 
 /// After `delay_ms`, samples slice by slice until all `sizes` are complete, and calls `on_progress` after each size.

@@ -4,25 +4,28 @@ use faultline_model::maths::latency::Latency;
 use faultline_model::maths::wars::{Evaluated, Samples};
 use yew::prelude::*;
 
+use super::theory_figures::{StalenessPlot, overlap_figure, stale_percent};
 use crate::lab_kit::layout::Tab;
 use crate::lab_kit::sections::last_result::LastResult;
-use crate::lab_kit::sections::theory::{Chapter, bar, chapters, drawing, figure_width, main_idea};
+use crate::lab_kit::sections::theory::{Chapter, bar, chapters, figure_width, main_idea};
 use crate::lab_kit::sim::page::SimPage;
 use crate::labs::quorum::run::report;
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::labs::quorum::{run, strings};
-use crate::ui::format::{format_thousands, latency, percent, pluralise};
+use crate::ui::format::{format_thousands, latency};
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, placeholder};
-use crate::viz::cluster::draw::card;
-use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
-use crate::viz::shapes::{coord, text};
 
-/// A latency, a number of trials and their seed.
-type Sample = (Latency, u32, u64);
+/// The trials that the chapters are based on.
+#[derive(Clone, Copy, PartialEq)]
+struct Sample {
+    latency: Latency,
+    n_trials: u32,
+    seed: u64,
+}
 
 /// The sample, unless the lab samples the same latencies itself.
-const OWN_SAMPLE: Sample = (HARD_DISKS.latency, 20_000, 1);
+const OWN_SAMPLE: Sample = Sample { latency: HARD_DISKS.latency, n_trials: 20_000, seed: 1 };
 
 /// Servers with measured latencies. The chapters use these, because a constant latency would give no curve.
 struct Hardware {
@@ -66,7 +69,7 @@ thread_local! {
 }
 
 impl Trials {
-    fn new((n, (latency, n_trials, seed)): &(u8, Sample)) -> Trials {
+    fn new((n, Sample { latency, n_trials, seed }): &(u8, Sample)) -> Trials {
         let mut samples = Samples::new(*latency, *seed);
         samples.grow(*n, *n_trials, u32::MAX);
         Trials { equal_quorums: (1..=*n).filter_map(|size| samples.evaluate(*n, size, size)).collect(), samples }
@@ -76,7 +79,7 @@ impl Trials {
 /// Returns what to sample. With the lab's own, the chapters agree with its tables and goals.
 fn sample(config: &QuorumConfig) -> Sample {
     if config.latency == hardware(config).latency {
-        (config.latency, run::N_TRIALS, config.scenario.seed)
+        Sample { latency: config.latency, n_trials: run::N_TRIALS, seed: config.scenario.seed }
     } else {
         OWN_SAMPLE
     }
@@ -142,156 +145,57 @@ fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
     }
 }
 
-/// Draws the worst case: the write is on the first W replicas, and the read hears from the last R.
-fn overlap_figure(config: &QuorumConfig, width: f64, font_size: f64) -> Html {
-    let QuorumConfig { n, w, r, .. } = *config;
-    let n_shared = (r + w).saturating_sub(n);
-    let step = ((width - 10.0) / f64::from(n)).min(130.0);
-    let x = |boundary: u8| width / 2.0 + (f64::from(boundary) - f64::from(n) / 2.0) * step;
-    let middle = |from: u8, to: u8| f64::midpoint(x(from), x(to)).clamp(90.0, width - 90.0);
-    let gap = (step / 6.0).min(11.0);
-    let replica = |nth: u8| {
-        let (value, style) = if nth < w { (2, ValueStyle::Latest) } else { (1, ValueStyle::Stale) };
-        html! {
-            <>
-                <rect class="replica" x={coord(x(nth) + gap)} y="59" width={coord(step - 2.0 * gap)} height="58" />
-                { card((x(nth) + step / 2.0, 88.0), ValueCard { value, style }, (step / 2.0).min(34.0)) }
-            </>
-        }
-    };
-    let (class, verdict) = match n_shared {
-        0 => ("wrong", format!("{r} + {w} ≤ {n}: Ben can miss the write")),
-        _ => ("lit", format!("{r} + {w} > {n}: at least {} in both", pluralise(n_shared.into(), "replica"))),
-    };
-    let content = html! {
-        <>
-            <rect class="shared" x={coord(x(n - r))} y="46" width={coord(f64::from(n_shared) * step)} height="84" rx="3" />
-            <g>{ for (0..n).map(replica) }</g>
-            <path class="brace own" d={format!("M{} 42v-9H{}v9", coord(x(0) + gap), coord(x(w) - gap))} />
-            <path class="brace" d={format!("M{} 134v9H{}v-9", coord(x(n - r) + gap), coord(x(n) - gap))} />
-            { text("own", (middle(0, w), 22.0), font_size, format!("Ana’s write: W = {w}")) }
-            { text("", (middle(n - r, n), 165.0), font_size, format!("Ben’s read: R = {r}")) }
-            { text(class, (width / 2.0, 202.0), font_size + 4.0, verdict.clone()) }
-        </>
-    };
-    drawing((width, 214.0), format!("The worst case for a read. {verdict}."), content)
-}
-
-fn stale_share(trials: &Evaluated, after_ms: f64) -> f64 {
-    trials.consistent_at(after_ms).value().down
-}
-
-fn rough_percent(share: f64) -> String {
-    match share {
-        0.0 | 0.05.. => percent(share, 0),
-        0.005.. => percent(share, 1),
-        _ => "under 1\u{a0}%".to_owned(),
-    }
-}
-
 fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_narrow: bool) -> Chapter {
-    let Hardware { latency, name, later_ms, .. } = hardware(config);
-    let stale = |trials, after_ms| rough_percent(stale_share(trials, after_ms));
-    let paragraphs = if config.r + config.w > config.n {
-        [
-            if config.is_sloppy() {
-                format!("Never, in these trials. {}", strings::SLOPPY_OVERLAP)
-            } else {
-                "Never, with your settings: the quorums overlap, however soon Ben reads.".to_owned()
-            },
-            match config.n {
-                1 => String::new(),
-                _ => format!(
-                    "With W\u{a0}=\u{a0}R\u{a0}=\u{a0}1, {} of immediate reads would be stale.",
-                    stale(fastest, 0.0)
-                ),
-            },
-        ]
-    } else {
-        [
-            format!(
-                "With your N, W and R on servers with {name}, *{}* of reads straight after a write are stale. After {later_ms}\u{a0}ms, *{}* are.",
-                stale(own, 0.0),
-                stale(own, later_ms.into())
-            ),
-            "The chance falls because the write keeps spreading. That is [eventual consistency](term:eventual-consistency)."
-                .to_owned(),
-        ]
-    };
+    let Hardware { latency, name, later_ms, grid_step, .. } = hardware(config);
+    let has_overlap = config.r + config.w > config.n;
+    let paragraphs = if has_overlap { never_stale(config, fastest) } else { sometimes_stale(config, own) };
+    let plot = StalenessPlot::new(figure_width(is_narrow), later_ms, grid_step, fastest);
+
     Chapter {
         part: "staleness",
         title: "How often is a read stale?",
-        paragraphs: paragraphs.into(),
-        figure: staleness_figure(config, own, fastest, figure_width(is_narrow)),
+        paragraphs,
+        figure: plot.view(config, own, fastest),
         note: dynamic_text(format!(
             "{} simulated requests with no faults. {} the picture above, they have the latencies of LinkedIn’s \
              servers with {name} (Bailis et al., 2012).",
-            format_thousands(sample(config).1.into()),
+            format_thousands(sample(config).n_trials.into()),
             if config.latency == latency { "Like" } else { "Unlike" }
         )),
     }
 }
 
-fn staleness_figure(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, width: f64) -> Html {
-    let QuorumConfig { n, w, r, .. } = *config;
-    let Hardware { later_ms, grid_step, .. } = hardware(config);
-    let end_ms = f64::from(2 * later_ms);
-    let marked = [0.0, later_ms.into()];
-    let n_steps = ((stale_share(fastest, 0.0) / grid_step) as u8 + 1).max(3);
-    let x = |ms: f64| 50.0 + ms / end_ms * (width - 76.0);
-    let y = |share: f64| 196.0 - share / grid_step / f64::from(n_steps) * 160.0;
-    let curve = |trials: &Evaluated| {
-        let point = |nth: u8| f64::from(nth) * end_ms / 40.0;
-        let points = (0..=40).map(point).map(|ms| format!("{} {}", coord(x(ms)), coord(y(stale_share(trials, ms)))));
-        format!("M{}", points.collect::<Vec<_>>().join("L"))
+/// Returns the paragraphs for quorums that overlap.
+fn never_stale(config: &QuorumConfig, fastest: &Evaluated) -> Vec<String> {
+    let answer = if config.is_sloppy() {
+        format!("Never, in these trials. {}", strings::SLOPPY_OVERLAP)
+    } else {
+        "Never, with your settings: the quorums overlap, however soon Ben reads.".to_owned()
     };
-    let grid_line = |nth: u8| {
-        let share = f64::from(nth) * grid_step;
-        let y = y(share);
-        html! {
-            <>
-                <path class="grid" d={format!("M50 {}H{}", coord(y), coord(x(end_ms)))} />
-                { text("end soft", (42.0, y + 5.0), 14.0, percent(share, 0)) }
-            </>
-        }
+    let comparison = if config.n == 1 {
+        String::new()
+    } else {
+        format!(
+            "With W\u{a0}=\u{a0}R\u{a0}=\u{a0}1, {} of immediate reads would be stale.",
+            stale_percent(fastest, 0.0)
+        )
     };
-    let tick = |ms: u8| text("soft", (x(ms.into()), 216.0), 14.0, format!("{ms}\u{a0}ms"));
-    let (line, text_class) =
-        if r + w > n { ("curve own", "start halo own") } else { ("curve wrong", "start halo wrong") };
-    let mark = |ms: f64| {
-        let share = stale_share(own, ms);
-        let x = x(ms);
-        html! {
-            <>
-                <circle class={line} cx={coord(x)} cy={coord(y(share))} r="4" />
-                { text(text_class, (x + 8.0, y(share) - 8.0), 16.0, rough_percent(share)) }
-            </>
-        }
-    };
-    let legend = |top: u8| format!("M{} {top}h26", coord(width - 190.0));
-    let comparison = html! {
-        <>
-            <path class="curve other" d={curve(fastest) + &legend(78)} />
-            { text("start halo soft", (width - 156.0, 83.0), 15.0, "Fastest: W = R = 1") }
-        </>
-    };
-    let content = html! {
-        <>
-            { text("start", (4.0, 18.0), 16.0, "Chance of a stale read") }
-            <g>{ for (0..=n_steps).map(grid_line) }{ for (0..=4).map(|nth| tick(nth * later_ms / 2)) }</g>
-            { text("soft", (width / 2.0, 238.0), 14.0, "Time since the write was saved") }
-            <g>{ for (r + w > 2).then_some(comparison) }</g>
-            <path class={line} d={curve(own) + &legend(54)} />
-            { text(text_class, (width - 156.0, 59.0), 15.0, format!("Yours: W = {w}, R = {r}")) }
-            { for marked.map(mark) }
-        </>
-    };
-    let [at_once, later] = marked.map(|ms| rough_percent(stale_share(own, ms)));
-    drawing(
-        (width, 246.0),
-        format!("The chance of a stale read: {at_once} at once, and {later} after {later_ms} ms."),
-        content,
-    )
+    vec![answer, comparison]
+}
+
+/// Returns the paragraphs for quorums that need not overlap.
+fn sometimes_stale(config: &QuorumConfig, own: &Evaluated) -> Vec<String> {
+    let Hardware { name, later_ms, .. } = hardware(config);
+    let at_once = stale_percent(own, 0.0);
+    let later = stale_percent(own, later_ms.into());
+    vec![
+        format!(
+            "With your N, W and R on servers with {name}, *{at_once}* of reads straight after a write are stale. \
+             After {later_ms}\u{a0}ms, *{later}* are."
+        ),
+        "The chance falls because the write keeps spreading. That is [eventual consistency](term:eventual-consistency)."
+            .to_owned(),
+    ]
 }
 
 fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
@@ -299,17 +203,7 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
     let writes: Vec<f64> = equal_quorums.iter().map(|trials| trials.write_ms(990).value_ms).collect();
     let reads: Vec<f64> = equal_quorums.iter().map(|trials| trials.read_ms(990).value_ms).collect();
     let longest = writes.iter().chain(&reads).copied().fold(0.0, f64::max);
-    let bars = |title: &'static str, letter: &'static str, times: &[f64], own: u8| {
-        let row = |(size, ms): (u8, &f64)| {
-            let value = latency(*ms) + if size == own { " (yours)" } else { "" };
-            html! {
-                <li class={classes!((size == own).then_some("own"))}>
-                    <span>{ format!("{letter} = {size}") }</span>{ " " }{ bar(ms / longest, value) }
-                </li>
-            }
-        };
-        html! { <div><h3>{ title }</h3><ul class="bar-rows">{ for (1..).zip(times).map(row) }</ul></div> }
-    };
+
     Chapter {
         part: "latencies",
         title: "What a larger quorum costs",
@@ -329,8 +223,8 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
         ],
         figure: html! {
             <div class="pair">
-                { bars("Write latency, 99th percentile", "W", &writes, w) }
-                { bars("Read latency, 99th percentile", "R", &reads, r) }
+                { latency_bars("Write latency, 99th percentile", "W", &writes, w, longest) }
+                { latency_bars("Read latency, 99th percentile", "R", &reads, r, longest) }
             </div>
         },
         note: dynamic_text(if config.has_round_trips() {
@@ -341,10 +235,24 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
     }
 }
 
+/// Draws a bar for each quorum size from 1, and marks the size `own`.
+fn latency_bars(title: &'static str, letter: &str, times_ms: &[f64], own: u8, longest_ms: f64) -> Html {
+    let rows = (1..).zip(times_ms).map(|(size, ms): (u8, &f64)| {
+        let value = latency(*ms) + if size == own { " (yours)" } else { "" };
+        html! {
+            <li class={classes!((size == own).then_some("own"))}>
+                <span>{ format!("{letter} = {size}") }</span>{ " " }{ bar(ms / longest_ms, value) }
+            </li>
+        }
+    });
+    html! { <div><h3>{ title }</h3><ul class="bar-rows">{ for rows }</ul></div> }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::lab_kit::settings::setting::Config;
+    use crate::labs::quorum::tabs::theory_figures::stale_share;
 
     #[test]
     fn a_scene_with_hard_disks_has_the_same_percentiles_as_its_goal() {

@@ -31,23 +31,40 @@ pub fn sizes(session: &QuorumSession) -> Controls {
         Counting::Sets(_) => Controls::default(),
     }
     .with_n_main(3);
-    // The story lets the student find the rule first, even one who has taken over.
-    let is_early = matches!(session.mode(), Mode::Story { step, phase: Phase::TakenOver, .. }
-        if step.has_view(ViewOption::NoRule) && step.outcomes.iter().all(|outcome| outcome.shown.has_view(ViewOption::NoRule)));
-    if config.counts_replicas() && !is_early && !session.mode().has_view(ViewOption::NoRule) {
+
+    if config.counts_replicas() && !hides_rule(session.mode()) {
         controls.figure = Some(overlap(config));
         controls.result = Some(rule(config));
     }
     controls
 }
 
+/// Returns whether the rule is withheld. The story lets the student find it first, even one who has taken over.
+fn hides_rule(mode: &Mode) -> bool {
+    if let Mode::Story { step, phase: Phase::TakenOver, .. } = mode
+        && step.has_view(ViewOption::NoRule)
+        && step.outcomes.iter().all(|outcome| outcome.shown.has_view(ViewOption::NoRule))
+    {
+        return true;
+    }
+    mode.has_view(ViewOption::NoRule)
+}
+
 /// Renders R + W > N with the values filled in.
 fn rule(config: &QuorumConfig) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
     let sign = if r + w > n { ">" } else { "≤" };
-    let formula = html! { <>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</> };
+    let is_lit = r + w > n && !config.is_sloppy();
+    let formula = html! {
+        <>
+            { dynamic_text(format!("R + W {sign} N")) }
+            { " " }
+            { dynamic_text(format!("{r} + {w} {sign} {n}")) }
+        </>
+    };
+
     html! {
-        <p class={classes!("working", (r + w > n && !config.is_sloppy()).then_some("lit"))} >
+        <p class={classes!("working", is_lit.then_some("lit"))}>
             { headline(formula, overlap_sentence(("R plus W", (r + w).into()), ("N", n.into()))) }
             <span>{ with_terms(&config.explain_settings()) }</span>
         </p>

@@ -11,7 +11,7 @@ use crate::viz::time_order::sort_by_time;
 const OVERLAP: Term = Term { text: "quorum overlap", id: "quorum-overlap", tone: Tone::Highlight };
 
 #[derive(Clone, Copy)]
-enum Stage<'a> {
+enum RoundEvent<'a> {
     Start,
     Reply(&'a Reply),
     End,
@@ -31,23 +31,14 @@ struct Marks<'a> {
 /// A reply gets its badge on arrival, and loses it if the request fails. An overlap is labelled where it saved a read
 /// from an older reply. All marks go when the next write starts.
 pub fn marks(rounds: &[Round]) -> (TimeSeries<Quorums>, TimeSeries<Option<Label>>) {
-    let mut events: Vec<(Tick, &Round, Stage)> = Vec::new();
-    for round in rounds {
-        events.push((round.operation.invoked, round, Stage::Start));
-        if !round.is_refused {
-            events.extend(round.replies.iter().map(|reply| (reply.arrived, round, Stage::Reply(reply))));
-        }
-        events.extend(round.operation.returned.map(|returned| (returned, round, Stage::End)));
-    }
-    sort_by_time(&mut events, |(at, ..)| *at);
     let mut quorums = TimeSeries::default();
     let mut labels = TimeSeries::default();
     let mut marks = Marks::default();
-    for (at, round, stage) in events {
+    for (at, round, event) in events_by_time(rounds) {
         if round.is_read() {
-            marks.follow_read(round, stage);
+            marks.follow_read(round, event);
         } else {
-            marks.follow_write(round, stage);
+            marks.follow_write(round, event);
         }
         quorums.push(at, marks.quorums.clone());
         labels.push(at, marks.overlap.map(|server| Label { term: &OVERLAP, anchor: Anchor::Server(server) }));
@@ -55,25 +46,38 @@ pub fn marks(rounds: &[Round]) -> (TimeSeries<Quorums>, TimeSeries<Option<Label>
     (quorums, labels)
 }
 
+fn events_by_time(rounds: &[Round]) -> Vec<(Tick, &Round, RoundEvent<'_>)> {
+    let mut events = Vec::new();
+    for round in rounds {
+        events.push((round.operation.invoked, round, RoundEvent::Start));
+        if !round.is_refused {
+            events.extend(round.replies.iter().map(|reply| (reply.arrived, round, RoundEvent::Reply(reply))));
+        }
+        events.extend(round.operation.returned.map(|returned| (returned, round, RoundEvent::End)));
+    }
+    sort_by_time(&mut events, |(at, ..)| *at);
+    events
+}
+
 impl<'a> Marks<'a> {
-    fn follow_write(&mut self, round: &'a Round, stage: Stage) {
-        match stage {
-            Stage::Start => *self = Marks { write: Some(round), ..Marks::default() },
+    fn follow_write(&mut self, round: &'a Round, event: RoundEvent) {
+        match event {
+            RoundEvent::Start => *self = Marks { write: Some(round), ..Marks::default() },
             _ if self.write.is_none_or(|latest| latest.operation.id != round.operation.id) => {}
-            Stage::Reply(reply) if reply.owner == reply.server => self.quorums.write.push(reply.server),
-            Stage::Reply(reply) => self.quorums.hinted.push(reply.owner),
-            Stage::End if round.operation.outcome.is_done() => {
+            RoundEvent::Reply(reply) if reply.owner == reply.server => self.quorums.write.push(reply.server),
+            RoundEvent::Reply(reply) => self.quorums.hinted.push(reply.owner),
+            RoundEvent::End if round.operation.outcome.is_done() => {
                 // A coordinator that stands in for silent replicas sends itself no reply.
                 let silent = (0..round.n).filter(|owner| round.replies.iter().all(|reply| reply.owner != *owner));
                 self.quorums.hinted.extend(silent.take(round.n_needed.saturating_sub(round.replies.len())));
             }
-            Stage::End => self.forget_write(),
+            RoundEvent::End => self.forget_write(),
         }
     }
 
-    fn follow_read(&mut self, round: &'a Round, stage: Stage) {
-        match stage {
-            Stage::Start => {
+    fn follow_read(&mut self, round: &'a Round, event: RoundEvent) {
+        match event {
+            RoundEvent::Start => {
                 // Quorums of different keys need not overlap.
                 if self.write.is_some_and(|write| write.operation.key != round.operation.key) {
                     self.forget_write();
@@ -83,8 +87,8 @@ impl<'a> Marks<'a> {
                 self.quorums.read.clear();
             }
             _ if self.read.is_none_or(|latest| latest.operation.id != round.operation.id) => {}
-            Stage::Reply(reply) => self.quorums.read.push(reply.server),
-            Stage::End if round.operation.outcome.is_done() => {
+            RoundEvent::Reply(reply) => self.quorums.read.push(reply.server),
+            RoundEvent::End if round.operation.outcome.is_done() => {
                 let is_saved = self
                     .write
                     .and_then(|write| write.operation.returned)
@@ -92,7 +96,7 @@ impl<'a> Marks<'a> {
                 let shared = round.replies.iter().find(|reply| is_saved && self.quorums.write.contains(&reply.server));
                 self.overlap = round.outvoted().and(shared).map(|reply| reply.server);
             }
-            Stage::End => self.quorums.read.clear(),
+            RoundEvent::End => self.quorums.read.clear(),
         }
     }
 

@@ -7,11 +7,11 @@ mod sentences;
 
 use faultline_model::explain::{Anomaly, RunFacts};
 use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::Endpoint;
+use faultline_model::ids::{Endpoint, OpId, ShortStr};
 use faultline_model::protocols::leaderless::{Message, WithOptions};
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Payload, Trace};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
 pub use self::marks::marks;
 use self::replies::{Reply, owners, senders};
@@ -68,94 +68,102 @@ impl QuorumTrace<'_> {
     /// Returns a round for each operation.
     pub fn rounds(&self) -> Vec<Round> {
         let operations = &self.trace.operations;
+
         let mut replies: Vec<Vec<Reply>> =
-            operations.iter().map(|it| self.own_reply(it).into_iter().collect()).collect();
+            operations.iter().map(|operation| self.own_reply(operation).into_iter().collect()).collect();
         for (record, payload) in self.trace.messages() {
-            let (Payload::Peer(message), Endpoint::Replica(server), Endpoint::Replica(_)) =
-                (payload, record.from, record.to)
-            else {
-                continue;
-            };
-            let (task, is_read, value) = match message {
-                Message::Stored { task, .. } | Message::Kept { task, .. } => (task, false, String::new()),
-                Message::Fetched { task, versions, .. } => (task, true, self.text(versions.iter().map(|it| &it.value))),
-                _ => continue,
-            };
-            let operation = &operations[task.0 as usize];
-            let replies = &mut replies[task.0 as usize];
-            // A timeout comes before a reply of the same instant.
-            let is_in_time = |arrived: &Tick| {
-                operation.returned.is_none_or(|end| *arrived < end || *arrived == end && operation.outcome.is_done())
-            };
-            let arrived = record.ended.filter(|_| record.fate == DeliveryStatus::Delivered).filter(is_in_time);
-            let owner = if let Message::Kept { owner, .. } = message { *owner } else { server };
-            if let Some(arrived) = arrived.filter(|_| is_read != operation.action.is_write()) {
-                replies::add(replies, Reply { server, owner, arrived, value });
+            if let Some((op, reply)) = self.timely_reply(record, payload) {
+                replies::add(&mut replies[op.0 as usize], reply);
             }
         }
+
         let mut anomalies = vec![None; operations.len()];
         for anomaly in self.facts.anomalies() {
             anomalies[anomaly.op.0 as usize] = Some(anomaly);
         }
+
         let rounds = operations.iter().zip(replies).zip(anomalies);
         rounds.map(|((operation, replies), anomaly)| self.round(operation, replies, anomaly)).collect()
+    }
+
+    /// Returns a message as a reply, with its operation, if it is one that reached the coordinator in time.
+    fn timely_reply(&self, record: &MessageRecord, payload: &Payload<Message>) -> Option<(OpId, Reply)> {
+        let Payload::Peer(message) = payload else { return None };
+        let (Endpoint::Replica(server), Endpoint::Replica(_)) = (record.from, record.to) else { return None };
+        let (op, value) = match message {
+            Message::Stored { task, .. } | Message::Kept { task, .. } => (*task, String::new()),
+            Message::Fetched { task, versions, .. } => (*task, self.text(versions.iter().map(|it| &it.value))),
+            _ => return None,
+        };
+
+        let operation = &self.trace.operations[op.0 as usize];
+        let arrived = record.ended?;
+        let is_fetched = matches!(message, Message::Fetched { .. });
+        let fits_operation = is_fetched != operation.action.is_write();
+        if record.fate != DeliveryStatus::Delivered || !fits_operation || !is_in_time(operation, arrived) {
+            return None;
+        }
+
+        let owner = if let Message::Kept { owner, .. } = message { *owner } else { server };
+        Some((op, Reply { server, owner, arrived, value }))
     }
 
     fn round(&self, operation: &Operation, mut replies: Vec<Reply>, anomaly: Option<&Anomaly>) -> Round {
         // A change in the instant of a request comes after it.
         let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from < operation.invoked).unwrap_or(&self.phases[0]);
-        let (size, quorum) = match (operation.action.is_write(), protocol.options.quorums.as_ref()) {
-            (true, quorums) => (protocol.inner.w, quorums.map(|quorums| &quorums.write)),
-            (false, quorums) => (protocol.inner.r, quorums.map(|quorums| &quorums.read)),
-        };
-        let n_needed = quorum.map_or(size.into(), |quorum| {
-            sort_by_time(&mut replies, |reply| reply.arrived);
-            (1..=replies.len()).find(|n| quorum.is_met(owners(&replies[..*n]))).unwrap_or(replies.len() + 1)
-        });
-        let coordinator =
-            Some(operation.replica).filter(|it| protocol.options.first_client.is_none_or(|first| *it < first));
-        // More replies may reach a coordinating server while its response is on the way.
-        let n_counted = match (&operation.outcome, coordinator) {
-            (Outcome::Failed { n_answers, .. } | Outcome::Refused { n_answers, .. }, Some(_)) => {
-                usize::from(*n_answers)
+        let is_write = operation.action.is_write();
+        let size = if is_write { protocol.inner.w } else { protocol.inner.r };
+        let quorum = protocol.options.quorums.as_ref().map(|both| if is_write { &both.write } else { &both.read });
+        let is_server = protocol.options.first_client.is_none_or(|first| operation.replica < first);
+
+        let n_needed = match quorum {
+            Some(quorum) => {
+                sort_by_time(&mut replies, |reply| reply.arrived);
+                replies::n_until_met(&replies, quorum)
             }
+            None => size.into(),
+        };
+
+        // More replies may reach a coordinating server while its response is on the way.
+        let n_counted = match operation.outcome {
+            Outcome::Failed { n_answers, .. } | Outcome::Refused { n_answers, .. } if is_server => n_answers.into(),
             _ => n_needed,
         };
-        while replies.len() > n_counted {
-            let latest = (0..replies.len()).max_by_key(|nth| replies[*nth].arrived);
-            replies.remove(latest.unwrap_or_default());
-        }
+        replies::keep_earliest(&mut replies, n_counted);
+
         let votes = quorum.and_then(|quorum| quorum.votes_of(owners(&replies)));
-        let size = (quorum.is_none() || votes.is_some()).then_some(size);
-        let earlier = &self.trace.operations[..operation.id.0 as usize];
-        let is_write = |it: &Operation| it.action.is_write() && it.key == operation.key;
-        let was_refused = |it: &Operation| matches!(it.outcome, Outcome::Refused { .. });
-        let write = earlier.iter().rfind(|it| is_write(it) && !was_refused(it));
-        let follows_failed_write =
-            write.is_some_and(|it| !it.outcome.is_done() && it.returned.is_some_and(|at| at <= operation.invoked));
+        let has_size = quorum.is_none() || votes.is_some();
         let value = self.value_of(operation);
-        let overlaps_write =
-            self.trace.operations.iter().take_while(|it| Some(it.invoked) <= operation.returned).any(|it| {
-                let is_unfinished = it.returned.is_none_or(|at| at > operation.invoked);
-                is_unfinished && is_write(it) && !was_refused(it) && self.value_of(it) != value
-            });
-        let operation = operation.clone();
-        let is_refused = anomaly.is_some_and(|anomaly| anomaly.is_refused);
-        let is_outdated = anomaly.is_some_and(|anomaly| anomaly.witness.is_some());
         Round {
-            operation,
-            coordinator,
+            operation: operation.clone(),
+            coordinator: is_server.then_some(operation.replica),
             n_needed,
-            size,
+            size: has_size.then_some(size),
             votes,
             replies,
             n: protocol.inner.n,
-            is_refused,
+            is_refused: anomaly.is_some_and(|anomaly| anomaly.is_refused),
+            is_outdated: anomaly.is_some_and(|anomaly| anomaly.witness.is_some()),
+            follows_failed_write: self.follows_failed_write(operation),
+            overlaps_write: self.overlaps_write(operation, &value),
             value,
-            is_outdated,
-            follows_failed_write,
-            overlaps_write,
         }
+    }
+
+    /// Returns whether the latest write before `operation` had ended without a quorum when `operation` started.
+    fn follows_failed_write(&self, operation: &Operation) -> bool {
+        let earlier = &self.trace.operations[..operation.id.0 as usize];
+        let Some(write) = earlier.iter().rfind(|other| may_change(other, operation.key)) else { return false };
+        !write.outcome.is_done() && write.returned.is_some_and(|at| at <= operation.invoked)
+    }
+
+    /// Returns whether a write of something other than `value` was in progress during `operation`.
+    fn overlaps_write(&self, operation: &Operation, value: &str) -> bool {
+        let mut started = self.trace.operations.iter().take_while(|other| Some(other.invoked) <= operation.returned);
+        started.any(|other| {
+            let is_unfinished = other.returned.is_none_or(|at| at > operation.invoked);
+            is_unfinished && may_change(other, operation.key) && self.value_of(other) != value
+        })
     }
 
     /// Returns a coordinating replica's reply to itself, for which it sends no message.
@@ -190,6 +198,16 @@ impl QuorumTrace<'_> {
     }
 }
 
+/// Returns whether a reply arrived before its request ended. A timeout comes before a reply of the same instant.
+fn is_in_time(operation: &Operation, arrived: Tick) -> bool {
+    operation.returned.is_none_or(|end| arrived < end || arrived == end && operation.outcome.is_done())
+}
+
+/// Returns whether an operation is a write of `key` that was not refused.
+fn may_change(operation: &Operation, key: ShortStr) -> bool {
+    operation.action.is_write() && operation.key == key && !matches!(operation.outcome, Outcome::Refused { .. })
+}
+
 impl Round {
     /// Returns whether both requests are writes that succeeded on quorums without a common server.
     pub fn is_disjoint_write(&self, other: &Round) -> bool {
@@ -217,8 +235,11 @@ impl Round {
 
     /// Returns an outdated reply to a correct read, if another reply has the value that the read returned.
     fn outvoted(&self) -> Option<&Reply> {
-        let with = |is_same: bool| self.replies.iter().find(|reply| (reply.value == self.value) == is_same);
-        with(true).and(with(false)).filter(|_| self.is_read() && self.operation.outcome.is_done() && !self.is_outdated)
+        let is_correct_read = self.is_read() && self.operation.outcome.is_done() && !self.is_outdated;
+        if !is_correct_read || !self.replies.iter().any(|reply| reply.value == self.value) {
+            return None;
+        }
+        self.replies.iter().find(|reply| reply.value != self.value)
     }
 
     /// Names the servers that returned `value`.

@@ -1,6 +1,6 @@
 //! The replies that a coordinator received, and the names of their senders.
 
-use faultline_model::quorum_system::members;
+use faultline_model::quorum_system::{Quorum, members};
 use faultline_model::tick::Tick;
 
 use crate::ui::format::join_words;
@@ -25,6 +25,19 @@ pub fn add(replies: &mut Vec<Reply>, reply: Reply) {
     }
 }
 
+/// Returns how many of the first replies make a quorum, or one more than there are if they make none.
+pub fn n_until_met(replies: &[Reply], quorum: &Quorum) -> usize {
+    (1..=replies.len()).find(|n| quorum.is_met(owners(&replies[..*n]))).unwrap_or(replies.len() + 1)
+}
+
+/// Keeps the `n` replies that arrived first, without reordering them.
+pub fn keep_earliest(replies: &mut Vec<Reply>, n: usize) {
+    while replies.len() > n {
+        let latest = (0..replies.len()).max_by_key(|nth| replies[*nth].arrived);
+        replies.remove(latest.unwrap_or_default());
+    }
+}
+
 /// Returns the set of the servers that sent these replies.
 pub fn senders(replies: &[Reply]) -> u32 {
     replies.iter().fold(0, |set, reply| set | 1 << reply.server)
@@ -37,15 +50,21 @@ pub fn owners(replies: &[Reply]) -> u32 {
 
 /// Names the senders: `A and D (for B and C)`.
 pub fn names(replies: &[Reply]) -> String {
-    let name = |server: u8| {
-        let stands_for = |owner: &u8| replies.iter().any(|reply| reply.server == server && reply.owner == *owner);
-        let others: Vec<u8> = members(owners(replies) & !(1 << server)).filter(stands_for).collect();
-        let name = server_list(&[server]);
-        match (others.is_empty(), stands_for(&server)) {
-            (true, _) => name,
-            (false, true) => format!("{name} (also for {})", server_list(&others)),
-            (false, false) => format!("{name} (for {})", server_list(&others)),
-        }
-    };
-    join_words(&members(senders(replies)).map(name).collect::<Vec<_>>(), "and")
+    let names: Vec<String> = members(senders(replies)).map(|server| sender_name(replies, server)).collect();
+    join_words(&names, "and")
+}
+
+/// Names a sender, with the replicas for which it stands in.
+fn sender_name(replies: &[Reply], server: u8) -> String {
+    let stands_for = |owner: &u8| replies.iter().any(|reply| reply.server == server && reply.owner == *owner);
+    let others: Vec<u8> = members(owners(replies) & !(1 << server)).filter(stands_for).collect();
+    let name = server_list(&[server]);
+
+    if others.is_empty() {
+        name
+    } else if stands_for(&server) {
+        format!("{name} (also for {})", server_list(&others))
+    } else {
+        format!("{name} (for {})", server_list(&others))
+    }
 }

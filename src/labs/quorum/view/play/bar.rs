@@ -85,31 +85,42 @@ pub fn bar(session: &QuorumSession, example: Option<&Example>) -> Html {
     if !session.access.can_replace_scene {
         return placeholder();
     }
+    html! {
+        <div class="quorum-bar">
+            { counting_switch(session) }
+            { example_select(session, example) }
+        </div>
+    }
+}
+
+fn counting_switch(session: &QuorumSession) -> Html {
     let current = match session.config.counting {
         Counting::Replicas => 0,
         Counting::Votes(_) => 1,
         Counting::Sets(_) => 2,
     };
-    let own = session.clone();
+
+    let session = session.clone();
     let on_choose = Callback::from(move |chosen: usize| {
         if chosen != current {
-            change_quorums(&own, false, [count_replicas, count_votes, list_sets][chosen]);
+            change_quorums(&session, false, [count_replicas, count_votes, list_sets][chosen]);
         }
     });
-    let own = session.clone();
+    switch_field("What makes a quorum", &["Count replicas", "Count votes", "List the sets"], Some(current), on_choose)
+}
+
+fn example_select(session: &QuorumSession, current: Option<&Example>) -> Html {
+    let session = session.clone();
     let on_select = Callback::from(move |title: String| {
         let Some(example) = EXAMPLES.iter().find(|example| example.title == title) else { return };
-        own.restart(scenes::from_start(&QuorumConfig { open_panel: own.config.open_panel, ..example.config() }));
+        let config = QuorumConfig { open_panel: session.config.open_panel, ..example.config() };
+        session.restart(scenes::from_start(&config));
     });
-    let titles =
-        example.is_none().then_some("Examples").into_iter().chain(EXAMPLES.iter().map(|example| example.title));
+
+    let prompt = current.is_none().then_some("Examples");
+    let titles = prompt.into_iter().chain(EXAMPLES.iter().map(|example| example.title));
     let options = titles.map(|title| (title.to_owned(), title.to_owned())).collect();
-    html! {
-        <div class="quorum-bar">
-            { switch_field("What makes a quorum", &["Count replicas", "Count votes", "List the sets"], Some(current), on_choose) }
-            { select("Examples", options, example.map_or("Examples", |example| example.title), on_select) }
-        </div>
-    }
+    select("Examples", options, current.map_or("Examples", |example| example.title), on_select)
 }
 
 fn count_replicas(config: &mut QuorumConfig) {
@@ -135,17 +146,23 @@ fn recount(config: &mut QuorumConfig, counting: Counting) {
 /// Writes the current quorums as sets. Weighted quorums that are too many to list become majorities.
 fn list_sets(config: &mut QuorumConfig) {
     let analysis = Analysis::of(config);
-    let all: Vec<String> = letters(first(config.n)).chars().map(String::from).collect();
-    let any = |size: u8| Sets::parse(&format!("{size} of ({})", all.join(" | "))).ok();
-    let side = |family: &Family, size: u8| {
-        if config.counts_replicas() && config.n > 3 {
-            return any(size);
-        }
-        let listed: Vec<String> = family.minimal().iter().map(|set| letters(*set)).collect();
-        Sets::parse(&listed.join(" | ")).ok().or_else(|| any(config.n / 2 + 1))
-    };
-    let sides = [side(&analysis.reads, config.r), side(&analysis.writes, config.w)];
+    let sides = [as_sets(config, &analysis.reads, config.r), as_sets(config, &analysis.writes, config.w)];
     config.set_counting(Counting::Sets(sides));
+}
+
+/// Writes the read or the write quorums as sets. `size` is their R or W.
+fn as_sets(config: &QuorumConfig, family: &Family, size: u8) -> Option<Sets> {
+    if config.counts_replicas() && config.n > 3 {
+        return any_of(size, config.n);
+    }
+    let listed: Vec<String> = family.minimal().iter().map(|set| letters(*set)).collect();
+    Sets::parse(&listed.join(" | ")).ok().or_else(|| any_of(config.n / 2 + 1, config.n))
+}
+
+/// Returns the sets of any `size` of `n` replicas: `2 of (A | B | C)`.
+fn any_of(size: u8, n: u8) -> Option<Sets> {
+    let all: Vec<String> = letters(first(n)).chars().map(String::from).collect();
+    Sets::parse(&format!("{size} of ({})", all.join(" | "))).ok()
 }
 
 #[cfg(test)]

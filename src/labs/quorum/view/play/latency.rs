@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::labs::quorum::run::latency::{Waits, arrivals, in_ms, read_latency};
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::labs::quorum::tabs::metrics::strict_note;
-use crate::ui::table::{head, row, table};
+use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, paragraph, placeholder};
 
 const TITLE: &str = "Latency";
@@ -21,24 +21,16 @@ pub fn working(config: &QuorumConfig) -> Html {
     let Some(waits) = Waits::of(config) else { return placeholder() };
     let mut times = arrivals(config);
     times.dedup();
-    let arrival = |time: Tick| {
-        let answered = config.round_trips.answered_by(time, config.n);
-        let completes = match (time == waits.write, time == waits.read) {
-            (true, true) => "a write and a read",
-            (true, false) => "a write",
-            (false, true) => "a read",
-            (false, false) => "",
-        };
-        row(in_ms(time), vec![letters(answered), answered.count_ones().to_string(), completes.to_owned()])
-    };
+    let rows = times.into_iter().map(|time| arrival_row(config, &waits, time)).collect();
     let columns = head(&["After", "Answered", "Replies", "Completes"]);
     let is_live = config.scenario.live.until.is_some();
+
     html! {
         <section class="quorum-panel" aria-label={TITLE}>
             <h2>{ TITLE }</h2>
             { strict_note(config) }
             { paragraph(RULE) }
-            { table(TITLE, &columns, times.into_iter().map(arrival).collect()) }
+            { table(TITLE, &columns, rows) }
             <div class="quorum-result">
                 <p><b>{ dynamic_text(format!("Write latency: {}", in_ms(waits.write))) }</b></p>
                 <p><b>{ dynamic_text(format!("Read latency: {}", read_latency(config, &waits))) }</b></p>
@@ -47,4 +39,16 @@ pub fn working(config: &QuorumConfig) -> Html {
             { if is_live { placeholder() } else { hint(THROUGH_A_SERVER) } }
         </section>
     }
+}
+
+/// Returns the row that says who has answered by `time`, and which requests that completes.
+fn arrival_row(config: &QuorumConfig, waits: &Waits, time: Tick) -> Row {
+    let answered = config.round_trips.answered_by(time, config.n);
+    let completes = match (time == waits.write, time == waits.read) {
+        (true, true) => "a write and a read",
+        (true, false) => "a write",
+        (false, true) => "a read",
+        (false, false) => "",
+    };
+    row(in_ms(time), vec![letters(answered), answered.count_ones().to_string(), completes.to_owned()])
 }

@@ -42,27 +42,20 @@ struct QuorumsProps {
 #[component]
 fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
     let analysis = Analysis::of(&session.config);
-    let all = first(session.config.n);
-    let (family, completed, kind, requests): (&Family, &Family, _, _) = if *is_write {
-        (&analysis.writes, &analysis.writes, "write", strings::WRITES)
-    } else {
-        (&analysis.reads, &analysis.completed_reads, "read", strings::READS)
-    };
+    let family = if *is_write { &analysis.writes } else { &analysis.reads };
+    let completed = if *is_write { &analysis.writes } else { &analysis.completed_reads };
+    let kind = if *is_write { "write" } else { "read" };
+
     // Asking for all holds only for this number of quorums, so that a drag never renders hundreds of buttons.
     let expanded = use_state(|| 0);
     let n = family.minimal().len();
     let n_shown = if *expanded == n { n } else { SHOWN_MAX };
-    let chip = |set: &u32| crash_button(session, letters(*set), *set, all & !set);
     let onclick = Callback::from(move |_| expanded.set(if n_shown == n { 0 } else { n }));
-    let requests = if session.config.is_sloppy() { format!("Without stand-ins, {kind}s") } else { requests.to_owned() };
-    let survives = match completed.n_crashes_survived() {
-        0 => format!("{requests} can stop after 1 crash."),
-        n => format!("{requests} survive any {}, but {} can stop them.", report::crashes(n), n + 1),
-    };
-    let blocking =
-        completed.smallest_blocking().map(|down| crash_button(session, format!("Crash {}", letters(down)), down, down));
-    let figures = Figures::new(family);
+
+    let all = first(session.config.n);
+    let chip = |set: &u32| crash_button(session, letters(*set), *set, all & !set);
     let title = pluralise(n, &format!("minimal {kind} quorum"));
+
     html! {
         <div role="group" aria-label={format!("Minimal {kind} quorums")}>
             <h2>{ with_terms(&format!("[{title}](term:minimal-quorum)")) }</h2>
@@ -72,11 +65,36 @@ fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
                     { dynamic_text(if n_shown == n { "Show fewer" } else { "Show all" }) }
                 </button>
             </div>
-            <p class="quorum-chips">{ dynamic_text(survives) }{ for blocking }</p>
-            <div class="quorum-result">
-                <b>{ dynamic_text(format!("Size: {}. Load: {}", figures.size(), figures.percent())) }</b>
-                { paragraph(figures.working()) }
-            </div>
+            { crashes_survived(session, completed, *is_write) }
+            { size_and_load(family) }
+        </div>
+    }
+}
+
+/// Says how many crashes writes or reads survive, with a button that crashes enough replicas to stop them.
+fn crashes_survived(session: &QuorumSession, family: &Family, is_write: bool) -> Html {
+    let requests = match (session.config.is_sloppy(), is_write) {
+        (true, true) => "Without stand-ins, writes",
+        (true, false) => "Without stand-ins, reads",
+        (false, true) => strings::WRITES,
+        (false, false) => strings::READS,
+    };
+    let sentence = match family.n_crashes_survived() {
+        0 => format!("{requests} can stop after 1 crash."),
+        n => format!("{requests} survive any {}, but {} can stop them.", report::crashes(n), n + 1),
+    };
+
+    let button =
+        family.smallest_blocking().map(|down| crash_button(session, format!("Crash {}", letters(down)), down, down));
+    html! { <p class="quorum-chips">{ dynamic_text(sentence) }{ for button }</p> }
+}
+
+fn size_and_load(family: &Family) -> Html {
+    let figures = Figures::new(family);
+    html! {
+        <div class="quorum-result">
+            <b>{ dynamic_text(format!("Size: {}. Load: {}", figures.size(), figures.percent())) }</b>
+            { paragraph(figures.working()) }
         </div>
     }
 }

@@ -119,16 +119,20 @@ fn analysis(session: &QuorumSession) -> Html {
 
 /// Renders a button for each panel. At most one is open.
 fn openers(session: &QuorumSession) -> Html {
-    let opener = |panel: OpenPanel| {
-        let (session, is_open) = (session.clone(), session.config.open_panel == panel);
-        let next = if is_open { OpenPanel::None } else { panel };
-        let onclick = Callback::from(move |_| session.update_view_state(move |config| config.open_panel = next));
-        html! {
-            <button type="button" aria-expanded={is_open.to_string()} {onclick}>
-                { panel_name(panel) }{ icon(if is_open { icon::UP } else { icon::DOWN }) }
-            </button>
-        }
-    };
-    let all = [OpenPanel::Pairs, OpenPanel::MinimalSets, OpenPanel::Availability];
-    html! { <div class="quorum-openers" role="group" aria-label="Analysis">{ for all.map(opener) }</div> }
+    let panels = [OpenPanel::Pairs, OpenPanel::MinimalSets, OpenPanel::Availability];
+    let buttons = panels.map(|panel| opener(session, panel));
+    html! { <div class="quorum-openers" role="group" aria-label="Analysis">{ for buttons }</div> }
+}
+
+fn opener(session: &QuorumSession, panel: OpenPanel) -> Html {
+    let is_open = session.config.open_panel == panel;
+    let next = if is_open { OpenPanel::None } else { panel };
+    let session = session.clone();
+    let onclick = Callback::from(move |_| session.update_view_state(move |config| config.open_panel = next));
+
+    html! {
+        <button type="button" aria-expanded={is_open.to_string()} {onclick}>
+            { panel_name(panel) }{ icon(if is_open { icon::UP } else { icon::DOWN }) }
+        </button>
+    }
 }

@@ -19,45 +19,91 @@ pub fn rules(session: &QuorumSession, has_second: bool) -> Html {
 
 fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
     let config = &session.config;
-    let analysis = Analysis::of(&session.config);
-    let QuorumConfig { r, w, .. } = *config;
-    let disjoint = analysis.writes.first_disjoint(if is_for_writes { &analysis.writes } else { &analysis.reads });
-    // The diagram beside the sliders shows the read on the last replicas.
-    let last = first(config.n) & !first(config.n.saturating_sub(r));
-    let disjoint =
-        disjoint.map(|(write, other)| (write, if config.counts_replicas() && !is_for_writes { last } else { other }));
-    let holds = config.total().map(|total| VotingRules::new(total).must_overlap(if is_for_writes { w } else { r }, w));
-    let formula = config.total().map(|total| {
-        let sign = if holds == Some(true) { ">" } else { "≤" };
-        let name = if config.counts_replicas() { "N" } else { "V" };
-        let (left, values) = if is_for_writes { ("2W", format!("2 × {w}")) } else { ("R + W", format!("{r} + {w}")) };
-        let sloppy = if config.is_sloppy() { ", sloppy" } else { "" };
-        let formula = html! { <>{ dynamic_text(format!("{left} {sign} {name}")) }{ " " }{ dynamic_text(format!("{values} {sign} {total}{sloppy}")) }</> };
-        let sum = if is_for_writes { ("Twice W", 2 * u32::from(w)) } else { ("R plus W", u32::from(r) + u32::from(w)) };
-        headline(formula, overlap_sentence(sum, (name, total.into())))
-    });
-    let has_older_writes =
-        session.actions_so_far().iter().any(|it| matches!(it.kind, UserActionKind::Set("n" | "w", _)));
-    let sentence = match (disjoint.map(|(one, other)| (letters(one), letters(other))), is_for_writes) {
-        (Some((write, read)), false) => {
-            format!("After a write to {write}, a read from {read} is [stale](term:stale-read).")
-        }
-        (Some((one, other)), true) => format!("Writes to {one} and {other} do not overlap."),
-        (None, _) if config.is_sloppy() => SLOPPY_OVERLAP.to_owned(),
-        (None, _) if holds == Some(false) => "They still overlap: a replica’s votes cannot be split.".to_owned(),
-        (None, false) if has_older_writes => "Reads [overlap](term:quorum-overlap) every new write.".to_owned(),
-        (None, false) => "Every read [overlaps](term:quorum-overlap) every completed write.".to_owned(),
-        (None, true) if has_older_writes => "Any two new writes overlap.".to_owned(),
-        (None, true) => "Any two writes overlap.".to_owned(),
+    let disjoint = disjoint_quorums(config, is_for_writes);
+    let formula = config.total().map(|total| formula(config, total, is_for_writes));
+    let sentence = match disjoint {
+        Some(quorums) => disjoint_sentence(quorums, is_for_writes),
+        None => overlap_guarantee(session, is_for_writes).to_owned(),
     };
     let play = disjoint.map(|quorums| {
         let scene = move |config: &QuorumConfig| scenes::with_disjoint(config, quorums, is_for_writes);
         scenes::play_button(session, "Play that case".to_owned(), 0, None, scene)
     });
+
     let name = if is_for_writes { "Write-write overlap" } else { "Read-write overlap" };
+    let is_lit = disjoint.is_none() && !config.is_sloppy();
     html! {
-        <div class={classes!("working", "quorum-rule", (disjoint.is_none() && !config.is_sloppy()).then_some("lit"))} role="group" aria-label={name}>
+        <div class={classes!("working", "quorum-rule", is_lit.then_some("lit"))} role="group" aria-label={name}>
             { for formula }<p>{ with_terms(&sentence) }{ " " }{ for play }</p>
         </div>
+    }
+}
+
+/// Returns a write quorum and a read quorum, or a second write quorum, that share no replica.
+fn disjoint_quorums(config: &QuorumConfig, is_for_writes: bool) -> Option<(u32, u32)> {
+    let analysis = Analysis::of(config);
+    if is_for_writes {
+        return analysis.writes.first_disjoint(&analysis.writes);
+    }
+
+    let (write, read) = analysis.writes.first_disjoint(&analysis.reads)?;
+    // The diagram beside the sliders shows the read on the last replicas.
+    let last = first(config.n) & !first(config.n.saturating_sub(config.r));
+    Some((write, if config.counts_replicas() { last } else { read }))
+}
+
+/// Returns whether 2W, or else R + W, exceeds `total`.
+fn holds(config: &QuorumConfig, total: u8, is_for_writes: bool) -> bool {
+    let other = if is_for_writes { config.w } else { config.r };
+    VotingRules::new(total).must_overlap(other, config.w)
+}
+
+/// Renders the rule's inequality, in letters and with the values filled in.
+fn formula(config: &QuorumConfig, total: u8, is_for_writes: bool) -> Html {
+    let QuorumConfig { r, w, .. } = *config;
+    let left = if is_for_writes { "2W" } else { "R + W" };
+    let values = if is_for_writes { format!("2 × {w}") } else { format!("{r} + {w}") };
+    let sign = if holds(config, total, is_for_writes) { ">" } else { "≤" };
+    let total_name = if config.counts_replicas() { "N" } else { "V" };
+    let sloppy = if config.is_sloppy() { ", sloppy" } else { "" };
+    let written = html! {
+        <>
+            { dynamic_text(format!("{left} {sign} {total_name}")) }
+            { " " }
+            { dynamic_text(format!("{values} {sign} {total}{sloppy}")) }
+        </>
+    };
+
+    let sum = if is_for_writes { ("Twice W", 2 * u32::from(w)) } else { ("R plus W", u32::from(r) + u32::from(w)) };
+    headline(written, overlap_sentence(sum, (total_name, total.into())))
+}
+
+fn disjoint_sentence((write, other): (u32, u32), is_for_writes: bool) -> String {
+    let write = letters(write);
+    let other = letters(other);
+    if is_for_writes {
+        format!("Writes to {write} and {other} do not overlap.")
+    } else {
+        format!("After a write to {write}, a read from {other} is [stale](term:stale-read).")
+    }
+}
+
+/// Says what is guaranteed when no two quorums are disjoint.
+fn overlap_guarantee(session: &QuorumSession, is_for_writes: bool) -> &'static str {
+    let config = &session.config;
+    if config.is_sloppy() {
+        return SLOPPY_OVERLAP;
+    }
+    if config.total().is_some_and(|total| !holds(config, total, is_for_writes)) {
+        return "They still overlap: a replica’s votes cannot be split.";
+    }
+
+    let has_older_writes =
+        session.actions_so_far().iter().any(|action| matches!(action.kind, UserActionKind::Set("n" | "w", _)));
+    match (is_for_writes, has_older_writes) {
+        (false, true) => "Reads [overlap](term:quorum-overlap) every new write.",
+        (false, false) => "Every read [overlaps](term:quorum-overlap) every completed write.",
+        (true, true) => "Any two new writes overlap.",
+        (true, false) => "Any two writes overlap.",
     }
 }

@@ -18,8 +18,7 @@ use crate::platform::browser;
 pub fn from_start(config: &QuorumConfig) -> QuorumConfig {
     let initial: QuorumConfig = initial_config();
     let timing = if config.scenario.live.until.is_some() || config.has_round_trips() { config } else { &initial };
-    let latency = timing.latency;
-    let timeout = timing.timeout;
+    let QuorumConfig { latency, timeout, .. } = *timing;
     let scenario = Scenario { seed: config.scenario.seed, ..initial.scenario };
     QuorumConfig { latency, timeout, ben_writes: false, scenario, ..config.clone() }
 }

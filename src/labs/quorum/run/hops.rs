@@ -1,0 +1,65 @@
+//! The messages of a live run, as the picture draws them.
+
+use faultline_model::history::Value;
+use faultline_model::ids::{Endpoint, OpId};
+use faultline_model::protocols::leaderless::{Message, Version, WithOptions};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+
+use super::coordinators::Coordinators;
+use crate::lab_kit::live::{MessageGlyph, MessageHop, Participant, ValueCard, ValueStyle, lost_at};
+
+/// Returns the messages among the clients' coordinators and the servers.
+pub fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators) -> Vec<MessageHop> {
+    trace.messages().filter_map(|(record, payload)| hop(trace, record, payload, coordinators)).collect()
+}
+
+fn hop(
+    trace: &Trace<WithOptions>,
+    record: &MessageRecord,
+    payload: &Payload<Message>,
+    coordinators: Coordinators,
+) -> Option<MessageHop> {
+    let Payload::Peer(message) = payload else { return None };
+    let (from, to) = participants(record, coordinators)?;
+    let (glyph, is_write) = message_glyph(message)?;
+
+    let is_used = matches!(message, Message::Fetched { task, .. } if reaches_read(trace, record, *task));
+    let lost = lost_at(record, &trace.steps);
+    Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used })
+}
+
+/// Returns whether a reply is delivered in time. One that arrives after the read has returned is not used.
+fn reaches_read(trace: &Trace<WithOptions>, reply: &MessageRecord, read: OpId) -> bool {
+    let Some(read) = trace.operations.get(read.0 as usize) else { return false };
+    reply.fate == DeliveryStatus::Delivered && read.returned.is_none_or(|returned| reply.due <= returned)
+}
+
+/// Returns a message's glyph, and whether it belongs to a write.
+fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
+    Some(match message {
+        Message::Store { versions, .. }
+        | Message::Keep { versions, .. }
+        | Message::Repair { versions, .. }
+        | Message::HandOff { versions, .. } => (card(versions), true),
+        Message::Stored { .. } | Message::Kept { .. } => (MessageGlyph::Ack, true),
+        Message::Sync { versions, .. } if !versions.is_empty() => (card(versions), true),
+        Message::Fetch { .. } => (MessageGlyph::Request, false),
+        Message::Fetched { versions, .. } => (card(versions), false),
+        _ => return None,
+    })
+}
+
+fn card(versions: &[Version]) -> MessageGlyph {
+    MessageGlyph::Value(ValueCard { value: number(versions), style: ValueStyle::Latest })
+}
+
+/// Returns the highest value of these versions, or 0 if there are none.
+pub fn number(versions: &[Version]) -> i64 {
+    versions.iter().map(|version| Value::number(Some(&version.value))).max().unwrap_or_default()
+}
+
+/// Returns a message's sender and receiver as drawn, or `None` if it is between a client and its own coordinator.
+fn participants(record: &MessageRecord, coordinators: Coordinators) -> Option<(Participant, Participant)> {
+    let (Endpoint::Replica(from), Endpoint::Replica(to)) = (record.from, record.to) else { return None };
+    Some((coordinators.participant(from), coordinators.participant(to)))
+}

@@ -1,11 +1,13 @@
 //! The CAP lab's settings and their URL parameters.
 
+use std::ops::Range;
+
 use faultline_model::ids::Endpoint;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
-use faultline_model::scenario::{Action, Links, Step, parse_steps};
+use faultline_model::scenario::{Action, Links, parse_steps};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
@@ -148,12 +150,11 @@ impl Story {
     pub fn steps(self, nodes: u8) -> String {
         let split = first_side_size(nodes);
         let has_client_each = nodes <= CLIENT_EACH_MAX;
-        let group = |ends: std::ops::Range<u8>| {
-            let clients = ends.clone().filter(|_| has_client_each).map(|end| format!("c{end}"));
-            ends.map(|end| format!("r{end}")).chain(clients).collect::<Vec<_>>().join(" ")
-        };
-        let partition = format!("partition {} | {}", group(0..split), group(split..nodes));
+        let left = partition_group(0..split, has_client_each);
+        let right = partition_group(split..nodes, has_client_each);
+        let partition = format!("partition {left} | {right}");
         let cut_off = if has_client_each { format!("c{split}") } else { format!("c1 r{}", nodes - 1) };
+
         match self {
             Story::Register => format!(
                 "0 write c0 x=1;40 {partition};50 write c0 x=2;60 read {cut_off} x;120 write c0 x=3;\
@@ -169,6 +170,15 @@ impl Story {
             ),
         }
     }
+}
+
+/// Writes one side of a partition: some servers and, if `has_client_each`, their clients.
+fn partition_group(servers: Range<u8>, has_client_each: bool) -> String {
+    let mut ends: Vec<String> = servers.clone().map(|server| format!("r{server}")).collect();
+    if has_client_each {
+        ends.extend(servers.map(|client| format!("c{client}")));
+    }
+    ends.join(" ")
 }
 
 impl Default for CapConfig {
@@ -218,7 +228,7 @@ impl CapConfig {
     pub fn setup(&self) -> Setup {
         let network = NetworkSetup { latency: self.latency, ..NetworkSetup::default() };
         // Twice the timeout, so that a replica's refusal arrives before its client gives up.
-        let client_timeout = Tick(2 * self.timeout.0 + 10_000);
+        let client_timeout = Tick(2 * self.timeout.0) + Tick::from_millis(10);
         let settle = self.sync.map_or(0, |period| 6 * period.0).max(3 * self.timeout.0);
         Setup {
             seed: self.scenario.seed,
@@ -234,9 +244,8 @@ impl CapConfig {
 
     /// Returns the same requests without partitions, crashes or holds. Slow replicas remain.
     pub fn without_faults(&self) -> Self {
-        let is_kept = |step: &&Step| matches!(step.deed, Action::Ask(_) | Action::Slow(..));
         let mut fault_free = self.clone();
-        fault_free.scenario.steps.retain(|step| is_kept(&step));
+        fault_free.scenario.steps.retain(|step| matches!(step.deed, Action::Ask(_) | Action::Slow(..)));
         fault_free
     }
 

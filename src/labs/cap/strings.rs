@@ -271,31 +271,40 @@ fn requests(n: usize) -> String {
 /// Describes the outcome of the "CA" system.
 pub fn ca(run: &SideRun) -> String {
     let properties = run.properties();
+    let is_consistent = properties.is_consistent == Finding::Holds;
+    if properties.was_partitioned {
+        return ca_in_partition(run, is_consistent, properties.is_available);
+    }
+    if is_consistent && properties.is_available {
+        let answered = answered(&run.stats);
+        return format!(
+            "There is no partition, so you get both. {answered} requests are answered, and no answer is wrong."
+        );
+    }
+    format!("The system is {}.", cap_summary(run))
+}
+
+fn ca_in_partition(run: &SideRun, is_consistent: bool, is_available: bool) -> String {
     let unanswered = requests(run.stats.n_refused());
     let differ = if run.stats.experiment.violates(Property::Converged) {
         " The servers differ, because some writes reached only one side."
     } else {
         ""
     };
-    match (properties.was_partitioned, properties.is_consistent == Finding::Holds, properties.is_available) {
-        (false, true, true) => {
-            format!(
-                "There is no partition, so you get both. {} requests are answered, and no answer is wrong.",
-                answered(&run.stats)
-            )
-        }
-        (false, ..) => format!("The system is {}.", self::cap_summary(run)),
-        (true, true, true) => "The network is partitioned, but no request needed the other side.".to_owned(),
-        (true, true, false) => format!(
-            "The network is partitioned, and {unanswered} got no answer. So the system is not available, although nobody chose that.{differ}"
+
+    match (is_consistent, is_available) {
+        (true, true) => "The network is partitioned, but no request needed the other side.".to_owned(),
+        (true, false) => format!(
+            "The network is partitioned, and {unanswered} got no answer. So the system is not available, although \
+             nobody chose that.{differ}"
         ),
-        (true, false, true) => {
-            format!(
-                "The network is partitioned, and the answers do not match a single copy. So the system is not consistent.{differ}"
-            )
-        }
-        (true, false, false) => format!(
-            "The network is partitioned, and the system loses both. {unanswered} got no answer, and the other answers do not match a single copy.{differ}"
+        (false, true) => format!(
+            "The network is partitioned, and the answers do not match a single copy. So the system is not \
+             consistent.{differ}"
+        ),
+        (false, false) => format!(
+            "The network is partitioned, and the system loses both. {unanswered} got no answer, and the other answers \
+             do not match a single copy.{differ}"
         ),
     }
 }

@@ -3,16 +3,19 @@
 use faultline_model::scenario::ms;
 
 use super::triangle::verdict_sentence;
-use crate::labs::cap::run::verdict::{Responses, Verdict};
+use crate::labs::cap::run::verdict::{CapVerdict, Responses};
 use crate::viz::cluster::description::{SystemState, describe_system};
 
 /// Describes a system with its triangle.
 pub fn system(system: &SystemState) -> Vec<String> {
     let mut sentences = system_without_verdict(system);
-    let layout = system.frame.layout;
-    let verdict = Verdict::at(&system.canvas.instant(system.at), system.panel, layout.servers.len() as u8);
+
     // Only the lab's own layout has a triangle.
-    sentences.extend(verdict.filter(|_| !layout.rifts.is_empty()).map(|verdict| verdict_sentence(verdict, "")));
+    let layout = system.frame.layout;
+    if !layout.rifts.is_empty() {
+        let verdict = CapVerdict::at(&system.canvas.instant(system.at), system.panel, layout.servers.len() as u8);
+        sentences.extend(verdict.map(|verdict| verdict_sentence(verdict, "")));
+    }
     sentences
 }
 

@@ -18,15 +18,37 @@ pub const TRIANGLE: Point = (200.0, 80.0);
 pub const FOOTER_HEIGHT: f64 = 20.0;
 /// With more servers, each side shares one link to the other.
 pub const MESH_MAX: usize = 3;
+/// The room above the rift for its label.
+const RIFT_LABEL_HEIGHT: f64 = 24.0;
+/// The least height of a row of servers.
+const ROW_HEIGHT_MIN: f64 = 30.0;
+/// The least room between two servers that fits a label.
+const LABEL_HEIGHT: f64 = 17.0;
 
 /// What a system's picture must make room for.
 #[derive(Clone, Copy)]
-pub struct Room {
+pub struct PictureNeeds {
     pub n_systems: usize,
     pub is_narrow: bool,
     pub has_triangle: bool,
     /// Whether there is a bar of payouts or waits.
     pub has_meter: bool,
+}
+
+impl PictureNeeds {
+    fn is_compared(self) -> bool {
+        self.n_systems > 1
+    }
+
+    /// Returns the width of the picture, and the height that its systems share.
+    fn size(self) -> Point {
+        match (self.is_narrow, self.is_compared()) {
+            (false, false) => (688.0, 296.0),
+            (false, true) => (688.0, 316.0),
+            (true, false) => (390.0, 260.0),
+            (true, true) => (390.0, 296.0),
+        }
+    }
 }
 
 /// The sizes of a cluster. Horizontal ones are distances from the rift.
@@ -45,68 +67,110 @@ const NARROW: Geometry = Geometry { inner: 21.0, server_width: 72.0, seat_width:
 
 /// Lays out one system without its triangle.
 pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
-    cluster_layout(cast, Room { n_systems: 1, is_narrow, has_triangle: false, has_meter: false })
+    cluster_layout(cast, PictureNeeds { n_systems: 1, is_narrow, has_triangle: false, has_meter: false })
 }
 
 /// Lays out one of the systems.
-pub fn cluster_layout(cast: &Cast, room: Room) -> ClusterLayout {
+pub fn cluster_layout(cast: &Cast, needs: PictureNeeds) -> ClusterLayout {
     let sides = sides(cast);
     let visitors = sides.each_ref().map(|side| visitors(cast, side));
     let n_rows = sides[0].len().max(sides[1].len());
     let n_seats = visitors[0].len().max(visitors[1].len());
-    let is_compared = room.n_systems > 1;
-    let is_crowded = room.is_narrow && (n_rows > 2 || n_seats > 1 || room.has_meter);
-    let is_lane = is_compared || is_crowded || !room.has_triangle;
-    let (geometry, triangle) = match (room.is_narrow, is_lane) {
-        (false, false) => (&WIDE, (TRIANGLE.0, 0.0)),
-        (false, true) => (&WIDE_LANE, (0.0, 0.0)),
-        (true, false) => (&NARROW, (0.0, TRIANGLE.1)),
-        (true, true) => (&NARROW, (0.0, 0.0)),
-    };
-    let (width, full_height) = match (room.is_narrow, is_compared) {
-        (false, false) => (688.0, 296.0),
-        (false, true) => (688.0, 316.0),
-        (true, false) => (390.0, 260.0),
-        (true, true) => (390.0, 296.0),
-    };
-    let top = if is_compared || is_crowded && room.has_triangle { BAND_HEIGHT } else { 0.0 };
-    let has_counts = usize::from(cast.n_servers) > MESH_MAX && !is_compared;
-    let below = FOOTER_HEIGHT * f64::from(u8::from(room.has_meter) + u8::from(has_counts)) + triangle.1;
-    let rift_label = if is_compared { 0.0 } else { 24.0 };
-    let needed = (geometry.seat_height_min * n_seats as f64).max(rift_label + 30.0 * n_rows as f64);
-    let height = (full_height / room.n_systems as f64 - top - below).max(needed).floor();
-    let middle = (width - triangle.0) / 2.0;
+    let area = ClusterArea::new(needs, cast.n_servers, n_rows, n_seats);
+
     let mut layout = ClusterLayout {
         style: PictureStyle::Sides,
-        size: (width, top + height + below),
-        is_narrow: room.is_narrow,
-        is_lane,
+        size: (area.width, area.top + area.height + area.footer),
+        is_narrow: needs.is_narrow,
+        is_lane: area.is_lane,
         server_names: SERVER_NAMES,
         ..ClusterLayout::default()
     };
-    let ends = [(middle, top + rift_label + 6.0), (middle, top + height - 6.0)];
-    layout.rifts.push(Rift { ends, sides, label: (!is_compared).then_some((middle, top + 14.0)) });
-    place_servers(&mut layout, geometry, cast.n_servers, is_compared);
-    for (side, edge) in Edge::BOTH.into_iter().enumerate() {
-        let area = Rect::new(
-            (edge.away(middle, middle - geometry.seat_width / 2.0 - 1.0), top + height / 2.0),
-            (geometry.seat_width, height),
-        );
-        for (nth, &client) in visitors[side].iter().enumerate() {
-            let Some(server) = cast.server_of(client).filter(|server| layout.rifts[0].sides[side].contains(server))
-            else {
-                continue;
-            };
-            let port = layout.seat(client, cell(area, nth, visitors[side].len()), edge);
-            let outer = edge.away(middle, geometry.inner + geometry.server_width);
-            let curve = elbow(port, edge.away(outer, 8.0), (outer, layout.servers[usize::from(server)].centre.1));
-            layout.add_link(Client(client), Server(server), curve, false);
-        }
-    }
+    layout.rifts.push(area.rift(sides, needs.is_compared()));
+    place_servers(&mut layout, area.geometry, cast.n_servers, needs.is_compared());
+    seat_clients(&mut layout, &area, cast, &visitors);
     link_servers(&mut layout);
+
     // One cut link is not yet a partition.
     layout.omit_link_labels();
     layout
+}
+
+/// The part of a system's picture that is left for its servers and clients.
+struct ClusterArea {
+    geometry: &'static Geometry,
+    /// Whether the system is drawn without a full triangle.
+    is_lane: bool,
+    /// The width of the whole picture.
+    width: f64,
+    /// The position of the rift.
+    middle: f64,
+    /// The height of the title band above, or 0 without one.
+    top: f64,
+    height: f64,
+    /// The height of what follows: the bar, the majority counts and a narrow picture's triangle.
+    footer: f64,
+    /// The room above the rift for its label, or 0 without one.
+    rift_label: f64,
+}
+
+impl ClusterArea {
+    /// `n_rows` and `n_seats` are the most servers and the most clients on one side.
+    fn new(needs: PictureNeeds, n_servers: u8, n_rows: usize, n_seats: usize) -> ClusterArea {
+        let is_compared = needs.is_compared();
+        let is_crowded = needs.is_narrow && (n_rows > 2 || n_seats > 1 || needs.has_meter);
+        let is_lane = is_compared || is_crowded || !needs.has_triangle;
+        let geometry = match (needs.is_narrow, is_lane) {
+            (true, _) => &NARROW,
+            (false, true) => &WIDE_LANE,
+            (false, false) => &WIDE,
+        };
+
+        let triangle_beside = if !is_lane && !needs.is_narrow { TRIANGLE.0 } else { 0.0 };
+        let triangle_below = if !is_lane && needs.is_narrow { TRIANGLE.1 } else { 0.0 };
+        let has_band = is_compared || is_crowded && needs.has_triangle;
+        let top = if has_band { BAND_HEIGHT } else { 0.0 };
+        let has_counts = usize::from(n_servers) > MESH_MAX && !is_compared;
+        let footer = FOOTER_HEIGHT * f64::from(u8::from(needs.has_meter) + u8::from(has_counts)) + triangle_below;
+
+        let (width, shared_height) = needs.size();
+        let rift_label = if is_compared { 0.0 } else { RIFT_LABEL_HEIGHT };
+        let needed = (geometry.seat_height_min * n_seats as f64).max(rift_label + ROW_HEIGHT_MIN * n_rows as f64);
+        let height = (shared_height / needs.n_systems as f64 - top - footer).max(needed).floor();
+        let middle = (width - triangle_beside) / 2.0;
+        ClusterArea { geometry, is_lane, width, middle, top, height, footer, rift_label }
+    }
+
+    fn rift(&self, sides: [Vec<u8>; 2], is_compared: bool) -> Rift {
+        let ClusterArea { middle, top, height, rift_label, .. } = *self;
+        let ends = [(middle, top + rift_label + 6.0), (middle, top + height - 6.0)];
+        Rift { ends, sides, label: (!is_compared).then_some((middle, top + 14.0)) }
+    }
+
+    /// Returns the area that the clients of one side share.
+    fn seats(&self, edge: Edge) -> Rect {
+        let ClusterArea { geometry, middle, top, height, .. } = *self;
+        let x = edge.away(middle, middle - geometry.seat_width / 2.0 - 1.0);
+        Rect::new((x, top + height / 2.0), (geometry.seat_width, height))
+    }
+}
+
+/// Seats each client on the side of its current server, and links the two.
+fn seat_clients(layout: &mut ClusterLayout, area: &ClusterArea, cast: &Cast, visitors: &[Vec<u8>; 2]) {
+    for (side, edge) in Edge::BOTH.into_iter().enumerate() {
+        let seats = area.seats(edge);
+        let outer = edge.away(area.middle, area.geometry.inner + area.geometry.server_width);
+
+        for (nth, &client) in visitors[side].iter().enumerate() {
+            let Some(server) = cast.server_of(client) else { continue };
+            if !layout.rifts[0].sides[side].contains(&server) {
+                continue;
+            }
+            let port = layout.seat(client, cell(seats, nth, visitors[side].len()), edge);
+            let end = (outer, layout.servers[usize::from(server)].centre.1);
+            layout.add_link(Client(client), Server(server), elbow(port, edge.away(outer, 8.0), end), false);
+        }
+    }
 }
 
 /// Returns the servers on the left and on the right. Without a partition, the second client's server starts the right side.
@@ -136,11 +200,14 @@ fn visitors(cast: &Cast, side: &[u8]) -> Vec<u8> {
 fn place_servers(layout: &mut ClusterLayout, geometry: &Geometry, n_servers: u8, is_compared: bool) {
     let Rift { ends: [(middle, top), (_, bottom)], sides, .. } = &layout.rifts[0];
     let n_rows = sides[0].len().max(sides[1].len()) as f64;
+
     // A label needs the room above the first server.
     let top = top + if is_compared { 2.0 } else { 12.0 };
     let gap = ((bottom - top) / n_rows - 34.0).clamp(4.0, 22.0);
     let height = ((bottom - top + gap) / n_rows - gap).min(if layout.is_narrow { 50.0 } else { 60.0 });
     let pitch = ((bottom - top - height) / (n_rows - 1.0).max(1.0)).min(height + 80.0);
+    let has_label = !is_compared && pitch - height >= LABEL_HEIGHT;
+
     let size = (geometry.server_width, height);
     layout.servers = vec![Rect::new((0.0, 0.0), size); usize::from(n_servers)];
     for (edge, side) in Edge::BOTH.into_iter().zip(sides) {
@@ -148,7 +215,6 @@ fn place_servers(layout: &mut ClusterLayout, geometry: &Geometry, n_servers: u8,
         for (nth, &server) in side.iter().enumerate() {
             let y = top.midpoint(*bottom) + pitch * (nth as f64 - (side.len() - 1) as f64 / 2.0);
             layout.servers[usize::from(server)].centre = (x, y);
-            let has_label = !is_compared && pitch - height >= 17.0;
             layout.label_spots.push((Anchor::Server(server), has_label.then_some((x, y - height / 2.0 - 8.0))));
         }
     }
@@ -158,12 +224,14 @@ fn link_servers(layout: &mut ClusterLayout) {
     let middle = layout.rifts[0].ends[0].0;
     let servers = layout.servers.clone();
     let inner = |rect: Rect| (if rect.centre.0 < middle { rect.right() } else { rect.left() }, rect.centre.1);
+
     let is_quiet = servers.len() > MESH_MAX;
     if is_quiet {
         let hub = (middle, servers.iter().map(|rect| rect.centre.1).sum::<f64>() / servers.len() as f64);
         layout.stems =
             servers.iter().map(|rect| curve_path(elbow(inner(*rect), inner(*rect).0.midpoint(middle), hub))).collect();
     }
+
     for (one, &from) in (0..).zip(&servers) {
         for (other, &to) in (0..).zip(&servers).skip(usize::from(one) + 1) {
             let is_across = (from.centre.0 < middle) != (to.centre.0 < middle);

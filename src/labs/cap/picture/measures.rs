@@ -18,6 +18,9 @@ use crate::viz::shapes::{centred_rect, centred_text, coord};
 
 /// The room for the words before a bar.
 const LABEL_WIDTH: f64 = 176.0;
+const BAR_HEIGHT: f64 = 16.0;
+const PART_GAP: f64 = 2.0;
+const PART_WIDTH_MIN: f64 = 2.0;
 
 /// What is measured in a system's run.
 #[derive(Default)]
@@ -66,47 +69,97 @@ impl Meter {
     }
 
     fn view(&self, layout: &ClusterLayout) -> Html {
-        let y = layout.size.1 - FOOTER_HEIGHT / 2.0 - 1.0;
-        let unit = (2.0 * layout.rifts[0].ends[0].0 - LABEL_WIDTH - 10.0) / self.full.max(1) as f64;
-        let x = |amount: i64| LABEL_WIDTH + unit * amount as f64;
-        let span =
-            |from: i64, to: i64| Rect::new((x(from).midpoint(x(to)), y), ((x(to) - x(from) - 2.0).max(2.0), 16.0));
-        let is_over = |total: i64| self.limit.is_some_and(|limit| total > limit);
+        let scale = MeterScale::new(layout, self.full);
+
         let mut total = 0;
         let mut parts = Vec::new();
         for (amount, words) in &self.parts {
-            let rect = span(total, total + amount);
+            let place = scale.span(total, total + amount);
             total += amount;
-            let words = (text_width(words, layout.small_font()) < rect.size.0)
-                .then(|| centred_text("", rect.centre, layout.small_font(), words.clone()));
-            parts.push(html! { <g class={classes!("part", is_over(total).then_some("over"))}>{ centred_rect("", rect, 0.0) }{ for words }</g> });
+            parts.push(meter_part(place, words, self.is_over(total), layout.small_font()));
         }
+
+        let label_class = if self.is_over(total) { "end over" } else { "end" };
         html! {
             <g class="cap-meter">
-                { centred_text(if is_over(total) { "end over" } else { "end" }, (LABEL_WIDTH - 6.0, y), 13.0, self.label.clone()) }
-                <g>{ for self.limit.map(|limit| centred_rect("hole", span(0, limit), 0.0)) }</g>
+                { centred_text(label_class, (LABEL_WIDTH - 6.0, scale.y), 13.0, self.label.clone()) }
+                <g>{ for self.limit.map(|limit| centred_rect("hole", scale.span(0, limit), 0.0)) }</g>
                 <g>{ for parts }</g>
-                <path d={self.limit.map(|limit| format!("M{} {}v4m0 13v4", coord(x(limit)), coord(y - 10.5)))} />
+                <path d={self.limit.map(|limit| scale.limit_marks(limit))} />
             </g>
         }
+    }
+
+    fn is_over(&self, total: i64) -> bool {
+        self.limit.is_some_and(|limit| total > limit)
+    }
+}
+
+/// Where the amounts of a bar are drawn.
+struct MeterScale {
+    /// The middle of the bar.
+    y: f64,
+    /// The width of an amount of 1.
+    unit: f64,
+}
+
+impl MeterScale {
+    fn new(layout: &ClusterLayout, full: i64) -> MeterScale {
+        let cluster_width = 2.0 * layout.rifts[0].ends[0].0;
+        MeterScale {
+            y: layout.size.1 - FOOTER_HEIGHT / 2.0 - 1.0,
+            unit: (cluster_width - LABEL_WIDTH - 10.0) / full.max(1) as f64,
+        }
+    }
+
+    fn x(&self, amount: i64) -> f64 {
+        LABEL_WIDTH + self.unit * amount as f64
+    }
+
+    /// Returns the piece of the bar between two amounts.
+    fn span(&self, from: i64, to: i64) -> Rect {
+        let left = self.x(from);
+        let right = self.x(to);
+        let width = (right - left - PART_GAP).max(PART_WIDTH_MIN);
+        Rect::new((left.midpoint(right), self.y), (width, BAR_HEIGHT))
+    }
+
+    /// Returns the path data of the ticks above and below the bar.
+    fn limit_marks(&self, limit: i64) -> String {
+        format!("M{} {}v4m0 13v4", coord(self.x(limit)), coord(self.y - 10.5))
+    }
+}
+
+/// Draws a part of a bar, with its words if they fit.
+fn meter_part(place: Rect, words: &str, is_over: bool, font_size: f64) -> Html {
+    let has_room = text_width(words, font_size) < place.size.0;
+    let words = has_room.then(|| centred_text("", place.centre, font_size, words.to_owned()));
+    html! {
+        <g class={classes!("part", is_over.then_some("over"))}>
+            { centred_rect("", place, 0.0) }
+            { for words }
+        </g>
     }
 }
 
 /// Draws the latencies and the bar.
 pub fn overlay(&OverlayContext { run, index, layout, at, .. }: &OverlayContext) -> Html {
     let Some(Responses { measures, .. }) = run.model.panels[index].lab_data.get() else { return Html::default() };
-    let latency = measures.latency.map(|latency| {
-        let links = layout.links.iter().filter(|link| matches!(link.ends.0, Participant::Server(_)) && !link.is_quiet);
-        let mut spots: Vec<_> = links.map(|link| link.mark()).collect();
-        if spots.is_empty() {
-            spots.push(layout.rifts[0].ends[1]);
-        }
-        spots
-            .into_iter()
-            .map(|spot| centred_text("link-note distance", spot, layout.small_font(), format!("{} ms", ms(latency))))
-            .collect::<Html>()
-    });
-    html! { <><g>{ for latency }</g><g>{ for measures.meter.at(at).map(|meter| meter.view(layout)) }</g></> }
+    let latency = measures.latency.map(|latency| latency_labels(layout, latency));
+    let meter = measures.meter.at(at).map(|meter| meter.view(layout));
+    html! { <><g>{ for latency }</g><g>{ for meter }</g></> }
+}
+
+/// Labels each link that is drawn between servers, or else the foot of the rift.
+fn latency_labels(layout: &ClusterLayout, latency: Tick) -> Html {
+    let links = layout.links.iter().filter(|link| matches!(link.ends.0, Participant::Server(_)) && !link.is_quiet);
+    let mut spots: Vec<_> = links.map(|link| link.mark()).collect();
+    if spots.is_empty() {
+        spots.push(layout.rifts[0].ends[1]);
+    }
+
+    let label = |spot| centred_text("link-note distance", spot, layout.small_font(), format!("{} ms", ms(latency)));
+    spots.into_iter().map(label).collect()
 }
 
 /// Says under each side of a larger cluster whether its running servers are a majority.
@@ -114,15 +167,18 @@ pub fn majority_counts(&OverlayContext { run, layout, snapshot, is_asking, .. }:
     let n = layout.servers.len();
     let has_other_cuts =
         (0..layout.links.len()).any(|link| snapshot.is_link_down[link] && snapshot.shows_link(layout, link));
-    if n <= MESH_MAX || run.model.panels.len() > 1 || is_asking || snapshot.rifts != [RiftState::Open] || has_other_cuts
-    {
+    let is_clean_split = snapshot.rifts == [RiftState::Open] && !has_other_cuts;
+    if n <= MESH_MAX || run.model.panels.len() > 1 || is_asking || !is_clean_split {
         return Html::default();
     }
+
     let (middle, bottom) = layout.rifts[0].ends[1];
-    let count = |(edge, side): (Edge, &Vec<u8>)| {
+    let counts = Edge::BOTH.into_iter().zip(&layout.rifts[0].sides).map(|(edge, side)| {
         let n_up = side.iter().filter(|server| !snapshot.is_down(**server)).count();
-        let (class, verdict) = if 2 * n_up > n { ("", "majority") } else { ("soft", "no majority") };
+        let has_majority = 2 * n_up > n;
+        let class = if has_majority { "" } else { "soft" };
+        let verdict = if has_majority { "majority" } else { "no majority" };
         centred_text(class, (edge.away(middle, 74.0), bottom + 15.0), 13.0, format!("{n_up} of {n}: {verdict}"))
-    };
-    Edge::BOTH.into_iter().zip(&layout.rifts[0].sides).map(count).collect()
+    });
+    counts.collect()
 }

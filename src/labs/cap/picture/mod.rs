@@ -10,7 +10,7 @@ pub mod triangle;
 use faultline_model::tick::Tick;
 use yew::{Html, html};
 
-use self::layout::{Room, cluster_layout};
+use self::layout::{PictureNeeds, cluster_layout};
 use super::run::{bank, register};
 use super::settings::{CapConfig, LIVE_NODES, Workload};
 use crate::content::Exercise;
@@ -25,7 +25,7 @@ impl LivePicture for CapConfig {
         let cast = Cast::live(LIVE_NODES, if is_bank { &bank::HOMES } else { &register::COORDINATORS });
         let layout = cluster_layout(
             &cast,
-            Room { n_systems: model.panels.len(), is_narrow, has_triangle: true, has_meter: is_bank },
+            PictureNeeds { n_systems: model.panels.len(), is_narrow, has_triangle: true, has_meter: is_bank },
         );
         let (x, y) = layout.rifts[0].ends[1];
         ClusterLayout { partition_links: Some(self.partition()), partition_knob: Some((x, y - 10.0)), ..layout }

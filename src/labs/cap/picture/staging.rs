@@ -1,5 +1,6 @@
 //! What the story adds to the CAP picture: the student's server, the side that it cannot see, a slow link and a timer.
 
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use crate::content::{Exercise, ViewOption};
@@ -24,28 +25,50 @@ pub fn staging(step: &Exercise) -> Staging {
 }
 
 /// Draws the additions.
-pub fn overlay(&OverlayContext { run, index, layout, staging, at, .. }: &OverlayContext) -> Html {
+pub fn overlay(context: &OverlayContext) -> Html {
+    let OverlayContext { layout, staging, .. } = *context;
     let font_size = if layout.is_narrow { 13.0 } else { 15.0 };
-    let own = staging.role.and_then(|server| layout.servers.get(usize::from(server)));
-    let frame =
-        own.map(|own| centred_rect("own-server", Rect::new(own.centre, (own.size.0 + 12.0, own.size.1 + 12.0)), 6.0));
-    let slow_link = held_link(&run.actions, at).and_then(|(from, to)| layout.find_link(from, to)).map(|(link, _)| {
-        let (x, y) = bezier_point(link.curve, 0.5);
-        text("start slow-link", (x + 14.0, y - font_size - 8.0), font_size, "slow link")
-    });
+    let own = staging.role.and_then(|server| layout.servers.get(usize::from(server)).copied());
+
+    html! {
+        <g class="staging">
+            <g>{ for staging.viewpoint().map(|server| fog(server, layout, font_size)) }</g>
+            <g>{ for own.map(own_frame) }</g>
+            <g>{ for slow_link(context, font_size) }</g>
+            <g>{ for own.and_then(|own| timer(context, own)) }</g>
+        </g>
+    }
+}
+
+/// Draws a frame round the student's server.
+fn own_frame(own: Rect) -> Html {
+    centred_rect("own-server", Rect::new(own.centre, (own.size.0 + 12.0, own.size.1 + 12.0)), 6.0)
+}
+
+/// Labels the link whose messages are held back, if there is one.
+fn slow_link(&OverlayContext { run, layout, at, .. }: &OverlayContext, font_size: f64) -> Option<Html> {
+    let (from, to) = held_link(&run.actions, at)?;
+    let (link, _) = layout.find_link(from, to)?;
+    let (x, y) = bezier_point(link.curve, 0.5);
+    Some(text("start slow-link", (x + 14.0, y - font_size - 8.0), font_size, "slow link"))
+}
+
+/// Says under the student's server how long Ben has waited, if the step is timed.
+fn timer(&OverlayContext { run, index, layout, staging, at, .. }: &OverlayContext, own: Rect) -> Option<Html> {
+    if !staging.is_timed {
+        return None;
+    }
+
     // Only a read that began after the last fault is the one in question.
     let since = run.actions.iter().rfind(|action| action.at <= at).map(|action| action.at);
-    let read = run.model.panels[index].requests.latest_of(READER, at).filter(|read| Some(read.invoked) > since);
-    let timer = read.zip(own).filter(|_| staging.is_timed).map(|(read, own)| {
-        let ms = (read.returned.unwrap_or(at).min(at).0 - read.invoked.0) / 1_000;
-        if layout.is_narrow {
-            text("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms"))
-        } else {
-            text("timer", (own.centre.0 + 56.0, own.bottom() + 60.0), 20.0, format!("Ben waited {ms} ms"))
-        }
-    });
-    let fog = staging.viewpoint().map(|server| fog(server, layout, font_size));
-    html! { <g class="staging"><g>{ for fog }</g><g>{ for frame }</g><g>{ for slow_link }</g><g>{ for timer }</g></g> }
+    let read = run.model.panels[index].requests.latest_of(READER, at).filter(|read| Some(read.invoked) > since)?;
+    let ms = (read.returned.unwrap_or(at).min(at).0 - read.invoked.0) / Tick::MILLISECOND.0;
+
+    Some(if layout.is_narrow {
+        text("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms"))
+    } else {
+        text("timer", (own.centre.0 + 56.0, own.bottom() + 60.0), 20.0, format!("Ben waited {ms} ms"))
+    })
 }
 
 /// Covers the side of the partition line that `own` cannot see.

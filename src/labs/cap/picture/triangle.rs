@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::layout::TRIANGLE;
 use crate::lab_kit::live::{Participant, participant_name};
-use crate::labs::cap::run::verdict::{Corner, Network, Reply, Verdict};
+use crate::labs::cap::run::verdict::{CapVerdict, Corner, Network, Reply};
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::instant::Instant;
@@ -16,10 +16,13 @@ use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Point, centred_text, coord, curve_pa
 /// The label of a client whose request was refused.
 pub const UNAVAILABLE: Term = Term { text: "unavailable", id: "cp", tone: Tone::Anomaly };
 
+/// The distance between the lines of text beside a corner.
+const LINE_HEIGHT: f64 = 15.0;
+
 /// Draws the diagram, and the line along which the scissors would cut.
 pub fn overlay(&OverlayContext { run, index, layout, snapshot, at, .. }: &OverlayContext) -> Html {
     let Some(rift) = layout.rifts.first() else { return Html::default() };
-    let verdict = Verdict::at(&Instant::at(run, at, false), &run.model.panels[index], layout.servers.len() as u8);
+    let verdict = CapVerdict::at(&Instant::at(run, at, false), &run.model.panels[index], layout.servers.len() as u8);
     let can_cut = layout.partition_knob.is_some() && snapshot.rifts[0] == RiftState::Closed;
     memo((verdict, layout.clone(), can_cut.then_some(rift.ends)), |(verdict, layout, line)| {
         let view = if layout.is_lane { folded } else { triangle };
@@ -48,25 +51,67 @@ impl CornerText {
 }
 
 /// Words P, C and A.
-fn corners(verdict: Verdict) -> [CornerText; 3] {
-    let (state, name, line, word) = match verdict.network {
-        Network::Partitioned => ("lit", "Partition", "the network is split", "split"),
-        Network::OneSideDown => ("off", "One side is down", "as with a crash", "side down"),
-        Network::Healed => ("off", "No partition", "it has healed", "healed"),
-        Network::Crashed(1) => ("off", "No partition", "only a crash", "none"),
-        Network::Crashed(_) => ("off", "No partition", "only crashes", "none"),
-        Network::CutLink => ("off", "No partition", "only a cut link", "none"),
-        Network::Connected => ("off", "No partition", "all servers connected", "none"),
-    };
-    let guarantee = |letter, name, corner: Corner, was_lost: bool, always| {
+fn corners(verdict: CapVerdict) -> [CornerText; 3] {
+    let [was_inconsistent, was_unavailable] = verdict.was_lost;
+    let consistency = Guarantee {
+        letter: 'C',
+        name: "Consistency",
+        promise: ["no read returns", "an old value"],
+        corner: verdict.consistency,
+        was_lost: was_inconsistent,
         // A system that answered alone during a partition guaranteed nothing about consistency.
-        let was_lucky = letter == 'C' && verdict.answers_alone && verdict.network == Network::Healed;
-        let kept = match (was_lost, was_lucky) {
-            (true, _) => ["holds now, but", "was lost earlier"],
-            (false, true) => ["only because no", "read was stale"],
-            (false, false) => always,
+        was_lucky: verdict.answers_alone && verdict.network == Network::Healed,
+    };
+    let availability = Guarantee {
+        letter: 'A',
+        name: "Availability",
+        promise: ["every running", "server answers"],
+        corner: verdict.availability,
+        was_lost: was_unavailable,
+        was_lucky: false,
+    };
+    [partition_corner(verdict.network), consistency.text(verdict), availability.text(verdict)]
+}
+
+fn partition_corner(network: Network) -> CornerText {
+    let state = if network == Network::Partitioned { "lit" } else { "off" };
+    let (name, line, word) = match network {
+        Network::Partitioned => ("Partition", "the network is split", "split"),
+        Network::OneSideDown => ("One side is down", "as with a crash", "side down"),
+        Network::Healed => ("No partition", "it has healed", "healed"),
+        Network::Crashed(1) => ("No partition", "only a crash", "none"),
+        Network::Crashed(_) => ("No partition", "only crashes", "none"),
+        Network::CutLink => ("No partition", "only a cut link", "none"),
+        Network::Connected => ("No partition", "all servers connected", "none"),
+    };
+    CornerText { letter: 'P', name, state, lines: [line.to_owned(), String::new()], word, predicate: "" }
+}
+
+/// Consistency or availability, and how it has fared.
+struct Guarantee {
+    letter: char,
+    name: &'static str,
+    /// What it means, in two lines.
+    promise: [&'static str; 2],
+    corner: Corner,
+    /// Whether it was lost at any time so far.
+    was_lost: bool,
+    /// Whether nothing but chance can have kept it.
+    was_lucky: bool,
+}
+
+impl Guarantee {
+    fn text(self, verdict: CapVerdict) -> CornerText {
+        let Guarantee { letter, name, promise, corner, was_lost, was_lucky } = self;
+        let kept = if was_lost {
+            ["holds now, but", "was lost earlier"]
+        } else if was_lucky {
+            ["only because no", "read was stale"]
+        } else {
+            promise
         };
         let (state, lines) = corner_text(corner, verdict, kept);
+
         let (word, predicate) = match corner {
             Corner::Untested => ("untested", "is not tested"),
             Corner::AtRisk => ("at risk", "is at risk"),
@@ -77,16 +122,11 @@ fn corners(verdict: Verdict) -> [CornerText; 3] {
             Corner::Lost(..) => ("lost", "is lost"),
         };
         CornerText { letter, name, state, lines, word, predicate }
-    };
-    [
-        CornerText { letter: 'P', name, state, lines: [line.to_owned(), String::new()], word, predicate: "" },
-        guarantee('C', "Consistency", verdict.consistency, verdict.was_lost[0], ["no read returns", "an old value"]),
-        guarantee('A', "Availability", verdict.availability, verdict.was_lost[1], ["every running", "server answers"]),
-    ]
+    }
 }
 
 /// Says in one sentence which of consistency and availability hold. `system` names one of several, or is empty.
-pub fn verdict_sentence(verdict: Verdict, system: &str) -> String {
+pub fn verdict_sentence(verdict: CapVerdict, system: &str) -> String {
     let [_, consistency, availability] = corners(verdict).map(|corner| corner.predicate);
     match system {
         "" => format!("Consistency {consistency}, and availability {availability}."),
@@ -95,113 +135,149 @@ pub fn verdict_sentence(verdict: Verdict, system: &str) -> String {
 }
 
 /// Renders the corners in a lane's title band.
-fn folded(verdict: Verdict, layout: &ClusterLayout) -> Html {
+fn folded(verdict: CapVerdict, layout: &ClusterLayout) -> Html {
+    // The distances of P, C and A from the right.
     let offsets = if layout.is_narrow { [74.0, 246.0, 160.0] } else { [78.0, 472.0, 268.0] };
-    let corner = |(corner, offset): (&CornerText, f64)| {
-        let at = (layout.size.0 - offset, BAND_HEIGHT / 2.0);
-        let is_explained = !layout.is_narrow && corner.state == "broken";
-        let words = if is_explained { corner.lines.join(" ") } else { corner.word.to_owned() };
-        html! {
-            <g class={classes!("corner", corner.state)} role="img" aria-label={corner.description()}>
-                { disc(corner.letter, corner.state, at, 9.0) }
-                { centred_text("start", (at.0 + 14.0, at.1), layout.small_font(), words) }
-            </g>
-        }
-    };
-    html! { <g class="cap-diagram folded">{ for corners(verdict).iter().zip(offsets).map(corner) }</g> }
+    let corners = corners(verdict);
+    let views = corners.iter().zip(offsets).map(|(corner, offset)| folded_corner(corner, offset, layout));
+    html! { <g class="cap-diagram folded">{ for views }</g> }
 }
 
-/// A corner's centre, and the position and alignment of its text.
-type Spot = (Point, Point, &'static str);
+fn folded_corner(corner: &CornerText, offset: f64, layout: &ClusterLayout) -> Html {
+    let at = (layout.size.0 - offset, BAND_HEIGHT / 2.0);
+    let is_explained = !layout.is_narrow && corner.state == "broken";
+    let words = if is_explained { corner.lines.join(" ") } else { corner.word.to_owned() };
+    html! {
+        <g class={classes!("corner", corner.state)} role="img" aria-label={corner.description()}>
+            { disc(corner.letter, corner.state, at, 9.0) }
+            { centred_text("start", (at.0 + 14.0, at.1), layout.small_font(), words) }
+        </g>
+    }
+}
 
-/// Returns the spots of P, C and A, and the radius of a corner.
-fn spots(layout: &ClusterLayout) -> ([Spot; 3], f64) {
+/// Where a corner of the triangle is drawn.
+#[derive(Clone, Copy)]
+struct CornerSpot {
+    centre: Point,
+    text_at: Point,
+    /// The class that aligns its text.
+    align: &'static str,
+}
+
+/// Returns the spots of P, C and A.
+fn spots(layout: &ClusterLayout) -> [CornerSpot; 3] {
     let (width, height) = layout.size;
     if layout.is_narrow {
         let x = width / 2.0;
         let y = height - 22.0;
-        let base = |side: f64, align| ((x + side * 36.0, y), (x + side * 60.0, y - 14.0), align);
-        return ([((x, y - 38.0), (x + 24.0, y - 38.0), "start"), base(-1.0, "end"), base(1.0, "start")], 16.0);
+        return [
+            CornerSpot { centre: (x, y - 38.0), text_at: (x + 24.0, y - 38.0), align: "start" },
+            CornerSpot { centre: (x - 36.0, y), text_at: (x - 60.0, y - 14.0), align: "end" },
+            CornerSpot { centre: (x + 36.0, y), text_at: (x + 60.0, y - 14.0), align: "start" },
+        ];
     }
+
     let x = width - TRIANGLE.0 / 2.0;
     let y = height / 2.0;
-    let base = |x: f64| ((x, y + 36.0), (x, y + 84.0), "");
-    ([((x, y - 56.0), (x, y - 114.0), ""), base(x - 50.0), base(x + 50.0)], 27.0)
+    [
+        CornerSpot { centre: (x, y - 56.0), text_at: (x, y - 114.0), align: "" },
+        CornerSpot { centre: (x - 50.0, y + 36.0), text_at: (x - 50.0, y + 84.0), align: "" },
+        CornerSpot { centre: (x + 50.0, y + 36.0), text_at: (x + 50.0, y + 84.0), align: "" },
+    ]
 }
 
 /// Renders the triangle beside or below a single system.
-fn triangle(verdict: Verdict, layout: &ClusterLayout) -> Html {
-    let (spots, radius) = spots(layout);
-    let holds = [
-        verdict.network == Network::Partitioned,
-        verdict.consistency == Corner::Kept,
-        verdict.availability == Corner::Kept,
-    ];
-    let edge = |[one, other]: [usize; 2]| {
-        let class = if holds[one] && holds[other] { "kept-side" } else { "dashed" };
-        html! { <path {class} d={curve_path(straight(spots[one].0, spots[other].0))} /> }
-    };
-    let corner = |(corner, (centre, (x, y), align)): (&CornerText, Spot)| {
-        let line =
-            |(nth, line): (u8, &String)| text(align, (x, y + 15.0 * f64::from(nth)), layout.small_font(), line.clone());
-        let n_lines = if layout.is_narrow && corner.letter == 'P' { 0 } else { 2 };
-        html! {
-            <g class={classes!("corner", corner.state)} role="img" aria-label={corner.description()}>
-                { disc(corner.letter, corner.state, centre, radius) }
-                { text(align, (x, y), 14.5, corner.name) }
-                <g class="detail">{ for (1..).zip(&corner.lines[..n_lines]).map(line) }</g>
-            </g>
-        }
-    };
-    let divider = (!layout.is_narrow)
-        .then(|| format!("M{} 12V{}", coord(layout.size.0 - TRIANGLE.0), coord(layout.size.1 - 12.0)));
+fn triangle(verdict: CapVerdict, layout: &ClusterLayout) -> Html {
+    let spots = spots(layout);
+    let [p, c, a] = spots.map(|spot| spot.centre);
+    let has_p = verdict.network == Network::Partitioned;
+    let has_c = verdict.consistency == Corner::Kept;
+    let has_a = verdict.availability == Corner::Kept;
+    let edges = [edge(c, a, has_c && has_a), edge(p, c, has_p && has_c), edge(p, a, has_p && has_a)];
+
+    let (width, height) = layout.size;
+    let divider = (!layout.is_narrow).then(|| format!("M{} 12V{}", coord(width - TRIANGLE.0), coord(height - 12.0)));
+
     html! {
         <g class="cap-diagram">
             <path class="divider" d={divider} />
-            { for [[1, 2], [0, 1], [0, 2]].map(edge) }
-            { for corners(verdict).iter().zip(spots).map(corner) }
+            { for edges }
+            { for corners(verdict).iter().zip(spots).map(|(corner, spot)| triangle_corner(corner, spot, layout)) }
+        </g>
+    }
+}
+
+fn edge(from: Point, to: Point, is_kept: bool) -> Html {
+    let class = if is_kept { "kept-side" } else { "dashed" };
+    html! { <path {class} d={curve_path(straight(from, to))} /> }
+}
+
+fn triangle_corner(corner: &CornerText, spot: CornerSpot, layout: &ClusterLayout) -> Html {
+    let CornerSpot { centre, text_at: (x, y), align } = spot;
+    let radius = if layout.is_narrow { 16.0 } else { 27.0 };
+
+    let n_lines = if layout.is_narrow && corner.letter == 'P' { 0 } else { 2 };
+    let lines = (1_u8..)
+        .zip(&corner.lines[..n_lines])
+        .map(|(nth, line)| text(align, (x, y + LINE_HEIGHT * f64::from(nth)), layout.small_font(), line.clone()));
+
+    html! {
+        <g class={classes!("corner", corner.state)} role="img" aria-label={corner.description()}>
+            { disc(corner.letter, corner.state, centre, radius) }
+            { text(align, (x, y), 14.5, corner.name) }
+            <g class="detail">{ for lines }</g>
         </g>
     }
 }
 
 /// Renders a corner's circle. `state` is the corner's class, and an open corner has a question mark.
 pub fn disc(letter: char, state: &str, (x, y): Point, radius: f64) -> Html {
-    let (text, font_size) =
-        if state == "open" && radius > 12.0 { (format!("{letter}?"), 0.95) } else { (letter.to_string(), 1.1) };
+    let has_question_mark = state == "open" && radius > 12.0;
+    let text = if has_question_mark { format!("{letter}?") } else { letter.to_string() };
+    let font_scale = if has_question_mark { 0.95 } else { 1.1 };
     html! {
         <g transform={translate((x, y))}>
             <g class="disc">
                 <circle class="halo" r={coord(radius * 1.3)} />
                 <circle r={coord(radius)} />
                 <path d={format!("M-{0} {0}L{0} -{0}", coord(radius * 0.85))} />
-                { centred_text("", (0.0, 0.0), (radius * font_size).max(LEGIBLE_FONT_SIZE), text) }
+                { centred_text("", (0.0, 0.0), (radius * font_scale).max(LEGIBLE_FONT_SIZE), text) }
             </g>
         </g>
     }
 }
 
 /// Returns the class of a corner, and the two lines beside it.
-fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static str, [String; 2]) {
-    let Verdict { network, early_client, unserved_client, .. } = verdict;
-    let owned = |lines: [&str; 2]| lines.map(str::to_owned);
-    let (client, reply) = match corner {
-        Corner::Untested => {
-            let awaited = |client| {
-                [format!("awaiting {}’s", participant_name(Participant::Client(client))), "next request".to_owned()]
-            };
-            let is_new = network == Network::Connected && !verdict.has_changed;
-            let untested =
-                || owned(if is_new { ["not tested yet", ""] } else { ["not tested since", "the last change"] });
-            let unanswered = |client| {
-                ["not known until".to_owned(), format!("{} has a reply", participant_name(Participant::Client(client)))]
-            };
-            return ("open", early_client.map(awaited).or(unserved_client.map(unanswered)).unwrap_or_else(untested));
+fn corner_text(corner: Corner, verdict: CapVerdict, kept: [&str; 2]) -> (&'static str, [String; 2]) {
+    match corner {
+        Corner::Untested => ("open", untested_lines(verdict)),
+        Corner::AtRisk => ("open", ["at risk on the", "cut-off side"].map(str::to_owned)),
+        Corner::Kept => ("kept", kept.map(str::to_owned)),
+        Corner::Lost(client, reply) => {
+            let is_new = verdict.is_lost_after_healing && corner == verdict.consistency;
+            let when = if verdict.network == Network::Healed && !is_new { "earlier" } else { "lost" };
+            ("broken", lost_lines(when, client_name(client), reply))
         }
-        Corner::AtRisk => return ("open", owned(["at risk on the", "cut-off side"])),
-        Corner::Kept => return ("kept", owned(kept)),
-        Corner::Lost(client, reply) => (participant_name(Participant::Client(client)), reply),
-    };
-    let (subject, ending, second) = match reply {
+    }
+}
+
+/// Says why a corner is not tested.
+fn untested_lines(verdict: CapVerdict) -> [String; 2] {
+    if let Some(client) = verdict.early_client {
+        return [format!("awaiting {}’s", client_name(client)), "next request".to_owned()];
+    }
+    if let Some(client) = verdict.unserved_client {
+        return ["not known until".to_owned(), format!("{} has a reply", client_name(client))];
+    }
+
+    let is_new = verdict.network == Network::Connected && !verdict.has_changed;
+    let lines = if is_new { ["not tested yet", ""] } else { ["not tested since", "the last change"] };
+    lines.map(str::to_owned)
+}
+
+/// Says how a client was harmed.
+fn lost_lines(when: &str, client: &str, reply: Reply) -> [String; 2] {
+    let (subject, ending, second_line) = match reply {
         Reply::LostWrite => (client, "’s", "write is gone"),
         Reply::Conflicting => ("answers", "", "disagreed"),
         Reply::SpentTwice => ("balance", "", "used twice"),
@@ -210,9 +286,11 @@ fn corner_text(corner: Corner, verdict: Verdict, kept: [&str; 2]) -> (&'static s
         Reply::TimedOut => (client, " got", "no answer"),
         Reply::Stale | Reply::Correct => (client, " got", "a stale value"),
     };
-    let is_new = verdict.is_lost_after_healing && corner == verdict.consistency;
-    let when = if network == Network::Healed && !is_new { "earlier" } else { "lost" };
-    ("broken", [format!("{when}: {subject}{ending}"), second.to_owned()])
+    [format!("{when}: {subject}{ending}"), second_line.to_owned()]
+}
+
+fn client_name(client: u8) -> &'static str {
+    participant_name(Participant::Client(client))
 }
 
 #[cfg(test)]
@@ -237,12 +315,12 @@ mod tests {
         let run = ClusterRun { model, actions, stale_from: NEVER, kind };
         let text = |us| {
             let verdict =
-                Verdict::at(&Instant::at(&run, Tick(us), false), &run.model.panels[0], 3).expect("it has responses");
+                CapVerdict::at(&Instant::at(&run, Tick(us), false), &run.model.panels[0], 3).expect("it has responses");
             corner_text(verdict.availability, verdict, [""; 2]).1.join(" ")
         };
         assert_eq!([0, 161_300].map(text), ["not tested yet ", "not tested since the last change"]);
         let was_lost =
-            |system: usize| Verdict::at(&Instant::at(&run, Tick(200_000), false), &run.model.panels[system], 3);
+            |system: usize| CapVerdict::at(&Instant::at(&run, Tick(200_000), false), &run.model.panels[system], 3);
         assert_eq!(
             [0, 1].map(|system| was_lost(system).map(|it| it.was_lost)),
             [Some([false, true]), Some([true, false])]
@@ -259,7 +337,7 @@ mod tests {
             let (actions, kind) = (Rc::new(user_actions(&config)), RunKind::Live { time_scale: 1 });
             let run = ClusterRun { model, actions, stale_from: NEVER, kind };
             let text = |ms: u64| {
-                let verdict = Verdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[1], 3);
+                let verdict = CapVerdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[1], 3);
                 verdict.map(|it| corner_text(it.availability, it, [""; 2]).1.join(" ")).expect("it has responses")
             };
             let mut texts: Vec<String> = (cut_ms + 1..190).map(text).collect();

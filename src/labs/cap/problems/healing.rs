@@ -26,7 +26,7 @@ struct Conflict {
 }
 
 /// What happens in one system.
-struct Ending {
+struct ConflictOutcome {
     /// Whether Ana's and Ben's writes are acknowledged.
     is_acknowledged: [bool; 2],
     n_lost: u32,
@@ -35,6 +35,32 @@ struct Ending {
 }
 
 impl Conflict {
+    fn draw(rng: &mut SimRng) -> Conflict {
+        let split = Split::draw(rng);
+        let values = [split.new, split.new + pick(rng, &[1, 2, 3])];
+        Conflict { split, values, first: pick(rng, &[0, 1]) }
+    }
+
+    fn statement(self) -> String {
+        let Conflict { split, values, first } = self;
+        let second = 1 - first;
+        format!(
+            "All {} servers hold x = {} when the network is partitioned as shown. {} tries to write x = {}, and a \
+             little later {} tries to write x = {}. Then the partition heals.",
+            split.n, split.old, NAMES[first], values[first], NAMES[second], values[second]
+        )
+    }
+
+    /// Returns a client that is about to write.
+    fn client_side(self, client: usize) -> ClientSide {
+        ClientSide {
+            servers: self.split.sides[client],
+            value: self.split.old,
+            expression: Expression::Calm,
+            words: ["Write".to_owned(), self.values[client].to_string()],
+        }
+    }
+
     fn scene(self) -> CapConfig {
         let Split { n, sides, old, .. } = self.split;
         let [anas, bens] = sides.map(Split::servers);
@@ -50,11 +76,11 @@ impl Conflict {
         ))
     }
 
-    fn ending(self, side: Side) -> Ending {
+    fn outcome(self, side: Side) -> ConflictOutcome {
         let run = SideRun::new(&self.scene(), side);
         let operations = run.stats.operations();
         let writes = [operations[1 + self.first].clone(), operations[2 - self.first].clone()];
-        Ending {
+        ConflictOutcome {
             is_acknowledged: writes.each_ref().map(|write| write.outcome.is_done()),
             n_lost: writes.iter().filter(|write| run.stats.is_lost(write.id)).count() as u32,
             value: value_read(&operations[3]).unwrap_or(self.split.old),
@@ -63,36 +89,29 @@ impl Conflict {
 }
 
 pub fn pose(rng: &mut SimRng) -> (CapConfig, Posed) {
-    let split = Split::draw(rng);
-    let values = [split.new, split.new + pick(rng, &[1, 2, 3])];
-    let conflict = Conflict { split, values, first: pick(rng, &[0, 1]) };
-    let [cp, ap] = [Side::Cp, Side::Ap].map(|side| conflict.ending(side));
-    let [first, second] = [conflict.first, 1 - conflict.first];
+    let conflict = Conflict::draw(rng);
+    let [cp, ap] = [Side::Cp, Side::Ap].map(|side| conflict.outcome(side));
     let scene = conflict.scene();
     let query = scene.to_query();
+
     let problem = Problem {
-        statement: format!(
-            "All {} servers hold x = {} when the network is partitioned as shown. {} tries to write x = {}, and a \
-             little later {} tries to write x = {}. Then the partition heals.",
-            split.n, split.old, NAMES[first], values[first], NAMES[second], values[second]
-        ),
+        statement: conflict.statement(),
         remark: "",
-        parts: vec![acknowledged(split, &cp), cp_value(conflict, &cp), ap_value(conflict, &ap), lost(conflict, &ap)],
+        parts: vec![
+            acknowledged(conflict.split, &cp),
+            cp_value(conflict, &cp),
+            ap_value(conflict, &ap),
+            lost(conflict, &ap),
+        ],
         picture: Box::new(move |figure| {
-            let side = |client: usize| ClientSide {
-                servers: split.sides[client],
-                value: split.old,
-                expression: Expression::Calm,
-                words: ["Write".to_owned(), values[client].to_string()],
-            };
-            picture([0, 1].map(side), Between::Partition, figure)
+            picture([0, 1].map(|client| conflict.client_side(client)), Between::Partition, figure)
         }),
         run: Box::new(move |_| query.clone()),
     };
     (scene, Ok(problem))
 }
 
-fn acknowledged(split: Split, cp: &Ending) -> Part {
+fn acknowledged(split: Split, cp: &ConflictOutcome) -> Part {
     const OPTIONS: [(&str, &str); 4] = [
         ("Neither", "A side with a majority carries on."),
         ("Only Ana’s", "Ana’s side has no majority."),
@@ -119,7 +138,7 @@ fn value_part(question: &str, conflict: Conflict, right: u32, [mistake, title]: 
     Part::new(question, Expected::Count { right, unit: "", mistakes }, working)
 }
 
-fn cp_value(conflict: Conflict, cp: &Ending) -> Part {
+fn cp_value(conflict: Conflict, cp: &ConflictOutcome) -> Part {
     let title = if cp.is_acknowledged.contains(&true) {
         "Every read reaches a majority, and so finds the one acknowledged write"
     } else {
@@ -129,7 +148,7 @@ fn cp_value(conflict: Conflict, cp: &Ending) -> Part {
     value_part("Afterwards, which value does a read get from the CP system?", conflict, cp.value, [mistake, title])
 }
 
-fn ap_value(conflict: Conflict, ap: &Ending) -> Part {
+fn ap_value(conflict: Conflict, ap: &ConflictOutcome) -> Part {
     let question =
         "Now the same happens in an AP system with last write wins. Which value do its servers agree on in the end?";
     let mistake = "The size of a side plays no part. The write with the later timestamp wins.";
@@ -137,7 +156,7 @@ fn ap_value(conflict: Conflict, ap: &Ending) -> Part {
     value_part(question, conflict, ap.value, [mistake, &title])
 }
 
-fn lost(conflict: Conflict, ap: &Ending) -> Part {
+fn lost(conflict: Conflict, ap: &ConflictOutcome) -> Part {
     let mistakes = vec![(0.0, "Both writes were acknowledged, but only one value survives.".to_owned())];
     let title = format!("{}’s write was acknowledged, and is discarded although nobody saw it", NAMES[conflict.first]);
     Part::new(
@@ -161,7 +180,7 @@ mod tests {
             let kept = has_majority.iter().position(|has| *has).map_or(3, |client| [4, 5][client]);
             for client in [0, 1] {
                 let conflict = Conflict { split, values: [4, 5], first: client };
-                let [cp, ap] = [Side::Cp, Side::Ap].map(|side| conflict.ending(side));
+                let [cp, ap] = [Side::Cp, Side::Ap].map(|side| conflict.outcome(side));
                 assert_eq!((cp.is_acknowledged, cp.value, cp.n_lost), (has_majority, kept, 0), "{k} of {n}");
                 assert_eq!((ap.is_acknowledged, ap.value, ap.n_lost), ([true; 2], [5, 4][client], 1), "{k} of {n}");
             }

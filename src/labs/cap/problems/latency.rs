@@ -29,6 +29,30 @@ struct Distant {
 }
 
 impl Distant {
+    fn draw(rng: &mut SimRng) -> Distant {
+        let latency = 5 * between(rng, 3, 9);
+        let old = pick(rng, &[10, 20, 30]);
+        let new = old + pick(rng, &[5, 10, 20]);
+        Distant { latency, old, new }
+    }
+
+    fn statement(self) -> String {
+        let Distant { latency, old, new } = self;
+        format!(
+            "A message between the two servers takes {latency} ms, and one between a client and its server takes 1 ms. \
+             Nothing has failed. Ana changes x from {old} to {new}. In the CP system, her server needs two round trips \
+             to the other. In the AP system, it answers at once and forwards the write."
+        )
+    }
+
+    /// Returns Ana, who is about to write, and Ben, who is about to read.
+    fn client_sides(self) -> [ClientSide; 2] {
+        let side = |servers, words| ClientSide { servers, value: self.old, expression: Expression::Calm, words };
+        let ana = side(0b01, ["Write".to_owned(), self.new.to_string()]);
+        let ben = side(0b10, ["Read".to_owned(), "x".to_owned()]);
+        [ana, ben]
+    }
+
     /// Returns the scene in which Ben reads `delay` milliseconds after Ana has sent her write.
     fn scene(self, delay: u32) -> CapConfig {
         let Distant { latency, old, new } = self;
@@ -49,33 +73,18 @@ impl Distant {
 }
 
 pub fn pose(rng: &mut SimRng) -> (CapConfig, Posed) {
-    let latency = 5 * between(rng, 3, 9);
-    let old = pick(rng, &[10, 20, 30]);
-    let new = old + pick(rng, &[5, 10, 20]);
-    let distant = Distant { latency, old, new };
+    let distant = Distant::draw(rng);
+    let latency = distant.latency;
     let delay = pick(rng, &[latency - 10, latency - 5, latency + 5]);
     let classified = pick(rng, &[Side::Cp, Side::Ap]);
+
     let scene = distant.scene(LATE_READ);
     let query = scene.to_query();
     let problem = Problem {
-        statement: format!(
-            "A message between the two servers takes {latency} ms, and one between a client and its server takes 1 ms. \
-             Nothing has failed. Ana changes x from {old} to {new}. In the CP system, her server needs two round trips \
-             to the other. In the AP system, it answers at once and forwards the write."
-        ),
+        statement: distant.statement(),
         remark: "",
         parts: vec![cp_write(distant), ap_write(distant), early_read(distant, delay), pacelc(distant, classified)],
-        picture: Box::new(move |figure| {
-            let side = |servers, [verb, object]: [String; 2]| ClientSide {
-                servers,
-                value: old,
-                expression: Expression::Calm,
-                words: [verb, object],
-            };
-            let ana = side(0b01, ["Write".to_owned(), new.to_string()]);
-            let ben = side(0b10, ["Read".to_owned(), "x".to_owned()]);
-            picture([ana, ben], Between::Link { latency_ms: latency }, figure)
-        }),
+        picture: Box::new(move |figure| picture(distant.client_sides(), Between::Link { latency_ms: latency }, figure)),
         run: Box::new(move |_| query.clone()),
     };
     (scene, Ok(problem))
@@ -109,11 +118,13 @@ fn early_read(distant: Distant, delay: u32) -> Part {
     let Distant { latency, old, new } = distant;
     let run = SideRun::new(&distant.scene(delay), Side::Ap);
     let right = value_read(&run.stats.operations()[2]).unwrap_or(old);
-    let (other, mistake) = if right == old {
-        (new, "Ana has her answer by then, but the write is still on its way to Ben’s server.")
+    let other = if right == old { new } else { old };
+    let mistake = if right == old {
+        "Ana has her answer by then, but the write is still on its way to Ben’s server."
     } else {
-        (old, "The write reaches Ben’s server before his read does.")
+        "The write reaches Ben’s server before his read does."
     };
+
     let title = format!("The write reaches S2 after {} ms, and the read after {} ms", 1 + latency, delay + 1);
     Part::new(
         format!("In the AP system, Ben sends a read {delay} ms after Ana has sent her write. Which value does he get?"),
@@ -125,9 +136,10 @@ fn early_read(distant: Distant, delay: u32) -> Part {
 fn pacelc(distant: Distant, side: Side) -> Part {
     const CLASSES: [&str; 4] = ["PC/EC", "PC/EL", "PA/EC", "PA/EL"];
     let split = Split { n: 2, sides: [0b01, 0b10], old: distant.old, new: distant.new };
-    let is_available = split.ending(side).is_saved;
+    let is_available = split.outcome(side).is_saved;
     let is_quick = distant.write_time(side) < distant.latency;
     let right = 2 * usize::from(is_available) + usize::from(is_quick);
+
     let in_partition = if is_available { "keeps answering (PA)" } else { "refuses, to stay consistent (PC)" };
     let otherwise = if is_quick { "answers at once, for low latency (EL)" } else { "waits, to stay consistent (EC)" };
     let title = format!("In a partition, it {in_partition}. Else, it {otherwise}");

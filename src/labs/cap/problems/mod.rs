@@ -10,7 +10,7 @@ use std::rc::Rc;
 use faultline_model::history::{Command, Operation, Outcome};
 use faultline_model::prng::{SimRng, between, pick};
 use faultline_model::quorum_system::{first, members};
-use faultline_model::scenario::{Action, Step};
+use faultline_model::scenario::{Action, ClientRequest, Step};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -69,7 +69,7 @@ pub struct Split {
 
 /// What happens in one system.
 #[derive(Clone, Copy)]
-pub struct Ending {
+pub struct SplitOutcome {
     pub is_saved: bool,
     read: Option<u32>,
 }
@@ -86,6 +86,16 @@ pub fn value_read(read: &Operation) -> Option<u32> {
     }
 }
 
+fn request_of(step: &Step) -> Option<&ClientRequest> {
+    if let Action::Ask(request) = &step.deed { Some(request) } else { None }
+}
+
+/// Returns the value that a request writes, if that is a number of up to four digits.
+fn small_number_written(request: &ClientRequest) -> Option<u32> {
+    let Some(Command::Write(value)) = &request.action else { return None };
+    value.to_string().parse().ok().filter(|value| *value < 10_000)
+}
+
 impl Split {
     pub fn draw(rng: &mut SimRng) -> Split {
         let n = pick(rng, &[3, 4, 4, 5, 5, 6, 7]);
@@ -99,21 +109,14 @@ impl Split {
         let mut usual = config.clone();
         usual.scenario.steps = vec![Step::once(Tick::ZERO, Action::Partition(config.partition()))];
         let mut sides: [u32; 2] = last_partition(config).or_else(|| last_partition(&usual))?.try_into().ok()?;
-        let actions = || config.scenario.steps.iter().map(|step| &step.deed);
-        let anas_server = actions().find_map(|action| match action {
-            Action::Ask(request) if request.client == 0 => request.replica,
-            _ => None,
-        });
+
+        let requests = || config.scenario.steps.iter().filter_map(request_of);
+        let anas_server = requests().filter(|request| request.client == 0).find_map(|request| request.replica);
         if anas_server.is_some_and(|server| sides[1] >> server & 1 == 1) {
             sides.reverse();
         }
-        let mut values = actions().filter_map(|action| match action {
-            Action::Ask(request) => match &request.action {
-                Some(Command::Write(value)) => value.to_string().parse::<u32>().ok().filter(|value| *value < 10_000),
-                _ => None,
-            },
-            _ => None,
-        });
+
+        let mut values = requests().filter_map(small_number_written);
         let old = values.next().unwrap_or(1);
         let new = values.find(|value| *value != old).unwrap_or(old + 1);
         Some(Split { n: (sides[0] | sides[1]).count_ones() as u8, sides, old, new })
@@ -134,10 +137,10 @@ impl Split {
         )
     }
 
-    pub fn ending(self, side: Side) -> Ending {
+    pub fn outcome(self, side: Side) -> SplitOutcome {
         let run = SideRun::new(&scene::parse(&self.query()), side);
         let operations = run.stats.operations();
-        Ending {
+        SplitOutcome {
             is_saved: operations.get(1).is_some_and(|it| it.outcome.is_done()),
             read: operations.get(2).and_then(value_read),
         }
@@ -166,8 +169,9 @@ fn ask(config: &CapConfig) -> Posed {
     let split = Split::from_config(config)
         .ok_or("Its partition has more than two sides. Repair links until two sides are left.")?;
     let Split { n, old, new, .. } = split;
-    let [cp, ap] = [Side::Cp, Side::Ap].map(|side| split.ending(side));
+    let [cp, ap] = [Side::Cp, Side::Ap].map(|side| split.outcome(side));
     let servers = if n == 2 { "Both servers".to_owned() } else { format!("All {n} servers") };
+
     Ok(Problem {
         statement: format!(
             "{servers} hold x = {old} when the network is partitioned as shown. Ana then tries to write x = {new} \
@@ -176,9 +180,12 @@ fn ask(config: &CapConfig) -> Posed {
         remark: remark(config),
         parts: vec![majority(split), writable(split), cp_read(split, cp), ap_read(split, ap)],
         picture: Box::new(move |figure| {
-            let ending = [(CP_READ, cp), (AP_READ, ap)].into_iter().find(|(part, _)| figure.part == Some(*part));
-            let ending = ending.filter(|_| figure.is_done).map(|(_, ending)| ending);
-            picture([0, 1].map(|client| client_side(split, client, ending)), Between::Partition, figure)
+            let outcome = match figure.part {
+                Some(CP_READ) if figure.is_done => Some(cp),
+                Some(AP_READ) if figure.is_done => Some(ap),
+                _ => None,
+            };
+            picture([0, 1].map(|client| client_side(split, client, outcome)), Between::Partition, figure)
         }),
         run: Box::new(move |_| {
             scene::with_playhead(scene::parse::<CapConfig>(&split.query()), JUST_PARTITIONED).to_query()
@@ -223,17 +230,7 @@ fn writable(split: Split) -> Part {
     let right = split.writable();
     let options = split.names();
     let needed = split.majority();
-    let judge = move |set: u32| match members(set & !right).next() {
-        _ if set == first(split.n) => Some("Only an AP system accepts writes on both sides of a partition.".to_owned()),
-        Some(server) => {
-            let side = split.sides[usize::from(split.sides[0] >> server & 1 == 0)].count_ones();
-            let name = SERVER_NAMES[usize::from(server)];
-            Some(format!("{name} is running, but its side has only {side} of the {needed} servers needed."))
-        }
-        None if set == right => None,
-        None if set == 0 => Some("A CP system does not stop everywhere: a side with a majority carries on.".to_owned()),
-        None => Some("Every server that can reach a majority can accept a write.".to_owned()),
-    };
+
     let [anas, bens] = split.sides.map(|side| side.count_ones() as usize);
     let title = format!("Ana’s side has {} and Ben’s has {bens}. A write needs {needed}", pluralise(anas, "server"));
     let working = vec![Equation::new(title, String::new(), names(&options, right))];
@@ -244,22 +241,47 @@ fn writable(split: Split) -> Part {
             example: right,
             is_only: true,
             may_be_empty: true,
-            judge: Rc::new(judge),
+            judge: Rc::new(move |set| objection(split, right, set)),
         }),
         working,
     )
 }
 
-fn cp_read(Split { old, new, .. }: Split, ending: Ending) -> Part {
+/// Says why `set` is not `right`, the set of servers that can write, or returns `None` if it is.
+fn objection(split: Split, right: u32, set: u32) -> Option<String> {
+    if set == first(split.n) {
+        return Some("Only an AP system accepts writes on both sides of a partition.".to_owned());
+    }
+    if let Some(server) = members(set & !right).next() {
+        let [anas, bens] = split.sides;
+        let side = if anas >> server & 1 == 1 { anas } else { bens };
+        let size = side.count_ones();
+        let needed = split.majority();
+        let name = SERVER_NAMES[usize::from(server)];
+        return Some(format!("{name} is running, but its side has only {size} of the {needed} servers needed."));
+    }
+    if set == right {
+        return None;
+    }
+    if set == 0 {
+        return Some("A CP system does not stop everywhere: a side with a majority carries on.".to_owned());
+    }
+    Some("Every server that can reach a majority can accept a write.".to_owned())
+}
+
+fn cp_read(Split { old, new, .. }: Split, outcome: SplitOutcome) -> Part {
     let options = vec![
         (format!("The old {old}"), "Ben’s side cannot tell whether its value is still the latest.".to_owned()),
         (format!("The new {new}"), "Ana’s write cannot cross the partition.".to_owned()),
         ("A refusal".to_owned(), "Ben’s side has a majority, so it can answer.".to_owned()),
     ];
-    let (right, title, result) = match ending.read {
-        Some(read) => (0, format!("Ana’s write was refused, so {read} is still the latest value"), read.to_string()),
-        None => (2, "Ben’s side has no majority, so it gives up availability".to_owned(), "refused".to_owned()),
+    let right = if outcome.read.is_some() { 0 } else { 2 };
+
+    let title = match outcome.read {
+        Some(read) => format!("Ana’s write was refused, so {read} is still the latest value"),
+        None => "Ben’s side has no majority, so it gives up availability".to_owned(),
     };
+    let result = outcome.read.map_or("refused".to_owned(), |read| read.to_string());
     Part::new(
         "What does Ben’s read get from the CP system?",
         Expected::Choice { options, right },
@@ -267,8 +289,8 @@ fn cp_read(Split { old, new, .. }: Split, ending: Ending) -> Part {
     )
 }
 
-fn ap_read(Split { old, new, .. }: Split, ending: Ending) -> Part {
-    let right = ending.read.unwrap_or(old);
+fn ap_read(Split { old, new, .. }: Split, outcome: SplitOutcome) -> Part {
+    let right = outcome.read.unwrap_or(old);
     let mistake = "Ana’s write is saved, but it cannot reach Ben’s side until the partition heals.".to_owned();
     let title = format!("Ana’s side saves {new}, but Ben’s side answers from its own copy: a stale read");
     Part::new(
@@ -278,14 +300,16 @@ fn ap_read(Split { old, new, .. }: Split, ending: Ending) -> Part {
     )
 }
 
-/// Returns a client with its request or, given an `ending`, its result.
-fn client_side(split: Split, client: usize, ending: Option<Ending>) -> ClientSide {
-    let value = if client == 0 && ending.is_some_and(|it| it.is_saved) { split.new } else { split.old };
-    let (expression, words) = match (client, ending) {
+/// Returns a client with its request or, given an `outcome`, its result.
+fn client_side(split: Split, client: usize, outcome: Option<SplitOutcome>) -> ClientSide {
+    let value = if client == 0 && outcome.is_some_and(|it| it.is_saved) { split.new } else { split.old };
+    let (expression, words) = match (client, outcome) {
         (0, None) => (Expression::Calm, ["Write".to_owned(), split.new.to_string()]),
         (_, None) => (Expression::Calm, ["Read".to_owned(), "x".to_owned()]),
-        (0, Some(Ending { is_saved: true, .. })) => (Expression::Good, ["Saved".to_owned(), split.new.to_string()]),
-        (1, Some(Ending { read: Some(read), is_saved })) => {
+        (0, Some(SplitOutcome { is_saved: true, .. })) => {
+            (Expression::Good, ["Saved".to_owned(), split.new.to_string()])
+        }
+        (1, Some(SplitOutcome { read: Some(read), is_saved })) => {
             if is_saved {
                 (Expression::Bad, [format!("Got {read}"), "stale".to_owned()])
             } else {
@@ -342,7 +366,7 @@ mod tests {
             let split = Split { n, sides: [first(k), first(n) & !first(k)], old: 3, new: 4 };
             let has_majority = split.sides.map(|side| side.count_ones() >= split.majority());
             let majority = split.sides.into_iter().find(|side| side.count_ones() >= split.majority());
-            let [cp, ap] = [Side::Cp, Side::Ap].map(|side| split.ending(side));
+            let [cp, ap] = [Side::Cp, Side::Ap].map(|side| split.outcome(side));
             assert_eq!(split.writable(), majority.unwrap_or(0), "{k} of {n}");
             assert_eq!((cp.is_saved, cp.read), (has_majority[0], has_majority[1].then_some(3)), "{k} of {n}");
             assert_eq!((ap.is_saved, ap.read), (true, Some(3)), "{k} of {n}");

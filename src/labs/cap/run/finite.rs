@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::checks::Property;
+use faultline_model::checks::{Property, Violation};
 use faultline_model::explain::RunFacts;
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::scenario::ms;
@@ -15,7 +15,7 @@ use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
 use crate::lab_kit::sim::system::System;
 use crate::lab_kit::why::Explained;
-use crate::labs::cap::picture::layout::{Room, cluster_layout};
+use crate::labs::cap::picture::layout::{PictureNeeds, cluster_layout};
 use crate::labs::cap::picture::measures::{Measures, Meter};
 use crate::labs::cap::settings::{CapConfig, Side};
 use crate::labs::cap::strings;
@@ -40,18 +40,14 @@ pub fn card_run(config: &CapConfig) -> FiniteRun {
 
 fn draw(config: &CapConfig, is_narrow: bool, has_triangle: bool) -> FiniteRun {
     let run = CapRun::new(config);
-    let all_operations = run.sides.iter().flat_map(|system| system.stats.operations());
-    let longest_wait = all_operations.filter_map(wait).max().unwrap_or_default();
-    let meter = |system: &SideRun| {
-        let operations = system.stats.operations();
-        payouts(operations).or_else(|| config.measures().latency.map(|_| waits(operations, longest_wait)))
-    };
-    let meters: Vec<Option<TimeSeries<Meter>>> = run.sides.iter().map(meter).collect();
-    let room =
-        Room { n_systems: run.sides.len(), is_narrow, has_triangle, has_meter: meters.iter().any(Option::is_some) };
     let facts = config.facts();
+    let meters = meters(config, &run);
+
+    let has_meter = meters.iter().any(Option::is_some);
+    let needs = PictureNeeds { n_systems: run.sides.len(), is_narrow, has_triangle, has_meter };
     let mut finite =
-        FiniteRun::with_picture(systems(config, &run, &facts), is_narrow, &|cast| cluster_layout(cast, room));
+        FiniteRun::with_picture(systems(config, &run, &facts), is_narrow, &|cast| cluster_layout(cast, needs));
+
     for (index, (system, meter)) in run.sides.iter().zip(meters).enumerate() {
         let measures = if finite.layouts[index].is_in_pixels() {
             Measures { meter: meter.unwrap_or_default(), ..config.measures() }
@@ -62,6 +58,19 @@ fn draw(config: &CapConfig, is_narrow: bool, has_triangle: bool) -> FiniteRun {
             Responses::lab_data(system.side, &[], responses(system, &facts[index]), measures);
     }
     finite
+}
+
+/// Returns each system's bar, if it has one: of its payouts, or else of its waits if the servers are far apart.
+fn meters(config: &CapConfig, run: &CapRun) -> Vec<Option<TimeSeries<Meter>>> {
+    let all_operations = run.sides.iter().flat_map(|system| system.stats.operations());
+    let longest_wait = all_operations.filter_map(wait).max().unwrap_or_default();
+    let is_distant = config.measures().latency.is_some();
+
+    let meters = run.sides.iter().map(|system| {
+        let operations = system.stats.operations();
+        payouts(operations).or_else(|| is_distant.then(|| waits(operations, longest_wait)))
+    });
+    meters.collect()
 }
 
 fn wait(operation: &Operation) -> Option<Tick> {
@@ -89,6 +98,7 @@ fn payouts(operations: &[Operation]) -> Option<TimeSeries<Meter>> {
         .map(amount)
         .sum::<Option<i64>>()
         .filter(|asked| *asked > 0)?;
+
     let mut paid = Vec::new();
     let mut meter = TimeSeries::default();
     for (at, operation) in by_response(operations).into_iter().filter(|(_, operation)| operation.outcome.is_done()) {
@@ -117,54 +127,82 @@ fn responses(system: &SideRun, facts: &RunFacts) -> Vec<Response> {
     let experiment = &system.stats.experiment;
     let linearizability = experiment.verdicts().iter().find(|verdict| verdict.property == Property::Linearizable);
     let unordered = linearizability.map_or(&[][..], |verdict| &verdict.violations);
-    let mut responses = Vec::new();
     let violating = experiment.violating_ops();
     let end = experiment.recording.end();
+
+    let mut responses = Vec::new();
     for operation in experiment.recording.operations() {
-        let &Operation { client, replica: server, invoked, returned: Some(returned), .. } = operation else { continue };
-        let reply = match &operation.outcome {
-            Outcome::Refused { .. } => Reply::Refused,
-            Outcome::Failed { .. } => Reply::Failed,
-            outcome if outcome.is_answer() => Reply::Correct,
-            _ => Reply::TimedOut,
-        };
-        let is_read = matches!(operation.action, Command::Read | Command::Withdraw(_));
-        let response = Response { client, server, is_read, invoked, returned, reply };
+        let Some(response) = response_to(operation) else { continue };
         responses.push(response);
-        // A client that adds to a cart is not shown the cart, so the harm appears only in a later read.
-        let is_blind = matches!(operation.action, Command::Add(_));
-        if let Some(violation) = unordered.iter().find(|it| it.operations.first() == Some(&operation.id) && !is_blind) {
-            let is_payout = matches!(operation.action, Command::Withdraw(_)) && operation.outcome.is_done();
-            let reply = if is_payout { Reply::SpentTwice } else { Reply::Conflicting };
-            responses.push(Response { returned: returned.max(violation.at), reply, ..response });
-        }
-        // A single copy also forgets a value that is overwritten, so only a read can show that a plain write broke C.
-        let is_judged = reply == Reply::Correct && !matches!(operation.action, Command::Write(_));
-        if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && is_judged) {
-            let (reply, at) = if is_read {
-                (Reply::Stale, *at)
-            } else {
-                (Reply::LostWrite, facts.loss_of(operation.id).map_or(end, |loss| loss.at))
-            };
-            responses.push(Response { returned: returned.max(at), reply, ..response });
+        responses.extend(conflicting(operation, response, unordered));
+        if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id) {
+            responses.extend(stale_or_lost(operation, response, *at, facts, end));
         }
     }
     responses
 }
 
+/// Returns the response as the client saw it, unless the request is still waiting.
+fn response_to(operation: &Operation) -> Option<Response> {
+    let reply = match &operation.outcome {
+        Outcome::Refused { .. } => Reply::Refused,
+        Outcome::Failed { .. } => Reply::Failed,
+        outcome if outcome.is_answer() => Reply::Correct,
+        _ => Reply::TimedOut,
+    };
+    Some(Response {
+        client: operation.client,
+        server: operation.replica,
+        is_read: matches!(operation.action, Command::Read | Command::Withdraw(_)),
+        invoked: operation.invoked,
+        returned: operation.returned?,
+        reply,
+    })
+}
+
+/// Returns the response once more as a harm, if it is the first operation of one of the `unordered` violations.
+fn conflicting(operation: &Operation, response: Response, unordered: &[Violation]) -> Option<Response> {
+    // A client that adds to a cart is not shown the cart, so the harm appears only in a later read.
+    if matches!(operation.action, Command::Add(_)) {
+        return None;
+    }
+
+    let violation = unordered.iter().find(|it| it.operations.first() == Some(&operation.id))?;
+    let is_payout = matches!(operation.action, Command::Withdraw(_)) && operation.outcome.is_done();
+    let reply = if is_payout { Reply::SpentTwice } else { Reply::Conflicting };
+    Some(Response { returned: response.returned.max(violation.at), reply, ..response })
+}
+
+/// Returns the response once more as a stale read or a lost write, for an operation that violated a guarantee `at`
+/// some time in a run that lasts until `end`.
+fn stale_or_lost(operation: &Operation, response: Response, at: Tick, facts: &RunFacts, end: Tick) -> Option<Response> {
+    // A single copy also forgets a value that is overwritten, so only a read can show that a plain write broke C.
+    if response.reply != Reply::Correct || matches!(operation.action, Command::Write(_)) {
+        return None;
+    }
+    if response.is_read {
+        return Some(Response { returned: response.returned.max(at), reply: Reply::Stale, ..response });
+    }
+
+    let lost_at = facts.loss_of(operation.id).map_or(end, |loss| loss.at);
+    Some(Response { returned: response.returned.max(lost_at), reply: Reply::LostWrite, ..response })
+}
+
 /// Returns the displayed systems.
 fn systems(config: &CapConfig, run: &CapRun, facts: &[Rc<RunFacts>]) -> Vec<System> {
-    let system = |side: &SideRun| {
-        let side_run = side.clone();
-        let config = config.clone();
-        // This lab does not teach hinted handoff, and hints would look like further values.
-        let stored_at = Rc::new(move |at| {
-            let mut replicas = side_run.stored_at(&config, at);
-            replicas.iter_mut().for_each(|(values, _)| values.retain(|value| !value.is_hint));
-            replicas
-        });
-        let styles = if matches!(side.side, Side::Cp | Side::Strong) { CONSENSUS } else { LEADERLESS };
-        System::new(strings::side(side.side), side.stats.experiment.clone(), styles, stored_at)
-    };
-    run.sides.iter().zip(facts).map(|(side, facts)| system(side).with_facts(facts.clone())).collect()
+    run.sides.iter().zip(facts).map(|(side, facts)| system(config, side).with_facts(facts.clone())).collect()
+}
+
+fn system(config: &CapConfig, run: &SideRun) -> System {
+    let own_run = run.clone();
+    let config = config.clone();
+    // This lab does not teach hinted handoff, and hints would look like further values.
+    let stored_at = Rc::new(move |at| {
+        let mut replicas = own_run.stored_at(&config, at);
+        replicas.iter_mut().for_each(|(values, _)| values.retain(|value| !value.is_hint));
+        replicas
+    });
+
+    let styles = if matches!(run.side, Side::Cp | Side::Strong) { CONSENSUS } else { LEADERLESS };
+    System::new(strings::side(run.side), run.stats.experiment.clone(), styles, stored_at)
 }

@@ -58,7 +58,9 @@ impl LiveRun for CapConfig {
             let has_cp = panel_index(context, strings::heading(Side::Cp)).is_some();
             let is_only_cp = has_cp && context.model.panels.len() == 1;
             streak(context.results().map(|result| {
-                is_only_cp && result.status == OpStatus::Ok && is_partitioned(context.actions, result.invoked, 3)
+                is_only_cp
+                    && result.status == OpStatus::Ok
+                    && is_partitioned(context.actions, result.invoked, LIVE_NODES)
             }))
         }),
         ("overdrafts", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
@@ -70,7 +72,7 @@ impl LiveRun for CapConfig {
         }),
         ("refused_reads_without_a_cut", |context| {
             let is_uncut = |read: &ClientResult| {
-                [read.invoked, read.returned].iter().all(|at| !has_cut_link(context.actions, *at, 3))
+                [read.invoked, read.returned].iter().all(|at| !has_cut_link(context.actions, *at, LIVE_NODES))
             };
             u32::from(context.results().any(|result| result.is_read && result.has_refusal && is_uncut(result)))
         }),
@@ -140,25 +142,41 @@ impl LiveWords for CapConfig {
     }
 }
 
-/// Something that is counted under the picture: its test, its noun in the singular and the plural, and its term.
-type Tally = (fn(&ClientResult) -> bool, [&'static str; 2], &'static str);
+/// Something that is counted under the picture.
+struct Tally {
+    counts: fn(&ClientResult) -> bool,
+    /// The singular and the plural.
+    nouns: [&'static str; 2],
+    term: &'static str,
+}
 
-const STALE_READS: Tally = (|result| result.status == OpStatus::Anomaly, ["stale read", "stale reads"], "stale-read");
-const REFUSALS: Tally = (|result| result.has_refusal, ["refusal", "refusals"], "cp");
-const TIMEOUTS: Tally =
-    (|result| result.status == OpStatus::Failed && !result.has_refusal, ["timeout", "timeouts"], "time-out");
-const OVERDRAFTS: Tally = (STALE_READS.0, ["overdraft", "overdrafts"], "stale-read");
-const FAILED_MONTHS: Tally = (REFUSALS.0, ["month with a failed request", "months with a failed request"], "cp");
+const STALE_READS: Tally = Tally {
+    counts: |result| result.status == OpStatus::Anomaly,
+    nouns: ["stale read", "stale reads"],
+    term: "stale-read",
+};
+const REFUSALS: Tally = Tally { counts: |result| result.has_refusal, nouns: ["refusal", "refusals"], term: "cp" };
+const TIMEOUTS: Tally = Tally {
+    counts: |result| result.status == OpStatus::Failed && !result.has_refusal,
+    nouns: ["timeout", "timeouts"],
+    term: "time-out",
+};
+const OVERDRAFTS: Tally = Tally { nouns: ["overdraft", "overdrafts"], ..STALE_READS };
+const FAILED_MONTHS: Tally =
+    Tally { nouns: ["month with a failed request", "months with a failed request"], ..REFUSALS };
 
 /// Words the tallies that are not zero, or returns `nothing` if all are.
 fn counters(results: &[ClientResult], tallies: &[Tally], nothing: &str) -> Vec<(String, bool)> {
     let mut parts = Vec::new();
-    for (matches, [one, many], term) in tallies {
-        let n = results.iter().filter(|result| matches(result)).count();
-        if n > 0 {
-            parts.extend((!parts.is_empty()).then(|| (" · ".to_owned(), false)));
-            parts.push((format!("[{n} {}](term:{term})", if n == 1 { one } else { many }), true));
+    for Tally { counts, nouns: [one, many], term } in tallies {
+        let n = results.iter().filter(|result| counts(result)).count();
+        if n == 0 {
+            continue;
         }
+        if !parts.is_empty() {
+            parts.push((" · ".to_owned(), false));
+        }
+        parts.push((format!("[{n} {}](term:{term})", if n == 1 { one } else { many }), true));
     }
     if parts.is_empty() { vec![(nothing.to_owned(), false)] } else { parts }
 }
@@ -173,11 +191,11 @@ fn streak_in_partition(context: &GoalContext, title: &str, is_read: bool) -> u32
     let Some(index) = panel_index(context, title) else { return 0 };
     // Ana's writes have a row above those of the reads.
     let row = usize::from(is_read) + index;
-    streak(context.results().filter(|result| usize::from(result.row) == row && result.is_read == is_read).map(
-        |result| {
-            is_partitioned(context.actions, result.invoked, 3) && result.status == OpStatus::Ok && !result.has_refusal
-        },
-    ))
+    let results = context.results().filter(|result| usize::from(result.row) == row && result.is_read == is_read);
+    streak(results.map(|result| {
+        let is_good = result.status == OpStatus::Ok && !result.has_refusal;
+        is_partitioned(context.actions, result.invoked, LIVE_NODES) && is_good
+    }))
 }
 
 #[cfg(test)]

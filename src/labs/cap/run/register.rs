@@ -19,7 +19,7 @@ use crate::lab_kit::live::{
 };
 use crate::labs::cap::picture::layout::SERVER_NAMES;
 use crate::labs::cap::picture::triangle::UNAVAILABLE;
-use crate::labs::cap::settings::{CapConfig, Side};
+use crate::labs::cap::settings::{CapConfig, LIVE_NODES, Side};
 use crate::labs::cap::strings;
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::view_model::AnyTrace;
@@ -43,43 +43,69 @@ struct SystemRun {
 
 /// Simulates the displayed systems up to `until`.
 pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
-    let run = |(index, side): (usize, &Side)| match side {
+    let runs = config.show.live_sides().iter().enumerate().map(|(index, side)| match side {
         Side::Cp => run_system(config, index, *side, config.consensus(), until),
         _ => run_system(config, index, *side, config.leaderless(*side), until),
-    };
-    let mut systems: Vec<SystemRun> = config.show.live_sides().iter().enumerate().map(run).collect();
+    });
+    let mut systems: Vec<SystemRun> = runs.collect();
     systems[0].panel.narration = narration(&systems);
-    let n_systems = systems.len();
-    let mut marks: Vec<(ClientResult, CompletedOp, usize)> = Vec::new();
-    for (nth, system) in systems.iter().enumerate() {
+
+    let marks = marks(&systems);
+    let results = marks.iter().map(|mark| mark.result.clone()).collect();
+    let facts: Vec<(Side, Rc<RunFacts>)> = systems.iter().map(|system| (system.side, system.facts.clone())).collect();
+    let explain = Rc::new(move |nth: usize, narrate: Option<Narrate>| explain(&marks[nth], &facts, narrate));
+
+    let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
+    LiveViewModel { results, explain, ..LiveViewModel::new(panels, Vec::new(), traces) }
+}
+
+/// A result in the history strip.
+struct Mark {
+    result: ClientResult,
+    op: CompletedOp,
+    /// The index of its system.
+    system: usize,
+}
+
+/// Returns the marks of all systems, in the order of their responses.
+fn marks(systems: &[SystemRun]) -> Vec<Mark> {
+    let mut marks = Vec::new();
+    for (index, system) in systems.iter().enumerate() {
         for (op, result) in &system.ops {
-            // Ana's row shows each write once. In a comparison, a failure belongs to the system in which it happened.
-            let row = match op.is_read || op.status == OpStatus::Failed && n_systems > 1 {
-                true => nth as u8 + 1,
-                false if nth + 1 == n_systems => 0,
-                false => continue,
-            };
-            let subject = if n_systems == 1 { server_name(op) } else { strings::side(system.side) };
+            let Some(row) = strip_row(op, index, systems.len()) else { continue };
+            let subject = if systems.len() == 1 { server_name(op) } else { strings::side(system.side) };
             let caption = format!("{subject} {}", outcome(op, result));
-            marks.push((ClientResult { row, caption, ..result.clone() }, *op, nth));
+            marks.push(Mark { result: ClientResult { row, caption, ..result.clone() }, op: *op, system: index });
         }
     }
-    sort_by_time(&mut marks, |(result, ..)| result.returned);
-    let results = marks.iter().map(|(result, ..)| result.clone()).collect();
-    let facts: Vec<(Side, Rc<RunFacts>)> = systems.iter().map(|system| (system.side, system.facts.clone())).collect();
-    let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
-    let explain = move |nth: usize, narrate: Option<Narrate>| {
-        let (result, op, system) = &marks[nth];
-        let (side, facts) = &facts[*system];
-        let wording = Wording { facts, names: Names(SERVER_NAMES), is_live: true };
-        let id = OpId(op.op as u32);
-        if !wording.has_problem(id) {
-            return op.explain_older_value().map(|why| format!("{}. {why}", result.caption));
-        }
-        let problem = narrate?(&wording, id);
-        Some(if n_systems > 1 { format!("{}: {problem}", strings::side(*side)) } else { problem })
-    };
-    LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), traces) }
+    sort_by_time(&mut marks, |mark| mark.result.returned);
+    marks
+}
+
+/// Returns the row in which a system's request is marked, if it is.
+fn strip_row(op: &CompletedOp, system: usize, n_systems: usize) -> Option<u8> {
+    // In a comparison, a failure belongs to the system in which it happened.
+    let is_compared_failure = op.status == OpStatus::Failed && n_systems > 1;
+    if op.is_read || is_compared_failure {
+        return Some(system as u8 + 1);
+    }
+
+    // Ana's row shows each write once.
+    let is_last_system = system + 1 == n_systems;
+    is_last_system.then_some(0)
+}
+
+/// Explains a mark's problem, or why its older value is not one.
+fn explain(mark: &Mark, systems: &[(Side, Rc<RunFacts>)], narrate: Option<Narrate>) -> Option<String> {
+    let (side, facts) = &systems[mark.system];
+    let wording = Wording { facts, names: Names(SERVER_NAMES), is_live: true };
+    let id = OpId(mark.op.op as u32);
+    if !wording.has_problem(id) {
+        return mark.op.explain_older_value().map(|why| format!("{}. {why}", mark.result.caption));
+    }
+
+    let problem = narrate?(&wording, id);
+    Some(if systems.len() > 1 { format!("{}: {problem}", strings::side(*side)) } else { problem })
 }
 
 fn run_system<P: Explainable<Message: Essential>>(
@@ -91,34 +117,27 @@ fn run_system<P: Explainable<Message: Essential>>(
 ) -> SystemRun {
     // A refusal must arrive before its client gives up.
     let client_timeout = config.timeout + CLIENT_DELAY + CLIENT_DELAY + Tick::MILLISECOND;
-    let setup = Setup { n_replicas: 3, ..with_clients(config.setup(), 2, CLIENT_DELAY, client_timeout) };
-    let phases =
-        [Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(client_timeout + Tick::from_millis(3)) }];
-    let mut servers = vec![TimeSeries::default(); 3];
+    let setup = Setup { n_replicas: LIVE_NODES, ..with_clients(config.setup(), 2, CLIENT_DELAY, client_timeout) };
+    let slot = client_timeout + Tick::from_millis(3);
+    let phases = [Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(slot) }];
+
+    let mut servers = vec![TimeSeries::default(); LIVE_NODES.into()];
     let run = play(&setup, &phases, until, &mut |snapshot| {
         let server = single_value_server(&protocol, snapshot, ValueStyle::Latest);
         servers[usize::from(snapshot.replica)].push(snapshot.at, server);
     });
     let trace = Rc::new(run.trace);
     let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
+
     let refusal = Speech { term: Some(&UNAVAILABLE), ..Speech::from_text("Refused", Expression::Bad) };
     let history = client_history(&facts, index, 2, |client| client, refusal);
     let ops: Vec<_> = history.ops.into_iter().zip(history.results).collect();
-    // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
-    let is_shown = |hop: &MessageHop| match (hop.from, hop.to) {
-        (Participant::Server(_), Participant::Server(_)) => {
-            side == Side::Cp || matches!(hop.glyph, MessageGlyph::Value(_) | MessageGlyph::Siblings(_))
-        }
-        _ => true,
-    };
-    let hops = essential_hops(&trace).into_iter().filter(is_shown).collect();
-    let title = strings::heading(side);
-    let lab_data = Responses::lab_data(side, &COORDINATORS, ops.iter().map(response).collect(), config.measures());
+
     let panel = Panel {
-        title,
-        lab_data,
+        title: strings::heading(side),
+        lab_data: Responses::lab_data(side, &COORDINATORS, ops.iter().map(response).collect(), config.measures()),
         server_names: SERVER_NAMES,
-        hops,
+        hops: essential_hops(&trace).into_iter().filter(|hop| is_shown(hop, side)).collect(),
         servers,
         newest: history.newest,
         requests: history.requests,
@@ -127,6 +146,14 @@ fn run_system<P: Explainable<Message: Essential>>(
         ..Panel::default()
     };
     SystemRun { side, panel, ops, facts, trace }
+}
+
+/// Returns whether a message is drawn.
+fn is_shown(hop: &MessageHop, side: Side) -> bool {
+    // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
+    let is_between_servers = matches!((hop.from, hop.to), (Participant::Server(_), Participant::Server(_)));
+    let carries_value = matches!(hop.glyph, MessageGlyph::Value(_) | MessageGlyph::Siblings(_));
+    !is_between_servers || side == Side::Cp || carries_value
 }
 
 fn response((op, result): &(CompletedOp, ClientResult)) -> Response {

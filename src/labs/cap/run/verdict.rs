@@ -93,6 +93,18 @@ pub enum Corner {
     Lost(u8, Reply),
 }
 
+impl Corner {
+    /// `harmed` is the response that cost the guarantee, if any did.
+    fn new(harmed: Option<Response>, is_tested: bool, is_at_risk: bool) -> Corner {
+        match harmed {
+            Some(response) => Corner::Lost(response.client, response.reply),
+            None if !is_tested => Corner::Untested,
+            None if is_at_risk => Corner::AtRisk,
+            None => Corner::Kept,
+        }
+    }
+}
+
 /// The state of the network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Network {
@@ -110,7 +122,7 @@ pub enum Network {
 
 /// The three corners of one system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Verdict {
+pub struct CapVerdict {
     pub network: Network,
     pub consistency: Corner,
     pub availability: Corner,
@@ -128,29 +140,26 @@ pub struct Verdict {
     pub is_lost_after_healing: bool,
 }
 
-impl Verdict {
+impl CapVerdict {
     /// Judges the system in `panel`, which has `n_servers`. Returns `None` if the panel has no [`Responses`].
-    pub fn at(instant: &Instant, panel: &Panel, n_servers: u8) -> Option<Verdict> {
+    pub fn at(instant: &Instant, panel: &Panel, n_servers: u8) -> Option<CapVerdict> {
         let responses = panel.lab_data.get::<Responses>()?;
         let faults = faults_at(&instant.run.actions, instant.at);
         let network = network(&faults, n_servers);
+
         let evidence = Evidence { instant, responses, n_servers, faults, network };
         let findings = match responses.rules {
             Rules::Live { homes } => evidence.judge_live(homes),
             Rules::Finite => evidence.judge_finite(),
         };
-        let corner = |harmed: Option<Response>, is_tested: bool, is_given_up: bool| match harmed {
-            Some(response) => Corner::Lost(response.client, response.reply),
-            None if !is_tested => Corner::Untested,
-            None if network == Network::Partitioned && is_given_up => Corner::AtRisk,
-            None => Corner::Kept,
-        };
+
         let answers_alone = responses.answers_alone();
+        let is_split = network == Network::Partitioned;
         let so_far = responses.until(instant.at);
-        Some(Verdict {
+        Some(CapVerdict {
             network: if findings.is_healed { Network::Healed } else { network },
-            consistency: corner(findings.inconsistent, findings.is_read, answers_alone),
-            availability: corner(findings.unanswered, findings.is_served, !answers_alone),
+            consistency: Corner::new(findings.inconsistent, findings.is_read, is_split && answers_alone),
+            availability: Corner::new(findings.unanswered, findings.is_served, is_split && !answers_alone),
             early_client: findings.early_client,
             unserved_client: findings.unserved_client,
             has_changed: responses.all.first().is_some_and(|first| instant.has_changed_since(first.returned)),
@@ -199,7 +208,7 @@ impl Evidence<'_> {
         let inconsistent = gravest_inconsistency(&judged);
         let unanswered = self.unanswered(&judged, &tested);
         let unserved_client = if answered.is_empty() { None } else { self.unserved_client(homes, &answered) };
-        let can_be_healed = !matches!(self.network, Network::Partitioned | Network::OneSideDown);
+
         let is_due_to_partition = inconsistent.is_some_and(|it| self.began_in_partition(&it) || self.missed_write(&it))
             || unanswered.is_some_and(|it| self.began_in_partition(&it));
         Findings {
@@ -207,7 +216,7 @@ impl Evidence<'_> {
             unanswered,
             is_read: answered.iter().any(|it| it.is_read),
             is_served: !answered.is_empty() && unserved_client.is_none(),
-            is_healed: can_be_healed && is_due_to_partition,
+            is_healed: self.can_be_healed() && is_due_to_partition,
             early_client: judged.iter().find(|it| self.is_early(it)).map(|it| it.client),
             unserved_client,
         }
@@ -221,26 +230,33 @@ impl Evidence<'_> {
         let answered = without_timeouts(&tested);
         let inconsistent = gravest_inconsistency(&judged);
         let unanswered = self.unanswered(&judged, &tested);
-        let last_in_partition = judged.iter().find(|it| self.began_in_partition(it));
+
         // Reads from before a partition say nothing about what the sides of an AP system have stored since.
+        let last_in_partition = judged.iter().find(|it| self.began_in_partition(it));
         let reads_count_from = match last_in_partition {
             Some(response) if self.responses.answers_alone() && !is_split => response.invoked,
             _ => Tick::ZERO,
         };
+
         // Earlier successes say nothing about a request that meets a fault and is still waiting.
         let last_returned = judged.first().map_or(Tick::ZERO, |it| it.returned);
         let is_waiting = self.instant.has_changed_since(last_returned) && self.instant.latest_pending().is_some();
-        let can_be_healed = !matches!(self.network, Network::Partitioned | Network::OneSideDown);
+
         let has_other_cause = inconsistent.is_none() && unanswered.is_some_and(|it| !self.met_partition(&it));
         Findings {
             inconsistent,
             unanswered,
             is_read: answered.iter().any(|it| it.is_read && it.invoked >= reads_count_from),
             is_served: !answered.is_empty() && !is_waiting,
-            is_healed: can_be_healed && last_in_partition.is_some() && !has_other_cause,
+            is_healed: self.can_be_healed() && last_in_partition.is_some() && !has_other_cause,
             early_client: None,
             unserved_client: None,
         }
+    }
+
+    /// Returns whether the links are not split now, so that any partition is over.
+    fn can_be_healed(&self) -> bool {
+        !matches!(self.network, Network::Partitioned | Network::OneSideDown)
     }
 
     /// Returns each client's latest response, if it came after the last fault or repair.
@@ -404,7 +420,7 @@ mod tests {
     /// Returns the network, C and A of the CP and the AP system.
     fn corners(run: &ClusterRun, ms: u64) -> [(Network, Corner, Corner); 2] {
         let instant = Instant::at(run, Tick(ms * 1_000), false);
-        let verdict = |system: usize| Verdict::at(&instant, &run.model.panels[system], 3).expect("it has responses");
+        let verdict = |system: usize| CapVerdict::at(&instant, &run.model.panels[system], 3).expect("it has responses");
         [0, 1].map(verdict).map(|it| (it.network, it.consistency, it.availability))
     }
 
@@ -431,7 +447,7 @@ mod tests {
             let responses = panel.lab_data.get::<Responses>().expect("it has responses");
             let is_held_up = |it: &&Response| it.reply == Reply::TimedOut && it.invoked > Tick(40_000);
             for response in responses.all.iter().filter(is_held_up).filter(|it| it.returned.0 > crash_ms * 1_000) {
-                let verdict = Verdict::at(&Instant::at(&run, response.returned, false), panel, 3);
+                let verdict = CapVerdict::at(&Instant::at(&run, response.returned, false), panel, 3);
                 assert!(verdict.is_some_and(|it| matches!(it.availability, Corner::Lost(..))), "crash at {crash_ms}");
                 n_timeouts += 1;
             }
@@ -442,7 +458,8 @@ mod tests {
     #[test]
     fn an_answer_to_a_request_from_before_the_partition_is_named_as_too_early() {
         let at = |run: &ClusterRun, ms: u64| {
-            Verdict::at(&Instant::at(run, Tick(ms * 1_000), false), &run.model.panels[1], 3).expect("it has responses")
+            CapVerdict::at(&Instant::at(run, Tick(ms * 1_000), false), &run.model.panels[1], 3)
+                .expect("it has responses")
         };
         let mut n_early = 0;
         for cut_ms in 40..140 {
@@ -499,7 +516,7 @@ mod tests {
         let reads = "150 read c0 r0 x;160 read c1 r1 x;170 read c0 r0 x";
         for query in [bank, format!("side=ca&do={cut};60 write c0 r0 x=2;60 write c1 r1 x=3;{reads}")] {
             let run = super::super::finite::finite_run(&scene::parse(&query), false).run;
-            let at = |ms: u64| Verdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[0], 3);
+            let at = |ms: u64| CapVerdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[0], 3);
             assert!(matches!(at(172).unwrap().consistency, Lost(..)), "{query}");
             assert!(!matches!(at(45).unwrap().consistency, Lost(..)), "{query}");
         }
@@ -615,7 +632,7 @@ mod tests {
                 format!("nodes={n}&do=0 write c0 r0 x=10;40 {partition};50 write c0 r0 x=20;300 read c1 r{} x", n - 1);
             let run = super::super::finite::finite_run(&scene::parse(&query), false).run;
             let at = |ms: u64, system: usize| {
-                let verdict = Verdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[system], n);
+                let verdict = CapVerdict::at(&Instant::at(&run, Tick(ms * 1_000), false), &run.model.panels[system], n);
                 verdict.map(|it| (it.network, it.consistency, it.availability)).expect("it has responses")
             };
             let after_write = if 2 * k > n { AtRisk } else { Lost(0, Reply::Refused) };

@@ -135,7 +135,13 @@ fn guarantees(props: &CapTabProps) -> Html {
 fn details(props: &CapTabProps) -> Html {
     html! {
         <div class="panels">
-            { example(props) }{ definitions(props) }{ ca(props) }{ delay(props) }{ pacelc(props) }{ levels(props) }{ known_systems() }
+            { example(props) }
+            { definitions(props) }
+            { ca(props) }
+            { delay(props) }
+            { pacelc(props) }
+            { levels(props) }
+            { known_systems() }
         </div>
     }
 }

@@ -1,5 +1,6 @@
 //! The CAP lab's tab panels. Each answers a common question about CAP from runs of the current scenario.
 
+use faultline_model::checks::Property;
 use faultline_model::maths::latency::Latency;
 use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
@@ -12,7 +13,7 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::strings as labels;
-use crate::labs::cap::run::exact_latency;
+use crate::labs::cap::run::{SideRun, exact_latency};
 use crate::labs::cap::settings::{CapConfig, LIVE_NODES, NODE_CHOICES, Show, Side, Story, Workload};
 use crate::labs::cap::strings;
 use crate::ui::slider::{Slider, slider};
@@ -44,7 +45,13 @@ pub fn ca(props: &CapTabProps) -> Html {
         config.show = Show::Only(Side::Ca);
         config.scenario.steps = parse_steps(&config.story.steps(config.nodes)).0;
     });
-    let buttons = html! { <p class="actions">{ button(strings::ASK_FOR_CA, choose_ca) }{ button(strings::PARTITION_CA, add_partition) }</p> };
+    let buttons = html! {
+        <p class="actions">
+            { button(strings::ASK_FOR_CA, choose_ca) }
+            { button(strings::PARTITION_CA, add_partition) }
+        </p>
+    };
+
     // The outcome belongs to the "CA" system's run, so it waits until the picture shows that run.
     let config = &props.session().config;
     let is_shown = config.show == Show::Only(Side::Ca) && config.scenario.live.until.is_none();
@@ -66,23 +73,6 @@ fn change_config(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Ca
 
 /// Renders the panel that shows a slow network or a short timeout acting like a partition.
 pub fn delay(props: &CapTabProps) -> Html {
-    let timeout = props.session().config.timeout;
-    let on_slide = {
-        let session = props.session().clone();
-        Callback::from(move |(ms, is_gesture): (i32, bool)| {
-            let timeout = Tick::from_millis(u64::from(ms.unsigned_abs()));
-            session.change(is_gesture, move |config| config.timeout = timeout);
-        })
-    };
-    let value = (timeout.0 / 1_000).to_string();
-    let field = Slider {
-        id: "timeout-ms",
-        label: strings::TIMEOUT_SLIDER,
-        min: 5,
-        max: SLIDER_MAX_MS,
-        value,
-        value_text: labels::duration(timeout),
-    };
     let slow = change_config(props.session(), |config| {
         config.latency = Latency::Constant(Tick::from_millis(20));
         config.scenario.steps = config.without_faults().scenario.steps;
@@ -92,11 +82,30 @@ pub fn delay(props: &CapTabProps) -> Html {
         strings::DELAY,
         vec![
             hint(strings::DELAY_HINT),
-            lockable("timeout", slider(field, &props.session().drag, on_slide)),
+            lockable("timeout", timeout_slider(props.session())),
             status(strings::delay(&props.session().config, &props.all_runs())),
             html! { <p class="actions">{ button(strings::SLOW_DOWN, slow) }</p> },
         ],
     )
+}
+
+fn timeout_slider(session: &Session<CapConfig>) -> Html {
+    let timeout = session.config.timeout;
+    let field = Slider {
+        id: "timeout-ms",
+        label: strings::TIMEOUT_SLIDER,
+        min: 5,
+        max: SLIDER_MAX_MS,
+        value: (timeout.0 / Tick::MILLISECOND.0).to_string(),
+        value_text: labels::duration(timeout),
+    };
+
+    let own = session.clone();
+    let on_slide = Callback::from(move |(ms, is_gesture): (i32, bool)| {
+        let timeout = Tick::from_millis(u64::from(ms.unsigned_abs()));
+        own.change(is_gesture, move |config| config.timeout = timeout);
+    });
+    slider(field, &session.drag, on_slide)
 }
 
 /// Renders the PACELC panel: the latency of CP and AP without a partition.
@@ -115,28 +124,29 @@ pub fn pacelc(props: &CapTabProps) -> Html {
 
 /// Renders the same scenario under weak, eventual and strong consistency.
 pub fn levels(props: &CapTabProps) -> Html {
-    use faultline_model::checks::Property;
-    let line = |side: &Side| {
-        let run = props.all_runs().side(*side);
-        let counts = [
-            run.stats.n_violations(Property::NoStaleRead).to_string(),
-            labels::answered(&run.stats),
-            run.stats.conflicts.len().to_string(),
-            labels::median(&run.stats),
-            labels::converged(&run.stats).to_owned(),
-        ];
-        row(strings::side(*side), counts.to_vec())
-    };
+    let runs = props.all_runs();
+    let rows = Show::Levels.sides().iter().map(|side| level_row(&runs.side(*side))).collect();
     let run = change_config(props.session(), |config| config.show = Show::Levels);
     panel(
         "levels",
         strings::LEVELS,
         vec![
-            table(strings::LEVELS, &head(&strings::LEVEL_COLUMNS), Show::Levels.sides().iter().map(line).collect()),
+            table(strings::LEVELS, &head(&strings::LEVEL_COLUMNS), rows),
             hint(strings::LEVELS_HINT),
             html! { <p class="actions">{ button(strings::RUN_LEVELS, run) }</p> },
         ],
     )
+}
+
+fn level_row(SideRun { side, stats }: &SideRun) -> Row {
+    let cells = vec![
+        stats.n_violations(Property::NoStaleRead).to_string(),
+        labels::answered(stats),
+        stats.conflicts.len().to_string(),
+        labels::median(stats),
+        labels::converged(stats).to_owned(),
+    ];
+    row(strings::side(*side), cells)
 }
 
 /// Renders C, A and P as commonly used, as the theorem defines them, and as observed in the runs.

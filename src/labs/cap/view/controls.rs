@@ -17,49 +17,71 @@ use crate::viz::cluster::view_model::NEVER;
 /// Renders the controls.
 pub fn controls(session: &Session<CapConfig>) -> Controls {
     let config = &session.config;
-    let actions = session.actions_so_far();
-    let is_live = config.scenario.live.until.is_some();
-    let n_servers = if is_live { LIVE_NODES } else { config.nodes };
-    let is_split = is_partitioned(actions, NEVER, n_servers) || connected_groups(actions, NEVER, n_servers).len() > 1;
-    let is_healthy = !has_cut_link(actions, NEVER, n_servers);
-    let sides = if is_live { config.show.live_sides() } else { config.show.sides() };
-    let system = |name, value: &'static str, show: Show| {
-        let session = session.clone();
-        let choose = move |_| session.set("side", InputValue { text: value.to_owned(), is_gesture: false });
-        (name, sides == show.sides(), Callback::from(choose))
-    };
-    let network = |name, is_chosen, action: Action| {
-        let session = session.clone();
-        (name, is_chosen, Callback::from(move |_| session.act(action.clone())))
-    };
-    let partition = config.partition();
-    let has_other_cuts = actions
-        .iter()
-        .any(|action| matches!(&action.kind, UserActionKind::Step(Action::Partition(links)) if *links != partition));
-    let systems = vec![
-        system("CP", "cp", Show::Only(Side::Cp)),
-        system("AP", "ap", Show::Only(Side::Ap)),
-        system("Both", "both", Show::Both),
-    ];
-    let networks = vec![
-        network("Connected", is_healthy, Action::Heal((!has_other_cuts).then(|| partition.clone()))),
-        network("Partitioned", is_split, Action::Partition(partition)),
-    ];
-    let class = wrapper_classes(session, "side");
-    let has_amount = is_live && config.workload == Workload::Bank;
+    let has_amount = config.scenario.live.until.is_some() && config.workload == Workload::Bank;
     Controls::default()
-        .with("side", html! { <div {class} data-setting="side">{ switch("System", systems) }</div> })
-        .with(
-            "network",
-            html! { <Lockable setting="do"><div class="setting">{ switch("Network", networks) }</div></Lockable> },
-        )
+        .with("side", system_switch(session))
+        .with("network", network_switch(session))
         .basic_fields(session, if has_amount { &["each"] } else { &[] })
         .with_n_main(if session.mode().has_view(ViewOption::SystemOnly) { 1 } else { 3 })
 }
 
-/// Renders a row of radio buttons. Each option has a name, whether it is chosen, and its handler.
-fn switch(label: &'static str, options: Vec<(&'static str, bool, Callback<Event>)>) -> Html {
-    let option = |(name, checked, onchange): (&'static str, bool, Callback<Event>)| {
+/// Renders the choice of CP, AP or both.
+fn system_switch(session: &Session<CapConfig>) -> Html {
+    let options = vec![
+        system_option(session, "CP", "cp", Show::Only(Side::Cp)),
+        system_option(session, "AP", "ap", Show::Only(Side::Ap)),
+        system_option(session, "Both", "both", Show::Both),
+    ];
+    let class = wrapper_classes(session, "side");
+    html! { <div {class} data-setting="side">{ switch("System", options) }</div> }
+}
+
+/// Returns the option for `show`, which the setting `side` writes as `value`.
+fn system_option(session: &Session<CapConfig>, name: &'static str, value: &'static str, show: Show) -> RadioOption {
+    let config = &session.config;
+    let shown = if config.scenario.live.until.is_some() { config.show.live_sides() } else { config.show.sides() };
+
+    let session = session.clone();
+    let onchange =
+        Callback::from(move |_| session.set("side", InputValue { text: value.to_owned(), is_gesture: false }));
+    RadioOption { name, checked: shown == show.sides(), onchange }
+}
+
+/// Renders the switch that partitions and heals the network.
+fn network_switch(session: &Session<CapConfig>) -> Html {
+    let config = &session.config;
+    let actions = session.actions_so_far();
+    let n_servers = if config.scenario.live.until.is_some() { LIVE_NODES } else { config.nodes };
+    let is_split = is_partitioned(actions, NEVER, n_servers) || connected_groups(actions, NEVER, n_servers).len() > 1;
+    let is_healthy = !has_cut_link(actions, NEVER, n_servers);
+
+    let partition = config.partition();
+    let has_other_cuts = actions
+        .iter()
+        .any(|action| matches!(&action.kind, UserActionKind::Step(Action::Partition(links)) if *links != partition));
+    let heal = if has_other_cuts { Action::Heal(None) } else { Action::Heal(Some(partition.clone())) };
+
+    let options = vec![
+        RadioOption { name: "Connected", checked: is_healthy, onchange: act(session, heal) },
+        RadioOption { name: "Partitioned", checked: is_split, onchange: act(session, Action::Partition(partition)) },
+    ];
+    html! { <Lockable setting="do"><div class="setting">{ switch("Network", options) }</div></Lockable> }
+}
+
+fn act(session: &Session<CapConfig>, action: Action) -> Callback<Event> {
+    let session = session.clone();
+    Callback::from(move |_| session.act(action.clone()))
+}
+
+struct RadioOption {
+    name: &'static str,
+    checked: bool,
+    onchange: Callback<Event>,
+}
+
+/// Renders a row of radio buttons.
+fn switch(label: &'static str, options: Vec<RadioOption>) -> Html {
+    let option = |RadioOption { name, checked, onchange }| {
         html! { <label><input type="radio" name={label} {checked} {onchange} /><span>{ name }</span></label> }
     };
     html! {

@@ -4,6 +4,8 @@
 //! Both banks begin each month with a balance of 100, whatever happened before. So each month is a short independent
 //! run with the faults then active, and identical months are simulated only once.
 
+mod statement;
+
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -15,18 +17,17 @@ use faultline_model::scenario::{Action, Links, Step, ms, parse_steps, write_step
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
-use super::verdict::{Reply, Response, Responses};
+use self::statement::{Statement, Withdrawal};
+use super::verdict::{Response, Responses};
 use crate::lab_kit::live::{
-    ClientResult, Essential, Expression, LiveViewModel, MessageHop, OpStatus, Panel, ServerView, Speech, SpeechBuilder,
+    ClientResult, Essential, Expression, LiveViewModel, MessageHop, Panel, ServerView, Speech, SpeechBuilder,
     TimeSeries, ValueStyle, essential_hops, single_value_server,
 };
 use crate::labs::cap::picture::layout::SERVER_NAMES;
 use crate::labs::cap::picture::measures::{Measures, Meter};
-use crate::labs::cap::picture::triangle::UNAVAILABLE;
 use crate::labs::cap::settings::{CapConfig, Side};
 use crate::labs::cap::strings;
 use crate::platform::query_values::parse_builtin;
-use crate::viz::cluster::labels;
 use crate::viz::cluster::requests::{RequestKind, RequestSpan};
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::time_order::sort_by_time;
@@ -73,28 +74,6 @@ struct Month {
     trace: AnyTrace,
 }
 
-/// The result of a withdrawal, with its time.
-#[derive(Debug, Clone, Copy, PartialEq)]
-enum Withdrawal {
-    Paid(Tick),
-    /// Declined for insufficient funds, with the remaining balance.
-    Declined(Tick, i64),
-    /// Refused for lack of a majority.
-    Refused(Tick),
-    /// The client or its server gave up, and the account may still be debited.
-    TimedOut(Tick),
-}
-
-impl Withdrawal {
-    fn at(self) -> Tick {
-        match self {
-            Withdrawal::Paid(at) | Withdrawal::Declined(at, _) | Withdrawal::Refused(at) | Withdrawal::TimedOut(at) => {
-                at
-            }
-        }
-    }
-}
-
 impl CapConfig {
     /// Returns the steps of the month that starts at `from`: the deposit, the active faults, the withdrawals and the
     /// user's actions in that month.
@@ -102,12 +81,14 @@ impl CapConfig {
         let mut steps = parse_steps("0 write c0 r0 balance=100").0;
         let (earlier, later): (Vec<&Step>, Vec<&Step>) = self.scenario.steps.iter().partition(|step| step.at < from);
         steps.extend(active_faults(&earlier).into_iter().map(|action| Step::once(LEAD_IN, action)));
+
         let withdrawals = format!(
             "{} withdraw c0 r0 balance={each};{} withdraw c1 r1 balance={each}",
             ms(LEAD_IN + ANA_WITHDRAWS_AT),
             ms(LEAD_IN + BEN_WITHDRAWS_AT)
         );
         steps.extend(parse_steps(&withdrawals).0);
+
         let this_month = later.into_iter().filter(|step| step.at < from + MONTH);
         steps.extend(this_month.map(|step| Step::once(LEAD_IN + (step.at - from), step.deed.clone())));
         write_steps(&steps)
@@ -172,26 +153,28 @@ fn simulate_month<P: Protocol<Message: Essential> + Clone + 'static>(protocol: P
     let phase = Phase { from: Tick::ZERO, protocol: protocol.clone(), round: Round::default() };
     let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
     let run = play(setup, &[phase], LEAD_IN + MONTH + Tick::from_millis(40), &mut |snapshot| {
-        // Events of the lead-in count as time zero.
-        let at = Tick(snapshot.at.0.saturating_sub(LEAD_IN.0));
-        servers[usize::from(snapshot.replica)]
-            .push(at, single_value_server(&protocol, snapshot, ValueStyle::Committed));
+        let server = single_value_server(&protocol, snapshot, ValueStyle::Committed);
+        servers[usize::from(snapshot.replica)].push(since_lead_in(snapshot.at), server);
     });
-    let trace = &run.trace;
-    let answer = |client: u8| {
-        let operation =
-            trace.operations.iter().find(|it| it.client == client && matches!(it.action, Command::Withdraw(_)));
-        operation.map_or(Withdrawal::TimedOut(MONTH), withdrawal)
-    };
-    let since = |at: Tick| Tick(at.0.saturating_sub(LEAD_IN.0));
-    let hops =
-        essential_hops(trace).into_iter().filter(|hop| hop.sent >= LEAD_IN).map(|hop| hop.map_times(since)).collect();
-    let withdrawals = [answer(0), answer(1)];
+
+    let hops = essential_hops(&run.trace).into_iter().filter(|hop| hop.sent >= LEAD_IN);
+    let hops = hops.map(|hop| hop.map_times(since_lead_in)).collect();
+    let withdrawals = [0, 1].map(|client| withdrawal_of(&run.trace.operations, client));
     Month { hops, servers, withdrawals, trace: Rc::new(run.trace) }
 }
 
+/// Converts a time in a month's run to a time in the month. Events of the lead-in count as time zero.
+fn since_lead_in(at: Tick) -> Tick {
+    Tick(at.0.saturating_sub(LEAD_IN.0))
+}
+
+fn withdrawal_of(operations: &[Operation], client: u8) -> Withdrawal {
+    let operation = operations.iter().find(|it| it.client == client && matches!(it.action, Command::Withdraw(_)));
+    operation.map_or(Withdrawal::TimedOut(MONTH), withdrawal)
+}
+
 fn withdrawal(operation: &Operation) -> Withdrawal {
-    let at = operation.returned.map_or(MONTH, |at| Tick(at.0.saturating_sub(LEAD_IN.0)).min(MONTH));
+    let at = operation.returned.map_or(MONTH, |at| since_lead_in(at).min(MONTH));
     match &operation.outcome {
         Outcome::Done(_) => Withdrawal::Paid(at),
         Outcome::Declined(seen) => Withdrawal::Declined(at, Value::number(seen.first().map(|seen| &seen.value))),
@@ -203,140 +186,120 @@ fn withdrawal(operation: &Operation) -> Withdrawal {
 /// Accumulates the months of both banks into a view model.
 #[derive(Default)]
 struct MonthsBuilder {
-    panels: [(Panel, SpeechBuilder); 2],
+    banks: [BankBuilder; 2],
     /// Each result with its explanation.
     results: Vec<(ClientResult, String)>,
-    responses: [Vec<Response>; 2],
-    meters: [TimeSeries<Meter>; 2],
     traces: Vec<AnyTrace>,
 }
 
 impl MonthsBuilder {
     /// Adds a month that begins at `from`.
     fn add(&mut self, bank: usize, from: Tick, each: u32, month: &Month) {
-        let each = i64::from(each);
-        let (panel, builder) = &mut self.panels[bank];
-        let within = month.hops.iter().filter(|hop| hop.sent < MONTH);
-        panel.hops.extend(within.map(|hop| hop.map_times(|at| from + at)));
-        panel.servers.resize(month.servers.len(), TimeSeries::default());
-        for (all, series) in panel.servers.iter_mut().zip(&month.servers) {
-            for at in series.times().filter(|at| *at < MONTH).collect::<Vec<_>>() {
-                all.push(from + at, series.at(at).cloned().unwrap_or_default());
-            }
-        }
-        let key = parse_builtin("balance");
-        let mut paid = 0;
-        let mut n_failed = 0;
-        let mut clauses = Vec::new();
-        for (client, (offset, outcome)) in
-            (0..).zip([ANA_WITHDRAWS_AT, BEN_WITHDRAWS_AT].into_iter().zip(month.withdrawals))
-        {
-            builder.say(client, from, Speech::default());
-            builder.say(
-                client,
-                from + offset,
-                Speech::with_value("I want", each, ValueStyle::Latest, Expression::Calm),
-            );
-            let invoked = from + offset;
-            let returned = Some(from + outcome.at());
-            panel.requests.push(RequestSpan { client, kind: RequestKind::Update, key, invoked, returned });
-            let who = ["Ana", "Ben"][usize::from(client)];
-            let withdrew = |expression| Speech::with_value("Withdrew", each, ValueStyle::Latest, expression);
-            let reply = match outcome {
-                Withdrawal::Paid(_) if paid + each > BALANCE => Reply::SpentTwice,
-                Withdrawal::Paid(_) | Withdrawal::Declined(..) => Reply::Correct,
-                Withdrawal::Refused(_) => Reply::Refused,
-                Withdrawal::TimedOut(_) => Reply::TimedOut,
-            };
-            let server = HOMES[usize::from(client)];
-            let returned = from + outcome.at();
-            self.responses[bank].push(Response { client, server, is_read: true, invoked, returned, reply });
-            let (speech, term, clause) = match outcome {
-                Withdrawal::Paid(_) if reply == Reply::SpentTwice => (
-                    withdrew(Expression::Bad),
-                    Some(&labels::STALE_BALANCE),
-                    format!("paid {who} {each} from a stale balance"),
-                ),
-                Withdrawal::Paid(_) => (withdrew(Expression::Good), None, format!("paid {who} {each}")),
-                Withdrawal::Declined(_, left) => (
-                    Speech::from_text("Declined", Expression::Calm),
-                    None,
-                    format!("declined {who} (only {left} left)"),
-                ),
-                Withdrawal::Refused(_) => (
-                    Speech::from_text("Refused", Expression::Bad),
-                    Some(&UNAVAILABLE),
-                    format!("refused {who} (no majority)"),
-                ),
-                Withdrawal::TimedOut(_) => (
-                    Speech::from_text("Timed out", Expression::Failed),
-                    Some(&labels::TIMEOUT),
-                    format!("did not answer {who}"),
-                ),
-            };
-            paid += if matches!(outcome, Withdrawal::Paid(_)) { each } else { 0 };
-            n_failed += u32::from(matches!(outcome, Withdrawal::Refused(_) | Withdrawal::TimedOut(_)));
-            clauses.push(clause);
-            builder.say(client, from + outcome.at(), Speech { term, ..speech });
-        }
-        let returned = from + month.withdrawals.map(Withdrawal::at).into_iter().max().unwrap_or_default();
-        let number = from.0 / MONTH.0 + 1;
-        let mut payments: Vec<(u8, Withdrawal)> =
-            (0..).zip(month.withdrawals).filter(|(_, it)| matches!(it, Withdrawal::Paid(_))).collect();
-        sort_by_time(&mut payments, |(_, payment)| payment.at());
-        let amounts: Vec<(u8, i64)> = payments.iter().map(|(client, _)| (*client, each)).collect();
-        for (n, at) in std::iter::once(Tick::ZERO).chain(payments.iter().map(|(_, payment)| payment.at())).enumerate() {
-            let meter = Meter::payouts(&amounts[..n], BALANCE, 2 * each);
-            self.meters[bank].push(from + at, Meter { label: format!("Month {number}: {}", meter.label), ..meter });
-        }
-        panel
-            .narration
-            .push(from, format!("Month {number} began with a fresh balance of {BALANCE}. Ana asks for {each}."));
-        panel.narration.push(from + BEN_WITHDRAWS_AT, format!("Later in month {number}, Ben asks for {each}."));
-        let status = match paid {
-            0 => OpStatus::Failed,
-            paid if paid > BALANCE => OpStatus::Anomaly,
-            _ => OpStatus::Ok,
-        };
-        let name = strings::side(BANKS[bank]);
-        let result = ClientResult {
-            row: bank as u8,
-            is_read: false,
-            invoked: from,
-            returned,
-            status,
-            values: [(paid > 0).then_some(paid), None],
-            wait: None,
-            lost_at: None,
-            has_refusal: n_failed > 0,
-            goes_back: false,
-            origin: None,
-            caption: format!("Month {number}: the {name} bank paid out {paid}"),
-        };
-        let explanation = format!("The {name} bank {}.", clauses.join(" and "));
-        self.results.push((result, explanation));
+        let statement = Statement::new(from, each.into(), month.withdrawals);
+        self.banks[bank].add(month, &statement);
+        self.results.push((statement.result(bank), statement.explanation(BANKS[bank])));
         self.traces.push(month.trace.clone());
     }
 
     /// Builds the view model of the banks in `shown`.
     fn build(self, shown: &[Side]) -> LiveViewModel {
-        let MonthsBuilder { panels, mut results, responses, mut meters, traces } = self;
-        let panel = |(((panel, builder), responses), side): (((Panel, SpeechBuilder), Vec<Response>), Side)| {
-            let measures =
-                Measures { meter: std::mem::take(&mut meters[usize::from(side == BANKS[1])]), latency: None };
-            let mut panel = Panel { speech: builder.build(2), title: strings::bank_heading(side), ..panel };
-            panel.lab_data = Responses::lab_data(side, &HOMES, responses, measures);
-            panel.server_names = SERVER_NAMES;
-            sort_by_time(&mut panel.hops, |hop| hop.sent);
-            panel
-        };
-        let panels = panels.into_iter().zip(responses).zip(BANKS);
-        let panels = panels.filter(|(_, side)| shown.contains(side)).map(panel).collect();
+        let MonthsBuilder { banks, mut results, traces } = self;
+        let shown_banks = banks.into_iter().zip(BANKS).filter(|(_, side)| shown.contains(side));
+        let panels = shown_banks.map(|(bank, side)| bank.build(side)).collect();
+
         results.retain_mut(|(result, _)| {
-            let row = shown.iter().position(|side| *side == BANKS[usize::from(result.row)]);
-            row.inspect(|row| result.row = *row as u8).is_some()
+            let side = BANKS[usize::from(result.row)];
+            let Some(row) = shown.iter().position(|other| *other == side) else { return false };
+            result.row = row as u8;
+            true
         });
         LiveViewModel::new(panels, results, traces)
+    }
+}
+
+/// Accumulates the months of one bank into its panel.
+#[derive(Default)]
+struct BankBuilder {
+    panel: Panel,
+    speech: SpeechBuilder,
+    responses: Vec<Response>,
+    meter: TimeSeries<Meter>,
+}
+
+impl BankBuilder {
+    fn add(&mut self, month: &Month, statement: &Statement) {
+        self.add_cluster(statement.from, month);
+        for client in [0, 1] {
+            self.add_withdrawal(statement, client);
+        }
+        self.add_payouts(statement);
+        self.narrate(statement);
+    }
+
+    /// Adds the messages and the servers' states of a month that begins at `from`.
+    fn add_cluster(&mut self, from: Tick, month: &Month) {
+        let within = month.hops.iter().filter(|hop| hop.sent < MONTH);
+        self.panel.hops.extend(within.map(|hop| hop.map_times(|at| from + at)));
+
+        self.panel.servers.resize(month.servers.len(), TimeSeries::default());
+        for (all, series) in self.panel.servers.iter_mut().zip(&month.servers) {
+            for at in series.times().filter(|at| *at < MONTH) {
+                all.push(from + at, series.at(at).cloned().unwrap_or_default());
+            }
+        }
+    }
+
+    /// Adds a client's request, its response, and what the client says about them.
+    fn add_withdrawal(&mut self, statement: &Statement, client: u8) {
+        let Statement { from, each, withdrawals, replies, .. } = *statement;
+        let nth = usize::from(client);
+        let invoked = from + [ANA_WITHDRAWS_AT, BEN_WITHDRAWS_AT][nth];
+        let returned = from + withdrawals[nth].at();
+
+        let key = parse_builtin("balance");
+        let request = RequestSpan { client, kind: RequestKind::Update, key, invoked, returned: Some(returned) };
+        self.panel.requests.push(request);
+        let reply = replies[nth];
+        self.responses.push(Response { client, server: HOMES[nth], is_read: true, invoked, returned, reply });
+
+        self.speech.say(client, from, Speech::default());
+        self.speech.say(client, invoked, Speech::with_value("I want", each, ValueStyle::Latest, Expression::Calm));
+        self.speech.say(client, returned, statement.speech(nth));
+    }
+
+    /// Adds the bar of payouts at the start of the month, and after each payment.
+    fn add_payouts(&mut self, statement: &Statement) {
+        let Statement { from, each, withdrawals, .. } = *statement;
+        let mut payments: Vec<(u8, Withdrawal)> = (0..).zip(withdrawals).filter(|(_, it)| it.is_paid()).collect();
+        sort_by_time(&mut payments, |(_, payment)| payment.at());
+
+        let mut paid = Vec::new();
+        self.meter.push(from, statement.meter(&paid));
+        for (client, payment) in payments {
+            paid.push((client, each));
+            self.meter.push(from + payment.at(), statement.meter(&paid));
+        }
+    }
+
+    fn narrate(&mut self, statement: &Statement) {
+        let Statement { from, each, .. } = *statement;
+        let number = statement.number();
+        let narration = &mut self.panel.narration;
+        narration.push(from, format!("Month {number} began with a fresh balance of {BALANCE}. Ana asks for {each}."));
+        narration.push(from + BEN_WITHDRAWS_AT, format!("Later in month {number}, Ben asks for {each}."));
+    }
+
+    fn build(self, side: Side) -> Panel {
+        let measures = Measures { meter: self.meter, latency: None };
+        let mut panel = Panel {
+            title: strings::bank_heading(side),
+            server_names: SERVER_NAMES,
+            speech: self.speech.build(2),
+            lab_data: Responses::lab_data(side, &HOMES, self.responses, measures),
+            ..self.panel
+        };
+        sort_by_time(&mut panel.hops, |hop| hop.sent);
+        panel
     }
 }
 

@@ -85,16 +85,12 @@ pub fn block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> 
     if let Some((name, n)) = config.diagram.as_standby(block) {
         return format!("{n} units of {} in cold standby", component_label(name));
     }
+    if block.as_bridge().is_some() {
+        return format!("a bridge of {}", join_names(&block.drawn_components()));
+    }
+
     match block {
-        _ if block.as_bridge().is_some() => format!("a bridge of {}", join_names(&block.drawn_components())),
-        Block::Component(name) => match entered_spec(config, name) {
-            // Start with the visible text, so that voice control can address the block.
-            Some(spec) if spec_long(spec) == spec_short(spec) => {
-                format!("{}, {}", component_label(name), spec_short(spec))
-            }
-            Some(spec) => format!("{}, {}: {}", component_label(name), spec_short(spec), spec_long(spec)),
-            None => format!("{}, {}", component_label(name), box_value(config, name)),
-        },
+        Block::Component(name) => name_with_rating(config, name),
         Block::Series(members) if is_root => {
             format!("the whole system, {} blocks in series", members.len())
         }
@@ -108,6 +104,16 @@ pub fn block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> 
             _ => format!("{k} of {n} replicas of a group needed"),
         },
     }
+}
+
+fn name_with_rating(config: &AvailabilityConfig, name: &Name) -> String {
+    let label = component_label(name);
+    let Some(spec) = entered_spec(config, name) else { return format!("{label}, {}", box_value(config, name)) };
+
+    // Start with the visible text, so that voice control can address the block.
+    let short = spec_short(spec);
+    let long = spec_long(spec);
+    if long == short { format!("{label}, {short}") } else { format!("{label}, {short}: {long}") }
 }
 
 /// Returns a component's availability as it was entered, or `None` if its box shows a lifetime instead.
@@ -444,44 +450,58 @@ pub fn refusal(reason: &str) -> String {
 
 /// Returns the caption. `exact` is `None` while a question hides the outcome.
 pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected: Option<&Block>) -> String {
-    let diagram = &config.diagram;
     if let Some(last) = config.crashed.last() {
-        let subject = match config.crashed.len() {
-            1 => format!("“{}” has", instance_label(last)),
-            n => format!("{n} components have"),
-        };
-        return if survives(diagram, &config.crashed) {
-            let why = standby_state(config, last);
-            format!(
-                "{subject} crashed{}.",
-                why.as_deref().unwrap_or(", but [redundancy](term:redundancy) keeps the system up")
-            )
-        } else {
-            format!("{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime).")
-        };
+        return crash_caption(config, last);
     }
     let Some(exact) = exact else {
         return "Make your prediction to see the result.".to_owned();
     };
-    let weakest: Vec<&Name> = weakest(exact).collect();
-    let detail = match (selected, &weakest[..]) {
-        (Some(Block::Component(name)), _) if is_single_point_of_failure(diagram, name) => {
-            "This component is a [single point of failure](term:single-point-of-failure).".to_owned()
-        }
-        (Some(Block::Component(_)), _) => "This component has [redundancy](term:redundancy).".to_owned(),
-        (Some(Block::Series(_)), _) => "These blocks are [in series](term:series).".to_owned(),
-        (Some(Block::Parallel(_)), _) => "These blocks are [in parallel](term:parallel).".to_owned(),
-        (Some(group), _) if group.as_bridge().is_some() => "These blocks form a [bridge](term:bridge).".to_owned(),
-        (Some(group), _) if diagram.as_standby(group).is_some() => {
-            "These units are in [cold standby](term:cold-standby).".to_owned()
-        }
-        (Some(group), _) => format!("This group needs [{}](term:k-of-n) to be up.", arrangement(config, group)),
-        (None, [name]) if exact.components.len() > 1 => {
-            format!("Improve “{}” first.", component_label(name))
-        }
-        (None, _) => "Press a component to change it.".to_owned(),
+
+    let detail = match selected {
+        Some(block) => about_selection(config, block),
+        None => advice(exact),
     };
     format!("The system is up {} of the time. {detail}", format::probability(exact.system))
+}
+
+/// Says what has crashed, and whether the system survives. `last` is the id of the latest instance to crash.
+fn crash_caption(config: &AvailabilityConfig, last: &str) -> String {
+    let subject = match config.crashed.len() {
+        1 => format!("“{}” has", instance_label(last)),
+        n => format!("{n} components have"),
+    };
+    if !survives(&config.diagram, &config.crashed) {
+        return format!("{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime).");
+    }
+
+    let standby = standby_state(config, last);
+    let why = standby.as_deref().unwrap_or(", but [redundancy](term:redundancy) keeps the system up");
+    format!("{subject} crashed{why}.")
+}
+
+/// Names the idea that a selected block shows.
+fn about_selection(config: &AvailabilityConfig, block: &Block) -> String {
+    let diagram = &config.diagram;
+    let sentence = match block {
+        Block::Component(name) if is_single_point_of_failure(diagram, name) => {
+            "This component is a [single point of failure](term:single-point-of-failure)."
+        }
+        Block::Component(_) => "This component has [redundancy](term:redundancy).",
+        Block::Series(_) => "These blocks are [in series](term:series).",
+        Block::Parallel(_) => "These blocks are [in parallel](term:parallel).",
+        group if group.as_bridge().is_some() => "These blocks form a [bridge](term:bridge).",
+        group if diagram.as_standby(group).is_some() => "These units are in [cold standby](term:cold-standby).",
+        group => return format!("This group needs [{}](term:k-of-n) to be up.", arrangement(config, group)),
+    };
+    sentence.to_owned()
+}
+
+/// Says what to do next while nothing is selected.
+fn advice(exact: &Evaluation) -> String {
+    match weakest(exact).collect::<Vec<_>>()[..] {
+        [name] if exact.components.len() > 1 => format!("Improve “{}” first.", component_label(name)),
+        _ => "Press a component to change it.".to_owned(),
+    }
 }
 
 /// Continues a sentence about a crash with the unit that runs, if the crashed one is in a standby group that has any.
@@ -578,7 +598,7 @@ pub fn in_days(span: Tick) -> String {
 
 /// Formats a duration in its largest unit, with two or three significant digits: `3.65 days`, `53 min`.
 pub fn in_one_unit(span: Tick) -> String {
-    let units = [(Tick::DAY.0, "days"), (Tick::HOUR.0, "hours"), (60_000_000, "min"), (1_000_000, "s")];
+    let units = [(Tick::DAY.0, "days"), (Tick::HOUR.0, "hours"), (Tick::MINUTE.0, "min"), (Tick::SECOND.0, "s")];
     // Up to two of a unit read better in the next smaller one.
     let Some((unit, name)) = units.into_iter().find(|(unit, _)| span.0 >= 2 * unit) else { return span.to_string() };
     let number = span.0 as f64 / unit as f64;
@@ -807,18 +827,20 @@ pub fn nines_sentence(probability: Probability) -> String {
 
 /// Says whether the target is met, and gives its downtime budget.
 pub fn target_verdict(system: Probability, config: &AvailabilityConfig) -> String {
+    let is_met = is_met(system, config);
+    let verb = if is_met { "✓ Meets" } else { "✗ Misses" };
+    let verdict = format!("{verb} the target of {}\u{a0}%", config.target_or_default());
+    if config.mission.is_some() {
+        return verdict;
+    }
+
     let target = target(config);
-    let (period, per) =
-        if config.calendar == Calendar::Average { (Period::Year, "a year") } else { (Period::Month, "a month") };
-    let budget = downtime(target, period, config.calendar);
-    match is_met(system, config) {
-        true if config.mission.is_some() => format!("✓ Meets the target of {}\u{a0}%", config.target_or_default()),
-        false if config.mission.is_some() => format!("✗ Misses the target of {}\u{a0}%", config.target_or_default()),
-        true => format!("✓ Meets the target of {}\u{a0}% ({budget} {per})", config.target_or_default()),
-        false => {
-            let excess = downtime(Probability::from_down(system.down - target.down), period, config.calendar);
-            format!("✗ Misses the target of {}\u{a0}% by {excess} {per}", config.target_or_default())
-        }
+    let period = if config.calendar == Calendar::Average { Period::Year } else { Period::Month };
+    if is_met {
+        format!("{verdict} ({} a {})", downtime(target, period, config.calendar), period.word())
+    } else {
+        let excess = downtime(Probability::from_down(system.down - target.down), period, config.calendar);
+        format!("{verdict} by {excess} a {}", period.word())
     }
 }
 

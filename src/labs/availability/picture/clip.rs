@@ -22,26 +22,40 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = availability_static::
 /// Returns a clip in which each second adds a line of the working.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = AvailabilityConfig::from_query(&props.query).0;
-    let line = |step: &working::Step| format!("{} = {}", step.formula, working::digits(&config)(step.value));
-    let causes = causes(&config);
-    let lines: Vec<String> = match working::dependence(&config) {
-        _ if !causes.is_empty() => causes::steps(&config, &causes, working::digits(&config)).iter().map(line).collect(),
-        Some(dependence) => vec![strip_terms(&strings::dependence(&dependence, &config, None))],
-        None => working::steps(&config).iter().map(line).collect(),
-    };
+    let lines = working_lines(&config);
     let end = lines.len().max(1) as u64;
-    let second = |at: Tick| at.0 / Tick::SECOND.0;
     let result = result_lines(&config);
+
     // The blocks of a common cause are the first step of the working.
     let as_asked = AvailabilityConfig { beta: Decimal::ZERO, ..config.clone() };
     let frame = move |at| {
         let shown = if second(at) < end { ["?".to_owned(), String::new()] } else { result.clone() };
         diagram_with_result(if second(at) == 0 { &as_asked } else { &config }, true, shown)
     };
+
     RunClip {
         stops: (0..=end).map(Tick::from_secs).collect(),
         frame: Rc::new(frame),
         caption: Rc::new(move |at| lines[..lines.len().min(second(at) as usize)].join("\n")),
         result: Rc::new(|_| None),
     }
+}
+
+fn second(at: Tick) -> u64 {
+    at.0 / Tick::SECOND.0
+}
+
+/// Returns a line for each step of the working, or one that says why the formulas do not apply.
+fn working_lines(config: &AvailabilityConfig) -> Vec<String> {
+    let digits = working::digits(config);
+    let causes = causes(config);
+
+    let steps = if !causes.is_empty() {
+        causes::steps(config, &causes, digits)
+    } else if let Some(dependence) = working::dependence(config) {
+        return vec![strip_terms(&strings::dependence(&dependence, config, None))];
+    } else {
+        working::steps(config)
+    };
+    steps.iter().map(|step| format!("{} = {}", step.formula, digits(step.value))).collect()
 }

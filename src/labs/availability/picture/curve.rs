@@ -1,14 +1,16 @@
 //! The reliability R(t) of the system beside that of one component, which takes the year's place on a mission.
 
+use faultline_model::block_diagram::Name;
 use faultline_model::maths::mission::hours;
 use faultline_model::maths::probability::Probability;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::labs::availability::run::{MissionRun, reference_component};
+use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::settings::digits::{in_hours, precise};
 use crate::labs::availability::strings;
-use crate::labs::availability::view::context::PlayProps;
+use crate::labs::availability::view::context::{EditorContext, PlayProps};
 use crate::labs::availability::view::mission_controls::{N_STEPS, on_time_step};
 use crate::ui::widgets::placeholder;
 use crate::viz::shapes::{circle, coord, path, spaced_text};
@@ -26,13 +28,23 @@ pub fn axis_end(PlayProps { context, run, axis }: &PlayProps) -> f64 {
     let config = &context.session.config;
     let t = config.mission.map_or(1.0, hours);
     if !context.session.drag.get() || axis.get() < t {
-        let longest = || config.diagram.names().iter().filter_map(|name| config.life(name).mttf()).fold(0.0, f64::max);
-        let wanted = (2.0 * run.mission.as_ref().and_then(|it| it.mttf).unwrap_or_else(longest)).max(t) * (1.0 - 1e-9);
-        let powers = std::iter::successors(Some(0.001), |power| Some(power * 10.0)).take(40);
-        let mut round = powers.flat_map(|power| [1.0, 2.0, 4.0, 6.0, 8.0].map(|digit| digit * power));
-        axis.set(round.find(|end| *end >= wanted).unwrap_or(wanted));
+        let mttf = run.mission.as_ref().and_then(|mission| mission.mttf).unwrap_or_else(|| longest_mttf(config));
+        axis.set(round_up((2.0 * mttf).max(t)));
     }
     axis.get()
+}
+
+fn longest_mttf(config: &AvailabilityConfig) -> f64 {
+    config.diagram.names().iter().filter_map(|name| config.life(name).mttf()).fold(0.0, f64::max)
+}
+
+/// Rounds up to 1, 2, 4, 6 or 8 times a power of ten.
+fn round_up(hours: f64) -> f64 {
+    // Keeps a round number, even if it has a rounding error.
+    let wanted = hours * (1.0 - 1e-9);
+    let powers = std::iter::successors(Some(0.001), |power| Some(power * 10.0)).take(40);
+    let mut round = powers.flat_map(|power| [1.0, 2.0, 4.0, 6.0, 8.0].map(|digit| digit * power));
+    round.find(|end| *end >= wanted).unwrap_or(wanted)
 }
 
 /// The scales of the plot.
@@ -44,6 +56,14 @@ struct Plot {
 }
 
 impl Plot {
+    fn new(end: f64, is_narrow: bool) -> Plot {
+        if is_narrow {
+            Plot { width: 390.0, height: 130.0, end, font_size: 13 }
+        } else {
+            Plot { width: 856.0, height: 140.0, end, font_size: 15 }
+        }
+    }
+
     fn x(&self, t: f64) -> f64 {
         LEFT + t / self.end * (self.width - LEFT - RIGHT)
     }
@@ -72,18 +92,44 @@ impl Plot {
     }
 
     fn axes(&self, n_ticks: u8) -> Html {
-        let time = |nth: u8| {
+        let axes = format!("M{} {}V{}H{}", coord(LEFT), coord(TOP), coord(self.y(0.0)), coord(self.x(self.end)));
+        let values = [(1.0, "R = 1"), (0.5, "0.5"), (0.0, "0")]
+            .map(|(at, name)| self.label("tick", (LEFT / 2.0, self.y(at) + 5.0), name.to_owned()));
+        let times = (0..=n_ticks).map(|nth| {
             let t = self.end * f64::from(nth) / f64::from(n_ticks);
             self.label("tick", (self.x(t), self.height - 5.0), in_hours(t))
-        };
-        let value = |(at, name): (f64, &str)| self.label("tick", (LEFT / 2.0, self.y(at) + 5.0), name.to_owned());
+        });
+
         html! {
             <g>
                 { path("grid", self.level(1.0) + &self.level(0.5)) }
-                { path("axis", format!("M{} {}V{}H{}", coord(LEFT), coord(TOP), coord(self.y(0.0)), coord(self.x(self.end)))) }
-                { for [(1.0, "R = 1"), (0.5, "0.5"), (0.0, "0")].map(value) }
-                { for (0..=n_ticks).map(time) }
+                { path("axis", axes) }
+                { for values }
+                { for times }
             </g>
+        }
+    }
+
+    /// Marks the system's MTTF on the time axis.
+    fn mttf_marker(&self, mttf: f64) -> Html {
+        let x = self.x(mttf);
+        let floor = self.y(0.0);
+        html! {
+            <>
+                { path("mean", format!("M{} {}l5 8h-10z", coord(x), coord(floor - 8.0))) }
+                { self.label("", (x, floor - 11.0), "MTTF".to_owned()) }
+            </>
+        }
+    }
+
+    /// Marks where the two curves cross.
+    fn crossover_marker(&self, at: f64, reliability: f64) -> Html {
+        let label_at = (self.x(at) + f64::from(self.font_size) * 4.5, self.y(reliability.min(0.7)) - 10.0);
+        html! {
+            <>
+                { self.dot("crossover", at, reliability) }
+                { self.label("", label_at, format!("crossover {}", in_hours(at))) }
+            </>
         }
     }
 }
@@ -92,68 +138,89 @@ impl Plot {
 pub fn curve(props: &PlayProps) -> Html {
     let session = &props.context.session;
     let has_curve = session.config.depends_on_time();
-    let mission = props.run.mission.as_ref().filter(|_| has_curve && !session.mode().is_asking());
-    let name = strings::component_label(&reference_component(&session.config, props.context.selected().map(|it| it.1)));
-    let key = |class: &'static str| html! { <svg viewBox="0 0 24 8" aria-hidden="true">{ path(class, "M0 4H24".to_owned()) }</svg> };
+    let chart = match &props.run.mission {
+        Some(mission) if has_curve && !session.mode().is_asking() => chart(props, mission),
+        _ => placeholder(),
+    };
+    let name = strings::component_label(&compared_component(&props.context));
+
     html! {
         <>
-            <div class="curve" hidden={!has_curve}>{ mission.map_or_else(placeholder, |mission| chart(props, mission)) }</div>
+            <div class="curve" hidden={!has_curve}>{ chart }</div>
             <p class="curve-key" hidden={!has_curve}>
-                <span>{ key("system") }{ "the system" }</span>{ " " }
-                <span key={name.clone()}>{ key("one") }{ format!("one “{name}”") }</span>
+                <span>{ line_sample("system") }{ "the system" }</span>{ " " }
+                <span key={name.clone()}>{ line_sample("one") }{ format!("one “{name}”") }</span>
             </p>
         </>
     }
 }
 
+fn compared_component(context: &EditorContext) -> Name {
+    reference_component(&context.session.config, context.selected().map(|(_, block)| block))
+}
+
+/// Draws a piece of a curve for the key.
+fn line_sample(class: &'static str) -> Html {
+    html! { <svg viewBox="0 0 24 8" aria-hidden="true">{ path(class, "M0 4H24".to_owned()) }</svg> }
+}
+
 fn chart(props: &PlayProps, mission: &MissionRun) -> Html {
     let context = &props.context;
-    let config = &props.context.session.config;
-    let (width, height, font_size) = if context.is_narrow { (390.0, 130.0, 13) } else { (856.0, 140.0, 15) };
-    let plot = Plot { width, height, end: axis_end(props), font_size };
-    let name = reference_component(config, context.selected().map(|(_, block)| block));
-    let one = config.life(&name);
-    let t = mission.hours;
-    let now = mission.reliability;
-    let system = plot.line(|t| mission.model.reliability(t));
+    let config = &context.session.config;
+    let plot = Plot::new(axis_end(props), context.is_narrow);
     let floor = plot.y(0.0);
-    let mttf = mission.mttf.map(|mttf| {
-        let marker = path("mean", format!("M{} {}l5 8h-10z", coord(plot.x(mttf)), coord(floor - 8.0)));
-        html! { <>{ marker }{ plot.label("", (plot.x(mttf), floor - 11.0), "MTTF".to_owned()) }</> }
-    });
-    let crossover = mission.model.crossover(one).filter(|at| *at < plot.end).map(|at| {
-        let reliability = one.reliability(at).up;
-        let place = (plot.x(at) + f64::from(font_size) * 4.5, plot.y(reliability.min(0.7)) - 10.0);
-        html! { <>{ plot.dot("crossover", at, reliability) }{ plot.label("", place, format!("crossover {}", in_hours(at))) }</> }
-    });
-    let reading = format!("R({}) = {}", in_hours(t), precise(now));
+
+    let name = compared_component(context);
+    let one = config.life(&name);
+    let system = plot.line(|t| mission.model.reliability(t));
+    let crossover = mission.model.crossover(one).filter(|at| *at < plot.end);
+
+    let t = mission.hours;
+    let reading = format!("R({}) = {}", in_hours(t), precise(mission.reliability));
     let label =
         format!("Reliability over time of the system and of one {}. {reading}", strings::component_label(&name));
-    let on_step = on_time_step(context, plot.end);
+
+    let on_pointer = on_drag(context, &plot);
     let drag = context.session.drag.clone();
     let on_release = Callback::from(move |_: PointerEvent| drag.set(false));
-    let drag = context.session.drag.clone();
-    let on_pointer = Callback::from(move |event: PointerEvent| {
-        let is_dragging = event.buttons() == 1 && (event.type_() == "pointerdown" || drag.get());
-        if let Some(step) = step_at(&event, width).filter(|_| is_dragging) {
-            on_step.emit((step, drag.replace(true)));
-        }
-    });
+
     html! {
-        <svg role="img" aria-label={label} viewBox={format!("0 0 {} {}", coord(width), coord(height))} onpointerdown={on_pointer.clone()}
-            onpointermove={on_pointer} onpointerup={on_release.clone()} onpointercancel={on_release}>
+        <svg
+            role="img"
+            aria-label={label}
+            viewBox={format!("0 0 {} {}", coord(plot.width), coord(plot.height))}
+            onpointerdown={on_pointer.clone()}
+            onpointermove={on_pointer}
+            onpointerup={on_release.clone()}
+            onpointercancel={on_release}
+        >
             { path("area", format!("{system}V{}H{}z", coord(floor), coord(LEFT))) }
             { plot.axes(if context.is_narrow { 2 } else { 4 }) }
             { path("goal", config.target.map(|_| plot.level(strings::target(config).up)).unwrap_or_default()) }
             { path("one", plot.line(|t| one.reliability(t))) }
             { path("system", system) }
             { path("cursor", format!("M{} {}V{}", coord(plot.x(t)), coord(TOP - 5.0), coord(floor))) }
-            <g>{ for mttf }</g>
-            <g>{ for crossover }</g>
-            { plot.dot("mission-end", t, now.up) }
+            <g>{ for mission.mttf.map(|mttf| plot.mttf_marker(mttf)) }</g>
+            <g>{ for crossover.map(|at| plot.crossover_marker(at, one.reliability(at).up)) }</g>
+            { plot.dot("mission-end", t, mission.reliability.up) }
             { plot.label("reading", (plot.x(t), TOP - 9.0), reading) }
         </svg>
     }
+}
+
+/// Returns the handler with which a press or a drag in the plot sets the mission time.
+fn on_drag(context: &EditorContext, plot: &Plot) -> Callback<PointerEvent> {
+    let on_step = on_time_step(context, plot.end);
+    let drag = context.session.drag.clone();
+    let width = plot.width;
+
+    Callback::from(move |event: PointerEvent| {
+        let is_dragging = event.buttons() == 1 && (event.type_() == "pointerdown" || drag.get());
+        let Some(step) = step_at(&event, width) else { return };
+        if is_dragging {
+            on_step.emit((step, drag.replace(true)));
+        }
+    })
 }
 
 /// Returns the step of the time axis under the pointer, and captures a pressed pointer for the drag.

@@ -10,7 +10,7 @@ use faultline_model::maths::probability::Probability;
 
 use crate::labs::availability::run::causes::causes;
 use crate::labs::availability::run::crashes::{instance_ids, is_single_point_of_failure, survives};
-use crate::labs::availability::run::working::{Step, dependence, steps};
+use crate::labs::availability::run::working::{WorkingStep, dependence, steps};
 use crate::labs::availability::run::{common_cause, shared_components};
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::strings;
@@ -29,6 +29,7 @@ pub fn describe_scene(config: &AvailabilityConfig, system: Option<Probability>) 
     // With a shared component or a common cause, a group has no figure of its own.
     let working = if dependence(config).is_none() { steps(config) } else { Vec::new() };
     let mut sentences = diagram_sentences(config, &working);
+
     let mut weak_points = diagram.names();
     weak_points.retain(|name| is_single_point_of_failure(diagram, name));
     match weak_points.len() {
@@ -36,6 +37,7 @@ pub fn describe_scene(config: &AvailabilityConfig, system: Option<Probability>) 
         1 => sentences.push(format!("The single point of failure is {}.", listed(&weak_points))),
         _ => sentences.push(format!("The single points of failure are {}.", listed(&weak_points))),
     }
+
     if !config.crashed.is_empty() {
         let state = if survives(diagram, &config.crashed) { "still works" } else { "is down" };
         sentences.push(format!("The system {state}."));
@@ -45,7 +47,7 @@ pub fn describe_scene(config: &AvailabilityConfig, system: Option<Probability>) 
     sentences.join(" ")
 }
 
-fn diagram_sentences(config: &AvailabilityConfig, working: &[Step]) -> Vec<String> {
+fn diagram_sentences(config: &AvailabilityConfig, working: &[WorkingStep]) -> Vec<String> {
     let mut outline = Outline { config, groups: vec![(BlockPath::default(), config.diagram.root())] };
     let mut sentences = Vec::new();
     let mut number = 0;
@@ -57,6 +59,7 @@ fn diagram_sentences(config: &AvailabilityConfig, working: &[Step]) -> Vec<Strin
         }
         number += 1;
     }
+
     for (name, n_places) in shared_components(&config.diagram) {
         sentences.push(format!("The same {} is used in {n_places} places.", strings::instance_label(&name)));
     }
@@ -132,10 +135,12 @@ pub fn describe_edit(before: &Diagram, config: &AvailabilityConfig) -> String {
     if let Some((old, new)) = result(before, config).zip(result(&config.diagram, config)) {
         let measure = capitalised(strings::measure(config).to_owned());
         let [from, to] = [old, new].map(format::probability);
-        sentences.push(match new.down < old.down {
-            _ if from == to => format!("{measure} is still {to}."),
-            true => format!("{measure} rose from {from} to {to}."),
-            false => format!("{measure} fell from {from} to {to}."),
+        sentences.push(if from == to {
+            format!("{measure} is still {to}.")
+        } else if new.down < old.down {
+            format!("{measure} rose from {from} to {to}.")
+        } else {
+            format!("{measure} fell from {from} to {to}.")
         });
         sentences.extend(downtime(config, new));
     }
@@ -151,9 +156,6 @@ fn result(diagram: &Diagram, config: &AvailabilityConfig) -> Option<Probability>
 }
 
 fn changes(before: &Diagram, after: &Diagram) -> Vec<String> {
-    let only_in = |one: &Diagram, other: &Diagram| -> Vec<Name> {
-        one.names().into_iter().filter(|name| !other.names().contains(name)).collect()
-    };
     let mut sentences = Vec::new();
     match (&only_in(before, after)[..], &only_in(after, before)[..]) {
         ([], []) => {}
@@ -162,6 +164,7 @@ fn changes(before: &Diagram, after: &Diagram) -> Vec<String> {
         (removed, []) => sentences.push(format!("Removed {}.", listed(removed))),
         (removed, added) => sentences.push(format!("Replaced {} with {}.", listed(removed), listed(added))),
     }
+
     for name in after.names() {
         let [old, new] = [before, after].map(|diagram| instance_ids(diagram, &name).len());
         if old > 0 && old != new {
@@ -170,10 +173,16 @@ fn changes(before: &Diagram, after: &Diagram) -> Vec<String> {
             sentences.push(format!("{verb} {replicas} of {}.", component_label(&name)));
         }
     }
+
     if sentences.is_empty() {
         sentences.push("Changed how the blocks are arranged.".to_owned());
     }
     sentences
+}
+
+/// Returns the components that `one` has and `other` lacks.
+fn only_in(one: &Diagram, other: &Diagram) -> Vec<Name> {
+    one.names().into_iter().filter(|name| !other.names().contains(name)).collect()
 }
 
 /// Continues a sentence with how a component is joined to its neighbours.

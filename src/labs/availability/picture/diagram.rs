@@ -6,6 +6,7 @@ use faultline_model::block_diagram::{Block, BlockPath, Edit, Toward};
 use yew::prelude::*;
 
 use super::draw::{BoxText, block_shape, key, replica_id};
+use super::highlight::Highlight;
 use super::view_model::{BlockBox, ViewModel};
 use crate::labs::availability::run::crashes::{crash_or_restart, is_single_point_of_failure, n_crashed};
 use crate::labs::availability::settings::{AvailabilityConfig, Panel};
@@ -19,81 +20,123 @@ const FIRST_TOOL: &str = ".availability .toolbar-row button";
 
 /// Renders the blocks. Their names point out the single points of failure only if the picture `shows_outcome`.
 pub fn block_tree(vm: &ViewModel, context: &EditorContext, shows_outcome: bool) -> Html {
-    let config = &context.session.config;
     if context.session.mode().task().is_some_and(|task| task.choices().is_empty()) {
         return crash_buttons(vm, context);
     }
-    let first = || vm.blocks.iter().find(|block| block.is_component()).map(|block| block.path.clone());
-    let tab_stop = context.selection.clone().or_else(first).unwrap_or_default();
-    let onkeydown = {
-        let blocks = vm.blocks.clone();
-        let context = context.clone();
-        let tab_stop = tab_stop.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let command = key_command(&blocks, &tab_stop, &event.key(), event.alt_key());
-            let Some(command) = command.filter(|_| !event.ctrl_key() && !event.meta_key()) else {
-                return;
-            };
-            event.prevent_default();
-            match command {
-                KeyCommand::Select(path) => context.on_select.emit(Some(path)),
-                KeyCommand::Edit(edit) => context.on_edit.emit(edit),
-                KeyCommand::Press if context.selection.is_some() => browser::focus(FIRST_TOOL),
-                KeyCommand::Press => {
-                    context.on_select.emit(Some(tab_stop.clone()));
-                    browser::focus_after_render(FIRST_TOOL.to_owned(), browser::focus);
-                }
-            }
-        })
-    };
-    let pressable = |block: &BlockBox| {
-        let is_selected = context.selection.as_ref() == Some(&block.path);
-        let next_selection = (!is_selected).then(|| block.path.clone());
-        let select = || context.on_select.reform(move |_: MouseEvent| next_selection.clone());
-        let class = classes!("block", is_selected.then_some("selected"), is_lit(context, block).then_some("lit"));
-        (is_selected, class, panel_press(context, block).unwrap_or_else(select))
-    };
-    // The first replica stands for the others in the tree.
-    let copy = |block: &BlockBox| {
-        let (_, class, onclick) = pressable(block);
-        html! { <g {class} {onclick}>{ block_shape(block, vm, config) }</g> }
-    };
-    let item = |block: &BlockBox| {
-        let (is_selected, class, onclick) = pressable(block);
-        let level = vm.blocks.iter().filter(|outer| block.path.0.starts_with(&outer.path.0)).count();
-        let shown = config.diagram.block(&block.path);
-        let name = shown.map(|it| match it {
-            Block::Component(name) if block.replica_wires.is_some() || !vm.causes.is_empty() => {
-                let BoxText { label, value, .. } = BoxText::new(block, name, config, &vm.causes);
-                format!("{label}, {value}")
-            }
-            _ => block_name(config, it, block.path.depth() == 0),
-        });
-        let is_weak_point = shows_outcome
-            && matches!(shown, Some(Block::Component(name)) if is_single_point_of_failure(&config.diagram, name));
-        let name = name.map(|name| name + if is_weak_point { ", single point of failure" } else { "" });
-        html! {
-            <g key={key(&block.path)} role="treeitem" {class}
-                tabindex={if block.path == tab_stop { "0" } else { "-1" }} aria-selected={is_selected.to_string()}
-                aria-level={level.to_string()} aria-posinset={block.position.to_string()}
-                aria-setsize={block.n_siblings.to_string()} aria-label={name} {onclick}>
-                { block_shape(block, vm, config) }
-            </g>
-        }
-    };
+
+    let first_component = || vm.blocks.iter().find(|block| block.is_component()).map(|block| block.path.clone());
+    let tab_stop = context.selection.clone().or_else(first_component).unwrap_or_default();
+    let onkeydown = on_tree_key(vm, context, tab_stop.clone());
+    let items = vm.blocks.iter().map(|block| tree_item(block, vm, context, block.path == tab_stop, shows_outcome));
+
     html! {
         <>
-            <g role="tree" aria-label={strings::DIAGRAM_LABEL} {onkeydown}>{ for vm.blocks.iter().map(item) }</g>
-            <g aria-hidden="true">{ for vm.copies.iter().map(copy) }</g>
+            <g role="tree" aria-label={strings::DIAGRAM_LABEL} {onkeydown}>{ for items }</g>
+            <g aria-hidden="true">{ for vm.copies.iter().map(|block| replica_copy(block, vm, context)) }</g>
         </>
     }
+}
+
+fn on_tree_key(vm: &ViewModel, context: &EditorContext, tab_stop: BlockPath) -> Callback<KeyboardEvent> {
+    let blocks = vm.blocks.clone();
+    let context = context.clone();
+
+    Callback::from(move |event: KeyboardEvent| {
+        if event.ctrl_key() || event.meta_key() {
+            return;
+        }
+        let Some(command) = key_command(&blocks, &tab_stop, &event.key(), event.alt_key()) else { return };
+
+        event.prevent_default();
+        match command {
+            KeyCommand::Select(path) => context.on_select.emit(Some(path)),
+            KeyCommand::Edit(edit) => context.on_edit.emit(edit),
+            KeyCommand::Press if context.selection.is_some() => browser::focus(FIRST_TOOL),
+            KeyCommand::Press => {
+                context.on_select.emit(Some(tab_stop.clone()));
+                browser::focus_after_render(FIRST_TOOL.to_owned(), browser::focus);
+            }
+        }
+    })
+}
+
+fn tree_item(
+    block: &BlockBox,
+    vm: &ViewModel,
+    context: &EditorContext,
+    is_tab_stop: bool,
+    shows_outcome: bool,
+) -> Html {
+    let config = &context.session.config;
+    let level = vm.blocks.iter().filter(|outer| block.path.0.starts_with(&outer.path.0)).count();
+
+    html! {
+        <g
+            key={key(&block.path)}
+            role="treeitem"
+            class={block_class(context, block)}
+            tabindex={if is_tab_stop { "0" } else { "-1" }}
+            aria-selected={is_selected(context, block).to_string()}
+            aria-level={level.to_string()}
+            aria-posinset={block.position.to_string()}
+            aria-setsize={block.n_siblings.to_string()}
+            aria-label={item_name(block, vm, config, shows_outcome)}
+            onclick={on_press(context, block)}
+        >
+            { block_shape(block, vm, config) }
+        </g>
+    }
+}
+
+/// Renders a further replica. It is not in the tree, where the first replica stands for the others.
+fn replica_copy(block: &BlockBox, vm: &ViewModel, context: &EditorContext) -> Html {
+    html! {
+        <g class={block_class(context, block)} onclick={on_press(context, block)}>
+            { block_shape(block, vm, &context.session.config) }
+        </g>
+    }
+}
+
+/// Returns the accessible name of an item of the tree.
+fn item_name(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig, shows_outcome: bool) -> Option<String> {
+    let shown = config.diagram.block(&block.path)?;
+    let name = match shown {
+        Block::Component(name) if block.replica_wires.is_some() || !vm.causes.is_empty() => {
+            let BoxText { label, value, .. } = BoxText::new(block, name, config, &vm.causes);
+            format!("{label}, {value}")
+        }
+        _ => block_name(config, shown, block.path.depth() == 0),
+    };
+
+    let is_weak_point =
+        shows_outcome && matches!(shown, Block::Component(name) if is_single_point_of_failure(&config.diagram, name));
+    Some(if is_weak_point { name + ", single point of failure" } else { name })
+}
+
+fn is_selected(context: &EditorContext, block: &BlockBox) -> bool {
+    context.selection.as_ref() == Some(&block.path)
+}
+
+fn block_class(context: &EditorContext, block: &BlockBox) -> Classes {
+    classes!("block", is_selected(context, block).then_some("selected"), is_lit(context, block).then_some("lit"))
+}
+
+/// Returns the handler that selects or deselects a block, unless an open panel takes the press.
+fn on_press(context: &EditorContext, block: &BlockBox) -> Callback<MouseEvent> {
+    if let Some(press) = panel_press(context, block) {
+        return press;
+    }
+    let next_selection = if is_selected(context, block) { None } else { Some(block.path.clone()) };
+    context.on_select.reform(move |_| next_selection.clone())
 }
 
 /// Returns what a press on a component does in place of selecting it, while the cut sets or Solve are open.
 fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<MouseEvent>> {
     let panel = context.panel().filter(|panel| *panel != Panel::Working)?;
     let Block::Component(name) = context.session.config.diagram.block(&block.path)?.clone() else { return None };
-    let (context, replica) = (context.clone(), replica_id(block, &context.session.config));
+    let replica = replica_id(block, &context.session.config);
+    let context = context.clone();
+
     Some(Callback::from(move |_| {
         let name = name.clone();
         let replica = replica.clone();
@@ -109,17 +152,15 @@ fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<Mou
 /// Returns whether a block is highlighted, or is being solved for.
 fn is_lit(context: &EditorContext, block: &BlockBox) -> bool {
     let config = &context.session.config;
-    let highlight = context.highlights.current();
-    let path = &block.path;
-    let is_left_out =
-        |ids: &[String]| replica_id(block, config).is_some_and(|id| !ids.is_empty() && !ids.contains(&id));
-    match config.diagram.block(path) {
-        Some(Block::Component(name)) if context.panel() == Some(Panel::Solve) => *name == config.solved_component(),
-        Some(Block::Component(name)) => highlight.filter(|it| !is_left_out(&it.instances)).is_some_and(|it| {
-            it.components.contains(name) || it.group.as_ref().is_some_and(|group| path.0.starts_with(&group.0))
-        }),
-        _ => false,
+    let Some(Block::Component(name)) = config.diagram.block(&block.path) else { return false };
+    if context.panel() == Some(Panel::Solve) {
+        return *name == config.solved_component();
     }
+
+    let Some(Highlight { group, components, instances, .. }) = context.highlights.current() else { return false };
+    let is_left_out = replica_id(block, config).is_some_and(|id| !instances.is_empty() && !instances.contains(&id));
+    let is_in_group = group.as_ref().is_some_and(|group| block.path.0.starts_with(&group.0));
+    !is_left_out && (components.contains(name) || is_in_group)
 }
 
 /// Returns a block's accessible name, which begins with its visible text.
@@ -134,30 +175,33 @@ fn block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> Stri
 
 /// Renders the components as buttons, each of which is an attempt at a story's task: to crash that one.
 fn crash_buttons(vm: &ViewModel, context: &EditorContext) -> Html {
+    let buttons = vm.blocks.iter().filter_map(|block| crash_button(block, vm, context));
+    html! { <g role="group" aria-label={strings::DIAGRAM_LABEL}>{ for buttons }</g> }
+}
+
+fn crash_button(block: &BlockBox, vm: &ViewModel, context: &EditorContext) -> Option<Html> {
     let session = &context.session;
-    let config = &context.session.config;
-    let button = |block: &BlockBox| {
-        let component @ Block::Component(name) = config.diagram.block(&block.path)? else { return None };
-        let attempt = session.mode().attempt("down", name.as_str())?;
-        let on_move = session.on_move();
-        let press = on_move.reform(move |()| attempt.clone());
-        let onclick = press.reform(|_: MouseEvent| ());
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "Enter" | " ") {
-                event.prevent_default();
-                press.emit(());
-            }
-        });
-        let is_invited = session.mode().awaits_answer() && n_crashed(config, name).0 == 0;
-        let label = block_name(config, component, false) + if is_invited { ": crash it" } else { "" };
-        Some(html! {
-            <g key={key(&block.path)} role="button" tabindex="0" class={classes!("block", is_invited.then_some("invited"))}
-                aria-label={label} {onclick} {onkeydown}>
-                { block_shape(block, vm, config) }
-            </g>
-        })
-    };
-    html! { <g role="group" aria-label={strings::DIAGRAM_LABEL}>{ for vm.blocks.iter().filter_map(button) }</g> }
+    let config = &session.config;
+    let component @ Block::Component(name) = config.diagram.block(&block.path)? else { return None };
+    let attempt = session.mode().attempt("down", name.as_str())?;
+
+    let press = session.on_move().reform(move |()| attempt.clone());
+    let onclick = press.reform(|_: MouseEvent| ());
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            press.emit(());
+        }
+    });
+
+    let is_invited = session.mode().awaits_answer() && n_crashed(config, name).0 == 0;
+    let class = classes!("block", is_invited.then_some("invited"));
+    let label = block_name(config, component, false) + if is_invited { ": crash it" } else { "" };
+    Some(html! {
+        <g key={key(&block.path)} role="button" tabindex="0" {class} aria-label={label} {onclick} {onkeydown}>
+            { block_shape(block, vm, config) }
+        </g>
+    })
 }
 
 /// Updates what depends on the rendered page: the focus, the tab order and the toolbar's position. `was_edited` says
@@ -198,6 +242,7 @@ fn key_command(blocks: &[BlockBox], selection: &BlockPath, key: &str, is_alt: bo
     let inside = || blocks.iter().find(|block| block.is_component() && block.path.0.starts_with(&selection.0));
     let select = |found: Option<&BlockBox>| found.map(|found| KeyCommand::Select(found.path.clone()));
     let movement = |toward| Some(KeyCommand::Edit(Edit::Move { path: selection.clone(), toward }));
+
     match (key, is_alt) {
         ("ArrowUp" | "ArrowLeft", true) => movement(Toward::Start),
         ("ArrowDown" | "ArrowRight", true) => movement(Toward::End),

@@ -38,11 +38,15 @@ fn instance_id(component: &Name, position: usize) -> String {
 
 fn replica_state(block: &BlockBox, config: &AvailabilityConfig) -> Option<ReplicaState> {
     let Block::Component(name) = config.diagram.block(&block.path)? else { return None };
+    block.replica_wires.as_ref()?;
+
     let is_down = |position: usize| config.crashed.contains(&instance_id(name, position));
-    block.replica_wires.as_ref().map(|_| match config.diagram.standby_units(name) {
-        _ if is_down(block.position) => ReplicaState::Down,
-        Some(_) if !(1..block.position).all(is_down) => ReplicaState::Spare,
-        _ => ReplicaState::Running,
+    Some(if is_down(block.position) {
+        ReplicaState::Down
+    } else if config.diagram.standby_units(name).is_some() && !(1..block.position).all(is_down) {
+        ReplicaState::Spare
+    } else {
+        ReplicaState::Running
     })
 }
 
@@ -75,18 +79,27 @@ impl BoxText {
 
 /// Renders the wires and the two terminals. Wires that carry no requests are drawn dashed.
 pub fn wires(vm: &ViewModel, config: &AvailabilityConfig) -> Html {
-    let mut data = [String::new(), String::new()];
+    let mut idle = String::new();
+    let mut live = String::new();
     for (owner, wire) in &vm.wires {
-        data[usize::from(carries_requests(config, owner))] += wire;
+        let data = if carries_requests(config, owner) { &mut live } else { &mut idle };
+        data.push_str(wire);
     }
     for block in vm.blocks.iter().chain(&vm.copies) {
         let is_live =
             carries_requests(config, &block.path) && replica_state(block, config) == Some(ReplicaState::Running);
-        data[usize::from(is_live)] += block.replica_wires.as_deref().unwrap_or_default();
+        let data = if is_live { &mut live } else { &mut idle };
+        data.push_str(block.replica_wires.as_deref().unwrap_or_default());
     }
-    let [idle, live] = data;
+
     let terminals = vm.ends.map(|(x, y)| format!("M{} {y}a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0", x - 4)).concat();
-    html! { <g class="wires" aria-hidden="true">{ path("idle", idle) }{ path("live", live) }{ path("port", terminals) }</g> }
+    html! {
+        <g class="wires" aria-hidden="true">
+            { path("idle", idle) }
+            { path("live", live) }
+            { path("port", terminals) }
+        </g>
+    }
 }
 
 fn rectangle([x, y, width, height]: [i32; 4]) -> String {
@@ -120,28 +133,37 @@ pub fn cause_boxes(vm: &ViewModel) -> Html {
 
 /// Renders a block: a component's box, or a group's frame.
 pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig) -> Html {
-    let BlockBox { x, y, width, height, .. } = *block;
     let inside = match config.diagram.block(&block.path) {
-        Some(Block::Component(name)) => {
-            let middle = block.centre().1;
-            let BoxText { label, value, n_down, n } = BoxText::new(block, name, config, &vm.causes);
-            html! {
-                <g class={classes!((n_down == n).then_some("crashed"))}>
-                    { labelled_box((x, y), vm, label, (if n_down > 0 { "value down" } else { "value" }, value)) }
-                    <g class="people-picture">
-                        { for (n_down == n).then(|| crack((f64::from(x + 8), f64::from(middle)), f64::from(height) / 50.0, 0.0)) }
-                    </g>
-                </g>
-            }
-        }
-        Some(group) if vm.is_stack(group) => {
-            let top = y + vm.metrics.header;
-            let height = height - vm.metrics.header;
-            let copies = [8, 4, 0].map(|shift| rectangle([x + 6 + shift, top + shift, width - 12, height]));
-            let is_pair = matches!(group, Block::Replicas { n: ..=2, .. });
-            copies.into_iter().skip(is_pair.into()).map(|copy| path("copy", copy)).collect()
-        }
+        Some(Block::Component(name)) => component_box(block, name, vm, config),
+        Some(group) if vm.is_stack(group) => stack(block, group, vm),
         _ => Html::default(),
     };
+    let BlockBox { x, y, width, height, .. } = *block;
     html! { <>{ inside }{ path("outline", rectangle([x - 7, y - 7, width + 14, height + 14])) }</> }
+}
+
+/// Renders a component's box, with a crack if all its instances are down.
+fn component_box(block: &BlockBox, name: &Name, vm: &ViewModel, config: &AvailabilityConfig) -> Html {
+    let BoxText { label, value, n_down, n } = BoxText::new(block, name, config, &vm.causes);
+    let is_crashed = n_down == n;
+    let value_class = if n_down > 0 { "value down" } else { "value" };
+    let crack_at = (f64::from(block.x + 8), f64::from(block.centre().1));
+
+    html! {
+        <g class={classes!(is_crashed.then_some("crashed"))}>
+            { labelled_box((block.x, block.y), vm, label, (value_class, value)) }
+            <g class="people-picture">
+                { for is_crashed.then(|| crack(crack_at, f64::from(block.height) / 50.0, 0.0)) }
+            </g>
+        </g>
+    }
+}
+
+/// Renders the outlines of a stack of replicas: two for a pair, and otherwise three.
+fn stack(block: &BlockBox, group: &Block, vm: &ViewModel) -> Html {
+    let top = block.y + vm.metrics.header;
+    let height = block.height - vm.metrics.header;
+    let copies = [8, 4, 0].map(|shift| rectangle([block.x + 6 + shift, top + shift, block.width - 12, height]));
+    let is_pair = matches!(group, Block::Replicas { n: ..=2, .. });
+    copies.into_iter().skip(is_pair.into()).map(|copy| path("copy", copy)).collect()
 }

@@ -42,9 +42,17 @@ impl Highlights {
             release.emit(false);
             on_press.emit(());
         });
+
         html! {
-            <button type="button" aria-pressed={is_pressed.to_string()} {onclick} onpointerenter={point.reform(|_| true)}
-                onpointerleave={point.reform(|_| false)} onfocus={point.reform(|_| true)} onblur={point.reform(|_| false)}>
+            <button
+                type="button"
+                aria-pressed={is_pressed.to_string()}
+                {onclick}
+                onpointerenter={point.reform(|_| true)}
+                onpointerleave={point.reform(|_| false)}
+                onfocus={point.reform(|_| true)}
+                onblur={point.reform(|_| false)}
+            >
                 { content }
             </button>
         }

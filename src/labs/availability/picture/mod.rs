@@ -1,5 +1,6 @@
 //! The lab's picture: the block diagram with its working, and the simulated year.
 
+mod calculation;
 pub mod clip;
 pub mod curve;
 pub mod description;

@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
+use faultline_model::maths::availability::Evaluation;
 use faultline_model::maths::outages::Simulation;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::diagram::SELECTED_BLOCK;
-use super::scene::{Scene, asks_about_crash};
+use super::scene::{DiagramScene, asks_about_crash};
 use super::year_playback::{down_at, downtime_until};
 use super::year_strip::year_strip;
 use crate::content::ViewOption;
@@ -23,7 +24,7 @@ use crate::ui::term::with_terms;
 pub struct Sheet {
     pub context: EditorContext,
     pub run: Rc<AvailabilityRun>,
-    pub scene: Scene,
+    pub scene: DiagramScene,
     /// The reason why the last edit was refused.
     pub refusal: Option<String>,
     /// What the last edit did, for as long as its diagram and its selection stay.
@@ -39,7 +40,10 @@ impl Sheet {
 
     /// Returns the year with the time in it, while it is being played.
     fn playing(&self, playing_at: Option<Tick>) -> Option<(&Simulation, Tick)> {
-        self.run.first_year.as_ref().ok().zip(playing_at).filter(|_| !self.context.session.mode().is_asking())
+        if self.context.session.mode().is_asking() {
+            return None;
+        }
+        self.run.first_year.as_ref().ok().zip(playing_at)
     }
 
     /// Returns the context with the crashes of that time, or of the highlighted step of the working.
@@ -62,7 +66,9 @@ impl Sheet {
         let Sheet { context, run, scene, .. } = self;
         let playing = self.playing(playing_at);
         // A question shows the change, and hides only its outcome.
-        let system = run.system().filter(|_| !context.session.mode().is_asking() && playing.is_none());
+        let shows_result = !context.session.mode().is_asking() && playing.is_none();
+        let system = if shows_result { run.system() } else { None };
+
         let so_far = playing.map(|(year, at)| strings::in_days(downtime_until(year, at)));
         let class = classes!("diagram-sheet", playing.map(|_| "playing"), context.is_medium.then_some("small"));
         html! {
@@ -99,41 +105,67 @@ impl Sheet {
         if let Some((name, works)) = drawn.highlights.current().and_then(|highlight| highlight.given.last()) {
             return Some(strings::assumption(name, *works));
         }
+
         let config = &drawn.session.config;
-        self.run.system().filter(|_| config.crashed.is_empty() && !drawn.session.mode().is_asking())?;
-        match (drawn.panel(), &self.run.mission) {
-            (Some(panel), _) => Some(strings::panel_caption(panel).to_owned()),
-            (_, mission) => Some(strings::mission_caption(config, mission.as_ref()?, drawn.selected().map(|it| it.1))),
+        if self.run.system().is_none() || !config.crashed.is_empty() || drawn.session.mode().is_asking() {
+            return None;
+        }
+        if let Some(panel) = drawn.panel() {
+            return Some(strings::panel_caption(panel).to_owned());
+        }
+
+        let mission = self.run.mission.as_ref()?;
+        Some(strings::mission_caption(config, mission, drawn.selected().map(|(_, block)| block)))
+    }
+
+    /// Returns the caption for the most pressing thing there is to say.
+    fn caption(&self, drawn: &EditorContext, is_playing: bool) -> String {
+        if let Some(reason) = &self.refusal {
+            return strings::refusal(reason);
+        }
+
+        let mode = drawn.session.mode();
+        let scripted = mode.shown().map(|shown| &shown.caption).filter(|text| !text.is_empty());
+        let is_at_rest = drawn.session.config.crashed.is_empty() && !is_playing && drawn.highlights.current().is_none();
+        let tells_edit = is_at_rest && scripted.is_none() && !mode.is_asking();
+        if tells_edit && let Some(edit) = &self.edit {
+            return edit.clone();
+        }
+        if let Some(text) = self.problem_caption(drawn) {
+            return text;
+        }
+
+        match (&self.run.exact, scripted) {
+            (Err(error), _) => strings::refusal(&error.to_string()),
+            (Ok(_), Some(text)) => text.clone(),
+            (Ok(exact), None) => self.state_caption(drawn, exact, is_playing),
         }
     }
 
-    fn caption(&self, drawn: &EditorContext, is_playing: bool) -> String {
+    /// Describes the crashes, the year or the result, as far as the mode allows.
+    fn state_caption(&self, drawn: &EditorContext, exact: &Evaluation, is_playing: bool) -> String {
         let config = &drawn.session.config;
         let mode = drawn.session.mode();
-        let year: Option<&Simulation> =
-            self.run.first_year.as_ref().ok().filter(|_| mode.has_view(ViewOption::PlayYear));
-        let scripted = mode.shown().map(|shown| &shown.caption).filter(|text| !text.is_empty());
-        let is_at_rest = config.crashed.is_empty() && !is_playing && drawn.highlights.current().is_none();
-        let tells_edit = is_at_rest && self.refusal.is_none() && scripted.is_none() && !mode.is_asking();
-        if let Some(edit) = self.edit.as_ref().filter(|_| tells_edit) {
-            return edit.clone();
+        if asks_about_crash(&drawn.session) {
+            return strings::crashes_so_far(config);
         }
-        if let (None, Some(text)) = (&self.refusal, self.problem_caption(drawn)) {
-            return text;
-        }
-        match (&self.refusal, &self.run.exact, scripted, year) {
-            (Some(reason), ..) => strings::refusal(reason),
-            (_, Err(error), ..) => strings::refusal(&error.to_string()),
-            (_, _, Some(text), _) => text.clone(),
-            _ if asks_about_crash(&drawn.session) => strings::crashes_so_far(config),
-            (.., Some(_)) if mode.is_asking() => strings::YEAR_PAUSED.to_owned(),
-            (.., Some(year)) if !is_playing => strings::year_summary(year),
-            // The story names the ideas itself, each in its own step.
-            _ if is_playing || mode.is_story() && mode.is_scripted() => strings::shop_state(config),
-            (_, Ok(exact), ..) => {
-                strings::caption(config, (!mode.is_asking()).then_some(exact), drawn.selected().map(|(_, block)| block))
+
+        if mode.has_view(ViewOption::PlayYear)
+            && let Ok(year) = &self.run.first_year
+        {
+            if mode.is_asking() {
+                return strings::YEAR_PAUSED.to_owned();
+            }
+            if !is_playing {
+                return strings::year_summary(year);
             }
         }
+
+        // The story names the ideas itself, each in its own step.
+        if is_playing || mode.is_story() && mode.is_scripted() {
+            return strings::shop_state(config);
+        }
+        strings::caption(config, (!mode.is_asking()).then_some(exact), drawn.selected().map(|(_, block)| block))
     }
 }
 
@@ -141,7 +173,9 @@ impl Sheet {
 pub fn deselect_on_escape(context: &EditorContext) -> Callback<KeyboardEvent> {
     let on_select = context.selection.as_ref().map(|_| context.on_select.clone());
     Callback::from(move |event: KeyboardEvent| {
-        if let Some(on_select) = on_select.as_ref().filter(|_| event.key() == "Escape") {
+        if let Some(on_select) = &on_select
+            && event.key() == "Escape"
+        {
             event.stop_propagation();
             browser::focus(SELECTED_BLOCK);
             on_select.emit(None);

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::description::describe_diagram;
 use super::draw::{block_shape, cause_boxes, wires};
-use super::view_model::{BlockBox, Metrics, Replicas, view_model};
+use super::view_model::{BlockBox, Metrics, Replicas, ViewModel, view_model};
 use crate::labs::availability::run::causes::causes;
 use crate::labs::availability::run::common_cause;
 use crate::labs::availability::settings::AvailabilityConfig;
@@ -39,48 +39,69 @@ pub fn result_lines(config: &AvailabilityConfig) -> [String; 2] {
 }
 
 /// Renders a configuration's diagram, with `lines` in the place of the result.
-pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, lines: [String; 2]) -> Html {
+pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, [result, detail]: [String; 2]) -> Html {
     let vm = view_model(&config.diagram, if is_narrow { NARROW } else { WIDE }, Replicas::Chained, &causes(config));
-    let label = match &lines {
-        [result, detail] if !detail.is_empty() => format!("{} Result: {result}, {detail}.", describe_diagram(config)),
-        _ => describe_diagram(config),
-    };
-    let block = |block: &BlockBox| {
-        let is_redundant =
-            |it: &&Block| !matches!(it, Block::Component(_) | Block::Series(_)) && vm.n_chained(it).is_none();
-        let header = config.diagram.block(&block.path).filter(is_redundant).map(|group| {
-            let is_counted = matches!(group, Block::Replicas { .. }) && config.diagram.as_standby(group).is_none();
-            spaced_text(
-                "label",
-                (block.centre().0, block.y + 13),
-                14,
-                strings::arrangement(config, group) + if is_counted { " needed" } else { "" },
-            )
-        });
-        html! { <g>{ block_shape(block, &vm, config) }{ for header }</g> }
-    };
-    let fold = |&((x, y), n): &((i32, i32), usize)| html! { <>{ spaced_text("name", (x, y - 14), 15, format!("{n} more")) }{ spaced_text("name", (x, y + 2), 30, "…".to_owned()) }</> };
+    let mut label = describe_diagram(config);
+    if !detail.is_empty() {
+        label += &format!(" Result: {result}, {detail}.");
+    }
+
     let width = (vm.width + ANA_WIDTH).max(if is_narrow { 320 } else { 560 });
     let middle = (vm.width - ANA_WIDTH) / 2;
     // The page scales a long diagram down, so the result grows with it.
     let font_size = (width / if is_narrow { 26 } else { 50 }).max(16);
     let height = vm.height + 4 * font_size;
-    let (x, y) = vm.ends[0];
-    let [result, detail] = lines;
+
     html! {
-        <svg width={width.to_string()} height={height.to_string()} class="diagram" role="img" aria-label={label}
-            viewBox={format!("{} 0 {width} {height}", middle - width / 2)}>
+        <svg
+            width={width.to_string()}
+            height={height.to_string()}
+            class="diagram"
+            role="img"
+            aria-label={label}
+            viewBox={format!("{} 0 {width} {height}", middle - width / 2)}
+        >
             { wires(&vm, config) }
-            <g class="people-picture">
-                { avatar(0, [x - 30, y - 4], "0.55", Expression::Calm) }{ spaced_text("", (x - 30, y + 36), 15, "Ana".to_owned()) }
-            </g>
-            <g>{ for vm.blocks.iter().chain(&vm.copies).map(block) }</g>
+            { ana(vm.ends[0]) }
+            <g>{ for vm.blocks.iter().chain(&vm.copies).map(|block| block_with_header(block, &vm, config)) }</g>
             { cause_boxes(&vm) }
-            <g>{ for vm.folds.iter().map(fold) }</g>
+            <g>{ for vm.folds.iter().map(|(middle, n)| fold(*middle, *n)) }</g>
             <g class="outcome">
                 { spaced_text("up", (middle, height - 2 * font_size), font_size * 3 / 2, result) }
                 { spaced_text("down", (middle, height - font_size / 2), font_size, detail) }
             </g>
         </svg>
+    }
+}
+
+/// Renders Ana before the terminal at `(x, y)`.
+fn ana((x, y): (i32, i32)) -> Html {
+    html! {
+        <g class="people-picture">
+            { avatar(0, [x - 30, y - 4], "0.55", Expression::Calm) }
+            { spaced_text("", (x - 30, y + 36), 15, "Ana".to_owned()) }
+        </g>
+    }
+}
+
+/// Renders a block. A redundant group has its arrangement written above it.
+fn block_with_header(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig) -> Html {
+    let is_redundant =
+        |it: &&Block| !matches!(it, Block::Component(_) | Block::Series(_)) && vm.n_chained(it).is_none();
+    let header = config.diagram.block(&block.path).filter(is_redundant).map(|group| {
+        let is_counted = matches!(group, Block::Replicas { .. }) && config.diagram.as_standby(group).is_none();
+        let words = strings::arrangement(config, group) + if is_counted { " needed" } else { "" };
+        spaced_text("label", (block.centre().0, block.y + 13), 14, words)
+    });
+    html! { <g>{ block_shape(block, vm, config) }{ for header }</g> }
+}
+
+/// Renders the ellipsis that stands for `n` stages of a chain.
+fn fold((x, y): (i32, i32), n: usize) -> Html {
+    html! {
+        <>
+            { spaced_text("name", (x, y - 14), 15, format!("{n} more")) }
+            { spaced_text("name", (x, y + 2), 30, "…".to_owned()) }
+        </>
     }
 }

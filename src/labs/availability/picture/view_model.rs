@@ -125,6 +125,7 @@ pub fn view_model(diagram: &Diagram, metrics: Metrics, replicas: Replicas, cause
         folds: Vec::new(),
         replicas: if is_nested { Replicas::Stacked } else { replicas },
     };
+
     let root = diagram.root();
     let path = BlockPath::default();
     let extent = vm.extent(root, 0);
@@ -133,6 +134,7 @@ pub fn view_model(diagram: &Diagram, metrics: Metrics, replicas: Replicas, cause
     vm.wire(&path, &[(MARGIN, axis), (MARGIN + metrics.lead, axis)]);
     vm.wire(&path, &[(end - metrics.lead, axis), (end, axis)]);
     vm.place(root, path, (MARGIN + metrics.lead, axis), (1, 1));
+
     vm.width = end + MARGIN;
     vm.height = axis + extent.after + MARGIN;
     vm.ends = [(MARGIN, axis), (end, axis)];
@@ -179,32 +181,38 @@ impl ViewModel {
         if let Some(n) = self.n_chained(block) {
             return Extent { main: n.min(CHAIN_MAX) as i32 * (main + FORK), before: cross / 2, after: cross / 2 };
         }
-        match block {
-            _ if block.as_bridge().is_some() => {
-                let reach = cross + CROSS_GAP + cross / 2;
-                Extent { main: 2 * (main + 2 * FORK), before: reach + self.metrics.header, after: reach }
-            }
-            Block::Component(_) => Extent { main, before: cross / 2, after: cross / 2 },
-            Block::Series(members) => {
-                let mut all = Extent { main: -self.gap(depth), ..Extent::default() };
-                for member in members {
-                    let Extent { main, before, after } = self.extent(member, depth + 1);
-                    all.main += main + self.gap(depth);
-                    (all.before, all.after) = (all.before.max(before), all.after.max(after));
-                }
-                all
-            }
-            _ => {
-                let padding = if self.is_stack(block) { MARGIN } else { 0 };
-                let mut all = Extent::default();
-                for (offset, Extent { main, before, after }) in self.branches(block, depth) {
-                    all.main = all.main.max(main + 2 * FORK);
-                    all.before = all.before.max(before - offset + padding + self.metrics.header);
-                    all.after = all.after.max(after + offset + padding);
-                }
-                all
-            }
+        if block.as_bridge().is_some() {
+            let reach = cross + CROSS_GAP + cross / 2;
+            return Extent { main: 2 * (main + 2 * FORK), before: reach + self.metrics.header, after: reach };
         }
+        match block {
+            Block::Component(_) => Extent { main, before: cross / 2, after: cross / 2 },
+            Block::Series(members) => self.series_extent(members, depth),
+            _ => self.branches_extent(block, depth),
+        }
+    }
+
+    fn series_extent(&self, members: &[Block], depth: usize) -> Extent {
+        let mut all = Extent { main: -self.gap(depth), ..Extent::default() };
+        for member in members {
+            let Extent { main, before, after } = self.extent(member, depth + 1);
+            all.main += main + self.gap(depth);
+            all.before = all.before.max(before);
+            all.after = all.after.max(after);
+        }
+        all
+    }
+
+    /// Returns the extent of a redundant group, with its header.
+    fn branches_extent(&self, group: &Block, depth: usize) -> Extent {
+        let padding = if self.is_stack(group) { MARGIN } else { 0 };
+        let mut all = Extent::default();
+        for (offset, Extent { main, before, after }) in self.branches(group, depth) {
+            all.main = all.main.max(main + 2 * FORK);
+            all.before = all.before.max(before - offset + padding + self.metrics.header);
+            all.after = all.after.max(after + offset + padding);
+        }
+        all
     }
 
     /// Returns the extent of each member of a redundant group, with the offset of its wire from the group's.
@@ -236,14 +244,13 @@ impl ViewModel {
         (start, axis): (i32, i32),
         (position, n_siblings): (usize, usize),
     ) {
-        let depth = path.depth();
-        let members = block.children();
-        let extent = self.own_extent(block, depth);
+        let extent = self.own_extent(block, path.depth());
         if let Some(availability) = self.cause_of(block) {
             let left = start + extent.main + FORK;
             self.wire(&path, &[(left - FORK, axis), (left, axis)]);
             self.cause_boxes.push(((left, axis - self.metrics.component[1] / 2), availability));
         }
+
         self.blocks.push(BlockBox {
             path: path.clone(),
             kind: block.kind(),
@@ -255,31 +262,44 @@ impl ViewModel {
             n_siblings,
             replica_wires: None,
         });
-        if block.kind() == BlockKind::Series {
-            let mut main = start;
-            for (i, member) in members.iter().enumerate() {
-                if i > 0 {
-                    self.wire(&path, &[(main - self.gap(depth), axis), (main, axis)]);
-                }
-                self.place(member, path.child(i), (main, axis), (i + 1, members.len()));
-                main += self.extent(member, depth + 1).main + self.gap(depth);
-            }
-            return;
-        }
-        if let Some(n) = self.n_chained(block) {
-            return self.place_chain(&members[0], &path, n, (start, axis));
-        }
+
         let join = start + extent.main;
-        if let Some(names) = block.as_bridge() {
-            return self.place_bridge(names.map(Block::Component), &path, [start, join], axis);
+        if block.kind() == BlockKind::Series {
+            self.place_series(block.children(), &path, (start, axis));
+        } else if let Some(n) = self.n_chained(block) {
+            self.place_chain(&block.children()[0], &path, n, (start, axis));
+        } else if let Some(names) = block.as_bridge() {
+            self.place_bridge(names.map(Block::Component), &path, [start, join], axis);
+        } else {
+            self.place_branches(block, &path, [start, join], axis);
         }
-        for (i, (offset, member)) in self.branches(block, depth).into_iter().enumerate() {
-            let main = (start + join - member.main) / 2;
+    }
+
+    fn place_series(&mut self, members: &[Block], path: &BlockPath, (start, axis): (i32, i32)) {
+        let depth = path.depth();
+        let gap = self.gap(depth);
+        let mut main = start;
+        for (i, member) in members.iter().enumerate() {
+            if i > 0 {
+                self.wire(path, &[(main - gap, axis), (main, axis)]);
+            }
+            self.place(member, path.child(i), (main, axis), (i + 1, members.len()));
+            main += self.extent(member, depth + 1).main + gap;
+        }
+    }
+
+    /// Places the members of a redundant group, if the block has any, between a fork at `start` and the `join`.
+    fn place_branches(&mut self, block: &Block, path: &BlockPath, [start, join]: [i32; 2], axis: i32) {
+        let members = block.children();
+        let n_unfolded = self.n_unfolded(block);
+        for (i, (offset, extent)) in self.branches(block, path.depth()).into_iter().enumerate() {
+            let main = (start + join - extent.main) / 2;
             let cross = axis + offset;
+            // Unfolded replicas are all the same member.
             let nth = i % members.len();
+
             self.wire(&path.child(nth), &[(start, axis), (start, cross), (main, cross)]);
-            self.wire(&path.child(nth), &[(main + member.main, cross), (join, cross), (join, axis)]);
-            let n_unfolded = self.n_unfolded(block);
+            self.wire(&path.child(nth), &[(main + extent.main, cross), (join, cross), (join, axis)]);
             self.place(&members[nth], path.child(nth), (main, cross), (i + 1, n_unfolded.unwrap_or(members.len())));
             if n_unfolded.is_some() {
                 self.make_last_a_replica();

@@ -13,10 +13,10 @@ use crate::labs::availability::run::AvailabilityRun;
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::viz::playback::{PlaySegment, Playhead, Timeline, use_timeline};
 
-/// Screen time in microseconds: of a year without failures, of a failure that a spare hides, and of an outage.
-const YEAR_US: u64 = 3_000_000;
-const FAILURE_US: u64 = 350_000;
-const OUTAGE_US: u64 = 600_000;
+/// The screen time of a year without failures, of a failure that a spare hides, and of an outage.
+const YEAR_ON_SCREEN: Tick = Tick::from_secs(3);
+const FAILURE_ON_SCREEN: Tick = Tick::from_millis(350);
+const OUTAGE_ON_SCREEN: Tick = Tick::from_millis(600);
 
 /// Maps screen time to the time of year.
 #[derive(Debug, Default)]
@@ -32,14 +32,12 @@ impl YearPlayback {
             outages.flat_map(|(from, to)| [*from, *to]).chain([Tick::ZERO, Tick::YEAR]).collect();
         times.sort_unstable();
         times.dedup();
-        let mut moments = vec![(Tick::ZERO, Tick::ZERO)];
+
+        let mut screen = Tick::ZERO;
+        let mut moments = vec![(screen, Tick::ZERO)];
         for (from, to) in times.iter().zip(&times[1..]) {
-            let lasts_us = match () {
-                () if is_down(&year.system, *from) => OUTAGE_US,
-                () if year.instances.iter().any(|instance| is_down(instance, *from)) => FAILURE_US,
-                () => (to.0 - from.0) / (Tick::YEAR.0 / YEAR_US) + 1,
-            };
-            moments.push((moments[moments.len() - 1].0 + Tick(lasts_us), *to));
+            screen = screen + screen_time(year, *from, *to);
+            moments.push((screen, *to));
         }
         YearPlayback { moments }
     }
@@ -71,6 +69,18 @@ impl Timeline for YearPlayback {
     }
 }
 
+/// Returns how long it takes to play a stretch of the year in which nothing fails or is repaired.
+fn screen_time(year: &Simulation, from: Tick, to: Tick) -> Tick {
+    if is_down(&year.system, from) {
+        OUTAGE_ON_SCREEN
+    } else if year.instances.iter().any(|instance| is_down(instance, from)) {
+        FAILURE_ON_SCREEN
+    } else {
+        let speed_up = Tick::YEAR.0 / YEAR_ON_SCREEN.0;
+        Tick((to.0 - from.0) / speed_up + 1)
+    }
+}
+
 fn is_down(timeline: &OutageTimeline, at: Tick) -> bool {
     timeline.down.iter().any(|(from, to)| (*from..*to).contains(&at))
 }
@@ -88,14 +98,19 @@ pub fn downtime_until(year: &Simulation, at: Tick) -> Tick {
 /// Returns the playback of the year and its playhead. The playback is empty unless the open exercise plays the year.
 #[hook]
 pub fn use_year_playback(session: &Session<AvailabilityConfig>, run: &AvailabilityRun) -> (Rc<YearPlayback>, Playhead) {
-    let year = run.first_year.as_ref().ok().filter(|_| session.mode().has_view(ViewOption::PlayYear));
-    let playback = Rc::new(year.map(YearPlayback::new).unwrap_or_default());
+    let playback = Rc::new(match &run.first_year {
+        Ok(year) if session.mode().has_view(ViewOption::PlayYear) => YearPlayback::new(year),
+        _ => YearPlayback::default(),
+    });
     let playhead = use_timeline(playback.clone(), playback.end(), &Callback::noop());
     let is_new = use_is_cued(session);
-    let playhead = match () {
-        () if session.mode().is_asking() => playhead.jumped(Tick::ZERO, false),
-        () if is_new => playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None }),
-        () => playhead,
+
+    let playhead = if session.mode().is_asking() {
+        playhead.jumped(Tick::ZERO, false)
+    } else if is_new {
+        playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
+    } else {
+        playhead
     };
     (playback, playhead)
 }

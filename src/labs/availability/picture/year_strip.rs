@@ -20,26 +20,30 @@ use crate::viz::shapes::{path, spaced_text};
 /// Further components appear only in the "This run" tab.
 const ROWS_MAX: usize = 8;
 const HEADER: i32 = 20;
+const BAR_WIDTH_MIN: i32 = 2;
 
-/// Renders the strip . While the year is being played, it shows the part up to `playing_at`.
+/// Renders the strip. While the year is being played, it shows the part up to `playing_at`.
 pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Option<Tick>) -> Html {
-    let session = &context.session;
-    let mode = context.session.mode();
-    let hides_outcome = mode.is_asking();
-    let chart = match &run.first_year {
-        _ if mode.has_view(ViewOption::Nines) => story_scale(run, context.is_narrow),
-        Ok(year) => {
-            let mut rows = rows(&session.config.diagram, year);
-            let name = if mode.has_view(ViewOption::PlayYear) { strings::THE_SHOP } else { strings::THE_SYSTEM };
-            rows.push((name.to_owned(), vec![&year.system]));
-            let is_known = !hides_outcome && playing_at.is_none();
-            let label = if is_known { strings::year_label(year) } else { strings::YEAR.to_owned() };
-            let until = if hides_outcome { Some(Tick::ZERO) } else { playing_at };
-            chart(&rows, label, until, context.is_narrow)
+    let chart = if context.session.mode().has_view(ViewOption::Nines) {
+        story_scale(run, context.is_narrow)
+    } else {
+        match &run.first_year {
+            Ok(year) => year_chart(context, year, playing_at),
+            Err(error) => hint(strings::refusal(&error.to_string())),
         }
-        Err(error) => hint(strings::refusal(&error.to_string())),
     };
     html! { <div class="year year-chart">{ chart }</div> }
+}
+
+fn year_chart(context: &EditorContext, year: &Simulation, playing_at: Option<Tick>) -> Html {
+    let mode = context.session.mode();
+    let mut rows = rows(&context.session.config.diagram, year);
+    let name = if mode.has_view(ViewOption::PlayYear) { strings::THE_SHOP } else { strings::THE_SYSTEM };
+    rows.push(YearRow { name: name.to_owned(), lanes: vec![&year.system] });
+
+    let until = if mode.is_asking() { Some(Tick::ZERO) } else { playing_at };
+    let label = if until.is_none() { strings::year_label(year) } else { strings::YEAR.to_owned() };
+    chart(&rows, label, until, context.is_narrow)
 }
 
 /// Renders the button that simulates another year, and this year's outages.
@@ -63,71 +67,155 @@ pub fn year_clock(context: &EditorContext, run: &AvailabilityRun) -> Html {
     }
 }
 
-/// A row's name, and the outages of each of its lanes.
-type Row<'a> = (String, Vec<&'a OutageTimeline>);
+struct YearRow<'a> {
+    name: String,
+    /// The outages of each of its lanes.
+    lanes: Vec<&'a OutageTimeline>,
+}
 
 /// Returns a row for each instance or, if those are too many, one for all replicas of each component.
-fn rows<'a>(diagram: &Diagram, year: &'a Simulation) -> Vec<Row<'a>> {
+fn rows<'a>(diagram: &Diagram, year: &'a Simulation) -> Vec<YearRow<'a>> {
     if year.instances.len() <= ROWS_MAX {
-        return year.instances.iter().map(|instance| (strings::instance_label(&instance.id), vec![instance])).collect();
+        let row = |instance: &'a OutageTimeline| YearRow {
+            name: strings::instance_label(&instance.id),
+            lanes: vec![instance],
+        };
+        return year.instances.iter().map(row).collect();
     }
+
     let instances = diagram.instances();
-    let row = |name| {
+    let rows = diagram.names().into_iter().take(ROWS_MAX).map(|name| {
         let replicas = instances.iter().zip(&year.instances).filter(|(instance, _)| instance.name == name);
-        (strings::component_label(&name), replicas.map(|(_, timeline)| timeline).collect())
-    };
-    diagram.names().into_iter().take(ROWS_MAX).map(row).collect()
+        YearRow { name: strings::component_label(&name), lanes: replicas.map(|(_, timeline)| timeline).collect() }
+    });
+    rows.collect()
 }
 
 /// Draws the rows, of which the last is the system's.
-fn chart(rows: &[Row], label: String, playing_at: Option<Tick>, is_narrow: bool) -> Html {
-    let (width, left, size) = if is_narrow { (390, 88, 13) } else { (856, 112, 15) };
-    let row_height = match (is_narrow, rows.len() > 3) {
-        (true, true) => 15,
-        (false, false) => 25,
-        _ => 19,
-    };
-    let height = HEADER + row_height * rows.len() as i32;
-    let span = width - left - 16;
-    let x = |at: Tick| left + 6 + (at.0 / (Tick::YEAR.0 / span as u64)) as i32;
-    let until = playing_at.unwrap_or(Tick::YEAR);
-    // Grid lines, outages of components, outages of the system, and stretches with more outages than the model stores.
-    let mut data = [format!("M{left} 0V{height}"), String::new(), String::new(), String::new()];
-    let mut labels = Vec::new();
-    for (nth, (name, lanes)) in rows.iter().enumerate() {
-        let top = HEADER + row_height * nth as i32;
-        let layer = if nth + 1 < rows.len() { 1 } else { 2 };
-        data[0] += &format!("M0 {top}H{width}");
-        labels.push(spaced_text("", (size - 5, top + (row_height + size - 5) / 2), size, strings::shorten(name, 13)));
-        let n_lanes = lanes.len() as i32;
-        for (lane, timeline) in (0..).zip(lanes) {
-            let y = top + 2 + (row_height - 4) * lane / n_lanes;
-            let tall = ((row_height - 4) / n_lanes).max(1);
-            let bar = |from: i32, to: i32| format!("M{from} {y}H{}v{tall}H{from}z", to.max(from + 2));
-            if timeline.n_not_kept() == 0 {
-                let so_far = timeline.down.iter().filter(|(from, _)| *from < until);
-                data[layer].extend(so_far.map(|(from, to)| bar(x(*from), x(*to))));
-            } else if until > Tick::ZERO {
-                // Thousands of short outages would merge into what looks like one long one.
-                data[3] += &bar(x(Tick::ZERO), x(until));
-            }
+fn chart(rows: &[YearRow], label: String, playing_at: Option<Tick>, is_narrow: bool) -> Html {
+    let mut chart = YearChart::new(rows.len(), playing_at.unwrap_or(Tick::YEAR), is_narrow);
+    for (nth, row) in rows.iter().enumerate() {
+        let top = HEADER + chart.row_height * nth as i32;
+        let is_system = nth + 1 == rows.len();
+        chart.add_labels(row, top);
+        chart.add_outages(row, top, is_system);
+    }
+    chart.add_months(is_narrow);
+
+    let today = playing_at.map(|at| format!("M{} 0V{}", chart.x(at), chart.height)).unwrap_or_default();
+    let layers = [
+        path("grid", chart.grid),
+        path("component", chart.component_outages),
+        path("system", chart.system_outages),
+        path("omitted", chart.omitted),
+    ];
+    html! {
+        <svg role="img" aria-label={label} viewBox={format!("0 0 {} {}", chart.width, chart.height)}>
+            { for layers }
+            { path("today", today) }
+            <g>{ for chart.labels }</g>
+        </svg>
+    }
+}
+
+/// The sizes of the chart, and the path data and labels that have been drawn so far.
+#[derive(Default)]
+struct YearChart {
+    width: i32,
+    height: i32,
+    names_width: i32,
+    row_height: i32,
+    font_size: i32,
+    /// Outages that begin at this time or later are not drawn.
+    until: Tick,
+    grid: String,
+    component_outages: String,
+    system_outages: String,
+    /// The stretches with more outages than the model stores.
+    omitted: String,
+    labels: Vec<Html>,
+}
+
+impl YearChart {
+    fn new(n_rows: usize, until: Tick, is_narrow: bool) -> YearChart {
+        let row_height = match (is_narrow, n_rows > 3) {
+            (true, true) => 15,
+            (false, false) => 25,
+            _ => 19,
+        };
+        let height = HEADER + row_height * n_rows as i32;
+        let names_width = if is_narrow { 88 } else { 112 };
+
+        YearChart {
+            width: if is_narrow { 390 } else { 856 },
+            height,
+            names_width,
+            row_height,
+            font_size: if is_narrow { 13 } else { 15 },
+            until,
+            grid: format!("M{names_width} 0V{height}"),
+            ..YearChart::default()
         }
-        if let ([only], true) = (&lanes[..], until == Tick::YEAR)
+    }
+
+    fn year_width(&self) -> i32 {
+        self.width - self.names_width - 16
+    }
+
+    fn x(&self, at: Tick) -> i32 {
+        self.names_width + 6 + (at.0 / (Tick::YEAR.0 / self.year_width() as u64)) as i32
+    }
+
+    /// Adds a row's upper line and name, and the number of its outages if they are too many to draw.
+    fn add_labels(&mut self, row: &YearRow, top: i32) {
+        let size = self.font_size;
+        let baseline = top + (self.row_height + size - 5) / 2;
+        self.grid += &format!("M0 {top}H{}", self.width);
+        self.labels.push(spaced_text("", (size - 5, baseline), size, strings::shorten(&row.name, 13)));
+
+        if let [only] = row.lanes[..]
+            && self.until == Tick::YEAR
             && only.n_not_kept() > 0
         {
-            let baseline = top + (row_height + size - 5) / 2;
-            labels.push(spaced_text("count", (left + 12, baseline), size, strings::too_many_to_draw(only)));
+            let count = strings::too_many_to_draw(only);
+            self.labels.push(spaced_text("count", (self.names_width + 12, baseline), size, count));
         }
     }
-    for (nth, month) in (0..).zip(MONTHS) {
-        let name = if is_narrow { &month[..1] } else { month };
-        labels.push(spaced_text("", (left + 6 + span * nth / 12, 15), size, name.to_owned()));
+
+    fn add_outages(&mut self, row: &YearRow, top: i32, is_system: bool) {
+        let until = self.until;
+        let n_lanes = row.lanes.len() as i32;
+        let inner_height = self.row_height - 4;
+
+        for (lane, timeline) in (0..).zip(&row.lanes) {
+            let y = top + 2 + inner_height * lane / n_lanes;
+            let height = (inner_height / n_lanes).max(1);
+            if timeline.n_not_kept() == 0 {
+                for (from, to) in timeline.down.iter().filter(|(from, _)| *from < until) {
+                    let bar = self.bar(*from, *to, y, height);
+                    let layer = if is_system { &mut self.system_outages } else { &mut self.component_outages };
+                    layer.push_str(&bar);
+                }
+            } else if until > Tick::ZERO {
+                // Thousands of short outages would merge into what looks like one long one.
+                let bar = self.bar(Tick::ZERO, until, y, height);
+                self.omitted.push_str(&bar);
+            }
+        }
     }
-    html! {
-        <svg role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>
-            { for ["grid", "component", "system", "omitted"].into_iter().zip(data).map(|(class, d)| path(class, d)) }
-            { path("today", playing_at.map(|at| format!("M{} 0V{height}", x(at))).unwrap_or_default()) }
-            <g>{ for labels }</g>
-        </svg>
+
+    /// Returns the path data of a bar between two times of the year.
+    fn bar(&self, from: Tick, to: Tick, y: i32, height: i32) -> String {
+        let left = self.x(from);
+        let right = self.x(to).max(left + BAR_WIDTH_MIN);
+        format!("M{left} {y}H{right}v{height}H{left}z")
+    }
+
+    fn add_months(&mut self, is_narrow: bool) {
+        for (nth, month) in (0..).zip(MONTHS) {
+            let name = if is_narrow { &month[..1] } else { month };
+            let x = self.x(Tick::ZERO) + self.year_width() * nth / 12;
+            self.labels.push(spaced_text("", (x, 15), self.font_size, name.to_owned()));
+        }
     }
 }

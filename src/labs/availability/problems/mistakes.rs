@@ -1,6 +1,6 @@
 //! The wrong answers that students usually give to a problem, each with the sentence that names its cause. Pure.
 
-use faultline_model::block_diagram::{Block, BlockPath};
+use faultline_model::block_diagram::{Block, BlockPath, Name};
 use faultline_model::maths::derivation::{self, Step};
 use faultline_model::maths::mission::hours;
 use faultline_model::maths::probability::Probability;
@@ -12,57 +12,81 @@ use crate::labs::availability::strings::component_label;
 
 const INVERTED: &str = "That is the probability of failure. Subtract it from 1.";
 
+const MINUTES_PER_DAY: f64 = 1_440.0;
+
 fn owned<const N: usize>(mistakes: [(f64, &str); N]) -> Vec<Mistake> {
     mistakes.map(|(value, text)| (value, text.to_owned())).into()
 }
 
 /// Returns the mistakes in the probability of a block, given the steps of the diagram's derivation.
 pub fn of_block(config: &AvailabilityConfig, steps: &[Step], path: &BlockPath) -> Vec<Mistake> {
-    let diagram = &config.diagram;
-    let value = |path: &BlockPath| match diagram.block(path)? {
-        Block::Component(name) => Some(derivation::component(diagram, name, config.mission).up),
-        _ => steps.iter().rfind(|step| step.path == *path && step.given.is_empty()).map(|step| step.value.up),
-    };
-    let Some((block, right)) = diagram.block(path).zip(value(path)) else { return Vec::new() };
-    let (k, n) = k_of_n(block);
-    let member = |nth: usize| value(&path.child(nth % block.children().len().max(1)));
-    let naive =
-        derivation::derive_ignoring_shared(diagram, config.mission).into_iter().rfind(|step| step.path == *path);
+    let Some(block) = config.diagram.block(path) else { return Vec::new() };
+    let Some(right) = value_at(config, steps, path) else { return Vec::new() };
     let mut mistakes = owned([(1.0 - right, INVERTED)]);
-    mistakes.extend(
-        naive.map(|it| (it.value.up, "You treated the places of a shared component as independent.".to_owned())),
-    );
-    mistakes.extend(match (block, block.as_bridge(), (0..n).map(member).collect::<Option<Vec<f64>>>()) {
-        (Block::Component(name), ..) => {
-            let ratio = config.mission.zip(config.life(name).mttf()).map(|(t, mttf)| hours(t) / mttf);
-            let text =
-                "You used 1 − t / MTTF, which holds only for very short missions. Reliability falls exponentially.";
-            ratio.map(|ratio| owned([(1.0 - ratio, text)])).unwrap_or_default()
-        }
-        (_, Some([.., middle]), _) => {
-            let label = component_label(&middle);
-            let case = |is_up: bool, text: String| {
-                Some((steps.iter().rfind(|step| step.given == [(middle.clone(), is_up)])?.value.up, text))
-            };
-            let without = case(false, format!("You left out the two paths through {label}."));
-            without.into_iter().chain(case(true, format!("You assumed that {label} never fails."))).collect()
-        }
-        (_, _, Some(members)) if diagram.as_standby(block).is_some() => owned([(
-            any(&members),
-            "You used the parallel formula, but a cold spare cannot fail while it is switched off.",
-        )]),
-        (Block::Series(_), _, Some(members)) => {
-            let each = block
-                .drawn_components()
-                .into_iter()
-                .map(|name| derivation::component(diagram, &name, config.mission).up);
-            series(&members, each.product())
-        }
-        (_, _, Some(members)) if k == 1 => parallel(&members),
-        (_, _, Some(members)) if k < n => at_least(k, &members, right),
-        _ => Vec::new(),
-    });
+
+    let naive_steps = derivation::derive_ignoring_shared(&config.diagram, config.mission);
+    if let Some(naive) = naive_steps.iter().rfind(|step| step.path == *path) {
+        mistakes.push((naive.value.up, "You treated the places of a shared component as independent.".to_owned()));
+    }
+
+    if let Block::Component(name) = block {
+        mistakes.extend(of_component(config, name));
+    } else if let Some([.., middle]) = block.as_bridge() {
+        mistakes.extend(of_bridge(steps, &middle));
+    } else if let Some(members) = member_values(config, steps, block, path) {
+        mistakes.extend(of_group(config, block, &members, right));
+    }
     mistakes
+}
+
+/// Returns the probability that the block at `path` works, if the derivation has it without any assumption.
+fn value_at(config: &AvailabilityConfig, steps: &[Step], path: &BlockPath) -> Option<f64> {
+    match config.diagram.block(path)? {
+        Block::Component(name) => Some(derivation::component(&config.diagram, name, config.mission).up),
+        _ => steps.iter().rfind(|step| step.path == *path && step.given.is_empty()).map(|step| step.value.up),
+    }
+}
+
+/// Returns the probability of each of a group's members or replicas.
+fn member_values(config: &AvailabilityConfig, steps: &[Step], group: &Block, path: &BlockPath) -> Option<Vec<f64>> {
+    let (_, n) = k_of_n(group);
+    let n_drawn = group.children().len().max(1);
+    (0..n).map(|nth| value_at(config, steps, &path.child(nth % n_drawn))).collect()
+}
+
+fn of_component(config: &AvailabilityConfig, name: &Name) -> Option<Mistake> {
+    let (t, mttf) = config.mission.zip(config.life(name).mttf())?;
+    let text = "You used 1 − t / MTTF, which holds only for very short missions. Reliability falls exponentially.";
+    Some((1.0 - hours(t) / mttf, text.to_owned()))
+}
+
+/// Returns the mistakes of taking only one of a bridge's two cases.
+fn of_bridge(steps: &[Step], middle: &Name) -> Vec<Mistake> {
+    let label = component_label(middle);
+    let case = |is_up: bool| steps.iter().rfind(|step| step.given == [(middle.clone(), is_up)]);
+
+    let without = case(false).map(|step| (step.value.up, format!("You left out the two paths through {label}.")));
+    let perfect = case(true).map(|step| (step.value.up, format!("You assumed that {label} never fails.")));
+    without.into_iter().chain(perfect).collect()
+}
+
+fn of_group(config: &AvailabilityConfig, group: &Block, members: &[f64], right: f64) -> Vec<Mistake> {
+    let diagram = &config.diagram;
+    let (k, n) = k_of_n(group);
+
+    if diagram.as_standby(group).is_some() {
+        let text = "You used the parallel formula, but a cold spare cannot fail while it is switched off.";
+        owned([(any(members), text)])
+    } else if let Block::Series(_) = group {
+        let names = group.drawn_components();
+        series(members, names.iter().map(|name| derivation::component(diagram, name, config.mission).up).product())
+    } else if k == 1 {
+        parallel(members)
+    } else if k < n {
+        at_least(k, members, right)
+    } else {
+        Vec::new()
+    }
 }
 
 fn all(members: &[f64]) -> f64 {
@@ -117,10 +141,10 @@ pub fn downtime(system: Probability, month: f64) -> Vec<Mistake> {
     let right = system.down * month;
     owned([
         (right / 60.0, "That is in hours. Give it in minutes."),
-        (system.down * 365.0 * 1_440.0, "That is the downtime of a year."),
+        (system.down * 365.0 * MINUTES_PER_DAY, "That is the downtime of a year."),
         (month - right, "That is the uptime. Use 1 − A."),
-        (system.down * 30.437 * 1_440.0, "You used an average month of 30.44 days."),
-        (system.down * 30.0 * 1_440.0, "You used a month of 30 days."),
+        (system.down * 30.437 * MINUTES_PER_DAY, "You used an average month of 30.44 days."),
+        (system.down * 30.0 * MINUTES_PER_DAY, "You used a month of 30 days."),
     ])
 }
 

@@ -1,5 +1,6 @@
 //! Exam problems about a block diagram: a part of it, the whole system, its downtime or MTTF, and a minimal cut set.
 
+mod cut_set;
 mod mistakes;
 mod picture;
 
@@ -15,23 +16,19 @@ use faultline_model::prng::{SimRng, pick};
 use faultline_model::quorum_system::members;
 use yew::prelude::*;
 
+use self::cut_set::cut_set_part;
 use self::picture::picture;
 use super::picture::highlight::Highlight;
 use super::run::full_working::{downtime_step, month, mttf_step, probability_steps};
 use super::run::working::{has_common_cause, k_of_n};
-use super::run::{AvailabilityRun, reference_component, shared_components};
+use super::run::{AvailabilityRun, is_redundant, is_replicated, reference_component, shared_components};
 use super::settings::digits::{in_hours, precise_percent};
 use super::settings::input_mode::InputMode;
 use super::settings::{AvailabilityConfig, Panel};
-use super::strings::{self, component_label, instance_label};
-use crate::lab_kit::problem::equation::Equation;
-use crate::lab_kit::problem::{self, Expected, Part, Posed, Problem, ProblemSource, SetQuestion, names};
+use super::strings::{self, component_label};
+use crate::lab_kit::problem::{self, Expected, Part, Posed, Problem, ProblemSource};
 use crate::lab_kit::settings::setting::Config;
-use crate::ui::format::pluralise;
 use crate::ui::lazy::lazy_view;
-
-/// The most cut sets that the working lists.
-const LISTED_MAX: usize = 6;
 
 pub const SOURCE: ProblemSource<AvailabilityConfig> = ProblemSource { numbered, ask };
 
@@ -86,6 +83,7 @@ fn ask(config: &AvailabilityConfig) -> Posed {
         return Err("A common cause cannot be worked out by hand. Set β to 0 under Settings.".to_owned());
     }
     let remark = if config.crashed.is_empty() { "" } else { "The crashes are left out." };
+
     let config = Rc::new(as_drawn(config));
     let run = AvailabilityRun::new(&config);
     let (system, steps) = run
@@ -95,71 +93,95 @@ fn ask(config: &AvailabilityConfig) -> Posed {
     if !problem::is_markable(system) {
         return Err("Its result has more digits than a calculator. Make the components less reliable.".to_owned());
     }
-    let is_timed = config.depends_on_time();
-    let at = run
-        .mission
-        .as_ref()
-        .filter(|_| is_timed)
-        .map(|mission| format!(" after {}", in_hours(mission.hours)))
-        .unwrap_or_default();
-    let mut lines = probability_steps(&config, system);
-    let mut parts = Vec::new();
+
+    let at = match &run.mission {
+        Some(mission) if config.depends_on_time() => format!(" after {}", in_hours(mission.hours)),
+        _ => String::new(),
+    };
     let first = first_step(&config, &steps, &at).filter(|first| problem::is_markable(first.value));
-    if let Some(first) = &first {
-        let own = lines.extract_if(.., |line| first.explains(&config, line)).collect();
-        let mistakes = if first.is_assumed {
-            mistakes::assumed(first.value, system)
-        } else {
-            mistakes::of_block(&config, &steps, &first.path)
-        };
-        parts.push(probability_part(first.question.clone(), first.value, mistakes, own));
+    let mut parts = probability_parts(&config, &steps, system, first.as_ref(), &at);
+    if !is_time_given(&config) {
+        parts.extend(time_part(&config, &run, system));
     }
-    let question = format!("What is the {} of the whole system{at}?", strings::measure(&config));
-    // The box of a single component shows one of the two answers.
-    let given = match config.diagram.root() {
-        Block::Component(name) => config.diagram.rating(name).map(InputMode::from_rating),
-        _ => None,
-    };
-    if given != Some(InputMode::Percent) {
-        parts.push(probability_part(
-            question,
-            system,
-            mistakes::of_block(&config, &steps, &BlockPath::default()),
-            lines,
-        ));
-    }
-    let is_time_given = match config.mission {
-        Some(_) => matches!(given, Some(InputMode::Mttf | InputMode::Mtbf)),
-        None => given == Some(InputMode::Downtime),
-    };
-    parts.extend(time_part(&config, &run, system).filter(|_| !is_time_given));
     if parts.is_empty() {
         return Err("There is nothing to work out for this one component. Add another.".to_owned());
     }
-    let structure = Rc::new(config.diagram.structure());
+    let structure = config.diagram.structure();
     parts.extend(cut_set_part(&structure));
+
     let drawn = config.clone();
-    let lit = first.map(|first| first.path);
+    let marked = first.map(|first| first.path);
     Ok(Problem {
         statement: statement(&config, &run),
         remark,
         parts,
-        picture: Box::new(move |figure| picture(&drawn, lit.as_ref().filter(|_| figure.part == Some(0)), figure)),
-        run: Box::new(move |cut| {
-            let crashed: Vec<String> =
-                members(cut).map(|nth| structure.instances[usize::from(nth)].id.clone()).collect();
-            let panel = Some(if crashed.is_empty() { Panel::Working } else { Panel::Cuts });
-            AvailabilityConfig { crashed, panel, ..(*config).clone() }.to_query()
+        picture: Box::new(move |figure| {
+            let lit = if figure.part == Some(0) { marked.as_ref() } else { None };
+            picture(&drawn, lit, figure)
         }),
+        run: Box::new(move |cut| query_with_crashes(&config, &structure, cut)),
     })
+}
+
+/// Returns the query of the scene in which the instances in `cut` have crashed.
+fn query_with_crashes(config: &AvailabilityConfig, structure: &Structure, cut: u32) -> String {
+    let crashed: Vec<String> = members(cut).map(|nth| structure.instances[usize::from(nth)].id.clone()).collect();
+    let panel = Some(if crashed.is_empty() { Panel::Working } else { Panel::Cuts });
+    AvailabilityConfig { crashed, panel, ..config.clone() }.to_query()
+}
+
+/// Asks the `first` question, if there is one, and then for the whole system. `at` ends a question with the time.
+fn probability_parts(
+    config: &AvailabilityConfig,
+    steps: &[Step],
+    system: Probability,
+    first: Option<&FirstStep>,
+    at: &str,
+) -> Vec<Part> {
+    let mut lines = probability_steps(config, system);
+    let mut parts = Vec::new();
+
+    if let Some(first) = first {
+        let own = lines.extract_if(.., |line| first.explains(config, line)).collect();
+        let mistakes = if first.is_assumed {
+            mistakes::assumed(first.value, system)
+        } else {
+            mistakes::of_block(config, steps, &first.path)
+        };
+        parts.push(probability_part(first.question.clone(), first.value, mistakes, own));
+    }
+
+    if given_figure(config) != Some(InputMode::Percent) {
+        let question = format!("What is the {} of the whole system{at}?", strings::measure(config));
+        let mistakes = mistakes::of_block(config, steps, &BlockPath::default());
+        parts.push(probability_part(question, system, mistakes, lines));
+    }
+    parts
+}
+
+/// Returns the form in which a system of a single component is rated. Its box shows one of the two answers.
+fn given_figure(config: &AvailabilityConfig) -> Option<InputMode> {
+    let Block::Component(name) = config.diagram.root() else { return None };
+    config.diagram.rating(name).map(InputMode::from_rating)
+}
+
+/// Returns whether the picture already shows the answer to [`time_part`].
+fn is_time_given(config: &AvailabilityConfig) -> bool {
+    let given = given_figure(config);
+    match config.mission {
+        Some(_) => matches!(given, Some(InputMode::Mttf | InputMode::Mtbf)),
+        None => given == Some(InputMode::Downtime),
+    }
 }
 
 /// Returns the scene without its crashes and panel. On a mission, an availability becomes the MTTF that its box shows.
 fn as_drawn(config: &AvailabilityConfig) -> AvailabilityConfig {
     let mut drawn = AvailabilityConfig { crashed: Vec::new(), solve: None, panel: None, trace: None, ..config.clone() };
-    for name in
-        config.diagram.names().into_iter().filter(|name| config.mission.is_some() && !config.life(name).is_fixed())
-    {
+    if config.mission.is_none() {
+        return drawn;
+    }
+
+    for name in config.diagram.names().into_iter().filter(|name| !config.life(name).is_fixed()) {
         if let Some(spec) = config.diagram.spec(&name).filter(|spec| !matches!(spec, Spec::Mtbf { .. })) {
             drawn.rate(&[name], |_| InputMode::Mttf.format(spec, config.mttr, config.calendar).parse().ok());
         }
@@ -168,27 +190,8 @@ fn as_drawn(config: &AvailabilityConfig) -> AvailabilityConfig {
 }
 
 fn statement(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
-    let has_fixed = config.diagram.names().iter().any(|name| config.life(name).is_fixed());
-    let mut text = match &run.mission {
-        Some(_) if !config.depends_on_time() => {
-            "A system is built as shown. Its components fail independently, and each percentage is a reliability."
-                .to_owned()
-        }
-        Some(mission) => format!(
-            "This system must run for {} without repair. Its components fail independently. An MTTF or λ means a constant \
-             failure rate{}.",
-            in_hours(mission.hours),
-            if has_fixed { ", and a percentage is the reliability for that time" } else { "" }
-        ),
-        None => format!(
-            "A service is built as shown. Its components fail independently{}.",
-            if config.diagram.names().iter().all(|name| needs_mttr(config, name)) {
-                ""
-            } else {
-                ", and each percentage is an availability"
-            }
-        ),
-    };
+    let mut text = opening(config, run);
+
     let blocks = config.diagram.blocks();
     let groups = blocks.iter().filter(|at| at.block.as_bridge().is_none() && !matches!(at.block, Block::Series(_)));
     if let Some((k, n)) = groups.map(|at| k_of_n(at.block)).find(|(k, _)| *k > 1) {
@@ -207,6 +210,28 @@ fn statement(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
     text
 }
 
+/// Says what kind of system it is, and what the figures in its boxes mean.
+fn opening(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
+    let names = config.diagram.names();
+    let Some(mission) = &run.mission else {
+        let has_only_times = names.iter().all(|name| needs_mttr(config, name));
+        let percentages = if has_only_times { "" } else { ", and each percentage is an availability" };
+        return format!("A service is built as shown. Its components fail independently{percentages}.");
+    };
+    if !config.depends_on_time() {
+        return "A system is built as shown. Its components fail independently, and each percentage is a reliability."
+            .to_owned();
+    }
+
+    let has_fixed = names.iter().any(|name| config.life(name).is_fixed());
+    let percentages = if has_fixed { ", and a percentage is the reliability for that time" } else { "" };
+    format!(
+        "This system must run for {} without repair. Its components fail independently. An MTTF or λ means a constant \
+         failure rate{percentages}.",
+        in_hours(mission.hours),
+    )
+}
+
 /// Returns whether a component's box does not say enough without its time to repair.
 fn needs_mttr(config: &AvailabilityConfig, name: &Name) -> bool {
     config.mission.is_none() && matches!(config.diagram.spec(name), Some(Spec::Mtbf { .. }))
@@ -214,33 +239,48 @@ fn needs_mttr(config: &AvailabilityConfig, name: &Name) -> bool {
 
 /// Asks about the first redundant group, or else one case of a bridge, or else a component that needs a calculation.
 fn first_step(config: &AvailabilityConfig, steps: &[Step], at: &str) -> Option<FirstStep> {
-    let diagram = &config.diagram;
+    if let Some([.., middle]) = config.diagram.root().as_bridge() {
+        return ask_about_bridge(config, steps, &middle);
+    }
+    ask_about_group(config, steps, at).or_else(|| ask_about_component(config, at))
+}
+
+fn ask_about_bridge(config: &AvailabilityConfig, steps: &[Step], middle: &Name) -> Option<FirstStep> {
+    let step = steps.iter().rfind(|step| step.given == [(middle.clone(), true)])?;
     let measure = strings::measure(config);
-    let blocks = diagram.blocks();
-    let path_of =
-        |name: &Name| blocks.iter().find(|it| *it.block == Block::Component(name.clone())).map(|it| it.path.clone());
-    if let Some([.., middle]) = diagram.root().as_bridge() {
-        let step = steps.iter().rfind(|step| step.given == [(middle.clone(), true)])?;
-        let question =
-            format!("Suppose that {} works. What is the {measure} of the system then?", component_label(&middle));
-        let path = BlockPath(MEMBER_STEPS[4].into());
-        return Some(FirstStep { question, value: step.value, path, is_assumed: true });
+    let question = format!("Suppose that {} works. What is the {measure} of the system then?", component_label(middle));
+    let [.., to_middle] = MEMBER_STEPS;
+    Some(FirstStep { question, value: step.value, path: BlockPath(to_middle.into()), is_assumed: true })
+}
+
+fn ask_about_group(config: &AvailabilityConfig, steps: &[Step], at: &str) -> Option<FirstStep> {
+    let diagram = &config.diagram;
+    if !shared_components(diagram).is_empty() {
+        return None;
     }
-    let is_redundant = |block: &Block| k_of_n(block).0 < k_of_n(block).1 || block.as_bridge().is_some();
-    let is_inner_group = |step: &&Step| {
+
+    let step = steps.iter().find(|step| {
         step.path.depth() > 0 && step.given.is_empty() && diagram.block(&step.path).is_some_and(is_redundant)
-    };
-    if let Some(step) = steps.iter().find(is_inner_group).filter(|_| shared_components(diagram).is_empty()) {
-        let question = format!("What is the {measure} of the highlighted group{at}?");
-        return Some(FirstStep { question, value: step.value, path: step.path.clone(), is_assumed: false });
-    }
+    })?;
+    let question = format!("What is the {} of the highlighted group{at}?", strings::measure(config));
+    Some(FirstStep { question, value: step.value, path: step.path.clone(), is_assumed: false })
+}
+
+fn ask_about_component(config: &AvailabilityConfig, at: &str) -> Option<FirstStep> {
+    let diagram = &config.diagram;
     let name = reference_component(config, None);
+    let component = Block::Component(name.clone());
+    let path = diagram.blocks().into_iter().find(|it| *it.block == component)?.path;
+
     let needs_working = config.mission.is_some() && config.life(&name).mttf().is_some() || needs_mttr(config, &name);
-    let path = path_of(&name).filter(|path| needs_working && path.depth() > 0)?;
-    let is_replicated = diagram.instances().iter().any(|it| it.name == name && it.id != name.as_str());
-    let who = format!("{}“{}”", if is_replicated { "one " } else { "" }, component_label(&name));
+    if !needs_working || path.depth() == 0 {
+        return None;
+    }
+
+    let one = if is_replicated(diagram, &name) { "one " } else { "" };
+    let question = format!("What is the {} of {one}“{}” alone{at}?", strings::measure(config), component_label(&name));
     let value = derivation::component(diagram, &name, config.mission);
-    Some(FirstStep { question: format!("What is the {measure} of {who} alone{at}?"), value, path, is_assumed: false })
+    Some(FirstStep { question, value, path, is_assumed: false })
 }
 
 impl FirstStep {
@@ -278,43 +318,6 @@ fn time_part(config: &AvailabilityConfig, run: &AvailabilityRun, system: Probabi
     };
     let expected = Expected::Time { right: mission.mttf?, unit: "h", mistakes: mistakes::mttf(config) };
     Some(Part::new("What is the system’s mean time to failure?", expected, vec![mttf_step(config, mission)?]))
-}
-
-fn cut_set_part(structure: &Rc<Structure>) -> Option<Part> {
-    // If only the failure of every component stops the system, there is nothing to choose.
-    let sets = structure.minimal_sets().filter(|sets| sets.cuts.len() > 1)?;
-    let [cuts, paths] = [sets.cuts, sets.paths]
-        .map(|sets| sets.iter().map(|set| set.iter().fold(0, |mask, nth| mask | 1_u32 << nth)).collect::<Vec<u32>>());
-    let options: Vec<String> = structure.instances.iter().map(|instance| instance_label(&instance.id)).collect();
-    let example = *cuts.last()?;
-    let labels = options.clone();
-    let size = example.count_ones() as usize;
-    let judge = move |set: u32| {
-        let working_path = |down: u32| paths.iter().copied().find(|path| path & down == 0);
-        match (working_path(set), members(set).find(|nth| working_path(set ^ 1 << nth).is_none())) {
-            (Some(path), _) => Some(format!("The system still works through {}.", names(&labels, path))),
-            (_, Some(spare)) => Some(format!(
-                "That is a cut set, but it is not minimal: the system is down even if {} works.",
-                labels[usize::from(spare)]
-            )),
-            _ if set.count_ones() as usize == size => None,
-            _ => Some(format!(
-                "That is a minimal cut set of {}. Find one of {size}.",
-                pluralise(set.count_ones() as usize, "component")
-            )),
-        }
-    };
-    let braced = |cut: &u32| {
-        format!("{{{}}}", members(*cut).map(|nth| options[usize::from(nth)].as_str()).collect::<Vec<_>>().join(", "))
-    };
-    let mut listed: Vec<String> = cuts.iter().take(LISTED_MAX).map(braced).collect();
-    listed.extend((cuts.len() > LISTED_MAX).then(|| "…".to_owned()));
-    let title = "The sets whose failure stops the system, with no component to spare".to_owned();
-    Some(Part::new(
-        format!("Select a minimal cut set of {}.", pluralise(size, "component")),
-        Expected::Set(SetQuestion { options, example, is_only: false, may_be_empty: false, judge: Rc::new(judge) }),
-        vec![Equation::new(title, String::new(), listed.join(" "))],
-    ))
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::lab_kit::problem::Figure;
 use crate::labs::availability::picture::description::{describe_diagram, listed};
 use crate::labs::availability::picture::draw::{block_shape, replica_id, wires};
-use crate::labs::availability::picture::view_model::{BlockBox, Metrics, Replicas, view_model};
+use crate::labs::availability::picture::view_model::{BlockBox, Metrics, Replicas, ViewModel, view_model};
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::strings;
 use crate::viz::shapes::spaced_text;
@@ -18,41 +18,70 @@ const NARROW: Metrics = Metrics { component: [84, 42], gap: 16, header: 22, lead
 /// Renders the diagram, with the block at `lit` marked. Once its part is done, the picked set has crashed.
 pub fn picture(config: &AvailabilityConfig, lit: Option<&BlockPath>, figure: &Figure) -> Html {
     let ids: Vec<String> = config.diagram.instances().into_iter().map(|instance| instance.id).collect();
-    let crashed = members(figure.picked).filter(|_| figure.is_done).map(|nth| ids[usize::from(nth)].clone()).collect();
+    let down = if figure.is_done { figure.picked } else { 0 };
+    let crashed = members(down).map(|nth| ids[usize::from(nth)].clone()).collect();
     let config = &AvailabilityConfig { crashed, ..config.clone() };
-    let (metrics, width_min) = if figure.is_narrow { (NARROW, 390) } else { (WIDE, 820) };
-    let vm = view_model(&config.diagram, metrics, Replicas::Unfolded, &[]);
-    let block = |block: &BlockBox| {
-        let shown = config.diagram.block(&block.path);
-        let id = replica_id(block, config).or(if let Some(Block::Component(name)) = shown {
-            Some(name.to_string())
-        } else {
-            None
-        });
-        let nth = ids.iter().position(|other| Some(other) == id.as_ref());
-        let onclick =
-            figure.on_press.as_ref().zip(nth).map(|(on_press, nth)| on_press.reform(move |_: MouseEvent| nth));
-        let is_picked = onclick.is_some() && nth.is_some_and(|nth| figure.picked >> nth & 1 == 1);
+
+    let vm = view_model(&config.diagram, if figure.is_narrow { NARROW } else { WIDE }, Replicas::Unfolded, &[]);
+    let width = vm.width.max(if figure.is_narrow { 390 } else { 820 });
+    let view_box = format!("{} -6 {width} {}", (vm.width - width) / 2, vm.height + 12);
+
+    let mut label = describe_diagram(config);
+    if let Some(marked) = lit.and_then(|path| config.diagram.block(path)) {
+        label += &format!(" The marked block has {}.", listed(&marked.drawn_components()));
+    }
+
+    let diagram = ProblemDiagram { config, vm: &vm, ids: &ids, lit, figure };
+    html! {
+        <svg class="diagram" role="img" aria-label={label} viewBox={view_box}>
+            { wires(&vm, config) }
+            { for vm.blocks.iter().chain(&vm.copies).map(|block| diagram.block(block)) }
+        </svg>
+    }
+}
+
+/// What the blocks are drawn from.
+struct ProblemDiagram<'a> {
+    config: &'a AvailabilityConfig,
+    vm: &'a ViewModel,
+    /// The ids of the instances, in the order of the bits of a picked set.
+    ids: &'a [String],
+    lit: Option<&'a BlockPath>,
+    figure: &'a Figure,
+}
+
+impl ProblemDiagram<'_> {
+    fn block(&self, block: &BlockBox) -> Html {
+        let Figure { on_press, picked, .. } = self.figure;
+        let nth = self.instance_index(block);
+        let onclick = on_press.as_ref().zip(nth).map(|(on_press, nth)| on_press.reform(move |_: MouseEvent| nth));
+
+        let can_pick = onclick.is_some();
+        let is_picked = can_pick && nth.is_some_and(|nth| picked >> nth & 1 == 1);
+        let is_further_replica = block.replica_wires.is_some() && block.position != 1;
+        let is_in_question = self.lit == Some(&block.path) && !is_further_replica;
         let class = classes!(
             is_picked.then_some("picked"),
-            onclick.as_ref().map(|_| "invited"),
-            (lit == Some(&block.path) && (block.replica_wires.is_none() || block.position == 1))
-                .then_some("in-question")
+            can_pick.then_some("invited"),
+            is_in_question.then_some("in-question")
         );
-        let group = shown.filter(|it| !matches!(it, Block::Component(_) | Block::Series(_) | Block::Parallel(_)));
-        let header = group.map(|group| {
-            spaced_text("label", (block.centre().0, block.y + 13), 16, strings::arrangement(config, group))
-        });
-        html! { <g {class} {onclick}>{ block_shape(block, &vm, config) }{ for header }</g> }
-    };
-    let width = vm.width.max(width_min);
-    let view_box = format!("{} -6 {width} {}", (vm.width - width) / 2, vm.height + 12);
-    let marked = lit.and_then(|path| config.diagram.block(path));
-    let mark = marked.map(|block| format!(" The marked block has {}.", listed(&block.drawn_components())));
-    html! {
-        <svg class="diagram" role="img" aria-label={describe_diagram(config) + &mark.unwrap_or_default()} viewBox={view_box}>
-            { wires(&vm, config) }
-            { for vm.blocks.iter().chain(&vm.copies).map(block) }
-        </svg>
+
+        html! { <g {class} {onclick}>{ block_shape(block, self.vm, self.config) }{ for self.header(block) }</g> }
+    }
+
+    /// Returns the index of the instance that a box stands for, if it stands for one.
+    fn instance_index(&self, block: &BlockBox) -> Option<usize> {
+        let Block::Component(name) = self.config.diagram.block(&block.path)? else { return None };
+        let id = replica_id(block, self.config).unwrap_or_else(|| name.to_string());
+        self.ids.iter().position(|other| *other == id)
+    }
+
+    /// Writes a group's arrangement above it, unless it is a plain series or parallel group.
+    fn header(&self, block: &BlockBox) -> Option<Html> {
+        let group = self.config.diagram.block(&block.path)?;
+        if matches!(group, Block::Component(_) | Block::Series(_) | Block::Parallel(_)) {
+            return None;
+        }
+        Some(spaced_text("label", (block.centre().0, block.y + 13), 16, strings::arrangement(self.config, group)))
     }
 }

@@ -6,7 +6,7 @@ use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Name};
 use faultline_model::maths::derivation;
 use faultline_model::maths::probability::Probability;
 
-use super::working::{Step, at_least, has_common_cause, k_of_n};
+use super::working::{WorkingStep, at_least, has_common_cause, k_of_n};
 use super::{common_cause, shared_components};
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::settings::digits::Digits;
@@ -24,6 +24,7 @@ pub fn causes(config: &AvailabilityConfig) -> Vec<Cause> {
     if !has_common_cause(config) || !shared_components(&config.diagram).is_empty() {
         return Vec::new();
     }
+
     let is_component = |block: &Block| block.kind() == BlockKind::Component;
     let mut causes = Vec::new();
     let mut n_explained = 0;
@@ -66,7 +67,7 @@ pub fn independent_part(config: &AvailabilityConfig, causes: &[Cause], name: &Na
 }
 
 /// Returns a step for each group, innermost first, with its cause as a factor.
-pub fn steps(config: &AvailabilityConfig, causes: &[Cause], digits: Digits) -> Vec<Step> {
+pub fn steps(config: &AvailabilityConfig, causes: &[Cause], digits: Digits) -> Vec<WorkingStep> {
     let mut working = Working { config, causes, digits, steps: Vec::new() };
     working.evaluate(config.diagram.root(), BlockPath::default());
     working.steps
@@ -76,7 +77,7 @@ struct Working<'a> {
     config: &'a AvailabilityConfig,
     causes: &'a [Cause],
     digits: Digits,
-    steps: Vec<Step>,
+    steps: Vec<WorkingStep>,
 }
 
 impl Working<'_> {
@@ -94,7 +95,7 @@ impl Working<'_> {
             formula = format!("({formula}) × {}", (self.digits)(cause.availability));
             value = Probability::series([value, cause.availability]);
         }
-        self.steps.push(Step { path, formula, value });
+        self.steps.push(WorkingStep { path, formula, value });
         value
     }
 }

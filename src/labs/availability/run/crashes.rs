@@ -20,11 +20,13 @@ pub fn carries_requests(config: &AvailabilityConfig, path: &BlockPath) -> bool {
             let works = |i: &usize| config.crashed.iter().all(|id| id != members[*i].as_str());
             return PATH_SETS.iter().any(|set| set.contains(&nth) && set.iter().all(works));
         }
+
         // One drawing stands for all replicas.
-        match steps.next().filter(|_| block.kind() != BlockKind::Replicas) {
-            Some(step) => block = &block.children()[usize::from(*step)],
-            None => return true,
+        if block.kind() == BlockKind::Replicas {
+            return true;
         }
+        let Some(step) = steps.next() else { return true };
+        block = &block.children()[usize::from(*step)];
     }
     false
 }

@@ -1,13 +1,14 @@
 //! The complete working, from the components' ratings to the downtime or the MTTF, for its panel and the report. Pure.
 
-use faultline_model::block_diagram::{Block, Diagram, Name, OutageLog, Rating, Spec};
+use faultline_model::block_diagram::{Block, Diagram, Name};
 use faultline_model::calendar::Calendar;
-use faultline_model::maths::derivation::{self, Rule, Step};
-use faultline_model::maths::mission::{Life, hours};
+use faultline_model::maths::derivation::{self, Formula, Rule, Step};
+use faultline_model::maths::mission::hours;
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Period;
 
 use super::causes::{self, Cause, causes, independent_part, rated};
+use super::component_working::component_steps;
 use super::crashes::instance_ids;
 use super::working::{formula, has_common_cause, k_of_n};
 use super::{AvailabilityRun, MissionRun};
@@ -42,132 +43,99 @@ pub fn full_working(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<H
 pub fn probability_steps(config: &AvailabilityConfig, system: Probability) -> Vec<Highlight> {
     let mut lines = Vec::new();
     for name in config.diagram.names() {
-        let about = |equation| Highlight { components: vec![name.clone()], ..plain(equation) };
-        lines.extend(component_steps(config, &name).into_iter().map(about));
+        lines.extend(component_steps(config, &name).into_iter().map(|equation| about(vec![name.clone()], equation)));
     }
-    let not_written = |why: &str| {
-        plain(Equation::new(format!("{why}, so the exact result is not written out"), String::new(), precise(system)))
-    };
+
     let causes = causes(config);
-    match derivation::derive(&config.diagram, config.mission) {
-        _ if !causes.is_empty() => lines.extend(cause_steps(config, &causes)),
-        _ if has_common_cause(config) => lines.push(not_written("A common cause links the components")),
-        None => lines.push(not_written("The shared components need too many cases")),
-        Some(steps) => lines.extend(steps.into_iter().map(|step| Highlight {
-            equation: Some(Equation::new(
-                title(&config.diagram, &step),
-                formula(config, &step, precise),
-                precise(step.value),
-            )),
-            components: step.given.iter().map(|(name, _)| name.clone()).collect(),
-            group: step.given.is_empty().then_some(step.path),
-            given: step.given,
-            instances: Vec::new(),
-        })),
+    if !causes.is_empty() {
+        lines.extend(cause_steps(config, &causes));
+    } else if has_common_cause(config) {
+        lines.push(not_written("A common cause links the components", system));
+    } else if let Some(steps) = derivation::derive(&config.diagram, config.mission) {
+        lines.extend(steps.into_iter().map(|step| derivation_step(config, step)));
+    } else {
+        lines.push(not_written("The shared components need too many cases", system));
     }
     lines
 }
 
+/// Returns a step that gives only the result, and says `why`.
+fn not_written(why: &str, system: Probability) -> Highlight {
+    plain(Equation::new(format!("{why}, so the exact result is not written out"), String::new(), precise(system)))
+}
+
+/// Writes a step of the derivation. It marks the components that it makes assumptions about, or else its group.
+fn derivation_step(config: &AvailabilityConfig, step: Step) -> Highlight {
+    let equation = Equation::new(title(&config.diagram, &step), formula(config, &step, precise), precise(step.value));
+    Highlight {
+        equation: Some(equation),
+        components: step.given.iter().map(|(name, _)| name.clone()).collect(),
+        group: step.given.is_empty().then_some(step.path),
+        given: step.given,
+        instances: Vec::new(),
+    }
+}
+
 /// Returns the steps that split each member's downtime, and then put each common cause in series with its group.
 fn cause_steps(config: &AvailabilityConfig, causes: &[Cause]) -> Vec<Highlight> {
-    let beta = config.beta;
     let mut lines = Vec::new();
-    for Cause { group, availability } in causes {
-        let names = group.drawn_components();
-        let down = |name: &Name| precise(rated(config, name).inverted());
+    for cause in causes {
+        let names = cause.group.drawn_components();
         for name in &names {
-            let title = format!("{} by itself: 1 − (1 − β) × unavailability", component_label(name));
-            let result = independent_part(config, causes, name).map(precise).unwrap_or_default();
-            let equation = Equation::new(title, format!("1 − (1 − {beta}\u{a0}%) × {}", down(name)), result);
-            lines.push(Highlight { components: vec![name.clone()], ..plain(equation) });
+            lines.push(about(vec![name.clone()], independent_step(config, causes, name)));
         }
-        let downs: Vec<String> = names.iter().map(down).collect();
-        let without = |down: &String| format!("1 − {beta}\u{a0}% × {down}");
-        let formula = match group {
-            Block::Replicas { .. } if downs.len() > 1 => {
-                format!("({})", downs.iter().map(without).collect::<Vec<_>>().join(") × ("))
-            }
-            _ if downs.iter().all(|down| *down == downs[0]) => without(&downs[0]),
-            _ => without(&format!("({})^(1/{})", downs.join(" × "), downs.len())),
-        };
-        let equation =
-            Equation::new("The common cause: 1 − β × unavailability".to_owned(), formula, precise(*availability));
-        lines.push(Highlight { components: names, ..plain(equation) });
+        let title = "The common cause: 1 − β × unavailability".to_owned();
+        let formula = cause_formula(config, &cause.group, &names);
+        lines.push(about(names, Equation::new(title, formula, precise(cause.availability))));
     }
+
     for step in causes::steps(config, causes, precise) {
         let Some(block) = config.diagram.block(&step.path) else { continue };
         let (k, n) = k_of_n(block);
         let then = if causes.iter().any(|cause| cause.group == *block) { ", times the common cause" } else { "" };
         let title = format!("{}: {}{then}", group_name(block, step.path.depth() == 0), at_least(k, n));
-        lines.push(Highlight {
-            group: Some(step.path),
-            ..plain(Equation::new(title, step.formula, precise(step.value)))
-        });
+        let equation = Equation::new(title, step.formula, precise(step.value));
+        lines.push(Highlight { group: Some(step.path), ..plain(equation) });
     }
     lines
+}
+
+/// Returns the step that finds a component's availability without its common cause.
+fn independent_step(config: &AvailabilityConfig, causes: &[Cause], name: &Name) -> Equation {
+    Equation::new(
+        format!("{} by itself: 1 − (1 − β) × unavailability", component_label(name)),
+        format!("1 − (1 − {}\u{a0}%) × {}", config.beta, unavailability(config, name)),
+        independent_part(config, causes, name).map(precise).unwrap_or_default(),
+    )
+}
+
+/// Writes the probability that no common cause stops a group with these components.
+fn cause_formula(config: &AvailabilityConfig, group: &Block, names: &[Name]) -> String {
+    let downs: Vec<String> = names.iter().map(|name| unavailability(config, name)).collect();
+    let inactive = |down: &String| format!("1 − {}\u{a0}% × {down}", config.beta);
+
+    // Each component of a replica has a cause of its own.
+    if matches!(group, Block::Replicas { .. }) && downs.len() > 1 {
+        return format!("({})", downs.iter().map(inactive).collect::<Vec<_>>().join(") × ("));
+    }
+    if downs.iter().all(|down| *down == downs[0]) {
+        return inactive(&downs[0]);
+    }
+    let geometric_mean = format!("({})^(1/{})", downs.join(" × "), downs.len());
+    inactive(&geometric_mean)
+}
+
+fn unavailability(config: &AvailabilityConfig, name: &Name) -> String {
+    precise(rated(config, name).inverted())
 }
 
 fn plain(equation: Equation) -> Highlight {
     Highlight { equation: Some(equation), ..Highlight::default() }
 }
 
-/// Returns the steps that turn a component's rating into a probability.
-fn component_steps(config: &AvailabilityConfig, name: &Name) -> Vec<Equation> {
-    let diagram = &config.diagram;
-    let Some((rating, spec)) = diagram.rating(name).zip(diagram.spec(name)) else { return Vec::new() };
-    let is_replicated = diagram.instances().iter().any(|it| it.name == *name && it.id != name.as_str());
-    let who = format!("{}{}", if is_replicated { "One " } else { "" }, component_label(name));
-    let step = |rule: &str, formula, result| Equation::new(format!("{who}: {rule}"), formula, result);
-    let value = precise(derivation::component(diagram, name, config.mission));
-    let life = Life::from_spec(spec).mttf();
-    let mttf = life.unwrap_or_default();
-    let mttr = six_digits(hours(spec.mttr().unwrap_or(config.mttr)));
-    let availability = Probability::from_spec(spec);
-    let is_rate = matches!(rating, Rating::Rate { .. });
-    let rate = six_digits(1.0 / mttf);
-    let shown_mttf = six_digits(mttf);
-    let mut steps = Vec::new();
-    if let Rating::Log(log) = rating {
-        let [uptime, downtime] = log_formulas(log, config.calendar);
-        steps.push(step("MTTF = uptime / outages", uptime, in_hours(mttf)));
-        steps.push(step("MTTR = downtime / outages", downtime, in_hours(hours(spec.mttr().unwrap_or_default()))));
-    }
-    match (config.mission.zip(life), rating, spec) {
-        (Some((t, _)), ..) => {
-            let t = six_digits(hours(t));
-            if !matches!(spec, Spec::Mtbf { .. }) {
-                let formula = format!("{mttr} × {} / {}", precise(availability), precise(availability.inverted()));
-                steps.push(step("MTTF = MTTR × A / (1 − A)", formula, in_hours(mttf)));
-            }
-            steps.push(if is_rate {
-                step("R = e^(−λt)", format!("e^(−{rate} × {t})"), value)
-            } else {
-                step("R = e^(−t / MTTF)", format!("e^(−{t} / {shown_mttf})"), value)
-            });
-        }
-        (_, _, Spec::Mtbf { .. }) => {
-            steps.extend(is_rate.then(|| step("MTTF = 1 / λ", format!("1 / {rate}"), in_hours(mttf))));
-            steps.push(step("A = MTTF / (MTTF + MTTR)", format!("{shown_mttf} / ({shown_mttf} + {mttr})"), value));
-        }
-        (_, Rating::Spec(Spec::Down { down, per, .. }), _) => {
-            let [down, period] = [*down, config.calendar.length(*per)].map(|time| six_digits(hours(time) * 60.0));
-            steps.push(step("1 − downtime / period", format!("1 − {down} min / {period} min"), value));
-        }
-        (_, _, Spec::Nines { nines, .. }) => steps.push(step("from its nines", format!("1 − 10^(−{nines})"), value)),
-        _ if config.mission.is_some() => steps.push(step("a fixed probability", String::new(), value)),
-        _ => {}
-    }
-    steps
-}
-
-/// Writes the formulas of a log's MTTF and MTTR, in hours.
-fn log_formulas(log: &OutageLog, calendar: Calendar) -> [String; 2] {
-    let outages: Vec<String> = log.outages().iter().map(|outage| six_digits(hours(outage.length(calendar)))).collect();
-    let observed = six_digits(hours(log.observed().length(calendar)));
-    let downtime = six_digits(hours(log.downtime(calendar)));
-    let n = outages.len();
-    let sum = if n == 1 { downtime.clone() } else { format!("({})", outages.join(" + ")) };
-    [format!("({observed} − {downtime}) / {n}"), format!("{sum} / {n}")]
+/// Returns a step that marks these components.
+fn about(components: Vec<Name>, equation: Equation) -> Highlight {
+    Highlight { components, ..plain(equation) }
 }
 
 /// Says what a step of the derivation does.
@@ -177,24 +145,33 @@ fn title(diagram: &Diagram, step: &Step) -> String {
         format!("{} {}", component_label(name), if *is_up { "works" } else { "has failed" })
     };
     let case = join_words(&step.given.iter().map(state).collect::<Vec<_>>(), "and");
-    let arrangement = match (&step.rule, k_of_n(block)) {
-        (Rule::Cases { pivot, .. }, _) if case.is_empty() => {
+
+    let arrangement = match &step.rule {
+        Rule::Cases { pivot, .. } if case.is_empty() => {
             return format!("Weight the two cases by {}", component_label(pivot));
         }
-        (Rule::Cases { pivot, .. }, _) => format!("weight the cases by {}", component_label(pivot)),
-        (Rule::Standby { n, .. }, _) => format!("{n} units in cold standby"),
-        (Rule::Formula(formula), _) if !case.is_empty() => match (formula.k, formula.members.len()) {
-            (_, 0) if formula.value.up <= 0.0 => "no path is left".to_owned(),
-            (_, 0) if formula.value.down <= 0.0 => "nothing else is needed".to_owned(),
-            (_, 0) => "one part decides".to_owned(),
-            (1, 2) if block.as_bridge().is_some() => "two lines in parallel".to_owned(),
-            (2, 2) if block.as_bridge().is_some() => "two pairs in series".to_owned(),
-            (k, n) => format!("the rest, {}", at_least(k, n)),
-        },
-        (_, (k, n)) => at_least(k, n),
+        Rule::Cases { pivot, .. } => format!("weight the cases by {}", component_label(pivot)),
+        Rule::Standby { n, .. } => format!("{n} units in cold standby"),
+        Rule::Formula(formula) if !case.is_empty() => remainder(block, formula),
+        _ => {
+            let (k, n) = k_of_n(block);
+            at_least(k, n)
+        }
     };
     let subject = if case.is_empty() { group_name(block, step.path.depth() == 0) } else { format!("If {case}") };
     format!("{subject}: {arrangement}")
+}
+
+/// Says what is left of a block under the assumptions of a case.
+fn remainder(block: &Block, formula: &Formula) -> String {
+    match (formula.k, formula.members.len()) {
+        (_, 0) if formula.value.up <= 0.0 => "no path is left".to_owned(),
+        (_, 0) if formula.value.down <= 0.0 => "nothing else is needed".to_owned(),
+        (_, 0) => "one part decides".to_owned(),
+        (1, 2) if block.as_bridge().is_some() => "two lines in parallel".to_owned(),
+        (2, 2) if block.as_bridge().is_some() => "two pairs in series".to_owned(),
+        (k, n) => format!("the rest, {}", at_least(k, n)),
+    }
 }
 
 fn at_least(k: usize, n: usize) -> String {
@@ -225,29 +202,40 @@ fn group_name(block: &Block, is_root: bool) -> String {
 
 /// Returns the step that finds the system's MTTF, if it has one.
 pub fn mttf_step(config: &AvailabilityConfig, mission: &MissionRun) -> Option<Equation> {
+    const TITLE: &str = "MTTF: the area under R(t)";
     let mttf = mission.mttf?;
     let diagram = &config.diagram;
-    let title = "MTTF: the area under R(t)".to_owned();
     let result = in_hours(mttf);
-    if let Some(rate) = mission.model.series_rate().filter(|_| diagram.instances().len() > 1) {
+
+    if let Some(rate) = mission.model.series_rate()
+        && diagram.instances().len() > 1
+    {
         let formula = format!("1 / ({}) = 1 / {}", rate_sum(config), six_digits(rate));
         return Some(Equation::new("MTTF = 1 / λ: in series, the failure rates add up".to_owned(), formula, result));
     }
-    let terms = mission.model.exponential_terms().filter(|terms| terms.len() <= EXPONENTIALS_MAX);
-    Some(match (terms, diagram.as_standby(diagram.root())) {
-        (Some(terms), _) => {
-            let sum = |write: fn(u32, String) -> String| {
-                let signed = |(c, rate): &(i32, f64)| {
-                    format!(" {} {}", if *c < 0 { '−' } else { '+' }, write(c.unsigned_abs(), six_digits(*rate)))
-                };
-                terms.iter().map(signed).collect::<String>().trim_start_matches(" + ").to_owned()
-            };
-            let curve = sum(|c, rate| if c == 1 { format!("e^(−{rate}t)") } else { format!("{c}e^(−{rate}t)") });
-            Equation::new(format!("{title} = {curve}"), sum(|c, rate| format!("{c} / {rate}")), result)
-        }
-        (_, Some((_, n))) => Equation::new(title, format!("{n} × {}", six_digits(mttf / f64::from(n))), result),
-        _ => Equation::new(format!("{title}, integrated numerically"), "∫ R(t) dt".to_owned(), result),
-    })
+    if let Some(terms) = mission.model.exponential_terms().filter(|terms| terms.len() <= EXPONENTIALS_MAX) {
+        let curve = signed_sum(&terms, exponential);
+        let area = signed_sum(&terms, |coefficient, rate| format!("{coefficient} / {rate}"));
+        return Some(Equation::new(format!("{TITLE} = {curve}"), area, result));
+    }
+    if let Some((_, n)) = diagram.as_standby(diagram.root()) {
+        return Some(Equation::new(TITLE.to_owned(), format!("{n} × {}", six_digits(mttf / f64::from(n))), result));
+    }
+    Some(Equation::new(format!("{TITLE}, integrated numerically"), "∫ R(t) dt".to_owned(), result))
+}
+
+/// Writes a sum of terms, each a coefficient and a rate. `write` writes one without its sign.
+fn signed_sum(terms: &[(i32, f64)], write: fn(u32, String) -> String) -> String {
+    let mut sum = String::new();
+    for (coefficient, rate) in terms {
+        sum += if *coefficient < 0 { " − " } else { " + " };
+        sum += &write(coefficient.unsigned_abs(), six_digits(*rate));
+    }
+    sum.trim_start_matches(" + ").to_owned()
+}
+
+fn exponential(coefficient: u32, rate: String) -> String {
+    if coefficient == 1 { format!("e^(−{rate}t)") } else { format!("{coefficient}e^(−{rate}t)") }
 }
 
 /// Writes the sum of all components' failure rates per hour: `20 × 0.00001 + 0.0005`.

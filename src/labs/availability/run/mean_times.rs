@@ -121,11 +121,12 @@ impl FleetFailures {
         let year = six_digits(self.year);
         let mttf = six_digits(self.unit.mttf);
         let mttr = six_digits(self.unit.mttr);
-        let (assumption, symbols, cycle) = if self.unit.mttr > 0.0 {
-            ("repaired", "(MTTF + MTTR)", format!("({mttf} + {mttr})"))
-        } else {
-            ("replaced at once", "MTTF", mttf)
-        };
+
+        let is_repaired = self.unit.mttr > 0.0;
+        let assumption = if is_repaired { "repaired" } else { "replaced at once" };
+        let symbols = if is_repaired { "(MTTF + MTTR)" } else { "MTTF" };
+        let cycle = if is_repaired { format!("({mttf} + {mttr})") } else { mttf };
+
         let mut steps = vec![
             Equation::new(
                 format!("Failures per year, if each unit is {assumption}: units × year / {symbols}"),
@@ -138,7 +139,7 @@ impl FleetFailures {
                 in_hours(self.mean_time_between()),
             ),
         ];
-        if self.unit.mttr > 0.0 {
+        if is_repaired {
             steps.push(Equation::new(
                 format!("Units down on average: units × MTTR / {symbols}"),
                 format!("{size} × {mttr} / {cycle}"),

@@ -2,6 +2,7 @@
 
 pub mod causes;
 pub mod challenge;
+mod component_working;
 pub mod crashes;
 pub mod full_working;
 pub mod mean_times;
@@ -95,7 +96,10 @@ impl AvailabilityRun {
 
 /// Returns the configuration's common-cause model.
 pub fn common_cause(config: &AvailabilityConfig) -> CommonCause {
-    CommonCause::new(config.beta).ok().filter(|_| config.excludes_beta().is_none()).unwrap_or(CommonCause::NONE)
+    if config.excludes_beta().is_some() {
+        return CommonCause::NONE;
+    }
+    CommonCause::new(config.beta).unwrap_or(CommonCause::NONE)
 }
 
 /// Returns the components that appear more than once, with their counts.
@@ -108,9 +112,19 @@ pub fn shared_components(diagram: &Diagram) -> Vec<(String, usize)> {
 
 /// Returns the component that the system is compared with: the selected one, or else the first in a redundant group.
 pub fn reference_component(config: &AvailabilityConfig, selected: Option<&Block>) -> Name {
-    let is_redundant = |block: &&Block| k_of_n(block).0 < k_of_n(block).1 || block.as_bridge().is_some();
-    let redundant = || config.diagram.blocks().into_iter().map(|at| at.block).find(is_redundant);
+    let redundant = || config.diagram.blocks().into_iter().map(|at| at.block).find(|block| is_redundant(block));
     selected.or_else(redundant).unwrap_or(config.diagram.root()).drawn_components().swap_remove(0)
+}
+
+/// Returns whether a block is a group that needs only some of its members.
+pub fn is_redundant(block: &Block) -> bool {
+    let (k, n) = k_of_n(block);
+    k < n || block.as_bridge().is_some()
+}
+
+/// Returns whether a component's instances are numbered replicas.
+pub fn is_replicated(diagram: &Diagram, name: &Name) -> bool {
+    diagram.instances().iter().any(|instance| instance.name == *name && instance.id != name.as_str())
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The lab's result as plain text. Scripts read it by its labels, and the tests check cards' evidence against it.
 
 use faultline_model::block_diagram::minimal_sets::ENUMERATED_MAX;
-use faultline_model::block_diagram::{Name, Rating};
+use faultline_model::block_diagram::{Name, Rating, Structure};
 use faultline_model::maths::availability::Evaluation;
 use faultline_model::maths::outages::Simulation;
 use faultline_model::maths::probability::Probability;
@@ -37,15 +37,11 @@ impl Figure {
 /// Formats the report.
 pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
     let mut lines = vec![format!("Diagram: {}", config.diagram)];
-    match (&run.mission, &run.exact) {
-        (Some(mission), _) => lines.extend(mission_figures(config, mission).iter().map(Figure::line)),
-        (None, Ok(exact)) => lines.extend(exact_lines(config, exact)),
-        (None, Err(error)) if config.mission.is_some() => lines.push(format!("Reliability: not computed, {error}")),
-        (None, Err(error)) => lines.push(format!("Availability: not computed, {error}")),
-    }
+    lines.extend(result_lines(config, run));
     for (name, n) in shared_components(&config.diagram) {
         lines.push(format!("Shared: {name} appears {n} times and is one component"));
     }
+
     if config.mission.is_none() {
         match run.simulated() {
             Ok(simulation) => lines.push(simulated_line(config, simulation)),
@@ -53,20 +49,40 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
         }
         lines.extend(run.first_year.iter().map(|year| format!("First year: {}", first_year(year))));
     }
-    lines.extend((!config.crashed.is_empty()).then(|| {
+    if !config.crashed.is_empty() {
         let state = if survives(&config.diagram, &config.crashed) { "up" } else { "down" };
-        format!("Crashed: {}; the system is {state}", config.crashed.join(", "))
-    }));
+        lines.push(format!("Crashed: {}; the system is {state}", config.crashed.join(", ")));
+    }
+
     lines.extend(analysis_figures(config, run).iter().map(Figure::line));
-    let mut equations: Vec<_> = full_working(config, run).into_iter().filter_map(|step| step.equation).collect();
-    equations.extend(solved(config, run).and_then(|(_, solution)| solution.times).iter().flat_map(|it| it.working()));
-    equations.extend(FleetFailures::new(config).iter().flat_map(FleetFailures::working));
-    lines
-        .extend((1..).zip(equations).map(|(n, it)| format!("Step {n}: {}; {}{}", it.title, it.left_side(), it.result)));
-    let has_years = config.mission.is_none() || config.fleet.is_some();
-    lines.extend(has_years.then(|| strings::year_convention(config.calendar).to_owned()));
+    lines.extend(working_lines(config, run));
+    if config.mission.is_none() || config.fleet.is_some() {
+        lines.push(strings::year_convention(config.calendar).to_owned());
+    }
+
     // Replace non-breaking spaces, which would break searching in a document.
     lines.join("\n").replace('\u{a0}', " ")
+}
+
+fn result_lines(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<String> {
+    match (&run.mission, &run.exact) {
+        (Some(mission), _) => mission_figures(config, mission).iter().map(Figure::line).collect(),
+        (None, Ok(exact)) => exact_lines(config, exact),
+        (None, Err(error)) if config.mission.is_some() => vec![format!("Reliability: not computed, {error}")],
+        (None, Err(error)) => vec![format!("Availability: not computed, {error}")],
+    }
+}
+
+/// Numbers the steps for the system, for the component to solve for, and for its fleet.
+fn working_lines(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<String> {
+    let mut equations: Vec<_> = full_working(config, run).into_iter().filter_map(|step| step.equation).collect();
+    if let Some(times) = solved(config, run).and_then(|(_, solution)| solution.times) {
+        equations.extend(times.working());
+    }
+    if let Some(fleet) = FleetFailures::new(config) {
+        equations.extend(fleet.working());
+    }
+    (1..).zip(equations).map(|(n, it)| format!("Step {n}: {}; {}{}", it.title, it.left_side(), it.result)).collect()
 }
 
 fn hours_or_none(hours: Option<f64>) -> String {
@@ -91,46 +107,78 @@ pub fn mission_figures(config: &AvailabilityConfig, mission: &MissionRun) -> Vec
 
 /// Returns the figures about the outages, the minimal sets, the error budget, the component to solve for and its fleet.
 pub fn analysis_figures(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<Figure> {
-    let availability = run.system().filter(|_| config.mission.is_none());
+    let availability = if config.mission.is_none() { run.system() } else { None };
+
     let mut figures = Vec::new();
     if availability.is_some() {
-        let per_year = run.mean_cycle().map_or(0.0, |cycle| year_hours(config) / cycle);
-        figures.push(Figure::new("Mean uptime between outages", hours_or_none(run.mean_uptime())));
-        figures.push(Figure::new("Mean time between outages", hours_or_none(run.mean_cycle())));
-        figures.push(Figure::new("Outages per year", six_digits(per_year)));
+        figures.extend(outage_figures(config, run));
     }
     figures.extend(config.diagram.names().iter().filter_map(|name| log_figures(config, name)).flatten());
-    let structure = config.diagram.structure();
-    let set = |set: &Vec<usize>| {
-        format!("{{{}}}", set.iter().map(|i| structure.instances[*i].id.as_str()).collect::<Vec<_>>().join(", "))
-    };
-    let [cuts, paths] = match structure.minimal_sets() {
-        Some(sets) => [sets.cuts, sets.paths].map(|sets| sets.iter().map(set).collect::<Vec<_>>().join(" ")),
-        None => [(); 2].map(|()| format!("not listed for more than {ENUMERATED_MAX} components")),
-    };
-    figures.extend([Figure::new("Minimal cut sets", cuts), Figure::new("Minimal path sets", paths)]);
+    figures.extend(minimal_set_figures(&config.diagram.structure()));
     if let Some(budget) = availability.and_then(|system| ErrorBudget::new(config, system)) {
         figures.push(Figure::new("Error budget per month", format!("{} min", six_digits(budget.allowed))));
         figures.push(Figure::new("Error budget left", format!("{} min", six_digits(budget.left))));
     }
     if let Some((name, solution)) = solved(config, run) {
-        let impossible =
-            || format!("impossible; the system reaches at most {}", precise_percent(solution.requirement.best));
-        let needed = solution.requirement.needed.map_or_else(impossible, precise_percent);
-        figures.push(Figure::new(&format!("Needed {} of {name}", strings::measure(config)), needed));
-        let mttr = solution.times.as_ref().map(|times| times.mttr());
-        let mttf = solution.times.as_ref().map(|times| times.mttf()).or(solution.mttf);
-        figures.extend(mttr.map(|_| Figure::new(&format!("Needed MTTR of {name}"), hours_or_none(mttr))));
-        figures.extend(mttf.map(|_| Figure::new(&format!("Needed MTTF of {name}"), hours_or_none(mttf))));
+        figures.extend(solution_figures(config, &name, &solution));
     }
     if config.fleet.is_some() {
-        let fleet = FleetFailures::new(config);
-        let per_year = fleet.as_ref().map_or_else(|| "none".to_owned(), |fleet| six_digits(fleet.per_year()));
-        let between = fleet.as_ref().map(FleetFailures::mean_time_between);
-        figures.push(Figure::new("Fleet failures per year", per_year));
-        figures.push(Figure::new("Mean time between fleet failures", hours_or_none(between)));
+        figures.extend(fleet_figures(config));
     }
     figures
+}
+
+fn outage_figures(config: &AvailabilityConfig, run: &AvailabilityRun) -> [Figure; 3] {
+    let per_year = run.mean_cycle().map_or(0.0, |cycle| year_hours(config) / cycle);
+    [
+        Figure::new("Mean uptime between outages", hours_or_none(run.mean_uptime())),
+        Figure::new("Mean time between outages", hours_or_none(run.mean_cycle())),
+        Figure::new("Outages per year", six_digits(per_year)),
+    ]
+}
+
+fn minimal_set_figures(structure: &Structure) -> [Figure; 2] {
+    let [cuts, paths] = match structure.minimal_sets() {
+        Some(sets) => [sets.cuts, sets.paths].map(|sets| list_sets(structure, &sets)),
+        None => [(); 2].map(|()| format!("not listed for more than {ENUMERATED_MAX} components")),
+    };
+    [Figure::new("Minimal cut sets", cuts), Figure::new("Minimal path sets", paths)]
+}
+
+/// Lists sets of instances by their ids: `{a, b} {c}`.
+fn list_sets(structure: &Structure, sets: &[Vec<usize>]) -> String {
+    let braced = sets.iter().map(|set| {
+        let ids: Vec<&str> = set.iter().map(|nth| structure.instances[*nth].id.as_str()).collect();
+        format!("{{{}}}", ids.join(", "))
+    });
+    braced.collect::<Vec<_>>().join(" ")
+}
+
+fn solution_figures(config: &AvailabilityConfig, name: &Name, solution: &Solution) -> Vec<Figure> {
+    let needed = match solution.requirement.needed {
+        Some(needed) => precise_percent(needed),
+        None => format!("impossible; the system reaches at most {}", precise_percent(solution.requirement.best)),
+    };
+    let mut figures = vec![Figure::new(&format!("Needed {} of {name}", strings::measure(config)), needed)];
+
+    if let Some(times) = &solution.times {
+        figures.push(Figure::new(&format!("Needed MTTR of {name}"), hours_or_none(Some(times.mttr()))));
+    }
+    let mttf = solution.times.as_ref().map(|times| times.mttf()).or(solution.mttf);
+    if mttf.is_some() {
+        figures.push(Figure::new(&format!("Needed MTTF of {name}"), hours_or_none(mttf)));
+    }
+    figures
+}
+
+fn fleet_figures(config: &AvailabilityConfig) -> [Figure; 2] {
+    let fleet = FleetFailures::new(config);
+    let per_year = fleet.as_ref().map_or_else(|| "none".to_owned(), |fleet| six_digits(fleet.per_year()));
+    let between = fleet.as_ref().map(FleetFailures::mean_time_between);
+    [
+        Figure::new("Fleet failures per year", per_year),
+        Figure::new("Mean time between fleet failures", hours_or_none(between)),
+    ]
 }
 
 /// Returns the component that the user has chosen to solve for, with its solution.
@@ -152,7 +200,7 @@ fn log_figures(config: &AvailabilityConfig, name: &Name) -> Option<[Figure; 2]> 
 
 fn target_figure(config: &AvailabilityConfig, system: Probability) -> Figure {
     let verdict = if is_met(system, config) { "met" } else { "missed" };
-    let shortfall = hidden_shortfall(system, target(config)).filter(|_| config.mission.is_none());
+    let shortfall = if config.mission.is_none() { hidden_shortfall(system, target(config)) } else { None };
     let by = shortfall.map(|shortfall| format!(" by {shortfall}")).unwrap_or_default();
     Figure::new("Target", format!("{} % is {verdict}{by}", config.target_or_default()))
 }

@@ -31,9 +31,12 @@ impl Solution {
             let times = requirement.needed.and_then(|needed| NeededTimes::new(config, name, needed));
             return Some(Solution { requirement, mttf: None, times });
         };
+
         let requirement = mission.model.requirement(name, mission.hours, target);
-        let needed = requirement.needed.filter(|_| !config.life(name).is_fixed());
-        let mttf = needed.and_then(|it| Life::from_reliability(it, mission.hours).mttf());
+        let mttf = match requirement.needed {
+            Some(needed) if !config.life(name).is_fixed() => Life::from_reliability(needed, mission.hours).mttf(),
+            _ => None,
+        };
         Some(Solution { requirement, mttf, times: None })
     }
 
@@ -44,6 +47,7 @@ impl Solution {
             let mttf = Tick(((mttf / hours(Tick(step))).ceil() as u64).saturating_mul(step));
             return (mttf <= Tick::MAX_TYPED).then(|| Rating::Mttf { mttf, mttr: old.mttr() });
         }
+
         // Five significant digits of the unavailability, in units of 10^−scale percent.
         let mut down = self.requirement.needed?.down * 100.0 * (1.0 + 1e-13);
         let mut scale = 0;

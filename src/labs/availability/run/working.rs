@@ -17,7 +17,7 @@ const MEMBERS_MAX: usize = 4;
 
 /// The calculation for one group.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Step {
+pub struct WorkingStep {
     pub path: BlockPath,
     pub formula: String,
     pub value: Probability,
@@ -48,9 +48,9 @@ pub fn digits(config: &AvailabilityConfig) -> Digits {
 }
 
 /// Returns a step for each group, innermost first. The last one is the whole system, unless that is one component.
-pub fn steps(config: &AvailabilityConfig) -> Vec<Step> {
+pub fn steps(config: &AvailabilityConfig) -> Vec<WorkingStep> {
     let all = derivation::derive_ignoring_shared(&config.diagram, config.mission).into_iter();
-    let write = |step: derivation::Step| Step {
+    let write = |step: derivation::Step| WorkingStep {
         formula: formula(config, &step, digits(config)),
         path: step.path,
         value: step.value,
@@ -75,24 +75,34 @@ pub fn formula(config: &AvailabilityConfig, step: &derivation::Step, digits: Dig
 
 /// Writes a formula, whose members may be groups. `lists_factors` prefers `a × a` to `a²`.
 fn expression(formula: &Formula, lists_factors: bool, digits: Digits) -> String {
-    let k = formula.k;
-    let members = &formula.members;
-    let factors = |write: &dyn Fn(&Formula) -> String| members.iter().map(write).collect::<Vec<_>>().join(" × ");
-    let factor = |member: &Formula| {
-        if member.k == member.members.len() {
-            expression(member, true, digits)
-        } else {
-            format!("({})", expression(member, true, digits))
-        }
-    };
-    let complement = |member: &Formula| {
-        if member.members.is_empty() { digits(member.value.inverted()) } else { format!("(1 − {})", factor(member)) }
-    };
-    match members.len() {
-        0 => digits(formula.value),
-        n if k == n && lists_factors => factors(&factor),
-        _ if k == 1 && lists_factors => format!("1 − {}", factors(&complement)),
-        _ => at_least(k, &members.iter().map(|member| member.value).collect::<Vec<_>>(), digits),
+    let Formula { k, members, value, .. } = formula;
+    if members.is_empty() {
+        return digits(*value);
+    }
+
+    let factors =
+        |write: fn(&Formula, Digits) -> String| members.iter().map(|it| write(it, digits)).collect::<Vec<_>>();
+    if lists_factors && *k == members.len() {
+        factors(factor).join(" × ")
+    } else if lists_factors && *k == 1 {
+        format!("1 − {}", factors(complement).join(" × "))
+    } else {
+        at_least(*k, &members.iter().map(|member| member.value).collect::<Vec<_>>(), digits)
+    }
+}
+
+/// Writes the probability that a member is up, in brackets unless it is a product.
+fn factor(member: &Formula, digits: Digits) -> String {
+    let written = expression(member, true, digits);
+    if member.k == member.members.len() { written } else { format!("({written})") }
+}
+
+/// Writes the probability that a member is down, as a factor.
+fn complement(member: &Formula, digits: Digits) -> String {
+    if member.members.is_empty() {
+        digits(member.value.inverted())
+    } else {
+        format!("(1 − {})", factor(member, digits))
     }
 }
 
@@ -121,38 +131,49 @@ pub fn k_of_n(block: &Block) -> (usize, usize) {
 /// Writes the probability that at least `k` members are up.
 pub fn at_least(k: usize, members: &[Probability], digits: Digits) -> String {
     let n = members.len();
-    let are_equal = members.iter().all(|member| *member == members[0]);
-    let up = digits(members[0]);
-    let down = digits(members[0].inverted());
+    let first = members[0];
+    if members.iter().all(|member| *member == first) {
+        return at_least_of_equals(k, n, first, digits);
+    }
+
+    if k == 1 {
+        format!("1 − {}", product(members.iter().map(|member| member.inverted()), digits))
+    } else if k == n {
+        product(members.iter().copied(), digits)
+    } else if n > MEMBERS_MAX {
+        format!("the sum over all combinations with at least {k} of {n} up")
+    } else {
+        combinations(k, members, digits)
+    }
+}
+
+/// Writes the binomial sum for `n` equal members.
+fn at_least_of_equals(k: usize, n: usize, member: Probability, digits: Digits) -> String {
+    let up = digits(member);
+    let down = digits(member.inverted());
+    if k == 1 {
+        return format!("1 − {}", power(&down, n));
+    }
+    if n - k >= TERMS_MAX {
+        return format!("Σ C({n}, i) × {up}ⁱ × {down}^({n} − i) for i ≥ {k}");
+    }
+
+    let mut terms = vec![power(&up, n)];
+    let mut n_ways = 1;
+    for n_down in 1..=n - k {
+        n_ways = n_ways * (n - n_down + 1) / n_down;
+        terms.push(format!("{n_ways} × {} × {}", power(&up, n - n_down), power(&down, n_down)));
+    }
+    terms.join(" + ")
+}
+
+/// Writes a term for each set of failed members that leaves at least `k` up.
+fn combinations(k: usize, members: &[Probability], digits: Digits) -> String {
+    let n = members.len();
     let mut terms = Vec::new();
-    match (k, are_equal) {
-        (1, true) => return format!("1 − {}", power(&down, n)),
-        (1, false) => {
-            return format!("1 − {}", product(members.iter().map(|member| member.inverted()), digits));
-        }
-        (_, true) if n - k >= TERMS_MAX => {
-            return format!("Σ C({n}, i) × {up}ⁱ × {down}^({n} − i) for i ≥ {k}");
-        }
-        (_, true) => {
-            terms.push(power(&up, n));
-            let mut n_ways = 1;
-            for n_down in 1..=n - k {
-                n_ways = n_ways * (n - n_down + 1) / n_down;
-                terms.push(format!("{n_ways} × {} × {}", power(&up, n - n_down), power(&down, n_down)));
-            }
-        }
-        _ if k == n => terms.push(product(members.iter().copied(), digits)),
-        _ if n > MEMBERS_MAX => {
-            return format!("the sum over all combinations with at least {k} of {n} up");
-        }
-        _ => {
-            for failed in (0..1_u32 << n).filter(|failed| failed.count_ones() as usize <= n - k) {
-                let state = |i: usize| {
-                    if failed >> i & 1 == 1 { members[i].inverted() } else { members[i] }
-                };
-                terms.push(product((0..n).map(state), digits));
-            }
-        }
+    for failed in (0..1_u32 << n).filter(|failed| failed.count_ones() as usize <= n - k) {
+        let states = (0..n).map(|i| if failed >> i & 1 == 1 { members[i].inverted() } else { members[i] });
+        terms.push(product(states, digits));
     }
     terms.join(" + ")
 }
@@ -209,7 +230,7 @@ mod tests {
     fn each_kind_of_group_has_its_textbook_formula() {
         let text =
             "d=(a 99% | b 99%) > (c 90% | d 99% > e 99%) > 2 of 3 f 99% > 2 of (g 90% | h 80% | i 50%) > 5 of 9 j 50%";
-        let line = |step: &Step| format!("{} = {}\n", step.formula, decimal(step.value));
+        let line = |step: &WorkingStep| format!("{} = {}\n", step.formula, decimal(step.value));
         expect![[r#"
             1 − 0.01² = 0.9999
             0.99 × 0.99 = 0.9801

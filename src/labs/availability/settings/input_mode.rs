@@ -71,39 +71,44 @@ impl InputMode {
         if text.contains(" in ") && (self == InputMode::Log || unnamed != text.trim()) {
             return parse_normalised(&format!("down {unnamed}"));
         }
+
         let text = [" per ", " a ", " / "].into_iter().fold(text.trim().to_owned(), |text, per| text.replace(per, "/"));
         let text = text.replace("/hour", "/h");
         let (value, mttr) = text.split_at(text.find("mttr").unwrap_or(text.len()));
-        let value = without_hours_separator(value);
-        let value = value.as_str();
-        let has_unit = |amount: &str| amount.trim_end().ends_with(char::is_alphabetic);
+        let value = self.complete(&without_hours_separator(value))?;
+        parse_normalised(&format!("{value} {mttr}"))
+    }
+
+    /// Adds the keyword and the unit that a typed value leaves out.
+    fn complete(self, value: &str) -> Result<String, String> {
+        if ["/30", " in 30"].iter().any(|month| value.contains(month)) {
+            return Err("write it as in `261s/month`, and set “A month is” to 30 days".to_owned());
+        }
+
         let is_named = value.starts_with(char::is_alphabetic)
             || ["%", "percent", "nine", "FIT", "fit"].iter().any(|it| value.contains(it));
-        let value = match (self, value.split_once('/')) {
-            _ if ["/30", " in 30"].iter().any(|month| value.contains(month)) => {
-                return Err("write it as in `261s/month`, and set “A month is” to 30 days".to_owned());
+        if is_named || value.is_empty() {
+            return Ok(value.to_owned());
+        }
+        if let Some((amount, _)) = value.split_once('/') {
+            return Ok(format!("{} {value}", if has_unit(amount) { "down" } else { "rate" }));
+        }
+
+        match self {
+            InputMode::Downtime => Err("a downtime needs its unit and its period, such as `261s/month`".to_owned()),
+            InputMode::Log => {
+                Err("list the outages and then the observed time, such as `1h, 2h, 5h in 200h`".to_owned())
             }
-            _ if is_named || value.is_empty() => value.to_owned(),
-            (_, Some((amount, _))) => format!("{} {value}", if has_unit(amount) { "down" } else { "rate" }),
-            (InputMode::Downtime, _) => {
-                return Err("a downtime needs its unit and its period, such as `261s/month`".to_owned());
-            }
-            (InputMode::Log, _) => {
-                return Err("list the outages and then the observed time, such as `1h, 2h, 5h in 200h`".to_owned());
-            }
-            _ if has_unit(value) => format!("mttf {value}"),
-            (InputMode::Percent, _) => value.to_owned(),
-            (InputMode::Nines, _) => format!("{value} nines"),
-            (InputMode::Rate, _) => format!("rate {value}/h"),
-            (InputMode::Mtbf | InputMode::Mttf, _) if value.starts_with(['0', '.']) => {
-                return Err(format!(
-                    "add a unit: `{value}/h` for a failure rate or `{value}h` for an MTTF; a probability needs `%`"
-                ));
-            }
-            (InputMode::Mtbf, _) => format!("mtbf {value} h"),
-            (InputMode::Mttf, _) => format!("mttf {value} h"),
-        };
-        parse_normalised(&format!("{value} {mttr}"))
+            _ if has_unit(value) => Ok(format!("mttf {value}")),
+            InputMode::Percent => Ok(value.to_owned()),
+            InputMode::Nines => Ok(format!("{value} nines")),
+            InputMode::Rate => Ok(format!("rate {value}/h")),
+            InputMode::Mtbf | InputMode::Mttf if value.starts_with(['0', '.']) => Err(format!(
+                "add a unit: `{value}/h` for a failure rate or `{value}h` for an MTTF; a probability needs `%`"
+            )),
+            InputMode::Mtbf => Ok(format!("mtbf {value} h")),
+            InputMode::Mttf => Ok(format!("mttf {value} h")),
+        }
     }
 
     /// Formats `spec` in this mode, rounded to a precision that a user would type.
@@ -130,6 +135,10 @@ impl InputMode {
             InputMode::Rate => format!("rate {}/h{mttr_suffix}", six_digits(1.0 / hours(rounded(mtbf)))),
         }
     }
+}
+
+fn has_unit(amount: &str) -> bool {
+    amount.trim_end().ends_with(char::is_alphabetic)
 }
 
 fn parse_normalised(text: &str) -> Result<Rating, String> {

@@ -184,12 +184,12 @@ impl AvailabilityConfig {
     /// # Errors
     /// Names the conflict and the fix.
     pub fn check(&self) -> Result<(), String> {
-        match self.excludes_beta().filter(|_| self.beta.digits() > 0) {
-            Some(other) => {
-                Err(format!("a common cause cannot be combined with {other}; set β to 0 under Settings first"))
-            }
-            None => Ok(()),
+        if self.beta.digits() > 0
+            && let Some(other) = self.excludes_beta()
+        {
+            return Err(format!("a common cause cannot be combined with {other}; set β to 0 under Settings first"));
         }
+        Ok(())
     }
 
     /// Returns the replica calculator's component, if the diagram still has it.
@@ -337,7 +337,9 @@ struct BetaValue;
 impl SettingValue<AvailabilityConfig> for BetaValue {
     fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
         let beta = parse_percent(text)?;
-        if let Some(other) = config.excludes_beta().filter(|_| beta.digits() > 0) {
+        if beta.digits() > 0
+            && let Some(other) = config.excludes_beta()
+        {
             return Err(format!("a common cause cannot be combined with {other}"));
         }
         config.beta = beta;

@@ -37,14 +37,18 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
     let mut previous = String::new();
     let mut follows_amount = false;
     let mut start = 0;
+
     while start < text.len() {
-        if let Some(length) = outage_list_length(&lower[start..]).filter(|_| previous == "down") {
+        if previous == "down"
+            && let Some(length) = outage_list_length(&lower[start..])
+        {
             let list = &text[start..start + length];
             pieces.push((list.to_owned(), rewrite_outages(list)?));
             start += length;
             previous.clear();
             continue;
         }
+
         let end = start + word_length(&text[start..], &previous);
         let word =
             Word { text: &text[start..end], previous: &previous, follows_amount, next: lower[end..].trim_start() };
@@ -53,6 +57,7 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
             Err(NumberError::Invalid) => word.text.to_owned(),
             Err(NumberError::Ambiguous(question)) => return Err(question),
         };
+
         if plain != " " {
             // In `2 of 3 days`, the last word is a name.
             follows_amount = word.numeral().is_some() && !matches!(word.previous, "of" | "standby");
@@ -67,8 +72,10 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
 /// Returns the length in bytes of the outages that `text` starts with, if `in` or `within` follows them as in a log.
 fn outage_list_length(text: &str) -> Option<usize> {
     let value = text.split(['>', '|', ')', '/']).next()?;
-    let end = value.find(" in ").or_else(|| value.find(" within "));
-    end.filter(|_| value.starts_with(|c: char| c.is_ascii_digit()))
+    if !value.starts_with(|c: char| c.is_ascii_digit()) {
+        return None;
+    }
+    value.find(" in ").or_else(|| value.find(" within "))
 }
 
 fn rewrite_outages(list: &str) -> Result<String, String> {
@@ -90,7 +97,7 @@ fn takes_amount(keyword: &str) -> bool {
 /// Returns the length in bytes of the word or the delimiter that `text` starts with.
 fn word_length(text: &str, previous: &str) -> usize {
     // Only a number after a keyword can have spaces in it. Elsewhere, `web 1 100` is a name and a value.
-    let numeral = Numeral::take(text).filter(|_| takes_amount(previous));
+    let numeral = if takes_amount(previous) { Numeral::take(text) } else { None };
     let from = numeral.map_or(0, |(numeral, _)| numeral.text.len());
     text[from..].find([' ', '>', '|', '(', ')', '/', '=']).map_or(text.len(), |at| from + at).max(1)
 }
@@ -168,15 +175,20 @@ impl Word<'_> {
         let Word { text, previous, .. } = *self;
         let percent = numeral.value.shifted(2).to_decimal()?;
         let doubt_below = Decimal::from(if LAMBDA.contains(&previous) { 50 } else { 10 });
-        Some(match previous {
-            "mttf" => format!("`mttf {text}` needs a unit, such as `mttf {text}h`"),
-            "rate" => format!("`rate {text}` needs a unit, such as `rate {text}/h`"),
-            _ if percent == Decimal::from(100) => format!("`{text}` could mean 1 % or 100 %; write `1%` or `100%`"),
-            _ if percent > Decimal::ZERO && percent < doubt_below => format!(
+
+        if previous == "mttf" {
+            Some(format!("`mttf {text}` needs a unit, such as `mttf {text}h`"))
+        } else if previous == "rate" {
+            Some(format!("`rate {text}` needs a unit, such as `rate {text}/h`"))
+        } else if percent == Decimal::from(100) {
+            Some(format!("`{text}` could mean 1 % or 100 %; write `1%` or `100%`"))
+        } else if percent > Decimal::ZERO && percent < doubt_below {
+            Some(format!(
                 "`{text}` needs a unit: write `rate {text}/h` for a failure rate, or `{percent}%` for an availability"
-            ),
-            _ => return None,
-        })
+            ))
+        } else {
+            None
+        }
     }
 }
 

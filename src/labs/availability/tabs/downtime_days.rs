@@ -18,7 +18,7 @@ const N_DAYS: i32 = 365;
 /// The length of each month in days, and the maximum.
 const LENGTHS: [i32; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 const LONGEST: i32 = 31;
-const DAY: u64 = 86_400_000_000;
+const DAY: u64 = Tick::DAY.0;
 
 #[derive(Properties, PartialEq)]
 pub struct DowntimeCalendarProps {

@@ -73,7 +73,14 @@ static TABS: TabSet<AvailabilityTabProps> = TabSet {
 
 fn details(AvailabilityTabProps { context, run, .. }: &AvailabilityTabProps) -> Html {
     let calendar = context.session.config.calendar;
-    html! { <>{ improve(run, calendar) }{ replicas(context) }{ nines(run, calendar) }{ reliability_panel(run, calendar) }</> }
+    html! {
+        <>
+            { improve(run, calendar) }
+            { replicas(context) }
+            { nines(run, calendar) }
+            { reliability_panel(run, calendar) }
+        </>
+    }
 }
 
 /// Renders the tabs.

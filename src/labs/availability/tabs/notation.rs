@@ -31,38 +31,58 @@ const EXAMPLES: [(&str, &str); 9] = [
 
 /// Renders the text field and the examples. Invalid text keeps the last valid diagram and marks the error.
 pub fn notation_panel(context: &EditorContext) -> Html {
+    let examples = html! {
+        <Lockable setting="d">
+            <ul class="examples" aria-label="Examples">
+                { for EXAMPLES.map(|(text, meaning)| example(context, text, meaning)) }
+            </ul>
+        </Lockable>
+    };
+    let parts = vec![lockable("d", notation_field(context)), examples, hint(strings::DIAGRAM_HINT)];
+    panel("notation", strings::NOTATION, parts)
+}
+
+fn notation_field(context: &EditorContext) -> Html {
     let config = context.session.config.clone();
+    let value = config.diagram.to_string();
     let validate: Validator = Rc::new(move |text| {
         let plain = normalise(text).map_err(error_sentence)?;
         let diagram: Diagram = plain.parse().map_err(|error| error_excerpt(text, &error))?;
         let next = AvailabilityConfig { diagram, ..config.clone() };
         next.check().map(|()| next.diagram.to_string()).map_err(error_sentence)
     });
-    let on_input = {
-        let context = context.clone();
-        Callback::from(move |input: InputValue| {
-            if let Ok(diagram) = input.text.parse() {
-                context.change(input.is_gesture, move |config| config.set_diagram(diagram));
-            }
-        })
-    };
-    let example = |(text, meaning): (&'static str, &'static str)| {
-        let context = context.clone();
-        let onclick = Callback::from(move |_| {
-            let mut next = context.session.config.clone();
-            next.set_diagram(parse_builtin(text));
-            context.on_scene.emit(Ok((next, None)));
-            browser::scroll_to(STAGE_ID);
-        });
-        html! { <li><button type="button" {onclick}><code>{ text }</code></button>{ " " }{ meaning }</li> }
-    };
-    let value = context.session.config.diagram.to_string();
-    let field = html! {
-        <TextField id="notation" label={strings::NOTATION_LABEL} hint={strings::NOTATION_HINT} {value} {validate} {on_input}
-            is_live=true is_multiline=true />
-    };
-    let examples = html! { <Lockable setting="d"><ul class="examples" aria-label="Examples">{ for EXAMPLES.map(example) }</ul></Lockable> };
-    panel("notation", strings::NOTATION, vec![lockable("d", field), examples, hint(strings::DIAGRAM_HINT)])
+
+    let context = context.clone();
+    let on_input = Callback::from(move |input: InputValue| {
+        if let Ok(diagram) = input.text.parse() {
+            context.change(input.is_gesture, move |config| config.set_diagram(diagram));
+        }
+    });
+
+    html! {
+        <TextField
+            id="notation"
+            label={strings::NOTATION_LABEL}
+            hint={strings::NOTATION_HINT}
+            {value}
+            {validate}
+            {on_input}
+            is_live=true
+            is_multiline=true
+        />
+    }
+}
+
+/// Renders an example as a button that shows its diagram.
+fn example(context: &EditorContext, text: &'static str, meaning: &'static str) -> Html {
+    let context = context.clone();
+    let onclick = Callback::from(move |_| {
+        let mut next = context.session.config.clone();
+        next.set_diagram(parse_builtin(text));
+        context.on_scene.emit(Ok((next, None)));
+        browser::scroll_to(STAGE_ID);
+    });
+    html! { <li><button type="button" {onclick}><code>{ text }</code></button>{ " " }{ meaning }</li> }
 }
 
 /// Renders an excerpt with the error highlighted, and the error message.

@@ -20,6 +20,9 @@ use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder, select, status};
 
+/// The last row of the table of nines.
+const NINES_MAX: u32 = 6;
+
 /// Renders the components ranked by potential gain.
 pub fn improve(run: &AvailabilityRun, calendar: Calendar) -> Html {
     let Ok(exact) = &run.exact else {
@@ -154,21 +157,16 @@ pub fn reliability_panel(run: &AvailabilityRun, calendar: Calendar) -> Html {
 /// Renders the table of nines, with a row for this system. The cell that is often misprinted is marked.
 pub fn nines(run: &AvailabilityRun, calendar: Calendar) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
-    let row = |availability: Probability, n_nines: u32| {
-        let is_here = system.is_some_and(|system| system.percent() == availability.percent());
-        Row {
-            class: if is_here { "here" } else { "" },
-            name: text(strings::nines_row(availability, is_here)),
-            cells: Period::ALL
-                .map(|period| text(strings::nines_cell(n_nines, availability, period, calendar)))
-                .to_vec(),
-        }
-    };
     let whole = |n: u32| Probability::from_down(strings::ten_to_the_minus(n));
-    let mut rows: Vec<Row> = (1..=6).map(|n| row(whole(n), n)).collect();
-    if let Some(system) = system.filter(|_| rows.iter().all(|row| row.class.is_empty())) {
-        rows.insert((1..=6).filter(|n| whole(*n).down > system.down).count(), row(system, 0));
+    let is_here = |availability: Probability| system.is_some_and(|system| system.percent() == availability.percent());
+
+    let mut rows: Vec<Row> = (1..=NINES_MAX).map(|n| nines_row(whole(n), n, is_here(whole(n)), calendar)).collect();
+    let has_own_row = rows.iter().any(|row| !row.class.is_empty());
+    if !has_own_row && let Some(system) = system {
+        let n_worse = (1..=NINES_MAX).filter(|n| whole(*n).down > system.down).count();
+        rows.insert(n_worse, nines_row(system, 0, true, calendar));
     }
+
     let periods = Period::ALL.map(|period| text(strings::per(period)));
     let columns: Vec<Html> = std::iter::once(text(strings::AVAILABILITY)).chain(periods).collect();
     panel(
@@ -179,4 +177,13 @@ pub fn nines(run: &AvailabilityRun, calendar: Calendar) -> Html {
             hint(format!("{} {}", strings::NINES_HINT, strings::year_convention(calendar))),
         ],
     )
+}
+
+/// Returns a row of the table of nines. `n_nines` is 0 for a row that is added for this system.
+fn nines_row(availability: Probability, n_nines: u32, is_here: bool, calendar: Calendar) -> Row {
+    Row {
+        class: if is_here { "here" } else { "" },
+        name: text(strings::nines_row(availability, is_here)),
+        cells: Period::ALL.map(|period| text(strings::nines_cell(n_nines, availability, period, calendar))).to_vec(),
+    }
 }

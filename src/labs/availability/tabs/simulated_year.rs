@@ -57,34 +57,41 @@ fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html
 
 fn outage_chart(simulation: &Simulation, rows: &[&OutageTimeline], width: f64) -> Html {
     let height = ROW * rows.len() as i32 + 22;
-    let name_width = fixed(NAME_WIDTH, 0);
-    let year_width = fixed(width, 0);
-    let row = |(at, bars): (usize, &&OutageTimeline)| {
-        let y = ROW * at as i32;
-        let class = if at + 1 == rows.len() { "row system" } else { "row" };
-        html! {
-            <g key={at} {class}>
-                <text x="0" y={(y + 13).to_string()}>{ strings::bars_name(&bars.id) }</text>
-                <rect class="up" x={name_width.clone()} y={(y + 3).to_string()} width={year_width.clone()} height="12" />
-                if bars.n_not_kept() == 0 {
-                    <path class="down" d={bars_path(&bars.down, y, width)} />
-                } else {
-                    // Only the first outages are stored, and drawing those would suggest that the rest of the year had none.
-                    <text x={fixed(NAME_WIDTH + 4.0, 0)} y={(y + 13).to_string()}>{ strings::too_many_to_draw(bars) + ", too many to draw" }</text>
-                }
-            </g>
-        }
-    };
-    let month = |(at, name): (i32, &'static str)| {
-        let x = fixed(NAME_WIDTH + width * f64::from(at) / 12.0, 1);
-        html! { <text key={at} class="tick" {x} y={(height - 6).to_string()}>{ name }</text> }
-    };
+    let view_box = format!("0 0 {} {height}", fixed(NAME_WIDTH + width, 0));
+    let rows = rows.iter().enumerate().map(|(nth, timeline)| outage_row(timeline, nth, nth + 1 == rows.len(), width));
+
+    let months_per_label = if width < 500.0 { 3 } else { 1 };
+    let months = (0..).zip(MONTHS).step_by(months_per_label).map(|(nth, name): (i32, &'static str)| {
+        let x = fixed(NAME_WIDTH + width * f64::from(nth) / 12.0, 1);
+        html! { <text key={nth} class="tick" {x} y={(height - 6).to_string()}>{ name }</text> }
+    });
+
     html! {
-        <svg class="bars" role="img" aria-label={strings::year_label(simulation)}
-            viewBox={format!("0 0 {} {height}", fixed(NAME_WIDTH + width, 0))}>
-            <g>{ for rows.iter().enumerate().map(row) }</g>
-            <g>{ for (0..).zip(MONTHS).step_by(if width < 500.0 { 3 } else { 1 }).map(month) }</g>
+        <svg class="bars" role="img" aria-label={strings::year_label(simulation)} viewBox={view_box}>
+            <g>{ for rows }</g>
+            <g>{ for months }</g>
         </svg>
+    }
+}
+
+fn outage_row(timeline: &OutageTimeline, nth: usize, is_system: bool, width: f64) -> Html {
+    let y = ROW * nth as i32;
+    let baseline = y + 13;
+    let class = if is_system { "row system" } else { "row" };
+
+    html! {
+        <g key={nth} {class}>
+            <text x="0" y={baseline.to_string()}>{ strings::bars_name(&timeline.id) }</text>
+            <rect class="up" x={fixed(NAME_WIDTH, 0)} y={(y + 3).to_string()} width={fixed(width, 0)} height="12" />
+            if timeline.n_not_kept() == 0 {
+                <path class="down" d={bars_path(&timeline.down, y, width)} />
+            } else {
+                // Only the first outages are stored, and drawing those would suggest that the rest of the year had none.
+                <text x={fixed(NAME_WIDTH + 4.0, 0)} y={baseline.to_string()}>
+                    { strings::too_many_to_draw(timeline) + ", too many to draw" }
+                </text>
+            }
+        </g>
     }
 }
 

@@ -15,7 +15,7 @@ use crate::labs::availability::run::working::has_common_cause;
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::settings::digits::{in_hours, precise, precise_percent, six_digits};
 use crate::labs::availability::strings;
-use crate::labs::availability::view::context::PlayProps;
+use crate::labs::availability::view::context::{EditorContext, PlayProps};
 use crate::platform::number::Quantity;
 use crate::platform::query_values::parse_percent;
 use crate::ui::term::with_terms;
@@ -43,7 +43,15 @@ pub fn solve_panel(props: &PlayProps) -> Html {
             html! { <>{ field(session, "month") }<div>{ for budget.map(error_budget) }</div></> }
         }
     };
-    html! { <div class="solve">{ question(props, &name) }<div>{ answer }</div><div>{ more }</div>{ fleet(props) }</div> }
+
+    html! {
+        <div class="solve">
+            { question(props, &name) }
+            <div>{ answer }</div>
+            <div>{ more }</div>
+            { fleet(props) }
+        </div>
+    }
 }
 
 fn equations(steps: Option<impl IntoIterator<Item = Equation>>) -> Html {
@@ -61,93 +69,135 @@ fn fleet(props: &PlayProps) -> Html {
 }
 
 /// Renders the fields for the target and the component.
-fn question(props: &PlayProps, name: &Name) -> Html {
-    let context = props.context.clone();
-    let config = &props.context.session.config;
-    let validate: Validator = std::rc::Rc::new(|text| match text.trim() {
-        "" => Ok(String::new()),
-        _ => parse_percent(text).map(|up| up.to_string()).map_err(|_| error_sentence(strings::PERCENT_EXPECTED)),
-    });
-    let solved = name.clone();
-    let on_input = Callback::from(move |input: InputValue| {
-        let target = parse_percent(&input.text).ok();
-        let solve = Some(solved.clone());
-        context.change(input.is_gesture, move |config| (config.target, config.solve) = (target, solve));
-    });
-    let session = props.context.session.clone();
+fn question(PlayProps { context, .. }: &PlayProps, name: &Name) -> Html {
+    let session = context.session.clone();
+    let names = session.config.diagram.names();
+    let options = names.iter().map(|name| (name.to_string(), strings::component_label(name))).collect();
     let on_select = Callback::from(move |text| session.set("solve", InputValue { text, is_gesture: false }));
-    let options =
-        config.diagram.names().iter().map(|name| (name.to_string(), strings::component_label(name))).collect();
-    let label = format!("Target {} (%)", strings::measure(config));
-    let value = config.target.map(|target| target.to_string()).unwrap_or_default();
+
     html! {
         <div class="question">
-            <Lockable setting="target">
-                <TextField id="solve-target" {label} {value} {validate} {on_input} is_live=true quantity={Quantity::Availability} />
-            </Lockable>
+            { target_field(context, name) }
             { lockable("solve", select(strings::SOLVE_FOR, options, name.as_str(), on_select)) }
         </div>
     }
 }
 
-fn answer(props: &PlayProps, name: &Name, solution: &Solution) -> Html {
-    let config = &props.context.session.config;
-    let label = strings::component_label(name);
-    let best = precise_percent(solution.requirement.best);
-    let (headline, details) = match solution.requirement.needed {
-        None => (
-            format!("Improving “{label}” is not enough."),
-            vec![format!("Even if it never failed, the system would reach only {best}.")],
-        ),
-        Some(needed) if needed.up <= 0.0 => (format!("The target is met even without “{label}”."), Vec::new()),
-        Some(needed) => {
-            let each = if instance_ids(&config.diagram, name).len() > 1 { "Each " } else { "" };
-            let value =
-                solution.mttf.map_or_else(|| precise_percent(needed), |it| format!("an MTTF of {}", in_hours(it)));
-            let conversion = props.run.mission.as_ref().filter(|_| solution.mttf.is_some());
-            let conversion = conversion.map(|it| format!("MTTF = −{} / ln {}", six_digits(it.hours), precise(needed)));
-            let details = [equation(config, name, solution, needed)].into_iter().chain(conversion);
-            (format!("{each}“{label}” needs {value}."), details.collect())
-        }
-    };
-    let is_needed = solution.requirement.needed.is_some_and(|needed| needed.up > 0.0);
-    let rating = config.diagram.rating(name).filter(|_| is_needed).and_then(|old| solution.rating(old));
-    let use_button = rating.map(|rating| {
-        let (context, name, is_new) =
-            (props.context.clone(), name.clone(), config.diagram.rating(name) != Some(&rating));
-        let onclick = Callback::from(move |_| {
-            let name = name.clone();
-            let rating = rating.clone();
-            context.change(false, move |config| config.rate(&[name], |_| Some(rating.clone())));
+/// Renders the field for the target. Typing in it also chooses `solved` as the component to solve for.
+fn target_field(context: &EditorContext, solved: &Name) -> Html {
+    let config = &context.session.config;
+    let label = format!("Target {} (%)", strings::measure(config));
+    let value = config.target.map(|target| target.to_string()).unwrap_or_default();
+
+    let context = context.clone();
+    let solved = solved.clone();
+    let on_input = Callback::from(move |input: InputValue| {
+        let target = parse_percent(&input.text).ok();
+        let solved = solved.clone();
+        context.change(input.is_gesture, move |config| {
+            config.target = target;
+            config.solve = Some(solved);
         });
-        let name = match (solution.mttf, config.mission) {
-            (Some(_), _) => "Use this MTTF",
-            (None, Some(_)) => "Use this reliability",
-            (None, None) => "Use this availability",
-        };
-        tool_button(name, is_new, onclick)
     });
+    let validate: Validator = std::rc::Rc::new(|text| match text.trim() {
+        "" => Ok(String::new()),
+        _ => parse_percent(text).map(|up| up.to_string()).map_err(|_| error_sentence(strings::PERCENT_EXPECTED)),
+    });
+
+    html! {
+        <Lockable setting="target">
+            <TextField id="solve-target" {label} {value} {validate} {on_input} is_live=true
+                quantity={Quantity::Availability} />
+        </Lockable>
+    }
+}
+
+fn answer(props: &PlayProps, name: &Name, solution: &Solution) -> Html {
     html! {
         <div class="solved">
-            <p data-announce=""><b>{ dynamic_text(headline) }</b></p>
-            <div>{ for details.into_iter().map(hint) }</div>
-            <Lockable setting="d"><div>{ for use_button }</div></Lockable>
+            <p data-announce=""><b>{ dynamic_text(headline(&props.context.session.config, name, solution)) }</b></p>
+            <div>{ for details(props, name, solution).into_iter().map(hint) }</div>
+            <Lockable setting="d"><div>{ for adopt_button(&props.context, name, solution) }</div></Lockable>
             { equations(solution.times.as_ref().map(NeededTimes::working)) }
         </div>
     }
 }
 
+/// Says how good the component must be.
+fn headline(config: &AvailabilityConfig, name: &Name, solution: &Solution) -> String {
+    let label = strings::component_label(name);
+    let Some(needed) = solution.requirement.needed else { return format!("Improving “{label}” is not enough.") };
+    if needed.up <= 0.0 {
+        return format!("The target is met even without “{label}”.");
+    }
+
+    let each = if instance_ids(&config.diagram, name).len() > 1 { "Each " } else { "" };
+    let value = solution.mttf.map_or_else(|| precise_percent(needed), |mttf| format!("an MTTF of {}", in_hours(mttf)));
+    format!("{each}“{label}” needs {value}.")
+}
+
+/// Returns the lines that justify the headline.
+fn details(props: &PlayProps, name: &Name, solution: &Solution) -> Vec<String> {
+    let Some(needed) = solution.requirement.needed else {
+        let best = precise_percent(solution.requirement.best);
+        return vec![format!("Even if it never failed, the system would reach only {best}.")];
+    };
+    if needed.up <= 0.0 {
+        return Vec::new();
+    }
+
+    let mut lines = vec![equation(&props.context.session.config, name, solution, needed)];
+    if solution.mttf.is_some()
+        && let Some(mission) = &props.run.mission
+    {
+        lines.push(format!("MTTF = −{} / ln {}", six_digits(mission.hours), precise(needed)));
+    }
+    lines
+}
+
+/// Renders the button that gives the component the rating it needs, if it needs one.
+fn adopt_button(context: &EditorContext, name: &Name, solution: &Solution) -> Option<Html> {
+    let is_needed = solution.requirement.needed.is_some_and(|needed| needed.up > 0.0);
+    if !is_needed {
+        return None;
+    }
+
+    let config = &context.session.config;
+    let old = config.diagram.rating(name)?;
+    let rating = solution.rating(old)?;
+    let is_new = rating != *old;
+    let label = match (solution.mttf, config.mission) {
+        (Some(_), _) => "Use this MTTF",
+        (None, Some(_)) => "Use this reliability",
+        (None, None) => "Use this availability",
+    };
+
+    let context = context.clone();
+    let name = name.clone();
+    let onclick = Callback::from(move |_| {
+        let name = name.clone();
+        let rating = rating.clone();
+        context.change(false, move |config| config.rate(&[name], |_| Some(rating.clone())));
+    });
+    Some(tool_button(label, is_new, onclick))
+}
+
 /// Writes the equation that was solved. The system's probability is linear in that of one independent component.
 fn equation(config: &AvailabilityConfig, name: &Name, solution: &Solution, needed: Probability) -> String {
     let x = strings::symbol(config);
-    let target = precise(strings::target(config));
     let needed = precise(needed);
+    let is_linear = instance_ids(&config.diagram, name).len() == 1 && !has_common_cause(config);
+    if !is_linear {
+        return format!("Solved numerically: {x} = {needed}");
+    }
+
+    let target = precise(strings::target(config));
     let best = precise(solution.requirement.best);
     let worst = solution.requirement.worst;
-    match instance_ids(&config.diagram, name).len() == 1 && !has_common_cause(config) {
-        false => format!("Solved numerically: {x} = {needed}"),
-        true if worst.up <= 0.0 => format!("{x} = target / the rest = {target} / {best} = {needed}"),
-        true => format!("{best} {x} + {} (1 − {x}) = {target}, so {x} = {needed}", precise(worst)),
+    if worst.up <= 0.0 {
+        format!("{x} = target / the rest = {target} / {best} = {needed}")
+    } else {
+        format!("{best} {x} + {} (1 − {x}) = {target}, so {x} = {needed}", precise(worst))
     }
 }
 

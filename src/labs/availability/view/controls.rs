@@ -32,9 +32,12 @@ pub fn controls(context: &EditorContext, system: Option<Probability>, is_told: b
     let downtime = figure(&|system| strings::headline_downtime(system, config.calendar));
     let period = if config.calendar == Calendar::Average { strings::PER_YEAR } else { strings::PER_MONTH };
     let unspoken = is_told.then_some("");
+
     Controls::default().with("percent", availability_fields(context)).with_result(html! {
         <section class="results" aria-label={strings::RESULT}>
-            <p class="headline" data-unspoken={unspoken}><b>{ figure(&format::probability) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span></p>
+            <p class="headline" data-unspoken={unspoken}>
+                <b>{ figure(&format::probability) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span>
+            </p>
             <p class="working" data-unspoken={unspoken}><b>{ downtime }</b>{ " " }{ dynamic_text(period) }</p>
             { for target_verdict(config, system) }
         </section>
@@ -43,10 +46,9 @@ pub fn controls(context: &EditorContext, system: Option<Probability>, is_told: b
 
 /// Renders whether the system meets the target, if there is one.
 pub fn target_verdict(config: &AvailabilityConfig, system: Option<Probability>) -> Option<Html> {
-    system.filter(|_| config.target.is_some()).map(|system| {
-        let class = if strings::is_met(system, config) { "target met" } else { "target missed" };
-        html! { <p {class}>{ dynamic_text(strings::target_verdict(system, config)) }</p> }
-    })
+    let (Some(_), Some(system)) = (config.target, system) else { return None };
+    let class = if strings::is_met(system, config) { "target met" } else { "target missed" };
+    Some(html! { <p {class}>{ dynamic_text(strings::target_verdict(system, config)) }</p> })
 }
 
 /// Returns the components in the selected block, or in the whole diagram.
@@ -56,33 +58,27 @@ pub fn selected_names(context: &EditorContext) -> Vec<Name> {
 
 /// Renders the slider and the number field. They set all components in the selected block, or in the whole diagram.
 pub fn availability_fields(context: &EditorContext) -> Html {
-    let diagram = &context.session.config.diagram;
-    let [of_one, of_group, of_all, in_percent] =
-        strings::PERCENT_LABELS[usize::from(context.session.config.mission.is_some())];
+    let config = &context.session.config;
+    let [of_one, of_group, of_all, in_percent] = strings::PERCENT_LABELS[usize::from(config.mission.is_some())];
     let label = match context.selected() {
         Some((_, Block::Component(_))) => of_one,
         Some(_) => of_group,
         None => of_all,
     };
+
     let names = selected_names(context);
-    let specs: Vec<&Spec> = names.iter().filter_map(|name| diagram.spec(name)).collect();
-    let first = Probability::from_spec(specs[0]);
-    let value = match specs[0] {
-        _ if specs.iter().any(|spec| Probability::from_spec(spec) != first) => String::new(),
-        Spec::Percent { up, .. } => up.to_string(),
-        _ => first.percent(),
+    let specs: Vec<&Spec> = names.iter().filter_map(|name| config.diagram.spec(name)).collect();
+    let value = shared_percent(&specs);
+    let stops = Slider {
+        id: "availability",
+        label,
+        min: 0,
+        max: STOPS.len() as i32 - 1,
+        value: slider_position(Probability::from_spec(specs[0])).to_string(),
+        value_text: if value.is_empty() { strings::MIXED.to_owned() } else { format!("{value} %") },
     };
-    let is_reached = |stop: &&&str| {
-        Probability::from_spec(&Spec::Percent { up: parse_builtin(stop), mttr: None }).down >= first.down
-    };
-    let position = STOPS.iter().filter(is_reached).count().saturating_sub(1);
-    let on_input = {
-        let context = context.clone();
-        Callback::from(move |input: InputValue| {
-            let names = names.clone();
-            context.change(input.is_gesture, move |config| config.rate(&names, |old| with_percent(old, &input.text)));
-        })
-    };
+
+    let on_input = on_percent(context, names);
     let on_slide = on_input.reform(|(at, is_gesture): (i32, bool)| InputValue {
         text: STOPS.get(at as usize).copied().unwrap_or_default().to_owned(),
         is_gesture,
@@ -92,15 +88,7 @@ pub fn availability_fields(context: &EditorContext) -> Html {
         "" => Ok(String::new()),
         _ => parse_percent(text).map(|up| up.to_string()).map_err(|_| error_sentence(strings::PERCENT_EXPECTED)),
     });
-    let value_text = if value.is_empty() { strings::MIXED.to_owned() } else { format!("{value} %") };
-    let stops = Slider {
-        id: "availability",
-        label,
-        min: 0,
-        max: STOPS.len() as i32 - 1,
-        value: position.to_string(),
-        value_text,
-    };
+
     html! {
         <Lockable setting="d">
             <div class="amount block-editor">
@@ -111,6 +99,33 @@ pub fn availability_fields(context: &EditorContext) -> Html {
             </div>
         </Lockable>
     }
+}
+
+/// Returns the percentage that all these components have, or nothing if they differ.
+fn shared_percent(specs: &[&Spec]) -> String {
+    let first = Probability::from_spec(specs[0]);
+    if specs.iter().any(|spec| Probability::from_spec(spec) != first) {
+        return String::new();
+    }
+    match specs[0] {
+        Spec::Percent { up, .. } => up.to_string(),
+        _ => first.percent(),
+    }
+}
+
+/// Returns the index of the highest stop that an availability reaches, or else 0.
+fn slider_position(availability: Probability) -> usize {
+    let stops = STOPS.iter().map(|stop| Probability::from_spec(&Spec::Percent { up: parse_builtin(stop), mttr: None }));
+    stops.filter(|stop| stop.down >= availability.down).count().saturating_sub(1)
+}
+
+/// Returns the handler that gives the named components a percentage.
+fn on_percent(context: &EditorContext, names: Vec<Name>) -> Callback<InputValue> {
+    let context = context.clone();
+    Callback::from(move |input: InputValue| {
+        let names = names.clone();
+        context.change(input.is_gesture, move |config| config.rate(&names, |old| with_percent(old, &input.text)));
+    })
 }
 
 /// Returns a percentage with the old rating's repair time, or `None` if it is invalid.

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use faultline_model::block_diagram::standby::STANDBY_UNITS_MAX;
-use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name, Rating, Toward};
+use faultline_model::block_diagram::{
+    Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name, Rating, Spec, Toward,
+};
 use yew::prelude::*;
 
 use super::context::EditorContext;
@@ -22,11 +24,33 @@ use crate::ui::widgets::{hint, placeholder, select, tool_button};
 
 /// Renders the fields and the rarer tools of the selected block, if they are open.
 pub fn block_editor(context: &EditorContext) -> Html {
-    let Some((path, block)) = context.selected().filter(|_| *context.shows_fields) else {
+    if !*context.shows_fields {
         return placeholder();
-    };
-    let fields = match block {
-        _ if block.as_bridge().is_some() => html! { <p key="bridge">{ strings::BRIDGE_HINT }</p> },
+    }
+    let Some((path, block)) = context.selected() else { return placeholder() };
+
+    let shows_fields = context.shows_fields.setter();
+    let on_close = Callback::from(move |_| {
+        browser::focus(".toolbar .more");
+        shows_fields.set(false);
+    });
+
+    html! {
+        <section class="block-editor block-fields" aria-label={strings::SELECTED}>
+            { block_fields(context, path, block) }
+            { rarer_tools(context, path, block) }
+            <button type="button" class="close" aria-label="Close the fields" onclick={on_close}>
+                { icon(icon::CROSS) }
+            </button>
+        </section>
+    }
+}
+
+fn block_fields(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
+    if block.as_bridge().is_some() {
+        return html! { <p key="bridge">{ strings::BRIDGE_HINT }</p> };
+    }
+    match block {
         Block::Replicas { n, .. } if context.session.config.diagram.as_standby(block).is_some() => {
             let path = path.clone();
             let edit = move |n| Edit::Replicate { path: path.clone(), k: 1, n };
@@ -38,76 +62,79 @@ pub fn block_editor(context: &EditorContext) -> Html {
         Block::Parallel(members) => k_of_n_fields(context, path, 1, members.len(), false),
         Block::KOfN { k, members } => k_of_n_fields(context, path, *k, members.len(), false),
         Block::Replicas { k, n, .. } => k_of_n_fields(context, path, *k, usize::from(*n), true),
-    };
-    let shows_fields = context.shows_fields.setter();
-    let on_close = Callback::from(move |_| {
-        browser::focus(".toolbar .more");
-        shows_fields.set(false);
-    });
-    html! {
-        <section class="block-editor block-fields" aria-label={strings::SELECTED}>
-            { fields }
-            { rarer_tools(context, path, block) }
-            <button type="button" class="close" aria-label="Close the fields" onclick={on_close}>{ icon(icon::CROSS) }</button>
-        </section>
     }
 }
 
 fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
     let diagram = &context.session.config.diagram;
-    let (k, n) = if let Block::Replicas { k, n, .. } = block { (*k, n.saturating_add(1)) } else { (1, 2) };
-    let edits = [
-        (strings::REPLICATE, Edit::Replicate { path: path.clone(), k, n }),
-        (strings::UNWRAP, Edit::Unwrap { path: path.clone() }),
-        (strings::EARLIER, Edit::Move { path: path.clone(), toward: Toward::Start }),
-        (strings::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
+    let replicate = match block {
+        Block::Replicas { k, n, .. } => Edit::Replicate { path: path.clone(), k: *k, n: n.saturating_add(1) },
+        _ => Edit::Replicate { path: path.clone(), k: 1, n: 2 },
+    };
+
+    let mut tools = vec![
+        edit_tool(context, strings::REPLICATE, replicate),
+        edit_tool(context, strings::UNWRAP, Edit::Unwrap { path: path.clone() }),
+        edit_tool(context, strings::EARLIER, Edit::Move { path: path.clone(), toward: Toward::Start }),
+        edit_tool(context, strings::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
+        select_group_tool(context, path),
     ];
-    let edit_tool = |(name, edit): (&'static str, Edit)| {
-        tool_button(name, apply(diagram, &edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
-    };
-    let structure_tool = |name, edited: Option<Edited>| {
-        let context = context.clone();
-        let is_possible = edited.is_some();
-        let onclick = Callback::from(move |_| {
-            if let Some(Edited { diagram, selection }) = edited.clone() {
-                let mut next = context.session.config.clone();
-                next.set_diagram(diagram);
-                context.on_scene.emit(Ok((next, Some(selection))));
-            }
-        });
-        tool_button(name, is_possible, onclick)
-    };
-    let play_tools = context.is_play().then(|| {
-        [
-            structure_tool(strings::ADD_COLD_SPARE, diagram.with_cold_spare(path)),
-            structure_tool(strings::MAKE_BRIDGE, diagram.with_bridge(path)),
-        ]
-    });
-    let parent = diagram.enclosing_bridge(path).or_else(|| Some(path.parent()?.0)).unwrap_or_else(|| path.clone());
-    let select_group =
-        tool_button(strings::SELECT_GROUP, parent != *path, context.on_select.reform(move |_| Some(parent.clone())));
-    let names = NEW_NAMES.map(|name| (name.to_owned(), name.replace('_', " ")));
-    let options = std::iter::once((String::new(), strings::CHOOSE.to_owned())).chain(names).collect();
-    let on_insert = {
-        let context = context.clone();
-        let path = path.clone();
-        let block = block.clone();
-        Callback::from(move |name: String| {
-            if NEW_NAMES.contains(&name.as_str()) {
-                let part = new_component(&context.session.config.diagram, &parse_builtin(&name), &block);
-                context.on_edit.emit(Edit::InsertBefore { path: path.clone(), part });
-            }
-        })
-    };
+    if context.is_play() {
+        tools.push(structure_tool(context, strings::ADD_COLD_SPARE, diagram.with_cold_spare(path)));
+        tools.push(structure_tool(context, strings::MAKE_BRIDGE, diagram.with_bridge(path)));
+    }
+
     html! {
         <Lockable key="tools" setting="d">
             <div class="toolbar rarer">
-                <span class="tools">{ for edits.into_iter().map(edit_tool).chain([select_group]).chain(play_tools.into_iter().flatten()) }</span>
+                <span class="tools">{ for tools }</span>
                 // Keyed, so that the drop-down is reset after each insertion.
-                <div><div key={diagram.names().len()}>{ select(strings::ADD_BEFORE, options, "", on_insert) }</div></div>
+                <div><div key={diagram.names().len()}>{ insert_before(context, path, block) }</div></div>
             </div>
         </Lockable>
     }
+}
+
+fn edit_tool(context: &EditorContext, name: &'static str, edit: Edit) -> Html {
+    let is_possible = apply(&context.session.config.diagram, &edit).is_ok();
+    tool_button(name, is_possible, context.on_edit.reform(move |_| edit.clone()))
+}
+
+/// Renders a button that opens an `edited` diagram, and is disabled without one.
+fn structure_tool(context: &EditorContext, name: &'static str, edited: Option<Edited>) -> Html {
+    let is_possible = edited.is_some();
+    let context = context.clone();
+    let onclick = Callback::from(move |_| {
+        let Some(Edited { diagram, selection }) = edited.clone() else { return };
+        let mut next = context.session.config.clone();
+        next.set_diagram(diagram);
+        context.on_scene.emit(Ok((next, Some(selection))));
+    });
+    tool_button(name, is_possible, onclick)
+}
+
+fn select_group_tool(context: &EditorContext, path: &BlockPath) -> Html {
+    let diagram = &context.session.config.diagram;
+    let group = diagram.enclosing_bridge(path).or_else(|| Some(path.parent()?.0)).unwrap_or_else(|| path.clone());
+    let has_group = group != *path;
+    tool_button(strings::SELECT_GROUP, has_group, context.on_select.reform(move |_| Some(group.clone())))
+}
+
+/// Renders the drop-down that adds a new component in front of a block.
+fn insert_before(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
+    let names = NEW_NAMES.map(|name| (name.to_owned(), name.replace('_', " ")));
+    let options = std::iter::once((String::new(), strings::CHOOSE.to_owned())).chain(names).collect();
+
+    let context = context.clone();
+    let path = path.clone();
+    let block = block.clone();
+    let on_insert = Callback::from(move |name: String| {
+        if NEW_NAMES.contains(&name.as_str()) {
+            let part = new_component(&context.session.config.diagram, &parse_builtin(&name), &block);
+            context.on_edit.emit(Edit::InsertBefore { path: path.clone(), part });
+        }
+    });
+    select(strings::ADD_BEFORE, options, "", on_insert)
 }
 
 /// Renders the text of Play mode: the redundancy prompts, or what the tools do while there is no redundancy.
@@ -118,25 +145,32 @@ pub fn play_text(context: &EditorContext) -> Html {
 
 /// Renders the redundancy prompts. Each answer edits the diagram.
 fn prompts_panel(context: &EditorContext, all: Vec<RedundancyPrompt>) -> Html {
-    let question = |(at, prompt): (usize, RedundancyPrompt)| {
-        let options = (1..=prompt.n)
-            .map(|needed| (needed.to_string(), strings::answer(needed, prompt.n, !prompt.warning.is_empty())));
-        let options = options.collect();
-        let needed = prompt.needed.to_string();
-        let class = if prompt.needed == 1 && !prompt.warning.is_empty() { "doubtful" } else { "" };
-        let warning = prompt.warning;
-        let on_edit = context.on_edit.clone();
-        let label = prompt.question.clone();
-        let on_select = Callback::from(move |needed: String| {
-            needed.parse().into_iter().for_each(|needed| on_edit.emit(prompt.answer(needed)));
-        });
-        let warning = (!warning.is_empty()).then(|| hint(warning));
-        html! { <li key={at} {class}>{ select(label, options, &needed, on_select) }{ for warning }</li> }
-    };
     html! {
         <section class="asks-about" aria-label={strings::PROMPTS}>
-            <ul>{ for all.into_iter().enumerate().map(question) }</ul>
+            <ul>{ for all.into_iter().enumerate().map(|(nth, prompt)| prompt_item(context, nth, prompt)) }</ul>
         </section>
+    }
+}
+
+fn prompt_item(context: &EditorContext, nth: usize, prompt: RedundancyPrompt) -> Html {
+    let RedundancyPrompt { needed, n, warning, .. } = prompt;
+    let has_warning = !warning.is_empty();
+    let label = prompt.question.clone();
+    let options = (1..=n).map(|k| (k.to_string(), strings::answer(k, n, has_warning))).collect();
+
+    let on_edit = context.on_edit.clone();
+    let on_select = Callback::from(move |chosen: String| {
+        if let Ok(needed) = chosen.parse() {
+            on_edit.emit(prompt.answer(needed));
+        }
+    });
+
+    let class = if needed == 1 && has_warning { "doubtful" } else { "" };
+    html! {
+        <li key={nth} {class}>
+            { select(label, options, &needed.to_string(), on_select) }
+            { for has_warning.then(|| hint(warning)) }
+        </li>
     }
 }
 
@@ -190,25 +224,12 @@ fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> H
     let Some((spec, rating)) = diagram.spec(name).zip(diagram.rating(name)) else {
         return html! { <p></p> };
     };
-    let mttr = context.session.config.mttr;
-    let calendar = context.session.config.calendar;
     let mode = InputMode::from_rating(rating);
-    let on_mode = {
-        let context = context.clone();
-        let name = name.clone();
-        let spec = spec.clone();
-        Callback::from(move |id: String| {
-            let mode = InputMode::ALL.into_iter().find(|mode| mode.id() == id);
-            if let Some(mode) = mode {
-                set_rating(&context, &name, InputValue { text: mode.format(&spec, mttr, calendar), is_gesture: false });
-            }
-        })
-    };
-    let modes = InputMode::ALL.map(|mode| (mode.id().to_owned(), strings::input_mode(mode).to_owned())).to_vec();
+
     html! {
         <div key={format!("component {name}")} class="fields">
             { name_field(context, name) }
-            { select(strings::INPUT_MODE, modes, mode.id(), on_mode) }
+            { mode_select(context, name, spec, mode) }
             { value_field(context, name, rating) }
             { if mode == InputMode::Downtime { field(&context.session, "month") } else { placeholder() } }
             { same_component(context, diagram, path, name) }
@@ -217,32 +238,51 @@ fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> H
     }
 }
 
+/// Renders the drop-down that converts a component's rating to another input mode.
+fn mode_select(context: &EditorContext, name: &Name, spec: &Spec, current: InputMode) -> Html {
+    let context = context.clone();
+    let name = name.clone();
+    let spec = spec.clone();
+    let on_select = Callback::from(move |id: String| {
+        let Some(mode) = InputMode::ALL.into_iter().find(|mode| mode.id() == id) else { return };
+        let config = &context.session.config;
+        let text = mode.format(&spec, config.mttr, config.calendar);
+        set_rating(&context, &name, InputValue { text, is_gesture: false });
+    });
+
+    let options = InputMode::ALL.map(|mode| (mode.id().to_owned(), strings::input_mode(mode).to_owned())).to_vec();
+    select(strings::INPUT_MODE, options, current.id(), on_select)
+}
+
 fn name_field(context: &EditorContext, name: &Name) -> Html {
-    let rename = {
-        let diagram = context.session.config.diagram.clone();
-        let from = name.clone();
-        move |text: &str| -> Result<Edit, String> {
-            // Names in the notation have no spaces, but users type "load balancer".
-            let name = text.split_whitespace().collect::<Vec<_>>().join("_");
-            let to = name.parse::<Name>().map_err(|error| error.to_string())?;
-            let edit = Edit::Rename { from: from.clone(), to };
-            if name == from.as_str() {
-                Ok(edit)
-            } else {
-                diagram.apply(&edit).map(|_| edit).map_err(|error| error.to_string())
-            }
-        }
-    };
-    let validate: Validator = {
-        let rename = rename.clone();
-        Rc::new(move |text| rename(text).map(|_| text.trim().to_owned()).map_err(error_sentence))
-    };
+    let diagram = context.session.config.diagram.clone();
+    let from = name.clone();
+    let rename = move |text: &str| renaming(&diagram, &from, text);
+
+    let check = rename.clone();
+    let validate: Validator = Rc::new(move |text| check(text).map(|_| text.trim().to_owned()).map_err(error_sentence));
     let on_edit = context.on_edit.clone();
-    let on_input =
-        Callback::from(move |input: InputValue| rename(&input.text).into_iter().for_each(|edit| on_edit.emit(edit)));
-    html! {
-        <TextField id="block-name" label={strings::NAME} value={strings::component_label(name)} {validate} {on_input} chars_max=24 />
+    let on_input = Callback::from(move |input: InputValue| {
+        if let Ok(edit) = rename(&input.text) {
+            on_edit.emit(edit);
+        }
+    });
+
+    let value = strings::component_label(name);
+    html! { <TextField id="block-name" label={strings::NAME} {value} {validate} {on_input} chars_max=24 /> }
+}
+
+/// Returns the edit that gives a component a typed name, or says why that name is not possible.
+fn renaming(diagram: &Diagram, from: &Name, text: &str) -> Result<Edit, String> {
+    // Names in the notation have no spaces, but users type "load balancer".
+    let name = text.split_whitespace().collect::<Vec<_>>().join("_");
+    let to = name.parse::<Name>().map_err(|error| error.to_string())?;
+
+    let edit = Edit::Rename { from: from.clone(), to };
+    if name != from.as_str() {
+        diagram.apply(&edit).map_err(|error| error.to_string())?;
     }
+    Ok(edit)
 }
 
 fn set_rating(context: &EditorContext, name: &Name, input: InputValue) {

@@ -13,9 +13,10 @@ use super::controls::{availability_fields, selected_names, target_verdict};
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::Lockable;
 use crate::labs::availability::picture::curve::axis_end;
+use crate::labs::availability::run::MissionRun;
 use crate::labs::availability::settings::digits::{in_hours, precise_percent, to_digits};
 use crate::labs::availability::settings::input_mode::{InputMode, without_hours_separator};
-use crate::labs::availability::settings::parse_mission;
+use crate::labs::availability::settings::{AvailabilityConfig, parse_mission};
 use crate::labs::availability::strings;
 use crate::platform::number::{self, NumberError, Quantity};
 use crate::ui::slider::{Slider, slider};
@@ -31,32 +32,43 @@ const LIVES: [u64; 9] = [10, 100, 500, 1_000, 2_000, 5_000, 10_000, 100_000, 1_0
 /// Renders the controls.
 pub fn mission_controls(props: &PlayProps) -> Controls {
     let context = &props.context;
-    let config = &props.context.session.config;
+    let config = &context.session.config;
     let names = selected_names(context);
     let are_fixed = names.iter().all(|name| config.life(name).is_fixed());
-    let mission = props.run.mission.as_ref().filter(|_| !context.session.mode().is_asking());
+    let rating = if are_fixed { availability_fields(context) } else { life_fields(context, names) };
+
+    let mut controls = Controls::default().with("percent", rating);
+    if config.depends_on_time() {
+        controls = controls.with_first("t", time_fields(props));
+    }
+
+    let shown = if context.session.mode().is_asking() { None } else { props.run.mission.as_ref() };
+    controls.with_result(result(config, shown))
+}
+
+/// Renders the reliability and the MTTF. `mission` is `None` if they are hidden or unknown.
+fn result(config: &AvailabilityConfig, mission: Option<&MissionRun>) -> Html {
     let reliability = mission.map_or_else(|| "?".to_owned(), |mission| precise_percent(mission.reliability));
-    let (mttf, meaning) = match mission.and_then(|mission| mission.mttf) {
-        Some(mttf) => (in_hours(mttf), "mean time to failure ([MTTF](term:mttf))"),
-        None => (String::new(), "An [MTTF](term:mttf) needs a failure rate for every component."),
-    };
     let at = if config.depends_on_time() {
         format!("[reliability](term:reliability) at {}", in_hours(config.mission.map_or(0.0, hours)))
     } else {
         "[reliability](term:reliability) of the system".to_owned()
     };
-    let rating = if are_fixed { availability_fields(context) } else { life_fields(context, names) };
-    let mut controls = Controls::default().with("percent", rating);
-    if config.depends_on_time() {
-        controls = controls.with_first("t", time_fields(props));
-    }
-    controls.with_result(html! {
+
+    let mttf = mission.and_then(|mission| mission.mttf);
+    let meaning = match mttf {
+        Some(_) => "mean time to failure ([MTTF](term:mttf))",
+        None => "An [MTTF](term:mttf) needs a failure rate for every component.",
+    };
+    let mttf = mttf.map(in_hours).unwrap_or_default();
+
+    html! {
         <section class="results" aria-label={strings::RESULT}>
             <p class="headline"><b>{ dynamic_text(reliability) }</b>{ " " }<span>{ with_terms(&at) }</span></p>
             <p class="working"><b>{ dynamic_text(mttf) }</b>{ " " }<span>{ with_terms(meaning) }</span></p>
             { for target_verdict(config, mission.map(|mission| mission.reliability)) }
         </section>
-    })
+    }
 }
 
 /// Rounds a number of hours to `n` significant digits, within the range of durations.
@@ -93,6 +105,7 @@ fn time_fields(props: &PlayProps) -> Html {
     let steps =
         Slider { id: "mission", label: strings::MISSION_TIME, min: 1, max: N_STEPS, value: position, value_text };
     let slider = slider(steps, &session.drag, on_time_step(&props.context, end));
+
     let validate: Validator = Rc::new(|text| {
         with_unit(text).and_then(|it| parse_mission(&it)).map(|span| span.to_string()).map_err(error_sentence)
     });
@@ -125,33 +138,20 @@ fn life_text(rating: &Rating) -> String {
 /// Renders the slider and the field that set the MTTF of the named components.
 fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
     let config = &context.session.config;
-    let mttf =
-        config.life(&names[0]).mttf().filter(|first| names.iter().all(|it| config.life(it).mttf() == Some(*first)));
-    let value = match (mttf, config.diagram.rating(&names[0])) {
-        (Some(_), Some(rating @ (Rating::Mttf { .. } | Rating::Rate { .. } | Rating::Spans { .. }))) => {
-            life_text(rating)
-        }
-        (Some(mttf), _) => compact_hours(rounded_time(mttf, 6)),
-        (None, _) => String::new(),
-    };
+    let mttf = shared_mttf(config, &names);
+    let value = mttf.map(|mttf| mttf_text(config, &names[0], mttf)).unwrap_or_default();
+
     let label = match (context.selection.is_some(), names.len()) {
         (false, _) => "MTTF or failure rate of each block",
         (true, 1) => "Its MTTF or failure rate",
         (true, _) => "MTTF or failure rate of each",
     };
     let position = LIVES.iter().rposition(|stop| *stop as f64 <= mttf.unwrap_or_default() + 1e-6).unwrap_or_default();
-    let on_input = {
-        let context = context.clone();
-        Callback::from(move |input: InputValue| {
-            let (Ok(new), names) = (parse_life(&input.text), names.clone()) else { return };
-            let rate = move |old: &Rating| {
-                // With a time to repair, a percentage would be an availability.
-                let mttr = old.mttr().filter(|_| !matches!(new, Rating::Spec(_)));
-                Some(mttr.into_iter().fold(new.clone(), Rating::with_mttr))
-            };
-            context.change(input.is_gesture, move |config| config.rate(&names, rate));
-        })
-    };
+    let value_text = mttf.map_or_else(|| strings::MIXED.to_owned(), in_hours);
+    let stops =
+        Slider { id: "life", label, min: 0, max: LIVES.len() as i32 - 1, value: position.to_string(), value_text };
+
+    let on_input = on_life(context, names);
     let on_slide = on_input.reform(|(at, is_gesture): (i32, bool)| InputValue {
         text: LIVES.get(at as usize).map(u64::to_string).unwrap_or_default(),
         is_gesture,
@@ -161,9 +161,7 @@ fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
         "" => Ok(String::new()),
         _ => parse_life(text).map(|rating| life_text(&rating)).map_err(error_sentence),
     });
-    let value_text = mttf.map_or_else(|| strings::MIXED.to_owned(), in_hours);
-    let stops =
-        Slider { id: "life", label, min: 0, max: LIVES.len() as i32 - 1, value: position.to_string(), value_text };
+
     html! {
         <Lockable setting="d">
             <div class="amount with-unit block-editor">
@@ -172,6 +170,39 @@ fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
                     quantity={Quantity::Custom} restore={context.restore_diagram()} />
             </div>
         </Lockable>
+    }
+}
+
+/// Returns the MTTF in hours that all the named components have, if they have the same.
+fn shared_mttf(config: &AvailabilityConfig, names: &[Name]) -> Option<f64> {
+    let first = config.life(&names[0]).mttf()?;
+    names.iter().all(|name| config.life(name).mttf() == Some(first)).then_some(first)
+}
+
+/// Writes a component's lifetime as it was entered, or else its `mttf` in hours.
+fn mttf_text(config: &AvailabilityConfig, name: &Name, mttf: f64) -> String {
+    match config.diagram.rating(name) {
+        Some(rating @ (Rating::Mttf { .. } | Rating::Rate { .. } | Rating::Spans { .. })) => life_text(rating),
+        _ => compact_hours(rounded_time(mttf, 6)),
+    }
+}
+
+/// Returns the handler that gives the named components a typed lifetime.
+fn on_life(context: &EditorContext, names: Vec<Name>) -> Callback<InputValue> {
+    let context = context.clone();
+    Callback::from(move |input: InputValue| {
+        let Ok(new) = parse_life(&input.text) else { return };
+        let names = names.clone();
+        context.change(input.is_gesture, move |config| config.rate(&names, |old| Some(keeping_mttr(old, &new))));
+    })
+}
+
+/// Returns the `new` rating, with the `old` one's time to repair where that keeps its meaning.
+fn keeping_mttr(old: &Rating, new: &Rating) -> Rating {
+    // With a time to repair, a percentage would be an availability.
+    match old.mttr() {
+        Some(mttr) if !matches!(new, Rating::Spec(_)) => new.clone().with_mttr(mttr),
+        _ => new.clone(),
     }
 }
 

@@ -21,7 +21,7 @@ use self::controls::controls;
 use self::editing::{Editing, use_editing};
 use self::rest::{AvailabilityRest, REST};
 use super::picture::description::describe_scene;
-use super::picture::scene::Scene;
+use super::picture::scene::DiagramScene;
 use super::picture::sheet::{Sheet, deselect_on_escape};
 use super::picture::year_playback::{YearPlayback, use_year_playback};
 use super::picture::year_strip::{year_clock, year_strip};
@@ -53,7 +53,7 @@ pub fn AvailabilityLab() -> Html {
     let (year, playhead) = use_year_playback(&session, &run);
 
     let offers_editing = matches!(layout.mode, Mode::Play | Mode::ChallengeList);
-    let scene = Scene::new(&session.config, context.is_narrow, offers_editing);
+    let scene = DiagramScene::new(&session.config, context.is_narrow, offers_editing);
     let sheet = Rc::new(Sheet { context: context.clone(), run: run.clone(), scene, refusal, edit: summary });
 
     let props = PlayProps { context: context.clone(), run: run.clone(), axis: use_memo((), |()| Cell::new(0.0)) };

@@ -13,7 +13,7 @@ use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::{Lockable, lockable};
 use crate::lab_kit::controls::switch_field::switch_field;
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::examples::{EXAMPLES, current_example};
+use crate::labs::availability::settings::examples::{EXAMPLES, Example, current_example};
 use crate::labs::availability::tabs::play_panels::play_panels;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{placeholder, select};
@@ -22,49 +22,62 @@ use crate::ui::widgets::{placeholder, select};
 pub fn add_play_parts(props: &PlayProps, controls: &mut Controls) -> Html {
     let context = &props.context;
     let config = &context.session.config;
-    let current = usize::from(config.mission.is_some());
-    let on_repair = {
-        let context = context.clone();
-        Callback::from(move |choice: usize| {
-            let mut config = context.session.config.clone();
-            match choice {
-                _ if choice == current => {}
-                0 => {
-                    config.set_mission(None);
-                    context.on_scene.emit(Ok((config, context.selection.clone())));
-                }
-                _ => context.on_scene.emit(Ok((without_repair(config), context.selection.clone()))),
-            }
-        })
-    };
-    let on_example = {
-        let on_scene = context.on_scene.clone();
-        let panel = config.panel;
-        Callback::from(move |title: String| {
-            if let Some(example) = EXAMPLES.iter().find(|example| example.title == title) {
-                let scene = example.scene();
-                on_scene.emit(Ok((AvailabilityConfig { panel: scene.panel.or(panel), ..scene }, None)));
-            }
-        })
-    };
-    let titles = EXAMPLES.iter().map(|example| (example.title.to_owned(), example.title.to_owned()));
-    let options = std::iter::once((String::new(), "Examples…".to_owned())).chain(titles).collect();
     let example = current_example(config);
-    let repair = switch_field("A failed component", &["Is repaired", "Stays down"], Some(current), on_repair);
-    *controls = std::mem::take(controls)
-        .with("repair", html! { <Lockable setting="t"><div class="play-bar">{ repair }</div></Lockable> });
-    controls.settings = html! {
-        <Lockable setting="d">
-            <div class="play-bar">
-                { select("Examples", options, example.map_or("", |it| it.title), on_example) }
-                <p hidden={example.is_none()}>{ with_terms(example.map_or("", |it| it.text)) }</p>
-            </div>
-        </Lockable>
-    };
+
+    *controls = std::mem::take(controls).with("repair", repair_switch(context));
+    controls.settings = example_select(context, example);
     controls.working = Some(play_panels(props));
     controls.opens_working = config.panel.is_some();
-    let note = conversion_note(context).or_else(|| example.is_none().then(|| lockable("d", play_text(context))));
-    note.unwrap_or_else(placeholder)
+
+    if let Some(note) = conversion_note(context) {
+        return note;
+    }
+    if example.is_some() { placeholder() } else { lockable("d", play_text(context)) }
+}
+
+/// Renders the switch between availability and a mission without repair.
+fn repair_switch(context: &EditorContext) -> Html {
+    const IS_REPAIRED: usize = 0;
+    let current = usize::from(context.session.config.mission.is_some());
+
+    let context = context.clone();
+    let on_choose = Callback::from(move |choice: usize| {
+        if choice == current {
+            return;
+        }
+        let mut config = context.session.config.clone();
+        if choice == IS_REPAIRED {
+            config.set_mission(None);
+        } else {
+            config = without_repair(config);
+        }
+        context.on_scene.emit(Ok((config, context.selection.clone())));
+    });
+
+    let switch = switch_field("A failed component", &["Is repaired", "Stays down"], Some(current), on_choose);
+    html! { <Lockable setting="t"><div class="play-bar">{ switch }</div></Lockable> }
+}
+
+/// Renders the menu of examples, with the text of the `current` one.
+fn example_select(context: &EditorContext, current: Option<&'static Example>) -> Html {
+    let on_scene = context.on_scene.clone();
+    let panel = context.session.config.panel;
+    let on_select = Callback::from(move |title: String| {
+        let Some(example) = EXAMPLES.iter().find(|example| example.title == title) else { return };
+        let scene = example.scene();
+        on_scene.emit(Ok((AvailabilityConfig { panel: scene.panel.or(panel), ..scene }, None)));
+    });
+
+    let titles = EXAMPLES.iter().map(|example| (example.title.to_owned(), example.title.to_owned()));
+    let options = std::iter::once((String::new(), "Examples…".to_owned())).chain(titles).collect();
+    html! {
+        <Lockable setting="d">
+            <div class="play-bar">
+                { select("Examples", options, current.map_or("", |it| it.title), on_select) }
+                <p hidden={current.is_none()}>{ with_terms(current.map_or("", |it| it.text)) }</p>
+            </div>
+        </Lockable>
+    }
 }
 
 /// Says that a mission has turned percentages into lifetimes, if it has, and offers to keep them as they are.
@@ -73,7 +86,10 @@ fn conversion_note(context: &EditorContext) -> Option<Html> {
     let is_converted =
         |name: &Name| matches!(config.diagram.rating(name), Some(Rating::Spec(Spec::Percent { mttr: Some(_), .. })));
     let names: Vec<Name> = config.diagram.names().into_iter().filter(is_converted).collect();
-    config.mission.filter(|_| !names.is_empty())?;
+    if config.mission.is_none() || names.is_empty() {
+        return None;
+    }
+
     let context = context.clone();
     let onclick = Callback::from(move |_| {
         let names = names.clone();

@@ -25,12 +25,29 @@ pub const NEW_NAMES: [&str; 7] = ["load_balancer", "cache", "payments", "queue",
 /// # Errors
 /// Says why the edit is not possible.
 pub fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, String> {
+    check_limits(diagram, edit)?;
+    let mut edited = diagram.apply(edit).map_err(|error| error.to_string())?;
+
+    if let Edit::InsertAfter { path, part } | Edit::InsertBefore { path, part } | Edit::AddBeside { path, part } = edit
+        && let ComponentRef::New(new, _) = part
+        && let Some(like) = diagram.block(path)
+    {
+        let rating = diagram.rating(&like.drawn_components()[0]);
+        let rated = edited.diagram.with_ratings(|name, _| if name == new { rating.cloned() } else { None });
+        edited.diagram = rated.map_err(|error| error.to_string())?;
+    }
+    Ok(edited)
+}
+
+/// Refuses an edit that would make a standby group too large, or change the shape of a bridge.
+fn check_limits(diagram: &Diagram, edit: &Edit) -> Result<(), String> {
     if let Edit::Replicate { path, n, .. } = edit
         && *n > STANDBY_UNITS_MAX
         && diagram.block(path).is_some_and(|block| diagram.as_standby(block).is_some())
     {
         return Err(format!("cold standby takes at most {STANDBY_UNITS_MAX} units"));
     }
+
     if let Edit::InsertAfter { path, .. }
     | Edit::InsertBefore { path, .. }
     | Edit::AddBeside { path, .. }
@@ -45,15 +62,7 @@ pub fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, String> {
                 .to_owned(),
         );
     }
-    let mut edited = diagram.apply(edit).map_err(|error| error.to_string())?;
-    if let Edit::InsertAfter { path, part } | Edit::InsertBefore { path, part } | Edit::AddBeside { path, part } = edit
-        && let (ComponentRef::New(new, _), Some(like)) = (part, diagram.block(path))
-    {
-        let rating = diagram.rating(&like.drawn_components()[0]);
-        let rated = edited.diagram.with_ratings(|name, _| rating.filter(|_| name == new).cloned());
-        edited.diagram = rated.map_err(|error| error.to_string())?;
-    }
-    Ok(edited)
+    Ok(())
 }
 
 /// Renders the toolbar, if a block is selected.
@@ -61,46 +70,83 @@ pub fn toolbar(context: &EditorContext) -> Html {
     let Some((path, block)) = context.selected() else {
         return placeholder();
     };
-    let config = &context.session.config;
-    let diagram = &config.diagram;
-    let tool = |[name, text]: [&'static str; 2], shape, is_possible: bool, onclick: Callback<MouseEvent>| {
-        html! {
-            <button type="button" aria-label={name} aria-disabled={(!is_possible).to_string()} {onclick}>
-                { icon(shape) }{ dynamic_text(text) }
-            </button>
-        }
-    };
-    let edit_tool = |names, shape, edit: Edit| {
-        tool(names, shape, apply(diagram, &edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
-    };
-    let crash = match block {
-        Block::Component(name) => {
-            let (n_down, n) = n_crashed(config, name);
-            let (label, shape) =
-                if n_down < n { (strings::CRASH, icon::CRASH) } else { (strings::RESTART, icon::RESTART) };
-            let context = context.clone();
-            let name = name.clone();
-            let onclick = Callback::from(move |_| {
-                let name = name.clone();
-                context.change(false, move |config| crash_or_restart(config, &name));
-            });
-            tool([label; 2], shape, true, onclick)
-        }
-        _ => placeholder(),
-    };
-    let shows_fields = context.shows_fields.clone();
-    let is_expanded = shows_fields.to_string();
+    let diagram = &context.session.config.diagram;
+    let in_series = add_in_series(diagram, path, block);
+    let in_parallel = add_in_parallel(diagram, path, block);
+    let crash = if let Block::Component(name) = block { crash_tool(context, name) } else { placeholder() };
+
     html! {
         <Lockable setting="d">
             <div class="toolbar" role="group" aria-label={strings::TOOLBAR_LABEL}>
-                { edit_tool([strings::ADD_IN_SERIES, "+ series"], SERIES_ICON, add_in_series(diagram, path, block)) }
-                { edit_tool([strings::ADD_IN_PARALLEL, "+ parallel"], PARALLEL_ICON, add_in_parallel(diagram, path, block)) }
+                { IN_SERIES.for_edit(context, in_series) }
+                { IN_PARALLEL.for_edit(context, in_parallel) }
                 { crash }
-                { edit_tool([strings::REMOVE, ""], REMOVE_ICON, Edit::Remove { path: path.clone() }) }
-                <button type="button" class="more block-editor" aria-label={strings::MORE} title={strings::MORE}
-                    aria-expanded={is_expanded} onclick={move |_| shows_fields.set(!*shows_fields)}>{ icon(MORE_ICON) }</button>
+                { REMOVE.for_edit(context, Edit::Remove { path: path.clone() }) }
+                { more_button(context) }
             </div>
         </Lockable>
+    }
+}
+
+/// A button of the toolbar.
+struct Tool {
+    /// The accessible name.
+    name: &'static str,
+    text: &'static str,
+    icon: &'static str,
+}
+
+const IN_SERIES: Tool = Tool { name: strings::ADD_IN_SERIES, text: "+ series", icon: SERIES_ICON };
+const IN_PARALLEL: Tool = Tool { name: strings::ADD_IN_PARALLEL, text: "+ parallel", icon: PARALLEL_ICON };
+const CRASH: Tool = Tool { name: strings::CRASH, text: strings::CRASH, icon: icon::CRASH };
+const RESTART: Tool = Tool { name: strings::RESTART, text: strings::RESTART, icon: icon::RESTART };
+const REMOVE: Tool = Tool { name: strings::REMOVE, text: "", icon: REMOVE_ICON };
+
+impl Tool {
+    fn view(&self, is_possible: bool, onclick: Callback<MouseEvent>) -> Html {
+        html! {
+            <button type="button" aria-label={self.name} aria-disabled={(!is_possible).to_string()} {onclick}>
+                { icon(self.icon) }{ dynamic_text(self.text) }
+            </button>
+        }
+    }
+
+    /// Renders the tool as the button that applies an edit.
+    fn for_edit(&self, context: &EditorContext, edit: Edit) -> Html {
+        let is_possible = apply(&context.session.config.diagram, &edit).is_ok();
+        self.view(is_possible, context.on_edit.reform(move |_| edit.clone()))
+    }
+}
+
+/// Renders the button that crashes one more of a component's instances, or restarts them once all are down.
+fn crash_tool(context: &EditorContext, name: &Name) -> Html {
+    let (n_down, n) = n_crashed(&context.session.config, name);
+    let tool = if n_down < n { CRASH } else { RESTART };
+
+    let context = context.clone();
+    let name = name.clone();
+    let onclick = Callback::from(move |_| {
+        let name = name.clone();
+        context.change(false, move |config| crash_or_restart(config, &name));
+    });
+    tool.view(true, onclick)
+}
+
+/// Renders the "…", which opens and closes the block's fields.
+fn more_button(context: &EditorContext) -> Html {
+    let shows_fields = context.shows_fields.clone();
+    let is_expanded = shows_fields.to_string();
+    html! {
+        <button
+            type="button"
+            class="more block-editor"
+            aria-label={strings::MORE}
+            title={strings::MORE}
+            aria-expanded={is_expanded}
+            onclick={move |_| shows_fields.set(!*shows_fields)}
+        >
+            { icon(MORE_ICON) }
+        </button>
     }
 }
 
@@ -134,9 +180,11 @@ pub fn add_in_parallel(diagram: &Diagram, path: &BlockPath, block: &Block) -> Ed
     if matches!(block, Block::Series(_)) || block.as_bridge().is_some() {
         return Edit::Replicate { path: path.clone(), k: 1, n: 2 };
     }
+
     let name = block.drawn_components().swap_remove(0);
-    let numbered = format!("{name}_2").parse().ok().filter(|_| !name.as_str().ends_with(|c: char| c.is_ascii_digit()));
-    Edit::AddBeside { path: path.clone(), part: new_component(diagram, &numbered.unwrap_or(name), block) }
+    let has_number = name.as_str().ends_with(|c: char| c.is_ascii_digit());
+    let stem = if has_number { name } else { format!("{name}_2").parse().unwrap_or(name) };
+    Edit::AddBeside { path: path.clone(), part: new_component(diagram, &stem, block) }
 }
 
 #[cfg(test)]

@@ -20,15 +20,22 @@ pub const UNAVAILABLE: Term = Term { text: "unavailable", id: "cp", tone: Tone::
 const LINE_HEIGHT: f64 = 15.0;
 
 /// Draws the diagram, and the line along which the scissors would cut.
-pub fn overlay(&OverlayContext { run, index, layout, snapshot, at, .. }: &OverlayContext) -> Html {
+pub fn overlay(&OverlayContext { run, index, layout, snapshot, at, is_asking, .. }: &OverlayContext) -> Html {
     let Some(rift) = layout.rifts.first() else { return Html::default() };
     let verdict = CapVerdict::at(&Instant::at(run, at, false), &run.model.panels[index], layout.servers.len() as u8);
+    let verdict = if is_asking { verdict.map(beside_question) } else { verdict };
+
     let can_cut = layout.partition_knob.is_some() && snapshot.rifts[0] == RiftState::Closed;
     memo((verdict, layout.clone(), can_cut.then_some(rift.ends)), |(verdict, layout, line)| {
         let view = if layout.is_lane { folded } else { triangle };
         let d = line.map(|[from, to]| curve_path(straight(from, to)));
         html! { <g><path class="dashed" {d} />{ for verdict.map(|verdict| view(verdict, layout)) }</g> }
     })
+}
+
+/// Stops the corners from awaiting one client's next request, because an open question may be about the other's.
+fn beside_question(verdict: CapVerdict) -> CapVerdict {
+    CapVerdict { early_client: None, ..verdict }
 }
 
 /// What a corner says.
@@ -325,6 +332,24 @@ mod tests {
             [0, 1].map(|system| was_lost(system).map(|it| it.was_lost)),
             [Some([false, true]), Some([true, false])]
         );
+    }
+
+    #[test]
+    fn beside_a_question_no_corner_awaits_a_request() {
+        let config: CapConfig =
+            scene::parse("live=1s&workload=value&lat=3ms&timeout=24ms&do=72.9 partition r0 r1 | r2");
+        let model = Rc::new(CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(200_000)));
+        let (actions, kind) = (Rc::new(user_actions(&config)), RunKind::Live { time_scale: 1 });
+        let run = ClusterRun { model, actions, stale_from: NEVER, kind };
+        let verdicts = (73..190).flat_map(|ms| {
+            let instant = Instant::at(&run, Tick::from_millis(ms), false);
+            [0, 1].map(|system| CapVerdict::at(&instant, &run.model.panels[system], 3).expect("it has responses"))
+        });
+        let awaits = |verdict| corners(verdict).iter().any(|corner| corner.description().contains("awaiting"));
+
+        let awaiting: Vec<CapVerdict> = verdicts.filter(|verdict| awaits(*verdict)).collect();
+        assert!(!awaiting.is_empty());
+        assert!(!awaiting.into_iter().map(beside_question).any(awaits));
     }
 
     #[test]

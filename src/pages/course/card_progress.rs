@@ -125,31 +125,46 @@ fn history_and_forecast(progress: &Progress, at: Option<(&Schedule, LocalTime)>)
 
 /// Lists the misconceptions behind the latest wrong answers, most frequent first.
 fn misconceptions(progress: &Progress) -> Html {
+    let held = held_misconceptions(progress);
+    html! {
+        <section hidden={held.is_empty()}>
+            <h2>{ "Misconceptions to review" }</h2>
+            <p>{ "Your wrong answers suggest that you may believe the following." }</p>
+            <ul>{ for held.iter().map(misconception_item) }</ul>
+        </section>
+    }
+}
+
+/// A misconception, with the cards whose latest answer shows it.
+struct HeldMisconception<'a> {
+    name: &'static ListEntry,
+    cards: Vec<&'a str>,
+}
+
+fn held_misconceptions(progress: &Progress) -> Vec<HeldMisconception<'_>> {
     let cards = content::published_topics().flat_map(|topic| content::card_ids(topic.id));
     let answers = cards.filter_map(|card| progress.latest(card));
     let wrong: Vec<(&str, &str)> =
         answers.filter_map(|answer| Some((answer.misconception.as_deref()?, answer.card.as_str()))).collect();
-    let cards_with = |misconception: &ListEntry| -> Vec<&str> {
-        wrong.iter().filter(|(id, _)| *id == misconception.id).map(|(_, card)| *card).collect()
-    };
-    let count = |misconception: &ListEntry| cards_with(misconception).len();
-    let mut ranked: Vec<(usize, &'static ListEntry)> = Vec::new();
-    for misconception in content::misconception_names().iter().filter(|misconception| count(misconception) > 0) {
-        let position = ranked.partition_point(|(before, _)| *before >= count(misconception));
-        ranked.insert(position, (count(misconception), misconception));
+
+    let mut ranked: Vec<HeldMisconception> = Vec::new();
+    for name in content::misconception_names() {
+        let cards: Vec<&str> = wrong.iter().filter(|(id, _)| *id == name.id).map(|(_, card)| *card).collect();
+        if !cards.is_empty() {
+            let position = ranked.partition_point(|before| before.cards.len() >= cards.len());
+            ranked.insert(position, HeldMisconception { name, cards });
+        }
     }
+    ranked
+}
+
+fn misconception_item(HeldMisconception { name, cards }: &HeldMisconception) -> Html {
     html! {
-        <section hidden={ranked.is_empty()}>
-            <h2>{ "Misconceptions to review" }</h2>
-            <p>{ "Your wrong answers suggest that you may believe the following." }</p>
-            <ul>{ for ranked.into_iter().map(|(count, misconception)| html! {
-                <li key={misconception.id.clone()}>
-                    { format!("“{}”: ", misconception.text) }
-                    <Link to={Route::Cards} query={query::write(&[(CHOSEN_KEY, cards_with(misconception).join(","))])}>
-                        { format!("try {} again", pluralise(count, "card")) }
-                    </Link>
-                </li>
-            }) }</ul>
-        </section>
+        <li key={name.id.clone()}>
+            { format!("“{}”: ", name.text) }
+            <Link to={Route::Cards} query={query::write(&[(CHOSEN_KEY, cards.join(","))])}>
+                { format!("try {} again", pluralise(cards.len(), "card")) }
+            </Link>
+        </li>
     }
 }

@@ -26,7 +26,9 @@ pub fn LessonEnd(LessonEndProps { topic }: &LessonEndProps) -> Html {
         let window = web_sys::window().expect("effects run in a browser");
         let listener = EventListener::new(&window.clone(), "scroll", move |_| {
             let reached = reading_state(&window, &marker);
-            if let Some(kind) = reached.filter(|_| reached > recorded.get()) {
+            if let Some(kind) = reached
+                && reached > recorded.get()
+            {
                 recorded.set(reached);
                 record(kind, topic, "");
             }

@@ -36,10 +36,12 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     let render = use_lazy(lazy_view).get_prerendered();
     use_effect_with(&figure.lab, |lab| drop(loader::load_stylesheet(lab)));
     let viewport = use_viewport();
+
     let prerendered = use_state(|| browser::take_prerendered_figure(nth));
     let selected = use_state(|| control_value(&figure.query, figure.control.as_ref()));
     let end = end_time(&figure.query);
     let time = use_clip(end, end);
+
     let query = with_value(&figure.query, figure.control.as_ref(), &selected);
     let visualisation = match (render, &*prerendered) {
         (Some(render), _) => {
@@ -52,6 +54,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
         (None, Some(node)) => Html::VRef(node.clone()),
         (None, None) => html! { <p class="waiting" data-announce="">{ "Loading the picture …" }</p> },
     };
+
     let from = figure.from_ms.map(|ms| Tick::from_millis(u64::from(ms)));
     let on_choose = {
         let selected = selected.clone();
@@ -63,11 +66,14 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
             }
         })
     };
+
     let id = format!("figure-{nth}");
     let lab = content::lab(&figure.lab).map(Route::Lab).unwrap_or(Route::Home);
     html! {
         <figure class="run-figure" id={id.clone()} aria-labelledby={format!("{id}-caption")}>
-            <div class="squared" data-announce="caption"><ContextProvider<InLesson> context={InLesson}>{ visualisation }</ContextProvider<InLesson>></div>
+            <div class="squared" data-announce="caption">
+                <ContextProvider<InLesson> context={InLesson}>{ visualisation }</ContextProvider<InLesson>>
+            </div>
             <div class="controls">
                 { from.map_or_else(placeholder, |from| player(&time, from, end)) }
                 { setting(&id, figure, &selected, &on_choose) }
@@ -97,7 +103,9 @@ fn player(time: &Playhead, from: Tick, end: Tick) -> Html {
     let now = format_time(time.at, end);
     html! {
         <div class="player">
-            <button type="button" data-playback={time.state_name()} {onclick}>{ dynamic_text(if is_playing { PAUSE } else { PLAY }) }</button>
+            <button type="button" data-playback={time.state_name()} {onclick}>
+                { dynamic_text(if is_playing { PAUSE } else { PLAY }) }
+            </button>
             <input type="range" aria-label="Time" aria-valuetext={now.clone()} min={from.0.to_string()}
                 max={end.0.to_string()} step="any" value={time.at.0.to_string()} {oninput} />
             <output aria-live="off">{ dynamic_text(now) }</output>

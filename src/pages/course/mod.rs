@@ -24,7 +24,7 @@ use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::{PILLARS_QUERY, Route};
 use crate::platform::{attachment, course_path};
 use crate::study::own::joined::Joined;
-use crate::study::progress::activity::use_activity;
+use crate::study::progress::activity::{ResumePoint, use_activity};
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::use_progress;
 use crate::ui::icon::{self, icon};
@@ -39,53 +39,86 @@ pub fn CoursePage() -> Html {
     let is_at_cards = site.location.route == Route::Progress;
     let title = site.location.route.title();
     let cards = use_lazy_fold("Your cards and reviews", is_at_cards, &CARDS, ());
+
     // A student who has opened a lecturer's course gets that one.
     use_effect_with(site.navigation_id, move |_| {
-        if let Some(joined) = Joined::load(&LocalStorage).filter(|_| !is_at_pillars && !is_at_cards) {
+        let is_at_top = !is_at_pillars && !is_at_cards;
+        if is_at_top && let Some(joined) = Joined::load(&LocalStorage) {
             site.replace_query.emit(format!("{}={}", attachment::COURSE, joined.link));
         }
     });
+
     let activity = use_activity();
     let handle = use_progress();
     let progress = handle.progress;
-    let resume = activity.resume_point(&progress);
-    let (to, query, action) = match &resume {
-        Some(point) => (point.route.clone(), point.query.clone(), format!("Continue: {}", point.title)),
-        None => (course_path::steps().next().unwrap_or(Route::Labs), String::new(), "Start with topic 1".to_owned()),
-    };
-    let current_topic = resume.as_ref().map_or_else(|| course_path::topics().next(), |point| point.topic);
-    let path = Path { activity: &activity, progress: &progress, current_topic, current_step: &to };
-    let finished = match course_path::topics().filter(|topic| activity.is_topic_finished(topic, &progress)).count() {
-        0 => String::new(),
-        n => format!(" You have finished {n}."),
-    };
-    let n_topics = course_path::topics().count();
+
+    let next = NextStep::new(activity.resume_point(&progress));
+    let path = Path { activity: &activity, progress: &progress, current_topic: next.topic, current_step: &next.route };
+    let n_finished = course_path::topics().filter(|topic| activity.is_topic_finished(topic, &progress)).count();
+
     html! {
         <div class="page">
             <header class="page-intro">
                 <div>
                     <h1 tabindex="-1">{ title }</h1>
-                    <p>{ format!("{n_topics} topics in order. Play the story, read the lesson, then test yourself with the cards.{finished}") }</p>
+                    <p>{ introduction(n_finished) }</p>
                 </div>
-                <Link to={to.clone()} {query} class="button primary">{ action }{ icon(icon::ARROW) }</Link>
+                <Link to={next.route.clone()} query={next.query} class="button primary">
+                    { next.label }{ icon(icon::ARROW) }
+                </Link>
             </header>
             { activity_warning(*handle.status) }
             <div class="course-standing">{ course_totals(&activity) }{ cards }</div>
             <div id="labs">{ for (0..PARTS.len()).map(|at| path.part(at)) }</div>
-            <section class="pillars" id="pillars" data-asked={is_at_pillars.then_some("")}>
-                <h2>{ "For revision: ten pillars of a reliable system" }</h2>
-                <p>
-                    { "Before an exam, also work through the " }<Link to={Route::Practice}>{ "Problems" }</Link>
-                    { ": calculations with new numbers each time." }
-                </p>
-                <table>
-                    <thead>
-                        <tr>{ for ["Pillar", "What it means", "Taught in"].map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
-                    </thead>
-                    <tbody>{ for content::PILLARS.iter().map(pillar_row) }</tbody>
-                </table>
-            </section>
+            { pillars(is_at_pillars) }
         </div>
+    }
+}
+
+/// Where the page's main button leads.
+struct NextStep {
+    topic: Option<&'static Topic>,
+    route: Route,
+    query: String,
+    label: String,
+}
+
+impl NextStep {
+    fn new(resume: Option<ResumePoint>) -> NextStep {
+        match resume {
+            Some(ResumePoint { topic, route, query, title, .. }) => {
+                NextStep { topic, route, query, label: format!("Continue: {title}") }
+            }
+            None => NextStep {
+                topic: course_path::topics().next(),
+                route: course_path::steps().next().unwrap_or(Route::Labs),
+                query: String::new(),
+                label: "Start with topic 1".to_owned(),
+            },
+        }
+    }
+}
+
+fn introduction(n_finished: usize) -> String {
+    let n_topics = course_path::topics().count();
+    let finished = if n_finished == 0 { String::new() } else { format!(" You have finished {n_finished}.") };
+    format!("{n_topics} topics in order. Play the story, read the lesson, then test yourself with the cards.{finished}")
+}
+
+fn pillars(is_requested: bool) -> Html {
+    let headings = ["Pillar", "What it means", "Taught in"].map(|name| html! { <th scope="col">{ name }</th> });
+    html! {
+        <section class="pillars" id="pillars" data-asked={is_requested.then_some("")}>
+            <h2>{ "For revision: ten pillars of a reliable system" }</h2>
+            <p>
+                { "Before an exam, also work through the " }<Link to={Route::Practice}>{ "Problems" }</Link>
+                { ": calculations with new numbers each time." }
+            </p>
+            <table>
+                <thead><tr>{ for headings }</tr></thead>
+                <tbody>{ for content::PILLARS.iter().map(pillar_row) }</tbody>
+            </table>
+        </section>
     }
 }
 

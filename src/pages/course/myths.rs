@@ -28,34 +28,38 @@ pub fn MythsPage(props: &MythsProps) -> Html {
             browser::scroll_to_target();
         }
     });
+
     let common = || myths.iter().filter(|myth| !myth.is_erratum);
+    let n_common = common().count();
     let n_with_evidence = common().filter(|myth| myth.evidence.is_some()).count();
-    let section = |topic: &'static Topic| {
-        let in_topic: Vec<&'static Myth> = myths.iter().filter(|myth| myth.topic == topic.id).collect();
-        html! {
-            <section key={topic.id} hidden={in_topic.is_empty()}>
-                <h2>
-                    if topic.is_published {
-                        <Link to={Route::Topic(topic)}>{ topic.title }</Link>
-                    } else {
-                        { topic.title }
-                    }
-                </h2>
-                { for in_topic.into_iter().map(|myth| myth_view(myth, requested == Some(myth.id.as_str()))) }
-            </section>
-        }
-    };
+
     html! {
         <div class="page doubts-page">
             <h1 tabindex="-1">{ "Common myths" }</h1>
             { query_warnings(&warnings) }
             <p class="lead">
-                { format!("{} things that many people say about distributed systems, and what is true. ", common().count()) }
+                { format!("{n_common} things that many people say about distributed systems, and what is true. ") }
                 { format!("You can watch {n_with_evidence} of them fail in a lab.") }
             </p>
-            { for content::TOPICS.iter().map(section) }
+            { for content::TOPICS.iter().map(|topic| topic_section(topic, myths, requested)) }
             { definitions(myths.iter().map(|myth| myth.correction.as_slice())) }
         </div>
+    }
+}
+
+fn topic_section(topic: &'static Topic, myths: &'static [Myth], requested: Option<&str>) -> Html {
+    let in_topic: Vec<&'static Myth> = myths.iter().filter(|myth| myth.topic == topic.id).collect();
+    html! {
+        <section key={topic.id} hidden={in_topic.is_empty()}>
+            <h2>
+                if topic.is_published {
+                    <Link to={Route::Topic(topic)}>{ topic.title }</Link>
+                } else {
+                    { topic.title }
+                }
+            </h2>
+            { for in_topic.into_iter().map(|myth| myth_view(myth, requested == Some(myth.id.as_str()))) }
+        </section>
     }
 }
 

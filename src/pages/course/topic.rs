@@ -23,16 +23,14 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
     let texts = lesson.iter().flat_map(Block::texts).chain(myths.iter().map(|myth| myth.correction.as_slice()));
     let definitions = definitions(texts);
     let myth_list = myths.iter().map(|myth| myth_view(myth, false)).collect();
+
     html! {
         <div class="page">
             <p class="crumbs"><Link to={Route::Course}>{ "Course" }</Link></p>
             <h1 tabindex="-1">{ topic.title }</h1>
             <p class="lead">{ content::outline(topic).question }</p>
             <p class="meta">{ reading_time(lesson) }</p>
-            <p class="lesson-labs" hidden={topic.labs.is_empty()}>
-                { "Play the story first:" }
-                { for course_path::labs_of(topic).map(|lab| html! { <Link to={Route::Lab(lab)}>{ format!("{} lab", lab.title) }</Link> }) }
-            </p>
+            { lab_links(topic) }
             <details class="folded-contents">
                 <summary>{ "On this page" }</summary>
                 { contents(lesson, !myths.is_empty()) }
@@ -45,21 +43,47 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                     if !myths.is_empty() {
                         { fold(html! { <h2 id="doubts">{ "Common myths" }</h2> }, false, myth_list) }
                     }
-                    <section>
-                        <h2 id="cards">{ "Cards" }</h2>
-                        <p>
-                            { format!("{} essential questions on this topic, and {} more for extra practice. ", topic.n_essential, content::extra_cards(topic).len()) }
-                            <Link to={Route::TopicCards(topic)} class="button">{ "Quiz yourself" }</Link>
-                            if let Some(first) = content::extra_cards(topic).first() {
-                                { " " }<Link to={Route::TopicCards(topic)} query={card_query(first)} class="button">{ "Extra practice" }</Link>
-                            }
-                        </p>
-                    </section>
+                    { cards_section(topic) }
                     <p class="onward">{ next_link(&Route::Topic(topic)) }</p>
                 </div>
             </div>
             { definitions }
         </div>
+    }
+}
+
+fn lab_links(topic: &'static Topic) -> Html {
+    let labs = course_path::labs_of(topic);
+    html! {
+        <p class="lesson-labs" hidden={topic.labs.is_empty()}>
+            { "Play the story first:" }
+            { for labs.map(|lab| html! { <Link to={Route::Lab(lab)}>{ format!("{} lab", lab.title) }</Link> }) }
+        </p>
+    }
+}
+
+fn cards_section(topic: &'static Topic) -> Html {
+    let extra = content::extra_cards(topic);
+    let counts = format!(
+        "{} essential questions on this topic, and {} more for extra practice. ",
+        topic.n_essential,
+        extra.len()
+    );
+
+    html! {
+        <section>
+            <h2 id="cards">{ "Cards" }</h2>
+            <p>
+                { counts }
+                <Link to={Route::TopicCards(topic)} class="button">{ "Quiz yourself" }</Link>
+                if let Some(first) = extra.first() {
+                    { " " }
+                    <Link to={Route::TopicCards(topic)} query={card_query(first)} class="button">
+                        { "Extra practice" }
+                    </Link>
+                }
+            </p>
+        </section>
     }
 }
 

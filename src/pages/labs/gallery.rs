@@ -15,41 +15,18 @@ use crate::study::progress::use_progress;
 pub fn LabGallery() -> Html {
     let activity = use_activity();
     let progress = use_progress().progress;
+
     let current = activity.resume_point(&progress).and_then(|point| point.lab);
-    let note = match activity.n_labs_finished() {
-        0 => "Each begins with a short story.".to_owned(),
-        n => format!("You have finished {n}."),
-    };
     let tile = |lab: &'static Lab| lab_tile(lab, &activity, current == Some(lab));
-    let core = CORE_LABS.map(|(lab, _)| lab);
-    let part = |at: usize| {
-        let Part { title, tagline, .. } = PARTS[at];
-        let labs = topics_in(&PARTS[at]).flat_map(labs_of).filter(|lab| !core.contains(lab));
-        html! {
-            <section class="gallery-part" id={part_id(at)}>
-                <header><small>{ format!("Part {}", at + 1) }</small><h2>{ title }</h2><p>{ tagline }</p></header>
-                <div class="tiles">{ for labs.map(tile) }</div>
-            </section>
-        }
-    };
-    let part_link = |at: usize| html! { <a href={format!("#{}", part_id(at))}>{ PARTS[at].title }</a> };
+
     html! {
         <div class="page">
-            <header class="page-intro">
-                <div>
-                    <h1 tabindex="-1">{ "Labs" }</h1>
-                    <p>{ format!("{} small systems to break. {note}", LABS.len()) }</p>
-                </div>
-                <nav class="part-links" aria-label="Parts">
-                    { for (0..PARTS.len()).map(part_link) }
-                    <a href="#write">{ "Write it yourself" }</a>
-                </nav>
-            </header>
+            { page_intro(activity.n_labs_finished()) }
             <section class="gallery-part">
                 <header><h2>{ "Start here" }</h2><p>{ "No background needed." }</p></header>
-                <div class="tiles">{ for core.map(tile) }</div>
+                <div class="tiles">{ for CORE_LABS.map(|(lab, _)| tile(lab)) }</div>
             </section>
-            { for (0..PARTS.len()).map(part) }
+            { for (0..PARTS.len()).map(|at| part_section(at, &tile)) }
             <section class="gallery-part" id="write">
                 <header>
                     <h2>{ "Write it yourself" }</h2>
@@ -58,6 +35,41 @@ pub fn LabGallery() -> Html {
                 <div class="tiles">{ for EXERCISES.iter().map(exercise_tile) }</div>
             </section>
         </div>
+    }
+}
+
+fn page_intro(n_finished: usize) -> Html {
+    let note = match n_finished {
+        0 => "Each begins with a short story.".to_owned(),
+        n => format!("You have finished {n}."),
+    };
+    let part_link = |at: usize| html! { <a href={format!("#{}", part_id(at))}>{ PARTS[at].title }</a> };
+
+    html! {
+        <header class="page-intro">
+            <div>
+                <h1 tabindex="-1">{ "Labs" }</h1>
+                <p>{ format!("{} small systems to break. {note}", LABS.len()) }</p>
+            </div>
+            <nav class="part-links" aria-label="Parts">
+                { for (0..PARTS.len()).map(part_link) }
+                <a href="#write">{ "Write it yourself" }</a>
+            </nav>
+        </header>
+    }
+}
+
+/// Renders the labs in a part of the course, except the core labs.
+fn part_section(at: usize, tile: &dyn Fn(&'static Lab) -> Html) -> Html {
+    let Part { title, tagline, .. } = PARTS[at];
+    let core = CORE_LABS.map(|(lab, _)| lab);
+    let labs = topics_in(&PARTS[at]).flat_map(labs_of).filter(|lab| !core.contains(lab));
+
+    html! {
+        <section class="gallery-part" id={part_id(at)}>
+            <header><small>{ format!("Part {}", at + 1) }</small><h2>{ title }</h2><p>{ tagline }</p></header>
+            <div class="tiles">{ for labs.map(tile) }</div>
+        </section>
     }
 }
 

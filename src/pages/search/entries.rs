@@ -1,9 +1,9 @@
 //! Lists what can be found: topics, labs, pages, terms, lesson sections, challenges, exercises and cards.
 
-use crate::content::{self, ListEntry, Passage, Place, TextBundle, Texts, plain};
+use crate::content::{self, Lab, ListEntry, Passage, Place, Term, TextBundle, Texts, Topic, plain};
 use crate::pages::course::topic::section_query;
 use crate::pages::quiz::cards;
-use crate::pages::write::exercises::EXERCISES;
+use crate::pages::write::exercises::{EXERCISES, WriteExercise};
 use crate::platform::query;
 use crate::platform::route::{Route, term_query};
 
@@ -53,12 +53,10 @@ pub struct Entry {
 
 impl Entry {
     fn new(kind: Kind, title: &str, text: &str, route: Route) -> Entry {
-        let title = title.to_owned();
-        let text = text.to_owned();
         Entry {
             kind,
-            title,
-            text,
+            title: title.to_owned(),
+            text: text.to_owned(),
             keywords: String::new(),
             mentions: Vec::new(),
             questions: Vec::new(),
@@ -70,51 +68,66 @@ impl Entry {
 
 /// Lists all entries whose texts have loaded, in teaching order.
 pub fn entries() -> Vec<Entry> {
-    let search = TextBundle::Search.texts();
-    let list = |select: fn(&Texts) -> &[ListEntry]| search.map_or(&[][..], select);
-    let texts_of = |lines: &'static [ListEntry], id: &str| -> Vec<&'static str> {
-        lines.iter().filter(|line| line.id == id).map(|line| line.text.as_str()).collect()
-    };
-    let keywords_of = |id: &str| texts_of(list(|texts| &texts.keywords), id).join(" ");
-    let topics = content::published_topics()
-        .map(|topic| Entry::new(Kind::Topic, topic.title, content::outline(topic).summary, Route::Topic(topic)));
-    let labs = content::LABS.iter().map(|lab| Entry {
+    let topics = content::published_topics().map(topic_entry);
+    let labs = content::LABS.iter().map(lab_entry);
+    let terms = content::terms().iter().map(term_entry);
+    let pages = Route::all().into_iter().filter_map(page_entry);
+    let passages = TextBundle::Search.texts().into_iter().flat_map(|texts| &texts.passages).filter_map(passage_entry);
+    let exercises = EXERCISES.iter().map(exercise_entry);
+    let cards = content::prompts().iter().filter_map(card_entry);
+    topics.chain(labs).chain(terms).chain(pages).chain(passages).chain(exercises).chain(cards).collect()
+}
+
+/// Returns the texts that one of the search bundle's lists has for `id`.
+fn listed_for(id: &str, list: fn(&Texts) -> &[ListEntry]) -> Vec<&'static str> {
+    let lines = TextBundle::Search.texts().map_or(&[][..], list);
+    lines.iter().filter(|line| line.id == id).map(|line| line.text.as_str()).collect()
+}
+
+fn keywords_of(id: &str) -> String {
+    listed_for(id, |texts| &texts.keywords).join(" ")
+}
+
+fn topic_entry(topic: &'static Topic) -> Entry {
+    Entry::new(Kind::Topic, topic.title, content::outline(topic).summary, Route::Topic(topic))
+}
+
+fn lab_entry(lab: &'static Lab) -> Entry {
+    Entry {
         keywords: keywords_of(lab.id),
         mentions: lab.summary().key_terms.split(", ").collect(),
         ..Entry::new(Kind::Lab, lab.title, lab.question, Route::Lab(lab))
-    });
-    let is_page = |route: &Route| {
-        let is_unlisted = matches!(route, Route::Home | Route::Search | Route::Myths | Route::Cards);
-        !is_unlisted && !matches!(route, Route::Topic(_) | Route::TopicCards(_) | Route::Lab(_))
-    };
-    let pages = Route::all()
-        .into_iter()
-        .filter(is_page)
-        .map(|route| Entry::new(Kind::Page, &route.title(), &route.description(), route));
-    let terms = content::terms().iter().map(|term| {
-        let text = [&[plain(&term.definition)], term.synonyms.as_slice()].concat().join(" · ");
-        let keywords = format!("{} {}", term.synonyms.join(" "), term.keywords.join(" "));
-        Entry { keywords, query: term_query(&term.id), ..Entry::new(Kind::Term, &term.title, &text, Route::Glossary) }
-    });
-    let passages = search.into_iter().flat_map(|texts| &texts.passages).filter_map(passage_entry);
-    let exercises = EXERCISES.iter().map(|exercise| Entry {
-        query: exercise.query(),
-        ..Entry::new(Kind::Exercise, exercise.title, "Program it yourself", Route::ProtocolEditor)
-    });
-    let cards = content::prompts().iter().filter_map(|prompt| {
-        let topic = content::topic_of_card(&prompt.id)?;
-        let questions = texts_of(list(|texts| &texts.questions), &prompt.id);
-        // A card's id names its subject even if the question must not give it away.
-        let keywords = format!("{} {} {}", prompt.id.replace('-', " "), keywords_of(&prompt.id), questions.join(" "));
-        let query = cards::card_query(&prompt.id);
-        Some(Entry {
-            keywords,
-            questions,
-            query,
-            ..Entry::new(Kind::Card, &prompt.text, topic.title, Route::TopicCards(topic))
-        })
-    });
-    topics.chain(labs).chain(terms).chain(pages).chain(passages).chain(exercises).chain(cards).collect()
+    }
+}
+
+fn term_entry(term: &Term) -> Entry {
+    let text = [&[plain(&term.definition)], term.synonyms.as_slice()].concat().join(" · ");
+    let keywords = format!("{} {}", term.synonyms.join(" "), term.keywords.join(" "));
+    Entry { keywords, query: term_query(&term.id), ..Entry::new(Kind::Term, &term.title, &text, Route::Glossary) }
+}
+
+fn page_entry(route: Route) -> Option<Entry> {
+    let is_unlisted = matches!(route, Route::Home | Route::Search | Route::Myths | Route::Cards);
+    let is_of_other_kind = matches!(route, Route::Topic(_) | Route::TopicCards(_) | Route::Lab(_));
+    if is_unlisted || is_of_other_kind {
+        return None;
+    }
+    Some(Entry::new(Kind::Page, &route.title(), &route.description(), route))
+}
+
+fn exercise_entry(exercise: &WriteExercise) -> Entry {
+    let entry = Entry::new(Kind::Exercise, exercise.title, "Program it yourself", Route::ProtocolEditor);
+    Entry { query: exercise.query(), ..entry }
+}
+
+fn card_entry(prompt: &ListEntry) -> Option<Entry> {
+    let topic = content::topic_of_card(&prompt.id)?;
+    let questions = listed_for(&prompt.id, |texts| &texts.questions);
+    // A card's id names its subject even if the question must not give it away.
+    let keywords = format!("{} {} {}", prompt.id.replace('-', " "), keywords_of(&prompt.id), questions.join(" "));
+
+    let entry = Entry::new(Kind::Card, &prompt.text, topic.title, Route::TopicCards(topic));
+    Some(Entry { keywords, questions, query: cards::card_query(&prompt.id), ..entry })
 }
 
 fn passage_entry(passage: &'static Passage) -> Option<Entry> {

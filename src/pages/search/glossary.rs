@@ -21,26 +21,29 @@ pub fn Glossary() -> Html {
             browser::scroll_to_target();
         }
     });
+
     let groups = || terms.chunk_by(|a, b| initial(a) == initial(b));
-    let index_link = |group: &[Term]| {
-        let letter = initial(&group[0]);
-        html! { <a href={format!("#letter-{letter}")}>{ letter }</a> }
-    };
-    let section = |group: &'static [Term]| {
-        let letter = initial(&group[0]);
-        html! {
-            <section id={format!("letter-{letter}")}>
-                <h2>{ letter }</h2>
-                <dl>{ for group.iter().map(|each| term(each, requested == Some(each.id.as_str()))) }</dl>
-            </section>
-        }
-    };
     html! {
         <div class="glossary">
             { query_warnings(&warnings) }
-            <nav aria-label="Terms from A to Z">{ for groups().map(index_link) }</nav>
-            { for groups().map(section) }
+            <nav aria-label="Terms from A to Z">{ for groups().map(letter_link) }</nav>
+            { for groups().map(|group| letter_section(group, requested)) }
         </div>
+    }
+}
+
+fn letter_link(group: &[Term]) -> Html {
+    let letter = initial(&group[0]);
+    html! { <a href={format!("#letter-{letter}")}>{ letter }</a> }
+}
+
+fn letter_section(group: &'static [Term], requested: Option<&str>) -> Html {
+    let letter = initial(&group[0]);
+    html! {
+        <section id={format!("letter-{letter}")}>
+            <h2>{ letter }</h2>
+            <dl>{ for group.iter().map(|each| term(each, requested == Some(each.id.as_str()))) }</dl>
+        </section>
     }
 }
 

@@ -9,6 +9,12 @@ use super::entries::{Entry, Kind, entries};
 use super::quantities::subject_of;
 use super::stemming::{edit_distance, is_question, is_significant, stem, stems_of, tokenise};
 
+/// The score of a question that has exactly the typed words.
+const EXACT_QUESTION: usize = 1_000;
+/// The points that put a lab before other results, and the card that asks a question before the labs.
+const LAB_BONUS: usize = 1_000;
+const QUESTION_BONUS: usize = 2_000;
+
 /// All searchable entries with their stems.
 pub struct Index {
     entries: Vec<(Entry, Stems)>,
@@ -35,6 +41,12 @@ enum Match {
     Title = 4,
 }
 
+/// A word of the query, with the least match that counts for it.
+struct SoughtWord {
+    stem: String,
+    min_match: Match,
+}
+
 /// The stemmed words of an entry.
 struct Stems {
     title: Vec<String>,
@@ -47,21 +59,18 @@ struct Stems {
 
 impl Stems {
     fn new(entry: &Entry) -> Stems {
-        let title = stems_of(&entry.title);
         let mentions: Vec<Vec<String>> = entry.mentions.iter().map(|term| stems_of(term)).collect();
         let mut text = stems_of(&format!("{} {}", entry.kind.label(), entry.text));
         text.extend(mentions.concat());
         text.sort();
         text.dedup();
-        let significant = |question: &&str| {
-            tokenise(question).iter().filter(|word| is_significant(word)).map(|word| stem(word).to_owned()).collect()
-        };
+
         Stems {
-            title,
+            title: stems_of(&entry.title),
             keywords: stems_of(&entry.keywords),
             text,
             mentions,
-            questions: entry.questions.iter().map(significant).collect(),
+            questions: entry.questions.iter().map(|question| significant_stems(question)).collect(),
         }
     }
 
@@ -69,18 +78,32 @@ impl Stems {
         self.title.iter().chain(&self.keywords).chain(&self.text)
     }
 
-    /// Scores the entry's closest question that has all the typed words and few others: 1,000 less their number.
+    /// Scores the entry's closest question that has all the typed words and few others: [`EXACT_QUESTION`] less their
+    /// number.
     fn question_score(&self, typed: &[String]) -> Option<usize> {
-        let n_others = |question: &Vec<String>| {
-            let has_all = typed.iter().all(|word| question.contains(word));
-            has_all.then(|| question.iter().filter(|word| !typed.contains(word)).count())
-        };
-        self.questions
-            .iter()
-            .filter_map(n_others)
-            .min()
-            .filter(|n_others| !typed.is_empty() && 2 * n_others <= typed.len())
-            .map(|n_others| 1_000 - n_others)
+        if typed.is_empty() {
+            return None;
+        }
+
+        let with_all = self.questions.iter().filter(|question| typed.iter().all(|word| question.contains(word)));
+        let n_others = with_all.map(|question| question.iter().filter(|word| !typed.contains(word)).count()).min()?;
+        (2 * n_others <= typed.len()).then(|| EXACT_QUESTION - n_others)
+    }
+
+    /// Returns how well each of the `sought` words matches, leaving out those that do not.
+    fn matches(&self, sought: &[SoughtWord], typed_words: &[String]) -> Vec<Match> {
+        let found = sought.iter().filter_map(|word| {
+            let quality = self.best_match(&word.stem).max(self.match_apart(&word.stem, typed_words))?;
+            (quality >= word.min_match).then_some(quality)
+        });
+        found.collect()
+    }
+
+    /// Matches words that were joined, such as `hot spot`, against an entry that has both of them.
+    fn match_apart(&self, joined: &str, typed_words: &[String]) -> Option<Match> {
+        let pair = typed_words.windows(2).find(|pair| stem(&pair.concat()) == joined)?;
+        let has_both = pair.iter().all(|part| self.best_match(stem(part)) > Some(Match::Prefix));
+        has_both.then_some(Match::Text)
     }
 
     /// Counts the uses of terms that contain all of `words`.
@@ -126,52 +149,29 @@ impl Index {
     /// Ranks the entries that match the most words, numbers included.
     fn find_words(&self, typed: &str) -> SearchResults<'_> {
         let (query_stems, corrections) = self.parse_query(typed);
-        // A short query that is itself a word does not match as a prefix: `slo` must not find `slow`.
-        let min_match = |word: &String| if word.len() < 4 && self.is_word(word) { Match::Text } else { Match::Prefix };
-        let query_stems: Vec<(String, Match)> =
-            query_stems.into_iter().map(|word| (word.clone(), min_match(&word))).collect();
-        // Words that were joined, such as `hot spot`, also match an entry that has both of them.
+        let sought: Vec<SoughtWord> = query_stems.into_iter().map(|stem| self.sought_word(stem)).collect();
         let typed_words = tokenise(typed);
-        let apart = |stems: &Stems, word: &str| {
-            let pair = typed_words.windows(2).find(|pair| stem(&pair.concat()) == word)?;
-            pair.iter()
-                .map(|part| stems.best_match(stem(part)))
-                .min()?
-                .filter(|it| *it > Match::Prefix)
-                .map(|_| Match::Text)
-        };
-        let matched = |stems: &Stems| -> Vec<Match> {
-            query_stems
-                .iter()
-                .filter_map(|(word, min_match)| {
-                    stems.best_match(word).max(apart(stems, word)).filter(|quality| quality >= min_match)
-                })
-                .collect()
-        };
-        let matched: Vec<Vec<Match>> = self.entries.iter().map(|(_, stems)| matched(stems)).collect();
+        let matched: Vec<Vec<Match>> =
+            self.entries.iter().map(|(_, stems)| stems.matches(&sought, &typed_words)).collect();
         let max_matches = matched.iter().map(Vec::len).max().unwrap_or_default();
-        let is_found = |matched: &Vec<Match>| matched.len() == max_matches && max_matches > 0;
-        let words = tokenise(typed);
-        let is_asking = is_question(typed);
-        let words: Vec<String> =
-            words.iter().filter(|word| is_significant(word)).map(|word| stem(word).to_owned()).collect();
+
+        let ranking = Ranking::new(typed);
         let mut ranked = Vec::new();
-        for ((entry, stems), matched) in self.entries.iter().zip(&matched).filter(|(_, matched)| is_found(matched)) {
-            let n_mentions = stems.n_mentions(&words);
-            let asks = stems.question_score(&words).filter(|score| is_asking || *score == 1_000 && words.len() > 2);
-            let rank = asks.map_or_else(|| rank(entry, stems, matched, n_mentions), |score| 2_000 + score);
-            // A lab's key terms say what it touches, not how much.
-            let weight = if entry.kind == Kind::Lab { 0 } else { n_mentions };
-            // The heading of the section that teaches a term starts with it.
-            let teaches = entry.kind == Kind::Lesson && stems.title.starts_with(&words);
-            // Stemming would not tell “partitioning” from a network partition.
-            let is_verbatim = |text: &&String| text.to_lowercase().contains(&typed.trim().to_lowercase());
-            let is_named = entry.kind == Kind::Lab && [&entry.title, &entry.keywords].iter().any(is_verbatim);
-            ranked.push(((Reverse(rank), entry.kind, Reverse(teaches || is_named), Reverse(weight)), entry));
+        for ((entry, stems), matched) in self.entries.iter().zip(&matched) {
+            if max_matches > 0 && matched.len() == max_matches {
+                ranked.push((ranking.sort_key(entry, stems, matched), entry));
+            }
         }
         ranked.sort_by_key(|(key, _)| *key);
+
         let entries = ranked.into_iter().map(|(_, entry)| entry).collect();
-        SearchResults { entries, corrections, matches_all: max_matches == query_stems.len() }
+        SearchResults { entries, corrections, matches_all: max_matches == sought.len() }
+    }
+
+    fn sought_word(&self, stem: String) -> SoughtWord {
+        // A short query that is itself a word does not match as a prefix: `slo` must not find `slow`.
+        let min_match = if stem.len() < 4 && self.is_word(&stem) { Match::Text } else { Match::Prefix };
+        SoughtWord { stem, min_match }
     }
 
     /// Returns whether any entry contains the stem as a whole word.
@@ -276,6 +276,59 @@ fn lead_with_each_kind(entries: &mut [&Entry]) {
     }
 }
 
+fn significant_stems(text: &str) -> Vec<String> {
+    tokenise(text).iter().filter(|word| is_significant(word)).map(|word| stem(word).to_owned()).collect()
+}
+
+/// The query, in the forms by which its results are ordered.
+struct Ranking {
+    /// As typed, but trimmed and in lower case.
+    phrase: String,
+    words: Vec<String>,
+    is_asking: bool,
+}
+
+/// A result's place in the list. The best has the least.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct SortKey {
+    score: Reverse<usize>,
+    kind: Kind,
+    is_about_query: Reverse<bool>,
+    n_mentions: Reverse<usize>,
+}
+
+impl Ranking {
+    fn new(typed: &str) -> Ranking {
+        Ranking { phrase: typed.trim().to_lowercase(), words: significant_stems(typed), is_asking: is_question(typed) }
+    }
+
+    fn sort_key(&self, entry: &Entry, stems: &Stems, matched: &[Match]) -> SortKey {
+        let n_mentions = stems.n_mentions(&self.words);
+        let score = match stems.question_score(&self.words) {
+            Some(score) if self.is_asking || score == EXACT_QUESTION && self.words.len() > 2 => QUESTION_BONUS + score,
+            _ => rank(entry, stems, matched, n_mentions),
+        };
+
+        SortKey {
+            score: Reverse(score),
+            kind: entry.kind,
+            is_about_query: Reverse(self.is_subject_of(entry, stems)),
+            // A lab's key terms say what it touches, not how much.
+            n_mentions: Reverse(if entry.kind == Kind::Lab { 0 } else { n_mentions }),
+        }
+    }
+
+    fn is_subject_of(&self, entry: &Entry, stems: &Stems) -> bool {
+        match entry.kind {
+            // The heading of the section that teaches a term starts with it.
+            Kind::Lesson => stems.title.starts_with(&self.words),
+            // Stemming would not tell “partitioning” from a network partition.
+            Kind::Lab => [&entry.title, &entry.keywords].iter().any(|text| text.to_lowercase().contains(&self.phrase)),
+            _ => false,
+        }
+    }
+}
+
 /// Scores an entry; higher is better. A lab that matches on whole words ranks first.
 fn rank(entry: &Entry, stems: &Stems, matched: &[Match], n_mentions: usize) -> usize {
     let is_lab = entry.kind == Kind::Lab && matched.iter().all(|quality| *quality > Match::Prefix);
@@ -284,7 +337,7 @@ fn rank(entry: &Entry, stems: &Stems, matched: &[Match], n_mentions: usize) -> u
     // A whole term in the text is nearly as good as in the title, and better than its words apart.
     let term_points = if n_mentions > 0 { matched.len() * Match::Title as usize - 1 } else { 0 };
     let is_page = entry.kind == Kind::Page && matched.contains(&Match::Title) && !matched.contains(&Match::Prefix);
-    usize::from(is_lab) * 1_000
+    usize::from(is_lab) * LAB_BONUS
         + points.max(term_points) * 2
         + usize::from(is_whole_title)
         + usize::from(is_page && matched.len() > 1) * 4

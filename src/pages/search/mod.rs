@@ -34,6 +34,7 @@ pub fn Search() -> Html {
     let route = &site.location.route;
     let search_text = QueryParams::parse(&site.location.query).take_text(QUERY_KEY).unwrap_or_default();
     let is_searching = !search_text.trim().is_empty();
+
     let needs_index = is_searching || *route == Route::Search;
     let loading = use_text_bundles(if needs_index { INDEX_BUNDLES.to_vec() } else { Vec::new() });
     let is_loaded = INDEX_BUNDLES.iter().all(|bundle| bundle.is_loaded());
@@ -41,17 +42,21 @@ pub fn Search() -> Html {
     let results =
         if is_searching { index.get_or_init(Index::new).find(&search_text) } else { SearchResults::default() };
     let result_list = use_result_list(&results, &search_text);
+
     let oninput = site.replace_query.reform(|event: InputEvent| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         if typed.is_empty() { String::new() } else { query::write(&[(QUERY_KEY, typed)]) }
     });
-    let summary = match is_searching {
-        false => format!("The glossary has {} terms.", content::terms().len()),
-        true if results.entries.is_empty() && !is_loaded => String::new(),
-        true => hits_sentence(&results, &search_text),
+    let summary = if !is_searching {
+        format!("The glossary has {} terms.", content::terms().len())
+    } else if results.entries.is_empty() && !is_loaded {
+        String::new()
+    } else {
+        hits_sentence(&results, &search_text)
     };
     // An LMS package has the glossary, but neither the index nor most of the pages in it.
     let has_field = needs_index || !embed::is_embedded();
+
     html! {
         <div class="page search">
             <h1 tabindex="-1">{ route.title() }</h1>

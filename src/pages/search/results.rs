@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::entries::Entry;
 use super::index::SearchResults;
 use crate::platform::navigation::Link;
 use crate::platform::{browser, query};
@@ -15,32 +16,39 @@ const FIRST_RESULTS: usize = 100;
 pub fn use_result_list(results: &SearchResults<'_>, search_text: &str) -> Html {
     // The search for which the user asked to see everything.
     let expanded_for = use_state(|| None::<String>);
-    let is_expanded = expanded_for.as_deref() == Some(search_text);
     use_effect_with((*expanded_for).clone(), |expanded_for| {
         if expanded_for.is_some() {
             browser::focus(&format!(".found li:nth-child({}) a", FIRST_RESULTS + 1));
         }
     });
-    let listed = if is_expanded { results.entries.len() } else { FIRST_RESULTS };
-    let show_all = {
-        let search_text = search_text.to_owned();
-        let onclick = Callback::from(move |_| expanded_for.set(Some(search_text.clone())));
-        let n = results.entries.len();
-        html! { <p hidden={listed >= n}><button type="button" {onclick}>{ dynamic_text(format!("Show all {n}")) }</button></p> }
-    };
+
+    let n_found = results.entries.len();
+    let is_expanded = expanded_for.as_deref() == Some(search_text);
+    let n_listed = if is_expanded { n_found } else { FIRST_RESULTS };
+    let items = results.entries.iter().take(n_listed).enumerate().map(|(at, entry)| result_item(at, entry));
+
+    let search_text = search_text.to_owned();
+    let onclick = Callback::from(move |_| expanded_for.set(Some(search_text.clone())));
+
     html! {
         <div>
-            <ul class="found">{ for results.entries.iter().take(listed).enumerate().map(|(at, entry)| html! {
-                <li key={at}>
-                    <span class="kind">{ entry.kind.label() }</span>
-                    <span>
-                        <Link to={entry.route.clone()} query={entry.query.clone()}>{ &entry.title }</Link>
-                        <span class="excerpt">{ &entry.text }</span>
-                    </span>
-                </li>
-            }) }</ul>
-            { show_all }
+            <ul class="found">{ for items }</ul>
+            <p hidden={n_listed >= n_found}>
+                <button type="button" {onclick}>{ dynamic_text(format!("Show all {n_found}")) }</button>
+            </p>
         </div>
+    }
+}
+
+fn result_item(at: usize, entry: &Entry) -> Html {
+    html! {
+        <li key={at}>
+            <span class="kind">{ entry.kind.label() }</span>
+            <span>
+                <Link to={entry.route.clone()} query={entry.query.clone()}>{ &entry.title }</Link>
+                <span class="excerpt">{ &entry.text }</span>
+            </span>
+        </li>
     }
 }
 

@@ -30,32 +30,40 @@ pub struct EditorProps {
 pub fn Editor(EditorProps { document, program, error, on_input }: &EditorProps) -> Html {
     let element = use_node_ref();
     let has_failed = use_state_eq(|| false);
-    use_effect_with(has_failed.setter(), |has_failed| {
-        let has_failed = has_failed.clone();
-        let on_error = Closure::once_into_js(move || has_failed.set(true));
-        let url = JsValue::from(assets_url().unwrap_or_default() + SCRIPT);
-        browser::dispatch("faultline-editor", [("url", url), ("onError", on_error)].into_iter());
-    });
+    use_effect_with(has_failed.setter(), |has_failed| load_script(has_failed.clone()));
     use_effect_with((element.clone(), on_input.clone()), |(element, on_input)| {
-        let on_input = on_input.clone();
-        let on_edit = move |event: &Event| {
-            on_input.emit(event.unchecked_ref::<CustomEvent>().detail().as_string().unwrap_or_default());
-        };
-        let listener = element.get().map(|element| EventListener::new(&element, "edit", on_edit));
+        let listener = listen_for_edits(element, on_input.clone());
         move || drop(listener)
     });
-    let (line, text) = error.as_ref().map_or((0, ""), |error| (error.line, &error.text));
+
+    let error_line = error.as_ref().map_or(0, |error| error.line);
+    let error_text = error.as_ref().map_or("", |error| &error.text);
+    let announcement = error.as_ref().map(ScriptError::to_string).unwrap_or_default();
+
     html! {
         <div class="program">
-            <faultline-editor ref={element} translate="no" data-program={program.clone()} data-error-line={line.to_string()}
-                data-document={document.clone()}
-                data-error={text.to_owned()} data-label={strings::PROGRAM} data-keys={strings::KEYS} data-api={api::completions()}>
+            <faultline-editor ref={element} translate="no" data-program={program.clone()}
+                data-error-line={error_line.to_string()} data-document={document.clone()}
+                data-error={error_text.to_owned()} data-label={strings::PROGRAM} data-keys={strings::KEYS}
+                data-api={api::completions()}>
                 <pre>{ dynamic_text(program.clone()) }</pre>
             </faultline-editor>
-            <p class="hidden-name" data-announce="">
-                { dynamic_text(error.as_ref().map(ScriptError::to_string).unwrap_or_default()) }
-            </p>
+            <p class="hidden-name" data-announce="">{ dynamic_text(announcement) }</p>
             if *has_failed { { error_message(strings::NO_EDITOR) } } else { { placeholder() } }
         </div>
     }
+}
+
+/// Asks the page to load the element's script.
+fn load_script(has_failed: UseStateSetter<bool>) {
+    let on_error = Closure::once_into_js(move || has_failed.set(true));
+    let url = JsValue::from(assets_url().unwrap_or_default() + SCRIPT);
+    browser::dispatch("faultline-editor", [("url", url), ("onError", on_error)].into_iter());
+}
+
+fn listen_for_edits(element: &NodeRef, on_input: Callback<String>) -> Option<EventListener> {
+    let element = element.get()?;
+    Some(EventListener::new(&element, "edit", move |event| {
+        on_input.emit(event.unchecked_ref::<CustomEvent>().detail().as_string().unwrap_or_default());
+    }))
 }

@@ -1,5 +1,6 @@
 //! Help for the protocol editor: the API reference, hint and solution, and the controls that replace the program.
 
+use faultline_script::challenges::Challenge;
 use faultline_script::program::{Language, Program};
 use yew::prelude::*;
 
@@ -48,18 +49,11 @@ pub fn program_notes(params: &EditorParams, own: Option<Program>, replace: &Call
 
 /// Renders the help below the editor. A task customised by a teacher has no hint or solution.
 pub fn help(params: &EditorParams, replace: &Callback<Program>) -> Html {
-    let challenge = params.task.challenge;
-    let needed = || api::entries().filter(|(signature, _)| challenge.words.contains(&api::name(signature)));
-    let section = |(heading, entries): (&'static str, &'static [api::Entry])| {
-        html! { <div key={heading}><h3>{ heading }</h3><dl>{ for entries.iter().map(row) }</dl></div> }
-    };
+    let challenge = &params.task.challenge;
     html! {
         <>
             if !params.task.is_custom() {
-                <div class="needed">
-                    <h3>{ strings::NEEDED }</h3>
-                    <dl>{ for needed().map(row) }</dl>
-                </div>
+                { needed_functions(challenge) }
                 <details class="hint-of-task" key={format!("hint {}", challenge.name)}>
                     <summary>{ strings::HINT }</summary>
                     <p>{ dynamic_text(challenge.hint) }</p>
@@ -76,11 +70,26 @@ pub fn help(params: &EditorParams, replace: &Callback<Program>) -> Html {
                 <summary>{ strings::REFERENCE }</summary>
                 <div class="language">
                     { for api::RULES.map(paragraph) }
-                    { for api::SECTIONS.map(section) }
+                    { for api::SECTIONS.map(|(heading, entries)| reference_section(heading, entries)) }
                 </div>
             </details>
         </>
     }
+}
+
+/// Renders the part of the API reference that a challenge needs.
+fn needed_functions(challenge: &Challenge) -> Html {
+    let needed = api::entries().filter(|(signature, _)| challenge.words.contains(&api::name(signature)));
+    html! {
+        <div class="needed">
+            <h3>{ strings::NEEDED }</h3>
+            <dl>{ for needed.map(row) }</dl>
+        </div>
+    }
+}
+
+fn reference_section(heading: &'static str, entries: &[api::Entry]) -> Html {
+    html! { <div key={heading}><h3>{ heading }</h3><dl>{ for entries.iter().map(row) }</dl></div> }
 }
 
 fn row((signature, description): &api::Entry) -> Html {

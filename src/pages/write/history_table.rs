@@ -22,6 +22,9 @@ use crate::viz::playback::Playhead;
 const COLUMNS_MAX: usize = 60;
 const CLIENT_NAMES: [&str; 3] = ["Ana", "Ben", "Cleo"];
 
+/// Shown for a read that finds no value.
+const NO_VALUE: &str = "–";
+
 /// The result of an operation as its client saw it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum OpStatus {
@@ -48,26 +51,28 @@ struct HistoryCell {
 
 pub fn history_table(transcript: &Transcript, playhead: &Playhead) -> Html {
     let cells = history_cells(transcript, playhead.at);
-    let cells = &cells[cells.len().saturating_sub(COLUMNS_MAX)..];
-    let row = |row: u8| {
-        let name = CLIENT_NAMES.get(usize::from(row)).copied().unwrap_or(strings::FAULTS);
-        let cell = |(column, entry): (usize, &HistoryCell)| {
-            let button = (entry.row == row).then(|| button(entry, playhead));
-            let class = (entry.at > playhead.at).then_some("later");
-            html! { <td key={column} {class}>{ for button }</td> }
-        };
-        html! {
-            <tr key={row}>
-                <th scope="row">{ name }</th>
-                { for cells.iter().enumerate().map(cell) }
-                <td key="rest" class="rest"></td>
-            </tr>
-        }
-    };
+    let latest = &cells[cells.len().saturating_sub(COLUMNS_MAX)..];
     html! {
         <div class="felt" role="group" aria-label={strings::HISTORY}>
-            <table><tbody>{ for (0..=N_CLIENTS).map(row) }</tbody></table>
+            <table><tbody>{ for (0..=N_CLIENTS).map(|row| table_row(row, latest, playhead)) }</tbody></table>
         </div>
+    }
+}
+
+fn table_row(row: u8, cells: &[HistoryCell], playhead: &Playhead) -> Html {
+    let name = CLIENT_NAMES.get(usize::from(row)).copied().unwrap_or(strings::FAULTS);
+    let columns = cells.iter().enumerate().map(|(column, cell)| {
+        let button = (cell.row == row).then(|| button(cell, playhead));
+        let class = (cell.at > playhead.at).then_some("later");
+        html! { <td key={column} {class}>{ for button }</td> }
+    });
+
+    html! {
+        <tr key={row}>
+            <th scope="row">{ name }</th>
+            { for columns }
+            <td key="rest" class="rest"></td>
+        </tr>
     }
 }
 
@@ -119,34 +124,51 @@ fn history_cells(transcript: &Transcript, now: Tick) -> Vec<HistoryCell> {
 }
 
 fn operation_cell(operation: &Operation, is_anomaly: bool, end: Tick) -> HistoryCell {
-    let Operation { client, replica, action, returned, outcome, .. } = operation;
-    let client_name = CLIENT_NAMES[usize::from(*client) % CLIENT_NAMES.len()];
-    let seen = || {
-        let values: Vec<String> = outcome.seen().iter().map(|seen| seen.value.to_string()).collect();
-        if values.is_empty() { "–".to_owned() } else { values.join(" ") }
+    let is_done = matches!(operation.outcome, Outcome::Done(_));
+    let is_write = operation.action.is_write();
+    let value = operation_value(operation);
+    let request = request_phrase(operation, &value);
+    let result = if value == NO_VALUE { "nothing" } else { &value };
+
+    let (status, label, ending) = match (is_done, is_write, is_anomaly) {
+        (false, ..) => (OpStatus::Failed, "timeout", "times out".to_owned()),
+        (true, true, false) => (OpStatus::Ok, "write", "is acknowledged".to_owned()),
+        (true, true, true) => (OpStatus::Anomaly, "lost", "is acknowledged, but later lost".to_owned()),
+        (true, false, false) => (OpStatus::Ok, "read", format!("returns {result}")),
+        (true, false, true) => (OpStatus::Anomaly, "wrong", format!("returns {result}, which is wrong")),
     };
-    let value = match action {
+
+    HistoryCell {
+        at: operation.returned.unwrap_or(end).min(end),
+        row: operation.client,
+        status,
+        value: if is_done || is_write { value } else { "✕".to_owned() },
+        label: label.to_owned(),
+        sentence: format!("{request} {ending}."),
+    }
+}
+
+/// Formats what an operation wrote or read.
+fn operation_value(operation: &Operation) -> String {
+    match &operation.action {
         Command::Write(value) => value.to_string(),
         Command::Increment(by) => format!("+{by}"),
-        _ => seen(),
-    };
-    let is_done = matches!(outcome, Outcome::Done(_));
-    let server = char::from(b'A' + replica);
-    let request = match action {
-        Command::Read => format!("{client_name}’s read at {server}"),
-        Command::Increment(by) => format!("{client_name}’s increment by {by} at {server}"),
-        _ => format!("{client_name}’s write of {value} at {server}"),
-    };
-    let result = if value == "–" { "nothing" } else { &value };
-    let (status, label, sentence) = match (is_done, action.is_write(), is_anomaly) {
-        (false, ..) => (OpStatus::Failed, "timeout", format!("{request} times out.")),
-        (true, true, false) => (OpStatus::Ok, "write", format!("{request} is acknowledged.")),
-        (true, true, true) => (OpStatus::Anomaly, "lost", format!("{request} is acknowledged, but later lost.")),
-        (true, false, false) => (OpStatus::Ok, "read", format!("{request} returns {result}.")),
-        (true, false, true) => (OpStatus::Anomaly, "wrong", format!("{request} returns {result}, which is wrong.")),
-    };
-    let value = if !is_done && !action.is_write() { "✕".to_owned() } else { value };
-    HistoryCell { at: returned.unwrap_or(end).min(end), row: *client, status, value, label: label.to_owned(), sentence }
+        _ => {
+            let values: Vec<String> = operation.outcome.seen().iter().map(|seen| seen.value.to_string()).collect();
+            if values.is_empty() { NO_VALUE.to_owned() } else { values.join(" ") }
+        }
+    }
+}
+
+/// Names an operation, as in “Ana’s write of 1 at A”.
+fn request_phrase(operation: &Operation, value: &str) -> String {
+    let client = CLIENT_NAMES[usize::from(operation.client) % CLIENT_NAMES.len()];
+    let server = char::from(b'A' + operation.replica);
+    match &operation.action {
+        Command::Read => format!("{client}’s read at {server}"),
+        Command::Increment(by) => format!("{client}’s increment by {by} at {server}"),
+        _ => format!("{client}’s write of {value} at {server}"),
+    }
 }
 
 /// Returns a fault's label, or `None` for a client request.

@@ -1,14 +1,14 @@
 //! The homework form: a teacher customises a challenge's wording, starter program, guarantee and test scenario, and
 //! shares it as a link or an embed. The URL holds the whole task; nothing is uploaded.
 
-use faultline_script::challenges::{GUARANTEES, by_name};
+use faultline_script::challenges::{CHALLENGES, Challenge, GUARANTEES, by_name};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
 use crate::pages::teach::packages::STANDARDS;
-use crate::platform::navigation::{Link, use_site};
+use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::QUERY_MAX;
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
@@ -52,43 +52,32 @@ impl HomeworkOptions {
 pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let site = use_site();
     let options = use_state_eq(HomeworkOptions::default);
-    let task = options.task(params);
-    let set = {
-        let options = options.setter();
-        move |next: HomeworkOptions| options.set(next)
-    };
+
     let on_question = {
         let options = options.clone();
-        let set = set.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlTextAreaElement = event.target_unchecked_into();
-            set(HomeworkOptions { question: Some(field.value()), ..(*options).clone() });
+            options.set(HomeworkOptions { question: Some(field.value()), ..(*options).clone() });
         })
     };
     let on_guarantee = {
         let options = options.clone();
-        let set = set.clone();
-        Callback::from(move |guarantee: String| set(HomeworkOptions { guarantee, ..(*options).clone() }))
+        Callback::from(move |guarantee: String| options.set(HomeworkOptions { guarantee, ..(*options).clone() }))
     };
     let on_program = {
         let options = options.clone();
-        let set = set.clone();
-        move |has_program: bool| set(HomeworkOptions { has_program, ..(*options).clone() })
+        move |has_program: bool| options.set(HomeworkOptions { has_program, ..(*options).clone() })
     };
     let on_run = {
         let options = options.clone();
-        move |has_run: bool| set(HomeworkOptions { has_run, ..(*options).clone() })
+        move |has_run: bool| options.set(HomeworkOptions { has_run, ..(*options).clone() })
     };
-    let challenge = by_name(params.task.challenge.name).unwrap_or(&faultline_script::challenges::CHALLENGES[0]);
-    let guarantees = GUARANTEES.iter().filter(|(_, guarantee, _)| challenge.supports_guarantee(*guarantee));
-    let guarantees = guarantees.map(|(slug, guarantee, goal)| {
-        let goal = if *guarantee == challenge.promise { challenge.goal } else { goal };
-        ((*slug).to_owned(), goal.to_owned())
-    });
-    let selected = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == task.challenge.promise);
+
+    let task = options.task(params);
+    let challenge = by_name(params.task.challenge.name).unwrap_or(&CHALLENGES[0]);
     let question = options.question.clone().unwrap_or_else(|| challenge.question.to_owned());
     let query = task.to_query();
-    let request = ShareRequest { route: Route::ProtocolEditor, query: query.clone(), story: None, run: None };
+
     html! {
         <div class="homework">
             { paragraph(strings::HOMEWORK_LEAD) }
@@ -96,26 +85,53 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
                 <span>{ "What students read" }</span>
                 <textarea rows="3" maxlength={QUESTION_MAX.to_string()} value={question} oninput={on_question} />
             </label>
-            { select("Guarantee to check", guarantees.collect(), selected.map_or("", |(slug, ..)| slug), on_guarantee) }
+            { guarantee_select(challenge, &task, on_guarantee) }
             { checkbox("program", strings::WITH_PROGRAM.to_owned(), options.has_program, on_program) }
             { checkbox("run", strings::WITH_RUN.to_owned(), options.has_run, on_run) }
             if query.len() > QUERY_MAX {
                 { hint(strings::TOO_LONG) }
             } else {
-                <p class="actions">
-                    { button("Share the task", site.share.reform(move |_| request.clone())) }
-                    <Link to={Route::ProtocolEditor} query={query.clone()}>{ "Open it as they see it" }</Link>
-                </p>
+                { share_actions(&site, query) }
             }
-            <p class="on-a-host">
-                { strings::PACKAGES }
-                { for STANDARDS.iter().map(|(slug, standard)| {
-                    let file = format!("faultline-{slug}-{}.zip", challenge.name);
-                    let href = format!("{}packages/{file}", site.href(&Route::Home, ""));
-                    html! { <><a {href} download={file}>{ *standard }</a>{ ", " }</> }
-                }) }
-                <Link to={Route::OwnCourse}>{ "all challenges" }</Link>{ "." }
-            </p>
+            { package_links(&site, challenge) }
         </div>
+    }
+}
+
+/// Renders the guarantees by which the built-in `challenge` can be judged, with the task's selected.
+fn guarantee_select(challenge: &Challenge, task: &Task, on_change: Callback<String>) -> Html {
+    let supported = GUARANTEES.iter().filter(|(_, guarantee, _)| challenge.supports_guarantee(*guarantee));
+    let choices = supported.map(|(slug, guarantee, goal)| {
+        let goal = if *guarantee == challenge.promise { challenge.goal } else { goal };
+        ((*slug).to_owned(), goal.to_owned())
+    });
+    let selected = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == task.challenge.promise);
+    select("Guarantee to check", choices.collect(), selected.map_or("", |(slug, ..)| slug), on_change)
+}
+
+fn share_actions(site: &Site, query: String) -> Html {
+    let request = ShareRequest { route: Route::ProtocolEditor, query: query.clone(), story: None, run: None };
+    html! {
+        <p class="actions">
+            { button("Share the task", site.share.reform(move |_| request.clone())) }
+            <Link to={Route::ProtocolEditor} {query}>{ "Open it as they see it" }</Link>
+        </p>
+    }
+}
+
+/// Renders the links that download the challenge as an LMS package.
+fn package_links(site: &Site, challenge: &Challenge) -> Html {
+    let downloads = STANDARDS.iter().map(|(slug, standard)| {
+        let file = format!("faultline-{slug}-{}.zip", challenge.name);
+        let href = format!("{}packages/{file}", site.href(&Route::Home, ""));
+        html! { <><a {href} download={file}>{ *standard }</a>{ ", " }</> }
+    });
+
+    html! {
+        <p class="on-a-host">
+            { strings::PACKAGES }
+            { for downloads }
+            <Link to={Route::OwnCourse}>{ "all challenges" }</Link>{ "." }
+        </p>
     }
 }

@@ -86,23 +86,26 @@ impl Task {
     /// Returns the guarantee's query value if it differs from the challenge's default.
     fn custom_guarantee(&self) -> Option<&'static str> {
         let original = by_name(self.challenge.name).map(|challenge| challenge.promise);
+        if original == Some(self.challenge.promise) {
+            return None;
+        }
         let (slug, ..) = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == self.challenge.promise)?;
-        Some(*slug).filter(|_| original != Some(self.challenge.promise))
+        Some(slug)
     }
 
     /// Returns the task's query parameters.
     fn pairs(&self) -> Vec<(&'static str, String)> {
         let mut pairs = Vec::new();
         if self.challenge.name != CHALLENGES[0].name {
-            pairs.push((KEYS[0], self.challenge.name.to_owned()));
+            pairs.push(("c", self.challenge.name.to_owned()));
         }
-        pairs.extend(self.question.clone().map(|question| (KEYS[1], question)));
+        pairs.extend(self.question.clone().map(|question| ("say", question)));
         if let Some(starter) = &self.starter {
             push_program(&mut pairs, STARTER_KEYS, starter, Task::new(&self.challenge).unmarked_language());
         }
-        pairs.extend(self.custom_guarantee().map(|guarantee| (KEYS[3], guarantee.to_owned())));
+        pairs.extend(self.custom_guarantee().map(|guarantee| ("promise", guarantee.to_owned())));
         if !self.run.is_empty() {
-            pairs.push((KEYS[4], write_steps(&self.run)));
+            pairs.push(("run", write_steps(&self.run)));
         }
         pairs
     }
@@ -172,31 +175,35 @@ impl EditorParams {
 fn read_task(query_params: &mut QueryParams) -> Task {
     let unknown = |name: &str| format!("there is no challenge `{name}`; this is the first one");
     let from_element = query_params.take_known(ELEMENT_KEY, by_name, unknown);
-    let chosen = query_params.take_known(KEYS[0], by_name, unknown).or(from_element);
+    let chosen = query_params.take_known("c", by_name, unknown).or(from_element);
     let mut task = Task::new(chosen.unwrap_or(&CHALLENGES[0]));
+
     let question = query_params.take_text("say").filter(|question| !question.trim().is_empty());
     task.question = question.map(|question| question.chars().take(QUESTION_MAX).collect());
-    task.starter =
-        program(query_params, STARTER_KEYS, task.unmarked_language()).filter(|starter| !task.is_starter(starter));
+
+    let starter = program(query_params, STARTER_KEYS, task.unmarked_language());
+    task.starter = starter.filter(|starter| !task.is_starter(starter));
+
     if let Some(slug) = query_params.take_text("promise") {
-        let is_supported = |guarantee| task.challenge.supports_guarantee(guarantee);
-        match GUARANTEES.iter().find(|(known, guarantee, _)| *known == slug && is_supported(*guarantee)) {
-            Some((_, guarantee, _)) => task.challenge = task.challenge.with_guarantee(*guarantee),
-            None => {
-                let known: Vec<&str> = GUARANTEES
-                    .iter()
-                    .filter(|(_, guarantee, _)| is_supported(*guarantee))
-                    .map(|(slug, ..)| *slug)
-                    .collect();
-                let slug = truncate(&slug);
-                let known = known.join(", ");
-                query_params
-                    .warn("promise", format!("this challenge cannot be judged by `{slug}`; it can be by {known}"));
-            }
+        match judged_by(&task.challenge, &slug) {
+            Ok(challenge) => task.challenge = challenge,
+            Err(message) => query_params.warn("promise", message),
         }
     }
+
     task.run = steps(query_params, "run", &task.challenge).unwrap_or_default();
     task
+}
+
+/// Returns the challenge with the guarantee that `slug` names, or a warning that lists those that it supports.
+fn judged_by(challenge: &Challenge, slug: &str) -> Result<Challenge, String> {
+    let supported = || GUARANTEES.iter().filter(|(_, guarantee, _)| challenge.supports_guarantee(*guarantee));
+    if let Some((_, guarantee, _)) = supported().find(|(known, ..)| *known == slug) {
+        return Ok(challenge.with_guarantee(*guarantee));
+    }
+
+    let known: Vec<&str> = supported().map(|(slug, ..)| *slug).collect();
+    Err(format!("this challenge cannot be judged by `{}`; it can be by {}", truncate(slug), known.join(", ")))
 }
 
 /// Appends a program. JavaScript is always marked. The legacy language is marked only where it must be, because the ids

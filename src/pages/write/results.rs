@@ -55,76 +55,104 @@ impl<'a> Results<'a> {
 
     /// Renders the checks and the next step.
     pub fn view(&self) -> Html {
-        let Results { task, transcript, is_outdated, .. } = self;
-        let Challenge { goal, availability, .. } = task.challenge;
-        let check = |text: &'static str, failure: Option<&String>| {
-            let is_checked = !is_outdated && !transcript.is_aborted;
-            // One run does not prove a property, so the tick names its scope until the search has passed.
-            if is_checked && failure.is_none() && text != strings::ANSWERS && self.search_passed() != Some(true) {
-                return check_item(text, Some(true), strings::IN_THIS_RUN.to_owned());
-            }
-            let detail = failure.filter(|_| is_checked).map(|failure| strings::failure_message(0, failure));
-            check_item(text, is_checked.then_some(failure.is_none()), detail.unwrap_or_default())
-        };
-        // Do not repeat a failure that one of the other checks shows.
-        let failure = transcript.failure.as_ref().map(|(_, text)| text);
-        let is_shown = [&transcript.happy_path_failure, &transcript.availability_failure]
-            .iter()
-            .any(|other| other.is_some() && other.as_ref() == failure);
-        let goal_item = if is_shown { check_item(goal, None, String::new()) } else { check(goal, failure) };
-        let availability =
-            (!availability.is_empty()).then(|| check(availability, transcript.availability_failure.as_ref()));
-        let items =
-            [Some(check(strings::ANSWERS, transcript.happy_path_failure.as_ref())), availability, Some(goal_item)];
+        let transcript = self.transcript;
+        let availability = self.task.challenge.availability;
+
+        let mut items = vec![self.run_check(strings::ANSWERS, transcript.happy_path_failure.as_ref())];
+        if !availability.is_empty() {
+            items.push(self.run_check(availability, transcript.availability_failure.as_ref()));
+        }
+        items.push(self.goal_check());
+        items.push(check_item(strings::SEARCHED, self.search_passed(), String::new()));
+
         html! {
             <section class="results" aria-label={strings::RESULTS}>
-                <ul>
-                    { for items.into_iter().flatten().chain([check_item(strings::SEARCHED, self.search_passed(), String::new())]) }
-                </ul>
+                <ul>{ for items }</ul>
                 <div data-announce="">{ self.next_step() }</div>
             </section>
         }
     }
 
+    fn goal_check(&self) -> Html {
+        let Transcript { failure, happy_path_failure, availability_failure, .. } = self.transcript;
+        let goal = self.task.challenge.goal;
+        let failure = failure.as_ref().map(|(_, text)| text);
+
+        // Do not repeat a failure that one of the other checks shows.
+        let is_shown =
+            failure.is_some() && [happy_path_failure.as_ref(), availability_failure.as_ref()].contains(&failure);
+        if is_shown { check_item(goal, None, String::new()) } else { self.run_check(goal, failure) }
+    }
+
+    /// Renders a check of the displayed run.
+    fn run_check(&self, text: &'static str, failure: Option<&String>) -> Html {
+        if self.is_outdated || self.transcript.is_aborted {
+            return check_item(text, None, String::new());
+        }
+        if let Some(failure) = failure {
+            return check_item(text, Some(false), strings::failure_message(0, failure));
+        }
+
+        // One run does not prove a property, so the tick names its scope until the search has passed.
+        let is_proved = text == strings::ANSWERS || self.search_passed() == Some(true);
+        let scope = if is_proved { "" } else { strings::IN_THIS_RUN };
+        check_item(text, Some(true), scope.to_owned())
+    }
+
     /// Renders the search's progress or result, and what to do next.
     fn next_step(&self) -> Html {
-        let Results { task, transcript, is_fault_free, .. } = self;
         match self.search {
+            SearchState::Idle => self.advice(),
             SearchState::Running(permille) => html! {
                 <p key="hunt">
                     { strings::SEARCHING }{ " " }
                     <progress max="1000" value={permille.to_string()} aria-label={strings::SEARCHING} />
                 </p>
             },
-            SearchState::Finished(result) => html! {
-                <div key="over">
-                    <p>
-                        { strings::search_result(result) }{ " " }
-                        // The list above shows a violation already, but screen readers announce only this region.
-                        <span class={(!transcript.is_aborted).then_some("hidden-name")}>
-                            { dynamic_text(result.found.as_ref().map(|found| strings::failure_message(0, &found.trouble.to_string())).unwrap_or_default()) }
-                        </span>
-                    </p>
-                    if self.is_solved() {
-                        { solved(task) }
-                    } else if result.found.is_some() {
-                        { self.fix_prompt() }
-                    } else {
-                        { placeholder() }
-                    }
-                </div>
-            },
-            SearchState::Idle if self.is_outdated && transcript.operations().is_empty() => {
-                html! { <div key="next"></div> }
+            SearchState::Finished(result) => {
+                let violation =
+                    result.found.as_ref().map(|found| strings::failure_message(0, &found.trouble.to_string()));
+                self.search_outcome(strings::search_result(result), violation)
             }
-            SearchState::Idle if self.is_outdated || transcript.is_aborted => {
-                html! { <div key="next">{ paragraph(strings::FIX_ERROR) }</div> }
-            }
-            SearchState::Idle if transcript.failure.is_some() => html! { <div key="mend">{ self.fix_prompt() }</div> },
-            // The program now passes the counterexample that it failed before.
-            SearchState::Idle if !is_fault_free => html! { <div key="next">{ paragraph(strings::FIXED) }</div> },
-            SearchState::Idle => html! { <div key="next">{ paragraph(strings::BEGIN) }</div> },
         }
+    }
+
+    /// Renders a finished search, with the violation that it found, if any.
+    fn search_outcome(&self, summary: String, violation: Option<String>) -> Html {
+        let is_violated = violation.is_some();
+        // The list above shows a violation already, but screen readers announce only this region.
+        let class = (!self.transcript.is_aborted).then_some("hidden-name");
+
+        html! {
+            <div key="over">
+                <p>{ summary }{ " " }<span {class}>{ dynamic_text(violation.unwrap_or_default()) }</span></p>
+                if self.is_solved() {
+                    { solved(self.task) }
+                } else if is_violated {
+                    { self.fix_prompt() }
+                } else {
+                    { placeholder() }
+                }
+            </div>
+        }
+    }
+
+    /// Renders what to do next while there is no search.
+    fn advice(&self) -> Html {
+        let transcript = self.transcript;
+        if self.is_outdated && transcript.operations().is_empty() {
+            return html! { <div key="next"></div> };
+        }
+        if self.is_outdated || transcript.is_aborted {
+            return html! { <div key="next">{ paragraph(strings::FIX_ERROR) }</div> };
+        }
+        if transcript.failure.is_some() {
+            return html! { <div key="mend">{ self.fix_prompt() }</div> };
+        }
+
+        // With faults, the program now passes the counterexample that it failed before.
+        let text = if self.is_fault_free { strings::BEGIN } else { strings::FIXED };
+        html! { <div key="next">{ paragraph(text) }</div> }
     }
 
     /// Renders how the failing run begins, and the replay button.
@@ -163,49 +191,62 @@ fn solved(task: &Task) -> Html {
     if task.is_custom() {
         return html! { <div class="solved">{ paragraph(strings::HAND_IN) }</div> };
     }
-    let next = CHALLENGES.iter().skip_while(|other| other.name != task.challenge.name).nth(1);
+
+    let mut from_this = CHALLENGES.iter().skip_while(|other| other.name != task.challenge.name);
     // An embed shows a single challenge.
-    let next = next.filter(|_| !embed::is_embedded());
+    let next = if embed::is_embedded() { None } else { from_this.nth(1) };
     html! {
         <div class="solved">
             { paragraph(task.challenge.lesson) }
-            { for next.map(|next| html! {
-                <p><Link to={Route::ProtocolEditor} query={EditorParams::new(Task::new(next)).to_query()} class="button primary">
-                    { format!("Next: {}", next.title) }
-                </Link></p>
-            }) }
+            { for next.map(next_challenge_link) }
         </div>
+    }
+}
+
+fn next_challenge_link(next: &Challenge) -> Html {
+    let query = EditorParams::new(Task::new(next)).to_query();
+    html! {
+        <p>
+            <Link to={Route::ProtocolEditor} {query} class="button primary">{ format!("Next: {}", next.title) }</Link>
+        </p>
     }
 }
 
 /// Renders the challenge list, marking those that are started or solved, and the link to the player for Rust runs.
 pub fn challenge_nav(task: Option<&Task>, saved_programs: &[SavedProgram]) -> Html {
-    let is_current = |name: &str| task.is_some_and(|task| !task.is_custom() && name == task.challenge.name);
-    let step = |(index, challenge): (usize, &'static Challenge)| {
-        let query = Task::new(challenge).to_query();
-        let current = is_current(challenge.name).then_some("step");
-        let saved = saved_programs.get(index);
-        let is_solved = saved.is_some_and(|saved| saved.is_solved);
-        let is_started =
-            saved.is_some_and(|saved| saved.program.as_ref().is_some_and(|it| !Task::new(challenge).is_starter(it)));
-        let (class, mark, progress) = match (is_solved, is_started) {
-            (true, _) => ("done", "✓".to_owned(), strings::SOLVED),
-            (false, true) => ("begun", (index + 1).to_string(), strings::STARTED),
-            _ => ("open", (index + 1).to_string(), ""),
-        };
-        html! {
-            <li key={challenge.name} {class} aria-current={current}>
-                <Link to={Route::ProtocolEditor} {query}>
-                    <span class="rung">{ dynamic_text(mark) }</span>{ " " }<span class="name">{ challenge.title }</span>
-                    <span class="hidden-name">{ dynamic_text(progress) }</span>
-                </Link>
-            </li>
-        }
-    };
+    let current = task.filter(|task| !task.is_custom()).map(|task| task.challenge.name);
+    let items = CHALLENGES.iter().enumerate().map(|(index, challenge)| {
+        challenge_item(index + 1, challenge, saved_programs.get(index), current == Some(challenge.name))
+    });
+
     html! {
         <div class="write-nav">
-            <nav class="ladder" aria-label={strings::CHALLENGES}><ol>{ for CHALLENGES.iter().enumerate().map(step) }</ol></nav>
+            <nav class="ladder" aria-label={strings::CHALLENGES}><ol>{ for items }</ol></nav>
             <Link to={Route::Play} is_nav=true>{ Route::Play.title() }</Link>
         </div>
+    }
+}
+
+fn challenge_item(number: usize, challenge: &Challenge, saved: Option<&SavedProgram>, is_current: bool) -> Html {
+    let task = Task::new(challenge);
+    let is_solved = saved.is_some_and(|saved| saved.is_solved);
+    let is_started = saved.and_then(|saved| saved.program.as_ref()).is_some_and(|program| !task.is_starter(program));
+
+    let mark = if is_solved { "✓".to_owned() } else { number.to_string() };
+    let (class, progress) = if is_solved {
+        ("done", strings::SOLVED)
+    } else if is_started {
+        ("begun", strings::STARTED)
+    } else {
+        ("open", "")
+    };
+
+    html! {
+        <li key={challenge.name} {class} aria-current={is_current.then_some("step")}>
+            <Link to={Route::ProtocolEditor} query={task.to_query()}>
+                <span class="rung">{ dynamic_text(mark) }</span>{ " " }<span class="name">{ challenge.title }</span>
+                <span class="hidden-name">{ dynamic_text(progress) }</span>
+            </Link>
+        </li>
     }
 }

@@ -34,6 +34,22 @@ impl WorkerState {
         }
         transcript.failure.as_ref().map(|(line, text)| ScriptError::new(*line, text.clone()))
     }
+
+    /// Shows the worker's response, or that there was none. A new task's run opens at its last answer.
+    fn receive(&self, response: Option<Response>, is_new_task: bool) {
+        self.is_available.set(response.is_some());
+        match response {
+            Some(Response::Run(transcript)) => {
+                if is_new_task {
+                    self.at.set(transcript.last_answer());
+                }
+                self.error.set(None);
+                self.run.set(ProgramRun::new(*transcript));
+            }
+            Some(Response::Error(error)) => self.error.set(Some(error)),
+            _ => {}
+        }
+    }
 }
 
 #[hook]
@@ -78,24 +94,12 @@ pub fn use_run(state: &EditorState, worker_state: &WorkerState) {
         let before = last.replace(Some(params.clone()));
         // A scenario change comes from a click, so it runs immediately.
         let is_typing = before.as_ref().is_some_and(|before| before.scenario == params.scenario);
-        let is_new = before.is_none_or(|before| before.task != params.task);
+        let is_new_task = before.is_none_or(|before| before.task != params.task);
+
         let request = encode_request(&params.task.challenge, &params.program, &Request::Play(params.scenario.clone()));
-        let on_response = Callback::from(move |response: Option<Response>| {
-            worker_state.is_available.set(response.is_some());
-            match response {
-                Some(Response::Run(transcript)) => {
-                    if is_new {
-                        worker_state.at.set(transcript.last_answer());
-                    }
-                    worker_state.error.set(None);
-                    worker_state.run.set(ProgramRun::new(*transcript));
-                }
-                Some(Response::Error(error)) => worker_state.error.set(Some(error)),
-                _ => {}
-            }
-        });
-        let send = move || worker.request(&request, false, on_response);
-        let timer = Timeout::new(if is_typing { DEBOUNCE_MS } else { 0 }, send);
+        let on_response = Callback::from(move |response| worker_state.receive(response, is_new_task));
+        let delay_ms = if is_typing { DEBOUNCE_MS } else { 0 };
+        let timer = Timeout::new(delay_ms, move || worker.request(&request, false, on_response));
         move || drop(timer)
     });
 }

@@ -50,6 +50,16 @@ impl ProgramRun {
         let transcript = Rc::new(transcript);
         ProgramRun { trace_index: TraceIndex::new(transcript.clone()), transcript }
     }
+
+    fn cluster(&self) -> RecordedCluster {
+        let states = self.transcript.clone();
+        let holdings_at = move |at| {
+            let stored = |server| states.state_at(server, at).map(|state| state.card.clone()).unwrap_or_default();
+            (0..states.n_replicas()).map(|server| stored(server).into_iter().map(Into::into).collect()).collect()
+        };
+        let cluster = RecordedCluster::new(self.trace_index.clone(), Rc::new(holdings_at), &self.transcript.violations);
+        RecordedCluster { styles: KINDS, ..cluster }
+    }
 }
 
 /// The inputs of the run view.
@@ -68,36 +78,13 @@ impl RunView<'_> {
     pub fn view(&self) -> Html {
         let RunView { run, playhead, .. } = self;
         let ProgramRun { transcript, trace_index } = run;
-        let states = transcript.clone();
-        let holdings_at = move |at| {
-            let stored = |server| states.state_at(server, at).map(|state| state.card.clone()).unwrap_or_default();
-            (0..states.n_replicas()).map(|server| stored(server).into_iter().map(Into::into).collect()).collect()
-        };
-        let cluster = RecordedCluster::new(trace_index.clone(), Rc::new(holdings_at), &transcript.violations);
-        let cluster = RecordedCluster { styles: KINDS, ..cluster };
-        let controls = self.controls();
         let on_action = self.on_action();
-        let on_press = {
-            let controls = controls.clone();
-            let on_action = on_action.clone();
-            Callback::from(move |press| match press {
-                Press::Act(action) => on_action.emit(action),
-                Press::Menu(Participant::Server(server)) => controls.select(Selection::Replica(server)),
-                Press::Menu(Participant::Client(client)) => controls.select(Selection::Client(client)),
-            })
-        };
-        let menu = match (controls.partition(), controls.selected()) {
-            (None, None) => placeholder(),
-            _ => {
-                let options = MenuOptions { operations: &client_ops(&self.challenge), slow: SLOW, skew_us: None };
-                let actions = action_controls(trace_index, playhead, &controls, &options, &on_action);
-                html! { <Menu {controls}>{ actions }</Menu> }
-            }
-        };
+
         html! {
             <section class="stage" aria-label={strings::RUN_VIEW}>
-                <RecordedView {cluster} playhead={(*playhead).clone()} label={strings::CLUSTER} on_press={Some(on_press)} />
-                { menu }
+                <RecordedView cluster={run.cluster()} playhead={(*playhead).clone()} label={strings::CLUSTER}
+                    on_press={Some(self.on_press(&on_action))} />
+                { self.fault_menu(&on_action) }
                 { caption(playhead, trace_index) }
                 { history_table(transcript, playhead) }
                 <div class="under-picture">
@@ -109,6 +96,28 @@ impl RunView<'_> {
                 </div>
             </section>
         }
+    }
+
+    /// Returns the callback for presses in the picture.
+    fn on_press(&self, on_action: &Callback<Action>) -> Callback<Press> {
+        let controls = self.controls();
+        let on_action = on_action.clone();
+        Callback::from(move |press| match press {
+            Press::Act(action) => on_action.emit(action),
+            Press::Menu(Participant::Server(server)) => controls.select(Selection::Replica(server)),
+            Press::Menu(Participant::Client(client)) => controls.select(Selection::Client(client)),
+        })
+    }
+
+    fn fault_menu(&self, on_action: &Callback<Action>) -> Html {
+        let controls = self.controls();
+        if controls.partition().is_none() && controls.selected().is_none() {
+            return placeholder();
+        }
+
+        let options = MenuOptions { operations: &client_ops(&self.challenge), slow: SLOW, skew_us: None };
+        let actions = action_controls(&self.run.trace_index, self.playhead, &controls, &options, on_action);
+        html! { <Menu {controls}>{ actions }</Menu> }
     }
 
     fn controls(&self) -> ClusterControls {
@@ -135,12 +144,19 @@ impl RunView<'_> {
         if !self.challenge.has_elections() {
             return placeholder();
         }
-        let election_button = |server: u8| {
+
+        let buttons = (0..self.challenge.n_servers).map(|server| {
             let onclick = on_action.reform(move |_: MouseEvent| Action::Stand(server));
             let name = char::from(b'A' + server);
-            html! { <button key={server} type="button" aria-label={format!("Start an election at {name}")} {onclick}>{ name }</button> }
-        };
-        html! { <span class="elections"><span aria-hidden="true">{ "Start an election at" }</span>{ for (0..self.challenge.n_servers).map(election_button) }</span> }
+            let label = format!("Start an election at {name}");
+            html! { <button key={server} type="button" aria-label={label} {onclick}>{ name }</button> }
+        });
+        html! {
+            <span class="elections">
+                <span aria-hidden="true">{ "Start an election at" }</span>
+                { for buttons }
+            </span>
+        }
     }
 
     /// Narrates a run that violates the guarantee, step by step.

@@ -11,28 +11,32 @@ pub fn other_versions(versions: &[Program], on_open: &Callback<Program>, on_dele
     if versions.is_empty() {
         return placeholder();
     }
-    let entry = |(index, version): (usize, &Program)| {
-        let action = |label: &'static str, callback: &Callback<Program>| {
-            let version = version.clone();
-            button(label, callback.reform(move |_: MouseEvent| version.clone()))
-        };
-        html! {
-            // Keyed by its text, so that a second click on Delete cannot land on the next version.
-            <details class="solution" key={format!("{} {}", version.language.marker(), version.source)}>
-                <summary>{ dynamic_text(format!("Version {}", index + 1)) }</summary>
-                <pre tabindex="0"><code>{ version.source.clone() }</code></pre>
-                <p class="actions">
-                    { action(strings::OPEN_VERSION, on_open) }
-                    { action(strings::DELETE_VERSION, on_delete) }
-                </p>
-            </details>
-        }
-    };
+
+    let entries = (1..).zip(versions).map(|(number, version)| version_entry(number, version, on_open, on_delete));
     html! {
         <section aria-label={strings::VERSIONS}>
             <h3>{ strings::VERSIONS }</h3>
             { hint(strings::VERSIONS_HINT) }
-            <div>{ for versions.iter().enumerate().map(entry) }</div>
+            <div>{ for entries }</div>
         </section>
+    }
+}
+
+fn version_entry(number: usize, version: &Program, on_open: &Callback<Program>, on_delete: &Callback<Program>) -> Html {
+    let action = |label: &'static str, callback: &Callback<Program>| {
+        let version = version.clone();
+        button(label, callback.reform(move |_: MouseEvent| version.clone()))
+    };
+
+    html! {
+        // Keyed by its text, so that a second click on Delete cannot land on the next version.
+        <details class="solution" key={format!("{} {}", version.language.marker(), version.source)}>
+            <summary>{ dynamic_text(format!("Version {number}")) }</summary>
+            <pre tabindex="0"><code>{ version.source.clone() }</code></pre>
+            <p class="actions">
+                { action(strings::OPEN_VERSION, on_open) }
+                { action(strings::DELETE_VERSION, on_delete) }
+            </p>
+        </details>
     }
 }

@@ -34,25 +34,22 @@ pub struct Assessment {
 
 impl Assessment {
     pub fn new(fleet: &Fleet) -> Assessment {
-        let mut recommended = fleet.with_servers(fleet.servers_recommended().max(fleet.service.servers));
-        let described = if fleet.is_stable() { *fleet } else { recommended };
-        if let Some(times) = recommended.response_times().filter(|_| !recommended.meets_slo()) {
-            recommended.service.timeout = round_duration(times.quantile(1_000_000 - fleet.allowed_ppm));
-        }
-        let outage = [false, true].map(|is_mitigated| described.after_outage(is_mitigated));
-        let policies = POLICIES.iter().filter_map(|&(_, balancing)| {
-            let fleet = Fleet { balancing, ..described };
-            let recommended = fleet.servers_for_slo().map(|_| fleet.servers_recommended());
-            Some(PolicyResult { fleet, times: fleet.response_times()?, recommended })
-        });
+        let enlarged = fleet.with_servers(fleet.servers_recommended().max(fleet.service.servers));
+        let described = if fleet.is_stable() { *fleet } else { enlarged };
+        let recommended = with_sufficient_timeout(enlarged);
+
+        let unmitigated = described.after_outage(false);
+        let mitigated = described.after_outage(true);
+        let policies = POLICIES.iter().filter_map(|&(_, balancing)| policy_result(Fleet { balancing, ..described }));
+
         Assessment {
             fleet: *fleet,
             described,
             recommended,
             servers_for_slo: fleet.servers_for_slo(),
             load_max: described.load_max(),
-            outage,
-            recommended_outage: if recommended == described { outage[1] } else { recommended.after_outage(true) },
+            outage: [unmitigated, mitigated],
+            recommended_outage: if recommended == described { mitigated } else { recommended.after_outage(true) },
             policies: policies.collect(),
         }
     }
@@ -62,4 +59,19 @@ impl Assessment {
         let own = self.policies.iter().find(|policy| policy.fleet == self.described);
         &own.expect("the described fleet is stable").times
     }
+}
+
+/// Raises the timeout if the fleet misses its SLO.
+fn with_sufficient_timeout(mut fleet: Fleet) -> Fleet {
+    if let Some(times) = fleet.response_times()
+        && !fleet.meets_slo()
+    {
+        fleet.service.timeout = round_duration(times.quantile(1_000_000 - fleet.allowed_ppm));
+    }
+    fleet
+}
+
+fn policy_result(fleet: Fleet) -> Option<PolicyResult> {
+    let recommended = fleet.servers_for_slo().is_some().then(|| fleet.servers_recommended());
+    Some(PolicyResult { fleet, times: fleet.response_times()?, recommended })
 }

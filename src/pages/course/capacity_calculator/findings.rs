@@ -47,7 +47,7 @@ pub struct Finding {
 }
 
 /// The worst result on the page.
-pub struct Verdict {
+pub struct OverallVerdict {
     pub severity: Severity,
     pub headline: String,
 }
@@ -57,28 +57,37 @@ pub fn findings(assessment: &Assessment) -> [Finding; 4] {
 }
 
 /// Returns the verdict, and a text that lists the other problems.
-pub fn verdict(assessment: &Assessment, findings: &[Finding]) -> (Verdict, String) {
+pub fn verdict(assessment: &Assessment, findings: &[Finding]) -> (OverallVerdict, String) {
     let with = |severity| findings.iter().filter(move |finding: &&Finding| finding.severity == severity);
-    let mut problems = with(Severity::Failing).chain(with(Severity::AtRisk));
+    let problems: Vec<&Finding> = with(Severity::Failing).chain(with(Severity::AtRisk)).collect();
+
     let fleet = &assessment.fleet;
-    let (severity, headline, mut text, lead_in) = if !fleet.is_stable() {
-        let needed = format!(
-            "The queue grows without limit. It takes {} just to keep up with the load.",
-            servers_text(fleet.servers_min())
-        );
-        let lead_in = format!(" Even {} would leave a risk.", servers_text(assessment.described.service.servers));
-        (Severity::Failing, format!("{} cannot keep up.", servers_text(fleet.service.servers)), needed, lead_in)
-    } else if let Some(worst) = problems.next() {
-        (worst.severity, worst.headline.clone(), String::new(), "Also:".to_owned())
-    } else {
-        let text = "It meets the SLO, and survives a failed server, a short outage and a cold cache.";
-        (Severity::Fine, "Your service holds.".to_owned(), text.to_owned(), String::new())
-    };
-    let others: Vec<&str> = problems.map(|finding| finding.headline.as_str()).collect();
-    if !others.is_empty() {
-        text += &format!("{lead_in} {}", others.join(" "));
+    if !fleet.is_stable() {
+        let headline = format!("{} cannot keep up.", servers_text(fleet.service.servers));
+        let needed = servers_text(fleet.servers_min());
+        let described = servers_text(assessment.described.service.servers);
+        let text = format!("The queue grows without limit. It takes {needed} just to keep up with the load.")
+            + &list_problems(&format!(" Even {described} would leave a risk."), &problems);
+        return (OverallVerdict { severity: Severity::Failing, headline }, text);
     }
-    (Verdict { severity, headline }, text)
+
+    let Some((worst, others)) = problems.split_first() else {
+        let text = "It meets the SLO, and survives a failed server, a short outage and a cold cache.";
+        return (
+            OverallVerdict { severity: Severity::Fine, headline: "Your service holds.".to_owned() },
+            text.to_owned(),
+        );
+    };
+    (OverallVerdict { severity: worst.severity, headline: worst.headline.clone() }, list_problems("Also:", others))
+}
+
+/// Joins the headlines after `lead_in`. The text is empty if there are none.
+fn list_problems(lead_in: &str, problems: &[&Finding]) -> String {
+    if problems.is_empty() {
+        return String::new();
+    }
+    let headlines: Vec<&str> = problems.iter().map(|finding| finding.headline.as_str()).collect();
+    format!("{lead_in} {}", headlines.join(" "))
 }
 
 fn capacity(assessment: &Assessment) -> Finding {
@@ -87,64 +96,88 @@ fn capacity(assessment: &Assessment) -> Finding {
     // If the SLO is missed already, the latency finding says so, and spares can only keep the queue stable.
     let needed_for_slo = assessment.servers_for_slo.filter(|needed| *needed <= servers);
     let spares = servers - needed_for_slo.unwrap_or_else(|| fleet.servers_min());
-    let (severity, headline) = match spares {
-        0 if servers == 1 => (Severity::AtRisk, "The only server is a single point of failure."),
-        0 if servers == fleet.servers_min() => (Severity::AtRisk, "If one server fails, the rest cannot keep up."),
-        0 => (Severity::AtRisk, "If one server fails, the rest miss the SLO."),
-        _ if !fleet.has_headroom() => (Severity::AtRisk, "The servers have too little headroom."),
-        _ => (Severity::Fine, "The servers keep up with the load."),
-    };
+
+    let risk = capacity_risk(fleet, spares);
+    let severity = if risk.is_some() { Severity::AtRisk } else { Severity::Fine };
+    let headline = risk.unwrap_or("The servers keep up with the load.").to_owned();
+
+    let per_second = f64::from(fleet.pooled().servers) * 1e6 / fleet.service.work.0 as f64;
     let mut explanation = format!(
         "Utilisation is {}, and the capacity is {} requests a second.",
         utilisation_percent(fleet),
-        rounding::load(f64::from(fleet.pooled().servers) * 1e6 / fleet.service.work.0 as f64)
+        rounding::load(per_second)
     );
     if spares > 0 && needed_for_slo.is_some() {
         explanation += &format!(" You can lose {} and still meet the SLO.", servers_text(spares));
     }
-    if let Some(load) = assessment.load_max.filter(|_| spares > 0) {
+    if spares > 0
+        && let Some(load) = assessment.load_max
+    {
         explanation += &format!(" Add servers above {} requests a second.", rounding::load(load));
-    } else if severity == Severity::AtRisk {
+    } else if risk.is_some() {
         explanation += " Add servers now.";
     }
+
     let method = match assessment.times().method {
         Method::Simulation => "Formula for the capacity, simulation for the SLO",
         Method::Formula | Method::UpperBound => "Formula",
     };
-    Finding { severity, headline: headline.to_owned(), explanation, method, links: Vec::new() }
+    Finding { severity, headline, explanation, method, links: Vec::new() }
+}
+
+/// Says what is at risk in a fleet that can lose `spares` servers, if anything.
+fn capacity_risk(fleet: &Fleet, spares: u32) -> Option<&'static str> {
+    if spares > 0 {
+        return (!fleet.has_headroom()).then_some("The servers have too little headroom.");
+    }
+
+    let servers = fleet.service.servers;
+    Some(if servers == 1 {
+        "The only server is a single point of failure."
+    } else if servers == fleet.servers_min() {
+        "If one server fails, the rest cannot keep up."
+    } else {
+        "If one server fails, the rest miss the SLO."
+    })
 }
 
 fn latency(assessment: &Assessment) -> Finding {
     let fleet = &assessment.described;
     let times = assessment.times();
-    let Fleet { allowed_ppm, service: Service { timeout, .. }, .. } = *fleet;
-    let timeouts_ppm = times.slower_ppm(timeout);
-    let timeouts = percent_against(timeouts_ppm, allowed_ppm);
-    let allowed = exact_percent(allowed_ppm);
-    let within = |ppm| duration_against(times.quantile(ppm), timeout);
-    let bound = if times.method == Method::UpperBound { "at most " } else { "" };
-    let mut explanation = format!(
-        "With {}, the median response time is {bound}{}, p95 is {bound}{} and p99 is {bound}{}.",
-        policy_names(fleet.balancing)[1],
-        within(500_000),
-        within(950_000),
-        within(990_000)
-    );
-    let (severity, headline) = if timeouts_ppm <= allowed_ppm {
-        explanation += &format!(" Timeouts affect {timeouts} of requests, and the SLO allows {allowed}.");
-        (Severity::Fine, "Response times meet the SLO.".to_owned())
-    } else {
-        explanation += &format!(" Retries are not counted. {}", latency_advice(assessment));
-        let bound = if times.method == Method::UpperBound { "Up to " } else { "" };
-        (Severity::Failing, format!("{bound}{timeouts} of requests time out, but the SLO allows {allowed}."))
-    };
     let method = match (times.method, fleet.balancing) {
         (Method::Simulation, _) => "Simulation of the queue lengths",
         (Method::UpperBound, _) => "Formula for round robin, as an upper bound",
         (Method::Formula, Balancing::RoundRobin) => "Formula (GI/M/c queue), not a simulation",
         (Method::Formula, _) => "Formula (M/M/c queue), not a simulation",
     };
-    Finding { severity, headline, explanation, method, links: lab_links::response_times(fleet) }
+    let links = lab_links::response_times(fleet);
+
+    let percentiles = percentiles_sentence(assessment);
+    let timeouts_ppm = times.slower_ppm(fleet.service.timeout);
+    let timeouts = percent_against(timeouts_ppm, fleet.allowed_ppm);
+    let allowed = exact_percent(fleet.allowed_ppm);
+
+    if timeouts_ppm <= fleet.allowed_ppm {
+        let headline = "Response times meet the SLO.".to_owned();
+        let explanation =
+            format!("{percentiles} Timeouts affect {timeouts} of requests, and the SLO allows {allowed}.");
+        return Finding { severity: Severity::Fine, headline, explanation, method, links };
+    }
+
+    let bound = if times.method == Method::UpperBound { "Up to " } else { "" };
+    let headline = format!("{bound}{timeouts} of requests time out, but the SLO allows {allowed}.");
+    let explanation = format!("{percentiles} Retries are not counted. {}", latency_advice(assessment));
+    Finding { severity: Severity::Failing, headline, explanation, method, links }
+}
+
+fn percentiles_sentence(assessment: &Assessment) -> String {
+    let fleet = &assessment.described;
+    let times = assessment.times();
+    let [_, policy] = policy_names(fleet.balancing);
+    let bound = if times.method == Method::UpperBound { "at most " } else { "" };
+    let [median, p95, p99] =
+        [500_000, 950_000, 990_000].map(|ppm| duration_against(times.quantile(ppm), fleet.service.timeout));
+    format!("With {policy}, the median response time is {bound}{median}, p95 is {bound}{p95} and p99 is {bound}{p99}.")
 }
 
 /// Says how a fleet with too many timeouts can meet its SLO.
@@ -164,8 +197,26 @@ fn latency_advice(assessment: &Assessment) -> String {
 
 fn outage(assessment: &Assessment) -> Finding {
     let fleet = &assessment.described;
-    let [unmitigated, mitigated] = assessment.outage;
-    let is_fine = unmitigated == OutageResult::Recovers(Tick::ZERO);
+    let [unmitigated, _] = assessment.outage;
+    let headline = format!("After a 10-second outage, the service {}.", recovery(unmitigated));
+    let method = match fleet.outage_method() {
+        Method::Simulation => "Simulation, with one shared queue",
+        _ => "Formula (fluid model), because the simulator cannot run these numbers",
+    };
+    let mut links: Vec<LabLink> = lab_links::outage(fleet, false).into_iter().collect();
+
+    if unmitigated == OutageResult::Recovers(Tick::ZERO) {
+        let explanation = "The servers clear the backlog in time.".to_owned();
+        return Finding { severity: Severity::Fine, headline, explanation, method, links };
+    }
+
+    links.extend(lab_links::outage(fleet, true));
+    Finding { severity: Severity::AtRisk, headline, explanation: slow_recovery(assessment), method, links }
+}
+
+/// Says why the service does not recover at once, and whether the recommended limits help.
+fn slow_recovery(assessment: &Assessment) -> String {
+    let fleet = &assessment.described;
     let cause = match fleet.service.tries {
         1 => "The servers work through a backlog of requests that have already timed out.".to_owned(),
         tries => format!(
@@ -173,28 +224,16 @@ fn outage(assessment: &Assessment) -> Finding {
              storm."
         ),
     };
-    let helps = match (unmitigated, mitigated) {
+
+    let [unmitigated, mitigated] = assessment.outage;
+    let limits_help = match (unmitigated, mitigated) {
         (OutageResult::Recovers(without), OutageResult::Recovers(with)) => with < without,
         (_, result) => matches!(result, OutageResult::Recovers(_)),
     };
-    let explanation = if is_fine {
-        "The servers clear the backlog in time.".to_owned()
-    } else if helps {
+    if limits_help {
         format!("{cause} With {}, the service {}.", limits(fleet), recovery(mitigated))
     } else {
         format!("{cause} It does no better with {}. Add servers or raise the timeout.", limits(fleet))
-    };
-    let method = match fleet.outage_method() {
-        Method::Simulation => "Simulation, with one shared queue",
-        _ => "Formula (fluid model), because the simulator cannot run these numbers",
-    };
-    let cure = lab_links::outage(fleet, true).filter(|_| !is_fine);
-    Finding {
-        severity: if is_fine { Severity::Fine } else { Severity::AtRisk },
-        headline: format!("After a 10-second outage, the service {}.", recovery(unmitigated)),
-        explanation,
-        method,
-        links: lab_links::outage(fleet, false).into_iter().chain(cure).collect(),
     }
 }
 

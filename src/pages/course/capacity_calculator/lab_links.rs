@@ -38,37 +38,44 @@ pub fn overload(fleet: &Fleet) -> Option<LabLink> {
 
 /// Links to the labs that show the response times.
 pub fn response_times(fleet: &Fleet) -> Vec<LabLink> {
-    let rule = match fleet.balancing {
-        Balancing::SharedQueue => "",
-        Balancing::LeastConnections => "&rule=fewest",
-        Balancing::RoundRobin => "&rule=turns",
-        Balancing::Random => "&rule=chance",
-    };
-    let is_one_queue = rule.is_empty() || fleet.service.servers == 1;
-    let queue = common_query(&fleet.pooled()).filter(|_| is_one_queue);
-    let balancing = common_query(&fleet.service).filter(|_| fleet.service.servers > 1 && fleet.workers <= WORKERS_MAX);
-    let balancing = balancing.map(|query| {
-        link("Simulate the load balancer", "balancing", format!("{query}&workers={}{rule}", fleet.workers))
-    });
-    queue.map(|query| link("Watch the queue", "queues", query)).into_iter().chain(balancing).collect()
+    let mut links = Vec::new();
+
+    let is_one_queue = fleet.balancing == Balancing::SharedQueue || fleet.service.servers == 1;
+    if is_one_queue && let Some(query) = common_query(&fleet.pooled()) {
+        links.push(link("Watch the queue", "queues", query));
+    }
+
+    let fits_balancing_lab = fleet.service.servers > 1 && fleet.workers <= WORKERS_MAX;
+    if fits_balancing_lab && let Some(query) = common_query(&fleet.service) {
+        let rule = match fleet.balancing {
+            Balancing::SharedQueue => "",
+            Balancing::LeastConnections => "&rule=fewest",
+            Balancing::RoundRobin => "&rule=turns",
+            Balancing::Random => "&rule=chance",
+        };
+        links.push(link("Simulate the load balancer", "balancing", format!("{query}&workers={}{rule}", fleet.workers)));
+    }
+    links
 }
 
 /// Links to the simulated outage. The lab offers only round queue limits, so the link names the one that it uses.
 pub fn outage(fleet: &Fleet, is_mitigated: bool) -> Option<LabLink> {
     let service = fleet.pooled();
-    let common = common_query(&service).filter(|_| fleet.outage_method() == Method::Simulation)?;
+    let common = common_query(&service)?;
+    if fleet.outage_method() != Method::Simulation {
+        return None;
+    }
+
     let run = service.outage(is_mitigated);
     let mut query =
         format!("{common}&tries={}&from={}&run={}", run.n_tries, run.trouble_at.compact(), run.end.compact());
     let Some(queue) = run.queue_max else { return Some(link("Watch the outage", "storm", query)) };
+
     if service.tries > 1 {
         query += &format!("&budget={BUDGET_PERCENT}");
     }
-    Some(link(
-        &format!("Watch it with a queue limit of {}", format_thousands(queue.into())),
-        "storm",
-        format!("{query}&queue={queue}"),
-    ))
+    let text = format!("Watch it with a queue limit of {}", format_thousands(queue.into()));
+    Some(link(&text, "storm", format!("{query}&queue={queue}")))
 }
 
 pub fn cold_cache(service: &Service) -> Option<LabLink> {

@@ -29,6 +29,15 @@ use crate::viz::avatar::{Expression, avatar};
 /// Maximum number of server icons. Above it, each icon represents a group of servers.
 const SERVER_ICONS_MAX: u32 = 40;
 
+const CUPS_PER_ROW: u32 = 20;
+const CUP_WIDTH: u32 = 20;
+/// The distance from one cup's left edge to the next one's.
+const CUP_PITCH: u32 = 27;
+/// The height that all rows share, and the part of each row that stays empty.
+const ROWS_HEIGHT: u32 = 64;
+const ROW_GAP: u32 = 6;
+const TOP_MARGIN: u32 = 4;
+
 #[component]
 pub fn CapacityCalculator() -> Html {
     let site = use_site();
@@ -41,6 +50,7 @@ pub fn CapacityCalculator() -> Html {
             write_query.emit(form::to_query(&latest.borrow()));
         })
     };
+
     let assessment = use_memo(fleet, Assessment::new);
     let findings = findings::findings(&assessment);
     let described = servers_text(assessment.described.service.servers);
@@ -49,6 +59,7 @@ pub fn CapacityCalculator() -> Html {
     } else {
         format!("With {described}, because {} cannot keep up", format_thousands(fleet.service.servers.into()))
     };
+
     html! {
         <div class="page own-service number-form">
             <h1 tabindex="-1">{ "Will your service hold?" }</h1>
@@ -97,35 +108,22 @@ fn verdict_view(assessment: &Assessment, findings: &[Finding], on_edit: &Callbac
 /// Draws each server as a cup filled to its utilisation, and the missing ones as outlines, next to a client.
 fn utilisation_view(fleet: &Fleet, recommended: u32, severity: Severity) -> Html {
     let servers = fleet.service.servers;
-    let group = recommended.div_ceil(SERVER_ICONS_MAX);
-    let n_existing = servers.div_ceil(group);
-    let n_total = recommended.div_ceil(group);
-    let row_height = 64 / n_total.div_ceil(20);
-    let width = 20;
-    let height = row_height - 6;
-    let level = height * fleet.pooled().busy_percent().min(100) as u32 / 100;
-    let cup = |at: u32| {
-        let x = at % 20 * 27;
-        let y = at / 20 * row_height + 4;
-        let exists = at < n_existing;
-        html! {
-            <g key={at}>
-                <rect class={if exists { "cup" } else { "spare" }} x={x.to_string()} y={y.to_string()} width={width.to_string()}
-                    height={height.to_string()} />
-                if exists {
-                    <rect class="work" x={x.to_string()} y={(y + height - level).to_string()} width={width.to_string()}
-                        height={level.to_string()} />
-                }
-            </g>
-        }
-    };
+    let servers_per_cup = recommended.div_ceil(SERVER_ICONS_MAX);
+    let n_existing = servers.div_ceil(servers_per_cup);
+    let n_total = recommended.div_ceil(servers_per_cup);
+
+    let row_height = ROWS_HEIGHT / n_total.div_ceil(CUPS_PER_ROW);
+    let busy_percent = fleet.pooled().busy_percent().min(100) as u32;
+    let cups = (0..n_total).map(|at| cup(at, at < n_existing, row_height, busy_percent));
+
     let mut caption = format!("Utilisation of {}: {}.", servers_text(servers), utilisation_percent(fleet));
     if n_total > n_existing {
         caption += " Dashed servers are the ones to add.";
     }
-    if group > 1 {
-        caption += &format!(" Each icon stands for {}.", servers_text(group));
+    if servers_per_cup > 1 {
+        caption += &format!(" Each icon stands for {}.", servers_text(servers_per_cup));
     }
+
     let expression = match severity {
         Severity::Fine => Expression::Good,
         Severity::AtRisk => Expression::Calm,
@@ -134,11 +132,29 @@ fn utilisation_view(fleet: &Fleet, recommended: u32, severity: Severity) -> Html
     html! {
         <>
             <svg viewBox="-2 -2 640 76" aria-hidden="true">
-                { for (0..n_total).map(cup) }
+                { for cups }
                 { avatar(0, [596, 36], "0.8", expression) }
             </svg>
             <p class="soft">{ dynamic_text(caption) }</p>
         </>
+    }
+}
+
+fn cup(index: u32, exists: bool, row_height: u32, busy_percent: u32) -> Html {
+    let x = index % CUPS_PER_ROW * CUP_PITCH;
+    let y = index / CUPS_PER_ROW * row_height + TOP_MARGIN;
+    let height = row_height - ROW_GAP;
+    let level = height * busy_percent / 100;
+
+    html! {
+        <g key={index}>
+            <rect class={if exists { "cup" } else { "spare" }} x={x.to_string()} y={y.to_string()}
+                width={CUP_WIDTH.to_string()} height={height.to_string()} />
+            if exists {
+                <rect class="work" x={x.to_string()} y={(y + height - level).to_string()}
+                    width={CUP_WIDTH.to_string()} height={level.to_string()} />
+            }
+        </g>
     }
 }
 

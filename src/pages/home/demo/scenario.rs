@@ -1,12 +1,12 @@
 //! Simulates the home page demo's stale-read scenario and extracts its messages and values.
 
-use faultline_model::history::{Outcome, Value};
+use faultline_model::history::{Operation, Outcome, Value};
 use faultline_model::ids::Endpoint;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
 use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Payload, Trace};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 use faultline_model::world::{Setup, run};
 
 /// The servers, `A`, `B` and `C`.
@@ -15,6 +15,12 @@ pub const SERVERS: u8 = 3;
 const COORDINATORS: [u8; 2] = [SERVERS, SERVERS + 1];
 /// The time of Ana's write. Before it, every server receives the old value.
 const BEGIN: Tick = Tick::from_millis(100);
+
+/// Indices among the run's operations. The first one writes the old value.
+const ANAS_WRITE: usize = 1;
+const BENS_READ: usize = 2;
+/// How long the run goes on after Ben's read.
+const LEAD_OUT: Tick = Tick::from_millis(8);
 
 /// The user's choices in the demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -107,41 +113,25 @@ impl DemoRun {
         let mut hops: Vec<Hop> = Vec::new();
         let mut stored: Vec<Vec<(Tick, i64)>> = vec![Vec::new(); SERVERS.into()];
         for (journey, payload) in trace.journeys.iter().zip(&trace.parcels) {
-            let (Endpoint::Replica(from), Endpoint::Replica(to), Payload::Peer(message)) =
-                (journey.from, journey.to, payload)
-            else {
-                continue;
-            };
-            let (coordinator, server) = if from < SERVERS { (to, from) } else { (from, to) };
-            let kind = match message {
-                Message::Store { versions, .. } => MessageKind::Write(number(versions)),
-                Message::Stored { .. } => MessageKind::Ack,
-                Message::Fetch { .. } => MessageKind::Read,
-                Message::Fetched { versions, .. } => MessageKind::Reply(number(versions)),
-                _ => continue,
-            };
-            let is_lost = matches!(journey.fate, DeliveryStatus::Cut | DeliveryStatus::Lost);
-            if let MessageKind::Write(value) = kind
-                && !is_lost
+            let Some(hop) = to_hop(journey, payload) else { continue };
+            if let MessageKind::Write(value) = hop.kind
+                && !hop.is_lost
             {
-                stored[usize::from(server)].push((since(journey.due), value));
+                stored[usize::from(hop.server)].push((hop.arrives, value));
             }
             if journey.sent >= BEGIN {
-                let who = if coordinator == COORDINATORS[0] { Client::Ana } else { Client::Ben };
-                let sent = since(journey.sent);
-                let arrives = since(journey.due);
-                hops.push(Hop { client: who, server, kind, sent, arrives, is_lost });
+                hops.push(hop);
             }
         }
-        let ended = |index: usize| trace.operations.get(index).and_then(|operation| operation.returned).map(since);
-        let acked_at = ended(1).filter(|_| trace.operations[1].outcome.is_done());
-        let read_result = trace.operations.get(2).and_then(|read| match &read.outcome {
-            Outcome::Done(seen) => Some((ended(2)?, Value::number(seen.first().map(|seen| &seen.value)))),
-            _ => None,
-        });
-        let read_at = trace.operations.get(2).map_or(Tick::ZERO, |read| since(read.invoked));
         keep_read_quorum(&mut hops, scenario.r);
-        let end = read_result.map_or(read_at, |(at, _)| at) + Tick::from_millis(8);
+
+        let acked_write = trace.operations.get(ANAS_WRITE).filter(|write| write.outcome.is_done());
+        let acked_at = acked_write.and_then(|write| write.returned).map(since);
+
+        let read = trace.operations.get(BENS_READ);
+        let read_at = read.map_or(Tick::ZERO, |read| since(read.invoked));
+        let read_result = read.and_then(read_result);
+        let end = read_result.map_or(read_at, |(at, _)| at) + LEAD_OUT;
         DemoRun { settings: scenario, hops, stored, acked_at, read_at, read_result, end }
     }
 
@@ -178,6 +168,34 @@ impl DemoRun {
         }
         sentence
     }
+}
+
+/// Converts a message between a coordinator and a server, if it is of a kind that the demo shows.
+fn to_hop(journey: &MessageRecord, payload: &Payload<Message>) -> Option<Hop> {
+    let (Endpoint::Replica(from), Endpoint::Replica(to)) = (journey.from, journey.to) else { return None };
+    let kind = match payload {
+        Payload::Peer(Message::Store { versions, .. }) => MessageKind::Write(number(versions)),
+        Payload::Peer(Message::Stored { .. }) => MessageKind::Ack,
+        Payload::Peer(Message::Fetch { .. }) => MessageKind::Read,
+        Payload::Peer(Message::Fetched { versions, .. }) => MessageKind::Reply(number(versions)),
+        _ => return None,
+    };
+
+    let (coordinator, server) = if from < SERVERS { (to, from) } else { (from, to) };
+    Some(Hop {
+        client: if coordinator == COORDINATORS[0] { Client::Ana } else { Client::Ben },
+        server,
+        kind,
+        sent: since(journey.sent),
+        arrives: since(journey.due),
+        is_lost: matches!(journey.fate, DeliveryStatus::Cut | DeliveryStatus::Lost),
+    })
+}
+
+/// Returns when a read returned, and its value.
+fn read_result(read: &Operation) -> Option<(Tick, i64)> {
+    let Outcome::Done(seen) = &read.outcome else { return None };
+    Some((since(read.returned?), Value::number(seen.first().map(|seen| &seen.value))))
 }
 
 /// Converts to time since [`BEGIN`], saturating at zero.

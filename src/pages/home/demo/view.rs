@@ -8,7 +8,7 @@ use crate::content;
 use crate::pages::home::demo::{DemoRun, DemoSettings, demo_view};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::viz::playback::{PlaySegment, animated, use_clip};
+use crate::viz::playback::{PlaySegment, Playhead, animated, use_clip};
 
 /// How long before Ben's read the last step starts playing.
 const READ_LEAD_IN: Tick = Tick::from_millis(2);
@@ -18,7 +18,7 @@ const SPEED: u64 = 20;
 
 /// The demo's current step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Step {
+enum DemoStep {
     /// Paused with Ana's write in flight and all links up.
     Connected,
     /// Ana is partitioned from C, and Ben reads from one replica.
@@ -27,20 +27,23 @@ enum Step {
     QuorumRead,
 }
 
-impl Step {
+impl DemoStep {
     fn scenario(self) -> DemoSettings {
-        DemoSettings { is_partitioned: self != Step::Connected, r: if self == Step::QuorumRead { 2 } else { 1 } }
+        DemoSettings {
+            is_partitioned: self != DemoStep::Connected,
+            r: if self == DemoStep::QuorumRead { 2 } else { 1 },
+        }
     }
 
     /// Returns the captions before and after Ben's read completes. A test checks them against the runs.
     fn captions(self) -> [&'static str; 2] {
         match self {
-            Step::Connected => ["Three servers each keep a copy. Cut one cable before Ana’s 2 arrives.", ""],
-            Step::Partitioned => [
+            DemoStep::Connected => ["Three servers each keep a copy. Cut one cable before Ana’s 2 arrives.", ""],
+            DemoStep::Partitioned => [
                 "C misses the 2. Two of three servers have it, so Ana is told “saved”. Then Ben asks C …",
                 "C missed the 2, but Ana was told “saved”. Then Ben asked C and got the old 1. That is a stale read.",
             ],
-            Step::QuorumRead => [
+            DemoStep::QuorumRead => [
                 "The same cut, but now Ben waits for two answers …",
                 "Two of three servers saved the 2 and two answered Ben, so one did both. That is how a quorum works.",
             ],
@@ -51,42 +54,24 @@ impl Step {
 /// The demo's visualisation, caption and buttons.
 #[component]
 pub fn HomeDemo() -> Html {
-    let step = use_state(|| Step::Connected);
+    let step = use_state(|| DemoStep::Connected);
     let run = use_memo(*step, |step| DemoRun::simulate(step.scenario()));
     let time = use_clip(DemoSettings::PARTITION_AT, run.end);
-    let go_to = |to: Step| {
+
+    let on_step = {
         let step = step.clone();
         let time = time.clone();
-        Callback::from(move |()| {
-            let run = DemoRun::simulate(to.scenario());
+        Callback::from(move |to: DemoStep| {
             step.set(to);
-            let play = |from: Tick| {
-                let lasts_ms = Some((run.end.0 - from.0) / SPEED);
-                time.request_segment(PlaySegment { from: Some(from), until: Some(run.end), lasts_ms });
-            };
-            match to {
-                Step::Connected => time.seek(DemoSettings::PARTITION_AT),
-                Step::Partitioned => play(DemoSettings::PARTITION_AT),
-                Step::QuorumRead => play(Tick(run.read_at.0.saturating_sub(READ_LEAD_IN.0))),
-            }
+            play_step(&time, to);
         })
     };
-    let button = |label: &'static str, to: Step| {
-        let onclick = go_to(to).reform(|_: MouseEvent| ());
-        html! { <button type="button" class="button primary" {onclick}>{ label }</button> }
-    };
-    let next = match *step {
-        Step::Connected => button("Cut the cable", Step::Partitioned),
-        Step::Partitioned => button("Let Ben ask two servers", Step::QuorumRead),
-        Step::QuorumRead => {
-            let quorum = content::lab("quorum").map(Route::Lab).unwrap_or(Route::Study);
-            html! { <Link to={quorum} class="button primary">{ "Open the quorum lab" }</Link> }
-        }
-    };
-    let has_answer = *step != Step::Connected && run.read_result.is_some_and(|(at, _)| at <= time.at);
+    let on_restart = on_step.reform(|_: MouseEvent| DemoStep::Connected);
+    let on_cut = (*step == DemoStep::Connected).then(|| on_step.reform(|()| DemoStep::Partitioned));
+
+    let has_answer = *step != DemoStep::Connected && run.read_result.is_some_and(|(at, _)| at <= time.at);
     let caption = step.captions()[usize::from(has_answer)];
-    let on_restart = go_to(Step::Connected).reform(|_: MouseEvent| ());
-    let on_cut = (*step == Step::Connected).then(|| go_to(Step::Partitioned));
+
     html! {
         <section class="first-break">
             <h1 tabindex="-1"><span>{ "Ana writes 2." }</span>{ " What will Ben read?" }</h1>
@@ -96,8 +81,8 @@ pub fn HomeDemo() -> Html {
             <div class="act">
                 <p class="say" data-announce="guide">{ caption }</p>
                 <p class="row">
-                    { next }
-                    <button type="button" class="plain" hidden={*step == Step::Connected} onclick={on_restart}>
+                    { next_button(*step, &on_step) }
+                    <button type="button" class="plain" hidden={*step == DemoStep::Connected} onclick={on_restart}>
                         { "Start again" }
                     </button>
                 </p>
@@ -110,17 +95,44 @@ pub fn HomeDemo() -> Html {
     }
 }
 
+/// Plays the part of its run that a step is about. The first step stays paused.
+fn play_step(time: &Playhead, step: DemoStep) {
+    let run = DemoRun::simulate(step.scenario());
+    let from = match step {
+        DemoStep::Connected => return time.seek(DemoSettings::PARTITION_AT),
+        DemoStep::Partitioned => DemoSettings::PARTITION_AT,
+        DemoStep::QuorumRead => Tick(run.read_at.0.saturating_sub(READ_LEAD_IN.0)),
+    };
+
+    let lasts_ms = Some((run.end.0 - from.0) / SPEED);
+    time.request_segment(PlaySegment { from: Some(from), until: Some(run.end), lasts_ms });
+}
+
+fn next_button(step: DemoStep, on_step: &Callback<DemoStep>) -> Html {
+    let (label, next) = match step {
+        DemoStep::Connected => ("Cut the cable", DemoStep::Partitioned),
+        DemoStep::Partitioned => ("Let Ben ask two servers", DemoStep::QuorumRead),
+        DemoStep::QuorumRead => {
+            let quorum = content::lab("quorum").map(Route::Lab).unwrap_or(Route::Study);
+            return html! { <Link to={quorum} class="button primary">{ "Open the quorum lab" }</Link> };
+        }
+    };
+
+    let onclick = on_step.reform(move |_: MouseEvent| next);
+    html! { <button type="button" class="button primary" {onclick}>{ label }</button> }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn captions_match_their_runs() {
-        for (step, expected) in [(Step::Connected, 2), (Step::Partitioned, 1), (Step::QuorumRead, 2)] {
+        for (step, expected) in [(DemoStep::Connected, 2), (DemoStep::Partitioned, 1), (DemoStep::QuorumRead, 2)] {
             let run = DemoRun::simulate(step.scenario());
             assert_eq!(run.read_result.map(|(_, value)| value), Some(expected), "{:?}", step.captions());
             assert!(run.acked_at.is_some_and(|saved| saved < run.read_at), "{:?}", step.captions());
-            assert_eq!(run.value(2, run.end), if step == Step::Connected { 2 } else { 1 }, "{:?}", step.captions());
+            assert_eq!(run.value(2, run.end), if step == DemoStep::Connected { 2 } else { 1 }, "{:?}", step.captions());
         }
     }
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use faultline_model::run_file::RecordedRun;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
-use web_sys::{Blob, HtmlInputElement};
+use web_sys::{Blob, File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -60,6 +60,15 @@ impl OpenedRun {
         let answers = self.run.operations().iter().filter_map(|operation| operation.returned);
         answers.max().unwrap_or(self.run.end())
     }
+
+    fn cluster(&self) -> RecordedCluster {
+        let run = self.run.clone();
+        let holdings_at = move |at| {
+            let holdings = |replica| run.stored_at(replica, at).iter().cloned().map(Into::into).collect();
+            (0..run.n_replicas()).map(holdings).collect()
+        };
+        RecordedCluster::new(self.trace_index.clone(), Rc::new(holdings_at), &self.run.wrong)
+    }
 }
 
 /// Reads and parses a run file. The error is a message for the user.
@@ -90,8 +99,10 @@ pub fn PlayPage() -> Html {
         let is_served = params.take_text(CLI_RUN[0]).is_some();
         (is_served, params.finish(&CLI_RUN[..1]))
     });
+    let (is_served, warnings) = &*parsed_query;
     let challenge_progress = use_state(load_all);
     use_effect_with((), |()| drop(load_stylesheet(EDITOR_STYLES)));
+
     let run = use_state(OpenedRun::example);
     let at = use_state(|| run.last_answer());
     let error_text = use_state(String::new);
@@ -100,56 +111,13 @@ pub fn PlayPage() -> Html {
         Callback::from(move |paused_at| at.set(paused_at))
     };
     let playhead = use_playhead(std::slice::from_ref(&run.trace_index), *at, &on_pause);
-    let on_loaded = {
-        let run = run.setter();
-        let at = at.setter();
-        let error_text = error_text.setter();
-        Callback::from(move |result: Result<OpenedRun, String>| match result {
-            Ok(opened) => {
-                at.set(Tick::ZERO);
-                run.set(opened);
-                error_text.set(String::new());
-            }
-            Err(error) => error_text.set(error),
-        })
-    };
-    {
-        let on_loaded = on_loaded.clone();
-        let url = site.href(&Route::Play, "") + CLI_RUN[1];
-        use_effect_with(parsed_query.0, move |is_served| {
-            if *is_served {
-                spawn_local(async move { on_loaded.emit(fetch_run(url).await) });
-            }
-        });
-    }
-    let open = Callback::from(move |(name, file): (String, Blob)| {
-        let on_loaded = on_loaded.clone();
-        spawn_local(async move { on_loaded.emit(read_run(name, file).await) });
-    });
-    let on_file = {
-        let open = open.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            if let Some(file) = field.files().and_then(|files| files.get(0)) {
-                open.emit((file.name(), file.into()));
-            }
-            field.set_value("");
-        })
-    };
-    let on_drop = Callback::from(move |event: DragEvent| {
-        if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
-            event.prevent_default();
-            open.emit((file.name(), file.into()));
-        }
-    });
+
+    let on_loaded = on_loaded(run.setter(), at.setter(), error_text.setter());
+    use_served_run(*is_served, site.href(&Route::Play, "") + CLI_RUN[1], on_loaded.clone());
+    let on_file = on_file(on_loaded.clone());
+    let on_drop = on_drop(on_loaded);
     let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
-    let recorded = run.run.clone();
-    let holdings_at = move |at| {
-        (0..recorded.n_replicas())
-            .map(|replica| recorded.stored_at(replica, at).iter().cloned().map(Into::into).collect())
-            .collect()
-    };
-    let cluster = RecordedCluster::new(run.trace_index.clone(), Rc::new(holdings_at), &run.run.wrong);
+
     html! {
         <div class="page write simulated" ondragover={on_drag_over} ondrop={on_drop}>
             <div class="head-of-task">
@@ -160,7 +128,7 @@ pub fn PlayPage() -> Html {
                 { "Write a protocol in Rust, record a run of it, and watch here what each server did. The file stays in this \
                    browser." }
             </p>
-            { query_warnings(&parsed_query.1) }
+            { query_warnings(warnings) }
             <p class="transfer">
                 <label class="button file primary">
                     <span>{ "Open a run" }</span>
@@ -169,7 +137,7 @@ pub fn PlayPage() -> Html {
             </p>
             { if error_text.is_empty() { placeholder() } else { error_message((*error_text).clone()) } }
             <h2>{ dynamic_text(format!("What happens in {}", run.name)) }</h2>
-            <RecordedView {cluster} playhead={playhead.clone()} label="The servers of the run" />
+            <RecordedView cluster={run.cluster()} playhead={playhead.clone()} label="The servers of the run" />
             { caption(&playhead, &run.trace_index) }
             { playback_controls(&playhead, std::slice::from_ref(&run.trace_index)) }
             { verdicts(&run.run) }
@@ -177,20 +145,79 @@ pub fn PlayPage() -> Html {
                 <summary>{ "Everything that happened, line by line" }</summary>
                 { event_log("log", "", &run.trace_index, &playhead) }
             </details>
-            <h2>{ "Record a run" }</h2>
-            <p>
-                { "The package " }<code>{ "faultline-model" }</code>{ " runs your protocol and writes the file:" }
-            </p>
-            <pre><code>{ RECORDING_SAMPLE }</code></pre>
-            <p>
-                { "Open the file above, or let the installed program do it: " }<code>{ "faultline play my.run" }</code>{ "." }
-            </p>
-            <p>
-                { "To program a server in JavaScript instead, see " }<Link to={Route::ProtocolEditor}>{ "Write it yourself" }</Link>
-                { "." }
-            </p>
+            { for recording_help() }
         </div>
     }
+}
+
+/// Receives a run that has been read, or the message that says why it could not be.
+type OnLoaded = Callback<Result<OpenedRun, String>>;
+
+fn on_loaded(run: UseStateSetter<OpenedRun>, at: UseStateSetter<Tick>, error_text: UseStateSetter<String>) -> OnLoaded {
+    Callback::from(move |result| match result {
+        Ok(opened) => {
+            at.set(Tick::ZERO);
+            run.set(opened);
+            error_text.set(String::new());
+        }
+        Err(error) => error_text.set(error),
+    })
+}
+
+/// Fetches the run at `url` if `faultline play` has opened the page.
+#[hook]
+fn use_served_run(is_served: bool, url: String, on_loaded: OnLoaded) {
+    use_effect_with(is_served, move |is_served| {
+        if *is_served {
+            spawn_local(async move { on_loaded.emit(fetch_run(url).await) });
+        }
+    });
+}
+
+fn on_file(on_loaded: OnLoaded) -> Callback<Event> {
+    Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        if let Some(file) = field.files().and_then(|files| files.get(0)) {
+            open_file(file, on_loaded.clone());
+        }
+        field.set_value("");
+    })
+}
+
+fn on_drop(on_loaded: OnLoaded) -> Callback<DragEvent> {
+    Callback::from(move |event: DragEvent| {
+        if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
+            event.prevent_default();
+            open_file(file, on_loaded.clone());
+        }
+    })
+}
+
+fn open_file(file: File, on_loaded: OnLoaded) {
+    spawn_local(async move { on_loaded.emit(read_run(file.name(), file.into()).await) });
+}
+
+/// Renders the instructions for recording a run.
+fn recording_help() -> [Html; 5] {
+    [
+        html! { <h2>{ "Record a run" }</h2> },
+        html! {
+            <p>{ "The package " }<code>{ "faultline-model" }</code>{ " runs your protocol and writes the file:" }</p>
+        },
+        html! { <pre><code>{ RECORDING_SAMPLE }</code></pre> },
+        html! {
+            <p>
+                { "Open the file above, or let the installed program do it: " }
+                <code>{ "faultline play my.run" }</code>{ "." }
+            </p>
+        },
+        html! {
+            <p>
+                { "To program a server in JavaScript instead, see " }
+                <Link to={Route::ProtocolEditor}>{ "Write it yourself" }</Link>{ "." }
+            </p>
+        },
+    ]
 }
 
 /// Lists the checked guarantees and marks those that were violated.

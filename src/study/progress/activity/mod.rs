@@ -20,4 +20,4 @@ pub use log::{Activity, Kind, is_in_backup};
 pub use recorder::{record, record_result};
 pub(super) use store::{delete_all, import, to_backup};
 pub use store::{storage_status, use_activity};
-pub use summary::LabProgress;
+pub use summary::{LabProgress, ResumePoint};

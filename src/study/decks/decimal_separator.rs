@@ -84,15 +84,14 @@ fn is_number_boundary(c: char) -> bool {
 fn decimal_mark(number: &str) -> Option<char> {
     let number = number.trim_end_matches(['.', ',']);
     let last = number.rfind(['.', ','])?;
-    let whole = &number[..last];
+    if is_ambiguous(number) {
+        return None;
+    }
+
     let mark = if number[last..].starts_with('.') { '.' } else { ',' };
     let other = if mark == '.' { ',' } else { '.' };
-    match () {
-        () if is_ambiguous(number) => None,
-        // A repeated mark separates thousands: 1.234.567
-        () if whole.contains(mark) => Some(other),
-        () => Some(mark),
-    }
+    // A repeated mark separates thousands: 1.234.567
+    Some(if number[..last].contains(mark) { other } else { mark })
 }
 
 #[cfg(test)]

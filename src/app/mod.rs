@@ -109,6 +109,12 @@ impl NavigationCounters {
     fn is_pending(&self) -> bool {
         self.requested != self.shown
     }
+
+    fn save_scroll_unless_pending(&self) {
+        if !self.is_pending() {
+            browser::save_scroll();
+        }
+    }
 }
 
 #[hook]
@@ -119,66 +125,29 @@ fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
         navigation_id: 0,
     });
     let counters = use_memo((), |()| NavigationCounters::default());
-    let root = props.root.clone();
-    let navigate = {
-        let setter = state.setter();
-        let counters = counters.clone();
-        move |location: Location, kind: NavigationKind| navigate_to(&setter, &counters, location, kind)
-    };
-    let push_with = |kind: NavigationKind| {
-        let navigate = navigate.clone();
-        let counters = counters.clone();
-        let root = root.clone();
-        move |location: Location| {
-            let url = embed::with_options(root.url(&location.route, &location.query));
-            if browser::path_and_query().is_none_or(|(path, query)| format!("{path}{query}") != url) {
-                if !counters.is_pending() {
-                    browser::save_scroll();
-                }
-                browser::push_url(&url);
-            }
-            navigate(location, kind);
-        }
-    };
-    let on_link = push_with(NavigationKind::Link);
-    let on_in_page = push_with(NavigationKind::InPage);
-    let push = use_memo((), move |()| Callback::from(on_link));
-    let push_in_page = use_memo((), move |()| Callback::from(on_in_page));
+    let router = Router { root: props.root.clone(), state: state.setter(), counters: counters.clone() };
+
+    let push = use_memo((), |()| router.push_callback(NavigationKind::Link));
+    let push_in_page = use_memo((), |()| router.push_callback(NavigationKind::InPage));
     let share = use_memo((), |()| {
         let counters = counters.clone();
         Callback::from(move |request| shared.set(Some((counters.committed.get(), request))))
     });
-    let replace_query = {
-        let setter = state.setter();
-        let counters = counters.clone();
-        let root = root.clone();
-        use_memo((state.location.route.clone(), state.navigation_id), move |(route, navigation_id)| {
-            let route = route.clone();
-            let navigation_id = *navigation_id;
-            Callback::from(move |query: String| {
-                // After a later navigation, pending or committed, the URL no longer belongs to this callback's page.
-                if counters.requested.get() != navigation_id {
-                    return;
-                }
-                let location = Location { route: route.clone(), query };
-                browser::replace_url(&embed::with_options(root.url(&location.route, &location.query)));
-                setter.set(RouterState { location, navigation_kind: NavigationKind::InPage, navigation_id });
-            })
-        })
-    };
-    use_history(&root, &counters, navigate);
-    {
-        let counters = counters.clone();
-        use_effect_with(state.navigation_id, move |id| counters.shown.set(*id));
-    }
+    let replace_query = use_memo((state.location.route.clone(), state.navigation_id), |(route, navigation_id)| {
+        router.replace_query_callback(route.clone(), *navigation_id)
+    });
+
+    use_history(router.clone());
+    use_effect_with(state.navigation_id, move |id| counters.shown.set(*id));
     use_effect_with(state.location.route.clone(), |route| {
         browser::set_title(&route.document_title());
         // `frame.js` reports a missing page to the host of an embed.
         browser::set_root_attribute("data-not-found", matches!(route, Route::NotFound(_)).then_some(""));
     });
     use_effect_with((), |()| browser::set_root_attribute("data-app", Some("ready")));
+
     Site {
-        root,
+        root: router.root,
         location: state.location.clone(),
         navigation_kind: state.navigation_kind,
         navigation_id: state.navigation_id,
@@ -189,63 +158,100 @@ fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
     }
 }
 
-/// Shows a page once its dependencies have loaded, or after [`LOADING_DELAY_MS`] at the latest.
-fn navigate_to(
-    state: &UseStateSetter<RouterState>,
-    counters: &Rc<NavigationCounters>,
-    location: Location,
-    kind: NavigationKind,
-) {
-    let navigation_id = counters.requested.get() + 1;
-    counters.requested.set(navigation_id);
-    let deps = RouteDeps::for_route(&location.route);
-    let commit = {
-        let state = state.clone();
-        let counters = counters.clone();
-        move || {
-            if counters.requested.get() == navigation_id && counters.committed.replace(navigation_id) != navigation_id {
-                browser::set_root_attribute(NAVIGATING_ATTR, None);
-                state.set(RouterState { location: location.clone(), navigation_kind: kind, navigation_id });
-            }
-        }
-    };
-    if deps.are_loaded() {
-        return commit();
+/// What a callback needs to change the location.
+#[derive(Clone)]
+struct Router {
+    root: BaseUrl,
+    state: UseStateSetter<RouterState>,
+    counters: Rc<NavigationCounters>,
+}
+
+impl Router {
+    fn url(&self, location: &Location) -> String {
+        embed::with_options(self.root.url(&location.route, &location.query))
     }
-    browser::set_root_attribute(NAVIGATING_ATTR, Some(""));
-    Timeout::new(LOADING_DELAY_MS, commit.clone()).forget();
-    spawn_local(async move {
-        // On failure, the page itself shows the error and a retry button.
-        let _ = deps.fetch().await;
-        commit();
-    });
+
+    /// Returns a callback that navigates, and adds a history entry unless the URL stays the same.
+    fn push_callback(&self, kind: NavigationKind) -> Callback<Location> {
+        let router = self.clone();
+        Callback::from(move |location| {
+            let url = router.url(&location);
+            if browser::path_and_query().is_none_or(|(path, query)| format!("{path}{query}") != url) {
+                router.counters.save_scroll_unless_pending();
+                browser::push_url(&url);
+            }
+            router.navigate(location, kind);
+        })
+    }
+
+    /// Returns a callback that replaces the query of the page that this navigation has opened.
+    fn replace_query_callback(&self, route: Route, navigation_id: u32) -> Callback<String> {
+        let router = self.clone();
+        Callback::from(move |query| {
+            // After a later navigation, pending or committed, the URL no longer belongs to this callback's page.
+            if router.counters.requested.get() != navigation_id {
+                return;
+            }
+
+            let location = Location { route: route.clone(), query };
+            browser::replace_url(&router.url(&location));
+            router.state.set(RouterState { location, navigation_kind: NavigationKind::InPage, navigation_id });
+        })
+    }
+
+    /// Shows a page once its dependencies have loaded, or after [`LOADING_DELAY_MS`] at the latest.
+    fn navigate(&self, location: Location, navigation_kind: NavigationKind) {
+        let navigation_id = self.counters.requested.get() + 1;
+        self.counters.requested.set(navigation_id);
+
+        let deps = RouteDeps::for_route(&location.route);
+        let next = RouterState { location, navigation_kind, navigation_id };
+        if deps.are_loaded() {
+            return self.commit(&next);
+        }
+
+        browser::set_root_attribute(NAVIGATING_ATTR, Some(""));
+        let router = self.clone();
+        let commit = move || router.commit(&next);
+        Timeout::new(LOADING_DELAY_MS, commit.clone()).forget();
+        spawn_local(async move {
+            // On failure, the page itself shows the error and a retry button.
+            let _ = deps.fetch().await;
+            commit();
+        });
+    }
+
+    /// Hands a navigation to the renderer, unless that has happened already or a later one has been requested.
+    fn commit(&self, next: &RouterState) {
+        let NavigationCounters { requested, committed, .. } = &*self.counters;
+        if requested.get() != next.navigation_id || committed.get() == next.navigation_id {
+            return;
+        }
+
+        committed.set(next.navigation_id);
+        browser::set_root_attribute(NAVIGATING_ATTR, None);
+        self.state.set(next.clone());
+    }
 }
 
 /// Handles back and forward navigation, and saves each page's scroll position.
 #[hook]
-fn use_history(
-    root: &BaseUrl,
-    counters: &Rc<NavigationCounters>,
-    navigate: impl Fn(Location, NavigationKind) + 'static,
-) {
-    let root = root.clone();
-    let counters = counters.clone();
+fn use_history(router: Router) {
     use_effect_with((), move |()| {
         let window = web_sys::window().expect("effects run in a browser");
+        let counters = router.counters.clone();
+
         let back = EventListener::new(&window, "popstate", move |_| {
-            if let Some(location) = current_location(&root) {
-                navigate(location, NavigationKind::History);
+            if let Some(location) = current_location(&router.root) {
+                router.navigate(location, NavigationKind::History);
             }
         });
+
         let debounce = RefCell::new(None);
         let scroll = EventListener::new(&window, "scroll", move |_| {
             let counters = counters.clone();
             // Debounce: replacing the timeout cancels the previous one.
-            debounce.replace(Some(Timeout::new(SCROLL_DEBOUNCE_MS, move || {
-                if !counters.is_pending() {
-                    browser::save_scroll();
-                }
-            })));
+            debounce.replace(Some(Timeout::new(SCROLL_DEBOUNCE_MS, move || counters.save_scroll_unless_pending())));
         });
         move || drop((back, scroll))
     });
@@ -299,25 +305,35 @@ fn Page(props: &PageProps) -> Html {
     let site = use_site();
     let loading = use_route_deps(route);
     use_prefetch(route);
+
     let is_own = Query::new(&site.location.query).pairs().any(attachment::is_own);
     let own_page = use_lazy_if(&OWN_PAGE, is_own);
-    let page = match RouteDeps::for_route(route).are_loaded() {
-        true if is_own => {
-            Some(own_page.render(&OwnPageProps { route: route.clone(), lab_view: chunks::lab_view(route) }))
-        }
-        true => chunks::page(route),
-        false => None,
+    let page = if !RouteDeps::for_route(route).are_loaded() {
+        None
+    } else if is_own {
+        Some(own_page.render(&OwnPageProps { route: route.clone(), lab_view: chunks::lab_view(route) }))
+    } else {
+        chunks::page(route)
     };
+
+    use_focus_and_scroll(&site, route, page.is_some());
+    html! { <div key={route.path()}>{ page.unwrap_or_else(|| loading_page(route, &loading)) }</div> }
+}
+
+/// Places the focus and the scroll position after a navigation, and again once its page has loaded.
+#[hook]
+fn use_focus_and_scroll(site: &Site, route: &Route, is_loaded: bool) {
     let was_loading = use_mut_ref(|| false);
     let kind = site.navigation_kind;
     // A student who presses Search is about to type.
-    let start = if *route == Route::Search && page.is_some() { "[role=search] input" } else { "h1" };
-    use_effect_with((site.navigation_id, page.is_some()), move |(navigation_id, is_loaded)| {
+    let start = if *route == Route::Search && is_loaded { "[role=search] input" } else { "h1" };
+
+    use_effect_with((site.navigation_id, is_loaded), move |(navigation_id, is_loaded)| {
         let just_loaded = was_loading.replace(!is_loaded) && *is_loaded;
         match kind {
             NavigationKind::InPage if just_loaded => browser::focus_if_lost("h1"),
             NavigationKind::InPage => {}
-            _ if *navigation_id == 0 => {}
+            NavigationKind::Link | NavigationKind::History if *navigation_id == 0 => {}
             // The placeholder's heading is gone. If it had the focus, move the focus to the start of the page.
             NavigationKind::Link => {
                 browser::scroll_to_target();
@@ -326,7 +342,6 @@ fn Page(props: &PageProps) -> Html {
             NavigationKind::History => browser::restore_scroll(),
         }
     });
-    html! { <div key={route.path()}>{ page.unwrap_or_else(|| loading_page(route, &loading)) }</div> }
 }
 
 /// Renders the placeholder for a page that is still loading.

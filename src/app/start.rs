@@ -72,30 +72,41 @@ fn write_panic(message: &str) -> Option<()> {
     if document.get_element_by_id("panic").is_some() {
         return None;
     }
-    let add = |parent: &web_sys::Element, tag: &str, text: &str| -> Option<web_sys::Element> {
-        let element = document.create_element(tag).ok()?;
-        element.set_text_content(Some(text));
-        parent.append_child(&element).ok()?;
-        Some(element)
-    };
+
     let (page, query) = browser::path_and_query()?;
     // The URL lags behind edits, and the latest edit is the one that panicked.
     let query = latest_query().map_or(query, |query| format!("?{query}"));
     let url = browser::absolute_url(&format!("{page}{query}"));
+
     let panel = document.create_element("section").ok()?;
     panel.set_id("panic");
     panel.set_attribute("role", "alert").ok()?;
-    add(&panel, "h2", "Something in Faultline broke")?;
-    add(&panel, "p", "The page stopped, and that is our fault. Nothing you saved is lost. This link shows it again:")?;
-    let link = add(&add(&panel, "p", "")?, "a", &url)?;
-    link.set_attribute("href", &url).ok()?;
-    add(&panel, "pre", message)?;
+
+    append(&panel, "h2", "Something in Faultline broke")?;
+    append(
+        &panel,
+        "p",
+        "The page stopped, and that is our fault. Nothing you saved is lost. This link shows it again:",
+    )?;
+    append_link(&append(&panel, "p", "")?, &url, &url)?;
+    append(&panel, "pre", message)?;
+
     // A link, because a button's handler would need the wasm app that has just panicked.
-    let reload = add(&panel, "a", "Reload this page")?;
-    reload.set_attribute("href", &url).ok()?;
-    reload.set_class_name("button primary");
-    let fresh = add(&panel, "a", "Start this page afresh")?;
-    fresh.set_attribute("href", &page).ok()?;
-    fresh.set_class_name("button");
+    append_link(&panel, "Reload this page", &url)?.set_class_name("button primary");
+    append_link(&panel, "Start this page afresh", &page)?.set_class_name("button");
+
     document.body()?.prepend_with_node_1(&panel).ok()
+}
+
+fn append(parent: &web_sys::Element, tag: &str, text: &str) -> Option<web_sys::Element> {
+    let element = browser::document()?.create_element(tag).ok()?;
+    element.set_text_content(Some(text));
+    parent.append_child(&element).ok()?;
+    Some(element)
+}
+
+fn append_link(parent: &web_sys::Element, text: &str, href: &str) -> Option<web_sys::Element> {
+    let link = append(parent, "a", text)?;
+    link.set_attribute("href", href).ok()?;
+    Some(link)
 }

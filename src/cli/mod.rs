@@ -26,37 +26,43 @@ const ANY_PORT: u16 = 0;
 
 pub fn main() -> ExitCode {
     let command = args::parse(std::env::args_os().collect()).unwrap_or_else(|error| error.exit());
-    let result = match command {
-        Command::Serve(ServeArgs { port, no_open }) => serve::serve(port, !no_open, StartPage::default()),
+    let code_on_error = if matches!(command, Command::Pages(_)) { 1 } else { 2 };
+
+    run(command).unwrap_or_else(|message| {
+        eprintln!("error: {message}");
+        ExitCode::from(code_on_error)
+    })
+}
+
+fn run(command: Command) -> Result<ExitCode, String> {
+    match command {
+        Command::Serve(ServeArgs { port, no_open }) => serve::serve(port, !no_open, StartPage::default())?,
         Command::Report { lab, query, json, strict, why } => {
-            report::report(&lab, query.as_deref(), report::Options { json, strict, why }).map(print)
+            print(report::report(&lab, query.as_deref(), report::Options { json, strict, why })?);
         }
-        Command::EmbedOptions { lab } => report::embed_options(&lab).map(print),
+        Command::EmbedOptions { lab } => print(report::embed_options(&lab)?),
         Command::Play { file, steps, challenge, seed, js } => {
-            Script::read(&file, &challenge, js).and_then(|script| match steps {
-                Some(steps) => script.run(steps, seed).map(print),
-                None => serve::serve(ANY_PORT, true, script.start_page(&file)?),
-            })
+            let script = Script::read(&file, &challenge, js)?;
+            match steps {
+                Some(steps) => print(script.run(steps, seed)?),
+                None => serve::serve(ANY_PORT, true, script.start_page(&file)?)?,
+            }
         }
-        Command::Hunt { file, challenge, js } => match Script::read(&file, &challenge, js).and_then(Script::search) {
-            Ok((has_passed, report)) => {
-                print(report);
-                return if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE };
-            }
-            Err(message) => Err(message),
-        },
-        Command::Check { file, json, assumptions } => match check::check(&file, json, &assumptions.into()) {
-            Ok(check::Output { text, notes, code }) => {
-                notes.iter().for_each(|note| eprintln!("{note}"));
-                print(text);
-                return ExitCode::from(code);
-            }
-            Err(error) => Err(error),
-        },
-        Command::Licences => serve::licences().map(print),
-        Command::Pages(options) => return exit_code(prerender(&options), 1),
-    };
-    exit_code(result, 2)
+        Command::Hunt { file, challenge, js } => {
+            let (has_passed, report) = Script::read(&file, &challenge, js)?.search()?;
+            print(report);
+            return Ok(if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE });
+        }
+        Command::Check { file, json, assumptions } => {
+            let check::Output { text, notes, code } = check::check(&file, json, &assumptions.into())?;
+            notes.iter().for_each(|note| eprintln!("{note}"));
+            print(text);
+            return Ok(ExitCode::from(code));
+        }
+        Command::Licences => print(serve::licences()?),
+        Command::Pages(options) => prerender(&options)?,
+    }
+    Ok(ExitCode::SUCCESS)
 }
 
 fn prerender(options: &ssg::Options) -> Result<(), String> {
@@ -67,10 +73,4 @@ fn prerender(options: &ssg::Options) -> Result<(), String> {
 fn print(text: String) {
     // Unlike `println!`, this does not panic on a closed pipe, as in `faultline report … | head`.
     let _ = writeln!(io::stdout(), "{text}");
-}
-
-fn exit_code(result: Result<(), String>, on_error: u8) -> ExitCode {
-    let Err(message) = result else { return ExitCode::SUCCESS };
-    eprintln!("error: {message}");
-    ExitCode::from(on_error)
 }

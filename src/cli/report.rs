@@ -26,12 +26,10 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
     let (lab, linked_query) = if query.is_some() { (lab, "") } else { split_url(url) };
     let descriptor = labs::descriptor(lab).ok_or_else(|| unknown_lab(lab))?;
     let query = &query.map_or_else(|| linked_query.to_owned(), |query| encoded(descriptor, query));
+
     let report = (descriptor.report)(query);
-    let trace = QueryParams::parse(query).take_text("trace").filter(|trace| !trace.is_empty());
-    let mismatch = trace.and_then(|trace| permalink::mismatch_warning(&trace, &report.fingerprint));
-    let warnings = report.warnings.iter().map(ToString::to_string);
-    let mut notes: Vec<String> =
-        warnings.chain(mismatch.map(|(title, text)| format!("trace: {title}. {text}"))).collect();
+    let mut notes: Vec<String> = report.warnings.iter().map(ToString::to_string).collect();
+    notes.extend(mismatch_note(query, &report.fingerprint));
     if attachment::value(fragment, attachment::STORY).is_some() {
         notes.push("story: a link’s own story is not run here; give the `scenario` of one of its steps".to_owned());
     }
@@ -41,12 +39,14 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
             notes.join("\n  ")
         ));
     }
-    let explanations = options.why.then(|| why::explain(descriptor, query)).transpose()?;
+
+    let explanations = if options.why { Some(why::explain(descriptor, query)?) } else { None };
     if !options.json {
         notes.iter().for_each(|note| eprintln!("note: {note}"));
         let why = explanations.map(|explanations| format!("\n\n{}", why::to_text(&explanations))).unwrap_or_default();
         return Ok(format!("{}\nFingerprint: {}{why}", report.text, report.fingerprint));
     }
+
     let results: Value =
         (descriptor.numbers)(query).into_iter().map(|(key, value)| (key, json_number(value))).collect();
     let mut object = json!({
@@ -61,6 +61,13 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
         object["why"] = explanations.iter().map(why::to_json).collect();
     }
     Ok(object.to_string())
+}
+
+/// Returns a note if the query is a permalink to a run with another fingerprint.
+fn mismatch_note(query: &str, fingerprint: &str) -> Option<String> {
+    let linked = QueryParams::parse(query).take_text("trace").filter(|trace| !trace.is_empty())?;
+    let (title, text) = permalink::mismatch_warning(&linked, fingerprint)?;
+    Some(format!("trace: {title}. {text}"))
 }
 
 /// Encodes a query from the command line, unless it is encoded already.

@@ -26,6 +26,11 @@ pub fn document() -> Option<Document> {
     window()?.document()
 }
 
+/// Returns the first element that matches a selector.
+fn find(selector: &str) -> Option<Element> {
+    document()?.query_selector(selector).ok()?
+}
+
 /// The URL prefix of the single-file build, which uses hash routing.
 pub const HASH_ROUTE_PREFIX: &str = "#/";
 
@@ -49,7 +54,10 @@ pub fn path_and_query() -> Option<(String, String)> {
 /// Returns the current URL's fragment without its number sign. That of the single-file build is its route, and counts as
 /// empty.
 pub fn fragment() -> String {
-    let (_, hash) = page_and_hash().filter(|_| is_single_file() == Some(false)).unwrap_or_default();
+    if is_single_file() != Some(false) {
+        return String::new();
+    }
+    let (_, hash) = page_and_hash().unwrap_or_default();
     hash.trim_start_matches('#').to_owned()
 }
 
@@ -163,7 +171,7 @@ pub fn restore_scroll() {
 
 /// Scrolls to the element that the URL targets (marked `data-asked`), or to the top.
 pub fn scroll_to_target() {
-    match document().and_then(|document| document.query_selector("[data-asked]").ok()?) {
+    match find("[data-asked]") {
         Some(target) => target.scroll_into_view(),
         None => restore_scroll(),
     }
@@ -184,7 +192,7 @@ pub fn is_in_field(event: &web_sys::KeyboardEvent) -> bool {
 
 /// Focuses the first matching element, if any, without scrolling.
 pub fn focus(selector: &str) {
-    let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) else { return };
+    let Some(element) = find(selector) else { return };
     match element.dyn_ref::<HtmlElement>() {
         Some(element) => {
             let options = web_sys::FocusOptions::new();
@@ -202,14 +210,14 @@ pub fn scroll_up_to(selector: &str) {
 
 /// Scrolls the content of the first matching element back to its start.
 pub fn rewind(selector: &str) {
-    if let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) {
+    if let Some(element) = find(selector) {
         element.set_scroll_top(0);
     }
 }
 
 /// Scrolls the content of the first matching element sideways to its middle.
 pub fn scroll_to_middle(selector: &str) {
-    if let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) {
+    if let Some(element) = find(selector) {
         element.set_scroll_left((element.scroll_width() - element.client_width()) / 2);
     }
 }
@@ -220,7 +228,7 @@ pub fn exists(selector: &str) -> bool {
 }
 
 fn bounds_of(selector: &str) -> Option<web_sys::DomRect> {
-    Some(document()?.query_selector(selector).ok()??.get_bounding_client_rect())
+    Some(find(selector)?.get_bounding_client_rect())
 }
 
 fn scroll_by(distance: Option<f64>) {
@@ -231,7 +239,7 @@ fn scroll_by(distance: Option<f64>) {
 
 /// Focuses the first matching element, and scrolls only if it is out of view.
 pub fn focus_into_view(selector: &str) {
-    if let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) {
+    if let Some(element) = find(selector) {
         focus_element(&element);
     }
 }
@@ -317,8 +325,9 @@ thread_local! {
 #[cfg(target_arch = "wasm32")]
 pub fn save_prerendered_svgs() {
     let is_first_run = path_and_query().is_some_and(|(_, query)| query.is_empty());
-    let view = document().filter(|_| is_first_run).and_then(|it| it.query_selector(PRERENDERED_VIEW_SELECTOR).ok()?);
+    let view = if is_first_run { find(PRERENDERED_VIEW_SELECTOR) } else { None };
     PRERENDERED_VIEW.set(view.map(Node::from));
+
     let found = document().and_then(|document| document.query_selector_all(".run-figure .squared > svg").ok());
     let frames = found.map(|found| (0..found.length()).map(|nth| found.item(nth)).collect());
     PRERENDERED_FIGURES.set(frames.unwrap_or_default());
@@ -379,7 +388,7 @@ pub fn matches_media(query: &str) -> bool {
 /// Returns whether the panel around the matching element is in the viewport. A panel has a position even if its content
 /// was not laid out. Forces a reflow if the DOM changed since the last paint.
 pub fn is_panel_visible(selector: &str) -> bool {
-    let found = document().and_then(|document| document.query_selector(selector).ok()?);
+    let found = find(selector);
     let Some(panel) = found.and_then(|found| found.closest(".panel").ok()?) else { return true };
     let area = panel.get_bounding_client_rect();
     let height = window().and_then(|window| window.inner_height().ok()?.as_f64());
@@ -388,7 +397,7 @@ pub fn is_panel_visible(selector: &str) -> bool {
 
 /// Returns whether the first matching element exists and has zero width.
 pub fn is_hidden(selector: &str) -> bool {
-    let found = document().and_then(|document| document.query_selector(selector).ok()?);
+    let found = find(selector);
     found.is_some_and(|found| found.get_bounding_client_rect().width() == 0.0)
 }
 

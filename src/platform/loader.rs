@@ -76,23 +76,25 @@ pub fn use_fetch<K: Clone + PartialEq + 'static>(
     // The key that failed, and the error.
     let failure = use_state(|| None::<(K, Rc<str>)>);
     let error = failure.as_ref().filter(|(failed_key, _)| *failed_key == key).map(|(_, error)| error.clone());
-    {
-        let failure = failure.setter();
-        use_effect_with((key, *attempt), move |(key, _)| {
-            if !is_loaded {
-                let key = key.clone();
-                let fetched = fetch();
-                spawn_local(async move {
-                    let fetched = fetched.await;
-                    if fetched.is_err() && is_release_outdated().await {
-                        return browser::reload();
-                    }
-                    // Setting the state triggers a re-render, which is all that success needs.
-                    failure.set(fetched.err().map(|error| (key, Rc::from(error))));
-                });
+
+    let failure = failure.setter();
+    use_effect_with((key, *attempt), move |(key, _)| {
+        if is_loaded {
+            return;
+        }
+
+        let key = key.clone();
+        let fetched = fetch();
+        spawn_local(async move {
+            let fetched = fetched.await;
+            if fetched.is_err() && is_release_outdated().await {
+                return browser::reload();
             }
+            // Setting the state triggers a re-render, which is all that success needs.
+            failure.set(fetched.err().map(|error| (key, Rc::from(error))));
         });
-    }
+    });
+
     let retry = Callback::from(move |_| attempt.set(*attempt + 1));
     LoadState { error, retry }
 }
@@ -188,6 +190,7 @@ pub fn load_stylesheet(lab: &str) -> Option<JsFuture> {
     if is_loaded || !cfg!(feature = "split") {
         return None;
     }
+
     let link = document.create_element("link").ok()?;
     link.set_attribute("rel", "stylesheet").ok()?;
     link.set_attribute("href", &format!("{}{file}", browser::root_attribute_url("data-words")?.href())).ok()?;
@@ -196,9 +199,11 @@ pub fn load_stylesheet(lab: &str) -> Option<JsFuture> {
             let _ = link.add_event_listener_with_callback(event, &resolve);
         }
     });
+
     // The shared styles go before the labs' own, whichever loads first, so that a lab can override them.
-    let first_of_labs = document.query_selector("head link[href*='/looks-']").ok()?.filter(|_| lab == PAGE_STYLES);
-    document.head()?.insert_before(&link, first_of_labs.as_deref()).ok()?;
+    let first_of_labs = document.query_selector("head link[href*='/looks-']").ok()?;
+    let next_sibling = if lab == PAGE_STYLES { first_of_labs.as_deref() } else { None };
+    document.head()?.insert_before(&link, next_sibling).ok()?;
     Some(settled.into())
 }
 

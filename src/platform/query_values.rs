@@ -52,22 +52,32 @@ pub fn parse_integer(text: &str, min: u32, max: u32) -> Result<u32, String> {
 }
 
 fn parse_with_suffix(text: &str) -> Option<u32> {
-    let number_text: String = text.chars().filter(|c| !matches!(c, ' ' | '\u{a0}' | '\'' | '’')).collect();
-    let (number_text, mut n_zeros) = match number_text.strip_suffix(['k', 'K']) {
-        Some(number_text) => (number_text, 3_usize),
-        None => number_text.strip_suffix('M').map_or((number_text.as_str(), 0), |number_text| (number_text, 6)),
-    };
-    let mut parts = number_text.split([',', '.']);
+    let compact: String = text.chars().filter(|c| !matches!(c, ' ' | '\u{a0}' | '\'' | '’')).collect();
+    let (number, mut n_zeros) = split_magnitude(&compact);
+
+    let mut parts = number.split([',', '.']).peekable();
     let mut digits = parts.next().filter(|first| !first.is_empty())?.to_owned();
     while let Some(part) = parts.next() {
         // Three digits are a thousands group. Any other count is a fraction, which needs a suffix to make it an
         // integer.
         if part.len() != 3 {
-            n_zeros = n_zeros.checked_sub(part.len()).filter(|_| !part.is_empty() && parts.next().is_none())?;
+            let is_last = parts.peek().is_none();
+            if part.is_empty() || !is_last {
+                return None;
+            }
+            n_zeros = n_zeros.checked_sub(part.len())?;
         }
         digits += part;
     }
     (digits + &"0".repeat(n_zeros)).parse().ok()
+}
+
+/// Splits off a final `k` or `M`, and returns the number of zeros that it stands for.
+fn split_magnitude(text: &str) -> (&str, usize) {
+    if let Some(number) = text.strip_suffix(['k', 'K']) {
+        return (number, 3);
+    }
+    text.strip_suffix('M').map_or((text, 0), |number| (number, 6))
 }
 
 /// Parses a latency distribution.

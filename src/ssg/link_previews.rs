@@ -33,39 +33,47 @@ pub fn image_name(route: &Route) -> String {
 
 /// Returns a page's Open Graph and oEmbed tags. `site` is the absolute URL of the site root, if known.
 pub fn head_tags(route: &Route, site: Option<&str>, has_image: bool) -> String {
-    let url = |path: &str| format!("{}{path}", site.unwrap_or("./"));
-    let title = route.title();
-    let description = route.description();
+    let mut head = String::new();
+    for (property, content) in open_graph_properties(route, site, has_image) {
+        head += &format!("<meta property=\"{property}\" content=\"{}\">", escape_html(&content));
+    }
+
+    let card = if has_image { "summary_large_image" } else { "summary" };
+    head += &format!("<meta name=\"twitter:card\" content=\"{card}\">");
+
+    if let Some(site) = site
+        && let Route::Lab(lab) = route
+    {
+        head += &format!(
+            "<link rel=\"alternate\" type=\"application/json+oembed\" href=\"{}\" title=\"{}\">",
+            escape_html(&oembed_url(lab, site)),
+            escape_html(&route.title())
+        );
+    }
+    head
+}
+
+fn open_graph_properties(route: &Route, site: Option<&str>, has_image: bool) -> Vec<(&'static str, String)> {
     let mut properties = vec![
         ("og:site_name", "Faultline".to_owned()),
         ("og:type", "website".to_owned()),
-        ("og:title", title.clone()),
-        ("og:description", description),
+        ("og:title", route.title()),
+        ("og:description", route.description()),
     ];
     if has_image {
+        let root = site.unwrap_or("./");
         properties.extend([
-            ("og:image", url(&format!("{IMAGE_FOLDER}{}.png", image_name(route)))),
+            ("og:image", format!("{root}{IMAGE_FOLDER}{}.png", image_name(route))),
             ("og:image:type", "image/png".to_owned()),
             ("og:image:width", IMAGE_SIZE.0.to_string()),
             ("og:image:height", IMAGE_SIZE.1.to_string()),
             ("og:image:alt", alt_text(route)),
         ]);
     }
-    properties.extend(site.map(|site| ("og:url", format!("{site}{}", route.path()))));
-    let mut head: String = properties
-        .iter()
-        .map(|(property, content)| format!("<meta property=\"{property}\" content=\"{}\">", escape_html(content)))
-        .collect();
-    let card = if has_image { "summary_large_image" } else { "summary" };
-    head.push_str(&format!("<meta name=\"twitter:card\" content=\"{card}\">"));
-    if let (Some(site), Route::Lab(lab)) = (site, route) {
-        head.push_str(&format!(
-            "<link rel=\"alternate\" type=\"application/json+oembed\" href=\"{}\" title=\"{}\">",
-            escape_html(&oembed_url(lab, site)),
-            escape_html(&title)
-        ));
+    if let Some(site) = site {
+        properties.push(("og:url", format!("{site}{}", route.path())));
     }
-    head
+    properties
 }
 
 /// Returns the alt text of a page's preview image.

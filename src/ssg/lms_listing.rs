@@ -58,29 +58,37 @@ fn challenge_course(challenge: &Challenge) -> String {
 }
 
 fn topic_course(topic: &'static Topic) -> String {
-    let mut lines = line(&["topic", topic.id, topic.title, content::outline(topic).question]);
-    let labs_of_topic: Vec<Route> = topic.labs.iter().filter_map(|id| content::lab(id)).map(Route::Lab).collect();
-    let mut steps: Vec<_> = labs_of_topic.iter().map(|lab| ("lab", lab.clone())).collect();
+    let own_labs: Vec<Route> = topic.labs.iter().filter_map(|id| content::lab(id)).map(Route::Lab).collect();
+    let mut steps: Vec<_> = own_labs.iter().map(|lab| ("lab", lab.clone())).collect();
     steps.push(("read", Route::Topic(topic)));
     steps.push(("cards", Route::TopicCards(topic)));
+
+    let all_labs = with_button_targets([own_labs.clone(), linked_labs(topic)].concat());
+    let other_labs = all_labs.iter().filter(|lab| !own_labs.contains(lab)).cloned();
+    let linked: Vec<Route> = other_labs.chain([Route::Glossary]).collect();
+
+    let mut lines = line(&["topic", topic.id, topic.title, content::outline(topic).question]);
     for (kind, route) in &steps {
         lines += &line(&["step", kind, &route.path(), &route.title()]);
     }
-    let reachable = with_button_targets([labs_of_topic.clone(), linked_labs(topic)].concat());
-    let linked: Vec<Route> =
-        reachable.into_iter().filter(|lab| !labs_of_topic.contains(lab)).chain([Route::Glossary]).collect();
     for route in &linked {
         lines += &line(&["also", &route.path()]);
     }
     lines += &chunk_lines(steps.iter().map(|(_, route)| route).chain(&linked));
-    let is_included = |lab: &Route| labs_of_topic.contains(lab) || linked.contains(lab);
-    let labs = content::LABS.iter().filter(|lab| is_included(&Route::Lab(lab)));
-    // Each lab's exercises and embed options.
-    let lab_files = labs.flat_map(|lab| [content::exercises_file(lab.id), format!("lab-{}.txt", lab.id)]);
+    lines += &words_lines(topic, &all_labs);
+    lines + &card_lines(topic)
+}
+
+/// Lists a topic's text bundles, and the exercises and embed options of each of `labs`.
+fn words_lines(topic: &'static Topic, labs: &[Route]) -> String {
     let bundles = topic_bundles(topic).map(|bundle| format!("{}.bin", bundle.name()));
-    for file in bundles.into_iter().chain(lab_files) {
-        lines += &line(&["words", &file]);
-    }
+    let labs = content::LABS.iter().filter(|lab| labs.contains(&Route::Lab(lab)));
+    let lab_files = labs.flat_map(|lab| [content::exercises_file(lab.id), format!("lab-{}.txt", lab.id)]);
+    bundles.into_iter().chain(lab_files).map(|file| line(&["words", &file])).collect()
+}
+
+fn card_lines(topic: &'static Topic) -> String {
+    let mut lines = String::new();
     for card in TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards) {
         let marking = if card.kind == CardKind::Recall { "told" } else { "marked" };
         lines += &line(&["card", &card.id, marking]);

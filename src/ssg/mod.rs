@@ -153,27 +153,38 @@ impl Options {
         let content_files = ContentFiles::collect(stylesheets);
         let template = Template::read(&self.template, self.chunks.as_deref(), content_files.folder.clone())?;
         let template = Template { has_stylesheets, ..template };
+
         for (name, bytes) in &content_files.files {
             self.write(Path::new(&format!("{}{name}", content_files.folder)), bytes)?;
         }
         if let Some(path) = &self.courses {
             fs::write(path, lms_listing::listing()).map_err(|error| io_error(path, &error))?;
         }
+
         let routes = Route::all();
         for route in &routes {
-            let html = template.page(route, None);
-            let head = link_previews::head_tags(route, self.site_url.as_deref(), self.previews.is_some());
-            let html = html.replacen("</head>", &format!("{}</head>", relative_to(route, &head)), 1);
-            self.write(&Path::new(&route.path()).join("index.html"), html.as_bytes())?;
+            self.write_page(&template, route)?;
         }
         self.write_link_previews(&routes)?;
-        let not_found = template.page(&Route::NotFound(String::new()), Some(&self.base_path));
-        let finders =
-            (0..DEPTH_MAX).map(|depth| format!("<script src=\"./{}{ROOT_FINDER}\"></script>", "../".repeat(depth)));
-        let not_found = not_found.replacen("</head>", &format!("{}</head>", finders.collect::<String>()), 1);
-        self.write(Path::new("404.html"), not_found.as_bytes())?;
+        self.write_not_found(&template)?;
         self.write(Path::new(SHELL), template.shell(&self.base_path).as_bytes())?;
+
+        // `404.html` is a page too.
         Ok(routes.len() + 1)
+    }
+
+    fn write_page(&self, template: &Template, route: &Route) -> Result<(), String> {
+        let page = template.page(route, None);
+        let tags = link_previews::head_tags(route, self.site_url.as_deref(), self.previews.is_some());
+        let page = append_to_head(&page, &relative_to(route, &tags));
+        self.write(&Path::new(&route.path()).join("index.html"), page.as_bytes())
+    }
+
+    fn write_not_found(&self, template: &Template) -> Result<(), String> {
+        let page = template.page(&Route::NotFound(String::new()), Some(&self.base_path));
+        let finder = |depth| format!("<script src=\"./{}{ROOT_FINDER}\"></script>", "../".repeat(depth));
+        let finders: String = (0..DEPTH_MAX).map(finder).collect();
+        self.write(Path::new("404.html"), append_to_head(&page, &finders).as_bytes())
     }
 
     /// Writes the files for link previews: oEmbed documents and preview image specs.
@@ -203,6 +214,10 @@ impl Options {
 
 fn io_error(path: &Path, error: &std::io::Error) -> String {
     format!("{}: {error}", path.display())
+}
+
+fn append_to_head(page: &str, tags: &str) -> String {
+    page.replacen("</head>", &format!("{tags}</head>"), 1)
 }
 
 /// Rewrites root-relative `"./` URLs in `text` to be relative to a route's page.
@@ -252,22 +267,26 @@ impl Template {
 
     /// Returns the `<link>` tags for a page's lab style sheets, and for preloading its chunk, text bundles and exercises.
     fn preloads(&self, route: &Route) -> String {
-        let stylesheet_link = |lab: &&str| {
-            format!("<link rel=\"stylesheet\" href=\"./{}{}\">", self.content_folder, stylesheet_file(lab))
-        };
-        let stylesheets: String =
-            stylesheets_of(route).iter().filter(|_| self.has_stylesheets).map(stylesheet_link).collect();
-        let link = |url: &str| format!("<link rel=\"preload\" href=\"./{url}\" as=\"fetch\" crossorigin>");
+        let folder = &self.content_folder;
+        let mut links = String::new();
+        if self.has_stylesheets {
+            for name in stylesheets_of(route) {
+                links += &format!("<link rel=\"stylesheet\" href=\"./{folder}{}\">", stylesheet_file(name));
+            }
+        }
+
         let chunk = Chunk::for_route(route).name();
         let code = self.chunks.iter().filter(|(name, _)| name == chunk).flat_map(|(_, files)| files);
-        let texts =
-            text_bundles(route).into_iter().map(|bundle| format!("{}{}.bin", self.content_folder, bundle.name()));
-        let exercises = match route {
-            Route::Lab(lab) => Some(format!("{}{}", self.content_folder, exercises_file(lab.id))),
-            _ => None,
-        };
-        stylesheets
-            + &code.map(|file| link(file)).chain(texts.chain(exercises).map(|file| link(&file))).collect::<String>()
+        let mut urls: Vec<String> = code.cloned().collect();
+        urls.extend(text_bundles(route).into_iter().map(|bundle| format!("{folder}{}.bin", bundle.name())));
+        if let Route::Lab(lab) = route {
+            urls.push(format!("{folder}{}", exercises_file(lab.id)));
+        }
+
+        for url in urls {
+            links += &format!("<link rel=\"preload\" href=\"./{url}\" as=\"fetch\" crossorigin>");
+        }
+        links
     }
 
     /// Renders a page. `base_path` is given if the page cannot know its own depth.

@@ -320,29 +320,36 @@ pub fn significant(number: f64) -> String {
     if number <= 0.0 {
         return "0".to_owned();
     }
-    let mut mantissa = number;
-    let mut exponent = 0_i32;
-    while mantissa < 999.95 && exponent > -300 {
-        mantissa *= 10.0;
-        exponent -= 1;
-    }
-    let digits = (mantissa + 0.5) as u64;
     if number >= 1_000.0 {
         return fixed(number, 0);
     }
-    // digits × 10^exponent, with digits from 1000 to 9999.
-    let text = digits.to_string();
-    let places = usize::try_from(-exponent).unwrap_or_default();
-    if places > text.len() + 5 {
-        let (first, rest) = text.split_at(1);
-        let rest = rest.trim_end_matches('0');
-        let point = if rest.is_empty() { "" } else { "." };
-        return format!("{first}{point}{rest} × 10^{}", exponent + 3);
+
+    // The number is digits × 10^−places, with digits from 1000 to 9999.
+    let mut mantissa = number;
+    let mut places = 0_usize;
+    while mantissa < 999.95 && places < 300 {
+        mantissa *= 10.0;
+        places += 1;
     }
-    let padded = format!("{text:0>width$}", width = places + 1);
-    let (whole, part) = padded.split_at(padded.len() - places);
-    let part = part.trim_end_matches('0');
-    if part.is_empty() { whole.to_owned() } else { format!("{whole}.{part}") }
+    let digits = ((mantissa + 0.5) as u64).to_string();
+
+    let n_leading_zeros = places.saturating_sub(digits.len());
+    if n_leading_zeros > 5 {
+        let (first, rest) = digits.split_at(1);
+        return format!("{} × 10^-{}", without_trailing_zeros(first, rest), places - 3);
+    }
+
+    let padded = format!("{digits:0>width$}", width = places + 1);
+    let (whole, fraction) = padded.split_at(padded.len() - places);
+    without_trailing_zeros(whole, fraction)
+}
+
+/// Joins the digits before and after the decimal point.
+fn without_trailing_zeros(whole: &str, fraction: &str) -> String {
+    match fraction.trim_end_matches('0') {
+        "" => whole.to_owned(),
+        fraction => format!("{whole}.{fraction}"),
+    }
 }
 
 /// Formats a review interval: `tomorrow`, `in 3 days`.

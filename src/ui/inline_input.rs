@@ -62,8 +62,16 @@ struct Format {
 
 impl Format {
     fn decimal(self, text: &str) -> Option<Decimal> {
-        let in_ms = || Decimal::new(parse_duration(text).ok().filter(|_| self.quantity == Quantity::Duration)?.0, 3);
-        text.parse().ok().or_else(in_ms)
+        if let Ok(number) = text.parse() {
+            return Some(number);
+        }
+        if self.quantity != Quantity::Duration {
+            return None;
+        }
+
+        // A duration is shown in milliseconds.
+        let microseconds = parse_duration(text).ok()?.0;
+        Decimal::new(microseconds, 3)
     }
 
     /// Returns `None` for a number that would have to be rounded.
@@ -79,17 +87,20 @@ impl Format {
     fn expected(self, text: &str) -> String {
         let unit = 10_u32.pow(self.decimals);
         let write = |n: u32| if n.is_multiple_of(unit) { format_thousands((n / unit).into()) } else { self.write(n) };
-        let min = write(self.range[0]);
-        let max = write(self.range[1]);
-        let is_too_fine = self.decimal(text).is_some_and(|number| u32::from(number.scale()) > self.decimals);
-        match self.decimals {
-            0 => format!("Write a whole number from {min} to {max}."),
-            _ if self.quantity == Quantity::Rate && text.contains(char::is_alphabetic) => {
-                format!("Write a number from {min} to {max}, and choose its unit beside it.")
-            }
-            _ if is_too_fine => format!("Write a number from {min} to {max}, in steps of {}.", self.write(1)),
-            _ => format!("Write a number from {min} to {max}."),
+        let [min, max] = self.range.map(write);
+
+        if self.decimals == 0 {
+            return format!("Write a whole number from {min} to {max}.");
         }
+        if self.quantity == Quantity::Rate && text.contains(char::is_alphabetic) {
+            return format!("Write a number from {min} to {max}, and choose its unit beside it.");
+        }
+
+        let is_too_fine = self.decimal(text).is_some_and(|number| u32::from(number.scale()) > self.decimals);
+        if is_too_fine {
+            return format!("Write a number from {min} to {max}, in steps of {}.", self.write(1));
+        }
+        format!("Write a number from {min} to {max}.")
     }
 }
 

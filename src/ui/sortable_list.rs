@@ -9,62 +9,85 @@ use crate::ui::rich_text::definition;
 
 /// Renders a sortable list of steps. `on_move` receives the source and destination positions.
 pub fn sortable_list(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
-    let step = |(position, text): (usize, &&[Inline])| {
-        let mover = |to: Option<usize>, button: &'static str| {
-            let on_move = on_move.clone();
-            move || {
-                let Some(to) = to else { return };
-                on_move.emit([position, to]);
-                // Buttons are keyed by position, so move the focus along with the step.
-                browser::focus(&format!("#step-{to}-{button}"));
-            }
-        };
-        let tool = |to: Option<usize>, label: &'static str, button: &'static str, sign: &'static str| {
-            let act = mover(to, button);
-            let onclick = Callback::from(move |_: MouseEvent| act());
-            html! {
-                <button type="button" id={format!("step-{position}-{button}")} {onclick} aria-keyshortcuts={label}
-                    aria-disabled={to.is_none().to_string()} aria-label={format!("Move {button}: {}", plain(text))}>
-                    { sign }
-                </button>
-            }
-        };
-        let up = position.checked_sub(1);
-        let down = Some(position + 1).filter(|to| *to < steps.len());
-        let by_up = mover(up, "up");
-        let by_down = mover(down, "down");
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            match (event.alt_key(), event.key().as_str()) {
-                (true, "ArrowUp") => by_up(),
-                (true, "ArrowDown") => by_down(),
-                _ => return,
-            }
-            event.prevent_default();
-        });
-        html! {
-            <li key={position} {onkeydown}>
-                <span class="grip" aria-hidden="true"></span>
-                <span class="step-text" dir="auto">{ definition(text) }</span>
-                { tool(up, "Alt+ArrowUp", "up", "↑") }
-                { tool(down, "Alt+ArrowDown", "down", "↓") }
-            </li>
-        }
-    };
-    let on_move = on_move.clone();
+    let items = steps.iter().enumerate().map(|(position, text)| step_item(position, steps.len(), text, on_move));
+
+    let onpointerdown = Callback::from(|event: PointerEvent| {
+        start_drag(&event);
+    });
+    let on_drag = on_move.clone();
     let onpointermove = Callback::from(move |event: PointerEvent| {
         if let Some(by) = drag_move(&event) {
-            on_move.emit(by);
+            on_drag.emit(by);
         }
     });
+
     html! {
         <div>
             <p class="hint">
                 { "Put the earliest step first. Drag a step, or press its arrows." }
             </p>
-            <ol class="to-order" onpointerdown={Callback::from(|event| { start_drag(&event); })} {onpointermove}>
-                { for steps.iter().enumerate().map(step) }
+            <ol class="to-order" {onpointerdown} {onpointermove}>
+                { for items }
             </ol>
         </div>
+    }
+}
+
+fn step_item(position: usize, n_steps: usize, text: &[Inline], on_move: &Callback<[usize; 2]>) -> Html {
+    let step_move = |direction, to| StepMove { direction, from: position, to, on_move: on_move.clone() };
+    let up = step_move("up", position.checked_sub(1));
+    let down = step_move("down", Some(position + 1).filter(|to| *to < n_steps));
+
+    let up_button = up.button("↑", "Alt+ArrowUp", text);
+    let down_button = down.button("↓", "Alt+ArrowDown", text);
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        match (event.alt_key(), event.key().as_str()) {
+            (true, "ArrowUp") => up.apply(),
+            (true, "ArrowDown") => down.apply(),
+            _ => return,
+        }
+        event.prevent_default();
+    });
+
+    html! {
+        <li key={position} {onkeydown}>
+            <span class="grip" aria-hidden="true"></span>
+            <span class="step-text" dir="auto">{ definition(text) }</span>
+            { up_button }
+            { down_button }
+        </li>
+    }
+}
+
+/// The move of a step by one place.
+#[derive(Clone)]
+struct StepMove {
+    /// `up` or `down`.
+    direction: &'static str,
+    from: usize,
+    /// `None` if the step is at that end of the list.
+    to: Option<usize>,
+    on_move: Callback<[usize; 2]>,
+}
+
+impl StepMove {
+    fn apply(&self) {
+        let Some(to) = self.to else { return };
+        self.on_move.emit([self.from, to]);
+        // Buttons are keyed by position, so move the focus along with the step.
+        browser::focus(&format!("#step-{to}-{}", self.direction));
+    }
+
+    fn button(&self, sign: &'static str, shortcut: &'static str, text: &[Inline]) -> Html {
+        let StepMove { direction, from, to, .. } = self;
+        let step_move = self.clone();
+        let onclick = Callback::from(move |_: MouseEvent| step_move.apply());
+        html! {
+            <button type="button" id={format!("step-{from}-{direction}")} {onclick} aria-keyshortcuts={shortcut}
+                aria-disabled={to.is_none().to_string()} aria-label={format!("Move {direction}: {}", plain(text))}>
+                { sign }
+            </button>
+        }
     }
 }
 

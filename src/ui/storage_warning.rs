@@ -70,35 +70,38 @@ fn backup_reminder(handle: &ProgressHandle) -> Html {
 
 /// Renders the notice for quarantined lines that could not be parsed, with buttons to download or discard them.
 fn corrupt_lines_notice(handle: &ProgressHandle, store: &'static StoredDocument, text: &str) -> Html {
-    let (title, file) = match store {
-        store if *store == PROGRESS => {
-            ("Some of your saved answers could not be read", "faultline-answers-damaged.txt")
-        }
-        store if *store == ACTIVITY => {
-            ("Some of your progress in labs and lessons could not be read", "faultline-activity-damaged.txt")
-        }
-        store if *store == DECKS => ("Some cards of your own decks could not be read", "faultline-decks-damaged.txt"),
-        _ => ("A part of your saved exam could not be read", "faultline-exam-damaged.txt"),
-    };
+    let (title, file) = title_and_file_name(store);
     let contents = text.to_owned();
     let on_save = Callback::from(move |_| drop(browser::save_file(file, "text/plain", &contents)));
     let handle = handle.clone();
     let on_discard = Callback::from(move |_| handle.discard(store));
+
     let visible_lines: Vec<&str> = text.lines().take(N_LINES_SHOWN).collect();
-    notice(
-        title,
-        html! {
-            <>
-                <p>{ "They were set aside, and everything else is here." }</p>
-                <details>
-                    <summary>{ "Look at them" }</summary>
-                    <pre>{ visible_lines.join("\n") }</pre>
-                    <p class="actions">
-                        { button("Save them as a file", on_save) }
-                        { button("Discard them", on_discard) }
-                    </p>
-                </details>
-            </>
-        },
-    )
+    let body = html! {
+        <>
+            <p>{ "They were set aside, and everything else is here." }</p>
+            <details>
+                <summary>{ "Look at them" }</summary>
+                <pre>{ visible_lines.join("\n") }</pre>
+                <p class="actions">
+                    { button("Save them as a file", on_save) }
+                    { button("Discard them", on_discard) }
+                </p>
+            </details>
+        </>
+    };
+    notice(title, body)
+}
+
+/// Returns the title of the notice about a document's corrupt lines, and the name of the file that they are saved as.
+fn title_and_file_name(store: &StoredDocument) -> (&'static str, &'static str) {
+    if *store == PROGRESS {
+        ("Some of your saved answers could not be read", "faultline-answers-damaged.txt")
+    } else if *store == ACTIVITY {
+        ("Some of your progress in labs and lessons could not be read", "faultline-activity-damaged.txt")
+    } else if *store == DECKS {
+        ("Some cards of your own decks could not be read", "faultline-decks-damaged.txt")
+    } else {
+        ("A part of your saved exam could not be read", "faultline-exam-damaged.txt")
+    }
 }

@@ -3,7 +3,7 @@
 //! Invalid text stays in the field with its error message. A numeric field also says how it read the text, and never
 //! leaves the first digits of a rejected number in effect. `number_field.css` hides the results while it is rejected.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
@@ -152,109 +152,32 @@ impl Draft {
 /// A validated text field.
 #[component]
 pub fn TextField(props: &TextFieldProps) -> Html {
-    let state = use_mut_ref(|| Draft { text: props.value.to_string(), value: props.value.clone(), ..Draft::default() });
+    let draft = use_mut_ref(|| Draft { text: props.value.to_string(), value: props.value.clone(), ..Draft::default() });
     let update = use_force_update();
     let input = use_node_ref();
-    let props = Rc::new(props.clone());
-    // Sync during render, because an effect could run after the next keystroke and overwrite it.
-    state.borrow_mut().sync(&props);
-    let edit = {
-        let state = state.clone();
-        let props = props.clone();
-        let update = update.clone();
-        move |event: &Event, applies: bool| {
-            state.borrow_mut().text = text_of(event);
-            let action = if applies { state.borrow_mut().apply(&props) } else { None };
-            match action {
-                Some((Some(restore), _)) => restore.emit(()),
-                Some((None, value)) => props.on_input.emit(value),
-                None => {}
-            }
-            update.force_update();
-        }
-    };
-    let end_edit = {
-        let state = state.clone();
-        let props = props.clone();
-        move || state.borrow_mut().end_edit(&props)
-    };
-    let oninput = {
-        let edit = edit.clone();
-        let is_live = props.is_live;
-        Callback::from(move |event: InputEvent| edit(&event, is_live))
-    };
-    let onchange = {
-        let end_edit = end_edit.clone();
-        let value = props.value.clone();
-        Callback::from(move |event: Event| {
-            edit(&event, text_of(&event) != value.as_str());
-            end_edit();
-        })
-    };
-    let onblur = Callback::from(move |_: FocusEvent| end_edit());
+    let field = FieldHandle { props: Rc::new(props.clone()), draft, update, input };
 
-    let value = state.borrow().text.clone();
-    // A number from a link may lie outside the field's range, and is not typed text.
-    let parsed = (props.quantity.is_none() || value != props.value.as_str()).then(|| props.parse(&value));
-    let is_invalid = matches!(parsed, Some(Err(_)));
+    // Sync during render, because an effect could run after the next keystroke and overwrite it.
+    field.draft.borrow_mut().sync(props);
+    let text = field.draft.borrow().text.clone();
+    let Feedback { is_invalid, message } = Feedback::new(props, &text);
+
     let is_rejected = is_invalid && props.quantity.is_some();
     use_effect_with(is_rejected, |&is_rejected| {
         count_rejected(is_rejected.into());
         move || count_rejected(-i32::from(is_rejected))
     });
-    let status = match (parsed, props.quantity) {
-        (Some(Err(error)), _) => Some(error),
-        (Some(Ok(canonical)), Some(quantity)) => reading(&value, &canonical, quantity).map(dynamic_text),
-        _ => None,
-    };
-    // Hidden rather than left out, because Yew would rebuild the input if its siblings changed, and it would lose focus.
-    let restore_button = props.quantity.is_some().then(|| {
-        let name = match props.value.as_str() {
-            "" => "Clear".to_owned(),
-            value if value.len() > 32 => "Restore the last value".to_owned(),
-            value => format!("Restore {value}"),
-        };
-        let input = input.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let value = state.borrow().value.to_string();
-            state.borrow_mut().text = value;
-            update.force_update();
-            // The button is about to disappear.
-            let _ = input.cast::<HtmlElement>().map(|input| input.focus());
-        });
-        html! { <button type="button" class="restore" hidden={!is_rejected} {onclick}>{ dynamic_text(name) }</button> }
-    });
 
     let hint_id = format!("{}-hint", props.id);
     let status_id = format!("{}-fault", props.id);
     let described_by =
-        if status.is_some() { Some(status_id.clone()) } else { (!props.is_inline).then(|| hint_id.clone()) };
-    let status_class = if is_invalid || status.is_none() { "fault" } else { "fault read-as" };
-    let status = status.unwrap_or_default();
-    let id = props.id.clone();
-    let aria_invalid = is_invalid.to_string();
-    // The prerendered page has no listeners, so typed text would be lost.
-    let readonly = !IS_BROWSER;
-    let control = if props.is_multiline {
-        html! {
-            <textarea {id} rows="2" spellcheck="false" autocapitalize="off" autocomplete="off" {value} {readonly} {oninput}
-                {onchange} aria-invalid={aria_invalid} aria-describedby={described_by} />
-        }
-    } else {
-        let inputmode = match props.quantity {
-            Some(Quantity::Integer) => Some("numeric"),
-            Some(Quantity::Rate | Quantity::Percent | Quantity::Availability) => Some("decimal"),
-            // Outside a sentence, a duration needs letters for its unit.
-            _ => props.is_inline.then_some("decimal"),
-        };
-        let maxlength = props.quantity.is_none().then(|| props.chars_max.to_string());
-        let size = props.is_inline.then(|| value.chars().count().clamp(2, 12).to_string());
-        html! {
-            <input ref={input} {id} type="text" spellcheck="false" autocapitalize="off" autocomplete="off" {maxlength}
-                {inputmode} {size} {value} {readonly} {oninput} {onchange} {onblur} aria-invalid={aria_invalid}
-                aria-describedby={described_by} aria-label={props.is_inline.then(|| props.label.clone())} />
-        }
-    };
+        if message.is_some() { Some(status_id.clone()) } else { (!props.is_inline).then(|| hint_id.clone()) };
+    let control = field.control(text, is_invalid, described_by);
+    // Hidden rather than left out, because Yew would rebuild the input if its siblings changed, and it would lose focus.
+    let restore_button = props.quantity.is_some().then(|| field.restore_button(is_rejected));
+
+    let status_class = if is_invalid || message.is_none() { "fault" } else { "fault read-as" };
+    let status = message.unwrap_or_default();
     let rejected = is_rejected.then_some("rejected");
     if props.is_inline {
         return html! {
@@ -266,6 +189,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
             </span>
         };
     }
+
     html! {
         <div class={classes!("field", rejected)}>
             <label for={props.id.clone()}>{ &props.label }</label>
@@ -274,6 +198,130 @@ pub fn TextField(props: &TextFieldProps) -> Html {
             <p id={hint_id} class="hint" hidden={is_invalid || props.hint.is_empty()}>{ &props.hint }</p>
             { for restore_button }
         </div>
+    }
+}
+
+/// What a field says about its text.
+#[derive(Default)]
+struct Feedback {
+    is_invalid: bool,
+    /// The error, or how a number was read.
+    message: Option<Html>,
+}
+
+impl Feedback {
+    fn new(props: &TextFieldProps, text: &str) -> Feedback {
+        // A number from a link may lie outside the field's range, and is not typed text.
+        if props.quantity.is_some() && text == props.value.as_str() {
+            return Feedback::default();
+        }
+
+        match props.parse(text) {
+            Ok(canonical) => {
+                let reading = props.quantity.and_then(|quantity| reading(text, &canonical, quantity));
+                Feedback { is_invalid: false, message: reading.map(dynamic_text) }
+            }
+            Err(error) => Feedback { is_invalid: true, message: Some(error) },
+        }
+    }
+}
+
+/// One render's props with the field's lasting state. Each event handler has a copy.
+#[derive(Clone)]
+struct FieldHandle {
+    props: Rc<TextFieldProps>,
+    draft: Rc<RefCell<Draft>>,
+    update: UseForceUpdateHandle,
+    input: NodeRef,
+}
+
+impl FieldHandle {
+    /// Takes the typed text into the draft, and emits its value if it `applies`.
+    fn edit(&self, text: String, applies: bool) {
+        self.draft.borrow_mut().text = text;
+        let action = if applies { self.draft.borrow_mut().apply(&self.props) } else { None };
+        match action {
+            Some((Some(restore), _)) => restore.emit(()),
+            Some((None, value)) => self.props.on_input.emit(value),
+            None => {}
+        }
+        self.update.force_update();
+    }
+
+    fn end_edit(&self) {
+        self.draft.borrow_mut().end_edit(&self.props);
+    }
+
+    fn on_input(&self) -> Callback<InputEvent> {
+        let field = self.clone();
+        Callback::from(move |event: InputEvent| field.edit(text_of(&event), field.props.is_live))
+    }
+
+    fn on_change(&self) -> Callback<Event> {
+        let field = self.clone();
+        Callback::from(move |event: Event| {
+            let text = text_of(&event);
+            let is_new = text != field.props.value.as_str();
+            field.edit(text, is_new);
+            field.end_edit();
+        })
+    }
+
+    /// Renders the `<textarea>` or the `<input>`.
+    fn control(&self, value: String, is_invalid: bool, described_by: Option<String>) -> Html {
+        let props = &self.props;
+        let id = props.id.clone();
+        let aria_invalid = is_invalid.to_string();
+        // The prerendered page has no listeners, so typed text would be lost.
+        let readonly = !IS_BROWSER;
+        let oninput = self.on_input();
+        let onchange = self.on_change();
+
+        if props.is_multiline {
+            return html! {
+                <textarea {id} rows="2" spellcheck="false" autocapitalize="off" autocomplete="off" {value} {readonly}
+                    {oninput} {onchange} aria-invalid={aria_invalid} aria-describedby={described_by} />
+            };
+        }
+
+        let inputmode = match props.quantity {
+            Some(Quantity::Integer) => Some("numeric"),
+            Some(Quantity::Rate | Quantity::Percent | Quantity::Availability) => Some("decimal"),
+            // Outside a sentence, a duration needs letters for its unit.
+            _ => props.is_inline.then_some("decimal"),
+        };
+        let maxlength = props.quantity.is_none().then(|| props.chars_max.to_string());
+        let size = props.is_inline.then(|| value.chars().count().clamp(2, 12).to_string());
+        let field = self.clone();
+        let onblur = Callback::from(move |_: FocusEvent| field.end_edit());
+
+        html! {
+            <input ref={self.input.clone()} {id} type="text" spellcheck="false" autocapitalize="off" autocomplete="off"
+                {maxlength} {inputmode} {size} {value} {readonly} {oninput} {onchange} {onblur}
+                aria-invalid={aria_invalid} aria-describedby={described_by}
+                aria-label={props.is_inline.then(|| props.label.clone())} />
+        }
+    }
+
+    fn restore_button(&self, is_shown: bool) -> Html {
+        let name = match self.props.value.as_str() {
+            "" => "Clear".to_owned(),
+            value if value.len() > 32 => "Restore the last value".to_owned(),
+            value => format!("Restore {value}"),
+        };
+        let field = self.clone();
+        let onclick = Callback::from(move |_: MouseEvent| field.restore());
+        html! { <button type="button" class="restore" hidden={!is_shown} {onclick}>{ dynamic_text(name) }</button> }
+    }
+
+    /// Replaces rejected text with the current value.
+    fn restore(&self) {
+        let value = self.draft.borrow().value.to_string();
+        self.draft.borrow_mut().text = value;
+        self.update.force_update();
+
+        // The button is about to disappear.
+        let _ = self.input.cast::<HtmlElement>().map(|input| input.focus());
     }
 }
 

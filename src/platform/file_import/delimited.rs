@@ -95,23 +95,28 @@ struct Cursor<'a> {
 impl Cursor<'_> {
     fn cell(&mut self, dialect: CsvDialect, cell_max: Option<usize>) -> Result<String, BadQuote> {
         let is_quoted = self.rest.trim_start_matches(' ').starts_with('"');
-        let limit = cell_max.filter(|_| is_quoted).and_then(|max| self.rest.char_indices().nth(max));
+        let limit = if is_quoted { cell_max.and_then(|max| self.rest.char_indices().nth(max)) } else { None };
         let within = &self.rest.as_bytes()[..limit.map_or(self.rest.len(), |(at, _)| at)];
+
         let length = match cell_length(within, dialect) {
             Ok(length) => length,
             // Cells pasted from a spreadsheet do not escape their quotes.
-            Err(_) if dialect.separator == b'\t' => {
-                let length = self.rest.find(['\t', '\n']).unwrap_or(self.rest.len());
-                let text = self.rest[..length].to_owned();
-                self.advance(length);
-                return Ok(text);
-            }
+            Err(_) if dialect.separator == b'\t' => return Ok(self.verbatim_cell()),
             Err(error) => return Err(error),
         };
+
         let mut text = Vec::new();
         unquote(&within[..length], dialect, &mut text);
         self.advance(length);
         Ok(String::from_utf8_lossy(&text).into_owned())
+    }
+
+    /// Consumes the text up to the next tab or line break.
+    fn verbatim_cell(&mut self) -> String {
+        let length = self.rest.find(['\t', '\n']).unwrap_or(self.rest.len());
+        let text = self.rest[..length].to_owned();
+        self.advance(length);
+        text
     }
 
     /// Consumes a separator. Returns whether there was one.
@@ -185,42 +190,50 @@ pub fn unescape_formula(cell: String) -> String {
 /// Fails if the spreadsheet has rounded the timestamps.
 pub fn normalise_backup(text: String) -> Result<String, ImportBlocked> {
     for separator in SEPARATORS {
-        let normalise = |(cell, _): &(String, Position)| cell.trim().trim_end_matches(".0").to_ascii_lowercase();
-        // Keep a line with an unclosed quote as a corrupt line.
-        let rows = Rows::new(&text, separator).map(|row| match row {
-            Ok(row) => row.iter().map(normalise).collect::<Vec<String>>(),
-            Err(_) => vec!["?".to_owned()],
-        });
+        let rows = Rows::new(&text, separator).map(backup_cells);
         let mut rows = rows.skip_while(|row| row[0] != "faultline-progress" || row.len() < 2).peekable();
-        if rows.peek().is_none() {
-            continue;
+        if rows.peek().is_some() {
+            return backup_lines(rows);
         }
-        let mut lines = String::new();
-        let mut columns: Vec<Option<usize>> = Vec::new();
-        for mut row in rows {
-            if row.iter().any(|cell| cell.contains("e+")) {
-                return Err(ImportBlocked::Invalid(ROUNDED_ERROR));
-            }
-            if row.iter().any(|cell| cell == "card") {
-                let known =
-                    if row.iter().any(|cell| cell == "correct") { &BACKUP_V1_COLUMNS[..] } else { &BACKUP_COLUMNS };
-                columns = known.iter().map(|name| row.iter().position(|cell| cell == name)).collect();
-                row = known.iter().map(|name| (*name).to_owned()).collect();
-            } else if columns.is_empty() && !["faultline-progress", "settings"].contains(&row[0].as_str()) {
-                continue;
-            } else if columns.is_empty() || row[0].starts_with("faultline-progress-") {
-                // These lines are not reviews, and spreadsheets pad them to the longest row.
-                row.truncate(row.iter().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1));
-            } else {
-                let cell = |at: &Option<usize>| at.and_then(|at| row.get(at).cloned()).unwrap_or_default();
-                row = columns.iter().map(cell).collect();
-            }
-            lines += &row.join(",");
-            lines.push('\n');
-        }
-        return Ok(lines);
     }
     Ok(text)
+}
+
+fn backup_cells(row: Result<Row, ImportError>) -> Vec<String> {
+    // Keep a line with an unclosed quote as a corrupt line.
+    let Ok(row) = row else { return vec!["?".to_owned()] };
+    row.iter().map(|(cell, _)| cell.trim().trim_end_matches(".0").to_ascii_lowercase()).collect()
+}
+
+/// Writes a backup's rows with commas, and with the columns of its reviews in their original order.
+fn backup_lines(rows: impl Iterator<Item = Vec<String>>) -> Result<String, ImportBlocked> {
+    let mut lines = String::new();
+    // Where the file has each of the format's columns. Empty above the header row.
+    let mut columns: Vec<Option<usize>> = Vec::new();
+
+    for row in rows {
+        if row.iter().any(|cell| cell.contains("e+")) {
+            return Err(ImportBlocked::Invalid(ROUNDED_ERROR));
+        }
+
+        let place_of = |name: &str| row.iter().position(|cell| cell == name);
+        if place_of("card").is_some() {
+            let names = if place_of("correct").is_some() { &BACKUP_V1_COLUMNS[..] } else { &BACKUP_COLUMNS };
+            columns = names.iter().map(|name| place_of(name)).collect();
+            lines += &names.join(",");
+        } else if columns.is_empty() && !["faultline-progress", "settings"].contains(&row[0].as_str()) {
+            continue;
+        } else if columns.is_empty() || row[0].starts_with("faultline-progress-") {
+            // These lines are not reviews, and spreadsheets pad them to the longest row.
+            let n_cells = row.iter().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1);
+            lines += &row[..n_cells].join(",");
+        } else {
+            let cells = columns.iter().map(|at| at.and_then(|at| row.get(at)).map_or("", String::as_str));
+            lines += &cells.collect::<Vec<_>>().join(",");
+        }
+        lines.push('\n');
+    }
+    Ok(lines)
 }
 
 /// The columns of the current backup format and of version 1.

@@ -121,35 +121,57 @@ fn code_block(text: &str) -> Option<String> {
 
 /// Picks the code page in which the text is plausible, or asks the user if there is no clear winner.
 fn guess_code_page(bytes: &[u8]) -> Result<&'static str, ImportBlocked> {
-    let mut decoded: Vec<(usize, &'static str, String)> = Vec::new();
+    let decodings = ranked_decodings(bytes);
+    let best = &decodings[0];
+    let n_non_ascii = best.text.chars().filter(|ch| !ch.is_ascii()).count();
+
+    // A few anomalies may be the author's; many mean the wrong code page.
+    let is_plausible = best.n_anomalies * 8 <= n_non_ascii;
+    let n_likely = decodings.partition_point(|other| other.n_anomalies <= best.n_anomalies + n_non_ascii / 16);
+    if is_plausible && n_likely == 1 {
+        return Ok(best.label);
+    }
+
+    let n_candidates = n_likely.clamp(2, CANDIDATES_MAX).min(decodings.len());
+    Err(ImportBlocked::Ambiguous(code_page_prompt(&decodings[..n_candidates])))
+}
+
+/// A file's text in one code page.
+struct Decoding {
+    label: &'static str,
+    text: String,
+    n_anomalies: usize,
+}
+
+/// Returns the different texts that the code pages give, the most plausible first.
+fn ranked_decodings(bytes: &[u8]) -> Vec<Decoding> {
+    let mut decodings: Vec<Decoding> = Vec::new();
     for label in CODE_PAGES {
         let text = Decoder::new(label).decode(bytes, true);
-        if !decoded.iter().any(|(_, _, known)| *known == text) {
-            let n_anomalies = count_anomalies(&text);
-            let index = decoded.partition_point(|(before, ..)| *before <= n_anomalies);
-            decoded.insert(index, (n_anomalies, label, text));
+        if decodings.iter().any(|known| known.text == text) {
+            continue;
         }
+
+        let n_anomalies = count_anomalies(&text);
+        let index = decodings.partition_point(|before| before.n_anomalies <= n_anomalies);
+        decodings.insert(index, Decoding { label, text, n_anomalies });
     }
-    let (best_score, label, first) = &decoded[0];
-    let n_non_ascii = first.chars().filter(|ch| !ch.is_ascii()).count();
-    // A few anomalies may be the author's; many mean the wrong code page.
-    let n_likely = decoded.partition_point(|(n_anomalies, ..)| *n_anomalies <= best_score + n_non_ascii / 16);
-    if n_likely == 1 && best_score * 8 <= n_non_ascii {
-        return Ok(label);
-    }
-    let candidates = &decoded[..n_likely.clamp(2, CANDIDATES_MAX).min(decoded.len())];
-    let differs = |at: usize, line: &str| candidates.iter().any(|(.., text)| text.lines().nth(at) != Some(line));
-    let at =
-        first.lines().take(COMPARED_LINES_MAX).enumerate().position(|(at, line)| !line.is_ascii() && differs(at, line));
-    let sample = |(_, label, text): &(usize, &'static str, String)| {
-        (
-            excerpt(text.lines().nth(at.unwrap_or_default()).unwrap_or_default()),
-            ImportOptions { encoding: Some(label), selection: None },
-        )
-    };
+    decodings
+}
+
+/// Asks the user to choose a code page, by the first line on which the candidates differ.
+fn code_page_prompt(candidates: &[Decoding]) -> Ambiguity {
+    let differs = |at: usize, line: &str| candidates.iter().any(|other| other.text.lines().nth(at) != Some(line));
+    let mut lines = candidates[0].text.lines().take(COMPARED_LINES_MAX).enumerate();
+    let at = lines.position(|(at, line)| !line.is_ascii() && differs(at, line)).unwrap_or_default();
+
+    let samples = candidates.iter().map(|candidate| {
+        let line = candidate.text.lines().nth(at).unwrap_or_default();
+        (excerpt(line), ImportOptions { encoding: Some(candidate.label), selection: None })
+    });
     let question = "The file does not say how its letters are stored. Which line reads right? If none does, save the \
                     file as “CSV UTF-8”, and open it again.";
-    Err(ImportBlocked::Ambiguous(Ambiguity { question, candidates: candidates.iter().map(sample).collect() }))
+    Ambiguity { question, candidates: samples.collect() }
 }
 
 /// Returns an excerpt around a line's first non-ASCII character.
@@ -161,27 +183,39 @@ fn excerpt(line: &str) -> String {
 /// A character's case and script. Classified by ranges, because Unicode tables would be larger than this whole module.
 #[derive(Clone, Copy, PartialEq)]
 enum CharClass {
-    Lower(u8),
-    Upper(u8),
+    Lower(Script),
+    Upper(Script),
     /// A symbol that never occurs inside a word.
     Symbol,
     Other,
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum Script {
+    Latin,
+    Greek,
+    Cyrillic,
+    EastAsian,
+}
+
 fn classify(ch: char) -> CharClass {
     match ch {
-        'a'..='z' | 'ß'..='ö' | 'ø'..='ÿ' => CharClass::Lower(0),
-        'A'..='Z' | 'À'..='Ö' | 'Ø'..='Þ' | 'Ÿ' => CharClass::Upper(0),
+        'a'..='z' | 'ß'..='ö' | 'ø'..='ÿ' => CharClass::Lower(Script::Latin),
+        'A'..='Z' | 'À'..='Ö' | 'Ø'..='Þ' | 'Ÿ' => CharClass::Upper(Script::Latin),
         // Upper and lower case alternate here, starting with upper except in two ranges.
         '\u{100}'..='\u{17f}' => {
             let is_shifted = matches!(ch, '\u{139}'..='\u{148}' | '\u{179}'..='\u{17e}');
-            if u32::from(ch).is_multiple_of(2) != is_shifted { CharClass::Upper(0) } else { CharClass::Lower(0) }
+            if u32::from(ch).is_multiple_of(2) != is_shifted {
+                CharClass::Upper(Script::Latin)
+            } else {
+                CharClass::Lower(Script::Latin)
+            }
         }
-        'Ά'..='Ώ' | 'Α'..='Ϋ' => CharClass::Upper(1),
-        'ΐ' | 'ά'..='ώ' => CharClass::Lower(1),
-        'Ѐ'..='Я' | 'Ґ' => CharClass::Upper(2),
-        'а'..='џ' | 'ґ' => CharClass::Lower(2),
-        '\u{3040}'..='\u{9fff}' | '가'..='힣' | '\u{ff61}'..='\u{ff9f}' => CharClass::Lower(3),
+        'Ά'..='Ώ' | 'Α'..='Ϋ' => CharClass::Upper(Script::Greek),
+        'ΐ' | 'ά'..='ώ' => CharClass::Lower(Script::Greek),
+        'Ѐ'..='Я' | 'Ґ' => CharClass::Upper(Script::Cyrillic),
+        'а'..='џ' | 'ґ' => CharClass::Lower(Script::Cyrillic),
+        '\u{3040}'..='\u{9fff}' | '가'..='힣' | '\u{ff61}'..='\u{ff9f}' => CharClass::Lower(Script::EastAsian),
         '\u{80}'..='\u{9f}'
         | '\u{e000}'..='\u{f8ff}'
         | '\u{fffd}'
@@ -212,32 +246,39 @@ fn classify(ch: char) -> CharClass {
 fn count_anomalies(text: &str) -> usize {
     let mut n_anomalies = 0;
     let mut before = CharClass::Other;
-    let mut n_accents = 0;
+    let mut n_accents_in_a_row = 0;
     let mut is_after_final_sigma = false;
+
     for ch in text.chars() {
         let class = classify(ch);
-        n_accents = if matches!(class, CharClass::Lower(0) | CharClass::Upper(0)) && !ch.is_ascii() {
-            n_accents + 1
-        } else {
-            0
-        };
-        let is_anomaly = match (before, class) {
-            (CharClass::Lower(script) | CharClass::Upper(script), CharClass::Lower(next)) => script != next,
-            (CharClass::Lower(_), CharClass::Upper(_)) => !ch.is_ascii(),
-            (CharClass::Upper(script), CharClass::Upper(next)) => script != next,
-            (CharClass::Lower(_) | CharClass::Upper(_), CharClass::Symbol) => {
-                !matches!(ch, '®' | '™' | '°' | '²' | '³' | '»' | '·')
-            }
-            (CharClass::Symbol, CharClass::Lower(_)) => true,
-            _ => matches!(ch, '\u{80}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}' | '\u{fffd}'),
-        };
+        let is_accented =
+            matches!(class, CharClass::Lower(Script::Latin) | CharClass::Upper(Script::Latin)) && !ch.is_ascii();
+        n_accents_in_a_row = if is_accented { n_accents_in_a_row + 1 } else { 0 };
+
         // A Greek final sigma occurs only at the end of a word.
-        n_anomalies +=
-            usize::from(is_anomaly || n_accents > 2 || is_after_final_sigma && matches!(class, CharClass::Lower(_)));
+        let continues_ended_word = is_after_final_sigma && matches!(class, CharClass::Lower(_));
+        if is_implausible_pair(before, class, ch) || n_accents_in_a_row > 2 || continues_ended_word {
+            n_anomalies += 1;
+        }
+
         before = class;
         is_after_final_sigma = ch == 'ς';
     }
     n_anomalies
+}
+
+/// Returns whether `ch`, whose class is `class`, is out of place after a character of the class `before`.
+fn is_implausible_pair(before: CharClass, class: CharClass, ch: char) -> bool {
+    match (before, class) {
+        (CharClass::Lower(script) | CharClass::Upper(script), CharClass::Lower(next)) => script != next,
+        (CharClass::Lower(_), CharClass::Upper(_)) => !ch.is_ascii(),
+        (CharClass::Upper(script), CharClass::Upper(next)) => script != next,
+        (CharClass::Lower(_) | CharClass::Upper(_), CharClass::Symbol) => {
+            !matches!(ch, '®' | '™' | '°' | '²' | '³' | '»' | '·')
+        }
+        (CharClass::Symbol, CharClass::Lower(_)) => true,
+        _ => matches!(ch, '\u{80}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}' | '\u{fffd}'),
+    }
 }
 
 /// A streaming text decoder. With an unknown label, it returns no text.

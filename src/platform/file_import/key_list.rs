@@ -15,6 +15,9 @@ const SAMPLE_ROWS: usize = 12;
 /// The maximum number of columns offered.
 const COLUMNS_MAX: usize = 8;
 
+/// The number of cells shown of each.
+const PREVIEW_ROWS: usize = 4;
+
 /// The detected format of a key list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct KeyListFormat {
@@ -35,68 +38,103 @@ pub fn detect_format(prefix: &[u8], options: ImportOptions) -> Result<KeyListFor
 
 fn layout(text: &str, options: ImportOptions) -> Result<Option<(Layout, u32)>, ImportBlocked> {
     for separator in SEPARATORS {
-        let is_row = |row: &Row| !row[0].0.starts_with("sep=");
-        let rows: Vec<Row> = Rows::new(text, separator).flatten().filter(is_row).take(SAMPLE_ROWS).collect();
-        let layout_of = |row: &Row| {
-            let names: Vec<&str> = row.iter().map(|(name, _)| name.trim()).collect();
-            Layout { comma: separator as u8, ..Layout::detect(names.join(",").as_bytes()) }
-        };
+        let rows = Rows::new(text, separator).flatten().filter(|row| !row[0].0.starts_with("sep="));
+        let rows: Vec<Row> = rows.take(SAMPLE_ROWS).collect();
         // The lab's parser does not detect pipes as separators, and assumes that the table starts on the first line.
         let needs_layout = |line: u32| line > 1 || separator == '|';
-        // After the first line, a single word is a key rather than a header.
-        let is_header =
-            |row: &&Row| (row.len() > 1 || row[0].1.line == 1) && layout_of(row).format == Format::TableWithHeader;
-        if let Some(names) = rows.iter().find(is_header) {
-            let line = names[0].1.line as u32;
-            return Ok(needs_layout(line).then(|| (layout_of(names), line)));
+
+        if let Some(header) = rows.iter().find(|row| is_header(row, separator)) {
+            let line = line_of(header);
+            return Ok(needs_layout(line).then(|| (layout_of(header, separator), line)));
         }
-        let is_table = |rows: &[Row]| rows[0].len() > 1 && rows.iter().all(|row| row.len() == rows[0].len());
-        let n_alike = if rows.len() > 3 { 3 } else { rows.len().clamp(1, 2) };
-        let Some(start) = rows.windows(n_alike).position(is_table) else { continue };
-        let rows = &rows[start..];
-        let line = rows[0][0].1.line as u32;
-        if layout_of(&rows[0]).format == Format::Table {
-            return Ok(needs_layout(line).then(|| (layout_of(&rows[0]), line - 1)));
+
+        let Some(table) = from_table_start(&rows) else { continue };
+        let layout = layout_of(&table[0], separator);
+        if layout.format != Format::Table {
+            return choose_column(table, separator, options).map(Some);
         }
-        return choose_column(rows, separator, options);
+        let line = line_of(&table[0]);
+        return Ok(needs_layout(line).then_some((layout, line - 1)));
     }
     Ok(None)
 }
 
+fn line_of(row: &Row) -> u32 {
+    row[0].1.line as u32
+}
+
+/// Returns the layout that the lab's parser would detect from this row.
+fn layout_of(row: &Row, separator: char) -> Layout {
+    let names: Vec<&str> = row.iter().map(|(name, _)| name.trim()).collect();
+    Layout { comma: separator as u8, ..Layout::detect(names.join(",").as_bytes()) }
+}
+
+fn is_header(row: &Row, separator: char) -> bool {
+    // After the first line, a single word is a key rather than a header.
+    (row.len() > 1 || line_of(row) == 1) && layout_of(row, separator).format == Format::TableWithHeader
+}
+
+/// Skips to the first of several rows that have the same number of cells, and more than one.
+fn from_table_start(rows: &[Row]) -> Option<&[Row]> {
+    let n_alike = if rows.len() > 3 { 3 } else { rows.len().clamp(1, 2) };
+    let is_table = |rows: &[Row]| rows[0].len() > 1 && rows.iter().all(|row| row.len() == rows[0].len());
+    let start = rows.windows(n_alike).position(is_table)?;
+    Some(&rows[start..])
+}
+
 /// Returns the layout for the column that the user chose, or asks for one.
-fn choose_column(
-    rows: &[Row],
-    separator: char,
-    options: ImportOptions,
-) -> Result<Option<(Layout, u32)>, ImportBlocked> {
-    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let cell =
-        |row: usize, column: usize| rows.get(row).and_then(|row| row.get(column)).map_or("", |(text, _)| text.trim());
+fn choose_column(rows: &[Row], separator: char, options: ImportOptions) -> Result<(Layout, u32), ImportBlocked> {
     let n_fields = rows[0].len();
-    let has_header = !(0..n_fields).any(|column| is_number(cell(0, column)));
+    let has_header = !(0..n_fields).any(|column| is_number(cell(rows, 0, column)));
     let Some(key) = options.selection else {
-        let sample = |column: usize| {
-            let cells = (0..rows.len().min(4)).map(|row| cell(row, column)).collect::<Vec<_>>().join(", ");
-            let cells = if has_header { cells.replacen(", ", ": ", 1) } else { cells };
-            (truncate(&cells), ImportOptions { selection: Some(column), ..options })
-        };
-        let mut candidates: Vec<(String, ImportOptions)> = (0..n_fields.min(COLUMNS_MAX)).map(sample).collect();
-        candidates.push(("Each whole line".to_owned(), ImportOptions { selection: Some(n_fields), ..options }));
-        return Err(ImportBlocked::Ambiguous(Ambiguity { question: "Where are the keys?", candidates }));
+        return Err(ImportBlocked::Ambiguous(column_prompt(rows, has_header, options)));
     };
     if key >= n_fields {
-        return Ok(Some((Layout::LINES, 0)));
+        return Ok((Layout::LINES, 0));
     }
-    let named = |name: &str| {
-        let is_match = |column: &usize| {
-            cell(0, *column).to_ascii_lowercase().contains(name.trim_end_matches('s')) && is_number(cell(1, *column))
-        };
-        (0..n_fields).find(|column| is_match(column) && *column != key)
-    };
-    let numbers = if has_header { NUMBERS.map(named) } else { [None; 3] };
-    let format = if has_header { Format::TableWithHeader } else { Format::Table };
-    let line = rows[0][0].1.line as u32;
-    Ok(Some((Layout { format, comma: separator as u8, n_fields, key, numbers }, line - u32::from(!has_header))))
+
+    let layout = Layout { format: Format::Table, comma: separator as u8, n_fields, key, numbers: [None; 3] };
+    let line = line_of(&rows[0]);
+    if !has_header {
+        return Ok((layout, line - 1));
+    }
+
+    let numbers = NUMBERS.map(|name| number_column(rows, name, key));
+    Ok((Layout { format: Format::TableWithHeader, numbers, ..layout }, line))
+}
+
+/// Asks which column has the keys. The selection after the last column stands for whole lines.
+fn column_prompt(rows: &[Row], has_header: bool, options: ImportOptions) -> Ambiguity {
+    let n_fields = rows[0].len();
+    let selecting = |column: usize| ImportOptions { selection: Some(column), ..options };
+
+    let mut candidates = Vec::new();
+    for column in 0..n_fields.min(COLUMNS_MAX) {
+        let cells: Vec<&str> = (0..rows.len().min(PREVIEW_ROWS)).map(|row| cell(rows, row, column)).collect();
+        let preview = cells.join(", ");
+        let preview = if has_header { preview.replacen(", ", ": ", 1) } else { preview };
+        candidates.push((truncate(&preview), selecting(column)));
+    }
+    candidates.push(("Each whole line".to_owned(), selecting(n_fields)));
+    Ambiguity { question: "Where are the keys?", candidates }
+}
+
+/// Finds a column of numbers whose header contains `name`, other than the column `key`.
+fn number_column(rows: &[Row], name: &str, key: usize) -> Option<usize> {
+    let singular = name.trim_end_matches('s');
+    (0..rows[0].len()).find(|&column| {
+        column != key
+            && cell(rows, 0, column).to_ascii_lowercase().contains(singular)
+            && is_number(cell(rows, 1, column))
+    })
+}
+
+fn cell(rows: &[Row], row: usize, column: usize) -> &str {
+    rows.get(row).and_then(|row| row.get(column)).map_or("", |(text, _)| text.trim())
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 #[cfg(test)]

@@ -110,21 +110,26 @@ fn collect_message(message: &Message, depth: usize, texts: &mut Vec<MailText>) {
 /// Decodes a part again if the library could not: it has no tables for East Asian charsets, and attachments often
 /// declare no charset.
 fn repair_charset(text: &str, part: &MessagePart, message: &Message) -> String {
-    let decode = || {
-        let raw = message.raw_message.get(part.offset_body as usize..part.offset_end as usize)?;
-        let bytes = match part.encoding {
-            Encoding::None => raw.to_vec(),
-            Encoding::QuotedPrintable => quoted_printable_decode(raw)?,
-            Encoding::Base64 => base64_decode(raw)?,
-        };
-        let charset = part.content_type().and_then(|content_type| content_type.attribute("charset"));
-        // These two are defaults, which mail programs also declare for files in other encodings.
-        let charset = charset.filter(|label| !["utf-8", "us-ascii"].contains(&label.to_ascii_lowercase().as_str()));
-        let text = charset.map(|label| Decoder::new(label).decode(&bytes, true)).filter(|text| !text.is_empty());
-        Some(text.unwrap_or_else(|| plain_text(&bytes)))
-    };
     let is_garbled = text.contains([char::REPLACEMENT_CHARACTER, '\0', '\x1b']);
-    is_garbled.then(decode).flatten().unwrap_or_else(|| text.to_owned())
+    if is_garbled && let Some(decoded) = decode_part(part, message) {
+        return decoded;
+    }
+    text.to_owned()
+}
+
+fn decode_part(part: &MessagePart, message: &Message) -> Option<String> {
+    let raw = message.raw_message.get(part.offset_body as usize..part.offset_end as usize)?;
+    let bytes = match part.encoding {
+        Encoding::None => raw.to_vec(),
+        Encoding::QuotedPrintable => quoted_printable_decode(raw)?,
+        Encoding::Base64 => base64_decode(raw)?,
+    };
+
+    let charset = part.content_type().and_then(|content_type| content_type.attribute("charset"));
+    // These two are defaults, which mail programs also declare for files in other encodings.
+    let charset = charset.filter(|label| !["utf-8", "us-ascii"].contains(&label.to_ascii_lowercase().as_str()));
+    let text = charset.map(|label| Decoder::new(label).decode(&bytes, true)).filter(|text| !text.is_empty());
+    Some(text.unwrap_or_else(|| plain_text(&bytes)))
 }
 
 /// Converts HTML to text, keeping the line breaks that a reader sees.
@@ -132,22 +137,31 @@ fn html_lines(html: &str) -> String {
     let mut pieces = html.split('<');
     let mut marked = pieces.next().unwrap_or_default().to_owned();
     let mut is_preformatted = false;
+
     for piece in pieces {
         let name = piece.trim_start_matches('/').split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
         let name = name.to_ascii_lowercase();
         if name == "pre" {
             is_preformatted = !piece.starts_with('/');
         }
-        match piece.split_once('>').filter(|_| LINE_TAGS.contains(&name.as_str())) {
+
+        let text = if LINE_TAGS.contains(&name.as_str())
+            && let Some((_, after_tag)) = piece.split_once('>')
+        {
             // Adjacent blocks are one line break apart, and a wrapped answer must not be split by a blank line.
-            Some((_, text)) => {
-                if name == "br" || !marked.trim_end().ends_with("<br>") {
-                    marked += "<br>";
-                }
-                marked += &if is_preformatted { text.replace('\n', "<br>") } else { text.to_owned() };
+            if name == "br" || !marked.trim_end().ends_with("<br>") {
+                marked += "<br>";
             }
-            None if is_preformatted => marked.extend(["<", &piece.replace('\n', "<br>")]),
-            None => marked.extend(["<", piece]),
+            after_tag
+        } else {
+            marked.push('<');
+            piece
+        };
+
+        if is_preformatted {
+            marked += &text.replace('\n', "<br>");
+        } else {
+            marked += text;
         }
     }
     html_to_text(&marked)

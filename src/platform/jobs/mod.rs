@@ -226,30 +226,25 @@ struct Runner {
 fn use_runner(is_wanted: bool, key: Key, make: JobFactory<'_>) -> DynJobState {
     let rerender = use_state(|| ());
     let runner = use_mut_ref(Runner::default);
-    if !is_wanted {
+
+    if is_wanted {
+        let needs_more_slices = runner.borrow_mut().start(key, make, &browser::clock_ms);
+        if needs_more_slices {
+            schedule_tick(&runner, rerender.setter());
+        }
+    } else {
         runner.borrow_mut().keep_only_result_of(&key);
     }
-    let needs_more_slices = is_wanted && runner.borrow_mut().start(key, make, &browser::clock_ms);
-    if needs_more_slices {
-        schedule_tick(&runner, rerender.setter());
-    }
+
+    let weak = Rc::downgrade(&runner);
     let on_toggle = {
-        let runner = Rc::downgrade(&runner);
+        let runner = weak.clone();
         let rerender = rerender.setter();
         Callback::from(move |_| toggle(&runner, rerender.clone()))
     };
-    let weak = Rc::downgrade(&runner);
+
     let runner = runner.borrow();
-    let done_permille = match &runner.job {
-        Some(job) => runner.remote_permille.unwrap_or_else(|| job.done_permille()).min(999),
-        None => {
-            if runner.is_settled {
-                1000
-            } else {
-                0
-            }
-        }
-    };
+    let done_permille = runner.shown_permille();
     let progress = Progress { done_permille, is_slow: runner.is_slow, is_stopped: runner.is_stopped, on_toggle };
     DynJobState { output: runner.output.clone(), is_settled: runner.is_settled, progress, runner: weak }
 }
@@ -294,6 +289,15 @@ fn toggle(runner: &Weak<RefCell<Runner>>, rerender: UseStateSetter<()>) {
 impl Runner {
     fn is_running(&self) -> bool {
         self.job.is_some() && !self.is_stopped
+    }
+
+    /// Returns the progress in thousandths. Only a finished job has 1000.
+    fn shown_permille(&self) -> u16 {
+        match &self.job {
+            Some(job) => self.remote_permille.unwrap_or_else(|| job.done_permille()).min(999),
+            None if self.is_settled => 1000,
+            None => 0,
+        }
     }
 
     fn has_key(&self, key: &Key) -> bool {

@@ -129,9 +129,15 @@ fn count(text: &str, label: &str) -> Result<Decimal, NumberError> {
     let (shift, unit) = match split_word(rest) {
         ("k" | "K", unit) => check_unambiguous(numeral).map(|()| (3, unit))?,
         ("M", unit) => check_unambiguous(numeral).map(|()| (6, unit))?,
-        _ => (if is_ambiguous(numeral.text) { 3 } else { 0 }, rest),
+        // In a count, `1,500` has a thousands separator.
+        _ if is_ambiguous(numeral.text) => (3, rest),
+        _ => (0, rest),
     };
-    numeral.value.shifted(shift).to_decimal().filter(|_| is_unit_of(label, unit)).ok_or(NumberError::Invalid)
+
+    if !is_unit_of(label, unit) {
+        return Err(NumberError::Invalid);
+    }
+    numeral.value.shifted(shift).to_decimal().ok_or(NumberError::Invalid)
 }
 
 /// Returns whether every word of `unit` occurs in the label, or abbreviates a word that does.
@@ -154,8 +160,9 @@ fn durations(text: &str) -> Result<String, NumberError> {
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
         // `.5s` is a number, but the second point of `2ms..8ms` does not start one.
-        let starts_number = first.is_ascii_digit() || first != ' ' && (plain.is_empty() || plain.ends_with(' '));
-        let Some((numeral, after)) = Numeral::take(rest).filter(|_| starts_number) else {
+        let starts_word = first != ' ' && (plain.is_empty() || plain.ends_with(' '));
+        let numeral = if first.is_ascii_digit() || starts_word { Numeral::take(rest) } else { None };
+        let Some((numeral, after)) = numeral else {
             if first.is_ascii_digit() {
                 return Err(NumberError::Invalid);
             }
@@ -163,23 +170,29 @@ fn durations(text: &str) -> Result<String, NumberError> {
             rest = &rest[first.len_utf8()..];
             continue;
         };
+
         if !after.starts_with('%') {
             check_unambiguous(numeral)?;
         }
         plain += &numeral.value.to_decimal().ok_or(NumberError::Invalid)?.to_string();
+
         let (word, after_word) = split_word(after);
-        let unit = time_unit(word);
-        plain += unit.unwrap_or_default();
-        rest = if unit.is_some() { after_word } else { &rest[numeral.text.len()..] };
+        if let Some(unit) = time_unit(word) {
+            plain += unit;
+            rest = after_word;
+        } else {
+            rest = &rest[numeral.text.len()..];
+        }
     }
     Ok(plain)
 }
 
 fn percent(text: &str, is_availability: bool) -> Option<Decimal> {
-    if let Some(count) = text.strip_suffix('s').unwrap_or(text).strip_suffix("nine").filter(|_| is_availability) {
+    if is_availability && let Some(count) = text.strip_suffix('s').unwrap_or(text).strip_suffix("nine") {
         let n = count_of_nines(count.trim_end())?;
         return Number { digits: 10_u64.checked_pow(n)? - 1, exponent: 2 - n as i32 }.to_decimal();
     }
+
     let (numeral, unit) = Numeral::take(text)?;
     let number = numeral.value.to_decimal()?;
     match unit {

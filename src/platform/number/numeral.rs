@@ -57,7 +57,10 @@ impl<'a> Numeral<'a> {
 
     /// Returns a clause that names both readings, if the numeral has two.
     pub fn doubt(&self) -> Option<String> {
-        let small = self.value.to_decimal().filter(|_| is_ambiguous(self.text))?;
+        if !is_ambiguous(self.text) {
+            return None;
+        }
+        let small = self.value.to_decimal()?;
         let large = self.value.shifted(3).to_decimal()?;
         Some(format!("“{}” could mean {large} or {small}. Write one of those", self.text))
     }

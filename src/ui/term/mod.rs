@@ -31,14 +31,21 @@ thread_local! {
 
 /// Returns whether a definition is open, or the user is about to press a label in the picture. Playback then waits.
 pub fn is_being_read(now_ms: f64) -> bool {
-    let label = browser::document().and_then(|it| it.query_selector(".term-label:is(:hover, :focus-visible)").ok()?);
-    // On a touch screen, `:hover` lasts until the next tap.
-    let label = label.filter(|_| browser::matches_media("(hover: hover)"));
+    let Some(label) = label_in_reach() else {
+        HOVERED_SINCE_MS.set(None);
+        return IS_OPEN.get();
+    };
+
     let since_ms = HOVERED_SINCE_MS.get().unwrap_or(now_ms);
-    HOVERED_SINCE_MS.set(label.as_ref().map(|_| since_ms));
-    let is_awaited =
-        |label: Element| now_ms - since_ms < HOVER_WAIT_MS || label.matches(":focus-visible").unwrap_or(false);
-    IS_OPEN.get() || label.is_some_and(is_awaited)
+    HOVERED_SINCE_MS.set(Some(since_ms));
+    IS_OPEN.get() || now_ms - since_ms < HOVER_WAIT_MS || label.matches(":focus-visible").unwrap_or(false)
+}
+
+/// Returns the label that is under the pointer or has the keyboard focus.
+fn label_in_reach() -> Option<Element> {
+    let label = browser::document()?.query_selector(".term-label:is(:hover, :focus-visible)").ok()??;
+    // On a touch screen, `:hover` lasts until the next tap.
+    browser::matches_media("(hover: hover)").then_some(label)
 }
 
 /// Renders text in which each `[words](term:id)` is a button that opens the term's definition.

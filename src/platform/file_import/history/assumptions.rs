@@ -139,65 +139,91 @@ pub struct Interpretation {
 impl Interpretation {
     pub(super) fn new(recording: Recording, choices: Choices) -> Result<Interpretation, ParseError> {
         let stated = recording.notation.as_deref().map(str::parse::<History>).transpose().map_err(name_formats)?;
-        let initial =
+        let chosen =
             choices.initial.map(|value| if matches!(&*keyword(&value), NIL | "null") { NIL.into() } else { value });
-        let initial = initial.or(stated.map(|history| history.initial));
+        let initial = chosen.or(stated.map(|history| history.initial));
+        let may_infer_initial = initial.is_none();
+
         let assumptions = Assumptions {
-            initial: initial.clone().unwrap_or_else(|| NIL.to_owned()),
+            initial: initial.unwrap_or_else(|| NIL.to_owned()),
             ignores_nil_reads: choices.ignores_nil_reads,
             compares_failed_cas: choices.compares_failed_cas.unwrap_or(recording.compares_failed_cas),
             orders_by_time: recording.prefers_times.is_some_and(|prefers| choices.orders_by_time.unwrap_or(prefers)),
         };
+
         let history = recording.history(&assumptions)?;
-        match recording.entries.len() + recording.n_left_out {
-            _ if !history.ops.is_empty() => {}
-            0 => return Err(error(0, "the file has no operations; write one such as `A: W(x)1@0..3`")),
-            _ => return Err(error(0, "there is nothing to check, because every operation failed or returned nothing")),
+        if history.ops.is_empty() {
+            let message = if recording.entries.is_empty() && recording.n_left_out == 0 {
+                "the file has no operations; write one such as `A: W(x)1@0..3`"
+            } else {
+                "there is nothing to check, because every operation failed or returned nothing"
+            };
+            return Err(error(0, message));
         }
+
         let first = (assumptions, history.into());
-        let may_infer_initial = initial.is_none();
         Ok(Interpretation { recording, first, may_infer_initial, findings: Vec::new(), running: None })
     }
 
     /// Returns the result, or the next reading that must be checked first.
     fn conclude(&self) -> Result<ImportedHistory, Assumptions> {
-        let finding = |reading: &Assumptions| {
-            self.findings.iter().find(|(known, _)| known == reading).map(|(_, it)| *it).ok_or_else(|| reading.clone())
-        };
         let (mut assumptions, mut history) = self.first.clone();
-        let initials = plausible_initials(&history);
-        let zero = Change::Initial(ZERO.to_owned()).applied_to(&assumptions);
-        if self.may_infer_initial && initials.contains(&ZERO) {
-            let valid_until = finding(&assumptions)?.valid_until;
-            // A 0 that nobody wrote is most likely the initial value, unless nil is read too.
-            let wins_ties = !initials.contains(&NIL) && !history.ops.iter().any(|op| op.writes() && op.value == ZERO);
-            if valid_until < u32::MAX && valid_until < finding(&zero)?.valid_until.saturating_add(wins_ties.into()) {
-                assumptions = zero;
-            }
+        let mut initials = plausible_initials(&history);
+
+        let starts_as_zero = self.may_infer_initial && self.zero_explains_more(&initials)?;
+        if starts_as_zero {
+            assumptions.initial = ZERO.to_owned();
+            initials.push(NIL);
         }
-        let was_inferred = assumptions != self.first.0;
-        let initials = initials.into_iter().chain(was_inferred.then_some(NIL)).filter(|it| *it != assumptions.initial);
-        let mut changes: Vec<Change> =
-            initials.collect::<BTreeSet<_>>().into_iter().map(|it| Change::Initial(it.into())).collect();
+
+        let other_initials: BTreeSet<&str> = initials.into_iter().filter(|it| *it != assumptions.initial).collect();
         let options = self.options(&assumptions);
+        let mut changes: Vec<Change> = other_initials.into_iter().map(|it| Change::Initial(it.into())).collect();
         changes.extend(options.clone());
+        let dependencies = self.dependencies(&assumptions, changes)?;
+
+        if starts_as_zero {
+            Rc::make_mut(&mut history).initial.clone_from(&assumptions.initial);
+        }
+        let summary = self.summary(&history, &assumptions);
+        Ok(ImportedHistory { history, assumptions, summary, options, dependencies })
+    }
+
+    /// Returns the finding for a reading, or the reading itself if it has not been checked yet.
+    fn finding(&self, reading: &Assumptions) -> Result<Finding, Assumptions> {
+        let known = self.findings.iter().find(|(known, _)| known == reading);
+        known.map(|(_, finding)| *finding).ok_or_else(|| reading.clone())
+    }
+
+    /// Returns whether the history stays valid for longer if the keys start as 0. `initials` are the plausible values.
+    fn zero_explains_more(&self, initials: &[&str]) -> Result<bool, Assumptions> {
+        if !initials.contains(&ZERO) {
+            return Ok(false);
+        }
+
+        let (assumptions, history) = &self.first;
+        let valid_until = self.finding(assumptions)?.valid_until;
+        if valid_until == u32::MAX {
+            return Ok(false);
+        }
+
+        let with_zero = self.finding(&Change::Initial(ZERO.to_owned()).applied_to(assumptions))?;
+        // A 0 that nobody wrote is most likely the initial value, unless nil is read too.
+        let wins_ties = !initials.contains(&NIL) && !history.ops.iter().any(|op| op.writes() && op.value == ZERO);
+        Ok(valid_until < with_zero.valid_until.saturating_add(wins_ties.into()))
+    }
+
+    /// Returns those of the `changes` that reverse the verdict.
+    fn dependencies(&self, assumptions: &Assumptions, changes: Vec<Change>) -> Result<Vec<Dependency>, Assumptions> {
         let mut dependencies = Vec::new();
         for change in changes {
-            let Some(is_allowed) = finding(&assumptions)?.is_allowed else { break };
-            if finding(&change.applied_to(&assumptions))?.is_allowed == Some(!is_allowed) {
+            // Inside the loop, so that a file without alternatives takes no search.
+            let Some(is_allowed) = self.finding(assumptions)?.is_allowed else { break };
+            if self.finding(&change.applied_to(assumptions))?.is_allowed == Some(!is_allowed) {
                 dependencies.push(Dependency { sentence: change.sentence(!is_allowed), change });
             }
         }
-        if was_inferred {
-            Rc::make_mut(&mut history).initial.clone_from(&assumptions.initial);
-        }
-        Ok(ImportedHistory {
-            summary: self.summary(&history, &assumptions),
-            history,
-            assumptions,
-            options,
-            dependencies,
-        })
+        Ok(dependencies)
     }
 
     fn options(&self, assumptions: &Assumptions) -> Vec<Change> {
@@ -215,28 +241,29 @@ impl Interpretation {
 
     fn summary(&self, History { ops, clients, initial, .. }: &History, assumptions: &Assumptions) -> Vec<String> {
         let Recording { format, entries, n_left_out, notes, prefers_times, .. } = &self.recording;
-        let n_keys = ops.iter().map(|op| op.key.as_str()).collect::<BTreeSet<_>>().len();
-        let [n_ops, n_clients, n_keys] =
-            [(ops.len(), "operation"), (clients.len(), "client"), (n_keys, "key")].map(|(n, noun)| pluralise(n, noun));
+        let n_ops = pluralise(ops.len(), "operation");
+        let n_clients = pluralise(clients.len(), "client");
+        let n_keys = pluralise(ops.iter().map(|op| op.key.as_str()).collect::<BTreeSet<_>>().len(), "key");
         let mut lines = vec![format!("Read {n_ops} of {n_clients} on {n_keys} as {format}. Keys start as {initial}.")];
-        let count = |is_counted: fn(&Entry) -> bool, is_ignored: bool| {
-            entries.iter().filter(|it| is_ignored && is_counted(it)).count()
-        };
-        let n_failed = n_left_out + count(Entry::is_unexplained_failure, !assumptions.compares_failed_cas);
-        for (n, what) in [
-            (n_failed, "failed or returned nothing"),
-            (count(Entry::is_nil_read, assumptions.ignores_nil_reads), "read nil"),
-        ] {
-            lines.extend((n > 0).then(|| format!("Left out {} that {what}.", format_thousands(n as u64))));
-        }
-        lines.extend(notes.iter().cloned());
-        lines.extend(prefers_times.map(|_| {
-            if assumptions.orders_by_time {
-                "The entries were ordered by their times, which assumes one clock.".to_owned()
-            } else {
-                "The entries were taken in the file’s order.".to_owned()
+
+        let count = |is_counted: fn(&Entry) -> bool| entries.iter().filter(|it| is_counted(it)).count();
+        let n_failed_cas = if assumptions.compares_failed_cas { 0 } else { count(Entry::is_unexplained_failure) };
+        let n_nil_reads = if assumptions.ignores_nil_reads { count(Entry::is_nil_read) } else { 0 };
+        for (n, what) in [(n_left_out + n_failed_cas, "failed or returned nothing"), (n_nil_reads, "read nil")] {
+            if n > 0 {
+                lines.push(format!("Left out {} that {what}.", format_thousands(n as u64)));
             }
-        }));
+        }
+
+        lines.extend(notes.iter().cloned());
+        if prefers_times.is_some() {
+            let order = if assumptions.orders_by_time {
+                "The entries were ordered by their times, which assumes one clock."
+            } else {
+                "The entries were taken in the file’s order."
+            };
+            lines.push(order.to_owned());
+        }
         lines
     }
 }

@@ -68,21 +68,21 @@ impl Places {
     pub fn new(names: &[String], all_cells: impl Fn(usize, fn(&str) -> bool) -> bool) -> Result<Places, String> {
         let names: Vec<String> = names.iter().map(|name| plain(name)).collect();
         let mut places = [None; NAMES.len()];
+
         for (place, name) in names.iter().enumerate() {
-            let column = NAMES.iter().position(|(own, _)| own.contains(&&**name));
-            if let Some(column) = column.filter(|column| places[*column].replace(place).is_some()) {
+            let Some(column) = NAMES.iter().position(|(own, _)| own.contains(&name.as_str())) else { continue };
+            if places[column].is_some() {
                 return Err(format!("two columns mean `{}`; rename one", NAMES[column].0[0]));
             }
+            places[column] = Some(place);
         }
+
         for (column, (_, others)) in NAMES.iter().enumerate() {
-            // A name such as `type` can mean several things, so its cells decide.
-            let fits = |place: &usize| match names[*place].as_str() {
-                _ if places.contains(&Some(*place)) => false,
-                _ if column == Column::Outcome as usize => all_cells(*place, |cell| parse_outcome(cell).is_ok()),
-                "type" | "kind" => all_cells(*place, |cell| parse_kind(cell).is_ok()),
-                _ => true,
+            let fits = |place: usize, name: &str| {
+                let is_free = names[place] == name && !places.contains(&Some(place));
+                is_free && cell_test(column, name).is_none_or(|test| all_cells(place, test))
             };
-            let other = others.iter().find_map(|other| (0..names.len()).find(|it| names[*it] == *other && fits(it)));
+            let other = others.iter().find_map(|name| (0..names.len()).find(|place| fits(*place, name)));
             places[column] = places[column].or(other);
         }
         Ok(Places(places))
@@ -107,4 +107,16 @@ pub fn parse_outcome(cell: &str) -> Result<Option<(Completion, bool)>, String> {
         "timeout" | "timedout" | "info" | "unknown" => (Completion::TimedOut, false),
         _ => return Err(format!("`{}` is not an outcome; use `ok`, `failed` or `timeout`", truncate(cell))),
     }))
+}
+
+/// Returns the test that all cells under `name` must pass for the [`Column`] with this index to take them. A name such
+/// as `type` can mean several things, so its cells decide.
+fn cell_test(column: usize, name: &str) -> Option<fn(&str) -> bool> {
+    if column == Column::Outcome as usize {
+        Some(|cell| parse_outcome(cell).is_ok())
+    } else if matches!(name, "type" | "kind") {
+        Some(|cell| parse_kind(cell).is_ok())
+    } else {
+        None
+    }
 }

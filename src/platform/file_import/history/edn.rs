@@ -109,32 +109,44 @@ fn flatten(value: &Edn) -> String {
 /// Rewrites the valid EDN that the parser lacks: the escapes `\u00e9`, `\b` and `\f`, and numbers such as `1N` and
 /// `1.5M` or beyond 64 bits. Lines keep their numbers.
 pub fn simplify(mut text: &str) -> String {
-    let is_boundary = |c: char| c.is_whitespace() || ",;\"\\()[]{}".contains(c);
     let mut simple = String::with_capacity(text.len());
     while let Some(first) = text.chars().next() {
-        let length = match first {
-            '"' => {
-                text = copy_string(text, &mut simple);
-                continue;
-            }
-            ';' => text.find('\n').unwrap_or(text.len()),
-            '\\' => text.chars().take(2).map(char::len_utf8).sum(),
-            _ if is_boundary(first) => first.len_utf8(),
-            _ => text.find(is_boundary).unwrap_or(text.len()),
-        };
-        let token;
-        (token, text) = text.split_at(length);
-        let number = token.strip_suffix(['N', 'M']).unwrap_or(token);
-        let digits = number.strip_prefix(['-', '+']).unwrap_or(number);
-        let is_number = digits.starts_with(|c: char| c.is_ascii_digit())
-            && digits.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'.'));
-        match is_number {
-            true if !number.contains('.') && number.parse::<i64>().is_err() => simple.extend(["\"", number, "\""]),
-            true => simple.push_str(number),
-            false => simple.push_str(token),
+        if first == '"' {
+            text = copy_string(text, &mut simple);
+        } else {
+            let (token, rest) = text.split_at(token_length(text, first));
+            copy_token(token, &mut simple);
+            text = rest;
         }
     }
     simple
+}
+
+/// Returns the length in bytes of the comment, character, delimiter or word that starts `text` with `first`.
+fn token_length(text: &str, first: char) -> usize {
+    let is_boundary = |c: char| c.is_whitespace() || ",;\"\\()[]{}".contains(c);
+    match first {
+        ';' => text.find('\n').unwrap_or(text.len()),
+        '\\' => text.chars().take(2).map(char::len_utf8).sum(),
+        _ if is_boundary(first) => first.len_utf8(),
+        _ => text.find(is_boundary).unwrap_or(text.len()),
+    }
+}
+
+/// Copies a token. A number loses its suffix, and an integer beyond 64 bits becomes a string.
+fn copy_token(token: &str, simple: &mut String) {
+    let number = token.strip_suffix(['N', 'M']).unwrap_or(token);
+    let digits = number.strip_prefix(['-', '+']).unwrap_or(number);
+    let is_number = digits.starts_with(|c: char| c.is_ascii_digit())
+        && digits.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'.'));
+
+    if !is_number {
+        simple.push_str(token);
+    } else if number.contains('.') || number.parse::<i64>().is_ok() {
+        simple.push_str(number);
+    } else {
+        simple.extend(["\"", number, "\""]);
+    }
 }
 
 /// Copies the string at the start of `text` with the escapes that the parser lacks decoded, and returns the rest.

@@ -65,8 +65,15 @@ pub struct Pairing {
     /// Each client's operation in progress.
     open: BTreeMap<String, usize>,
     unused: BTreeSet<String>,
-    /// The line, client and time of each event.
-    sequence: Vec<(u32, String, Option<Time>)>,
+    /// One for each event, in the file's order.
+    sequence: Vec<Stamp>,
+}
+
+/// The line, client and time of an event.
+struct Stamp {
+    line: u32,
+    client: String,
+    time: Option<Time>,
 }
 
 impl Pairing {
@@ -77,32 +84,37 @@ impl Pairing {
         if process == "nemesis" {
             return Ok(());
         }
+
         let client = client_name(&process);
         let kind = parse_kind(event.function.text().unwrap_or_default()).map_err(|message| error(line, message))?;
         self.unused.extend(std::mem::take(&mut event.unused));
-        self.sequence.push((line, client.clone(), event.time));
+        self.sequence.push(Stamp { line, client: client.clone(), time: event.time });
+
         let placed = Placed { line, position: self.sequence.len() as u32, event };
         match stage.as_str() {
-            "invoke" => {
-                if let Some(open) = self.open.insert(client.clone(), self.calls.len()) {
-                    let waiting = self.calls[open].invoked.line;
-                    let message = format!(
-                        "process {process} is still waiting for its operation on line {waiting}; add its completion"
-                    );
-                    return Err(error(line, message));
-                }
-                self.calls.push(Call { client, kind, invoked: placed, completed: None });
-            }
-            "ok" | "fail" | "info" => {
-                let Some(index) = self.open.remove(&client).filter(|index| self.calls[*index].kind == kind) else {
-                    let message =
-                        format!("process {process} completes an operation that it did not start; add its `invoke`");
-                    return Err(error(line, message));
-                };
-                self.calls[index].completed = Some(placed);
-            }
-            _ => return Err(error(line, "the type must be `invoke`, `ok`, `fail` or `info`")),
+            "invoke" => self.invoke(&process, Call { client, kind, invoked: placed, completed: None }),
+            "ok" | "fail" | "info" => self.complete(&process, &client, kind, placed),
+            _ => Err(error(line, "the type must be `invoke`, `ok`, `fail` or `info`")),
         }
+    }
+
+    fn invoke(&mut self, process: &str, call: Call) -> Result<(), ParseError> {
+        if let Some(open) = self.open.insert(call.client.clone(), self.calls.len()) {
+            let waiting = self.calls[open].invoked.line;
+            let message =
+                format!("process {process} is still waiting for its operation on line {waiting}; add its completion");
+            return Err(error(call.invoked.line, message));
+        }
+        self.calls.push(call);
+        Ok(())
+    }
+
+    fn complete(&mut self, process: &str, client: &str, kind: OpKind, completion: Placed) -> Result<(), ParseError> {
+        let Some(index) = self.open.remove(client).filter(|index| self.calls[*index].kind == kind) else {
+            let message = format!("process {process} completes an operation that it did not start; add its `invoke`");
+            return Err(error(completion.line, message));
+        };
+        self.calls[index].completed = Some(completion);
         Ok(())
     }
 
@@ -113,39 +125,57 @@ impl Pairing {
             let (op, is_altered) = call.op()?;
             let start = &call.invoked;
             let end = call.completed.as_ref().unwrap_or(&call.invoked);
-            first_altered = first_altered.or(is_altered.then_some(end.line));
+            if is_altered {
+                first_altered.get_or_insert(end.line);
+            }
+
             let times = start.event.time.zip(end.event.time).map(<[Time; 2]>::from);
             let record =
                 Record { client: call.client.clone(), op, start: start.position.into(), end: end.position.into() };
             recording.add(record, times, call.reason())?;
         }
         recording.resolve_nil();
-        let disorder = self.sequence.windows(2).find(|pair| pair[0].2.zip(pair[1].2).is_some_and(|(a, b)| a > b));
-        let disorder = disorder.map(|pair| [pair[0].0, pair[1].0]);
-        recording.prefers_times = disorder.filter(|_| self.has_usable_times()).map(|_| self.is_grouped_by_client());
-        if recording.prefers_times.is_none() && self.sequence.iter().any(|(.., time)| time.is_some()) {
+
+        let disorder = self.first_disorder();
+        if disorder.is_some() && self.has_usable_times() {
+            recording.prefers_times = Some(self.is_grouped_by_client());
+        } else if self.sequence.iter().any(|stamp| stamp.time.is_some()) {
             self.unused.insert("time".to_owned());
         }
+
         recording.note_unused("Fields", self.unused.iter().map(|name| format!("`{}`", truncate(name))).collect());
-        recording.notes.extend(first_altered.map(|line| {
-            format!("Warning: the completion on line {line} has another key or value than its invocation, whose own were used.")
-        }));
-        recording.notes.extend(disorder.map(|[before, line]| {
-            format!("Warning: the file’s order contradicts `time`: line {line} is earlier than line {before}.")
-        }));
+        if let Some(line) = first_altered {
+            recording.notes.push(format!(
+            "Warning: the completion on line {line} has another key or value than its invocation, whose own were used."
+        ));
+        }
+        if let Some([before, line]) = disorder {
+            recording.notes.push(format!(
+                "Warning: the file’s order contradicts `time`: line {line} is earlier than line {before}."
+            ));
+        }
         Ok(recording)
+    }
+
+    /// Returns the lines of the first two neighbouring events whose times descend.
+    fn first_disorder(&self) -> Option<[u32; 2]> {
+        let descends = |pair: &&[Stamp]| pair[0].time.zip(pair[1].time).is_some_and(|(first, second)| first > second);
+        self.sequence.windows(2).find(descends).map(|pair| [pair[0].line, pair[1].line])
     }
 
     /// Returns whether every event has a time, and each client's times ascend.
     fn has_usable_times(&self) -> bool {
         let mut latest = BTreeMap::new();
-        self.sequence.iter().all(|(_, client, time)| time.is_some() && latest.insert(client, *time).flatten() <= *time)
+        self.sequence.iter().all(|Stamp { client, time, .. }| {
+            let before = latest.insert(client, *time).flatten();
+            time.is_some() && before <= *time
+        })
     }
 
     /// Returns whether each client's events are adjacent, as in a file that joins one log for each.
     fn is_grouped_by_client(&self) -> bool {
         let mut seen = BTreeSet::new();
-        self.sequence.chunk_by(|a, b| a.1 == b.1).all(|run| seen.insert(&run[0].1))
+        self.sequence.chunk_by(|a, b| a.client == b.client).all(|run| seen.insert(&run[0].client))
     }
 }
 
@@ -153,41 +183,35 @@ impl Call {
     /// Returns the operation, and whether its completion names another key or written value than its invocation.
     fn op(&self) -> Result<(Op, bool), ParseError> {
         let Call { kind, invoked, .. } = self;
-        let completed = self.completed.as_ref();
-        let completion = match completed.and_then(|completed| completed.event.stage.text()) {
+        let is_read = *kind == OpKind::Read;
+        let completion = self.completion();
+
+        let (key, value) = split_key(*kind, &invoked.event);
+        // Only a successful completion is sure to repeat the value. Others may have a reason in its place.
+        let answer = if completion == Completion::Ok { self.completed.as_ref() } else { None };
+        let (late_key, late_value) = answer.map(|answer| split_key(*kind, &answer.event)).unwrap_or_default();
+
+        let differs = |early: &Datum, late: &Datum| *early != Datum::Nil && *late != Datum::Nil && early != late;
+        let is_altered = differs(&key, &late_key) || !is_read && differs(&value, &late_value);
+
+        let key = if key == Datum::Nil { late_key } else { key };
+        let takes_late_value = is_read || value == Datum::Nil;
+        let value = if takes_late_value { late_value } else { value };
+        let value_line = match answer {
+            Some(answer) if takes_late_value => answer.line,
+            _ => invoked.line,
+        };
+
+        let op = register_op(*kind, &key, &value).map_err(|message| error(value_line, message))?;
+        Ok((Op { completion, line: invoked.line, ..op }, is_altered))
+    }
+
+    fn completion(&self) -> Completion {
+        match self.completed.as_ref().and_then(|completed| completed.event.stage.text()) {
             Some("ok") => Completion::Ok,
             Some("fail") => Completion::Failed,
             _ => Completion::TimedOut,
-        };
-        let (key, value) = split_key(*kind, &invoked.event);
-        // Only a successful completion is sure to repeat the value. Others may have a reason in its place.
-        let answer = completed.filter(|_| completion == Completion::Ok);
-        let (late_key, late_value) = answer.map(|answer| split_key(*kind, &answer.event)).unwrap_or_default();
-        let differs = |early: &Datum, late: &Datum| *early != Datum::Nil && *late != Datum::Nil && early != late;
-        let is_altered = differs(&key, &late_key) || *kind != OpKind::Read && differs(&value, &late_value);
-        let (value, line) = match answer {
-            Some(answer) if *kind == OpKind::Read || value == Datum::Nil => (late_value, answer.line),
-            _ if *kind == OpKind::Read => (Datum::Nil, invoked.line),
-            _ => (value, invoked.line),
-        };
-        let (expected, value) = match (kind, &value) {
-            (OpKind::Cas, Datum::List(pair)) if pair.len() == 2 => (pair[0].text(), pair[1].text()),
-            (OpKind::Cas, _) => return Err(error(line, "a `cas` needs two values, as in `[1 2]` or `[key [1 2]]`")),
-            _ => (Some(""), value.text()),
-        };
-        let key = [&key, &late_key].into_iter().find(|key| **key != Datum::Nil).map_or(Some(DEFAULT_KEY), Datum::text);
-        let [key, expected, value] =
-            [key, expected, value].map(|text| text.map(str::to_owned).ok_or_else(|| error(line, NOT_A_REGISTER)));
-        let op = Op {
-            kind: *kind,
-            key: key?,
-            expected: expected?,
-            value: value?,
-            completion,
-            line: invoked.line,
-            ..Op::default()
-        };
-        Ok((op, is_altered))
+        }
     }
 
     /// Returns the reason that a completion gives in its `error`, or in place of the two values of a CAS.
@@ -212,4 +236,16 @@ fn split_key(kind: OpKind, Event { key, value, .. }: &Event) -> (Datum, Datum) {
         _ => None,
     };
     split.filter(|(inner, _)| *key == Datum::Nil || inner == key).unwrap_or_else(|| (key.clone(), value.clone()))
+}
+
+/// Builds an operation from its key, which may be nil, and its value. That of a CAS is `[expected new]`.
+fn register_op(kind: OpKind, key: &Datum, value: &Datum) -> Result<Op, &'static str> {
+    let text = |datum: &Datum| datum.text().map(str::to_owned).ok_or(NOT_A_REGISTER);
+    let (expected, value) = match (kind, value) {
+        (OpKind::Cas, Datum::List(pair)) if pair.len() == 2 => (text(&pair[0])?, text(&pair[1])?),
+        (OpKind::Cas, _) => return Err("a `cas` needs two values, as in `[1 2]` or `[key [1 2]]`"),
+        _ => (String::new(), text(value)?),
+    };
+    let key = if *key == Datum::Nil { DEFAULT_KEY.to_owned() } else { text(key)? };
+    Ok(Op { kind, key, expected, value, ..Op::default() })
 }

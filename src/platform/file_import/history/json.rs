@@ -20,44 +20,70 @@ pub fn is_json(text: &str) -> bool {
 }
 
 pub fn read(text: &str) -> Result<Recording, ParseError> {
-    let invalid = |cause: serde_json::Error| {
-        if cause.is_eof() {
-            error(cause.line() as u32, "the JSON ends too early; is the file cut short?")
-        } else {
-            error(cause.line() as u32, format!("this is not valid JSON; check column {}", cause.column()))
-        }
-    };
-    let entries: Vec<&RawValue> = if text.trim_start().starts_with('[') {
-        serde_json::from_str(text)
-    } else {
-        serde_json::Deserializer::from_str(text).into_iter().collect()
-    }
-    .map_err(invalid)?;
+    let entries = split_entries(text).map_err(|cause| syntax_error(&cause))?;
+
     let mut lines = LineCounter::new(text);
     let mut pairing = Pairing::default();
     let mut table = Table::default();
-    let mut is_jepsen = None;
     let mut places = BTreeMap::new();
+    // The first entry decides for the whole file.
+    let mut is_jepsen = None;
+
     for entry in entries {
         let line = lines.line_of(entry.get());
         let object: Object = serde_json::from_str(entry.get())
             .map_err(|_| error(line, "each entry must be an object, as in `{\"client\": 1, \"op\": \"read\"}`"))?;
-        let has = |name: &str| object.contains_key(name);
-        if *is_jepsen.get_or_insert_with(|| has("type") && has("f") && !(has("start") && has("end"))) {
-            let mut event = Event::default();
-            object.iter().for_each(|(name, value)| event.set(name, datum(value, 0), || value.get().to_owned()));
-            pairing.add(line, event)?;
+        if *is_jepsen.get_or_insert_with(|| is_jepsen_entry(&object)) {
+            pairing.add(line, event(&object))?;
         } else {
-            let mut cell = |(name, value): (String, &RawValue)| {
-                let place = *places.entry(name.clone()).or_insert(table.names.len());
-                table.names.extend((place == table.names.len()).then_some(name));
-                (place, datum(value, 0))
-            };
-            let cells = object.into_iter().map(&mut cell).collect();
-            table.rows.push(Row { line, cells });
+            add_row(&mut table, &mut places, line, object);
         }
     }
+
     if is_jepsen == Some(true) { pairing.finish("Jepsen JSON") } else { table.finish("JSON lines") }
+}
+
+fn split_entries(text: &str) -> serde_json::Result<Vec<&RawValue>> {
+    if text.trim_start().starts_with('[') {
+        serde_json::from_str(text)
+    } else {
+        serde_json::Deserializer::from_str(text).into_iter().collect()
+    }
+}
+
+fn syntax_error(cause: &serde_json::Error) -> ParseError {
+    let line = cause.line() as u32;
+    if cause.is_eof() {
+        error(line, "the JSON ends too early; is the file cut short?")
+    } else {
+        error(line, format!("this is not valid JSON; check column {}", cause.column()))
+    }
+}
+
+fn is_jepsen_entry(object: &Object) -> bool {
+    let has = |name: &str| object.contains_key(name);
+    has("type") && has("f") && !(has("start") && has("end"))
+}
+
+fn event(object: &Object) -> Event {
+    let mut event = Event::default();
+    for (name, value) in object {
+        event.set(name, datum(value, 0), || value.get().to_owned());
+    }
+    event
+}
+
+/// Adds an object as a row, and its new fields as columns. `places` has the position of each of the table's names.
+fn add_row(table: &mut Table, places: &mut BTreeMap<String, usize>, line: u32, object: Object) {
+    let mut cells = Vec::with_capacity(object.len());
+    for (name, value) in object {
+        let place = *places.entry(name.clone()).or_insert(table.names.len());
+        if place == table.names.len() {
+            table.names.push(name);
+        }
+        cells.push((place, datum(value, 0)));
+    }
+    table.rows.push(Row { line, cells });
 }
 
 fn datum(value: &RawValue, depth: usize) -> Datum {

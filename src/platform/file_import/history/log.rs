@@ -56,17 +56,28 @@ fn split_entry(text: &str) -> Option<(&str, &str)> {
 fn event(process: &str, rest: &str) -> Option<Event> {
     let (stage, rest) = read_value(rest)?;
     let (function, rest) = read_value(rest)?;
-    // Tabs separate the fields, whose text is not always in quotes.
-    let has_tabs = rest.trim_start_matches(' ').starts_with('\t');
-    let rest = rest.trim();
-    let (field, reason) = rest.split_once('\t').filter(|_| has_tabs).unwrap_or((rest, ""));
-    let (value, reason) = match read_value(&simplify(field)) {
-        Some((value, more)) if more.trim().is_empty() => (value, reason.to_owned()),
-        Some((value, more)) if !has_tabs && matches!(stage.text(), Some("fail" | "info")) => (value, more.to_owned()),
-        Some((value @ Datum::List(_), more)) => (value, format!("{more} {reason}")),
-        _ if field.is_empty() || field.starts_with(['[', '"']) => return None,
-        _ => (Datum::Atom(field.trim().to_owned()), reason.to_owned()),
-    };
+    let has_failed = matches!(stage.text(), Some("fail" | "info"));
+    let (value, reason) = value_and_reason(rest, has_failed)?;
+
     let reason = Some(reason.trim().to_owned()).filter(|reason| !reason.is_empty());
     Some(Event { process: Datum::Atom(process.to_owned()), stage, function, value, reason, ..Event::default() })
+}
+
+/// Splits the end of an entry into its value and the reason for its failure, which may be blank.
+fn value_and_reason(text: &str, has_failed: bool) -> Option<(Datum, String)> {
+    // Tabs separate the fields, whose text is not always in quotes.
+    let has_tabs = text.trim_start_matches(' ').starts_with('\t');
+    let text = text.trim();
+    let (field, reason) = match text.split_once('\t') {
+        Some(fields) if has_tabs => fields,
+        _ => (text, ""),
+    };
+
+    match read_value(&simplify(field)) {
+        Some((value, more)) if more.trim().is_empty() => Some((value, reason.to_owned())),
+        Some((value, more)) if !has_tabs && has_failed => Some((value, more.to_owned())),
+        Some((value @ Datum::List(_), more)) => Some((value, format!("{more} {reason}"))),
+        _ if field.is_empty() || field.starts_with(['[', '"']) => None,
+        _ => Some((Datum::Atom(field.trim().to_owned()), reason.to_owned())),
+    }
 }

@@ -45,20 +45,32 @@ impl Entry {
     pub fn is_unexplained_failure(&self) -> bool {
         self.record.op.completion == Completion::Failed && !self.is_mismatch
     }
+
+    /// Returns the operation as it is read under some assumptions, or `None` if they leave it out.
+    fn record_under(&self, assumptions: &Assumptions) -> Option<Record> {
+        let is_ignored = self.is_nil_read() && assumptions.ignores_nil_reads
+            || self.is_unexplained_failure() && !assumptions.compares_failed_cas;
+        if is_ignored {
+            return None;
+        }
+
+        match self.times {
+            Some([start, end]) if assumptions.orders_by_time => Some(Record { start, end, ..self.record.clone() }),
+            _ => Some(self.record.clone()),
+        }
+    }
 }
 
 impl Recording {
     pub fn new(format: &'static str) -> Recording {
-        let entries = Vec::new();
-        let notes = Vec::new();
         Recording {
             format,
             notation: None,
-            entries,
+            entries: Vec::new(),
             n_left_out: 0,
             compares_failed_cas: false,
             prefers_times: None,
-            notes,
+            notes: Vec::new(),
         }
     }
 
@@ -107,15 +119,8 @@ impl Recording {
         if let Some(text) = &self.notation {
             return History::parse_with_initial(text, Some(&assumptions.initial));
         }
-        let is_ignored = |entry: &&Entry| {
-            entry.is_nil_read() && assumptions.ignores_nil_reads
-                || entry.is_unexplained_failure() && !assumptions.compares_failed_cas
-        };
-        let record = |Entry { record, times, .. }: &Entry| match times.filter(|_| assumptions.orders_by_time) {
-            Some([start, end]) => Record { start, end, ..record.clone() },
-            None => record.clone(),
-        };
-        let records: Vec<Record> = self.entries.iter().filter(|entry| !is_ignored(entry)).map(record).collect();
+
+        let records: Vec<Record> = self.entries.iter().filter_map(|entry| entry.record_under(assumptions)).collect();
         let mut history = History::from_records(&[], &records, &assumptions.initial)?;
         // Positions in a log are one tick apart, which leaves a bar no room for its label.
         if !history.is_long() && history.ops.iter().any(|op| op.end == op.start + 1) {

@@ -43,32 +43,40 @@ impl Table {
         let places = self.places()?;
         let is_csv = self.separator.is_some();
         let rows: Vec<Cells> = self.rows.iter().map(|row| Cells { row, places: &places, is_csv }).collect();
+
         let spans = rows.iter().map(|cells| cells.span().map_err(|message| error(cells.row.line, message)));
-        let (times, note) = times::read(&spans.collect::<Result<Vec<_>, _>>()?, self.separator)?;
+        let (times, times_note) = times::read(&spans.collect::<Result<Vec<_>, _>>()?, self.separator)?;
+
         let mut recording = Recording { compares_failed_cas: true, ..Recording::new(format) };
         for (cells, (start, end)) in rows.iter().zip(times) {
-            let located = |message: String| error(cells.row.line, message);
+            let line = cells.row.line;
             if end.is_some_and(|end| end < start) {
-                return Err(located("the operation ends before it starts; correct its times".into()));
+                return Err(error(line, "the operation ends before it starts; correct its times"));
             }
-            let (client, op, reason) = cells.op(end.is_some()).map_err(located)?;
+            let (client, op, reason) = cells.op(end.is_some()).map_err(|message| error(line, message))?;
             recording.add(Record { client, op, start, end: end.unwrap_or(start) }, None, reason)?;
         }
+
         // Rows with equal times keep their order, which is all that is known about one client's.
         recording.entries.sort_by_key(|entry| (entry.record.start, entry.record.end));
         recording.resolve_nil();
-        let has_cells = |place: usize| self.rows.iter().any(|row| row.at(place).and_then(Datum::text) != Some(""));
-        let unused = self.names.iter().enumerate().filter(|(place, _)| !places.is_used(*place));
-        let unused = unused.filter_map(|(place, name)| {
-            if name.is_empty() {
-                has_cells(place).then(|| format!("column {}", place + 1))
-            } else {
-                Some(format!("`{}`", truncate(name)))
-            }
-        });
-        recording.note_unused(if is_csv { "Columns" } else { "Fields" }, unused.collect());
-        recording.notes.extend(note);
+
+        recording.note_unused(if is_csv { "Columns" } else { "Fields" }, self.unused_columns(&places));
+        recording.notes.extend(times_note);
         Ok(recording)
+    }
+
+    /// Names the columns that are not used, except those that have neither a name nor any content.
+    fn unused_columns(&self, places: &Places) -> Vec<String> {
+        let mut unused = Vec::new();
+        for (place, name) in self.names.iter().enumerate().filter(|(place, _)| !places.is_used(*place)) {
+            if !name.is_empty() {
+                unused.push(format!("`{}`", truncate(name)));
+            } else if self.rows.iter().any(|row| row.at(place).and_then(Datum::text) != Some("")) {
+                unused.push(format!("column {}", place + 1));
+            }
+        }
+        unused
     }
 
     fn places(&self) -> Result<Places, ParseError> {
@@ -112,22 +120,9 @@ impl<'a> Cells<'a> {
     fn op(&self, has_end: bool) -> Result<(String, Op, Option<&'a str>), String> {
         let client = self.filled(Column::Client)?.ok_or("the `client` is missing; give it a name or a number")?;
         let kind = parse_kind(self.filled(Column::Op)?.ok_or("the `op` is missing; use `read`, `write` or `cas`")?)?;
-        let outcome = self.get(Column::Outcome)?.unwrap_or_default();
-        let reason = self.filled(Column::Reason)?.filter(|reason| !is_nil(reason));
-        let (completion, is_refused) = match (parse_outcome(outcome)?, has_end) {
-            (Some((Completion::TimedOut, _)), _) | (None, false) => (Completion::TimedOut, false),
-            (Some(_), false) => return Err("the `end` is missing; only a timeout may have none".into()),
-            (Some(outcome), true) => outcome,
-            (None, true) if reason.is_some() => {
-                return Err("the row has an error but no `outcome`; add `failed` if it had no effect, or `timeout` if it may have".into());
-            }
-            (None, true) => (Completion::Ok, false),
-        };
-        let output = self.get(Column::Output)?.filter(|_| kind == OpKind::Read);
-        let value = output.filter(|output| !output.is_empty()).or(self.get(Column::Value)?).or(output);
-        let is_void = kind == OpKind::Read && completion != Completion::Ok
-            || (kind, completion) == (OpKind::Write, Completion::Failed);
-        let value = value.or(is_void.then_some("")).ok_or("the `value` is missing; write `null` for nil")?;
+        let (completion, reason) = self.completion(has_end)?;
+
+        let value = self.value_cell(kind, completion)?;
         let expected = match (kind, self.get(Column::Expected)?) {
             (OpKind::Cas, None) => return Err("a `cas` needs the value that it compares with, as `expected`".into()),
             (OpKind::Cas, Some(expected)) => self.value(expected)?,
@@ -135,8 +130,43 @@ impl<'a> Cells<'a> {
         };
         let key = self.word(self.filled(Column::Key)?.unwrap_or(DEFAULT_KEY))?;
         let value = self.value(value)?;
+
         let op = Op { kind, key, value, expected, completion, line: self.row.line, ..Op::default() };
-        Ok((client_name(&self.word(client)?), op, if is_refused { Some(outcome) } else { reason }))
+        Ok((client_name(&self.word(client)?), op, reason))
+    }
+
+    /// Returns how the operation ended, and the reason for its failure if the row gives one.
+    fn completion(&self, has_end: bool) -> Result<(Completion, Option<&'a str>), String> {
+        let outcome = self.get(Column::Outcome)?.unwrap_or_default();
+        let reason = self.filled(Column::Reason)?.filter(|reason| !is_nil(reason));
+
+        match (parse_outcome(outcome)?, has_end) {
+            (Some((Completion::TimedOut, _)), _) | (None, false) => Ok((Completion::TimedOut, reason)),
+            (Some(_), false) => Err("the `end` is missing; only a timeout may have none".into()),
+            (Some((completion, is_refused)), true) => Ok((completion, if is_refused { Some(outcome) } else { reason })),
+            (None, true) if reason.is_some() => Err(
+                "the row has an error but no `outcome`; add `failed` if it had no effect, or `timeout` if it may have"
+                    .into(),
+            ),
+            (None, true) => Ok((Completion::Ok, None)),
+        }
+    }
+
+    /// Returns the cell with the value that was written or read.
+    fn value_cell(&self, kind: OpKind, completion: Completion) -> Result<&'a str, String> {
+        let output = self.get(Column::Output)?;
+        let mut value = self.get(Column::Value)?;
+        if kind == OpKind::Read {
+            value = output.filter(|output| !output.is_empty()).or(value).or(output);
+        }
+
+        let needs_no_value = kind == OpKind::Read && completion != Completion::Ok
+            || kind == OpKind::Write && completion == Completion::Failed;
+        match value {
+            Some(value) => Ok(value),
+            None if needs_no_value => Ok(""),
+            None => Err("the `value` is missing; write `null` for nil".into()),
+        }
     }
 
     fn value(&self, text: &str) -> Result<String, String> {

@@ -5,7 +5,7 @@
 //!
 //! `FAULTLINE_SITE` names a folder with a prebuilt site, for packagers and tests. It applies to debug builds too.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Stdio};
 use std::{env, fs, io};
 
@@ -24,32 +24,44 @@ pub fn is_installation() -> bool {
 
 /// Packs the site into `OUT_DIR`, or packs an empty one.
 pub fn embed(out_dir: &Path, root: &Path) -> Result<(), String> {
-    let pack = |site: Option<&Path>| {
-        pack::write(site, out_dir).map_err(|error| format!("cannot write the site to {}: {error}", out_dir.display()))
-    };
     println!("cargo::rerun-if-env-changed={PREBUILT_ENV}");
     if !cfg!(feature = "site") || !is_installation() || crate::is_wasm() {
-        return pack(None);
+        return pack_site(None, out_dir);
     }
-    if let Some(folder) = env::var_os(PREBUILT_ENV).map(PathBuf::from) {
-        println!("cargo::rerun-if-changed={}", folder.display());
-        if !folder.join("index.html").is_file() {
-            return Err(format!(
-                "{PREBUILT_ENV} is set to {}, which has no index.html; build the site with `cargo xtask build`",
-                folder.display()
-            ));
-        }
-        return pack(Some(&folder));
+
+    match env::var_os(PREBUILT_ENV) {
+        Some(folder) => embed_prebuilt(Path::new(&folder), out_dir),
+        None => build_and_embed(root, out_dir),
     }
+}
+
+fn embed_prebuilt(folder: &Path, out_dir: &Path) -> Result<(), String> {
+    println!("cargo::rerun-if-changed={}", folder.display());
+    if !folder.join("index.html").is_file() {
+        return Err(format!(
+            "{PREBUILT_ENV} is set to {}, which has no index.html; build the site with `cargo xtask build`",
+            folder.display()
+        ));
+    }
+    pack_site(Some(folder), out_dir)
+}
+
+fn build_and_embed(root: &Path, out_dir: &Path) -> Result<(), String> {
     for name in ["src", "content", "crates", "static", "index.html", "xtask"] {
         println!("cargo::rerun-if-changed={name}");
     }
+
     let source = out_dir.join("source");
     build(root, &source)?;
-    pack(Some(&source.join("dist")))?;
+    pack_site(Some(&source.join("dist")), out_dir)?;
+
     // The copy takes several gigabytes and is no longer needed.
     let _ = fs::remove_dir_all(source);
     Ok(())
+}
+
+fn pack_site(site: Option<&Path>, out_dir: &Path) -> Result<(), String> {
+    pack::write(site, out_dir).map_err(|error| format!("cannot write the site to {}: {error}", out_dir.display()))
 }
 
 /// Builds the site in a copy of the source.

@@ -181,6 +181,7 @@ pub fn assemble(options: &Options, work: &WorkDir) -> Result<()> {
     if !options.lms_packages {
         site.template = hide_links(&site.template, "courses");
     }
+
     // Make the paths relative to the site's root: `quorum assets/program-…/quorum.bin …`.
     let chunk_list = chunk_list.replace(' ', &format!(" {}", site.bundle_dir));
     prerender(&site.template, &chunk_list, work, options)?;
@@ -190,22 +191,30 @@ pub fn assemble(options: &Options, work: &WorkDir) -> Result<()> {
     }
     precache::write(&staging, &options.base_path, options.offline_cache && is_release)?;
 
-    // Pages link to the downloads even when the build omits them. A development bundle is too large to distribute.
+    // Pages link to the downloads even when the build omits them.
+    let omitted = build_downloads(options, work)?;
+    verify_site::verify(&staging, &options.base_path, &omitted)?;
+    work.publish(&options.out_dir)
+}
+
+/// Builds the LMS packages and the single file. Returns the paths of those that this build omits.
+fn build_downloads(options: &Options, work: &WorkDir) -> Result<Vec<&'static str>> {
+    // A development bundle is too large to distribute.
+    if options.mode.is_dev() {
+        return Ok(vec![PACKAGES_DIR, SINGLE_FILE]);
+    }
+
     let mut omitted = Vec::new();
-    if options.lms_packages && is_release {
+    if options.lms_packages {
         shell::progress("Building the LMS packages");
         native_tools::release_step("lms", &work.0)?;
     } else {
         omitted.push(PACKAGES_DIR);
     }
-    if is_release {
-        shell::progress("Building the single-file version");
-        native_tools::release_step("single-file", &work.0)?;
-    } else {
-        omitted.push(SINGLE_FILE);
-    }
-    verify_site::verify(&staging, &options.base_path, &omitted)?;
-    work.publish(&options.out_dir)
+
+    shell::progress("Building the single-file version");
+    native_tools::release_step("single-file", &work.0)?;
+    Ok(omitted)
 }
 
 /// Marks a page so that `teach.css` hides the links to what the site omits: `courses`, or all `downloads`.

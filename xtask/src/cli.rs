@@ -114,6 +114,7 @@ xflags::xflags! {
 }
 
 pub const USAGE: &str = Xtask::HELP_;
+const DEFAULT_PORT: u16 = 8080;
 const SEE_HELP: &str = "see `cargo xtask help`";
 
 /// A parsed command line.
@@ -136,19 +137,13 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
         Some(index) => (&arguments[..index], &arguments[index + 1..]),
         None => (arguments, &[][..]),
     };
-    let from_words = |extra: Option<&str>| {
-        Xtask::from_vec(own.iter().map(OsString::from).chain(extra.map(OsString::from)).collect())
-    };
-    let flags = match from_words(None) {
-        Ok(flags) => flags,
-        Err(error) if error.is_help() || own.is_empty() => return Ok(Command::Help),
-        // A missing last value counts as an empty one, so that the flag's own error gives an example.
-        Err(error) => from_words(Some("")).ok().with_context(|| format!("{error}; {SEE_HELP}"))?,
-    };
-    Ok(match flags.subcommand {
-        XtaskCmd::Serve(flags) => {
-            Command::Serve { port: last(&flags.port, parse_port)?.unwrap_or(8080), lab: last(&flags.lab, parse_lab)? }
-        }
+    let Some(subcommand) = parse_flags(own)? else { return Ok(Command::Help) };
+
+    Ok(match subcommand {
+        XtaskCmd::Serve(flags) => Command::Serve {
+            port: last(&flags.port, parse_port)?.unwrap_or(DEFAULT_PORT),
+            lab: last(&flags.lab, parse_lab)?,
+        },
         XtaskCmd::Build(flags) => Command::Build(build_options(&flags, own)?),
         XtaskCmd::Test(flags) => Command::Test(test_options(&flags, forwarded)?),
         XtaskCmd::Screenshots(flags) => Command::Screenshots(screenshots::Options {
@@ -156,18 +151,37 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
             dark: flags.dark > 0,
             no_build: flags.no_build > 0,
         }),
-        XtaskCmd::Bench(flags) => Command::Bench(bench::Options {
-            groups: parse_groups(&flags.group, |name| bench::is_group(name).then(|| name.to_owned()))?,
-            compare_with: last(&flags.beside, parse_page_dir)?,
-            ready_selector: last(&flags.ready, parse_selector)?,
-            other_build: last(&flags.against, parse_site_dir)?,
-            porcupine: last(&flags.porcupine, parse_porcupine_dir)?,
-            no_build: flags.no_build > 0,
-        }),
+        XtaskCmd::Bench(flags) => Command::Bench(bench_options(&flags)?),
         XtaskCmd::Record(flags) => Command::Record(record::Options { check: flags.check > 0, prefixes: flags.prefix }),
         XtaskCmd::Setup(Setup) => Command::Setup,
         XtaskCmd::TrunkHook(TrunkHook) => Command::TrunkHook,
         XtaskCmd::Help(Help) => Command::Help,
+    })
+}
+
+/// Returns the subcommand with its flags, or `None` if the arguments ask for help.
+fn parse_flags(arguments: &[String]) -> Result<Option<XtaskCmd>> {
+    let mut words: Vec<OsString> = arguments.iter().map(OsString::from).collect();
+    let error = match Xtask::from_vec(words.clone()) {
+        Ok(flags) => return Ok(Some(flags.subcommand)),
+        Err(error) if error.is_help() || arguments.is_empty() => return Ok(None),
+        Err(error) => error,
+    };
+
+    // A missing last value counts as an empty one, so that the flag's own error gives an example.
+    words.push(OsString::new());
+    let flags = Xtask::from_vec(words).ok().with_context(|| format!("{error}; {SEE_HELP}"))?;
+    Ok(Some(flags.subcommand))
+}
+
+fn bench_options(flags: &Bench) -> Result<bench::Options> {
+    Ok(bench::Options {
+        groups: parse_groups(&flags.group, |name| bench::is_group(name).then(|| name.to_owned()))?,
+        compare_with: last(&flags.beside, parse_page_dir)?,
+        ready_selector: last(&flags.ready, parse_selector)?,
+        other_build: last(&flags.against, parse_site_dir)?,
+        porcupine: last(&flags.porcupine, parse_porcupine_dir)?,
+        no_build: flags.no_build > 0,
     })
 }
 

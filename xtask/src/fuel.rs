@@ -9,7 +9,7 @@ use anyhow::{Context, Result, ensure};
 use wasm_encoder::{
     BlockType, CodeSection, ConstExpr, Encode, GlobalType, InstructionSink, Module, RawSection, ValType,
 };
-use wasmparser::{FunctionBody, Operator, Parser, Payload, TypeRef};
+use wasmparser::{FunctionBody, GlobalSectionReader, ImportSectionReader, Operator, Parser, Payload, TypeRef};
 
 /// The import through which QuickJS calls the interrupt handler.
 const POLL_IMPORT: &str = "host_interrupt";
@@ -35,71 +35,101 @@ pub fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
     let mut indices = Indices::default();
     let mut code = CodeSection::new();
     let mut function_count = 0;
+
     for payload in Parser::new(0).parse_all(wasm) {
         let payload = payload?;
         match &payload {
             Payload::ImportSection(imports) => {
-                for (index, import) in (0..).zip(imports.clone().into_imports()) {
-                    let import = import?;
-                    ensure!(matches!(import.ty, TypeRef::Func(_)), "`{}` is not a function", import.name);
-                    indices.poll_function = indices.poll_function.or((import.name == POLL_IMPORT).then_some(index));
-                }
+                indices.poll_function = find_poll_import(imports.clone())?;
+                copy_section(wasm, &payload, &mut module);
             }
             Payload::GlobalSection(globals) => {
                 indices.fuel_global = Some(globals.count());
-                let mut data = Vec::new();
-                (globals.count() + 2).encode(&mut data);
-                data.extend(&wasm[globals.original_position() as usize..globals.range().end as usize]);
-                for _ in 0..2 {
-                    GlobalType { val_type: ValType::I32, mutable: true, shared: false }.encode(&mut data);
-                    ConstExpr::i32_const(FUEL_PER_POLL).encode(&mut data);
-                }
+                let data = with_fuel_globals(wasm, globals);
                 module.section(&RawSection { id: wasm_encoder::SectionId::Global.into(), data: &data });
-                continue;
             }
-            Payload::CodeSectionStart { count, .. } => {
-                function_count = *count;
-                continue;
-            }
+            Payload::CodeSectionStart { count, .. } => function_count = *count,
             Payload::CodeSectionEntry(body) => {
                 code.raw(&instrument_body(wasm, body, &indices)?);
                 if code.len() == function_count {
                     module.section(&code);
                 }
             }
-            _ => {}
-        }
-        if let Some((id, range)) = payload.as_section() {
-            module.section(&RawSection { id, data: &wasm[range.start as usize..range.end as usize] });
+            _ => copy_section(wasm, &payload, &mut module),
         }
     }
     Ok(module.finish())
 }
 
+/// Copies a payload unchanged, if it is a section.
+fn copy_section(wasm: &[u8], payload: &Payload, module: &mut Module) {
+    if let Some((id, range)) = payload.as_section() {
+        module.section(&RawSection { id, data: &wasm[range.start as usize..range.end as usize] });
+    }
+}
+
+/// Returns the function index of [`POLL_IMPORT`]. Fails if any import is not a function.
+fn find_poll_import(imports: ImportSectionReader) -> Result<Option<u32>> {
+    let mut poll_function = None;
+    for (index, import) in (0..).zip(imports.into_imports()) {
+        let import = import?;
+        ensure!(matches!(import.ty, TypeRef::Func(_)), "`{}` is not a function", import.name);
+        if import.name == POLL_IMPORT {
+            poll_function.get_or_insert(index);
+        }
+    }
+    Ok(poll_function)
+}
+
+/// Encodes the global section with two more globals: the fuel, and the length of a bulk copy.
+fn with_fuel_globals(wasm: &[u8], globals: &GlobalSectionReader) -> Vec<u8> {
+    const N_ADDED: u32 = 2;
+
+    let mut data = Vec::new();
+    (globals.count() + N_ADDED).encode(&mut data);
+    data.extend(&wasm[globals.original_position() as usize..globals.range().end as usize]);
+    for _ in 0..N_ADDED {
+        GlobalType { val_type: ValType::I32, mutable: true, shared: false }.encode(&mut data);
+        ConstExpr::i32_const(FUEL_PER_POLL).encode(&mut data);
+    }
+    data
+}
+
 fn instrument_body(wasm: &[u8], body: &FunctionBody, indices: &Indices) -> Result<Vec<u8>> {
     let poll = indices.poll_function.with_context(|| format!("the engine does not import `{POLL_IMPORT}`"))?;
     let fuel = indices.fuel_global.context("the engine has no globals")?;
-    let charge_one = |code: &mut Vec<u8>| {
-        let mut sink = InstructionSink::new(code);
-        sink.global_get(fuel).i32_const(1).i32_sub().global_set(fuel);
-        sink.global_get(fuel).i32_const(0).i32_lt_s().if_(BlockType::Empty);
-        sink.i32_const(FUEL_PER_POLL).global_set(fuel).call(poll).drop().end();
-    };
+
     let mut operators = body.get_operators_reader()?;
     let mut code = wasm[body.range().start as usize..operators.original_position() as usize].to_vec();
-    charge_one(&mut code);
+    charge_one(&mut code, fuel, poll);
+
     while !operators.eof() {
         let (operator, start) = operators.read_with_offset()?;
         if matches!(operator, Operator::MemoryCopy { .. } | Operator::MemoryFill { .. }) {
-            // The length is on top of the stack. The next function entry or loop notices if the fuel has run out.
-            let mut sink = InstructionSink::new(&mut code);
-            sink.global_set(fuel + 1).global_get(fuel).global_get(fuel + 1).i32_const(BYTES_PER_UNIT_LOG2).i32_shr_u();
-            sink.i32_sub().global_set(fuel).global_get(fuel + 1);
+            charge_bulk_copy(&mut code, fuel);
         }
         code.extend(&wasm[start as usize..operators.original_position() as usize]);
         if matches!(operator, Operator::Loop { .. }) {
-            charge_one(&mut code);
+            charge_one(&mut code, fuel, poll);
         }
     }
     Ok(code)
+}
+
+/// Appends code that uses one unit of fuel. If none is left, it refuels and calls `poll`.
+fn charge_one(code: &mut Vec<u8>, fuel: u32, poll: u32) {
+    let mut sink = InstructionSink::new(code);
+    sink.global_get(fuel).i32_const(1).i32_sub().global_set(fuel);
+    sink.global_get(fuel).i32_const(0).i32_lt_s().if_(BlockType::Empty);
+    sink.i32_const(FUEL_PER_POLL).global_set(fuel).call(poll).drop().end();
+}
+
+/// Appends code that uses fuel for the length on top of the stack. The next function entry or loop notices if the fuel
+/// has run out.
+fn charge_bulk_copy(code: &mut Vec<u8>, fuel: u32) {
+    let length = fuel + 1;
+    let mut sink = InstructionSink::new(code);
+    sink.global_set(length);
+    sink.global_get(fuel).global_get(length).i32_const(BYTES_PER_UNIT_LOG2).i32_shr_u().i32_sub().global_set(fuel);
+    sink.global_get(length);
 }

@@ -50,8 +50,22 @@ pub fn main() -> ExitCode {
     if cfg!(windows) {
         eprintln!("warning: building the site needs Linux or macOS. On Windows, use WSL (`wsl --install`).");
     }
+
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let result = cli::parse(&arguments).and_then(|command| match command {
+    let result = cli::parse(&arguments).and_then(run);
+    background::cancel_all();
+
+    match result {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            eprintln!("\nerror: {error:#}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn run(command: Command) -> anyhow::Result<()> {
+    match command {
         Command::Serve { port, lab } => serve::run(port, lab),
         Command::Build(options) => build::run(&options),
         Command::Test(options) => test::run(&options),
@@ -63,14 +77,6 @@ pub fn main() -> ExitCode {
         Command::Help => {
             println!("{}", cli::USAGE);
             Ok(())
-        }
-    });
-    background::cancel_all();
-    match result {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("\nerror: {error:#}");
-            ExitCode::FAILURE
         }
     }
 }

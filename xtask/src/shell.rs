@@ -103,6 +103,7 @@ fn run_with_log(command: &mut Command, step: &str, log_name: &str, may_kill: boo
     if status.success() {
         return Ok(());
     }
+
     let output = read_log(&log);
     let cause = likely_cause(&output).map_or(String::new(), |cause| format!(": {cause}"));
     let tail: String = last_lines(&output, LOG_TAIL_LINES).lines().map(|line| format!("    {line}\n")).collect();

@@ -89,32 +89,42 @@ fn url_attributes(tag: &Element) -> impl Iterator<Item = (&str, &str)> {
 
 /// Describes what is wrong with a URL, if anything.
 fn url_error(page: &str, url: &str, tag: &str, base_path: &str, exists: &dyn Fn(&str) -> bool) -> Option<String> {
-    if url.starts_with("//") || url.split(['/', '?', '#']).next().is_some_and(|first| first.contains(':')) {
-        let is_hyperlink = matches!(tag, "a") && !url.starts_with("javascript:");
-        return (!is_hyperlink && !url.starts_with("data:")).then(|| "is external, so the CSP blocks it".into());
+    let has_scheme = url.split(['/', '?', '#']).next().is_some_and(|first| first.contains(':'));
+    if has_scheme || url.starts_with("//") {
+        let is_hyperlink = tag == "a" && !url.starts_with("javascript:");
+        let is_allowed = is_hyperlink || url.starts_with("data:");
+        return (!is_allowed).then(|| "is external, so the CSP blocks it".into());
     }
+
     let path = url.split(['?', '#']).next().unwrap_or(url);
     if path.is_empty() {
         return None; // a link within the page
     }
-    let resolved = match path.strip_prefix('/') {
-        Some(_) if !FALLBACK_PAGES.contains(&page) => {
-            return Some("is absolute, so it breaks when the site is in a subdirectory".into());
-        }
-        Some(_) => match path.strip_prefix(base_path) {
-            Some(path) => resolve("", path),
-            None => return Some(format!("does not start with the base path {base_path}")),
-        },
-        // A fallback page does not know its depth, so it tries the same file in each parent directory.
-        None if FALLBACK_PAGES.contains(&page) => Some(path.replace("../", "").replace("./", "")),
-        None => resolve(page, path),
-    };
-    match resolved {
-        None => Some("leads above the site's root".into()),
-        Some(file) if exists(&file) => None,
-        Some(file) if exists(&format!("{file}/index.html")) => Some("needs a trailing slash".into()),
-        Some(file) => Some(format!("is broken: the site has no {file}")),
+
+    match target_file(page, path, base_path) {
+        Err(error) => Some(error),
+        Ok(file) if exists(&file) => None,
+        Ok(file) if exists(&format!("{file}/index.html")) => Some("needs a trailing slash".into()),
+        Ok(file) => Some(format!("is broken: the site has no {file}")),
     }
+}
+
+/// Returns the file that a URL's path names on `page`, relative to the site's root, or what is wrong with the path.
+fn target_file(page: &str, path: &str, base_path: &str) -> Result<String, String> {
+    let is_absolute = path.starts_with('/');
+    let is_fallback = FALLBACK_PAGES.contains(&page);
+
+    let file = match (is_absolute, is_fallback) {
+        (false, false) => resolve(page, path),
+        // A fallback page does not know its depth, so it tries the same file in each parent directory.
+        (false, true) => Some(path.replace("../", "").replace("./", "")),
+        (true, false) => return Err("is absolute, so it breaks when the site is in a subdirectory".into()),
+        (true, true) => match path.strip_prefix(base_path) {
+            Some(path) => resolve("", path),
+            None => return Err(format!("does not start with the base path {base_path}")),
+        },
+    };
+    file.ok_or_else(|| "leads above the site's root".into())
 }
 
 #[cfg(test)]

@@ -11,7 +11,9 @@ use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{
     CodeSection, ConstExpr, DataSection, ElementSection, Elements, FunctionSection, ImportSection, Module, TypeSection,
 };
-use wasmparser::{DataKind, ElementItems, ElementKind, FuncType, Import, Operator, Parser, Payload, TypeRef};
+use wasmparser::{
+    Data, DataKind, Element, ElementItems, ElementKind, FuncType, Import, Operator, Parser, Payload, TypeRef,
+};
 
 /// The combined sections of the modules added so far.
 #[derive(Default)]
@@ -33,6 +35,7 @@ struct MergedModule<'a> {
 type Segment<T> = (i32, Vec<T>);
 
 /// The mapping from one module's indices to those of the merged module.
+#[derive(Default)]
 struct IndexMap {
     types: Vec<u32>,
     tables: Vec<u32>,
@@ -79,14 +82,9 @@ pub fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>> {
 
 impl<'a> MergedModule<'a> {
     fn add(&mut self, module: &'a [u8]) -> Result<()> {
-        let mut indices = IndexMap {
-            types: Vec::new(),
-            tables: Vec::new(),
-            memories: Vec::new(),
-            globals: Vec::new(),
-            first_function: self.functions.len(),
-        };
+        let mut indices = IndexMap { first_function: self.functions.len(), ..IndexMap::default() };
         let reencode_error = |error: Error| anyhow!("cannot re-encode the module: {error}");
+
         for payload in Parser::new(0).parse_all(module) {
             match payload.context("invalid wasm module")? {
                 Payload::TypeSection(section) => {
@@ -96,14 +94,7 @@ impl<'a> MergedModule<'a> {
                 }
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
-                        let import = import?;
-                        let (items, mapping) = match import.ty {
-                            TypeRef::Table(_) => (&mut self.tables, &mut indices.tables),
-                            TypeRef::Memory(_) => (&mut self.memories, &mut indices.memories),
-                            TypeRef::Global(_) => (&mut self.globals, &mut indices.globals),
-                            _ => bail!("the import `{}` is not a table, memory or global", import.name),
-                        };
-                        mapping.push(intern(items, import, |a, b| (a.module, a.name) == (b.module, b.name))?);
+                        self.add_import(import?, &mut indices)?;
                     }
                 }
                 Payload::FunctionSection(section) => {
@@ -111,16 +102,7 @@ impl<'a> MergedModule<'a> {
                 }
                 Payload::ElementSection(section) => {
                     for element in section {
-                        let element = element?;
-                        let (
-                            ElementKind::Active { table_index: None | Some(0), offset_expr },
-                            ElementItems::Functions(items),
-                        ) = (element.kind, element.items)
-                        else {
-                            bail!("an element segment is not a list of functions for the first table");
-                        };
-                        let functions = items.into_iter().map(|index| Ok(indices.first_function + index?));
-                        self.elements.push((constant(&offset_expr)?, functions.collect::<Result<_>>()?));
+                        self.elements.push(element_segment(element?, indices.first_function)?);
                     }
                 }
                 Payload::CodeSectionEntry(body) => {
@@ -128,11 +110,7 @@ impl<'a> MergedModule<'a> {
                 }
                 Payload::DataSection(section) => {
                     for data in section {
-                        let data = data?;
-                        let DataKind::Active { memory_index: 0, offset_expr } = data.kind else {
-                            bail!("a data segment does not initialise the first memory");
-                        };
-                        self.data.push((constant(&offset_expr)?, data.data.to_vec()));
+                        self.data.push(data_segment(data?)?);
                     }
                 }
                 Payload::Version { .. }
@@ -143,7 +121,20 @@ impl<'a> MergedModule<'a> {
                 other => bail!("unexpected section in a split module: {other:?}"),
             }
         }
+
         ensure!(self.functions.len() == self.code.len(), "the function and code sections differ in length");
+        Ok(())
+    }
+
+    /// Adds an import unless an earlier module has it, and records its index in the merged module.
+    fn add_import(&mut self, import: Import<'a>, indices: &mut IndexMap) -> Result<()> {
+        let (items, mapping) = match import.ty {
+            TypeRef::Table(_) => (&mut self.tables, &mut indices.tables),
+            TypeRef::Memory(_) => (&mut self.memories, &mut indices.memories),
+            TypeRef::Global(_) => (&mut self.globals, &mut indices.globals),
+            _ => bail!("the import `{}` is not a table, memory or global", import.name),
+        };
+        mapping.push(intern(items, import, |a, b| (a.module, a.name) == (b.module, b.name))?);
         Ok(())
     }
 
@@ -170,6 +161,24 @@ impl<'a> MergedModule<'a> {
         module.section(&self.code).section(&data);
         module.finish()
     }
+}
+
+/// Converts an element segment of the module whose functions start at `first_function` in the merged one.
+fn element_segment(element: Element, first_function: u32) -> Result<Segment<u32>> {
+    let (ElementKind::Active { table_index: None | Some(0), offset_expr }, ElementItems::Functions(items)) =
+        (element.kind, element.items)
+    else {
+        bail!("an element segment is not a list of functions for the first table");
+    };
+    let functions = items.into_iter().map(|index| Ok(first_function + index?));
+    Ok((constant(&offset_expr)?, functions.collect::<Result<_>>()?))
+}
+
+fn data_segment(data: Data) -> Result<Segment<u8>> {
+    let DataKind::Active { memory_index: 0, offset_expr } = data.kind else {
+        bail!("a data segment does not initialise the first memory");
+    };
+    Ok((constant(&offset_expr)?, data.data.to_vec()))
 }
 
 /// Returns the value of a segment's offset expression.

@@ -69,41 +69,60 @@ impl Inventory {
         let tags = html::parse(page).map_err(anyhow::Error::msg).context("the home page is malformed")?;
         let boot =
             tags.iter().find(|tag| tag.get("data-wasm").is_some()).context("the home page has no boot script")?;
+        let other_scripts = tags.iter().filter(|tag| tag.name == "script" && *tag != boot && tag.get("src").is_some());
         let asset = |tag: &Element, name: &str| asset_path(tag.get(name).unwrap_or_default());
+
         let mut inventory = Inventory {
             glue: asset(boot, "data-js")?,
             main_module: asset(boot, "data-wasm")?,
             main_module_size: boot.get("data-wasm-bytes").unwrap_or_default().to_string(),
             linked_sheets: link_tags(&tags, "stylesheet").map(|tag| asset(tag, "href")).collect::<Result<_>>()?,
             icon: link_tags(&tags, "icon").next().map(|tag| asset(tag, "href")).transpose()?,
+            blocking_scripts: other_scripts.map(|tag| asset(tag, "src")).collect::<Result<_>>()?,
             ..Inventory::default()
         };
-        for script in tags.iter().filter(|tag| tag.name == "script" && *tag != boot && tag.get("src").is_some()) {
-            inventory.blocking_scripts.push(asset(script, "src")?);
-        }
         for path in files {
-            // A `file:` page cannot start a Web Worker, so `static/single.js` runs this module on the main thread.
-            let worker = format!("/{}", wasm::SCRIPT_WORKER_DIR);
-            if let Some(offset) = path.find(&worker) {
-                inventory.script_worker_dir = Some(path[..offset + worker.len()].to_string());
-                continue;
-            }
-            // The jobs worker is not needed: the app runs jobs on the main thread instead.
-            if path.contains(&format!("/{}", wasm::JOBS_WORKER_DIR)) {
-                continue;
-            }
-            let is_code = path.starts_with("assets/program-") && !path.ends_with(".js");
-            let is_sheet = path.ends_with(".css");
-            if first_load::is_content(&path) && is_sheet {
-                // A per-lab style sheet, which the hosted site loads with the lab's chunk.
-                inventory.linked_sheets.push(path);
-            } else if is_code || first_load::is_content(&path) {
-                inventory.embedded.push(path);
-            } else if path.starts_with("assets/") && is_sheet && !inventory.linked_sheets.contains(&path) {
-                inventory.lazy_sheets.insert(path);
-            }
+            inventory.add_if_needed(path);
         }
         Ok(inventory)
+    }
+
+    fn add_if_needed(&mut self, path: String) {
+        // A `file:` page cannot start a Web Worker, so `static/single.js` runs this module on the main thread.
+        let worker = format!("/{}", wasm::SCRIPT_WORKER_DIR);
+        if let Some(offset) = path.find(&worker) {
+            self.script_worker_dir = Some(path[..offset + worker.len()].to_string());
+            return;
+        }
+        // The jobs worker is not needed: the app runs jobs on the main thread instead.
+        if path.contains(&format!("/{}", wasm::JOBS_WORKER_DIR)) {
+            return;
+        }
+
+        let is_code = path.starts_with("assets/program-") && !path.ends_with(".js");
+        let is_sheet = path.ends_with(".css");
+        if first_load::is_content(&path) && is_sheet {
+            // A per-lab style sheet, which the hosted site loads with the lab's chunk.
+            self.linked_sheets.push(path);
+        } else if is_code || first_load::is_content(&path) {
+            self.embedded.push(path);
+        } else if path.starts_with("assets/") && is_sheet && !self.linked_sheets.contains(&path) {
+            self.lazy_sheets.insert(path);
+        }
+    }
+
+    /// Returns the files to embed, each as the key by which `static/single.js` finds it, and its path.
+    fn embedded_files(&self) -> Vec<(String, String)> {
+        let mut files = Vec::new();
+        for path in &self.embedded {
+            // Content bundles keep their scheme, because a chunk may have the same file name.
+            let scheme = if first_load::is_content(path) { CONTENT_SCHEME } else { "" };
+            files.push((format!("{scheme}{}", file_name(path)), path.clone()));
+        }
+        if let Some(dir) = &self.script_worker_dir {
+            files.extend(editor::MODULES.map(|name| (format!("{SCRIPT_WORKER_PREFIX}{name}"), format!("{dir}{name}"))));
+        }
+        files
     }
 }
 
@@ -150,60 +169,79 @@ fn prelude(inventory: &Inventory, site: &str, scripts: &str) -> String {
     format!("import \"{scripts}/single.js\";\nglobalThis.loadGlue = () => import(\"{site}/{glue}\");\n{script_worker}")
 }
 
-fn page(inventory: &Inventory, script: &str, read: &dyn Fn(&str) -> Result<Vec<u8>>) -> Result<String> {
-    let text = |path: &str| String::from_utf8(read(path)?).with_context(|| format!("{path} is not UTF-8"));
-    let blocking_scripts = inventory.blocking_scripts.iter().map(|path| text(path)).collect::<Result<Vec<_>>>()?;
-    let all_sheets = inventory
-        .linked_sheets
-        .iter()
-        .chain(&inventory.lazy_sheets)
-        .map(|path| Ok((path, strip_font_faces(&text(path)?))));
-    let all_sheets = all_sheets.collect::<Result<Vec<_>>>()?;
-    for (path, sheet) in &all_sheets {
-        ensure!(references::find(path, sheet).is_empty(), "{path} loads another file; use a data URL instead");
-        check_inlinable(path, sheet, "</style")?;
-    }
-    for script in blocking_scripts.iter().map(String::as_str).chain([script]) {
+/// Reads a file by its path relative to the site's root.
+type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Vec<u8>>;
+
+fn page(inventory: &Inventory, script: &str, read: ReadFile) -> Result<String> {
+    let blocking_scripts: Vec<String> =
+        inventory.blocking_scripts.iter().map(|path| read_text(path, read)).collect::<Result<_>>()?;
+    let sheets = read_sheets(inventory, read)?;
+
+    let all_scripts = || blocking_scripts.iter().map(String::as_str).chain([script]);
+    for script in all_scripts() {
         check_inlinable("a script", script, "</script")?;
     }
-    let hashes = |texts: &mut dyn Iterator<Item = &str>| texts.map(|text| format!(" '{}'", csp_hash(text))).collect();
-    let scripts: String = hashes(&mut blocking_scripts.iter().map(String::as_str).chain([script]));
-    let styles: String = hashes(&mut all_sheets.iter().map(|(_, sheet)| sheet.as_str()).chain([HIDE_HOSTED_ONLY]));
+    let all_styles = sheets.iter().map(|(_, sheet)| sheet.as_str()).chain([HIDE_HOSTED_ONLY]);
 
-    let mut page = head(&scripts, &styles);
+    let mut page = head(&csp_sources(all_scripts()), &csp_sources(all_styles));
     if let Some(icon) = &inventory.icon {
         let icon = BASE64_STANDARD.encode(read(icon)?);
         page += &format!("<link rel=\"icon\" type=\"image/svg+xml\" href=\"data:image/svg+xml;base64,{icon}\">\n");
     }
     page.extend(blocking_scripts.iter().map(|script| format!("<script>{script}</script>\n")));
-    for (path, sheet) in &all_sheets {
+    for (path, sheet) in &sheets {
         let media = if inventory.linked_sheets.contains(path) { "all" } else { "not all" };
         page += &format!("<style data-file=\"{path}\" media=\"{media}\">{sheet}</style>\n");
     }
     page += &format!("<style>{HIDE_HOSTED_ONLY}</style>\n");
-    page += BODY_START;
+
+    Ok(page + &body(inventory, script, read)?)
+}
+
+/// Returns the document from the end of its head on.
+fn body(inventory: &Inventory, script: &str, read: ReadFile) -> Result<String> {
+    let mut body = BODY_START.to_owned();
+
     // As plain text, the notices can also be read in an editor. `static/single.js` offers them as a download.
-    page += &format!("<pre id=\"licences\" hidden>{}</pre>\n", html_escape::encode_text(&text(licences::FILE_NAME)?));
-    // Content bundles keep their scheme, because a chunk may have the same file name.
-    let key =
-        |path: &str| format!("{}{}", if first_load::is_content(path) { CONTENT_SCHEME } else { "" }, file_name(path));
-    let embedded = inventory.embedded.iter().map(|path| (key(path), path.clone()));
-    let script_worker = inventory
-        .script_worker_dir
-        .iter()
-        .flat_map(|dir| editor::MODULES.map(|name| (format!("{SCRIPT_WORKER_PREFIX}{name}"), format!("{dir}{name}"))));
-    for (name, path) in embedded.chain(script_worker) {
+    let notices = read_text(licences::FILE_NAME, read)?;
+    body += &format!("<pre id=\"licences\" hidden>{}</pre>\n", html_escape::encode_text(&notices));
+
+    for (key, path) in inventory.embedded_files() {
         let bytes = BASE64_STANDARD.encode(gzip::compress(&read(&path)?));
-        page += &format!("<script type=\"text/plain\" data-file=\"{name}\">{bytes}</script>\n");
+        body += &format!("<script type=\"text/plain\" data-file=\"{key}\">{bytes}</script>\n");
     }
+
     // `boot.js` reads these attributes from its script element.
     let glue = file_name(&inventory.glue);
     let main_module = file_name(&inventory.main_module);
     let bytes = &inventory.main_module_size;
-    page += &format!(
+    body += &format!(
         "<script data-js=\"{glue}\" data-wasm=\"{main_module}\" data-wasm-bytes=\"{bytes}\">{script}</script>\n</body>\n</html>\n"
     );
-    Ok(page)
+    Ok(body)
+}
+
+fn read_text(path: &str, read: ReadFile) -> Result<String> {
+    String::from_utf8(read(path)?).with_context(|| format!("{path} is not UTF-8"))
+}
+
+/// Returns the path and the text of every style sheet, ready to be inlined.
+fn read_sheets<'a>(inventory: &'a Inventory, read: ReadFile) -> Result<Vec<(&'a String, String)>> {
+    let mut sheets = Vec::new();
+    for path in inventory.linked_sheets.iter().chain(&inventory.lazy_sheets) {
+        sheets.push((path, strip_font_faces(&read_text(path, read)?)));
+    }
+
+    for (path, sheet) in &sheets {
+        ensure!(references::find(path, sheet).is_empty(), "{path} loads another file; use a data URL instead");
+        check_inlinable(path, sheet, "</style")?;
+    }
+    Ok(sheets)
+}
+
+/// Lists the hashes of inline scripts or style sheets for a CSP directive, each after a space.
+fn csp_sources<'a>(texts: impl Iterator<Item = &'a str>) -> String {
+    texts.map(|text| format!(" '{}'", csp_hash(text))).collect()
 }
 
 /// Removes the `@font-face` rules, so that the single file uses system fonts.

@@ -19,7 +19,7 @@ pub struct State {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum ClusterAction {
     Write(u8),
     Crash(u8),
     Restart(u8),
@@ -35,35 +35,35 @@ impl State {
 
 impl Model for Transitions {
     type State = State;
-    type Action = Step;
+    type Action = ClusterAction;
 
     fn init_states(&self) -> Vec<State> {
         vec![State::default()]
     }
 
-    fn actions(&self, state: &State, steps: &mut Vec<Step>) {
+    fn actions(&self, state: &State, steps: &mut Vec<ClusterAction>) {
         for server in 0..3 {
             if !state.is_up(server) {
-                steps.push(Step::Restart(server));
+                steps.push(ClusterAction::Restart(server));
                 continue;
             }
             if state.n_writes < WRITES_MAX {
-                steps.push(Step::Write(server));
+                steps.push(ClusterAction::Write(server));
             }
             if state.down == 0 {
-                steps.push(Step::Crash(server));
+                steps.push(ClusterAction::Crash(server));
             }
         }
         match state.cut {
-            0 => steps.extend((0..3).map(|server| Step::Partition(1 << server))),
-            _ => steps.push(Step::Heal),
+            0 => steps.extend((0..3).map(|server| ClusterAction::Partition(1 << server))),
+            _ => steps.push(ClusterAction::Heal),
         }
     }
 
-    fn next_state(&self, last: &State, step: Step) -> Option<State> {
+    fn next_state(&self, last: &State, step: ClusterAction) -> Option<State> {
         let mut state = last.clone();
         match step {
-            Step::Write(taker) => {
+            ClusterAction::Write(taker) => {
                 let write = 1 << state.n_writes;
                 state.n_writes += 1;
                 let is_near = |server: u8| state.cut >> server & 1 == state.cut >> taker & 1;
@@ -74,13 +74,13 @@ impl Model for Transitions {
                     _ => state.acked |= write,
                 }
             }
-            Step::Crash(server) => {
+            ClusterAction::Crash(server) => {
                 state.down |= 1 << server;
                 state.pending[usize::from(server)] = 0;
             }
-            Step::Restart(server) => state.down &= !(1 << server),
-            Step::Partition(apart) => state.cut = apart,
-            Step::Heal => state.cut = 0,
+            ClusterAction::Restart(server) => state.down &= !(1 << server),
+            ClusterAction::Partition(apart) => state.cut = apart,
+            ClusterAction::Heal => state.cut = 0,
         }
         Some(state)
     }

@@ -38,41 +38,47 @@ const OTHER_BLOCK: &str = "#picture [role=treeitem]:not([aria-selected=true])";
 
 pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
     let pages = crate::files::list(&dist.join("labs"))?;
-    let site = serve::serve_dir(dist)?;
-    let lab = format!("{site}labs/quorum/");
-    let mut rows = Vec::new();
-    for replicas in [3, 9] {
-        let times = in_chromium(&["slide", "slide", &format!("{lab}?n={replicas}")])?;
-        rows.extend(slider_rows(replicas, &times)?);
-    }
-    for (query, label) in [("?seed=1", "two systems of three"), ("?side=levels&nodes=5", "three systems of five")] {
-        let times = in_chromium(&["timeout", "timeout", &format!("{site}labs/cap/{query}")])?;
-        rows.extend(latency_rows(&format!("CAP lab, {label} replicas: slider"), "timeout", &times)?);
-    }
-    for (query, label) in LIVE_RUNS {
-        let url = format!("{lab}?{query}");
-        let times = in_chromium(&["press", "press", &url, FIRST_SERVER])?;
-        rows.extend(latency_rows(&format!("quorum lab in live mode, {label}: press a server"), "press", &times)?);
-        rows.extend(live_rows(label, &in_chromium(&["live", "live", &url])?)?);
-    }
-    let times = in_chromium(&["press", "press", &format!("{site}labs/availability/?mode=play"), OTHER_BLOCK])?;
-    rows.extend(latency_rows("availability lab: select a block", "press", &times)?);
+    let labs_url = format!("{}labs/", serve::serve_dir(dist)?);
+
+    let mut rows = core_lab_rows(&labs_url)?;
     for lab in pages.iter().filter_map(|page| page.strip_suffix("/index.html")) {
-        let times = in_chromium(&["control", "control", &format!("{site}labs/{lab}/?mode=play")])?;
+        let times = in_chromium(&["control", "control", &format!("{labs_url}{lab}/?mode=play")])?;
         // Not every lab has a slider or a drop-down next to its visualisation.
         if !times.is_empty() {
             rows.extend(latency_rows(&format!("lab {lab}: first control"), "control", &times)?);
         }
     }
+
     for (label, lab, property, budget_s) in LONG_JOBS {
-        let measure = property.map_or("trials", |_| "search");
-        let url = format!("{site}labs/{lab}");
-        rows.push(long_job_row(
-            label,
-            budget_s,
-            &in_chromium(&[measure, "long", &url, property.unwrap_or_default()])?,
-        )?);
+        let measure = if property.is_some() { "search" } else { "trials" };
+        let measurements = in_chromium(&[measure, "long", &format!("{labs_url}{lab}"), property.unwrap_or_default()])?;
+        rows.push(long_job_row(label, budget_s, &measurements)?);
     }
+    Ok(rows)
+}
+
+/// Measures the sliders, presses and live runs of the quorum, CAP and availability labs.
+fn core_lab_rows(labs_url: &str) -> Result<Vec<Row>> {
+    let mut rows = Vec::new();
+    for replicas in [3, 9] {
+        let times = in_chromium(&["slide", "slide", &format!("{labs_url}quorum/?n={replicas}")])?;
+        rows.extend(slider_rows(replicas, &times)?);
+    }
+
+    for (query, label) in [("?seed=1", "two systems of three"), ("?side=levels&nodes=5", "three systems of five")] {
+        let times = in_chromium(&["timeout", "timeout", &format!("{labs_url}cap/{query}")])?;
+        rows.extend(latency_rows(&format!("CAP lab, {label} replicas: slider"), "timeout", &times)?);
+    }
+
+    for (query, label) in LIVE_RUNS {
+        let url = format!("{labs_url}quorum/?{query}");
+        let times = in_chromium(&["press", "press", &url, FIRST_SERVER])?;
+        rows.extend(latency_rows(&format!("quorum lab in live mode, {label}: press a server"), "press", &times)?);
+        rows.extend(live_rows(label, &in_chromium(&["live", "live", &url])?)?);
+    }
+
+    let times = in_chromium(&["press", "press", &format!("{labs_url}availability/?mode=play"), OTHER_BLOCK])?;
+    rows.extend(latency_rows("availability lab: select a block", "press", &times)?);
     Ok(rows)
 }
 

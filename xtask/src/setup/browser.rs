@@ -87,13 +87,9 @@ fn downloaded_headless_shell(dir: &Path) -> Option<PathBuf> {
 
 /// Finds chromedriver and checks that its major version is the browser's, without which it refuses every session.
 fn find_chromedriver() -> Result<Option<String>> {
-    let (Some(browser), Some(driver)) = (chromium(), chromedriver()) else {
-        return Ok(None);
-    };
-    let major_version = |path: &Path| {
-        let output = shell::output(shell::command(path).arg("--version")).unwrap_or_default();
-        parse_version(&output).first().copied()
-    };
+    let Some(browser) = chromium() else { return Ok(None) };
+    let Some(driver) = chromedriver() else { return Ok(None) };
+
     match (major_version(&browser), major_version(&driver)) {
         (Some(browser_version), Some(driver_version)) if browser_version != driver_version => bail!(
             "{} is version {browser_version}, but {} is version {driver_version}: install matching versions, or set \
@@ -103,6 +99,11 @@ fn find_chromedriver() -> Result<Option<String>> {
         ),
         _ => Ok(Some(driver.display().to_string())),
     }
+}
+
+fn major_version(program: &Path) -> Option<u32> {
+    let output = shell::output(shell::command(program).arg("--version")).unwrap_or_default();
+    parse_version(&output).first().copied()
 }
 
 fn install_chromium() -> Result<()> {

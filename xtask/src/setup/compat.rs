@@ -50,7 +50,10 @@ fn find_webkit() -> Option<String> {
         return Some("needs Linux; its tests are skipped".into());
     }
     let has_display = ["xvfb-run", "xauth"].into_iter().all(|name| shell::which(name).is_some());
-    shell::which("WebKitWebDriver").filter(|_| has_display).map(|path| path.display().to_string())
+    if !has_display {
+        return None;
+    }
+    shell::which("WebKitWebDriver").map(|path| path.display().to_string())
 }
 
 fn install(name: &str, packages: &[&str]) -> Result<()> {

@@ -30,8 +30,10 @@ fn find_orca() -> Result<Option<String>> {
         "the screen reader tests need Debian or a derivative, with the packages {}",
         PACKAGES.join(" ")
     );
-    let has_packages = PACKAGES.into_iter().all(is_installed);
-    Ok(shell::which("orca").filter(|_| has_packages).map(|path| path.display().to_string()))
+    if !PACKAGES.into_iter().all(is_installed) {
+        return Ok(None);
+    }
+    Ok(shell::which("orca").map(|path| path.display().to_string()))
 }
 
 fn is_installed(package: &str) -> bool {

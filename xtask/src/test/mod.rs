@@ -23,7 +23,7 @@ use crate::{
 use anyhow::Result;
 use site_build::SiteBuilds;
 use std::time::{Duration, Instant};
-use steps::{STEPS, Step};
+use steps::{STEPS, TestStep};
 
 /// A set of steps that can be named on the command line.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -92,7 +92,7 @@ impl Group {
         GROUP_NAMES.iter().find(|(known, _)| *known == name).map(|(_, group)| *group)
     }
 
-    fn contains(self, step: &Step) -> bool {
+    fn contains(self, step: &TestStep) -> bool {
         match self {
             Group::Full => {
                 Group::Extended.contains(step) || Group::Quick.contains(step) && !Group::Smoke.contains(step)
@@ -117,7 +117,7 @@ pub struct Options {
 }
 
 impl Options {
-    fn selected_steps(&self) -> Vec<&'static Step> {
+    fn selected_steps(&self) -> Vec<&'static TestStep> {
         let groups = match &self.groups[..] {
             // Arguments for Playwright ask for browser tests.
             [] if !self.playwright_args.is_empty() => &[Group::Quick],
@@ -175,12 +175,12 @@ pub fn run(options: &Options) -> Result<()> {
 
 /// Installs the tools of later steps on the core that the extended lints leave idle. Each step checks its tools again, and
 /// reports any error then.
-fn install_ahead(steps: &[&'static Step]) {
+fn install_ahead(steps: &[&'static TestStep]) {
     let steps = steps.to_vec();
     background::spawn("later-tools", move || steps.iter().try_for_each(|step| setup::ensure(step.tools)));
 }
 
-fn summary(steps: &[&Step], results: &[StepResult], flaky_tests: &[String], total: Duration) -> String {
+fn summary(steps: &[&TestStep], results: &[StepResult], flaky_tests: &[String], total: Duration) -> String {
     let mut text = String::from("Summary\n");
     for (index, step) in steps.iter().enumerate() {
         let (status, time) = match results.get(index) {

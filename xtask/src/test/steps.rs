@@ -13,7 +13,7 @@ use anyhow::{Context, Result, ensure};
 use std::path::{Path, PathBuf};
 
 /// One check of a test run.
-pub struct Step {
+pub struct TestStep {
     pub name: &'static str,
     /// The groups that select this step, including its tier.
     pub groups: &'static [Group],
@@ -22,70 +22,105 @@ pub struct Step {
     pub run: fn(&mut TestRun) -> Result<()>,
 }
 
-pub const STEPS: &[Step] = &[
-    Step { name: "Formatting", groups: &[Quick, Lint], tools: setup::LINT, run: |_| rust_lints::check_formatting() },
-    Step { name: "JavaScript lint", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("lint") },
-    Step { name: "JavaScript types", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("types") },
-    Step {
+pub const STEPS: &[TestStep] = &[
+    TestStep {
+        name: "Formatting",
+        groups: &[Quick, Lint],
+        tools: setup::LINT,
+        run: |_| rust_lints::check_formatting(),
+    },
+    TestStep {
+        name: "JavaScript lint",
+        groups: &[Quick, Lint, Js],
+        tools: setup::JAVASCRIPT,
+        run: |_| npm_run("lint"),
+    },
+    TestStep {
+        name: "JavaScript types",
+        groups: &[Quick, Lint, Js],
+        tools: setup::JAVASCRIPT,
+        run: |_| npm_run("types"),
+    },
+    TestStep {
         name: "JavaScript unit tests",
         groups: &[Basic, Quick, Js],
         tools: setup::JAVASCRIPT,
         run: |_| npm_run("unit"),
     },
-    Step {
+    TestStep {
         name: "Clippy",
         groups: &[Quick, Lint],
         tools: setup::LINT,
         run: |_| rust_lints::clippy(rust_lints::NATIVE),
     },
-    Step { name: "Native tests", groups: &[Basic, Quick, Native], tools: setup::NATIVE, run: native_tests },
-    Step { name: "Development build", groups: &[Quick, Smoke], tools: &[], run: |run| run.sites.wait_for_dev() },
-    Step { name: "Smoke tests", groups: &[Quick, Smoke], tools: setup::SMOKE, run: smoke_tests },
-    Step {
+    TestStep { name: "Native tests", groups: &[Basic, Quick, Native], tools: setup::NATIVE, run: native_tests },
+    TestStep { name: "Development build", groups: &[Quick, Smoke], tools: &[], run: |run| run.sites.wait_for_dev() },
+    TestStep { name: "Smoke tests", groups: &[Quick, Smoke], tools: setup::SMOKE, run: smoke_tests },
+    TestStep {
         name: "Python lint and types",
         groups: &[Extended, Lint],
         tools: setup::PYTHON_LINT,
         run: |_| record::lint(),
     },
     // The next three steps come before the release build, whose link-time optimisation leaves a core free for them.
-    Step {
+    TestStep {
         name: "Clippy for wasm32",
         groups: &[Extended, Lint],
         tools: setup::LINT,
         run: |_| rust_lints::clippy(rust_lints::WASM),
     },
-    Step { name: "Documentation", groups: &[Extended, Docs], tools: setup::NATIVE, run: |_| rust_lints::check_docs() },
-    Step { name: "Prometheus rules", groups: &[Extended, Prometheus], tools: setup::PROMETHEUS, run: prometheus_tests },
-    Step { name: "Release build", groups: &[Extended, E2e, Orca], tools: &[], run: |run| run.sites.wait_for_release() },
-    Step {
+    TestStep {
+        name: "Documentation",
+        groups: &[Extended, Docs],
+        tools: setup::NATIVE,
+        run: |_| rust_lints::check_docs(),
+    },
+    TestStep {
+        name: "Prometheus rules",
+        groups: &[Extended, Prometheus],
+        tools: setup::PROMETHEUS,
+        run: prometheus_tests,
+    },
+    TestStep {
+        name: "Release build",
+        groups: &[Extended, E2e, Orca],
+        tools: &[],
+        run: |run| run.sites.wait_for_release(),
+    },
+    TestStep {
         name: "Size ceilings",
         groups: &[Extended, E2e],
         tools: &[],
         run: |_| size_ceilings::report(&build::existing_dist()?)?.map_or(Ok(()), Err),
     },
-    Step {
+    TestStep {
         name: "Smoke tests of the release",
         groups: &[Extended],
         tools: setup::SMOKE,
         run: |run| browser_suite(run, &stage_dist()?, Some("smoke"), "the smoke tests"),
     },
-    Step { name: "End-to-end tests", groups: &[Extended, E2e], tools: setup::E2E, run: end_to_end_tests },
-    Step { name: "Firefox, WebKit and nginx", groups: &[Extended, Compat], tools: setup::COMPAT, run: compat_tests },
-    Step { name: "Install from git", groups: &[Install], tools: setup::E2E, run: install_from_git },
-    Step { name: "Wasm tests", groups: &[Browser], tools: setup::WASM_TESTS, run: |_| wasm_tests::run() },
-    Step {
+    TestStep { name: "End-to-end tests", groups: &[Extended, E2e], tools: setup::E2E, run: end_to_end_tests },
+    TestStep {
+        name: "Firefox, WebKit and nginx",
+        groups: &[Extended, Compat],
+        tools: setup::COMPAT,
+        run: compat_tests,
+    },
+    TestStep { name: "Install from git", groups: &[Install], tools: setup::E2E, run: install_from_git },
+    TestStep { name: "Wasm tests", groups: &[Browser], tools: setup::WASM_TESTS, run: |_| wasm_tests::run() },
+    TestStep {
         name: "Install from an archive",
         groups: &[Archive],
         tools: setup::E2E,
         run: |run| install_test::from_archive()?.check(&mut run.flaky_tests),
     },
-    Step {
+    TestStep {
         name: "Install as in the README",
         groups: &[Readme],
         tools: setup::E2E,
         run: |run| install_test::as_in_readme()?.check(&mut run.flaky_tests),
     },
-    Step { name: "Screen reader tests", groups: &[Orca], tools: setup::SCREEN_READER, run: screen_reader_tests },
+    TestStep { name: "Screen reader tests", groups: &[Orca], tools: setup::SCREEN_READER, run: screen_reader_tests },
 ];
 
 fn cargo(step: &str, args: &str) -> Result<()> {

@@ -106,45 +106,89 @@ pub fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'
 
 /// Merges the most profitable pair of groups until no merge saves more in requests than it costs in unneeded bytes.
 fn merge_greedily<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<ModuleGroup<'a>> {
-    // Each group is paired with its cost.
-    type Priced<'a> = (ModuleGroup<'a>, u64);
-    let priced = |group: ModuleGroup<'a>| {
-        let cost = weights.cost([&group.chunks], group.bytes);
-        Some((group, cost))
-    };
-    let gain = |(a, a_cost): &Priced, (b, b_cost): &Priced| {
-        (a_cost + b_cost).checked_sub(weights.cost([&a.chunks, &b.chunks], a.bytes + b.bytes)).filter(|gain| *gain > 0)
-    };
-    let mut groups: Vec<Option<Priced>> = groups.into_iter().map(priced).collect();
-    let gain_of =
-        |groups: &[Option<Priced>], from: usize, into: usize| gain(groups[from].as_ref()?, groups[into].as_ref()?);
-    // The gain and index of a group's best partner among the groups before it.
-    let best_partner = |groups: &[Option<Priced>], from: usize| {
-        (0..from).filter_map(|into| Some((gain_of(groups, from, into)?, into))).max()
-    };
-    let mut partners: Vec<Option<(u64, usize)>> = (0..groups.len()).map(|index| best_partner(&groups, index)).collect();
-    loop {
-        let pairs = partners.iter().enumerate().filter_map(|(from, best)| best.map(|(gain, into)| (gain, from, into)));
-        let Some((expected, from, into)) = pairs.max() else {
-            return groups.into_iter().flatten().map(|(group, _)| group).collect();
-        };
+    let mut merger = GroupMerger::new(groups, weights);
+    let mut partners: Vec<Option<Partner>> = (0..merger.groups.len()).map(|index| merger.best_partner(index)).collect();
+
+    while let Some((expected_gain, from, into)) = most_profitable(&partners) {
         // An entry whose partner has changed is still an upper bound, so it is corrected only once it is the largest.
-        if gain_of(&groups, from, into) != Some(expected) {
-            partners[from] = best_partner(&groups, from);
+        if merger.gain(from, into) != Some(expected_gain) {
+            partners[from] = merger.best_partner(from);
             continue;
         }
-        let (Some((source, _)), Some((mut target, _))) = (groups[from].take(), groups[into].take()) else {
-            unreachable!("only live groups have a gain")
-        };
+
+        merger.merge(from, into);
+        partners[from] = None;
+        partners[into] = merger.best_partner(into);
+        for (later, partner) in partners.iter_mut().enumerate().skip(into + 1) {
+            *partner = (*partner).max(merger.partner(later, into));
+        }
+    }
+
+    merger.groups.into_iter().flatten().map(|priced| priced.group).collect()
+}
+
+/// Returns the largest gain, with the index of the group that has it and that of its partner.
+fn most_profitable(partners: &[Option<Partner>]) -> Option<(u64, usize, usize)> {
+    partners.iter().enumerate().filter_map(|(from, best)| best.map(|Partner { gain, into }| (gain, from, into))).max()
+}
+
+/// The group into which another could be merged. A better partner compares as greater.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Partner {
+    gain: u64,
+    into: usize,
+}
+
+struct PricedGroup<'a> {
+    group: ModuleGroup<'a>,
+    cost: u64,
+}
+
+impl<'a> PricedGroup<'a> {
+    fn new(group: ModuleGroup<'a>, weights: &Weights) -> Self {
+        PricedGroup { cost: weights.cost([&group.chunks], group.bytes), group }
+    }
+}
+
+/// The groups during [`merge_greedily`].
+struct GroupMerger<'a, 'w> {
+    /// A group that has been merged into another is `None`, so that the indices stay valid.
+    groups: Vec<Option<PricedGroup<'a>>>,
+    weights: &'w Weights,
+}
+
+impl<'a, 'w> GroupMerger<'a, 'w> {
+    fn new(groups: Vec<ModuleGroup<'a>>, weights: &'w Weights) -> Self {
+        let groups = groups.into_iter().map(|group| Some(PricedGroup::new(group, weights))).collect();
+        GroupMerger { groups, weights }
+    }
+
+    /// Returns what merging two groups would save, if both exist and it saves anything.
+    fn gain(&self, from: usize, into: usize) -> Option<u64> {
+        let a = self.groups[from].as_ref()?;
+        let b = self.groups[into].as_ref()?;
+        let merged_cost = self.weights.cost([&a.group.chunks, &b.group.chunks], a.group.bytes + b.group.bytes);
+        (a.cost + b.cost).checked_sub(merged_cost).filter(|gain| *gain > 0)
+    }
+
+    fn partner(&self, from: usize, into: usize) -> Option<Partner> {
+        self.gain(from, into).map(|gain| Partner { gain, into })
+    }
+
+    /// Returns a group's best partner among the groups before it.
+    fn best_partner(&self, from: usize) -> Option<Partner> {
+        (0..from).filter_map(|into| self.partner(from, into)).max()
+    }
+
+    fn merge(&mut self, from: usize, into: usize) {
+        let mut take = |index: usize| self.groups[index].take().expect("only live groups have a gain").group;
+        let source = take(from);
+        let mut target = take(into);
+
         target.chunks |= source.chunks;
         target.bytes += source.bytes;
         target.modules.extend(source.modules);
-        groups[into] = priced(target);
-        partners[from] = None;
-        partners[into] = best_partner(&groups, into);
-        for (later, partner) in partners.iter_mut().enumerate().skip(into + 1) {
-            *partner = (*partner).max(gain_of(&groups, later, into).map(|gain| (gain, into)));
-        }
+        self.groups[into] = Some(PricedGroup::new(target, self.weights));
     }
 }
 

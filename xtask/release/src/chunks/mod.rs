@@ -14,6 +14,7 @@ mod pack;
 mod plan;
 
 use anyhow::{Result, ensure};
+use grouping::ModuleGroup;
 use pack::Packer;
 use std::{collections::BTreeMap, fmt::Write as _, path::Path};
 use xtask::{
@@ -48,6 +49,7 @@ pub fn merge(dir: &Path) -> Result<String> {
     for code in EXPECTED_LOADER_CODE {
         ensure!(original_loader.contains(code), "the splitter's loader lacks `{code}`: update {LOADER_TEMPLATE}");
     }
+
     let module_list = files::read_to_string(&dir.join(MODULE_LIST))?;
     let read_module = |module: &str| files::read(&dir.join(module));
     let mut packer = Packer::default();
@@ -55,34 +57,58 @@ pub fn merge(dir: &Path) -> Result<String> {
     let (names, groups) = plan::plan(&module_list, read_module, main_size)?;
     chunk_table::check_owners(&names)?;
 
-    let mut files_by_chunk: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
-    let mut all_files = Vec::new();
-    let mut merge_list = String::new();
-    for (index, group) in groups.iter().enumerate() {
-        let users = || group.chunks.ones().map(|bit| names[bit]);
-        // A file is named after a chunk if only that chunk and its dependants use it.
-        let owner =
-            group.chunks.ones().find(|bit| plan::with_dependants([*bit].into_iter().collect(), &names) == group.chunks);
-        let prefix =
-            if users().all(chunk_table::is_deferred) { precache::DEFERRED_PREFIX } else { precache::SHARED_PREFIX };
-        let file = owner.map_or_else(|| format!("{prefix}{index}.bin"), |bit| format!("{}.bin", names[bit]));
-        let modules: Vec<&str> = group.modules.iter().map(|module| module.name).collect();
-        writeln!(merge_list, "{file} {}", modules.join(" "))?;
-        for name in users() {
-            files_by_chunk.entry(name).or_default().push(file.clone());
-        }
-        all_files.push(file);
-    }
-    files::write(&dir.join(MERGE_LIST), &merge_list)?;
-    let mut merger = shell::command(bundle_tools::path(bundle_tools::SPLITTER)?);
-    shell::run(merger.arg("--merge").arg(dir), "merging the wasm modules")?;
+    let all_files: Vec<String> =
+        groups.iter().enumerate().map(|(index, group)| group_file_name(index, group, &names)).collect();
+    merge_groups(dir, &groups, &all_files)?;
     for file in &all_files {
         files::write(&dir.join(file), packer.pack(&read_module(file)?)?)?;
     }
     files::remove(&dir.join(MODULE_LIST))?;
+
+    let files_by_chunk = files_by_chunk(&names, &groups, &all_files);
     let template = files::read_to_string(&xtask::root().join(LOADER_TEMPLATE))?;
     files::write(&loader, decoder_script(&packer)? + &loader_script(&template, &all_files, &files_by_chunk)?)?;
     Ok(files_by_chunk.iter().map(|(name, files)| format!("{name} {}\n", files.join(" "))).collect())
+}
+
+/// Names the file of the group with this index. `names` are those of all chunks.
+fn group_file_name(index: usize, group: &ModuleGroup, names: &[&str]) -> String {
+    // A file is named after a chunk if only that chunk and its dependants use it.
+    let is_owner = |bit: &usize| plan::with_dependants([*bit].into_iter().collect(), names) == group.chunks;
+    if let Some(owner) = group.chunks.ones().find(is_owner) {
+        return format!("{}.bin", names[owner]);
+    }
+
+    let is_deferred = group.chunks.ones().all(|bit| chunk_table::is_deferred(names[bit]));
+    let prefix = if is_deferred { precache::DEFERRED_PREFIX } else { precache::SHARED_PREFIX };
+    format!("{prefix}{index}.bin")
+}
+
+/// Has `xtask/bundle` merge each group's modules into its file.
+fn merge_groups(dir: &Path, groups: &[ModuleGroup], all_files: &[String]) -> Result<()> {
+    let mut merge_list = String::new();
+    for (group, file) in groups.iter().zip(all_files) {
+        let modules: Vec<&str> = group.modules.iter().map(|module| module.name).collect();
+        writeln!(merge_list, "{file} {}", modules.join(" "))?;
+    }
+    files::write(&dir.join(MERGE_LIST), &merge_list)?;
+
+    let mut merger = shell::command(bundle_tools::path(bundle_tools::SPLITTER)?);
+    shell::run(merger.arg("--merge").arg(dir), "merging the wasm modules")
+}
+
+fn files_by_chunk<'a>(
+    names: &[&'a str],
+    groups: &[ModuleGroup],
+    all_files: &[String],
+) -> BTreeMap<&'a str, Vec<String>> {
+    let mut by_chunk: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
+    for (group, file) in groups.iter().zip(all_files) {
+        for bit in group.chunks.ones() {
+            by_chunk.entry(names[bit]).or_default().push(file.clone());
+        }
+    }
+    by_chunk
 }
 
 /// Replaces the main module with its packed form, and returns its new size.

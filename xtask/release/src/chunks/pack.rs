@@ -75,9 +75,9 @@ enum Column {
 
 const COLUMN_COUNT: usize = Column::Constants64 as usize + 1;
 
-/// One step of a template.
+/// One part of a template.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Step {
+enum TemplatePart {
     Byte(u8),
     /// The next LEB128 number of a column.
     Number(Column),
@@ -86,7 +86,7 @@ enum Step {
 /// Packs the modules of one bundle, and collects their templates.
 #[derive(Default)]
 pub struct Packer {
-    templates: Vec<Vec<Step>>,
+    templates: Vec<Vec<TemplatePart>>,
 }
 
 impl Packer {
@@ -116,9 +116,9 @@ impl Packer {
 
     /// Returns the templates as a JavaScript array, indexed by token. A column's number is negated.
     pub fn templates_as_javascript(&self) -> String {
-        let number = |step: &Step| match *step {
-            Step::Byte(byte) => i16::from(byte),
-            Step::Number(column) => -(column as i16),
+        let number = |step: &TemplatePart| match *step {
+            TemplatePart::Byte(byte) => i16::from(byte),
+            TemplatePart::Number(column) => -(column as i16),
         };
         let mut table = vec![Vec::new(); FIRST_TEMPLATE.into()];
         table.extend(self.templates.iter().map(|template| template.iter().map(number).collect::<Vec<_>>()));
@@ -153,7 +153,7 @@ impl Packer {
     }
 
     /// Returns a template's token, or `None` if the template is new and all tokens are taken.
-    fn token(&mut self, template: &[Step]) -> Option<u8> {
+    fn token(&mut self, template: &[TemplatePart]) -> Option<u8> {
         let index = self.templates.iter().position(|known| known == template).unwrap_or(self.templates.len());
         let token = u8::try_from(index).ok()?.checked_add(FIRST_TEMPLATE)?;
         if index == self.templates.len() {
@@ -165,8 +165,8 @@ impl Packer {
 
 /// Returns the template of an `i32.const` of `first_len` bytes and the next instruction, if that reveals the constant's
 /// meaning.
-fn pair_template(pair: &[u8], first_len: usize) -> Option<Vec<Step>> {
-    use {Column::*, Step::*, opcode::*};
+fn pair_template(pair: &[u8], first_len: usize) -> Option<Vec<TemplatePart>> {
+    use {Column::*, TemplatePart::*, opcode::*};
     match (pair[0], &pair[first_len..]) {
         (I32_CONST, &[operator @ (I32_ADD | I32_SUB)]) => Some(vec![Byte(I32_CONST), Number(Addends), Byte(operator)]),
         (I32_CONST, [CALL_INDIRECT, type_index @ .., 0]) if number_len(type_index) == type_index.len() => {
@@ -177,8 +177,8 @@ fn pair_template(pair: &[u8], first_len: usize) -> Option<Vec<Step>> {
 }
 
 /// Returns the template of one instruction, or `None` if it is rare.
-fn template(instruction: &[u8]) -> Option<Vec<Step>> {
-    use {Column::*, Step::*, opcode::*};
+fn template(instruction: &[u8]) -> Option<Vec<TemplatePart>> {
+    use {Column::*, TemplatePart::*, opcode::*};
     let column = match *instruction {
         [_] | [BLOCK..=IF | GLOBAL_GET | GLOBAL_SET, _] | [MISC, ..] | [I32_CONST, 0 | 1] | [I64_CONST, 0] => {
             return Some(instruction.iter().copied().map(Byte).collect());
@@ -234,10 +234,10 @@ impl Columns {
         }
     }
 
-    fn push_code(&mut self, token: u8, template: &[Step], mut code: &[u8]) {
+    fn push_code(&mut self, token: u8, template: &[TemplatePart], mut code: &[u8]) {
         self.push_token(token, code.len());
         for step in template {
-            let len = if let Step::Number(column) = *step {
+            let len = if let TemplatePart::Number(column) = *step {
                 let len = number_len(code);
                 self.bytes[column as usize].extend(&code[..len]);
                 len

@@ -53,28 +53,43 @@ pub fn plan(
     read_module: impl Fn(&str) -> Result<Vec<u8>>,
     main_size: u64,
 ) -> Result<(Vec<&str>, Vec<ModuleGroup<'_>>)> {
+    let (names, chunks_by_module) = parse_module_list(module_list);
+
+    let mut modules = Vec::new();
+    let mut contents = BTreeMap::new();
+    for (name, chunks) in chunks_by_module {
+        let bytes = read_module(name)?;
+        modules.push(Module { name, chunks: with_dependants(chunks, &names), bytes: bytes.len() as u64 });
+        contents.insert(name, bytes);
+    }
+
+    let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, main_size)).collect();
+    let precached = (0..names.len()).filter(|bit| !chunk_table::is_deferred(names[*bit])).collect();
+    let core_rests = (0..names.len()).filter(|bit| CORE_RESTS.contains(&names[*bit])).collect();
+    let groups =
+        fit_to_allowances(&modules, &allowances, &precached, &core_rests, |group| estimate_size(group, &contents));
+    Ok((names, groups))
+}
+
+/// Returns the names of the chunks, and the chunks that need each module.
+fn parse_module_list(module_list: &str) -> (Vec<&str>, BTreeMap<&str, ChunkSet>) {
     let mut names = Vec::new();
     let mut chunks_by_module: BTreeMap<&str, ChunkSet> = BTreeMap::new();
     for line in module_list.lines() {
         let mut fields = line.split_whitespace();
         let Some(name) = fields.next() else { continue };
-        fields.for_each(|module| chunks_by_module.entry(module).or_default().grow_and_insert(names.len()));
+        for module in fields {
+            chunks_by_module.entry(module).or_default().grow_and_insert(names.len());
+        }
         names.push(name);
     }
-    let contents: BTreeMap<&str, Vec<u8>> =
-        chunks_by_module.keys().map(|module| Ok((*module, read_module(module)?))).collect::<Result<_>>()?;
-    let module =
-        |(name, chunks)| Module { name, chunks: with_dependants(chunks, &names), bytes: contents[name].len() as u64 };
-    let modules: Vec<Module> = chunks_by_module.into_iter().map(module).collect();
-    let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, main_size)).collect();
-    let compressed_size = |group: &ModuleGroup| {
-        let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[module.name][..]).collect();
-        gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100 + FILE_OVERHEAD
-    };
-    let precached = (0..names.len()).filter(|bit| !chunk_table::is_deferred(names[*bit])).collect();
-    let core_rests = (0..names.len()).filter(|bit| CORE_RESTS.contains(&names[*bit])).collect();
-    let groups = fit_to_allowances(&modules, &allowances, &precached, &core_rests, compressed_size);
-    Ok((names, groups))
+    (names, chunks_by_module)
+}
+
+/// Estimates the size of a group's file, once it is merged and packed.
+fn estimate_size(group: &ModuleGroup, contents: &BTreeMap<&str, Vec<u8>>) -> u64 {
+    let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[module.name][..]).collect();
+    gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100 + FILE_OVERHEAD
 }
 
 /// Adds the chunks that always load after one of `chunks`. For them, a module that is already loaded costs nothing.
@@ -141,11 +156,7 @@ fn fit_to_allowances<'a>(
         }
         let excesses = loads.excesses();
         let excess = excesses.iter().copied().max().unwrap_or_default();
-        for (weight, own_excess) in weights.iter_mut().zip(&excesses) {
-            if own_excess * 100 >= excess * WORST_PERCENT {
-                *weight += *weight / 2;
-            }
-        }
+        raise_worst(&mut weights, &excesses, excess);
 
         if excess < least_excess {
             least_excess = excess;
@@ -156,6 +167,15 @@ fn fit_to_allowances<'a>(
         }
     }
     best
+}
+
+/// Raises the weights of the chunks whose excess is near the `largest` by half.
+fn raise_worst(weights: &mut [u64], excesses: &[u64], largest: u64) {
+    for (weight, excess) in weights.iter_mut().zip(excesses) {
+        if excess * 100 >= largest * WORST_PERCENT {
+            *weight += *weight / 2;
+        }
+    }
 }
 
 #[cfg(test)]

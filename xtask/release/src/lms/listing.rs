@@ -23,7 +23,7 @@ pub struct Course {
     /// The question that the course answers.
     pub question: String,
     /// The pages that the student works through, in order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<CourseStep>,
     /// The routes of other pages that the lessons link to.
     pub linked_pages: Vec<String>,
     /// The file names of the content bundles that its pages fetch.
@@ -36,7 +36,7 @@ pub struct Course {
 
 /// One page of a course.
 #[derive(Debug, PartialEq)]
-pub struct Step {
+pub struct CourseStep {
     /// `read`, `lab`, `cards` or `task`.
     pub kind: String,
     /// The route, with a trailing slash.
@@ -74,7 +74,7 @@ pub fn parse(text: &str) -> Result<Vec<Course>> {
             }
             (["step", kind, path, title], Some(course)) => {
                 let [kind, path, title] = [kind, path, title].map(|value| (*value).to_owned());
-                course.steps.push(Step { kind, path, title });
+                course.steps.push(CourseStep { kind, path, title });
             }
             (["also", path], Some(course)) => course.linked_pages.push((*path).to_owned()),
             (["chunk", name], Some(course)) => course.chunks.push((*name).to_owned()),

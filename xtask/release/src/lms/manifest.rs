@@ -73,8 +73,7 @@ fn scorm(scorm: &ScormDialect, package: &Package, shared: &BTreeSet<String>) -> 
         item_sequencing,
         organization_sequencing,
     } = scorm;
-    let identifier = &package.identifier;
-    let title = escape(&package.title);
+
     let mut items = String::new();
     let mut resources = String::new();
     for item in &package.items {
@@ -92,6 +91,9 @@ fn scorm(scorm: &ScormDialect, package: &Package, shared: &BTreeSet<String>) -> 
              <file href=\"{launch_file}\"/>\n      <dependency identifierref=\"shared\"/>\n    </resource>\n"
         );
     }
+
+    let identifier = &package.identifier;
+    let title = escape(&package.title);
     let files: String = shared.iter().map(|path| format!("      <file href=\"{}\"/>\n", escape(path))).collect();
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<manifest identifier=\"{identifier}\" version=\"1.0\"\n  \
@@ -104,27 +106,13 @@ fn scorm(scorm: &ScormDialect, package: &Package, shared: &BTreeSet<String>) -> 
 }
 
 fn cmi5(package: &Package) -> String {
-    let localised = |element: &str, text: &str| {
-        format!("<{element}><langstring lang=\"en\">{}</langstring></{element}>", escape(text))
-    };
     let identifier = &package.identifier;
     let description = match package.subject {
         Subject::Challenge => "Write in ten lines what a server does, and see the run that breaks it.",
         Subject::Topic => "Predict what a cluster will do, run it, break it, and see why.",
     };
-    let mut units = String::new();
-    for item @ Item { id, title, description, .. } in &package.items {
-        let launch_file = item.launch_file();
-        let subject = if package.subject == Subject::Topic { "topic" } else { "challenge" };
-        let mastery = format!("{}.{:02}", PASS_PERCENT / 100, PASS_PERCENT % 100);
-        let _ = write!(
-            units,
-            "  <au id=\"urn:faultline:{subject}:{id}\" moveOn=\"Completed\" masteryScore=\"{mastery}\">\n    {}\n    {}\n    \
-             <url>{launch_file}</url>\n    <launchParameters>pass={PASS_PERCENT}</launchParameters>\n  </au>\n",
-            localised("title", title),
-            localised("description", description),
-        );
-    }
+    let units: String = package.items.iter().map(|item| cmi5_unit(package, item)).collect();
+
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
          <courseStructure xmlns=\"https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd\">\n  \
@@ -132,4 +120,23 @@ fn cmi5(package: &Package) -> String {
         localised("title", &package.title),
         localised("description", description),
     )
+}
+
+/// Renders an item as an assignable unit (AU).
+fn cmi5_unit(package: &Package, item: &Item) -> String {
+    let id = item.id;
+    let launch_file = item.launch_file();
+    let subject = if package.subject == Subject::Topic { "topic" } else { "challenge" };
+    let mastery = format!("{}.{:02}", PASS_PERCENT / 100, PASS_PERCENT % 100);
+
+    format!(
+        "  <au id=\"urn:faultline:{subject}:{id}\" moveOn=\"Completed\" masteryScore=\"{mastery}\">\n    {}\n    {}\n    \
+         <url>{launch_file}</url>\n    <launchParameters>pass={PASS_PERCENT}</launchParameters>\n  </au>\n",
+        localised("title", item.title),
+        localised("description", item.description),
+    )
+}
+
+fn localised(element: &str, text: &str) -> String {
+    format!("<{element}><langstring lang=\"en\">{}</langstring></{element}>", escape(text))
 }

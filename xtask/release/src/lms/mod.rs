@@ -161,32 +161,38 @@ impl Packager<'_> {
         if let Some(paths) = self.files_by_course.get(&course.id) {
             return Ok(paths.clone());
         }
+
         let mut paths = self.chunk_files(course);
         for page in course.pages() {
-            paths.extend(first_load::reachable_files(self.site, &format!("{page}index.html"), Scope::IncludingLazy)?);
-            if page == EDITOR_ROUTE {
-                // The app starts the script worker at run time, so no page refers to it.
-                let is_script_worker = |path: &String| path.contains(&format!("/{}", xtask::wasm::SCRIPT_WORKER_DIR));
-                paths.extend(files::list(self.site)?.into_iter().filter(is_script_worker));
-            }
+            paths.extend(self.page_files(page)?);
         }
         // The protocol editor links to packages for download. They do not belong inside another package.
         paths.retain(|path| !path.starts_with(&format!("{PACKAGES_DIR}/")));
-        let content_bundles = files::list(self.site)?.into_iter().filter(|path| {
-            let name = file_name(path);
-            first_load::is_content(path) && course.content_bundles.iter().any(|bundle| bundle == name)
-        });
-        let other_count = paths.iter().filter(|path| !first_load::is_content(path)).count();
-        paths.extend(content_bundles);
-        let content_count = paths.len() - other_count;
+
+        let is_listed = |path: &str| course.content_bundles.iter().any(|bundle| bundle == file_name(path));
+        paths
+            .extend(files::list(self.site)?.into_iter().filter(|path| first_load::is_content(path) && is_listed(path)));
+        let content_count = paths.iter().filter(|path| first_load::is_content(path)).count();
         ensure!(
             content_count >= course.content_bundles.len(),
             "content bundles are missing for {}: see the `words` lines of its listing",
             course.id
         );
+
         let package_paths = self.add_to_pool(paths)?;
         self.files_by_course.insert(course.id.clone(), package_paths.clone());
         Ok(package_paths)
+    }
+
+    /// Returns the files that the page at `route` may load.
+    fn page_files(&self, route: &str) -> Result<BTreeSet<String>> {
+        let mut paths = first_load::reachable_files(self.site, &format!("{route}index.html"), Scope::IncludingLazy)?;
+        if route == EDITOR_ROUTE {
+            // The app starts the script worker at run time, so no page refers to it.
+            let is_script_worker = |path: &String| path.contains(&format!("/{}", xtask::wasm::SCRIPT_WORKER_DIR));
+            paths.extend(files::list(self.site)?.into_iter().filter(is_script_worker));
+        }
+        Ok(paths)
     }
 
     /// Adds files of the site to the pool. Returns their paths within a package.

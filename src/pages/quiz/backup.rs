@@ -19,42 +19,13 @@ use crate::ui::widgets::{confirming_button, hint};
 pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_import: &Callback<()>) -> Html {
     let message = use_state(String::new);
     let is_confirming = use_state(|| false);
+
     let export = {
         let handle = handle.clone();
         let message = message.clone();
-        Callback::from(move |_| {
-            message.set(match backup::download(&handle) {
-                Ok(()) => {
-                    let answers = pluralise(handle.progress.reviews().len(), "answer");
-                    format!("{answers} and all your other work saved as {BACKUP_FILE_NAME}.")
-                }
-                Err(_) => "The browser did not let the page save a file.".to_owned(),
-            });
-        })
+        Callback::from(move |_| message.set(export_backup(&handle)))
     };
-    let import = {
-        let on_import = on_import.clone();
-        let handle = handle.clone();
-        let decks = decks.clone();
-        let message = message.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
-            let handle = handle.clone();
-            let decks = decks.clone();
-            let message = message.clone();
-            let on_import = on_import.clone();
-            spawn_local(async move {
-                message.set(match read_backup(&file).await {
-                    Ok(text) => import_message(&file.name(), &handle, &decks, &text),
-                    Err(ImportBlocked::Invalid(error)) => format!("{} was not imported. {error}", file.name()),
-                    Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.question.to_owned(),
-                });
-                on_import.emit(());
-            });
-            field.set_value("");
-        })
-    };
+    let import = importer(handle, decks, &message, on_import);
     let delete_all = {
         let handle = handle.clone();
         let message = message.clone();
@@ -71,6 +42,7 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
         let is_confirming = is_confirming.setter();
         Callback::from(move |_| is_confirming.set(false))
     };
+
     html! {
         <section>
             <h2>{ "Back up your progress" }</h2>
@@ -94,6 +66,47 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
     }
 }
 
+/// Saves the backup file, and says how that went.
+fn export_backup(handle: &ProgressHandle) -> String {
+    if backup::download(handle).is_err() {
+        return "The browser did not let the page save a file.".to_owned();
+    }
+    let answers = pluralise(handle.progress.reviews().len(), "answer");
+    format!("{answers} and all your other work saved as {BACKUP_FILE_NAME}.")
+}
+
+/// Returns the handler of the file field, which imports the file and says in `message` how that went.
+fn importer(
+    handle: &ProgressHandle,
+    decks: &DecksHandle,
+    message: &UseStateHandle<String>,
+    on_import: &Callback<()>,
+) -> Callback<Event> {
+    let handle = handle.clone();
+    let decks = decks.clone();
+    let message = message.clone();
+    let on_import = on_import.clone();
+
+    Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
+
+        let handle = handle.clone();
+        let decks = decks.clone();
+        let message = message.clone();
+        let on_import = on_import.clone();
+        spawn_local(async move {
+            message.set(match read_backup(&file).await {
+                Ok(text) => import_message(&file.name(), &handle, &decks, &text),
+                Err(ImportBlocked::Invalid(error)) => format!("{} was not imported. {error}", file.name()),
+                Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.question.to_owned(),
+            });
+            on_import.emit(());
+        });
+        field.set_value("");
+    })
+}
+
 /// Reads the text of a backup file, even if a spreadsheet application has re-saved it.
 async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
     let importers = file_import::load_importers().await?;
@@ -103,27 +116,27 @@ async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
 
 fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text: &str) -> String {
     let (progress, work) = backup::split(text);
-    match handle.import(&progress) {
-        Ok(imported) => {
-            let more = if is_in_backup(&progress) { " Your progress in labs and lessons is restored." } else { "" };
-            let restored = backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added));
-            let added = pluralise(imported.n_added, "answer");
-            let exams: String = restored.attempts.iter().map(exam_sentence).collect();
-            let work = work_sentences(&restored);
-            let known = match imported.n_known {
-                0 => String::new(),
-                1 => "; 1 was there already".to_owned(),
-                n => format!("; {n} were there already"),
-            };
+    let imported = match handle.import(&progress) {
+        Ok(imported) => imported,
+        Err(error) => return format!("{name} was not imported: {error}. Your progress is unchanged."),
+    };
+    let restored = backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added));
 
-            // A backup with only homework would otherwise start with "0 answers added".
-            if imported.n_added == 0 && !exams.is_empty() {
-                return format!("{name} is imported.{exams}{more}{work}");
-            }
-            format!("{added} added from {name}{known}.{more}{work}{exams}")
-        }
-        Err(error) => format!("{name} was not imported: {error}. Your progress is unchanged."),
+    let more = if is_in_backup(&progress) { " Your progress in labs and lessons is restored." } else { "" };
+    let exams: String = restored.attempts.iter().map(exam_sentence).collect();
+    let work = work_sentences(&restored);
+    // A backup with only homework would otherwise start with "0 answers added".
+    if imported.n_added == 0 && !exams.is_empty() {
+        return format!("{name} is imported.{exams}{more}{work}");
     }
+
+    let added = pluralise(imported.n_added, "answer");
+    let known = match imported.n_known {
+        0 => String::new(),
+        1 => "; 1 was there already".to_owned(),
+        n => format!("; {n} were there already"),
+    };
+    format!("{added} added from {name}{known}.{more}{work}{exams}")
 }
 
 /// Describes what happened to an attempt at an exam, after a space.
@@ -148,16 +161,20 @@ fn work_sentences(restored: &Restored) -> String {
     let Restored { n_decks, n_programs, n_stories, n_courses, .. } = *restored;
     let counts = [(n_decks, "deck"), (n_programs, "program"), (n_courses, "course")];
     let mut added: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| pluralise(*n, noun)).collect();
-    added.extend((n_stories > 0).then(|| format!("{n_stories} {}", if n_stories == 1 { "story" } else { "stories" })));
-    let added = if added.is_empty() { String::new() } else { format!(" {} added.", join_words(&added, "and")) };
-    let notes = [
-        (n_decks + n_programs + n_stories + n_courses > 0, " Nothing that was here has been replaced."),
-        (
-            restored.has_unreadable,
-            " Some decks, programs, stories or exam answers could not be read. If the file is complete and unchanged, it is \
-             from a newer Faultline: reload the page, and import it again.",
-        ),
-        (restored.has_unsaved, " Not everything could be saved, because storage is full or blocked. Keep the file."),
-    ];
-    notes.into_iter().filter(|(applies, _)| *applies).fold(added, |text, (_, note)| text + note)
+    if n_stories > 0 {
+        added.push(format!("{n_stories} {}", if n_stories == 1 { "story" } else { "stories" }));
+    }
+
+    let mut text = String::new();
+    if !added.is_empty() {
+        text += &format!(" {} added. Nothing that was here has been replaced.", join_words(&added, "and"));
+    }
+    if restored.has_unreadable {
+        text += " Some decks, programs, stories or exam answers could not be read. If the file is complete and unchanged, \
+                 it is from a newer Faultline: reload the page, and import it again.";
+    }
+    if restored.has_unsaved {
+        text += " Not everything could be saved, because storage is full or blocked. Keep the file.";
+    }
+    text
 }

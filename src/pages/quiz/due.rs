@@ -59,6 +59,8 @@ impl StudyScope {
         let finished: Vec<&'static Lab> = content::LABS.iter().filter(|lab| activity.lab(lab).is_finished).collect();
         let core = CORE_LABS.map(|(lab, _)| lab);
         let has_any = |topic: &Topic, labs: &[&Lab]| labs.iter().any(|lab| topic.labs.contains(&lab.id));
+
+        // The first rule that any topic meets decides.
         let rules: [&dyn Fn(&Topic) -> bool; 4] = [
             &|topic| selected_ids.iter().any(|id| id == topic.id),
             &|_| progress.settings.exam.is_some(),
@@ -69,9 +71,15 @@ impl StudyScope {
         let mut choices =
             rules.iter().map(|rule| listed.iter().copied().filter(|topic| rule(topic)).collect::<Vec<_>>());
         let active = choices.find(|topics| !topics.is_empty()).unwrap_or_default();
-        let first_labs =
-            finished.iter().copied().chain(core.into_iter().filter(|lab| !finished.contains(lab))).collect();
+
+        let unfinished_core = core.into_iter().filter(|lab| !finished.contains(lab));
+        let first_labs = finished.iter().copied().chain(unfinished_core).collect();
         StudyScope { all_topics, active, first_labs, only: None, is_loaded: true }
+    }
+
+    /// Returns the active topics in the order of `all_topics`, as an exam's config lists them.
+    pub(super) fn exam_topics(&self) -> Vec<&'static Topic> {
+        self.all_topics.iter().copied().filter(|topic| self.active.contains(topic)).collect()
     }
 
     /// Limits all cards to one topic, even if it is not among the selected ones.
@@ -101,18 +109,21 @@ impl StudyScope {
         essential.into_iter().chain(extra).filter(|id| self.includes(id)).collect()
     }
 
-    /// Takes the active topics in turn. A topic starts with the cards that follow its stories, which need no lesson.
+    /// Takes the active topics in turn.
     fn interleaved(&self, cards_of: fn(&Topic) -> &'static [&'static str]) -> Vec<&'static str> {
-        let cards = |topic: &&'static Topic| {
-            let labs = self.first_labs.iter().filter(|lab| topic.labs.contains(&lab.id));
-            let mut cards: Vec<&'static str> = labs.flat_map(|lab| lab.story_cards()).copied().collect();
-            cards.retain(|id| cards_of(topic).contains(id));
-            let others: Vec<_> = cards_of(topic).iter().filter(|id| !cards.contains(id)).collect();
-            cards.extend(others);
-            cards
-        };
-        let topics: Vec<Vec<&'static str>> = self.active.iter().map(cards).collect();
+        let topics: Vec<_> = self.active.iter().map(|topic| self.story_cards_first(topic, cards_of(topic))).collect();
         interleave(&topics.iter().map(Vec::as_slice).collect::<Vec<_>>())
+    }
+
+    /// Starts a topic's `cards` with those that follow its stories, which need no lesson.
+    fn story_cards_first(&self, topic: &Topic, cards: &[&'static str]) -> Vec<&'static str> {
+        let labs = self.first_labs.iter().filter(|lab| topic.labs.contains(&lab.id));
+        let mut ordered: Vec<&'static str> = labs.flat_map(|lab| lab.story_cards()).copied().collect();
+        ordered.retain(|id| cards.contains(id));
+
+        let others: Vec<_> = cards.iter().filter(|id| !ordered.contains(id)).collect();
+        ordered.extend(others);
+        ordered
     }
 
     /// Builds the schedule at `now`. It introduces the essential cards, and reviews every card that has been started.
@@ -122,6 +133,7 @@ impl StudyScope {
         sorted.sort_unstable();
         let all = self.all_topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied();
         let others: Vec<&str> = all.filter(|id| sorted.binary_search(id).is_err()).collect();
+
         let masteries = progress.masteries(&others);
         let seen = others.iter().zip(masteries).filter(|(_, mastery)| *mastery != Mastery::New).map(|(id, _)| *id);
         Schedule::with_reviews(planned, &seen.collect::<Vec<_>>(), progress, now)

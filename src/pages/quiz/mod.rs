@@ -18,11 +18,11 @@ mod ways;
 use yew::prelude::*;
 
 use self::cards::cards_location;
-use self::due::use_study_scope;
+use self::due::{StudyScope, use_study_scope};
 use self::plan::RevisionPlan;
 use self::study_settings::select_topics;
 use self::today::TodayProps;
-use self::topic_picker::{TopicPicker, toggled};
+use self::topic_picker::{TopicChange, TopicPicker, toggled};
 use self::ways::Ways;
 use crate::content::{self, Topic};
 use crate::pages::common::fold::use_lazy_fold;
@@ -30,7 +30,7 @@ use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::value_of;
 use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route, SETTINGS_QUERY};
-use crate::study::progress::{CardCounts, Progress, use_progress};
+use crate::study::progress::{CardCounts, Progress, ProgressHandle, use_progress};
 use crate::study::scheduler::Day;
 use crate::ui::format::pluralise;
 use crate::ui::lazy::{lazy_view, use_lazy_if};
@@ -61,12 +61,52 @@ fn Overview() -> Html {
     let scope = use_study_scope();
     let now =
         *use_memo((scope.is_loaded, handle.progress.clone()), |(is_loaded, _)| is_loaded.then(browser::local_time));
+    let (selected, on_change) = use_ticked_topics(&handle, &scope);
+
+    let exam = handle.progress.settings.exam;
+    let query = use_site().location.query;
+    let from_teacher = if scope.is_loaded { teacher_note(&query, exam) } else { None };
+
+    let upcoming = exam.zip(now).filter(|(exam, now)| *exam > now.day());
+    let today = use_lazy_if(&TODAY, upcoming.is_some());
+    let today = upcoming.map(|(exam, now)| today.render(&TodayProps { scope: scope.clone(), now, exam }));
+
+    let picker = TopicPicker {
+        topics: &scope.all_topics,
+        selected: &selected,
+        note: picker_note(&handle, selected.len()),
+        detail: &|topic| cards_link(&handle.progress, topic),
+        on_change,
+    };
+    let mut ticked = scope.clone();
+    ticked.active.clone_from(&selected);
+
+    html! {
+        <div class="quiz">
+            { header(selected.len()) }
+            <p data-announce="" hidden={from_teacher.is_none()}>{ dynamic_text(from_teacher.unwrap_or_default()) }</p>
+            <>{ for today }</>
+            <Ways scope={scope.clone()} {now} has_topics={!selected.is_empty()} />
+            <section id="topics">{ picker.view() }</section>
+            <div class="quiz-more">
+                <RevisionPlan scope={ticked} {now} />
+                <Link to={Route::Progress}>{ "Your progress" }</Link>
+                <Link to={Route::Deck}>{ "Your own decks" }</Link>
+            </div>
+        </div>
+    }
+}
+
+/// Returns the ticked topics, and the callback that changes and saves them.
+#[hook]
+fn use_ticked_topics(handle: &ProgressHandle, scope: &StudyScope) -> (Vec<&'static Topic>, Callback<TopicChange>) {
     // An empty selection cannot be saved, and is only a step towards another one.
     let is_cleared = use_state_eq(|| false);
     use_effect_with(handle.selected_topics.clone(), {
         let is_cleared = is_cleared.setter();
         move |_| is_cleared.set(false)
     });
+
     let selected = if *is_cleared { Vec::new() } else { scope.active.clone() };
     let on_change = {
         let handle = handle.clone();
@@ -81,62 +121,52 @@ fn Overview() -> Html {
             }
         })
     };
-    let note = match selected.len() {
-        0 => "Tick at least one topic.".to_owned(),
-        1 => "New cards, problems and exams use the topic ticked here.".to_owned(),
-        n => format!("New cards, problems and exams use the {n} topics ticked here."),
-    };
-    let is_automatic =
-        handle.selected_topics.is_empty() && handle.progress.settings.exam.is_none() && !selected.is_empty();
-    let note = note
-        + if is_automatic {
-            " Until you choose, the ticks will follow the stories and lessons you finish."
-        } else {
-            ""
-        };
-    let query = use_site().location.query;
-    let from_teacher = teacher_note(&query, handle.progress.settings.exam).filter(|_| scope.is_loaded);
-    let detail = |topic| cards_link(&handle.progress, topic);
-    let mut ticked = scope.clone();
-    ticked.active.clone_from(&selected);
-    let upcoming = handle.progress.settings.exam.zip(now).filter(|(exam, now)| *exam > now.day());
-    let today = use_lazy_if(&TODAY, upcoming.is_some());
-    let today = upcoming.map(|(exam, now)| today.render(&TodayProps { scope: scope.clone(), now, exam }));
+    (selected, on_change)
+}
+
+fn header(n_ticked: usize) -> Html {
     let to_picker = Callback::from(|_: MouseEvent| {
         browser::scroll_to("topics");
         browser::focus(".topic-picker input");
     });
     html! {
-        <div class="quiz">
-            <header>
-                <h1 tabindex="-1">{ "Quiz" }</h1>
-                <button type="button" class="plain" onclick={to_picker}>
-                    { dynamic_text(format!("{}: change", pluralise(selected.len(), "topic"))) }
-                </button>
-            </header>
-            <p data-announce="" hidden={from_teacher.is_none()}>{ dynamic_text(from_teacher.unwrap_or_default()) }</p>
-            <>{ for today }</>
-            <Ways scope={scope.clone()} {now} has_topics={!selected.is_empty()} />
-            <section id="topics">
-                { TopicPicker { topics: &scope.all_topics, selected: &selected, note, detail: &detail, on_change }.view() }
-            </section>
-            <div class="quiz-more">
-                <RevisionPlan scope={ticked} {now} />
-                <Link to={Route::Progress}>{ "Your progress" }</Link>
-                <Link to={Route::Deck}>{ "Your own decks" }</Link>
-            </div>
-        </div>
+        <header>
+            <h1 tabindex="-1">{ "Quiz" }</h1>
+            <button type="button" class="plain" onclick={to_picker}>
+                { dynamic_text(format!("{}: change", pluralise(n_ticked, "topic"))) }
+            </button>
+        </header>
     }
+}
+
+/// Says what the ticked topics are used for.
+fn picker_note(handle: &ProgressHandle, n_ticked: usize) -> String {
+    let mut note = match n_ticked {
+        0 => return "Tick at least one topic.".to_owned(),
+        1 => "New cards, problems and exams use the topic ticked here.".to_owned(),
+        n => format!("New cards, problems and exams use the {n} topics ticked here."),
+    };
+
+    let is_automatic = handle.selected_topics.is_empty() && handle.progress.settings.exam.is_none();
+    if is_automatic {
+        note += " Until you choose, the ticks will follow the stories and lessons you finish.";
+    }
+    note
 }
 
 /// Says what a teacher's link has done, if the student came by one. It never replaces the date of `own_exam`.
 fn teacher_note(query: &str, own_exam: Option<Day>) -> Option<String> {
-    let date = value_of(query, EXAM_DATE).and_then(Day::parse).filter(|date| own_exam.is_some_and(|own| own != *date));
-    let kept = date.map(|date| {
-        format!(" Your teacher’s exam is on {date}, but your plan keeps its own date until you change it.")
-    });
-    let note = "Your teacher’s link has chosen the topics. You can change them below.";
-    query.starts_with(FROM_TEACHER).then(|| note.to_owned() + &kept.unwrap_or_default())
+    if !query.starts_with(FROM_TEACHER) {
+        return None;
+    }
+
+    let mut note = "Your teacher’s link has chosen the topics. You can change them below.".to_owned();
+    if let Some(date) = value_of(query, EXAM_DATE).and_then(Day::parse)
+        && own_exam.is_some_and(|own| own != date)
+    {
+        note += &format!(" Your teacher’s exam is on {date}, but your plan keeps its own date until you change it.");
+    }
+    Some(note)
 }
 
 /// Renders how many of a topic's cards have been started, as a link to all of them.
@@ -144,7 +174,12 @@ fn cards_link(progress: &Progress, topic: &'static Topic) -> Html {
     let CardCounts { n_cards, n_answered, .. } = progress.count(content::essential_cards(topic).iter().copied());
     let count = if n_answered == 0 { pluralise(n_cards, "card") } else { format!("{n_answered} of {n_cards} started") };
     let (route, query) = cards_location(topic);
-    html! { <Link to={route} {query}>{ dynamic_text(count) }<span class="hidden-name">{ format!(": {}", topic.title) }</span></Link> }
+    html! {
+        <Link to={route} {query}>
+            { dynamic_text(count) }
+            <span class="hidden-name">{ format!(": {}", topic.title) }</span>
+        </Link>
+    }
 }
 
 #[cfg(test)]

@@ -34,13 +34,10 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
     let site = use_site();
     let progress = use_progress().progress;
     let is_open = use_state(|| Query::new(&site.location.query).pairs().any(|pair| pair == OPEN_QUERY));
-    let upcoming = progress.settings.exam.zip(*now).filter(|(exam, now)| *exam > now.day());
-    let status = upcoming.map(|(exam, now)| {
-        let is_too_near = scope.schedule(&progress, now).is_exam_too_near();
-        let advice = if is_too_near { " That is too soon for all of these cards, so choose fewer topics." } else { "" };
-        format!("Your exam is {}.{advice}", format_interval(exam.since(now.calendar_day())))
-    });
-    let name = if upcoming.is_some() { "Change the plan" } else { "Plan my revision" };
+
+    let countdown = now.and_then(|now| countdown(scope, &progress, now));
+    let name = if countdown.is_some() { "Change the plan" } else { "Plan my revision" };
+
     let on_close = {
         let is_open = is_open.setter();
         Callback::from(move |_: Event| {
@@ -48,16 +45,34 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
             site.replace_query.emit(String::new());
         })
     };
-    let dialog = now.filter(|_| *is_open).map(|now| {
-        let n_started = scope.schedule(&progress, now).n_started();
-        html! { <Dialog title="Plan my revision" class="quiz-dialog" {on_close}><PlanForm scope={scope.clone()} {now} {n_started} /></Dialog> }
-    });
+    let dialog = match *now {
+        Some(now) if *is_open => Some(plan_dialog(scope, &progress, now, on_close)),
+        _ => None,
+    };
+
     html! {
         <div class="quiz-plan">
-            <span data-announce="">{ dynamic_text(status.unwrap_or_else(|| "Exam soon?".to_owned())) }</span>
+            <span data-announce="">{ dynamic_text(countdown.unwrap_or_else(|| "Exam soon?".to_owned())) }</span>
             <button type="button" class="plain" onclick={move |_| is_open.set(true)}>{ dynamic_text(name) }</button>
             <>{ for dialog }</>
         </div>
+    }
+}
+
+/// Says when the exam is, if it is after today.
+fn countdown(scope: &StudyScope, progress: &Progress, now: LocalTime) -> Option<String> {
+    let exam = progress.settings.exam.filter(|exam| *exam > now.day())?;
+    let is_too_near = scope.schedule(progress, now).is_exam_too_near();
+    let advice = if is_too_near { " That is too soon for all of these cards, so choose fewer topics." } else { "" };
+    Some(format!("Your exam is {}.{advice}", format_interval(exam.since(now.calendar_day()))))
+}
+
+fn plan_dialog(scope: &StudyScope, progress: &Progress, now: LocalTime, on_close: Callback<Event>) -> Html {
+    let n_started = scope.schedule(progress, now).n_started();
+    html! {
+        <Dialog title="Plan my revision" class="quiz-dialog" {on_close}>
+            <PlanForm scope={scope.clone()} {now} {n_started} />
+        </Dialog>
     }
 }
 
@@ -76,11 +91,15 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
     let typed = use_state(|| {
         handle.progress.settings.exam.filter(|exam| *exam > today).map_or_else(String::new, |exam| exam.to_string())
     });
+
     let selected = &scope.active;
     let mut workload = workload(&handle.progress, selected, &typed, today, *n_started);
     if today != now.calendar_day() && !typed.is_empty() {
         workload += " Tonight, until 04:00, counts as a study day.";
     }
+    let coverage =
+        format!("The plan covers the {} ticked on this page. {BESIDES_CARDS}", pluralise(selected.len(), "topic"));
+
     let onsubmit = {
         let exam = Day::parse(&typed);
         let selected = selected.clone();
@@ -93,6 +112,7 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
         let typed = typed.setter();
         Callback::from(move |event: InputEvent| typed.set(event.target_unchecked_into::<HtmlInputElement>().value()))
     };
+
     html! {
         <>
             <form id="plan" method="dialog" {onsubmit}>
@@ -101,9 +121,7 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
                     <input type="date" min={today.plus(1).to_string()} value={(*typed).clone()} {oninput} />
                 </label>
                 <p data-announce="">{ dynamic_text(workload) }</p>
-                <div hidden={selected.is_empty()}>
-                    { hint(format!("The plan covers the {} ticked on this page. {BESIDES_CARDS}", pluralise(selected.len(), "topic"))) }
-                </div>
+                <div hidden={selected.is_empty()}>{ hint(coverage) }</div>
             </form>
             <form method="dialog" class="actions">
                 <button form="plan" class="primary" disabled={selected.is_empty()}>{ "Save the plan" }</button>
@@ -115,35 +133,39 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
 
 /// Describes the daily workload for these topics and the exam date in `typed`. `n_started` cards were new today.
 fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: Day, n_started: usize) -> String {
+    if topics.is_empty() {
+        return "Close this, and tick at least one topic.".to_owned();
+    }
+    let exam = Day::parse(typed).filter(|day| *day > today);
+    if exam.is_none() && !typed.is_empty() {
+        return "Choose a date after today.".to_owned();
+    }
+
     let counts = progress.count(topics.iter().flat_map(|topic| content::essential_cards(topic)).copied());
     let n_unseen = counts.n_cards - counts.n_answered;
-    let cards = pluralise(n_unseen, "card");
-    let exam = Day::parse(typed).filter(|day| *day > today);
+    if n_unseen == 0 {
+        return "You have tried all of these cards, so only reviews are left.".to_owned();
+    }
+
     // Today's quota includes the cards that have already been started today.
     let n_planned = n_unseen + n_started;
     let n_new = forecast::new_card_quota(StudySettings { exam, ..progress.settings }, today, n_planned);
-    let so_far = if n_started > 0 { format!(" You have already done {n_started} today.") } else { String::new() };
+    let cards = pluralise(n_unseen, "card");
     let daily = format!("{} a day", pluralise(n_new, "new card"));
-    let n_days = exam.map_or(0, |exam| exam.since(today));
+    let Some(exam) = exam else { return format!("{cards} to learn. Without an exam date, you get {daily}.") };
+
+    let n_days = exam.since(today);
     let days = pluralise(n_days as usize, "day");
-    match exam {
-        _ if topics.is_empty() => "Close this, and tick at least one topic.".to_owned(),
-        None if !typed.is_empty() => "Choose a date after today.".to_owned(),
-        _ if n_unseen == 0 => "You have tried all of these cards, so only reviews are left.".to_owned(),
-        None => format!("{cards} to learn. Without an exam date, you get {daily}."),
-        Some(_) if forecast::exceeds_daily_cap(progress.settings, n_planned, n_days) => {
-            format!(
-                "{cards} are too many for {days}, even with {daily}. Choose fewer topics, or save the plan to learn as many as you can."
-            )
-        }
-        Some(_) => {
-            let minutes = estimate_minutes(progress, n_new * ANSWERS_PER_NEW_CARD / 2) as usize;
-            format!(
-                "{cards} to learn in {days}: up to {daily}, or about {} with reviews.{so_far}",
-                pluralise(minutes, "minute")
-            )
-        }
+    if forecast::exceeds_daily_cap(progress.settings, n_planned, n_days) {
+        return format!(
+            "{cards} are too many for {days}, even with {daily}. Choose fewer topics, or save the plan to learn as \
+             many as you can."
+        );
     }
+
+    let minutes = pluralise(estimate_minutes(progress, n_new * ANSWERS_PER_NEW_CARD / 2) as usize, "minute");
+    let so_far = if n_started > 0 { format!(" You have already done {n_started} today.") } else { String::new() };
+    format!("{cards} to learn in {days}: up to {daily}, or about {minutes} with reviews.{so_far}")
 }
 
 #[cfg(test)]

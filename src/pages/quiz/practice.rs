@@ -8,12 +8,12 @@ use faultline_model::prng;
 use rand::seq::SliceRandom;
 use yew::prelude::*;
 
-use super::cards::{Ending, RoundKind, RoundPlayer, SUMMARY, use_round};
+use super::cards::{Ending, RoundHandle, RoundKind, RoundPlayer, SUMMARY, use_round};
 use super::due::use_study_scope;
 use crate::content::{self, Card, CardKind, TextBundle, Topic};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::navigation::{Link, Location, Site, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::parse_seed;
 use crate::platform::route::Route;
@@ -42,16 +42,20 @@ impl PracticeParams {
     fn from_query(query: &str, all_topics: &[&'static Topic]) -> (PracticeParams, bool, Vec<QueryWarning>) {
         let mut params = QueryParams::parse(query);
         let has_seed = QueryParams::parse(query).take_text("seed").is_some();
+
         let find = |id: &str| content::topic(id).filter(|topic| topic.is_published);
         let topic = params.take_known("topic", find, |id| format!("there is no topic `{id}`; it was left out"));
         let topics = take_topics(&mut params, all_topics, &[]);
         let known = |id: &str| content::topic_of_card(id).map(|_| id.to_owned());
         let template = params.take_known("template", known, |id| format!("there is no card `{id}`; it was left out"));
+
         let seed = params.take("seed", 1, parse_seed);
-        let from =
-            Some(params.take("from", seed, parse_seed)).filter(|from| seed.wrapping_sub(*from) < ROUND_LENGTH as u64);
-        let from = from.unwrap_or(seed);
-        let at = (params.take_text("page").as_deref() != Some(SUMMARY)).then_some(seed.wrapping_sub(from) as usize);
+        let from = params.take("from", seed, parse_seed);
+        let is_in_round = seed.wrapping_sub(from) < ROUND_LENGTH as u64;
+        let from = if is_in_round { from } else { seed };
+        let is_summary = params.take_text("page").as_deref() == Some(SUMMARY);
+        let at = if is_summary { None } else { Some(seed.wrapping_sub(from) as usize) };
+
         let edition = take_edition(&mut params, has_seed);
         let warnings = params.finish(&["topic", "topics", "template", "seed"]);
         (PracticeParams { topic, topics, template, edition, from, at }, has_seed, warnings)
@@ -88,23 +92,34 @@ impl PracticeParams {
 
     /// Picks the round's calculations. Returns `None` until the topics have loaded, and nothing if they have none.
     fn cards(&self) -> Option<Vec<&'static Card>> {
+        let mut templates = self.templates()?;
+        if self.topics.is_empty() {
+            let seeds = (0..ROUND_LENGTH as u64).map(|at| self.from.wrapping_add(at));
+            return Some(seeds.filter_map(|seed| self.pick(&templates, seed)).collect());
+        }
+
+        templates.shuffle(&mut prng::stream(self.from, "problems", ""));
+        Some(templates.into_iter().cycle().take(ROUND_LENGTH).collect())
+    }
+
+    /// Lists the calculations that may be asked, once their topics have loaded.
+    fn templates(&self) -> Option<Vec<&'static Card>> {
         let texts: Vec<_> =
             self.sources().into_iter().map(|topic| TextBundle::Cards(topic).texts()).collect::<Option<_>>()?;
-        let is_wanted = |card: &&Card| {
-            self.template.as_ref().map_or(content::is_in_edition(card, self.edition), |id| card.id == *id)
-        };
-        let numeric =
-            texts.iter().flat_map(|texts| &texts.cards).filter(|card| matches!(card.kind, CardKind::Numeric(_)));
-        let mut templates: Vec<&'static Card> = numeric.filter(is_wanted).collect();
-        if !self.topics.is_empty() {
-            templates.shuffle(&mut prng::stream(self.from, "problems", ""));
-            return Some(templates.into_iter().cycle().take(ROUND_LENGTH).collect());
-        }
-        let pick = |at: u64| {
-            let mut rng = prng::stream(self.from.wrapping_add(at), "practice", self.topic.map_or("", |topic| topic.id));
-            templates.get((prng::uniform_53(&mut rng) % (templates.len() as u64).max(1)) as usize).copied()
-        };
-        Some((0..ROUND_LENGTH as u64).filter_map(pick).collect())
+        let cards = texts.iter().flat_map(|texts| &texts.cards);
+        let numeric = cards.filter(|card| matches!(card.kind, CardKind::Numeric(_)));
+        let wanted = numeric.filter(|card| match &self.template {
+            Some(id) => card.id == *id,
+            None => content::is_in_edition(card, self.edition),
+        });
+        Some(wanted.collect())
+    }
+
+    /// Picks the calculation of one seed.
+    fn pick(&self, templates: &[&'static Card], seed: u64) -> Option<&'static Card> {
+        let mut rng = prng::stream(seed, "practice", self.topic.map_or("", |topic| topic.id));
+        let index = prng::uniform_53(&mut rng) % (templates.len() as u64).max(1);
+        templates.get(index as usize).copied()
     }
 }
 
@@ -115,6 +130,7 @@ pub fn PracticePage() -> Html {
     let (mut params, has_seed, warnings) = PracticeParams::from_query(&site.location.query, &scope.all_topics);
     // The cards of all topics are too many to prerender.
     let is_ready = scope.is_loaded && !content::is_prerendering();
+
     let drawn = *use_memo((has_seed, site.navigation_id), |_| browser::IS_BROWSER.then(browser::new_seed).flatten());
     if !has_seed {
         params.from = drawn.unwrap_or(params.from);
@@ -122,51 +138,64 @@ pub fn PracticePage() -> Html {
             params.topics = scope.active;
         }
     }
-    {
-        // The address gets the seed, so that a reload or a copied link asks the same. Its warnings must stay visible.
-        let replace_query = site.replace_query.clone();
-        use_effect_with((is_ready && !has_seed && warnings.is_empty()).then(|| params.query()), move |query| {
-            query.iter().for_each(|query| replace_query.emit(query.clone()));
-        });
-    }
-    let loading = use_text_bundles(if is_ready {
-        params.sources().into_iter().map(TextBundle::Cards).collect()
-    } else {
-        Vec::new()
+
+    // The address gets the seed, so that a reload or a copied link asks the same. Its warnings must stay visible.
+    let seeded_query = (is_ready && !has_seed && warnings.is_empty()).then(|| params.query());
+    let replace_query = site.replace_query.clone();
+    use_effect_with(seeded_query, move |query| {
+        if let Some(query) = query {
+            replace_query.emit(query.clone());
+        }
     });
+
+    let sources = if is_ready { params.sources() } else { Vec::new() };
+    let loading = use_text_bundles(sources.into_iter().map(TextBundle::Cards).collect());
     let key = format!("practice/?{}", PracticeParams { at: Some(0), ..params.clone() }.query());
-    let draw = || Some(params.cards().filter(|_| is_ready)?.iter().map(|card| card.id.clone()).collect());
-    let handle = use_round(key, true, draw);
-    let title = Route::Practice.title();
+    let handle = use_round(key, true, || {
+        let cards = if is_ready { params.cards() } else { None };
+        Some(cards?.iter().map(|card| card.id.clone()).collect())
+    });
+
     let notices = query_warnings(if is_ready { &warnings } else { &[] });
-    let Some(handle) = handle.clone().filter(|handle| !handle.round.cards.is_empty()) else {
-        let none = html! {
-            <p>{ "These topics have no calculations. " }<Link to={Route::Quiz}>{ "Choose other topics" }</Link></p>
-        };
-        let body = if handle.is_some() { none } else { loading.view() };
-        return html! { <div class="page card-set"><h1 tabindex="-1">{ title }</h1>{ notices }{ body }</div> };
-    };
+    match handle {
+        None => without_round(notices, loading.view()),
+        Some(handle) if handle.round.cards.is_empty() => without_round(notices, no_calculations()),
+        Some(handle) => round(&site, params, handle, notices),
+    }
+}
+
+fn round(site: &Site, params: PracticeParams, handle: RoundHandle, notices: Html) -> Html {
     let navigate =
         site.push_in_page.reform(|params: PracticeParams| Location { route: Route::Practice, query: params.query() });
     let button = |class: &'static str, name: &'static str, to: PracticeParams| {
-        html! { <button type="button" {class} onclick={navigate.reform(move |_: MouseEvent| to.clone())}>{ name }</button> }
+        let onclick = navigate.reform(move |_: MouseEvent| to.clone());
+        html! { <button type="button" {class} {onclick}>{ name }</button> }
     };
-    let tools = match (&params.template, params.at) {
-        (Some(_), _) => {
-            button("plain", "Mix the problems again", PracticeParams { template: None, ..params.next_round() })
-        }
-        (None, Some(at)) => {
-            let template = Some(handle.round.cards[at].clone());
-            button("plain", "More like this one", PracticeParams { template, ..params.next_round() })
-        }
-        (None, None) => Html::default(),
+
+    let tools = if params.template.is_some() {
+        button("plain", "Mix the problems again", PracticeParams { template: None, ..params.next_round() })
+    } else if let Some(at) = params.at {
+        let template = Some(handle.round.cards[at].clone());
+        button("plain", "More like this one", PracticeParams { template, ..params.next_round() })
+    } else {
+        Html::default()
     };
-    let ending =
-        Ending { next: Some(button("primary", "Ten more problems", params.next_round())), ..Ending::default() };
+    let next = button("primary", "Ten more problems", params.next_round());
+    let ending = Ending { next: Some(next), ..Ending::default() };
+
+    let title = Route::Practice.title();
     let kind = RoundKind::Problems(params.from);
     let at = params.at;
     let on_move = navigate.reform(move |at| PracticeParams { at, ..params.clone() });
     html! { <RoundPlayer {title} {kind} {handle} {at} {on_move} {tools} {notices} {ending} /> }
+}
+
+fn without_round(notices: Html, body: Html) -> Html {
+    html! { <div class="page card-set"><h1 tabindex="-1">{ Route::Practice.title() }</h1>{ notices }{ body }</div> }
+}
+
+fn no_calculations() -> Html {
+    html! { <p>{ "These topics have no calculations. " }<Link to={Route::Quiz}>{ "Choose other topics" }</Link></p> }
 }
 
 #[cfg(test)]

@@ -22,34 +22,44 @@ pub fn update_settings(handle: &ProgressHandle, set: impl FnOnce(&mut StudySetti
 
 /// Renders the form and the effect of the settings on today's schedule.
 pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>) -> Html {
-    let current = handle.progress.settings;
-    let choose = |label, values: &[u16], current: u16, unit: &'static str, set: fn(&mut StudySettings, u16)| {
-        let handle = handle.clone();
-        let on_select = Callback::from(move |text: String| {
-            if let Ok(value) = text.parse() {
-                update_settings(&handle, |settings| set(settings, value));
-            }
-        });
-        // An imported backup may contain a value that is not one of the options.
-        let custom = (!values.contains(&current)).then_some(current);
-        let options = values.iter().copied().chain(custom).map(|value| (value.to_string(), format!("{value}{unit}")));
-        select(label, options.collect(), &current.to_string(), on_select)
-    };
+    let settings = handle.progress.settings;
+    let retention = number_select(
+        "Desired retention (recall when a card is due)",
+        &RETENTIONS,
+        settings.retention_percent.into(),
+        " %",
+        on_select(handle, |settings, percent| settings.retention_percent = percent as u8),
+    );
+    let on_new_per_day = on_select(handle, |settings, n| settings.new_per_day = n);
+    let new_per_day = number_select("New cards a day", &NEW_PER_DAY, settings.new_per_day, "", on_new_per_day);
+
     html! {
         <section>
             <h2>{ "How to study" }</h2>
-            <div class="transfer">
-                { choose("Desired retention (recall when a card is due)", &RETENTIONS, current.retention_percent.into(), " %", |settings, to| {
-                    settings.retention_percent = to as u8;
-                }) }
-                { choose("New cards a day", &NEW_PER_DAY, current.new_per_day, "", |settings, to| settings.new_per_day = to) }
-            </div>
+            <div class="transfer">{ retention }{ new_per_day }</div>
             // Always render an element: a change in the child count would recreate the fields above and lose focus.
             { schedule.and_then(exam_plan).map_or_else(placeholder, hint) }
             { hint("A higher retention brings each card back sooner: intervals for 95 % are two fifths of those for 90 %. \
                     A study day starts at four in the morning.") }
         </section>
     }
+}
+
+fn number_select(label: &'static str, values: &[u16], current: u16, unit: &str, on_select: Callback<String>) -> Html {
+    // An imported backup may contain a value that is not one of the options.
+    let custom = (!values.contains(&current)).then_some(current);
+    let options = values.iter().copied().chain(custom).map(|value| (value.to_string(), format!("{value}{unit}")));
+    select(label, options.collect(), &current.to_string(), on_select)
+}
+
+/// Returns the callback that saves a selected number through `set`.
+fn on_select(handle: &ProgressHandle, set: fn(&mut StudySettings, u16)) -> Callback<String> {
+    let handle = handle.clone();
+    Callback::from(move |text: String| {
+        if let Ok(value) = text.parse() {
+            update_settings(&handle, |settings| set(settings, value));
+        }
+    })
 }
 
 /// Saves which topics the student is studying.
@@ -59,25 +69,24 @@ pub fn select_topics(handle: &ProgressHandle, topics: &[&'static Topic]) {
 
 /// Describes how an upcoming exam affects today's new cards.
 fn exam_plan(schedule: &Schedule) -> Option<String> {
-    let exam = schedule.settings.exam?;
-    let days = exam.since(browser::local_time().calendar_day());
-    let when = format_interval(days);
+    let exam = schedule.settings.exam.filter(|exam| *exam > schedule.today)?;
+    let when = format_interval(exam.since(browser::local_time().calendar_day()));
+    if schedule.returned_on.is_some() {
+        return Some(format!("Your exam is {when}. New cards come again once you have caught up."));
+    }
+
     let n_new = schedule.new_today;
     let left = match schedule.n_started() {
         0 => String::new(),
         n_started => format!(" ({} still to answer)", n_new.saturating_sub(n_started)),
     };
-    let or_more = higher_limit(n_new);
-    (exam > schedule.today).then(|| match (schedule.returned_on, schedule.is_exam_too_near()) {
-        (Some(_), _) => format!("Your exam is {when}. New cards come again once you have caught up."),
-        (None, true) => format!(
-            "Your exam is {when}. That is too soon to see every card: {n_new} are new today{left}. Choose fewer topics{or_more}."
-        ),
-        (None, false) => format!(
-            "Your exam is {when}. To cover every card, your plan has {n_new} new today{left}. The plan overrides \
-             “New cards a day”."
-        ),
-    })
+    let plan = if schedule.is_exam_too_near() {
+        let or_more = higher_limit(n_new);
+        format!("That is too soon to see every card: {n_new} are new today{left}. Choose fewer topics{or_more}.")
+    } else {
+        format!("To cover every card, your plan has {n_new} new today{left}. The plan overrides “New cards a day”.")
+    };
+    Some(format!("Your exam is {when}. {plan}"))
 }
 
 /// Returns a clause with the lowest daily limit that would give more than `n_new` cards, or nothing if none would.

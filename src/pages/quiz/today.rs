@@ -35,7 +35,7 @@ pub struct TodayProps {
 
 /// One thing to do.
 #[derive(Debug, PartialEq)]
-enum Task {
+enum PlanTask {
     Cards {
         n: usize,
     },
@@ -59,16 +59,19 @@ fn Today(TodayProps { scope, now, exam }: &TodayProps) -> Html {
     let activity = use_activity();
     let seed = *use_state(|| browser::new_seed().unwrap_or_default());
     let attempts = use_state(stored_attempts);
-    let mut tasks = vec![Task::Cards { n: scope.plan(&progress, *now).queue.len() }];
+
+    let mut tasks = vec![PlanTask::Cards { n: scope.plan(&progress, *now).queue.len() }];
     tasks.extend(problem_tasks(&activity, &scope.active, *now));
     let mock = mock_task(&attempts, *exam, *now);
     let mut later = Vec::new();
     match mock {
-        Task::MockExam { days_left: 1.. } => later.push(mock),
+        PlanTask::MockExam { days_left: 1.. } => later.push(mock),
         _ => tasks.push(mock),
     }
-    let names_cards = tasks.iter().any(|task| matches!(task, Task::Retry(Drill::Calculation(_))));
+
+    let names_cards = tasks.iter().any(|task| matches!(task, PlanTask::Retry(Drill::Calculation(_))));
     use_text_bundles(if names_cards { vec![TextBundle::Lists] } else { Vec::new() });
+
     html! {
         <section class="today" aria-labelledby="today">
             <h2 id="today">{ "Your plan for today" }</h2>
@@ -83,21 +86,22 @@ fn is_today(at: u64, now: LocalTime) -> bool {
 }
 
 /// Lists what was missed, and one further problem unless one has been worked on today.
-fn problem_tasks(activity: &Activity, topics: &[&'static Topic], now: LocalTime) -> Vec<Task> {
-    let mut tasks: Vec<Task> = missed(activity, topics).into_iter().take(N_RETRIES_MAX).map(Task::Retry).collect();
+fn problem_tasks(activity: &Activity, topics: &[&'static Topic], now: LocalTime) -> Vec<PlanTask> {
+    let mut tasks: Vec<PlanTask> =
+        missed(activity, topics).into_iter().take(N_RETRIES_MAX).map(PlanTask::Retry).collect();
     let mut scores = topics.iter().flat_map(|topic| ProblemKind::of_topic(topic)).filter_map(|it| it.score(activity));
     if !scores.any(|score| is_today(score.at, now)) {
-        tasks.extend(next_kind(activity, topics).map(Task::NewProblem));
+        tasks.extend(next_kind(activity, topics).map(PlanTask::NewProblem));
     } else if tasks.is_empty() {
-        tasks.push(Task::ProblemDone);
+        tasks.push(PlanTask::ProblemDone);
     }
     tasks
 }
 
-fn mock_task(attempts: &Attempts, exam: Day, now: LocalTime) -> Task {
+fn mock_task(attempts: &Attempts, exam: Day, now: LocalTime) -> PlanTask {
     let days_left = exam.since(now.day()).saturating_sub(1);
     let has_sat_today = attempts.iter().filter_map(|attempt| attempt.submitted_at).any(|at| is_today(at, now));
-    if days_left == 0 && has_sat_today { Task::MockExamDone } else { Task::MockExam { days_left } }
+    if days_left == 0 && has_sat_today { PlanTask::MockExamDone } else { PlanTask::MockExam { days_left } }
 }
 
 /// Returns the page and the query that ask a problem or a calculation with the numbers of `seed`.
@@ -108,42 +112,47 @@ pub fn drill_location(drill: Drill, seed: u64) -> (Route, String) {
     }
 }
 
-fn row(task: &Task, scope: &StudyScope, seed: u64) -> Html {
-    let link = |name: String, (to, query): (Route, String), note: String| {
-        html! { <li><Link {to} {query}>{ dynamic_text(name) }</Link>{ " · " }<small>{ dynamic_text(note) }</small></li> }
-    };
-    let done = |text: &'static str| html! { <li class="done">{ dynamic_text(format!("✓ {text}")) }</li> };
+fn row(task: &PlanTask, scope: &StudyScope, seed: u64) -> Html {
     match *task {
-        Task::Cards { n: 0 } => done("Today’s cards are done."),
-        Task::Cards { n } => {
+        PlanTask::Cards { n: 0 } => done_row("Today’s cards are done."),
+        PlanTask::Cards { n } => {
             let note = "Essential cards, and reviews".to_owned();
-            link(format!("Answer {}", pluralise(n, "card")), (Route::Study, DailySet::Due.query(None)), note)
+            link_row(format!("Answer {}", pluralise(n, "card")), (Route::Study, DailySet::Due.query(None)), note)
         }
-        Task::Retry(drill @ Drill::Problem(kind)) => {
+        PlanTask::Retry(drill @ Drill::Problem(kind)) => {
             let note = "You lost a mark here last time. The numbers are new".to_owned();
-            link(format!("Try again: {}", kind.title), drill_location(drill, seed), note)
+            link_row(format!("Try again: {}", kind.title), drill_location(drill, seed), note)
         }
-        Task::Retry(drill @ Drill::Calculation(card)) => {
+        PlanTask::Retry(drill @ Drill::Calculation(card)) => {
             let prompt = content::prompts().iter().find(|entry| entry.id == card).map(|entry| entry.text.clone());
-            link("Try again: a calculation".to_owned(), drill_location(drill, seed), prompt.unwrap_or_default())
+            link_row("Try again: a calculation".to_owned(), drill_location(drill, seed), prompt.unwrap_or_default())
         }
-        Task::NewProblem(kind) => {
+        PlanTask::NewProblem(kind) => {
             let location = drill_location(Drill::Problem(kind), seed);
-            link(format!("Solve a problem: {}", kind.title), location, kind.topic().title.to_owned())
+            link_row(format!("Solve a problem: {}", kind.title), location, kind.topic().title.to_owned())
         }
-        Task::ProblemDone => done("Today’s problem is done."),
-        Task::MockExam { days_left } => {
-            let topics = scope.all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
-            let config = ExamConfig { seed, topics, minutes: Some(MOCK_MINUTES), ..ExamConfig::default() };
-            let note = match days_left {
-                0 => format!("{MOCK_MINUTES} minutes. Then review your mistakes"),
-                days => format!("Planned {}, the day before your exam", planned_for(days)),
-            };
-            let name = if days_left == 0 { "Sit a mock exam" } else { "Later: sit a mock exam" };
-            link(name.to_owned(), (Route::Exam, config.to_query()), note)
-        }
-        Task::MockExamDone => done("The mock exam is done."),
+        PlanTask::ProblemDone => done_row("Today’s problem is done."),
+        PlanTask::MockExam { days_left } => mock_exam_row(scope, seed, days_left),
+        PlanTask::MockExamDone => done_row("The mock exam is done."),
     }
+}
+
+fn mock_exam_row(scope: &StudyScope, seed: u64, days_left: u32) -> Html {
+    let config = ExamConfig { seed, topics: scope.exam_topics(), minutes: Some(MOCK_MINUTES), ..ExamConfig::default() };
+    let name = if days_left == 0 { "Sit a mock exam" } else { "Later: sit a mock exam" };
+    let note = match days_left {
+        0 => format!("{MOCK_MINUTES} minutes. Then review your mistakes"),
+        days => format!("Planned {}, the day before your exam", planned_for(days)),
+    };
+    link_row(name.to_owned(), (Route::Exam, config.to_query()), note)
+}
+
+fn link_row(name: String, (to, query): (Route, String), note: String) -> Html {
+    html! { <li><Link {to} {query}>{ dynamic_text(name) }</Link>{ " · " }<small>{ dynamic_text(note) }</small></li> }
+}
+
+fn done_row(text: &str) -> Html {
+    html! { <li class="done">{ dynamic_text(format!("✓ {text}")) }</li> }
 }
 
 fn planned_for(days: u32) -> String {
@@ -163,14 +172,14 @@ mod tests {
         let kind = |id| ProblemKind::of_part(id).expect("a kind");
         let (votes, sizes) = (kind("problem-votes-a"), kind("problem-n-r-w-a"));
         let tasks = |entries: &str| problem_tasks(&activity(entries), &quorums, NOW);
-        assert_eq!(tasks(""), [Task::NewProblem(votes)]);
+        assert_eq!(tasks(""), [PlanTask::NewProblem(votes)]);
         assert_eq!(
             tasks("wrong,quorums,problem-votes-b,1"),
-            [Task::Retry(Drill::Problem(votes)), Task::NewProblem(sizes)]
+            [PlanTask::Retry(Drill::Problem(votes)), PlanTask::NewProblem(sizes)]
         );
         assert_eq!(
             tasks("wrong,quorums,problem-votes-b,1 right,quorums,problem-votes-b,1764000000000"),
-            [Task::ProblemDone]
+            [PlanTask::ProblemDone]
         );
     }
 
@@ -178,8 +187,8 @@ mod tests {
     fn the_mock_exam_is_on_the_day_before_the_real_one() {
         let text = format!("faultline-exam,1\nexam,f,seed=7\nclock,1,0,0\nhanded,{}\n", NOW.at);
         let (attempts, in_days) = (Attempts::parse(&text).unwrap().0, |days| NOW.day().plus(days));
-        assert_eq!(mock_task(&attempts, in_days(7), NOW), Task::MockExam { days_left: 6 });
-        assert_eq!(mock_task(&Attempts::default(), in_days(1), NOW), Task::MockExam { days_left: 0 });
-        assert_eq!(mock_task(&attempts, in_days(1), NOW), Task::MockExamDone);
+        assert_eq!(mock_task(&attempts, in_days(7), NOW), PlanTask::MockExam { days_left: 6 });
+        assert_eq!(mock_task(&Attempts::default(), in_days(1), NOW), PlanTask::MockExam { days_left: 0 });
+        assert_eq!(mock_task(&attempts, in_days(1), NOW), PlanTask::MockExamDone);
     }
 }

@@ -22,31 +22,33 @@ pub struct TopicPicker<'a> {
 
 impl TopicPicker<'_> {
     pub fn view(&self) -> Html {
-        let row = |topic: &'static Topic| {
-            let on_change = self.on_change.clone();
-            let on_change = move |is_on| on_change.emit((vec![topic], is_on));
-            html! {
-                <li key={topic.id}>
-                    { checkbox(topic.id, topic.title.to_owned(), self.selected.contains(&topic), on_change) }
-                    <small>{ (self.detail)(topic) }</small>
-                </li>
-            }
-        };
-        let set_all = |name: &'static str, is_on: bool| {
-            let topics = self.topics.to_vec();
-            let onclick = self.on_change.reform(move |_: MouseEvent| (topics.clone(), is_on));
-            html! { <button type="button" class="plain" {onclick}>{ name }</button> }
-        };
         html! {
             <div class="topic-picker" role="group" aria-label="Topics">
                 <div>
                     <h2>{ "Topics" }</h2>
                     <p data-announce="">{ dynamic_text(self.note.clone()) }</p>
-                    { set_all("All", true) }
-                    { set_all("None", false) }
+                    { self.set_all_button("All", true) }
+                    { self.set_all_button("None", false) }
                 </div>
-                <ul>{ for in_course_order(self.topics).into_iter().map(row) }</ul>
+                <ul>{ for in_course_order(self.topics).into_iter().map(|topic| self.row(topic)) }</ul>
             </div>
+        }
+    }
+
+    fn set_all_button(&self, name: &'static str, is_on: bool) -> Html {
+        let topics = self.topics.to_vec();
+        let onclick = self.on_change.reform(move |_: MouseEvent| (topics.clone(), is_on));
+        html! { <button type="button" class="plain" {onclick}>{ name }</button> }
+    }
+
+    fn row(&self, topic: &'static Topic) -> Html {
+        let on_change = self.on_change.clone();
+        let on_change = move |is_on| on_change.emit((vec![topic], is_on));
+        html! {
+            <li key={topic.id}>
+                { checkbox(topic.id, topic.title.to_owned(), self.selected.contains(&topic), on_change) }
+                <small>{ (self.detail)(topic) }</small>
+            </li>
         }
     }
 }

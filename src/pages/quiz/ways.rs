@@ -51,6 +51,7 @@ const PAPER: Sketch = Sketch {
 /// The number of questions and the minutes of each exam on offer.
 const EXAMS: [(u8, u8); 3] = [(6, 10), (20, 30), (40, 60)];
 const ABOUT_CARDS: &str = "Up to ten quick questions, each explained straight away.";
+const NOTHING_DUE: &str = "Nothing more is due today. You can start new cards.";
 
 /// An entry of a menu, and where it leads.
 #[derive(Clone)]
@@ -102,58 +103,103 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let custom = use_mut_ref(ExamConfig::default);
     let rerender = use_force_update();
     let seed = *use_state(|| browser::IS_BROWSER.then(browser::new_seed).flatten());
-    let way = |art: Html, title: &'static str, offer: &Offer, menu: Html, form: Option<Html>| {
-        let class = if title == "Cards" { "button primary" } else { "button" };
-        let name = html! { <>{ dynamic_text(offer.verb) }<span class="hidden-name">{ format!(" {}", title.to_ascii_lowercase()) }</span></> };
-        let is_possible = *has_topics || !offer.needs_topics;
-        html! {
-            <section class="way">
-                <div class="squared">{ art }</div>
-                <h2>{ title }</h2>
-                <p>{ dynamic_text(if is_possible { offer.about.clone() } else { "Tick at least one topic below.".to_owned() }) }</p>
-                <div>
-                    { menu }
-                    <div class="way-form" hidden={form.is_none()}>{ for form }</div>
-                    if is_possible && offer.is_available {
-                        <Link to={offer.route.clone()} query={offer.query.clone()} {class}>{ name }</Link>
-                    } else {
-                        <button type="button" disabled=true>{ name }</button>
-                    }
-                </div>
-            </section>
-        }
-    };
-    let cards = card_offers(scope, &progress, *now);
-    let (card_offer, card_menu) = menu("Which cards", &cards, &chosen_cards);
-    let problems = problem_offers(scope, &activity, seed);
-    let (problem_offer, problem_menu) = menu("Which problems", &problems, &chosen_problems);
-    let exams = exam_offers(scope, seed, &saved, &custom.borrow());
-    let (exam_offer, exam_menu) = menu("Which exam", &exams, &chosen_exam);
+
+    let cards = Menu { label: "Which cards", offers: card_offers(scope, &progress, *now), chosen: chosen_cards };
+    let problems =
+        Menu { label: "Which problems", offers: problem_offers(scope, &activity, seed), chosen: chosen_problems };
+    let exams =
+        Menu { label: "Which exam", offers: exam_offers(scope, seed, &saved, &custom.borrow()), chosen: chosen_exam };
+
     let edited = custom.clone();
     let on_edit = move |change: &dyn Fn(&mut ExamConfig)| {
         change(&mut edited.borrow_mut());
         rerender.force_update();
     };
-    let exam_form = exam_offer.is_custom.then(|| size_fields(&custom.borrow(), on_edit));
+    let exam_form = exams.offer().is_custom.then(|| size_fields(&custom.borrow(), on_edit));
+
     html! {
         <div class="ways">
-            { way(sketches::flashcards(), "Cards", card_offer, card_menu, None) }
-            { way(DIAGRAM.view(), "Problems", problem_offer, problem_menu, None) }
-            { way(PAPER.view(), "Exam", exam_offer, exam_menu, exam_form) }
+            { way(sketches::flashcards(), "Cards", &cards, None, *has_topics) }
+            { way(DIAGRAM.view(), "Problems", &problems, None, *has_topics) }
+            { way(PAPER.view(), "Exam", &exams, exam_form, *has_topics) }
         </div>
     }
 }
 
-/// Returns the chosen offer, which is the first by default, and the menu of all of them.
-fn menu<'a>(label: &'static str, offers: &'a [Offer], chosen: &UseStateHandle<String>) -> (&'a Offer, Html) {
-    let offer = offers.iter().find(|offer| offer.name == **chosen).unwrap_or(&offers[0]);
-    let options = offers.iter().map(|offer| (offer.name.clone(), offer.name.clone()));
-    let chosen = chosen.setter();
-    (offer, select(label, options.collect(), &offer.name, Callback::from(move |name| chosen.set(name))))
+/// Renders one way to practise, with the button that starts its chosen offer.
+fn way(art: Html, title: &'static str, menu: &Menu, form: Option<Html>, has_topics: bool) -> Html {
+    let offer = menu.offer();
+    let is_possible = has_topics || !offer.needs_topics;
+    let about = if is_possible { offer.about.clone() } else { "Tick at least one topic below.".to_owned() };
+
+    let class = if title == "Cards" { "button primary" } else { "button" };
+    let name = html! {
+        <>
+            { dynamic_text(offer.verb) }
+            <span class="hidden-name">{ format!(" {}", title.to_ascii_lowercase()) }</span>
+        </>
+    };
+
+    html! {
+        <section class="way">
+            <div class="squared">{ art }</div>
+            <h2>{ title }</h2>
+            <p>{ dynamic_text(about) }</p>
+            <div>
+                { menu.view() }
+                <div class="way-form" hidden={form.is_none()}>{ for form }</div>
+                if is_possible && offer.is_available {
+                    <Link to={offer.route.clone()} query={offer.query.clone()} {class}>{ name }</Link>
+                } else {
+                    <button type="button" disabled=true>{ name }</button>
+                }
+            </div>
+        </section>
+    }
+}
+
+/// The offers of one way to practise.
+struct Menu {
+    label: &'static str,
+    offers: Vec<Offer>,
+    /// The name of the chosen offer.
+    chosen: UseStateHandle<String>,
+}
+
+impl Menu {
+    /// Returns the chosen offer, which is the first by default.
+    fn offer(&self) -> &Offer {
+        self.offers.iter().find(|offer| offer.name == *self.chosen).unwrap_or(&self.offers[0])
+    }
+
+    fn view(&self) -> Html {
+        let options = self.offers.iter().map(|offer| (offer.name.clone(), offer.name.clone()));
+        let chosen = self.chosen.setter();
+        select(self.label, options.collect(), &self.offer().name, Callback::from(move |name| chosen.set(name)))
+    }
 }
 
 /// Lists the last mistake, the calculations of the ticked topics, and a problem from each lab that sets them.
 fn problem_offers(scope: &StudyScope, activity: &Activity, seed: Option<u64>) -> Vec<Offer> {
+    let seed = seed.unwrap_or_default();
+    let mut offers = vec![calculations_offer(scope)];
+    offers.extend(content::LABS.iter().filter_map(|lab| lab_offer(lab, seed)));
+
+    // The first offer is the default, so it should be one that the ticked topics can fill.
+    let ticked_labs = || scope.active.iter().flat_map(|topic| topic.labs).filter_map(|id| content::lab(id));
+    if !offers[0].is_available
+        && let Some(nth) = offers.iter().position(|offer| ticked_labs().any(|lab| lab.title == offer.name))
+    {
+        offers.swap(0, nth);
+    }
+
+    if let Some(drill) = missed(activity, &scope.all_topics).first().copied() {
+        offers.insert(0, last_mistake_offer(drill, seed));
+    }
+    offers
+}
+
+fn calculations_offer(scope: &StudyScope) -> Offer {
     let with_problems: Vec<_> = scope.active.iter().filter(|topic| content::has_problems(topic)).collect();
     let is_available = !with_problems.is_empty();
     let about = match with_problems[..] {
@@ -161,30 +207,24 @@ fn problem_offers(scope: &StudyScope, activity: &Activity, seed: Option<u64>) ->
         [only] if scope.active.len() > 1 => &format!("Of the ticked topics, only “{}” has calculations.", only.title),
         _ => "Worked problems, with new numbers each time.",
     };
-    let short =
-        Offer { is_available, ..Offer::new("Ten calculations".to_owned(), about, Route::Practice, String::new()) };
-    let of_lab = |lab: &Lab| {
-        let about = match ProblemKind::of_lab(lab.id).next()?.n_parts {
-            1 => "Exam problems about a diagram, one at a time.",
-            _ => "One exam problem in several parts. Your mistakes are named, and then you run the system.",
-        };
-        let query = problem_link::numbered(any_number(lab.id, seed.unwrap_or_default()));
-        Some(Offer { needs_topics: false, ..Offer::new(lab.title.to_owned(), about, Route::lab(lab.id), query) })
+    Offer { is_available, ..Offer::new("Ten calculations".to_owned(), about, Route::Practice, String::new()) }
+}
+
+/// Returns a lab's offer, if it sets problems.
+fn lab_offer(lab: &Lab, seed: u64) -> Option<Offer> {
+    let about = match ProblemKind::of_lab(lab.id).next()?.n_parts {
+        1 => "Exam problems about a diagram, one at a time.",
+        _ => "One exam problem in several parts. Your mistakes are named, and then you run the system.",
     };
-    let mut offers: Vec<Offer> = [short].into_iter().chain(content::LABS.iter().filter_map(of_lab)).collect();
-    // The first offer is the default, so it should be one that the ticked topics can fill.
-    let labs = || scope.active.iter().flat_map(|topic| topic.labs).filter_map(|id| content::lab(id));
-    if !is_available && let Some(nth) = offers.iter().position(|offer| labs().any(|lab| lab.title == offer.name)) {
-        offers.swap(0, nth);
-    }
-    if let Some(drill) = missed(activity, &scope.all_topics).first().copied() {
-        let name = if let Drill::Problem(kind) = drill { kind.title } else { "A calculation" };
-        let about = format!("{name}, which you last got wrong. The numbers are new.");
-        let (route, query) = drill_location(drill, seed.unwrap_or_default());
-        offers
-            .insert(0, Offer { needs_topics: false, ..Offer::new("My last mistake".to_owned(), &about, route, query) });
-    }
-    offers
+    let query = problem_link::numbered(any_number(lab.id, seed));
+    Some(Offer { needs_topics: false, ..Offer::new(lab.title.to_owned(), about, Route::lab(lab.id), query) })
+}
+
+fn last_mistake_offer(drill: Drill, seed: u64) -> Offer {
+    let name = if let Drill::Problem(kind) = drill { kind.title } else { "A calculation" };
+    let about = format!("{name}, which you last got wrong. The numbers are new.");
+    let (route, query) = drill_location(drill, seed);
+    Offer { needs_topics: false, ..Offer::new("My last mistake".to_owned(), &about, route, query) }
 }
 
 /// Counts the cards and problems of a topic that an exam can ask.
@@ -197,16 +237,8 @@ fn n_exam_questions(topic: &'static Topic) -> usize {
 /// Prerendering has no `seed`.
 fn exam_offers(scope: &StudyScope, seed: Option<u64>, saved: &[SavedExam], custom: &ExamConfig) -> Vec<Offer> {
     let n_gradable = scope.active.iter().map(|topic| n_exam_questions(topic)).sum();
-    let new = |name: String, config: ExamConfig| {
-        let topics = scope.all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
-        let config = ExamConfig { seed: seed.unwrap_or_default(), topics, ..config };
-        let query = if seed.is_some() { config.to_query() } else { config.to_unseeded_query() };
-        let about = match n_gradable {
-            0 => "The ticked cards have no choices, so an exam cannot mark them.",
-            _ => "Against the clock, and marked only when you hand in.",
-        };
-        Offer { is_available: n_gradable > 0, ..Offer::new(name, about, Route::Exam, query) }
-    };
+    let new =
+        |name, config| new_exam_offer(name, ExamConfig { topics: scope.exam_topics(), ..config }, seed, n_gradable);
     let sized = exam_sizes(n_gradable).into_iter().map(|(n, minutes)| {
         let name = format!("{}, {minutes} min", pluralise(n.into(), "question"));
         new(name, ExamConfig { n, minutes: Some(minutes), ..ExamConfig::default() })
@@ -217,6 +249,16 @@ fn exam_offers(scope: &StudyScope, seed: Option<u64>, saved: &[SavedExam], custo
     let n_first = usize::from(saved.first().is_some_and(|latest| !latest.is_handed_in));
     let (first, rest) = saved.split_at(n_first);
     first.iter().map(saved_offer).chain(sized).chain([custom]).chain(rest.iter().map(saved_offer)).collect()
+}
+
+fn new_exam_offer(name: String, config: ExamConfig, seed: Option<u64>, n_gradable: usize) -> Offer {
+    let config = ExamConfig { seed: seed.unwrap_or_default(), ..config };
+    let query = if seed.is_some() { config.to_query() } else { config.to_unseeded_query() };
+    let about = match n_gradable {
+        0 => "The ticked cards have no choices, so an exam cannot mark them.",
+        _ => "Against the clock, and marked only when you hand in.",
+    };
+    Offer { is_available: n_gradable > 0, ..Offer::new(name, about, Route::Exam, query) }
 }
 
 fn saved_offer(exam: &SavedExam) -> Offer {
@@ -241,50 +283,81 @@ fn exam_sizes(n_gradable: usize) -> Vec<(u8, u8)> {
 
 /// Lists the sets of cards, the most urgent first. Until `now` is known, they are those of a first visit.
 fn card_offers(scope: &StudyScope, progress: &Progress, now: Option<LocalTime>) -> Vec<Offer> {
-    let daily = |set: DailySet, name, about: &str| Offer::new(name, about, Route::Study, set.query(None));
-    let count = |set: DailySet, unknown: usize| now.map_or(unknown, |now| set.cards(scope, progress, now).len());
-    let plan = now.map(|now| scope.plan(progress, now)).unwrap_or_default();
-    let n_new = count(DailySet::New, ROUND_LENGTH).min(ROUND_LENGTH);
-    let n_missed = count(DailySet::Mistakes, 0);
-    let upcoming = progress.settings.exam.zip(now).filter(|(exam, now)| *exam > now.day());
-    let days_left = upcoming.map(|(exam, now)| exam.since(now.calendar_day()));
-    let exam_note = days_left.map(|days| format!("Exam {}. ", format_interval(days))).unwrap_or_default();
-    let mut offers = Vec::new();
-    if progress.reviews().is_empty() && (now.is_none() || !plan.queue.is_empty()) {
-        let n = now.map_or(ROUND_LENGTH, |_| plan.queue.len().min(ROUND_LENGTH));
-        let about =
-            if plan.queue.len() > n { exam_note + &queue_summary(progress, &plan) } else { ABOUT_CARDS.to_owned() };
-        offers.push(daily(DailySet::Due, pluralise(n, "new card"), &about));
-    } else {
-        if !plan.queue.is_empty() {
-            let about = exam_note + &queue_summary(progress, &plan);
-            let due = daily(DailySet::Due, format!("{} for today", plan.queue.len()), &about);
-            offers.push(Offer { needs_topics: plan.queue.len() > plan.n_due, ..due });
-        }
-        if n_new > 0 {
-            let about =
-                if plan.queue.is_empty() { "Nothing more is due today. You can start new cards." } else { ABOUT_CARDS };
-            offers.push(daily(DailySet::New, pluralise(n_new, "new card"), about));
-        }
+    let mut offers = match now {
+        Some(now) => scheduled_offers(scope, progress, now),
+        None if progress.reviews().is_empty() => vec![new_cards_offer(DailySet::Due, ROUND_LENGTH, ABOUT_CARDS)],
+        None => vec![new_cards_offer(DailySet::New, ROUND_LENGTH, NOTHING_DUE)],
+    };
+
+    let n_missed = now.map_or(0, |now| DailySet::Mistakes.cards(scope, progress, now).len());
+    offers.extend(offers_of_any_topic(scope, n_missed));
+    offers
+}
+
+/// Lists today's cards, and new ones beyond them.
+fn scheduled_offers(scope: &StudyScope, progress: &Progress, now: LocalTime) -> Vec<Offer> {
+    let plan = scope.plan(progress, now);
+    let n_today = plan.queue.len();
+    let about_today = || exam_note(progress, now) + &queue_summary(progress, &plan);
+
+    let is_first_round = progress.reviews().is_empty() && n_today > 0;
+    if is_first_round {
+        let about = if n_today > ROUND_LENGTH { about_today() } else { ABOUT_CARDS.to_owned() };
+        return vec![new_cards_offer(DailySet::Due, n_today, &about)];
     }
-    let mut of_any_topic = Vec::new();
+
+    let mut offers = Vec::new();
+    if n_today > 0 {
+        let due = daily_offer(DailySet::Due, format!("{n_today} for today"), &about_today());
+        offers.push(Offer { needs_topics: n_today > plan.n_due, ..due });
+    }
+
+    let n_new = DailySet::New.cards(scope, progress, now).len();
+    if n_new > 0 {
+        let about = if n_today == 0 { NOTHING_DUE } else { ABOUT_CARDS };
+        offers.push(new_cards_offer(DailySet::New, n_new, about));
+    }
+    offers
+}
+
+/// Lists the sets of cards that do not depend on the ticked topics.
+fn offers_of_any_topic(scope: &StudyScope, n_missed: usize) -> Vec<Offer> {
+    let mut offers = Vec::new();
     if n_missed > 0 {
         let about = "The cards that you last got wrong, from any topic.";
-        of_any_topic.push(daily(DailySet::Mistakes, format!("My mistakes ({n_missed})"), about));
+        offers.push(daily_offer(DailySet::Mistakes, format!("My mistakes ({n_missed})"), about));
     }
+
     let about = "Predict a run, then answer the interviewer’s question on it aloud.";
-    of_any_topic.push(Offer::new(Route::InterviewPrep.title(), about, Route::InterviewPrep, String::new()));
+    offers.push(Offer::new(Route::InterviewPrep.title(), about, Route::InterviewPrep, String::new()));
+
     for deck in scope.all_topics.iter().filter(|topic| content::is_user_topic(topic)) {
+        let name = format!("Your deck “{}”", deck.title);
         let (route, query) = cards_location(deck);
-        of_any_topic.push(Offer::new(
-            format!("Your deck “{}”", deck.title),
-            "Your own cards, in rounds of ten.",
-            route,
-            query,
-        ));
+        offers.push(Offer::new(name, "Your own cards, in rounds of ten.", route, query));
     }
-    offers.extend(of_any_topic.into_iter().map(|offer| Offer { needs_topics: false, ..offer }));
+
+    for offer in &mut offers {
+        offer.needs_topics = false;
+    }
     offers
+}
+
+/// Offers one round of `n_new` cards.
+fn new_cards_offer(set: DailySet, n_new: usize, about: &str) -> Offer {
+    daily_offer(set, pluralise(n_new.min(ROUND_LENGTH), "new card"), about)
+}
+
+fn daily_offer(set: DailySet, name: String, about: &str) -> Offer {
+    Offer::new(name, about, Route::Study, set.query(None))
+}
+
+/// Says when the exam is, or nothing if none is ahead.
+fn exam_note(progress: &Progress, now: LocalTime) -> String {
+    match progress.settings.exam {
+        Some(exam) if exam > now.day() => format!("Exam {}. ", format_interval(exam.since(now.calendar_day()))),
+        _ => String::new(),
+    }
 }
 
 /// Describes today's queue: the numbers of reviews, missed cards and new cards, and of those put off after a break.

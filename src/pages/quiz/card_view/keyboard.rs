@@ -44,32 +44,49 @@ pub fn key_hint(card: &Card) -> &'static str {
     }
 }
 
+/// Returns the control that a key presses, if it is a shortcut.
 fn control_for(event: &KeyboardEvent) -> Option<HtmlElement> {
-    if event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat() || event.default_prevented() {
+    let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
+    if has_modifier || event.repeat() || event.default_prevented() {
         return None;
     }
+
     let target: Element = event.target()?.dyn_into().ok()?;
-    let is_target = |selector| target.matches(selector).unwrap_or_default();
     let key = event.key();
-    let is_typing = is_target("textarea") || is_target("[type=text]") && key != "Enter";
-    let is_in_card = is_target(".card-view, .card-view *");
-    let continues = matches!(key.as_str(), "Enter" | " ") && is_target("body, main, h1");
-    if !(is_in_card || continues) || is_typing {
+    if !is_meant_for_card(&key, &target) {
         return None;
     }
+
     if matches!(key.as_bytes(), [b'0'..=b'9']) {
         // The digit then goes into the field, if the card has one.
         browser::focus("#number-answer");
     }
-    let selector = match key.as_bytes() {
-        b"Enter" if !is_target("a, button, summary") => ".card-view .primary".to_owned(),
-        b" " if !is_target("a, button, summary, input") => ".card-view .primary".to_owned(),
-        [key] if key.is_ascii_alphanumeric() => {
-            format!(".card-view [aria-keyshortcuts='{}']", char::from(key.to_ascii_uppercase()))
-        }
-        _ => return None,
-    };
+
+    let selector = control_selector(&key, &target)?;
     let control: HtmlElement = browser::document()?.query_selector(&selector).ok()??.dyn_into().ok()?;
     // An embed can hide the buttons.
     (control.offset_width() > 0).then_some(control)
+}
+
+fn is_meant_for_card(key: &str, target: &Element) -> bool {
+    let is_typing = matches(target, "textarea") || matches(target, "[type=text]") && key != "Enter";
+    let is_in_card = matches(target, ".card-view, .card-view *");
+    let continues = matches!(key, "Enter" | " ") && matches(target, "body, main, h1");
+    (is_in_card || continues) && !is_typing
+}
+
+/// Returns the selector of a key's control. Enter and Space are left to a `target` that uses them itself.
+fn control_selector(key: &str, target: &Element) -> Option<String> {
+    match key.as_bytes() {
+        b"Enter" if !matches(target, "a, button, summary") => Some(".card-view .primary".to_owned()),
+        b" " if !matches(target, "a, button, summary, input") => Some(".card-view .primary".to_owned()),
+        [key] if key.is_ascii_alphanumeric() => {
+            Some(format!(".card-view [aria-keyshortcuts='{}']", char::from(key.to_ascii_uppercase())))
+        }
+        _ => None,
+    }
+}
+
+fn matches(element: &Element, selector: &str) -> bool {
+    element.matches(selector).unwrap_or_default()
 }

@@ -14,13 +14,17 @@ use crate::ui::widgets::placeholder;
 /// Renders the marked response, the explanation, and the correction of a wrong choice.
 pub fn marked_answer(question: &Question, response: Option<&Response>) -> Html {
     let grade = question.grade(response);
-    // Many explanations begin with the working, which need not be shown twice.
-    let working = question.numeric().filter(|_| !plain(&question.card.why).contains("{working}"));
+    let working = match question.numeric() {
+        // Many explanations begin with the working, which need not be shown twice.
+        Some(numeric) if !plain(&question.card.why).contains("{working}") => Some(numeric.working()),
+        _ => None,
+    };
+
     html! {
         <div key="marked">
             { answer_rows(question, response) }
             <div class="feedback">
-                <p class="why working" hidden={working.is_none()}>{ working.map(NumericQuestion::working) }</p>
+                <p class="why working" hidden={working.is_none()}>{ working }</p>
                 { why(question.card, question.numeric()) }
                 { grade.distractor.map_or_else(placeholder, correction) }
             </div>
@@ -31,7 +35,12 @@ pub fn marked_answer(question: &Question, response: Option<&Response>) -> Html {
 /// Renders a card's explanation.
 pub fn why(card: &Card, numeric: Option<&NumericQuestion>) -> Html {
     let why = explanation(card, numeric);
-    html! { <p class="why" data-announce="" hidden={why.is_empty()}><b hidden={card.why.is_empty()}>{ "Why: " }</b><bdi>{ rich_text(&why) }</bdi></p> }
+    html! {
+        <p class="why" data-announce="" hidden={why.is_empty()}>
+            <b hidden={card.why.is_empty()}>{ "Why: " }</b>
+            <bdi>{ rich_text(&why) }</bdi>
+        </p>
+    }
 }
 
 /// Renders what the student said beside the correct answer.
@@ -49,43 +58,33 @@ pub fn answer_rows(question: &Question, response: Option<&Response>) -> Html {
 }
 
 fn choice_rows(question: &Question, order: &[usize], chosen: Option<usize>) -> Html {
-    let row = |(index, &choice): (usize, &usize)| {
-        let (class, mark) = match (choice, chosen) {
-            (0, Some(0)) => ("right", "✓ Correct"),
-            (0, _) => ("right", "✓ Answer"),
-            _ if chosen == Some(choice) => ("wrong", "✗ You said"),
-            _ => ("unused", ""),
-        };
-        html! {
-            <li key={index}>
-                <button type="button" class={classes!("choice", class)} data-key={letter(index)} disabled=true>
-                    <span dir="auto">{ definition(&displayed(question.choice_text(choice), None)) }</span>
-                    <span class="mark">{ mark }</span>
-                </button>
-            </li>
-        }
+    let rows = order.iter().enumerate().map(|(index, &choice)| choice_row(question, index, choice, chosen));
+    html! { <ul class="choices" aria-label="Choices">{ for rows }</ul> }
+}
+
+/// Renders the `choice` that is listed at `index`.
+fn choice_row(question: &Question, index: usize, choice: usize, chosen: Option<usize>) -> Html {
+    let is_answer = choice == 0;
+    let is_chosen = chosen == Some(choice);
+    let (class, mark) = match (is_answer, is_chosen) {
+        (true, true) => ("right", "✓ Correct"),
+        (true, false) => ("right", "✓ Answer"),
+        (false, true) => ("wrong", "✗ You said"),
+        (false, false) => ("unused", ""),
     };
-    html! { <ul class="choices" aria-label="Choices">{ for order.iter().enumerate().map(row) }</ul> }
+
+    html! {
+        <li key={index}>
+            <button type="button" class={classes!("choice", class)} data-key={letter(index)} disabled=true>
+                <span dir="auto">{ definition(&displayed(question.choice_text(choice), None)) }</span>
+                <span class="mark">{ mark }</span>
+            </button>
+        </li>
+    }
 }
 
 fn number_rows(card: &Card, numeric: &NumericQuestion, typed: Option<&str>) -> Html {
-    let given = typed.map(str::trim).map(|typed| {
-        let checked = numeric.check(typed).ok();
-        let (class, mark) = match checked.map(|(_, verdict)| verdict) {
-            Some(Verdict::Right) => ("right", "✓ Correct"),
-            // A count that is off by one is another answer, not a rounded one.
-            Some(Verdict::Near) if numeric.unit() != Unit::Count => ("wrong", "✗ Not close enough"),
-            Some(Verdict::Near | Verdict::Wrong) => ("wrong", "✗ Not correct"),
-            None => ("wrong", "✗ Not readable"),
-        };
-        let reading = checked.map(|(value, _)| numeric.value_text(value)).filter(|reading| reading != typed);
-        let reading = reading.map(|reading| format!(", read as {reading}")).unwrap_or_default();
-        html! {
-            <p class={classes!("choice", class)}>
-                <span>{ format!("You said {typed}{reading}") }</span><span class="mark">{ mark }</span>
-            </p>
-        }
-    });
+    let given = typed.map(|typed| given_number_row(numeric, typed.trim()));
     html! {
         <div class="marked-answer">
             { for given }
@@ -96,19 +95,40 @@ fn number_rows(card: &Card, numeric: &NumericQuestion, typed: Option<&str>) -> H
     }
 }
 
+fn given_number_row(numeric: &NumericQuestion, typed: &str) -> Html {
+    let checked = numeric.check(typed).ok();
+    let (class, mark) = match checked.map(|(_, verdict)| verdict) {
+        Some(Verdict::Right) => ("right", "✓ Correct"),
+        // A count that is off by one is another answer, not a rounded one.
+        Some(Verdict::Near) if numeric.unit() != Unit::Count => ("wrong", "✗ Not close enough"),
+        Some(Verdict::Near | Verdict::Wrong) => ("wrong", "✗ Not correct"),
+        None => ("wrong", "✗ Not readable"),
+    };
+
+    let reading = checked.map(|(value, _)| numeric.value_text(value)).filter(|reading| reading != typed);
+    let reading = reading.map(|reading| format!(", read as {reading}")).unwrap_or_default();
+    html! {
+        <p class={classes!("choice", class)}>
+            <span>{ format!("You said {typed}{reading}") }</span><span class="mark">{ mark }</span>
+        </p>
+    }
+}
+
 /// Renders why a choice is wrong. The false belief is labelled and never bold, and its correction starts a new line.
 fn correction(wrong: &Distractor) -> Html {
-    let note = feedback_for(wrong).map(|note| {
-        html! {
-            <details class="misconception" open=true>
-                <summary>{ "Why your answer is wrong" }</summary>
-                <p class="belief" hidden={note.misconception.is_empty()}><b>{ "Common mistake: " }</b>{ note.quoted() }</p>
-                <p hidden={note.because.is_empty()}>
-                    <b hidden={note.misconception.is_empty()}>{ "In fact: " }</b>{ rich_text(&displayed(note.because, None)) }
-                </p>
-                { run_link(wrong.refuted.as_ref(), "See a counterexample in the lab") }
-            </details>
-        }
-    });
-    note.unwrap_or_else(placeholder)
+    let Some(note) = feedback_for(wrong) else { return placeholder() };
+    html! {
+        <details class="misconception" open=true>
+            <summary>{ "Why your answer is wrong" }</summary>
+            <p class="belief" hidden={note.misconception.is_empty()}>
+                <b>{ "Common mistake: " }</b>
+                { note.quoted() }
+            </p>
+            <p hidden={note.because.is_empty()}>
+                <b hidden={note.misconception.is_empty()}>{ "In fact: " }</b>
+                { rich_text(&displayed(note.because, None)) }
+            </p>
+            { run_link(wrong.refuted.as_ref(), "See a counterexample in the lab") }
+        </details>
+    }
 }

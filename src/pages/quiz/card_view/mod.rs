@@ -32,7 +32,7 @@ use crate::ui::rich_text::{definition, definitions, rich_text};
 
 /// How much a card shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Phase {
+pub enum CardPhase {
     /// The question, without any help.
     Exam,
     /// The question, with its glossary terms and a link to the lesson.
@@ -46,7 +46,7 @@ pub struct CardFrameProps {
     pub card: &'static Card,
     /// The generated values of a numeric card.
     pub numeric: Option<NumericQuestion>,
-    pub phase: Phase,
+    pub phase: CardPhase,
     /// The accessible name, such as "Card 3 of 10".
     pub name: AttrValue,
     /// The buttons. Enter presses the primary one.
@@ -61,27 +61,36 @@ pub fn CardFrame(props: &CardFrameProps) -> Html {
     let numeric = props.numeric.as_ref();
     let evidence = card.evidence.as_ref().map(|run| numeric.map_or_else(|| run.clone(), |it| it.evidence(run)));
     let prompt = displayed(&card.prompt, numeric);
-    let stage = stage::Stage { card, evidence, prompt: &prompt, phase };
+    let stage = stage::CardStage { card, evidence, prompt: &prompt, phase };
     let picture = stage.picture();
+
+    let layout = layout_class(card, picture.is_some());
+    let class = classes!("card", "card-view", layout, (phase == CardPhase::Answered).then_some("answered"));
     let topic = content::topic_of_card(&card.id).map_or("", |topic| topic.title);
-    let layout = match &picture {
-        None => Some("single"),
-        Some(_) => (!card.picture.is_shown_first() && card.picture.timeline.is_empty()).then_some("late-picture"),
-    };
-    let class = classes!("card", "card-view", layout, (phase == Phase::Answered).then_some("answered"));
+    let render_prompt = if phase == CardPhase::Exam { definition } else { rich_text };
     let why = explanation(card, numeric);
+    let texts = texts_of(card).map(|text| -> &[Inline] { text }).chain([why.as_slice()]);
+
     html! {
         <article {class} aria-label={&props.name} tabindex="-1">
             <div class="card-text">
                 <p class="card-place">{ format!("{} · {topic}", kind_name(&card.kind)) }</p>
-                <h2 class="prompt" tabindex="-1" dir="auto">{ prompt_view(&prompt, if phase == Phase::Exam { definition } else { rich_text }) }</h2>
+                <h2 class="prompt" tabindex="-1" dir="auto">{ prompt_view(&prompt, render_prompt) }</h2>
                 <div class="card-answer"><div>{ props.children.clone() }</div>{ stage.links() }</div>
             </div>
             <div class="card-actions">{ props.actions.clone() }</div>
             <div class="card-stage" hidden={picture.is_none()}>{ for picture }</div>
-            { definitions(texts_of(card).map(|text| -> &[Inline] { text }).chain([why.as_slice()])) }
+            { definitions(texts) }
         </article>
     }
+}
+
+fn layout_class(card: &Card, has_picture: bool) -> Option<&'static str> {
+    if !has_picture {
+        return Some("single");
+    }
+    let comes_with_answer = !card.picture.is_shown_first() && card.picture.timeline.is_empty();
+    comes_with_answer.then_some("late-picture")
 }
 
 /// Loads the glossary if a card has a term. It is not needed until the card is answered, so no topic's bundle has it.

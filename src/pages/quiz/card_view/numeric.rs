@@ -33,6 +33,8 @@ impl NumberField<'_> {
         let NumberField { typed, unit, hint, reading, on_type } = self;
         let oninput = on_type.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
         let (Ok(note) | Err(note)) = reading;
+        let note_class = if reading.is_err() { "fault" } else { "hint" };
+
         html! {
             <div class="number-answer">
                 <label for="number-answer">{ "Your answer" }</label>
@@ -43,7 +45,7 @@ impl NumberField<'_> {
                         aria-invalid={reading.is_err().to_string()} />
                     { unit_keys(typed, unit, on_type) }
                 </div>
-                <p id="number-reading" class={if reading.is_err() { "fault" } else { "hint" }} data-announce="">{ dynamic_text(note.clone()) }</p>
+                <p id="number-reading" class={note_class} data-announce="">{ dynamic_text(note.clone()) }</p>
             </div>
         }
     }
@@ -71,8 +73,10 @@ fn unit_keys(typed: &str, unit: Unit, on_type: Callback<String>) -> Html {
 /// Appends a unit to the typed text, replacing any trailing unit.
 fn with_unit(typed: &str, unit: &str) -> String {
     let number = typed.trim_end_matches(|c: char| !c.is_ascii_digit());
+    if number.is_empty() {
+        return typed.to_owned();
+    }
     match unit {
-        _ if number.is_empty() => typed.to_owned(),
         "/" => format!("{number}/"),
         // Another number may follow: 43 min 50 s.
         _ => format!("{number} {unit} "),

@@ -36,18 +36,20 @@ pub fn Steps(StepsProps { steps, on_move }: &StepsProps) -> Html {
 
 /// Renders the steps in the correct order, each marked with where the student put it. `order` is empty if they gave up.
 pub fn ordering_result(steps: &[&[Inline]], order: &[usize]) -> Html {
-    let step = |(position, text): (usize, &&[Inline])| {
-        let (class, mark) = match order.iter().position(|step| *step == position) {
-            None if position == 0 => ("", "This comes first".to_owned()),
-            None => ("", String::new()),
-            Some(given) if given == position => ("", "✓ Correct".to_owned()),
-            Some(given) => ("wrong", format!("✗ You put it at {}", given + 1)),
-        };
-        html! {
-            <li key={position} class={classes!("choice", class)} data-key={(position + 1).to_string()}>
-                <span class="step-text" dir="auto">{ definition(text) }</span><span class="mark">{ mark }</span>
-            </li>
-        }
+    let rows = steps.iter().enumerate().map(|(position, text)| marked_step(position, text, order));
+    html! { <ol class="marked-answer" aria-label="The correct order">{ for rows }</ol> }
+}
+
+fn marked_step(position: usize, text: &[Inline], order: &[usize]) -> Html {
+    let (class, mark) = match order.iter().position(|step| *step == position) {
+        None if position == 0 => ("", "This comes first".to_owned()),
+        None => ("", String::new()),
+        Some(given) if given == position => ("", "✓ Correct".to_owned()),
+        Some(given) => ("wrong", format!("✗ You put it at {}", given + 1)),
     };
-    html! { <ol class="marked-answer" aria-label="The correct order">{ for steps.iter().enumerate().map(step) }</ol> }
+    html! {
+        <li key={position} class={classes!("choice", class)} data-key={(position + 1).to_string()}>
+            <span class="step-text" dir="auto">{ definition(text) }</span><span class="mark">{ mark }</span>
+        </li>
+    }
 }

@@ -15,7 +15,7 @@ use crate::platform::{loader, query};
 use crate::ui::lazy::{Fetch, use_lazy_fn};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::ui::widgets::dynamic_text;
-use crate::viz::playback::{PlaySegment, animated, use_clip};
+use crate::viz::playback::{PlaySegment, Playhead, animated, use_clip};
 
 /// The length of one gap between events on the playhead's own clock.
 const GAP: u64 = 1_000_000;
@@ -63,19 +63,21 @@ fn StaticRun(props: &RunProps) -> Html {
 fn static_clip(props: &RunProps, draw: fn(&StaticViewProps) -> Html, viewport: Viewport) -> RunClip {
     let Picture { before, pause_ms, until_ms, .. } = props.picture;
     let scenario = if props.is_answered || before.is_empty() { &props.run.scenario } else { before }.clone();
-    let from = u64::from(pause_ms.unwrap_or_default());
-    let until = until_ms.map(u64::from);
-    let stop = |gap, until: u64| Tick::from_millis(from + until.saturating_sub(from) * gap / N_EVEN_GAPS);
+    let from_ms = u64::from(pause_ms.unwrap_or_default());
+    let stops = until_ms.map(|until_ms| even_stops(from_ms, until_ms.into())).unwrap_or_default();
+
+    let is_timed = until_ms.is_some();
     let frame = move |at: Tick| {
-        let at = until.map(|_| format!("&at={}ms", at.0 / Tick::MILLISECOND.0)).unwrap_or_default();
+        let at = if is_timed { format!("&at={}ms", at.0 / Tick::MILLISECOND.0) } else { String::new() };
         draw(&StaticViewProps { query: query::encode_query(&format!("{scenario}{at}")), viewport })
     };
-    RunClip {
-        stops: until.iter().flat_map(|until| (1..=N_EVEN_GAPS).map(|gap| stop(gap, *until))).collect(),
-        frame: Rc::new(frame),
-        caption: Rc::new(|_| String::new()),
-        result: Rc::new(|_| None),
-    }
+    RunClip { stops, frame: Rc::new(frame), caption: Rc::new(|_| String::new()), result: Rc::new(|_| None) }
+}
+
+/// Returns the ends of [`N_EVEN_GAPS`] equal gaps.
+fn even_stops(from_ms: u64, until_ms: u64) -> Vec<Tick> {
+    let length_ms = until_ms.saturating_sub(from_ms);
+    (1..=N_EVEN_GAPS).map(|gap| Tick::from_millis(from_ms + length_ms * gap / N_EVEN_GAPS)).collect()
 }
 
 /// Renders the player, or the loading message.
@@ -95,63 +97,89 @@ struct PlayerProps {
 #[component]
 fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
     let RunProps { picture, is_answered, .. } = *run;
-    // Without its lab's styles, a picture is a black shape.
-    let is_unstyled = use_state_eq(|| false);
-    let set_unstyled = is_unstyled.setter();
-    use_effect_with(run.run.lab.clone(), move |lab| {
-        if let Some(loading) = loader::load_stylesheet(lab) {
-            set_unstyled.set(true);
-            spawn_local(async move {
-                let _ = loading.await;
-                set_unstyled.set(false);
-            });
+    let is_unstyled = use_lab_stylesheet(run.run.lab.clone());
+
+    let pause = picture.pause_ms.map_or(Tick::ZERO, pause_time);
+    let until = picture.until_ms.map(|ms| Tick::from_millis(u64::from(ms)));
+    let stops = stops(&clip.stops, pause, until);
+    let paused_at = position_of_stop(stops.partition_point(|stop| *stop < pause));
+    let end = position_of_stop(stops.len() - 1);
+
+    let playhead = use_clip(paused_at, end);
+    use_effect_with(is_answered, {
+        let playhead = playhead.clone();
+        move |is_answered| {
+            if *is_answered {
+                play(&playhead, paused_at, end);
+            }
         }
     });
-    let pause = picture.pause_ms.map_or(Tick::ZERO, pause_time);
-    let stops = stops(&clip.stops, pause, picture.until_ms.map(|ms| Tick::from_millis(u64::from(ms))));
-    let position = |index: usize| Tick(index as u64 * GAP);
-    let paused_at = position(stops.partition_point(|stop| *stop < pause));
-    let end = position(stops.len() - 1);
-    let playhead = use_clip(paused_at, end);
-    let play_from = {
-        let playhead = playhead.clone();
-        move |from: Tick| {
-            let lasts_ms = Some(((end.0 - from.0) / GAP * GAP_MS).clamp(PLAYBACK_MS[0], PLAYBACK_MS[1]));
-            playhead.request_segment(PlaySegment { from: Some(from), until: Some(end), lasts_ms });
-        }
-    };
-    {
-        let play_from = play_from.clone();
-        use_effect_with(is_answered, move |is_answered| {
-            if *is_answered {
-                play_from(paused_at);
-            }
-        });
-    }
+
     // Until the card is answered, no other time can be drawn, wherever the playhead is.
     let time_at = move |position: Tick| if is_answered { interpolate(&stops, position) } else { pause };
     let now = time_at(playhead.at);
-    let is_playing = playhead.is_playing;
-    let result = (clip.result)(now).filter(|(at, _)| is_answered && playhead.at == end && *at > pause);
-    let caption = result.map_or_else(|| (clip.caption)(now), |(_, sentence)| sentence);
-    let onclick = {
-        let playhead = playhead.clone();
-        Callback::from(move |_: MouseEvent| if is_playing { playhead.seek(end) } else { play_from(Tick::ZERO) })
+    let has_played = is_answered && playhead.at == end;
+    let caption = match (clip.result)(now) {
+        Some((at, result)) if has_played && at > pause => result,
+        _ => (clip.caption)(now),
     };
+
     let can_play = is_answered && end > Tick::ZERO;
-    let control = html! {
-        <button type="button" hidden={!can_play} {onclick}>{ dynamic_text(if is_playing { "Skip to end" } else { "Replay" }) }</button>
-    };
     let frame = clip.frame.clone();
     html! {
         <>
-            <div class="card-scene squared" data-unstyled={is_unstyled.then_some("")}>{ animated(&playhead, move |position| frame(time_at(position))) }</div>
+            <div class="card-scene squared" data-unstyled={is_unstyled.then_some("")}>
+                { animated(&playhead, move |position| frame(time_at(position))) }
+            </div>
             <div class="card-caption" hidden={caption.is_empty() && end == Tick::ZERO}>
                 <p>{ dynamic_text(caption) }</p>
-                { control }
+                { skip_or_replay_button(&playhead, end, can_play) }
             </div>
         </>
     }
+}
+
+/// Loads a lab's styles, and returns whether they are still on their way. Without them, a picture is a black shape.
+#[hook]
+fn use_lab_stylesheet(lab: String) -> bool {
+    let is_loading = use_state_eq(|| false);
+    let setter = is_loading.setter();
+    use_effect_with(lab, move |lab| {
+        let Some(loading) = loader::load_stylesheet(lab) else { return };
+        setter.set(true);
+        spawn_local(async move {
+            let _ = loading.await;
+            setter.set(false);
+        });
+    });
+    *is_loading
+}
+
+fn skip_or_replay_button(playhead: &Playhead, end: Tick, can_play: bool) -> Html {
+    let is_playing = playhead.is_playing;
+    let name = if is_playing { "Skip to end" } else { "Replay" };
+    let playhead = playhead.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if is_playing {
+            playhead.seek(end);
+        } else {
+            play(&playhead, Tick::ZERO, end);
+        }
+    });
+    html! { <button type="button" hidden={!can_play} {onclick}>{ dynamic_text(name) }</button> }
+}
+
+/// Plays from one playhead position to another.
+fn play(playhead: &Playhead, from: Tick, until: Tick) {
+    let n_gaps = (until.0 - from.0) / GAP;
+    let [shortest_ms, longest_ms] = PLAYBACK_MS;
+    let lasts_ms = (n_gaps * GAP_MS).clamp(shortest_ms, longest_ms);
+    playhead.request_segment(PlaySegment { from: Some(from), until: Some(until), lasts_ms: Some(lasts_ms) });
+}
+
+/// Returns the playhead position of the stop at `index`.
+fn position_of_stop(index: usize) -> Tick {
+    Tick(index as u64 * GAP)
 }
 
 /// Returns the times that playback passes, in order: the start, the pause, and the events up to `until`.

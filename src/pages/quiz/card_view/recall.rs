@@ -20,21 +20,9 @@ pub fn notes_field(notes: &str, on_type: &Callback<String>) -> Html {
 
 /// Renders the answer, as points to tick if it makes several.
 pub fn model_answer(card: &Card, notes: &str, ticked: &UseStateHandle<Vec<usize>>) -> Html {
-    let point = |(index, point): (usize, &Vec<Inline>)| {
-        let (ticked, is_ticked) = (ticked.clone(), ticked.contains(&index));
-        let onchange = Callback::from(move |_: Event| {
-            let others = ticked.iter().copied().filter(|other| *other != index);
-            ticked.set(others.chain((!is_ticked).then_some(index)).collect());
-        });
-        html! {
-            <label key={index} class="choice point" data-key={letter(index)}>
-                <span dir="auto">{ definition(point) }</span>
-                <input type="checkbox" checked={is_ticked} aria-keyshortcuts={letter(index)} {onchange} />
-            </label>
-        }
-    };
     let answer = text::bind_formulas(card.answer.clone());
     let points = text::points(&answer);
+
     html! {
         <div class="model-answer" data-announce="">
             <p class="own-notes" hidden={notes.trim().is_empty()}><b>{ "You wrote: " }</b>{ notes.trim() }</p>
@@ -42,9 +30,29 @@ pub fn model_answer(card: &Card, notes: &str, ticked: &UseStateHandle<Vec<usize>
                 <p class="choice point right" dir="auto">{ rich_text(&answer) }</p>
             } else {
                 <p class="hint">{ "Model answer: tick the points you made." }</p>
-                { for points.iter().enumerate().map(point) }
+                { for points.iter().enumerate().map(|(index, point)| point_checkbox(index, point, ticked)) }
             }
         </div>
+    }
+}
+
+fn point_checkbox(index: usize, point: &[Inline], ticked: &UseStateHandle<Vec<usize>>) -> Html {
+    let is_ticked = ticked.contains(&index);
+    let ticked = ticked.clone();
+    let onchange = Callback::from(move |_: Event| {
+        let mut points = (*ticked).clone();
+        points.retain(|other| *other != index);
+        if !is_ticked {
+            points.push(index);
+        }
+        ticked.set(points);
+    });
+
+    html! {
+        <label key={index} class="choice point" data-key={letter(index)}>
+            <span dir="auto">{ definition(point) }</span>
+            <input type="checkbox" checked={is_ticked} aria-keyshortcuts={letter(index)} {onchange} />
+        </label>
     }
 }
 
@@ -57,39 +65,49 @@ pub struct Ratings {
 }
 
 /// Renders a button for each rating. The ticks suggest one.
-pub fn ratings(card: &Card, Ratings { n_ticked, given, on_rate }: Ratings) -> Html {
+pub fn ratings(card: &Card, ratings: Ratings) -> Html {
+    let n_ticked = ratings.n_ticked;
     let n_points = text::points(&card.answer).len();
-    let suggested = given.is_err().then(|| suggested_rating(n_ticked, n_points));
-    let button = |(index, rating): (usize, Rating)| {
-        let class = classes!("rating", (suggested == Some(rating)).then_some("primary"));
-        html! {
-            <button key={index} type="button" {class} aria-keyshortcuts={(index + 1).to_string()}
-                aria-pressed={(given == Ok(rating)).to_string()} onclick={on_rate.reform(move |_: MouseEvent| rating)}>
-                <span class="rating-name">{ rating_name(rating) }</span>
-                { " " }
-                <span class="rating-when">{ dynamic_text(given.err().map(|days| format_interval(days[index])).unwrap_or_default()) }</span>
-            </button>
-        }
-    };
-    let score = if n_points > 0 && given.is_err() {
-        format!("{n_ticked} of {n_points} points ticked. ")
-    } else {
-        String::new()
-    };
+    let is_unrated = ratings.given.is_err();
+    let score =
+        if is_unrated && n_points > 0 { format!("{n_ticked} of {n_points} points ticked. ") } else { String::new() };
+
+    let suggested = is_unrated.then(|| suggested_rating(n_ticked, n_points));
+    let buttons = Rating::ALL.into_iter().enumerate();
+    let buttons = buttons.map(|(index, rating)| rating_button(&ratings, index, rating, suggested == Some(rating)));
+
     html! {
         <div key="ratings" class="self-mark" role="group" aria-label="How well did you know it?">
             <p>{ dynamic_text(score) }<span aria-hidden="true">{ "How well did you know it?" }</span></p>
-            <>{ for Rating::ALL.into_iter().enumerate().map(button) }</>
+            <>{ for buttons }</>
         </div>
+    }
+}
+
+fn rating_button(ratings: &Ratings, index: usize, rating: Rating, is_suggested: bool) -> Html {
+    let class = classes!("rating", is_suggested.then_some("primary"));
+    let is_given = ratings.given == Ok(rating);
+    let interval = ratings.given.err().map(|days| format_interval(days[index])).unwrap_or_default();
+    let onclick = ratings.on_rate.reform(move |_: MouseEvent| rating);
+
+    html! {
+        <button key={index} type="button" {class} aria-keyshortcuts={(index + 1).to_string()}
+            aria-pressed={is_given.to_string()} {onclick}>
+            <span class="rating-name">{ rating_name(rating) }</span>
+            { " " }
+            <span class="rating-when">{ dynamic_text(interval) }</span>
+        </button>
     }
 }
 
 /// Suggests Good for all points, Hard for at least half, and Again for fewer.
 fn suggested_rating(n_ticked: usize, n_points: usize) -> Rating {
-    match n_ticked {
-        n if n >= n_points => Rating::Good,
-        n if 2 * n >= n_points => Rating::Hard,
-        _ => Rating::Again,
+    if n_ticked >= n_points {
+        Rating::Good
+    } else if 2 * n_ticked >= n_points {
+        Rating::Hard
+    } else {
+        Rating::Again
     }
 }
 

@@ -8,7 +8,7 @@
 use yew::prelude::*;
 
 use super::player::{self, RunProps};
-use super::{Phase, timeline};
+use super::{CardPhase, timeline};
 use crate::content::{self, Card, Evidence, Inline, plain};
 use crate::pages::course::topic::section_query;
 use crate::pages::labs::card_origin;
@@ -21,19 +21,19 @@ use crate::ui::widgets::placeholder;
 lazy_view! { static PLAYER: RunProps = studying_player::studying_player(player::render); }
 
 /// A card as its picture needs it.
-pub struct Stage<'a> {
+pub struct CardStage<'a> {
     pub card: &'static Card,
     /// The card's run, with a numeric card's values filled in.
     pub evidence: Option<Evidence>,
     pub prompt: &'a [Inline],
-    pub phase: Phase,
+    pub phase: CardPhase,
 }
 
-impl Stage<'_> {
+impl CardStage<'_> {
     /// Renders the picture, if the card has one in this phase.
     pub fn picture(&self) -> Option<Html> {
         let picture = &self.card.picture;
-        let is_answered = self.phase == Phase::Answered;
+        let is_answered = self.phase == CardPhase::Answered;
         let is_shown = !picture.hidden && (is_answered || picture.is_shown_first());
         match self.evidence.clone().filter(|run| is_shown && content::lab(&run.lab).is_some()) {
             Some(run) => Some(html! { <LazyRun run={RunProps { run, picture, is_answered }} /> }),
@@ -43,17 +43,31 @@ impl Stage<'_> {
 
     /// Renders the links to the lesson and to the lab. An exam has none.
     pub fn links(&self) -> Html {
-        let is_answered = self.phase == Phase::Answered;
-        let section = self.card.section.as_ref().filter(|_| self.phase != Phase::Exam);
-        let section = section.and_then(|section| Some((content::topic(&section.topic)?, &section.anchor)));
-        let lesson = section.map_or_else(placeholder, |(topic, anchor)| {
-            let text = if is_answered { "Read this in the lesson" } else { "Stuck? Read the lesson" };
-            html! { <Link key={text} to={Route::Topic(topic)} query={section_query(anchor)}>{ text }</Link> }
-        });
-        let lab = self.evidence.clone().filter(|_| is_answered).map_or_else(placeholder, |run| {
-            html! { <LabLink {run} pause_ms={self.card.picture.pause_ms} question={plain(self.prompt)} is_drawn={!self.card.picture.hidden} /> }
-        });
+        let lesson = self.lesson_link().unwrap_or_else(placeholder);
+        let lab = self.lab_link().unwrap_or_else(placeholder);
         html! { <div class="card-links">{ lesson }{ lab }</div> }
+    }
+
+    fn lesson_link(&self) -> Option<Html> {
+        let text = match self.phase {
+            CardPhase::Exam => return None,
+            CardPhase::Open => "Stuck? Read the lesson",
+            CardPhase::Answered => "Read this in the lesson",
+        };
+        let section = self.card.section.as_ref()?;
+        let topic = content::topic(&section.topic)?;
+        let query = section_query(&section.anchor);
+        Some(html! { <Link key={text} to={Route::Topic(topic)} {query}>{ text }</Link> })
+    }
+
+    fn lab_link(&self) -> Option<Html> {
+        if self.phase != CardPhase::Answered {
+            return None;
+        }
+        let run = self.evidence.clone()?;
+        let picture = &self.card.picture;
+        let question = plain(self.prompt);
+        Some(html! { <LabLink {run} pause_ms={picture.pause_ms} {question} is_drawn={!picture.hidden} /> })
     }
 }
 

@@ -9,6 +9,8 @@ const POINTS_MAX: usize = 6;
 /// About as much of a formula as fits a line on a phone.
 const FORMULA_CHARS_MAX: usize = 16;
 
+const OPERATORS: [char; 8] = ['=', '<', '>', '≤', '≥', '+', '−', '×'];
+
 /// Splits a prompt into the situation, which may be empty, and its last sentence.
 pub fn setup_and_question(prompt: &[Inline]) -> (Vec<Inline>, Vec<Inline>) {
     let mut sentences = sentences(prompt);
@@ -37,21 +39,31 @@ fn sentences(text: &[Inline]) -> Vec<Vec<Inline>> {
             current.push(part.clone());
             continue;
         };
+
         let mut start = 0;
         for (space, _) in text.match_indices(' ') {
             let (before, after) = text.split_at(space + 1);
-            let words = before.trim_end_matches([' ', '”', ')']);
-            let is_abbreviation = ["e.g.", "i.e.", " vs."].iter().any(|short| words.ends_with(short));
-            if words.ends_with(['.', '?', '!']) && !is_abbreviation && !after.starts_with(is_continuation) {
+            if is_sentence_break(before, after) {
                 current.push(Inline::Text(before[start..].to_owned()));
                 sentences.push(std::mem::take(&mut current));
                 start = before.len();
             }
         }
-        current.extend((start < text.len()).then(|| Inline::Text(text[start..].to_owned())));
+        if start < text.len() {
+            current.push(Inline::Text(text[start..].to_owned()));
+        }
     }
-    sentences.extend((!current.is_empty()).then_some(current));
+
+    if !current.is_empty() {
+        sentences.push(current);
+    }
     sentences
+}
+
+fn is_sentence_break(before: &str, after: &str) -> bool {
+    let words = before.trim_end_matches([' ', '”', ')']);
+    let is_abbreviation = ["e.g.", "i.e.", " vs."].iter().any(|short| words.ends_with(short));
+    words.ends_with(['.', '?', '!']) && !is_abbreviation && !after.starts_with(is_continuation)
 }
 
 fn is_continuation(first: char) -> bool {
@@ -62,48 +74,54 @@ fn is_continuation(first: char) -> bool {
 /// long formula can still break before an operator.
 pub fn bind_formulas(mut text: Vec<Inline>) -> Vec<Inline> {
     for part in &mut text {
-        let Inline::Text(words) = part else { continue };
-        let operators = ['=', '<', '>', '≤', '≥', '+', '−', '×'];
-        let mut bound = String::new();
-        let mut n_bound = 0;
-        let mut is_after_operator = false;
-        for (index, word) in words.split(' ').enumerate() {
-            let is_operator = word.strip_prefix(operators) == Some("");
-            let is_bound = is_after_operator || (is_operator && n_bound < FORMULA_CHARS_MAX) || word.starts_with('%');
-            n_bound = word.len() + if is_bound { n_bound } else { 0 };
-            bound.extend((index > 0).then_some(if is_bound { '\u{a0}' } else { ' ' }));
-            bound += word;
-            is_after_operator = is_operator;
+        if let Inline::Text(words) = part {
+            *words = bind_operators(words);
         }
-        *words = bound;
     }
     text
 }
 
+fn bind_operators(words: &str) -> String {
+    let mut bound = String::new();
+    let mut unbroken_len = 0;
+    let mut is_after_operator = false;
+    for (index, word) in words.split(' ').enumerate() {
+        let is_operator = word.strip_prefix(OPERATORS) == Some("");
+        let is_bound = is_after_operator || (is_operator && unbroken_len < FORMULA_CHARS_MAX) || word.starts_with('%');
+
+        if index > 0 {
+            bound.push(if is_bound { '\u{a0}' } else { ' ' });
+        }
+        bound += word;
+
+        unbroken_len = if is_bound { unbroken_len + word.len() } else { word.len() };
+        is_after_operator = is_operator;
+    }
+    bound
+}
+
 /// Links the first mention of `term` in an explanation, or appends the term if it is not mentioned.
-pub fn with_term(mut why: Vec<Inline>, term: Option<&Term>) -> Vec<Inline> {
+pub fn with_term(why: Vec<Inline>, term: Option<&Term>) -> Vec<Inline> {
     let Some(term) = term else { return why };
-    let link = |words: &str| Inline::Link(Target::Term(term.id.clone()), vec![Inline::Text(words.to_owned())]);
-    if why.iter().any(|part| matches!(part, Inline::Link(Target::Term(id), _) if *id == term.id)) {
+    let is_linked = why.iter().any(|part| matches!(part, Inline::Link(Target::Term(id), _) if *id == term.id));
+    if is_linked {
         return why;
     }
+
+    let words = |words: &str| Inline::Text(words.to_owned());
+    let link = |text: &str| Inline::Link(Target::Term(term.id.clone()), vec![words(text)]);
     let name = term.title.split(" (").next().unwrap_or_default().to_ascii_lowercase();
-    let mention = why.iter().enumerate().find_map(|(index, part)| {
-        let Inline::Text(text) = part else { return None };
-        let (start, end) = find_word(text, &name)?;
-        Some((
-            index,
-            [Inline::Text(text[..start].to_owned()), link(&text[start..end]), Inline::Text(text[end..].to_owned())],
-        ))
-    });
-    let (index, parts) = match mention {
-        Some((index, parts)) => {
-            why.remove(index);
-            (index, parts)
+    for (index, part) in why.iter().enumerate() {
+        if let Inline::Text(text) = part
+            && let Some((start, end)) = find_word(text, &name)
+        {
+            let linked = [words(&text[..start]), link(&text[start..end]), words(&text[end..])];
+            return [&why[..index], &linked[..], &why[index + 1..]].concat();
         }
-        None => (why.len(), [Inline::Text(" Key term: ".to_owned()), link(&term.title), Inline::Text(".".to_owned())]),
-    };
-    [&why[..index], &parts[..], &why[index..]].concat()
+    }
+
+    let key_term = [words(" Key term: "), link(&term.title), words(".")];
+    [&why[..], &key_term[..]].concat()
 }
 
 /// Returns the byte range of the lower-case `name` or its plural, as whole words.

@@ -51,22 +51,41 @@ impl DailySet {
         query::write(&self.pairs(topic))
     }
 
+    /// Returns the location of a card in a round of this set, or of its summary.
+    fn location(self, topic: Option<&Topic>, card: Option<&str>) -> Location {
+        let mut pairs = self.pairs(topic);
+        pairs.push(match card {
+            Some(id) => ("card", id.to_owned()),
+            None => ("page", SUMMARY.to_owned()),
+        });
+        Location { route: Route::Study, query: query::write(&pairs) }
+    }
+
     fn pairs(self, topic: Option<&Topic>) -> Vec<(&'static str, String)> {
         let set = (self != DailySet::Due).then(|| ("set", choice_name(self, SETS).to_owned()));
         set.into_iter().chain(topic.map(|topic| ("topic", topic.id.to_owned()))).collect()
     }
+
+    fn title(self, topic: Option<&Topic>) -> String {
+        let name = match self {
+            DailySet::Due => "Today’s cards",
+            DailySet::New => "New cards",
+            DailySet::Mistakes => "My mistakes",
+        };
+        topic.map_or_else(|| name.to_owned(), |topic| format!("{name}: {}", topic.title))
+    }
 }
 
 /// The page's query parameters.
-struct Params {
+struct DailyParams {
     set: DailySet,
     topic: Option<&'static Topic>,
     card: Option<String>,
     is_summary: bool,
 }
 
-impl Params {
-    fn parse(query: &str, all_topics: &[&'static Topic]) -> (Params, Vec<QueryWarning>) {
+impl DailyParams {
+    fn parse(query: &str, all_topics: &[&'static Topic]) -> (DailyParams, Vec<QueryWarning>) {
         let mut params = QueryParams::parse(query);
         let find = |id: &str| all_topics.iter().copied().find(|topic| topic.id == id);
         let topic =
@@ -74,7 +93,7 @@ impl Params {
         let set = take_choice(&mut params, "set", DailySet::Due, SETS);
         let card = params.take_text("card");
         let is_summary = params.take_text("page").as_deref() == Some(SUMMARY);
-        (Params { set, topic, card, is_summary }, params.finish(&["set", "topic"]))
+        (DailyParams { set, topic, card, is_summary }, params.finish(&["set", "topic"]))
     }
 }
 
@@ -83,45 +102,50 @@ pub fn DailyCards() -> Html {
     let site = use_site();
     let progress = use_progress().progress;
     let scope = use_study_scope();
-    let (Params { set, topic, card, is_summary }, warnings) = Params::parse(&site.location.query, &scope.all_topics);
+    let (params, warnings) = DailyParams::parse(&site.location.query, &scope.all_topics);
+    let DailyParams { set, topic, .. } = params;
     let scope = scope.limited_to(topic);
+
     // A round belongs to the day on which the page was opened, even if the next one begins meanwhile.
     let opened = *use_state(|| browser::IS_BROWSER.then(browser::local_time));
-    let now = opened.filter(|_| scope.is_loaded).map(|_| browser::local_time());
+    let now = (opened.is_some() && scope.is_loaded).then(browser::local_time);
     let topics: Vec<&str> = scope.active.iter().map(|topic| topic.id).collect();
     let key = format!("study/?{} {:?} {}", set.query(topic), opened.map(LocalTime::day), topics.join(","));
     let draw = || Some(set.cards(&scope, &progress, now?).into_iter().take(ROUND_LENGTH).map(str::to_owned).collect());
-    let handle = use_round(key, card.is_some() || is_summary, draw);
-    let name = match set {
-        DailySet::Due => "Today’s cards",
-        DailySet::New => "New cards",
-        DailySet::Mistakes => "My mistakes",
-    };
-    let title = topic.map_or_else(|| name.to_owned(), |topic| format!("{name}: {}", topic.title));
+    let handle = use_round(key, params.card.is_some() || params.is_summary, draw);
+
+    let title = set.title(topic);
     let notices = query_warnings(if scope.is_loaded { &warnings } else { &[] });
-    let without_round = |body: Html| {
-        html! { <div class="page card-set">{ round_header(&title, Html::default(), &[], Html::default()) }{ notices.clone() }{ body }</div> }
-    };
     let Some((handle, now)) = handle.zip(now) else {
-        return without_round(html! { <p data-announce="">{ "Counting your cards …" }</p> });
+        return without_round(&title, notices, html! { <p data-announce="">{ "Counting your cards …" }</p> });
     };
+
     let round = &handle.round;
     let outlook = Outlook { set, topic, scope: &scope, progress: &progress, now };
     // A deck's card may have been deleted since the round began.
     if round.cards.is_empty() || round.cards.iter().any(|id| content::topic_of_card(id).is_none()) {
-        return without_round(outlook.nothing_to_ask());
+        return without_round(&title, notices, outlook.nothing_to_ask());
     }
+
     // A bookmark may name a place in a round that is long gone.
-    let is_summary = is_summary && (round.is_finished || round.latest().is_some() || site.navigation_id > 0);
-    let at = (!is_summary).then(|| round.cards.iter().position(|id| Some(id) == card.as_ref()).unwrap_or(handle.start));
+    let is_summary = params.is_summary && (round.is_finished || round.latest().is_some() || site.navigation_id > 0);
+    let named_card = round.cards.iter().position(|id| Some(id) == params.card.as_ref());
+    let at = if is_summary { None } else { Some(named_card.unwrap_or(handle.start)) };
+
     let cards = round.cards.clone();
-    let on_move = site.push_in_page.reform(move |to: Option<usize>| {
-        let mut pairs = set.pairs(topic);
-        pairs.push(to.map_or_else(|| ("page", SUMMARY.to_owned()), |at| ("card", cards[at].clone())));
-        Location { route: Route::Study, query: query::write(&pairs) }
-    });
+    let on_move = site.push_in_page.reform(move |to: Option<usize>| set.location(topic, to.map(|at| &*cards[at])));
     let ending = if is_summary { outlook.ending(&round.cards) } else { Ending::default() };
     html! { <RoundPlayer {title} kind={RoundKind::Cards} {handle} {at} {on_move} {notices} {ending} /> }
+}
+
+fn without_round(title: &str, notices: Html, body: Html) -> Html {
+    html! {
+        <div class="page card-set">
+            { round_header(title, Html::default(), &[], Html::default()) }
+            { notices }
+            { body }
+        </div>
+    }
 }
 
 /// What is left to study.
@@ -144,40 +168,53 @@ impl Outlook<'_> {
 
     /// Returns the ending after a round of these cards.
     fn ending(&self, asked: &[String]) -> Ending {
-        let is_other = |id: &&&str| asked.iter().all(|asked| asked != **id);
-        let n_more = self.cards(self.set).iter().filter(is_other).count();
+        let n_more = n_unasked(&self.cards(self.set), asked);
         if n_more > 0 {
-            let note = match self.set {
-                DailySet::Due => format!("Left for today: {}.", pluralise(n_more, "other card")),
-                DailySet::New => format!("Not started yet: {}.", pluralise(n_more, "card")),
-                DailySet::Mistakes => format!("Left to revise: {}.", pluralise(n_more, "other mistake")),
-            };
-            let next = self.link(self.set, "button primary", "Next round".to_owned());
+            return self.next_round(n_more);
+        }
+
+        let ending = self.rest_of_today(asked);
+        let n_new = self.cards(DailySet::New).len().min(ROUND_LENGTH);
+        if n_new == 0 {
+            return ending;
+        }
+        Ending { others: self.link(DailySet::New, "button", pluralise(n_new, "new card")), ..ending }
+    }
+
+    /// Returns the ending that leads to `n_more` cards of the same set.
+    fn next_round(&self, n_more: usize) -> Ending {
+        let note = match self.set {
+            DailySet::Due => format!("Left for today: {}.", pluralise(n_more, "other card")),
+            DailySet::New => format!("Not started yet: {}.", pluralise(n_more, "card")),
+            DailySet::Mistakes => format!("Left to revise: {}.", pluralise(n_more, "other mistake")),
+        };
+        let next = self.link(self.set, "button primary", "Next round".to_owned());
+        Ending { note, next: Some(next), ..Ending::default() }
+    }
+
+    /// Returns the ending that leads to the cards that are still due, or else to the course.
+    fn rest_of_today(&self, asked: &[String]) -> Ending {
+        let due = self.cards(DailySet::Due);
+        if due.is_empty() {
+            let note = format!("That is all for today. {}", self.next_day());
+            let next = html! { <Link to={Route::Course} class="button primary">{ "Next: continue the course" }</Link> };
             return Ending { note, next: Some(next), ..Ending::default() };
         }
-        let due = self.cards(DailySet::Due);
-        let (note, next) = match due.iter().filter(is_other).count() {
-            0 if due.is_empty() => {
-                let course =
-                    html! { <Link to={Route::Course} class="button primary">{ "Next: continue the course" }</Link> };
-                (format!("That is all for today. {}", self.next_day()), Some(course))
-            }
-            0 => ("A card stays due until you get it right.".to_owned(), None),
-            _ => (
-                String::new(),
-                Some(self.link(DailySet::Due, "button primary", format!("{} due today", pluralise(due.len(), "card")))),
-            ),
-        };
-        let n_new = self.cards(DailySet::New).len().min(ROUND_LENGTH);
-        let others = (n_new > 0).then(|| self.link(DailySet::New, "button", pluralise(n_new, "new card")));
-        Ending { note, next, others: others.unwrap_or_default() }
+        if n_unasked(&due, asked) == 0 {
+            return Ending { note: "A card stays due until you get it right.".to_owned(), ..Ending::default() };
+        }
+
+        let name = format!("{} due today", pluralise(due.len(), "card"));
+        Ending { next: Some(self.link(DailySet::Due, "button primary", name)), ..Ending::default() }
     }
 
     /// Says when the next cards come.
     fn next_day(&self) -> String {
         let n_tomorrow = self.scope.plan(self.progress, self.now.tomorrow()).queue.len();
+        if n_tomorrow > 0 {
+            return format!("Tomorrow: {}.", pluralise(n_tomorrow, "card"));
+        }
         match self.scope.plan(self.progress, self.now).next {
-            _ if n_tomorrow > 0 => format!("Tomorrow: {}.", pluralise(n_tomorrow, "card")),
             Some((days, n)) if n > 0 => format!("Next review: {} {}.", pluralise(n, "card"), format_interval(days)),
             _ => String::new(),
         }
@@ -203,6 +240,10 @@ impl Outlook<'_> {
     }
 }
 
+fn n_unasked(cards: &[&str], asked: &[String]) -> usize {
+    cards.iter().filter(|id| asked.iter().all(|asked| asked != **id)).count()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -210,9 +251,9 @@ mod tests {
     #[test]
     fn an_unknown_topic_or_set_warns_and_falls_back() {
         let known: Vec<&'static Topic> = content::published_topics().collect();
-        let (params, warnings) = Params::parse("set=new&topic=quorums", &known);
+        let (params, warnings) = DailyParams::parse("set=new&topic=quorums", &known);
         assert_eq!((params.set.query(params.topic).as_str(), warnings.len()), ("set=new&topic=quorums", 0));
-        let (params, warnings) = Params::parse("topic=no-such&set=all&colour=red", &known);
+        let (params, warnings) = DailyParams::parse("topic=no-such&set=all&colour=red", &known);
         assert_eq!((params.set.query(params.topic).as_str(), warnings.len()), ("", 3));
     }
 }

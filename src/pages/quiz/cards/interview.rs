@@ -36,7 +36,6 @@ pub struct AnswerSheetProps {
 /// All model answers on one page, for reading, self-testing and printing.
 #[component]
 pub fn AnswerSheet(props: &AnswerSheetProps) -> Html {
-    let n = props.questions.len();
     // `None` shows all answers. `Some` hides all except the listed ones.
     let covered = use_state(|| None::<Vec<usize>>);
     let cover = {
@@ -44,26 +43,12 @@ pub fn AnswerSheet(props: &AnswerSheetProps) -> Html {
         Callback::from(move |_: MouseEvent| covered.set(if covered.is_some() { None } else { Some(Vec::new()) }))
     };
     let print = Callback::from(|_: MouseEvent| browser::print());
-    let entry = |(at, interview): (usize, &'static InterviewQuestion)| {
-        let is_covered = covered.as_ref().is_some_and(|seen| !seen.contains(&at));
-        let peek = {
-            let covered = covered.clone();
-            Callback::from(move |_: MouseEvent| {
-                covered.set(covered.as_ref().map(|seen| [seen.as_slice(), &[at]].concat()));
-            })
-        };
-        html! {
-            <li key={at} class={is_covered.then_some("covered")}>
-                <h2>{ &interview.question }</h2>
-                <p>{ rich_text(&interview.model_answer) }</p>
-                <button type="button" class="plain" hidden={!is_covered} onclick={peek}>{ "Show the answer" }</button>
-            </li>
-        }
-    };
+    let entries = props.questions.iter().enumerate().map(|(at, interview)| sheet_entry(at, interview, &covered));
+
     html! {
         <div class="page answers-page">
             <div class="answers-head">
-                <h1 tabindex="-1">{ format!("{n} interview answers") }</h1>
+                <h1 tabindex="-1">{ format!("{} interview answers", props.questions.len()) }</h1>
                 <p class="actions">
                     <button type="button" aria-pressed={covered.is_some().to_string()} onclick={cover}>
                         { "Cover the answers" }
@@ -72,7 +57,23 @@ pub fn AnswerSheet(props: &AnswerSheetProps) -> Html {
                     <Link to={Route::InterviewPrep}>{ "Back to the questions" }</Link>
                 </p>
             </div>
-            <ol>{ for props.questions.iter().enumerate().map(entry) }</ol>
+            <ol>{ for entries }</ol>
         </div>
+    }
+}
+
+fn sheet_entry(at: usize, interview: &InterviewQuestion, covered: &UseStateHandle<Option<Vec<usize>>>) -> Html {
+    let is_covered = covered.as_ref().is_some_and(|seen| !seen.contains(&at));
+    let covered = covered.clone();
+    let peek = Callback::from(move |_: MouseEvent| {
+        covered.set(covered.as_ref().map(|seen| [seen.as_slice(), &[at]].concat()));
+    });
+
+    html! {
+        <li key={at} class={is_covered.then_some("covered")}>
+            <h2>{ &interview.question }</h2>
+            <p>{ rich_text(&interview.model_answer) }</p>
+            <button type="button" class="plain" hidden={!is_covered} onclick={peek}>{ "Show the answer" }</button>
+        </li>
     }
 }

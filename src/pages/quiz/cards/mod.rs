@@ -6,15 +6,16 @@ mod header;
 mod interview;
 mod list;
 mod player;
+mod selection;
 mod state;
 mod summary;
 mod topic_list;
 
 pub use self::daily::{DailyCards, DailySet};
-pub use self::header::{Mark, progress_line};
+pub use self::header::{ProgressMark, progress_line};
 pub use self::list::CardList;
 pub use self::player::{RoundKind, RoundPlayer};
-pub use self::state::use_round;
+pub use self::state::{RoundHandle, use_round};
 pub use self::summary::Ending;
 use crate::content::{self, Topic};
 use crate::platform::query;

@@ -2,16 +2,16 @@
 
 use yew::prelude::*;
 
-use super::header::{Mark, round_header};
+use super::header::{ProgressMark, round_header};
 use super::state::RoundHandle;
 use super::summary::{Ending, summary};
-use crate::content::{self, TextBundle};
+use crate::content::{self, Card, TextBundle};
 use crate::pages::quiz::card_view::{PracticeCard, key_hint, use_card_keys, use_glossary};
 use crate::platform::loader::use_text_bundles;
 use crate::platform::{browser, embed};
 use crate::study::practice::unrepeated_seed;
 use crate::study::progress::{AnswerMode, ProgressHandle, Review, activity, use_progress};
-use crate::study::round::Answer;
+use crate::study::round::{Answer, Round};
 use crate::ui::widgets::dynamic_text;
 
 /// What a round asks.
@@ -50,72 +50,72 @@ pub struct RoundPlayerProps {
 pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
     let round = &props.handle.round;
     let at = props.at;
-    let player = Player { props: props.clone(), progress: use_progress() };
     let id = at.and_then(|at| round.cards.get(at));
-    let wanted = round.cards.iter().filter(|other| id.is_none_or(|id| id == *other) && content::card(other).is_none());
-    let mut bundles: Vec<_> = wanted.filter_map(|id| content::topic_of_card(id)).map(TextBundle::Cards).collect();
-    bundles.dedup();
-    let loading = use_text_bundles(bundles);
+
+    let actions = RoundActions { props: props.clone(), progress: use_progress() };
+    let loading = use_text_bundles(missing_bundles(round, id));
     use_card_keys();
     use_glossary(at.is_none());
     let card = id.and_then(|id| content::card(id));
     use_focus((round.key.clone(), round.seed, at), card.is_some() || at.is_none());
-    {
-        let handle = props.handle.clone();
-        use_effect_with((at.is_none(), round.key.clone()), move |(is_summary, _)| {
-            if *is_summary {
-                handle.update(|round| round.is_finished = true);
-            }
-        });
-    }
-    let mark = |(index, answer): (usize, &Option<Answer>)| match answer {
-        Some(answer) => Mark::from_result(answer.review.is_right()),
-        None if at == Some(index) => Mark::Current,
-        None => Mark::Open,
-    };
-    let marks: Vec<Mark> = round.answers.iter().enumerate().map(mark).collect();
-    let position = match at.map(|at| (at, round.place_in_retry(at))) {
-        None => "Finished".to_owned(),
-        Some((_, Some((nth, n)))) => format!("Retry {nth} of {n}"),
-        Some((at, None)) => format!("{} of {}", at + 1, marks.len()),
-    };
+    use_finish_at_summary(&props.handle, at.is_none());
+
+    let position = position_text(round, at);
     let body = match (at, card) {
-        (Some(at), Some(card)) => {
-            let seed = if let RoundKind::Problems(first) = props.kind {
-                let positions = (0..=at).filter(|other| round.cards[*other] == card.id);
-                unrepeated_seed(card, positions.map(|at| first.wrapping_add(at as u64)))
-            } else {
-                round.seed_at(at)
-            };
-            let on_answer = player.callback(move |player, answer| player.record(at, answer));
-            let moves = player.moves(at);
-            html! {
-                <PracticeCard key={format!("{} {seed}", card.id)} {card} {seed} name={format!("Card {position}")}
-                    answer={round.answers[at].clone()} {on_answer} {moves} aside={props.aside.clone()} />
-            }
-        }
+        (Some(at), Some(card)) => actions.card(at, card, &position),
         (Some(_), None) => loading.view(),
         (None, _) => {
-            summary(round, &props.ending, (props.kind == RoundKind::Cards).then(|| player.callback(Player::retry)))
+            let on_retry = (props.kind == RoundKind::Cards).then(|| actions.callback(RoundActions::retry));
+            summary(round, &props.ending, on_retry)
         }
     };
-    let onkeydown = player.callback(|player, event: KeyboardEvent| {
-        let is_undo = event.key() == "z" && (event.ctrl_key() || event.meta_key()) && !browser::is_in_field(&event);
-        if let Some(latest) = player.props.handle.round.latest().filter(|_| is_undo && player.can_undo()) {
-            event.prevent_default();
-            player.undo(latest);
-        }
-    });
     let part = if props.part.is_empty() { String::new() } else { format!(" · {}", props.part) };
     let place = html! { <><span>{ dynamic_text(position) }</span><span class="part">{ dynamic_text(part) }</span></> };
+
     html! {
-        <div class="page card-set" {onkeydown}>
-            { round_header(&props.title, place, &marks, props.tools.clone()) }
+        <div class="page card-set" onkeydown={actions.callback(RoundActions::undo_by_key)}>
+            { round_header(&props.title, place, &marks(round, at), props.tools.clone()) }
             { props.notices.clone() }
             <div>{ body }</div>
             <p class="study-more">{ dynamic_text(card.map_or("", key_hint)) }</p>
         </div>
     }
+}
+
+/// Returns the bundles that must still be loaded for the card `on_screen`. The summary needs those of all cards.
+fn missing_bundles(round: &Round, on_screen: Option<&String>) -> Vec<TextBundle> {
+    let needed = round.cards.iter().filter(|id| on_screen.is_none_or(|shown| shown == *id));
+    let missing = needed.filter(|id| content::card(id).is_none());
+    let mut bundles: Vec<_> = missing.filter_map(|id| content::topic_of_card(id)).map(TextBundle::Cards).collect();
+    bundles.dedup();
+    bundles
+}
+
+fn position_text(round: &Round, at: Option<usize>) -> String {
+    let Some(at) = at else { return "Finished".to_owned() };
+    match round.place_in_retry(at) {
+        Some((nth, n)) => format!("Retry {nth} of {n}"),
+        None => format!("{} of {}", at + 1, round.answers.len()),
+    }
+}
+
+fn marks(round: &Round, at: Option<usize>) -> Vec<ProgressMark> {
+    let marks = round.answers.iter().enumerate().map(|(index, answer)| match answer {
+        Some(answer) => ProgressMark::from_result(answer.review.is_right()),
+        None if at == Some(index) => ProgressMark::Current,
+        None => ProgressMark::Open,
+    });
+    marks.collect()
+}
+
+#[hook]
+fn use_finish_at_summary(handle: &RoundHandle, is_summary: bool) {
+    let handle = handle.clone();
+    use_effect_with((is_summary, handle.round.key.clone()), move |(is_summary, _)| {
+        if *is_summary {
+            handle.update(|round| round.is_finished = true);
+        }
+    });
 }
 
 /// Moves the focus to each question after the first, and to the summary, so that screen readers read them.
@@ -139,15 +139,15 @@ fn record_calculation(review: &Review) {
 
 /// The actions on a round.
 #[derive(Clone)]
-struct Player {
+struct RoundActions {
     props: RoundPlayerProps,
     progress: ProgressHandle,
 }
 
-impl Player {
-    fn callback<T: 'static>(&self, action: impl Fn(&Player, T) + 'static) -> Callback<T> {
-        let player = self.clone();
-        Callback::from(move |value| action(&player, value))
+impl RoundActions {
+    fn callback<T: 'static>(&self, action: impl Fn(&RoundActions, T) + 'static) -> Callback<T> {
+        let actions = self.clone();
+        Callback::from(move |value| action(&actions, value))
     }
 
     /// Saves an answer in place of any earlier one. Rating a recall card also moves on.
@@ -157,15 +157,18 @@ impl Player {
             self.progress.undo(&earlier.review);
             answer.review.at = answer.review.at.max(earlier.review.at + 1);
         }
+
         // A review is identified by its card and time, so it must not coincide with one that was undone.
         let reviews = self.progress.progress.reviews();
         while reviews.iter().any(|other| other.at == answer.review.at && other.card == answer.review.card) {
             answer.review.at += 1;
         }
+
         match kind {
             RoundKind::Cards => self.progress.record(answer.review.clone()),
             RoundKind::Problems(_) => record_calculation(&answer.review),
         }
+
         let is_rated = answer.review.mode == AnswerMode::Recall;
         handle.update(|round| round.answers[at] = Some(answer));
         if is_rated && !embed::is_single_card() {
@@ -190,10 +193,46 @@ impl Player {
         }
     }
 
+    /// Takes the latest answer back on Ctrl+Z.
+    fn undo_by_key(&self, event: KeyboardEvent) {
+        let is_undo = event.key() == "z" && (event.ctrl_key() || event.meta_key()) && !browser::is_in_field(&event);
+        if is_undo
+            && self.can_undo()
+            && let Some(latest) = self.props.handle.round.latest()
+        {
+            event.prevent_default();
+            self.undo(latest);
+        }
+    }
+
     fn retry(&self, positions: Vec<usize>) {
         let first = positions.first().copied();
         self.props.handle.update(|round| round.retry(positions));
         self.props.on_move.emit(first);
+    }
+
+    fn card(&self, at: usize, card: &'static Card, position: &str) -> Html {
+        let round = &self.props.handle.round;
+        let seed = match self.props.kind {
+            RoundKind::Cards => round.seed_at(at),
+            RoundKind::Problems(first) => {
+                let positions = (0..=at).filter(|other| round.cards[*other] == card.id);
+                unrepeated_seed(card, positions.map(|at| first.wrapping_add(at as u64)))
+            }
+        };
+
+        html! {
+            <PracticeCard
+                key={format!("{} {seed}", card.id)}
+                {card}
+                {seed}
+                name={format!("Card {position}")}
+                answer={round.answers[at].clone()}
+                on_answer={self.callback(move |actions, answer| actions.record(at, answer))}
+                moves={self.moves(at)}
+                aside={self.props.aside.clone()}
+            />
+        }
     }
 
     /// Renders Undo, Previous and Next.
@@ -213,7 +252,7 @@ impl Player {
         html! {
             <>
                 <button type="button" class="plain" hidden={!is_answered || !self.can_undo()} title="Ctrl+Z"
-                    onclick={self.callback(move |player, _: MouseEvent| player.undo(at))}>{ "Undo" }</button>
+                    onclick={self.callback(move |actions, _: MouseEvent| actions.undo(at))}>{ "Undo" }</button>
                 <button type="button" class="plain" disabled={previous.is_none()}
                     onclick={on_move.reform(move |_: MouseEvent| previous)}>{ "Previous" }</button>
                 <button type="button" class={if is_answered { "primary" } else { "plain" }}

@@ -56,22 +56,37 @@ pub fn use_round(key: String, names_position: bool, draw: impl FnOnce() -> Optio
     let is_revisit = use_site().navigation_kind == NavigationKind::History;
     let latest = use_mut_ref(|| None::<(Round, usize)>);
     let render = use_force_update();
+
     let is_wanted = |round: &Round| round.key == key && (!round.is_finished || names_position || is_revisit);
-    let is_begun = |round: &Round| {
-        let has_draft = |(at, card): (usize, &String)| kept_draft(card, round.seed_at(at)).is_some();
-        round.latest().is_some() || round.cards.iter().enumerate().any(has_draft)
-    };
-    let kept = || {
-        let text = is_session_kept().then(|| storage::read_session(&storage_key(&key))).flatten()?;
-        Round::parse(&text).filter(|round| is_wanted(round) && (is_revisit || is_begun(round)))
-    };
-    // Prerendering must be deterministic.
-    let seed = || browser::IS_BROWSER.then(browser::new_seed).flatten().unwrap_or_default();
     let current = latest.take().filter(|(round, _)| is_wanted(round)).or_else(|| {
-        let round = kept().or_else(|| Some(Round::new(key.clone(), seed(), draw()?)))?;
+        let round = match kept_round(&key) {
+            Some(round) if is_wanted(&round) && (is_revisit || is_begun(&round)) => round,
+            _ => Round::new(key.clone(), new_seed(), draw()?),
+        };
         keep(&round);
-        Some((round.clone(), round.first_open()))
+        let start = round.first_open();
+        Some((round, start))
     });
+
     latest.replace(current.clone());
     current.map(|(round, start)| RoundHandle { round, start, latest, render })
+}
+
+/// Returns the round that is kept for the page of `key`. It may have another key.
+fn kept_round(key: &str) -> Option<Round> {
+    if !is_session_kept() {
+        return None;
+    }
+    Round::parse(&storage::read_session(&storage_key(key))?)
+}
+
+/// Returns whether any card has an answer or a draft.
+fn is_begun(round: &Round) -> bool {
+    round.latest().is_some()
+        || round.cards.iter().enumerate().any(|(at, card)| kept_draft(card, round.seed_at(at)).is_some())
+}
+
+fn new_seed() -> u64 {
+    // Prerendering must be deterministic.
+    if browser::IS_BROWSER { browser::new_seed().unwrap_or_default() } else { 0 }
 }

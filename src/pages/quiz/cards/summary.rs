@@ -27,26 +27,26 @@ pub fn summary(round: &Round, ending: &Ending, on_retry: Option<Callback<Vec<usi
     let answered = round.cards.iter().zip(&round.answers);
     let results: Vec<(&str, bool)> =
         answered.filter_map(|(id, answer)| Some((id.as_str(), answer.as_ref()?.review.is_right()))).collect();
-    let is_open = |at: &usize| round.answers[*at].as_ref().is_none_or(|answer| !answer.review.is_right());
     let n = round.cards.len();
-    let open = (0..round.cards.len()).filter(is_open).collect::<Vec<_>>();
-    let n_open = open.len();
     let n_skipped = n - results.len();
-    let retry = on_retry.filter(|_| n_open > 0).map(|on_retry| {
-        let name = match n_skipped {
-            0 => format!("Retry the {n_open} you missed"),
-            _ if n_skipped == n_open => format!("Answer the {n_open} you skipped"),
-            _ => format!("Retry the {n_open} you missed or skipped"),
-        };
-        let onclick = on_retry.reform(move |_: MouseEvent| open.clone());
-        html! { <button type="button" class={classes!(ending.next.is_none().then_some("primary"))} {onclick}>{ name }</button> }
-    });
+
+    let is_open = |at: &usize| round.answers[*at].as_ref().is_none_or(|answer| !answer.review.is_right());
+    let open: Vec<usize> = (0..n).filter(is_open).collect();
+    let n_right = n - open.len();
+    let retry = match on_retry {
+        Some(on_retry) if !open.is_empty() => Some(retry_button(open, n_skipped, ending.next.is_none(), &on_retry)),
+        _ => None,
+    };
+
     let retried = if round.has_retry() { "That includes your retry. " } else { "" };
     let skipped = if n_skipped > 0 { format!("You skipped {n_skipped}. ") } else { String::new() };
     html! {
         <div class="set-summary">
             <div>
-                <h2 class="prompt score" tabindex="-1" data-announce="">{ format!("{} of {n} ", n - n_open) }<small>{ "correct" }</small></h2>
+                <h2 class="prompt score" tabindex="-1" data-announce="">
+                    { format!("{n_right} of {n} ") }
+                    <small>{ "correct" }</small>
+                </h2>
                 <p class="lead">{ format!("{retried}{skipped}{}", ending.note) }</p>
                 <p class="actions">{ for ending.next.clone() }{ for retry }{ ending.others.clone() }</p>
                 <p class="to-quiz"><Link to={Route::Quiz}>{ "Back to Quiz" }</Link></p>
@@ -56,35 +56,57 @@ pub fn summary(round: &Round, ending: &Ending, on_retry: Option<Callback<Vec<usi
     }
 }
 
+/// Renders the button that asks the `open` cards again, of which `n_skipped` have no answer.
+fn retry_button(open: Vec<usize>, n_skipped: usize, is_primary: bool, on_retry: &Callback<Vec<usize>>) -> Html {
+    let n_open = open.len();
+    let name = if n_skipped == 0 {
+        format!("Retry the {n_open} you missed")
+    } else if n_skipped == n_open {
+        format!("Answer the {n_open} you skipped")
+    } else {
+        format!("Retry the {n_open} you missed or skipped")
+    };
+    let onclick = on_retry.reform(move |_: MouseEvent| open.clone());
+    html! { <button type="button" class={classes!(is_primary.then_some("primary"))} {onclick}>{ name }</button> }
+}
+
 /// Renders the glossary terms of the answered cards, missed ones first. Each card's id comes with whether it was
 /// answered correctly.
 fn key_terms(results: &[(&str, bool)]) -> Html {
-    let mut terms: Vec<(&'static Term, bool)> = Vec::new();
-    for wanted in [false, true] {
-        let cards = results.iter().filter(|(_, is_right)| *is_right == wanted).filter_map(|(id, _)| content::card(id));
-        for term in cards.filter_map(|card| content::term(&card.term)) {
-            if terms.len() < TERMS_MAX && terms.iter().all(|(other, _)| other.id != term.id) {
-                terms.push((term, wanted));
+    let mut terms: Vec<KeyTerm> = Vec::new();
+    for is_known in [false, true] {
+        let ids = results.iter().filter(|(_, is_right)| *is_right == is_known).map(|(id, _)| id);
+        for term in ids.filter_map(|id| content::term(&content::card(id)?.term)) {
+            if terms.len() < TERMS_MAX && terms.iter().all(|other| other.term.id != term.id) {
+                terms.push(KeyTerm { term, is_known });
             }
         }
     }
     if terms.is_empty() {
         return placeholder();
     }
-    let entry = |(term, is_right): (&'static Term, bool)| {
-        let (class, sign, name) = if is_right { ("right", "✓", "Correct") } else { ("wrong", "✗", "Missed") };
-        html! {
-            <li key={term.id.clone()}>
-                <span {class} role="img" aria-label={name}>{ sign }</span>
-                <p><b>{ format!("{}. ", term.title) }</b>{ definition(&term.definition) }</p>
-            </li>
-        }
-    };
+
     html! {
         <div class="key-terms">
             <h3>{ "Terms to take away" }</h3>
             <p class="hint">{ "A tick marks a term that you knew, and a cross one to revise." }</p>
-            <ul>{ for terms.into_iter().map(entry) }</ul>
+            <ul>{ for terms.into_iter().map(term_row) }</ul>
         </div>
+    }
+}
+
+struct KeyTerm {
+    term: &'static Term,
+    is_known: bool,
+}
+
+fn term_row(KeyTerm { term, is_known }: KeyTerm) -> Html {
+    let class = if is_known { "right" } else { "wrong" };
+    let (sign, name) = if is_known { ("✓", "Correct") } else { ("✗", "Missed") };
+    html! {
+        <li key={term.id.clone()}>
+            <span {class} role="img" aria-label={name}>{ sign }</span>
+            <p><b>{ format!("{}. ", term.title) }</b>{ definition(&term.definition) }</p>
+        </li>
     }
 }

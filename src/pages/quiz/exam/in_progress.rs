@@ -6,7 +6,7 @@ use super::numbers::{NumberState, numbers};
 use super::other_attempts::leave_attempt;
 use super::part_view::{PartFrame, part_controls};
 use super::storage::AttemptHandle;
-use crate::pages::quiz::card_view::{AnswerControls, CardFrame, Phase, answer_controls, key_hint};
+use crate::pages::quiz::card_view::{AnswerControls, CardFrame, CardPhase, answer_controls, key_hint};
 use crate::platform::browser;
 use crate::study::exam::{Change, Item, ProblemPart, ShownAnswer, Sitting, Task, format_duration};
 use crate::study::problem::LETTERS;
@@ -14,6 +14,10 @@ use crate::study::question::{Question, QuestionKind, Response};
 use crate::ui::dialog::Dialog;
 use crate::ui::notice::notice;
 use crate::ui::widgets::{checkbox, dynamic_text, hint, placeholder};
+
+const MINUTE_MS: u64 = 60_000;
+/// The remaining times that are announced, the shortest first.
+const WARNINGS_MS: [u64; 2] = [MINUTE_MS, 5 * MINUTE_MS];
 
 #[derive(Properties, PartialEq)]
 pub struct ExamPaperProps {
@@ -51,8 +55,10 @@ pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
 
     let left_ms = sitting.attempt.clock.left_ms(config.limit_ms());
     let timer = config.minutes.map(|_| {
-        html! { <p class="time-left" role="timer" aria-live="off">{ format!("{} left", format_countdown(left_ms)) }</p> }
+        let text = format!("{} left", format_countdown(left_ms));
+        html! { <p class="time-left" role="timer" aria-live="off">{ text }</p> }
     });
+    let tip = item.card().map_or("Each part of a problem is worth one mark.", |question| key_hint(question.card));
 
     html! {
         <div class="page card-set exam sitting">
@@ -67,7 +73,7 @@ pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
             { storage_warning(handle) }
             <div>{ question }</div>
             <div class="exam-foot">
-                <p class="study-more">{ dynamic_text(item.card().map_or("Each part of a problem is worth one mark.", |question| key_hint(question.card))) }</p>
+                <p class="study-more">{ dynamic_text(tip) }</p>
                 { leave_attempt(handle, config.is_homework()) }
             </div>
             <>{ for dialog }</>
@@ -83,6 +89,7 @@ fn actions(
     on_hand_in: &Callback<MouseEvent>,
 ) -> Html {
     let at = sitting.at();
+    let on_previous = on_move.reform(move |_: MouseEvent| at.saturating_sub(1));
     let is_last = at + 1 == sitting.answers.len();
     let (name, on_next) =
         if is_last { ("Hand in", on_hand_in.clone()) } else { ("Next", on_move.reform(move |_| at + 1)) };
@@ -96,7 +103,7 @@ fn actions(
 
     html! {
         <>
-            <button type="button" class="plain" disabled={at == 0} onclick={on_move.reform(move |_| at.saturating_sub(1))}>{ "Previous" }</button>
+            <button type="button" class="plain" disabled={at == 0} onclick={on_previous}>{ "Previous" }</button>
             <span>{ checkbox("flag", "Flag for later".to_owned(), sitting.answers[at].is_flagged, on_flag) }</span>
             <button type="button" class="primary" onclick={on_next}>{ name }</button>
         </>
@@ -113,13 +120,15 @@ fn question(sitting: &Sitting, handle: &AttemptHandle, name: String, actions: Ht
 
     match &item.task {
         Task::Card(question) => html! {
-            <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()} phase={Phase::Exam} {name} {actions}>
+            <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}
+                phase={CardPhase::Exam} {name} {actions}>
                 { note }
                 { card_controls(question, response, reading, on_change) }
             </CardFrame>
         },
         Task::Part(part) => html! {
-            <PartFrame key={item.id()} part={part.clone()} response={response.cloned()} on_change={Some(on_change.clone())} {name} {actions}>
+            <PartFrame key={item.id()} part={part.clone()} response={response.cloned()}
+                on_change={Some(on_change.clone())} {name} {actions}>
                 { note }
                 { part_controls(part.part(), response, &reading, &on_change) }
                 { for earlier_numbers(part, &sitting.answers[..at]) }
@@ -182,7 +191,9 @@ fn card_controls(
     html! {
         <>
             { answer_controls(AnswerControls { question, response, is_selectable: true, reading, on_change }) }
-            <p class="hint" hidden={!matches!(question.kind, QuestionKind::Order(_))}>{ "It counts as answered once you have moved a step." }</p>
+            <p class="hint" hidden={!matches!(question.kind, QuestionKind::Order(_))}>
+                { "It counts as answered once you have moved a step." }
+            </p>
         </>
     }
 }
@@ -197,30 +208,42 @@ fn storage_warning(handle: &AttemptHandle) -> Html {
 
 /// Renders the dialog that lists the unanswered, unreadable, reworded and flagged questions before the exam is handed in.
 fn confirmation(sitting: &Sitting, handle: &AttemptHandle, on_close: Callback<Event>) -> Html {
-    let list = |label: &str, is_listed: fn(&Item, &ShownAnswer) -> bool| {
-        let listed = sitting.items().iter().zip(&sitting.answers).filter(|(item, answer)| is_listed(item, answer));
-        let numbers: Vec<&str> = listed.map(|(item, _)| item.label.as_str()).collect();
-        let noun = if numbers.len() == 1 { "question" } else { "questions" };
-        (!numbers.is_empty()).then(|| format!("{label} {noun} {}. ", numbers.join(", ")))
-    };
-    let unanswered = list("You have not answered", |_, answer| answer.response.is_none());
-    let unanswered = unanswered.unwrap_or_else(|| "You have answered every question. ".to_owned());
-    let flagged = list("You flagged", |_, answer| answer.is_flagged).unwrap_or_default();
-    let unreadable =
-        list("Check the number or its unit in", |item, answer| item.reading(answer.response.as_ref()).is_err());
-    let reworded = list("You answered an earlier wording of", |_, answer| answer.change == Some(Change::Reworded));
-    let checks = unreadable.unwrap_or_default() + &reworded.unwrap_or_default();
-    let text = unanswered + &checks + &flagged + "You cannot change your answers afterwards.";
-
+    let text = last_checks(sitting) + "You cannot change your answers afterwards.";
     let handle = handle.clone();
+    let onclick = Callback::from(move |_: MouseEvent| handle.submit());
+
     html! {
         <Dialog title="Hand in now?" {text} {on_close}>
             <form method="dialog" class="actions">
                 <button>{ "Keep working" }</button>
-                <button type="button" class="primary" onclick={move |_: MouseEvent| handle.submit()}>{ "Hand in" }</button>
+                <button type="button" class="primary" {onclick}>{ "Hand in" }</button>
             </form>
         </Dialog>
     }
+}
+
+fn last_checks(sitting: &Sitting) -> String {
+    let list = |label, is_listed| question_list(sitting, label, is_listed);
+    let unanswered = list("You have not answered", |_, answer| answer.response.is_none());
+    let unreadable =
+        list("Check the number or its unit in", |item, answer| item.reading(answer.response.as_ref()).is_err());
+    let reworded = list("You answered an earlier wording of", |_, answer| answer.change == Some(Change::Reworded));
+    let flagged = list("You flagged", |_, answer| answer.is_flagged);
+
+    let unanswered = if unanswered.is_empty() { "You have answered every question. " } else { &unanswered };
+    format!("{unanswered}{unreadable}{reworded}{flagged}")
+}
+
+/// Returns a sentence that starts with `label` and names the listed questions, or nothing if there are none.
+fn question_list(sitting: &Sitting, label: &str, is_listed: fn(&Item, &ShownAnswer) -> bool) -> String {
+    let listed = sitting.items().iter().zip(&sitting.answers).filter(|(item, answer)| is_listed(item, answer));
+    let numbers: Vec<&str> = listed.map(|(item, _)| item.label.as_str()).collect();
+    let noun = match numbers.len() {
+        0 => return String::new(),
+        1 => "question",
+        _ => "questions",
+    };
+    format!("{label} {noun} {}. ", numbers.join(", "))
 }
 
 /// Formats the remaining time as `12:05`.
@@ -231,9 +254,9 @@ fn format_countdown(left_ms: u64) -> String {
 
 /// Returns the screen reader announcement at five minutes and at one minute left, if the exam is longer than that.
 fn time_warning(left_ms: u64, minutes: u8) -> String {
-    let passed =
-        [1_u8, 5].into_iter().find(|threshold| *threshold < minutes && left_ms <= u64::from(*threshold) * 60_000);
-    passed.map_or_else(String::new, |threshold| format!("{} left", format_duration(u64::from(threshold) * 60_000)))
+    let limit_ms = u64::from(minutes) * MINUTE_MS;
+    let passed = WARNINGS_MS.into_iter().find(|warning_ms| *warning_ms < limit_ms && left_ms <= *warning_ms);
+    passed.map_or_else(String::new, |warning_ms| format!("{} left", format_duration(warning_ms)))
 }
 
 #[cfg(test)]

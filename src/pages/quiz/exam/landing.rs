@@ -44,9 +44,13 @@ impl ExamSetup {
         }
     }
 
-    /// Returns the number of questions, or `None` while the cards are loading.
+    /// Returns the questions, or `None` while the cards are loading.
+    fn questions(&self) -> Option<&QuestionSet> {
+        (*self.questions).as_ref()
+    }
+
     fn n_questions(&self) -> Option<usize> {
-        self.questions.as_ref().as_ref().map(QuestionSet::n_questions)
+        self.questions().map(QuestionSet::n_questions)
     }
 
     /// Returns the callback that starts the attempt and its timer.
@@ -63,65 +67,94 @@ impl ExamSetup {
 
 /// Renders the page, with `loading` in place of the exam's size until its cards have loaded.
 pub fn landing_page(setup: &ExamSetup, warnings: &[QueryWarning], loading: Html) -> Html {
-    let n = setup.n_questions();
-    let questions = setup.questions.as_ref().as_ref();
-    let is_homework = setup.config.is_homework();
-    let with_parts = questions.filter(|questions| questions.has_parts());
-    let marks = with_parts.map_or(String::new(), |questions| format!(", {} marks", questions.items.len()));
-    let (limit, clock) = match setup.config.minutes {
-        Some(minutes) => (pluralise(minutes.into(), "minute"), TIMED),
-        None => ("no time limit".to_owned(), UNTIMED),
-    };
-    let topics: Vec<&str> = in_course_order(&setup.config.topics).iter().map(|topic| topic.title).collect();
-    let has_own_numbers = setup.config.has_own_numbers && questions.is_some_and(|questions| questions.varies);
-    let shortage = n.map_or("", |n| shortage(&setup.config, n));
-    let noun = match setup.config.kinds {
-        QuestionFilter::All => "question",
-        QuestionFilter::Predictions => "prediction",
-        QuestionFilter::Calculations => "calculation",
-    };
-    let lacks_exam_cards = setup.config.has_own_deck() && setup.config.kinds == QuestionFilter::All;
-    let is_older = matches!(setup.attempt.mismatched, Some((_, Mismatch::OlderLink)));
-    let begin = html! {
-        <p>
-            <button type="button" class={classes!((!is_older).then_some("primary"))} onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>
-                { dynamic_text(if is_older { "Begin this older version" } else { "Begin" }) }
-            </button>
-        </p>
-    };
+    let config = &setup.config;
+    let topics: Vec<&str> = in_course_order(&config.topics).iter().map(|topic| topic.title).collect();
+    let shortage = setup.n_questions().map_or("", |n| shortage(config, n));
+
     html! {
         <div class="exam-door">
             { query_warnings(warnings) }
             <div>{ setup.earlier_work() }</div>
-            {
-                match n {
-                    None => loading,
-                    Some(0) => html! { <p class="lead">{ if lacks_exam_cards { NO_EXAM_CARDS } else { EMPTY } }</p> },
-                    Some(n) => html! {
-                        <p class="lead">{ dynamic_text(format!("{}{marks}, {limit}", pluralise(n, noun))) }</p>
-                    },
-                }
-            }
+            { setup.questions().map_or(loading, |questions| lead(config, questions)) }
             <p>{ dynamic_text(topics_sentence(&topics) + shortage) }</p>
-            { client_only(|| begin) }
-            <ul class="prose">
-                <li>{ dynamic_text(clock) }</li>
-                <li hidden={!has_own_numbers}>{ "Your calculations and problems have numbers of their own, so other students’ answers will differ." }</li>
-                <li>{ "You can answer in any order and change your answers. They are marked when you hand in." }</li>
-                <li hidden={!is_homework}>{ "Then you send your report to your teacher. This page sends nothing by itself." }</li>
-            </ul>
+            { client_only(|| begin_button(setup)) }
+            { rules(setup) }
             { attempts_at_this_exam(&setup.site, &setup.attempt) }
-            <p hidden={is_homework}>{ "To practise with other topics or another length, set up an exam on the " }<Link to={Route::Quiz}>{ "Quiz page" }</Link>{ "." }</p>
-            <details>
-                <summary>{ "For teachers" }</summary>
-                { client_only(|| exam_link(&setup.site, &setup.config)) }
-                <p>
-                    { "Students see the answers after handing in, and can also find them in the page’s code. Use it for \
-                       practice or for a supervised exam, and not to grade work done at home. Set your own exam in " }
-                    <Link to={Route::OwnCourse}>{ "Your course" }</Link>{ "." }
-                </p>
-            </details>
+            <p hidden={config.is_homework()}>
+                { "To practise with other topics or another length, set up an exam on the " }
+                <Link to={Route::Quiz}>{ "Quiz page" }</Link>
+                { "." }
+            </p>
+            { for_teachers(setup) }
         </div>
+    }
+}
+
+/// Renders the exam's size and time limit, or why it is empty.
+fn lead(config: &ExamConfig, questions: &QuestionSet) -> Html {
+    let n = questions.n_questions();
+    if n == 0 {
+        let lacks_exam_cards = config.has_own_deck() && config.kinds == QuestionFilter::All;
+        return html! { <p class="lead">{ if lacks_exam_cards { NO_EXAM_CARDS } else { EMPTY } }</p> };
+    }
+
+    let noun = match config.kinds {
+        QuestionFilter::All => "question",
+        QuestionFilter::Predictions => "prediction",
+        QuestionFilter::Calculations => "calculation",
+    };
+    let marks = if questions.has_parts() { format!(", {} marks", questions.items.len()) } else { String::new() };
+    let limit = match config.minutes {
+        Some(minutes) => pluralise(minutes.into(), "minute"),
+        None => "no time limit".to_owned(),
+    };
+    html! { <p class="lead">{ dynamic_text(format!("{}{marks}, {limit}", pluralise(n, noun))) }</p> }
+}
+
+fn begin_button(setup: &ExamSetup) -> Html {
+    let is_older = matches!(setup.attempt.mismatched, Some((_, Mismatch::OlderLink)));
+    let class = classes!((!is_older).then_some("primary"));
+    let has_questions = setup.n_questions().is_some_and(|n| n > 0);
+
+    html! {
+        <p>
+            <button type="button" {class} onclick={setup.on_begin()} disabled={!has_questions}>
+                { dynamic_text(if is_older { "Begin this older version" } else { "Begin" }) }
+            </button>
+        </p>
+    }
+}
+
+fn rules(setup: &ExamSetup) -> Html {
+    let config = &setup.config;
+    let clock = if config.minutes.is_some() { TIMED } else { UNTIMED };
+    let has_own_numbers = config.has_own_numbers && setup.questions().is_some_and(|questions| questions.varies);
+
+    html! {
+        <ul class="prose">
+            <li>{ dynamic_text(clock) }</li>
+            <li hidden={!has_own_numbers}>
+                { "Your calculations and problems have numbers of their own, so other students’ answers will differ." }
+            </li>
+            <li>{ "You can answer in any order and change your answers. They are marked when you hand in." }</li>
+            <li hidden={!config.is_homework()}>
+                { "Then you send your report to your teacher. This page sends nothing by itself." }
+            </li>
+        </ul>
+    }
+}
+
+fn for_teachers(setup: &ExamSetup) -> Html {
+    html! {
+        <details>
+            <summary>{ "For teachers" }</summary>
+            { client_only(|| exam_link(&setup.site, &setup.config)) }
+            <p>
+                { "Students see the answers after handing in, and can also find them in the page’s code. Use it for \
+                   practice or for a supervised exam, and not to grade work done at home. Set your own exam in " }
+                <Link to={Route::OwnCourse}>{ "Your course" }</Link>{ "." }
+            </p>
+        </details>
     }
 }
 

@@ -32,11 +32,11 @@ use crate::content::TextBundle;
 use crate::platform::attachment::is_attached;
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::loader::use_text_bundles;
+use crate::platform::loader::{LoadState, use_text_bundles};
 use crate::platform::navigation::{Location, Site, current_location, use_site};
 use crate::platform::query::Query;
 use crate::platform::route::Route;
-use crate::study::decks::use_decks;
+use crate::study::decks::{DecksHandle, use_decks};
 use crate::study::exam::{ExamConfig, QuestionSet, Report, received_link};
 use crate::study::progress::{self, use_progress};
 use crate::study::question::AnswerText;
@@ -47,25 +47,17 @@ pub fn ExamPage() -> Html {
     let site = use_site();
     let decks = use_decks();
     let scope = use_study_scope_with(&decks);
-    let all_topics = scope.all_topics;
-    let is_loaded = scope.is_loaded;
+
     let (query, reviewed) = review::split_query(&site.location.query);
-    let (mut config, warnings) = ExamConfig::from_query(query, &all_topics);
+    let (mut config, warnings) = ExamConfig::from_query(query, &scope.all_topics);
     if query.is_empty() {
-        config.topics = all_topics.iter().copied().filter(|topic| scope.active.contains(topic)).collect();
+        config.topics = scope.exam_topics();
     }
     if let Some(seed) = use_random_seed(ExamConfig::has_seed(&site.location.query)) {
         config.seed = seed;
     }
-    let loading = use_text_bundles(config.topics.iter().map(|topic| TextBundle::Cards(topic)).collect());
-    let has_all_cards = is_loaded && config.topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
-    let (has_problems, loading_problems) = use_problem_code(if is_loaded { config.problem_labs() } else { Vec::new() });
-    let loading = if has_all_cards { loading_problems } else { loading };
-    // User decks can change while the page is open, so they are a dependency of the question set.
-    let questions: Rc<Option<QuestionSet>> =
-        use_memo((config.clone(), has_all_cards && has_problems, decks.collection.clone()), |(config, is_ready, _)| {
-            is_ready.then(|| QuestionSet::new(config, pose))
-        });
+
+    let (questions, loading) = use_questions(&config, &decks, scope.is_loaded);
     let attempt = use_attempt(&config, questions.clone());
     use_record_reviews(&attempt);
     use_focus(&attempt, reviewed);
@@ -77,7 +69,7 @@ pub fn ExamPage() -> Html {
         None => {
             let heading = dynamic_text(config.name().to_owned());
             let setup = ExamSetup { site, config, attempt: attempt.clone(), questions };
-            let warnings = if is_loaded { &*warnings } else { &[] };
+            let warnings = if scope.is_loaded { &*warnings } else { &[] };
             let body = landing_page(&setup, warnings, loading.view());
             html! { <div key="setup" class="page exam"><h1 tabindex="-1" dir="auto">{ heading }</h1>{ body }</div> }
         }
@@ -90,6 +82,21 @@ pub fn ExamPage() -> Html {
         }
         Some(_) => html! { <in_progress::ExamPaper handle={attempt.clone()} /> },
     }
+}
+
+/// Loads an exam's cards and problems, and then draws its questions. Also returns the state of what is loading.
+#[hook]
+fn use_questions(config: &ExamConfig, decks: &DecksHandle, is_loaded: bool) -> (Rc<Option<QuestionSet>>, LoadState) {
+    let loading_cards = use_text_bundles(config.topics.iter().map(|topic| TextBundle::Cards(topic)).collect());
+    let has_all_cards = is_loaded && config.topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
+    let (has_problems, loading_problems) = use_problem_code(if is_loaded { config.problem_labs() } else { Vec::new() });
+
+    // User decks can change while the page is open, so they are a dependency of the question set.
+    let dependencies = (config.clone(), has_all_cards && has_problems, decks.collection.clone());
+    let questions = use_memo(dependencies, |(config, is_ready, _)| is_ready.then(|| QuestionSet::new(config, pose)));
+
+    let loading = if has_all_cards { loading_problems } else { loading_cards };
+    (questions, loading)
 }
 
 /// Returns the absolute URL of an exam, with the decks that came in its link.
@@ -127,13 +134,17 @@ fn use_record_reviews(attempt: &AttemptHandle) {
     let handle = use_progress();
     let is_loaded = *handle.status != progress::StorageStatus::NotLoaded;
     let sitting = attempt.sitting.clone();
-    use_effect_with((attempt.submitted_at(), is_loaded), move |(submitted_at, is_loaded)| {
-        if let (true, Some(_), Some(sitting)) = (*is_loaded, submitted_at, sitting) {
-            let report = Report::new(&sitting);
-            report.record_problems();
-            if handle.record_all(&report.reviews(browser::local_time().utc_offset_min)) {
-                post_answers(&report);
-            }
+
+    use_effect_with((attempt.submitted_at(), is_loaded), move |&(submitted_at, is_loaded)| {
+        let Some(sitting) = sitting else { return };
+        if !is_loaded || submitted_at.is_none() {
+            return;
+        }
+
+        let report = Report::new(&sitting);
+        report.record_problems();
+        if handle.record_all(&report.reviews(browser::local_time().utc_offset_min)) {
+            post_answers(&report);
         }
     });
 }

@@ -29,9 +29,11 @@ pub fn numbers(states: impl Iterator<Item = NumberState>, current: usize, on_mov
 pub fn scroll_to_current() -> Option<()> {
     let current = browser::document()?.query_selector(".exam-numbers [aria-current]").ok()??;
     let row = current.parent_element()?;
+
     let inner = current.get_bounding_client_rect();
     let outer = row.get_bounding_client_rect();
     let x = inner.left() - outer.left() - (outer.width() - inner.width()) / 2.0;
-    row.scroll_by_with_x_and_y(x, inner.top() - outer.top() - (outer.height() - inner.height()) / 2.0);
+    let y = inner.top() - outer.top() - (outer.height() - inner.height()) / 2.0;
+    row.scroll_by_with_x_and_y(x, y);
     Some(())
 }

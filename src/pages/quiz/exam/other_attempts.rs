@@ -21,7 +21,12 @@ pub fn afresh_button(handle: &AttemptHandle) -> Html {
 pub fn leave_attempt(handle: &AttemptHandle, is_homework: bool) -> Html {
     let has_others = !handle.others_at_this_exam().is_empty();
     let name = if has_others { "See the other attempts" } else { "Start afresh" };
-    html! { <p class="afresh" hidden={!is_homework && !has_others}>{ "Not your answers? " }{ set_aside_button(handle, name) }</p> }
+    html! {
+        <p class="afresh" hidden={!is_homework && !has_others}>
+            { "Not your answers? " }
+            { set_aside_button(handle, name) }
+        </p>
+    }
 }
 
 /// Renders a button that opens the page before the exam, which lists all its attempts.
@@ -36,9 +41,26 @@ fn set_aside_button(handle: &AttemptHandle, name: &'static str) -> Html {
 
 /// Says why the link does not show the student's attempt, and leads to it.
 pub fn mismatch_notice(handle: &AttemptHandle, attempt: &Attempt, mismatch: Mismatch) -> Html {
+    let (title, text) = mismatch_words(attempt, mismatch);
+    let action = if attempt.submitted_at.is_some() { "See that result" } else { "Continue the newer version" };
+    let class = if mismatch == Mismatch::OlderLink { "button primary" } else { "button" };
+    let content = html! {
+        <>
+            { paragraph(text) }
+            <div class="actions">
+                <Link to={Route::Exam} query={attempt.paper.query.clone()} {class}>{ dynamic_text(action) }</Link>
+                <p class="afresh">{ "Not your answers? " }{ afresh_button(handle) }</p>
+            </div>
+        </>
+    };
+    notice(title, content)
+}
+
+/// Returns the title and the text of the notice.
+fn mismatch_words(attempt: &Attempt, mismatch: Mismatch) -> (&'static str, String) {
     let name = attempt.name.trim();
     let who = if name.is_empty() { "You" } else { name };
-    let (title, text) = match mismatch {
+    match mismatch {
         Mismatch::OlderLink => {
             ("This link is out of date", format!("{who} opened a newer link, which has your teacher’s corrections."))
         }
@@ -55,20 +77,7 @@ pub fn mismatch_notice(handle: &AttemptHandle, attempt: &Attempt, mismatch: Mism
                 "{who} ran out of time. Press Begin to continue with the same answers, for the time that has been added."
             ),
         ),
-    };
-
-    let action = if attempt.submitted_at.is_some() { "See that result" } else { "Continue the newer version" };
-    let class = if mismatch == Mismatch::OlderLink { "button primary" } else { "button" };
-    let content = html! {
-        <>
-            { paragraph(text) }
-            <div class="actions">
-                <Link to={Route::Exam} query={attempt.paper.query.clone()} {class}>{ dynamic_text(action) }</Link>
-                <p class="afresh">{ "Not your answers? " }{ afresh_button(handle) }</p>
-            </div>
-        </>
-    };
-    notice(title, content)
+    }
 }
 
 /// Lists the attempts at this exam that are not on screen.

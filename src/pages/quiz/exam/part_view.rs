@@ -29,27 +29,19 @@ pub struct PartFrameProps {
 
 #[component]
 pub fn PartFrame(PartFrameProps { part, response, on_change, name, actions, children }: &PartFrameProps) -> Html {
+    let is_narrow = use_viewport().is_narrow;
+    let figure = figure(part, response.as_ref(), on_change.as_ref(), is_narrow);
+
     let is_marked = on_change.is_none();
-    let picked = if is_marked { valid_set(part.part(), response.as_ref()) } else { picked(response.as_ref()) };
-    let is_set = matches!(part.part().expected, Expected::Set(_));
-    let figure = Figure {
-        part: Some(part.index),
-        is_done: is_marked,
-        is_after_marking: is_marked,
-        picked,
-        on_press: on_change
-            .as_ref()
-            .filter(|_| is_set)
-            .map(|on_change| on_change.reform(move |nth| toggled(picked, nth))),
-        is_narrow: use_viewport().is_narrow,
-    };
+    let class = classes!("card", "card-view", "problem", is_marked.then_some("answered"));
     let place = match part.kind.n_parts {
         1 => format!("Problem · {}", part.kind.topic().title),
         n => format!("Problem in {n} parts · {}", part.kind.topic().title),
     };
     let letter = if part.kind.n_parts > 1 { format!("({}) ", LETTERS[part.index]) } else { String::new() };
+
     html! {
-        <article class={classes!("card", "card-view", "problem", is_marked.then_some("answered"))} aria-label={name} tabindex="-1">
+        <article {class} aria-label={name} tabindex="-1">
             <div class="card-text">
                 <p class="card-place">{ place }</p>
                 <h2 class="prompt" tabindex="-1">
@@ -62,6 +54,22 @@ pub fn PartFrame(PartFrameProps { part, response, on_change, name, actions, chil
             <div class="card-stage"><div class="card-scene squared">{ (part.problem.picture)(&figure) }</div></div>
         </article>
     }
+}
+
+/// Returns the state of the problem's picture. While a part asks for a set, a press in the picture changes the set.
+fn figure(
+    part: &ProblemPart,
+    response: Option<&Response>,
+    on_change: Option<&Callback<Option<Response>>>,
+    is_narrow: bool,
+) -> Figure {
+    let is_marked = on_change.is_none();
+    let picked = if is_marked { valid_set(part.part(), response) } else { picked(response) };
+    let on_press = match (&part.part().expected, on_change) {
+        (Expected::Set(_), Some(on_change)) => Some(on_change.reform(move |nth| toggled(picked, nth))),
+        _ => None,
+    };
+    Figure { part: Some(part.index), is_done: is_marked, is_after_marking: is_marked, picked, on_press, is_narrow }
 }
 
 fn picked(response: Option<&Response>) -> u32 {
@@ -90,6 +98,7 @@ pub fn part_controls(
         let on_type = on_change.reform(|text: String| Response::from_input(&text));
         NumberField { typed, unit, hint, reading, on_type }.view()
     };
+
     match &part.expected {
         Expected::Probability(..) => field(Unit::Percent, NumberField::usual_hint(Unit::Percent)),
         Expected::Time { unit, .. } => {
@@ -97,32 +106,39 @@ pub fn part_controls(
             field(if *unit == "ms" { Unit::Ms } else { Unit::Duration }, hint)
         }
         Expected::Count { .. } => field(Unit::Count, "Write a whole number.".to_owned()),
-        Expected::Choice { options, .. } => {
-            let option = |(nth, (text, _)): (usize, &(String, String))| {
-                let is_chosen = response == Some(&Response::Choice(nth));
-                let onclick = on_change.reform(move |_| Some(Response::Choice(nth)));
-                choice_button(nth, html! { { text } }, Some(is_chosen), onclick)
-            };
-            html! { <ul class="choices" aria-label="Choices">{ for options.iter().enumerate().map(option) }</ul> }
-        }
+        Expected::Choice { options, .. } => choices(options, response, on_change),
         Expected::Set(question) => toggles(question, response, on_change),
     }
 }
 
+/// Renders the options of a choice, each of which starts with its text.
+fn choices(options: &[(String, String)], response: Option<&Response>, on_change: &Callback<Option<Response>>) -> Html {
+    let buttons = options.iter().enumerate().map(|(nth, (text, _))| {
+        let is_chosen = response == Some(&Response::Choice(nth));
+        let onclick = on_change.reform(move |_| Some(Response::Choice(nth)));
+        choice_button(nth, html! { { text } }, Some(is_chosen), onclick)
+    });
+    html! { <ul class="choices" aria-label="Choices">{ for buttons }</ul> }
+}
+
 fn toggles(question: &SetQuestion, response: Option<&Response>, on_change: &Callback<Option<Response>>) -> Html {
-    let button = |name: &str, is_pressed: bool, next: Option<Response>| {
-        let onclick = on_change.reform(move |_| next.clone());
-        html! { <button type="button" aria-pressed={is_pressed.to_string()} {onclick}>{ name }</button> }
-    };
     let set = picked(response);
-    let toggle = |(nth, name): (usize, &String)| button(name, set >> nth & 1 == 1, toggled(set, nth));
+    let options = question.options.iter().enumerate().map(|(nth, name)| {
+        let is_picked = set >> nth & 1 == 1;
+        toggle_button(name, is_picked, toggled(set, nth), on_change)
+    });
+
     let is_none = response == Some(&Response::Set(0));
-    let none = question.may_be_empty.then(|| button("None", is_none, (!is_none).then_some(Response::Set(0))));
-    html! {
-        <div class="reply toggles" role="group" aria-label="Your selection">
-            { for question.options.iter().enumerate().map(toggle).chain(none) }
-        </div>
-    }
+    let after_none = if is_none { None } else { Some(Response::Set(0)) };
+    let none = question.may_be_empty.then(|| toggle_button("None", is_none, after_none, on_change));
+
+    html! { <div class="reply toggles" role="group" aria-label="Your selection">{ for options.chain(none) }</div> }
+}
+
+/// Renders a button that changes the response to `next`.
+fn toggle_button(name: &str, is_pressed: bool, next: Option<Response>, on_change: &Callback<Option<Response>>) -> Html {
+    let onclick = on_change.reform(move |_| next.clone());
+    html! { <button type="button" aria-pressed={is_pressed.to_string()} {onclick}>{ name }</button> }
 }
 
 /// Renders what the student said beside the correct answer.

@@ -10,7 +10,7 @@ use super::sending::SendReport;
 use super::storage::AttemptHandle;
 use crate::content::{self, Topic};
 use crate::pages::quiz::card_view::{answer_rows, prompt_view};
-use crate::pages::quiz::cards::{Mark, progress_line};
+use crate::pages::quiz::cards::{ProgressMark, progress_line};
 use crate::pages::teach::share::copy::CopyButton;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Location, Site};
@@ -27,26 +27,10 @@ pub fn heading(config: &ExamConfig) -> String {
 /// Renders the result of a submitted attempt.
 pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let (n_right, n) = report.score();
-    let percent = (100 * n_right + n / 2).checked_div(n).unwrap_or_default();
-    let timed_out = if report.is_timed_out() { " Time ran out." } else { "" };
-    let is_homework = report.config.is_homework();
-    let has_mistakes = report.grades.iter().any(|grade| !grade.is_right && grade.given.is_some());
-    let note = if has_mistakes { " What you answered wrongly will come up again in the Quiz." } else { "" };
-    let unsent = if is_homework { "" } else { " Nothing has been sent to anyone." };
     let unit = if report.questions.has_parts() { "marks" } else { "correct" };
+    let is_homework = report.config.is_homework();
     let go_to = navigator(site, report);
-    let revise = report.grades.iter().position(|grade| !grade.is_right).map(|first| {
-        html! { <button type="button" class={classes!((!is_homework).then_some("primary"))} onclick={go_to.reform(move |_: MouseEvent| Some(first))}>{ "Review my mistakes" }</button> }
-    });
-    let list = |title: &'static str, is_right: bool| {
-        let positions: Vec<usize> = (0..n).filter(|at| report.grades[*at].is_right == is_right).collect();
-        html! {
-            <div hidden={positions.is_empty()}>
-                <h3>{ title }</h3>
-                <ul>{ for positions.iter().map(|at| question_row(report, *at, &go_to)) }</ul>
-            </div>
-        }
-    };
+
     html! {
         <div key="result" class="page card-set exam">
             <div class="set-header">
@@ -56,20 +40,62 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
             <div class="exam-result">
                 <div>
                     <h2 class="prompt score" tabindex="-1">{ format!("{n_right} of {n} ") }<small>{ unit }</small></h2>
-                    <p class="lead">{ format!("{percent}\u{a0}%, in {}.{timed_out}{note}{unsent}", report.time()) }</p>
+                    <p class="lead">{ lead(report) }</p>
                     { for is_homework.then(|| last_step(site, report, handle)) }
                     <p class="actions">
-                        { for revise }
+                        { for review_mistakes_button(report, &go_to) }
                         { for (!is_homework).then(|| another_exam(site, report.config, n_right == n)) }
                         { for retry_link(report) }
                         <Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
                     </p>
-                    <ul class="by-topic" aria-label="Score by topic">{ for report.by_topic().into_iter().map(topic_row) }</ul>
+                    <ul class="by-topic" aria-label="Score by topic">
+                        { for report.by_topic().into_iter().map(topic_row) }
+                    </ul>
                     { sharing(site, report, handle) }
                     { attempts_at_this_exam(site, handle) }
                 </div>
-                <div class="key-terms">{ list("To revise", false) }{ list("Correct", true) }</div>
+                <div class="key-terms">
+                    { question_list(report, "To revise", false, &go_to) }
+                    { question_list(report, "Correct", true, &go_to) }
+                </div>
             </div>
+        </div>
+    }
+}
+
+/// Gives the percentage and the time, and says what becomes of the answers.
+fn lead(report: &Report) -> String {
+    let (n_right, n) = report.score();
+    let percent = (100 * n_right + n / 2).checked_div(n).unwrap_or_default();
+    let mut text = format!("{percent}\u{a0}%, in {}.", report.time());
+
+    if report.is_timed_out() {
+        text += " Time ran out.";
+    }
+    if report.grades.iter().any(|grade| !grade.is_right && grade.given.is_some()) {
+        text += " What you answered wrongly will come up again in the Quiz.";
+    }
+    if !report.config.is_homework() {
+        text += " Nothing has been sent to anyone.";
+    }
+    text
+}
+
+fn review_mistakes_button(report: &Report, go_to: &Callback<Option<usize>>) -> Option<Html> {
+    let first = report.grades.iter().position(|grade| !grade.is_right)?;
+    let class = classes!((!report.config.is_homework()).then_some("primary"));
+    let onclick = go_to.reform(move |_: MouseEvent| Some(first));
+    Some(html! { <button type="button" {class} {onclick}>{ "Review my mistakes" }</button> })
+}
+
+/// Lists either the correct or the missed questions.
+fn question_list(report: &Report, title: &'static str, is_right: bool, go_to: &Callback<Option<usize>>) -> Html {
+    let (_, n) = report.score();
+    let positions: Vec<usize> = (0..n).filter(|at| report.grades[*at].is_right == is_right).collect();
+    html! {
+        <div hidden={positions.is_empty()}>
+            <h3>{ title }</h3>
+            <ul>{ for positions.iter().map(|at| question_row(report, *at, go_to)) }</ul>
         </div>
     }
 }
@@ -92,7 +118,7 @@ fn another_exam(site: &Site, config: &ExamConfig, is_primary: bool) -> Html {
 }
 
 fn topic_row((topic, n_right, n): (&'static Topic, usize, usize)) -> Html {
-    let marks: Vec<Mark> = (0..n).map(|nth| Mark::from_result(nth < n_right)).collect();
+    let marks: Vec<ProgressMark> = (0..n).map(|nth| ProgressMark::from_result(nth < n_right)).collect();
     html! {
         <li key={topic.id}>
             if content::is_user_topic(topic) {
@@ -109,35 +135,44 @@ fn topic_row((topic, n_right, n): (&'static Topic, usize, usize)) -> Html {
 /// Renders a question with its answers. On screen, a correct one shows only its subject.
 fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> Html {
     let item = &report.questions.items[at];
-    let is_right = report.grades[at].is_right;
     let response = report.answers[at].response.as_ref();
-    let (subject, prompt, answers) = match &item.task {
-        Task::Card(question) => (
-            content::term(&question.card.term).map_or(question.topic.title, |term| &term.title),
-            prompt_view(&question.text(&question.card.prompt), definition),
-            answer_rows(question, response),
-        ),
-        Task::Part(part) => {
-            let statement = (part.index == 0)
-                .then(|| html! { <span class="setup">{ message(&part.problem.statement) }{ " " }</span> });
-            (
-                part.kind.title,
-                html! { <>{ for statement }<b>{ &part.part().question }</b></> },
-                part_rows(part.part(), response),
-            )
-        }
-    };
+    let is_right = report.grades[at].is_right;
     let (class, sign) = if is_right { ("right", "✓") } else { ("wrong", "✗") };
+
+    let answers = match &item.task {
+        Task::Card(question) => answer_rows(question, response),
+        Task::Part(part) => part_rows(part.part(), response),
+    };
+
     html! {
         <li key={at} class={classes!("marked-question", is_right.then_some("brief"))}>
             <span {class} aria-hidden="true">{ sign }</span>
             <div>
-                <p class="subject">{ format!("Question {}: {subject}", item.label) }</p>
-                <div class="whole"><p>{ prompt }</p>{ answers }</div>
+                <p class="subject">{ format!("Question {}: {}", item.label, subject(&item.task)) }</p>
+                <div class="whole"><p>{ prompt(&item.task) }</p>{ answers }</div>
             </div>
             <button type="button" class="plain" aria-label={format!("Review question {}", item.label)}
                 onclick={go_to.reform(move |_: MouseEvent| Some(at))}>{ "Review" }</button>
         </li>
+    }
+}
+
+fn subject(task: &Task) -> &'static str {
+    match task {
+        Task::Card(question) => content::term(&question.card.term).map_or(question.topic.title, |term| &term.title),
+        Task::Part(part) => part.kind.title,
+    }
+}
+
+/// Renders what was asked. Only a problem's first part has its statement.
+fn prompt(task: &Task) -> Html {
+    match task {
+        Task::Card(question) => prompt_view(&question.text(&question.card.prompt), definition),
+        Task::Part(part) => {
+            let statement = (part.index == 0)
+                .then(|| html! { <span class="setup">{ message(&part.problem.statement) }{ " " }</span> });
+            html! { <>{ for statement }<b>{ &part.part().question }</b></> }
+        }
     }
 }
 
@@ -165,22 +200,14 @@ fn last_step(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
 
 fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let config = report.config;
-    let on_print = Callback::from(|_: MouseEvent| browser::print());
-    let discarded = handle.clone();
-    let write_query = site.replace_query.clone();
-    let query = if config.is_homework() { config.to_query() } else { config.to_unseeded_query() };
-    let on_leave = Callback::from(move |_: MouseEvent| {
-        discarded.discard();
-        write_query.emit(query.clone());
-    });
-    let (summary, form) = if config.is_homework() {
-        ("Share or print", None)
-    } else {
-        ("Send to your teacher, share or print", Some(send_form(site, report, handle)))
-    };
+    let summary = if config.is_homework() { "Share or print" } else { "Send to your teacher, share or print" };
+    // Homework has this form in its last step.
+    let form = (!config.is_homework()).then(|| send_form(site, report, handle));
     let copy_link = (!config.has_own_deck()).then(|| {
         html! { <CopyButton name="Copy the link" text={super::exam_url(site, config)} done="Link copied" class="" /> }
     });
+    let on_print = Callback::from(|_: MouseEvent| browser::print());
+
     html! {
         <>
             <details class="share-result">
@@ -189,7 +216,7 @@ fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                 <div class="transfer">
                     { for copy_link }
                     <button type="button" onclick={on_print}>{ "Print" }</button>
-                    <button type="button" class="plain" onclick={on_leave}>{ "Delete this result" }</button>
+                    { delete_button(site, config, handle) }
                 </div>
                 <p class="hint">{ report.conditions() }</p>
                 { exam_link(site, config) }
@@ -197,4 +224,16 @@ fn sharing(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
             <p class="printed">{ report.conditions() }<br />{ "Name and date: ________________________________" }</p>
         </>
     }
+}
+
+/// Renders the button that deletes the result. Unless this is homework, the page then draws other questions.
+fn delete_button(site: &Site, config: &ExamConfig, handle: &AttemptHandle) -> Html {
+    let query = if config.is_homework() { config.to_query() } else { config.to_unseeded_query() };
+    let handle = handle.clone();
+    let replace_query = site.replace_query.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        handle.discard();
+        replace_query.emit(query.clone());
+    });
+    html! { <button type="button" class="plain" {onclick}>{ "Delete this result" }</button> }
 }

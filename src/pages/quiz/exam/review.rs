@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::numbers::{NumberState, numbers};
 use super::part_view::{PartFrame, marked_part};
-use crate::pages::quiz::card_view::{CardFrame, Phase, marked_answer};
+use crate::pages::quiz::card_view::{CardFrame, CardPhase, marked_answer};
 use crate::platform::navigation::{Link, Location, Site};
 use crate::platform::query;
 use crate::platform::route::{CHOSEN_KEY, Route};
@@ -32,58 +32,75 @@ pub fn navigator(site: &Site, report: &Report) -> Callback<Option<usize>> {
 }
 
 pub fn review(site: &Site, report: &Report, at: usize) -> Html {
-    let item = &report.questions.items[at];
-    let n = report.grades.len();
     let go_to = navigator(site, report);
-    let button = |class: &'static str, name: &'static str, to: Option<usize>| {
-        html! { <button key={name} type="button" {class} onclick={go_to.reform(move |_: MouseEvent| to)}>{ name }</button> }
-    };
-    let buttons = match (at + 1..n).find(|later| !report.grades[*later].is_right) {
-        Some(next) => vec![button("plain", "Back to the result", None), button("primary", "Next mistake", Some(next))],
-        None => retry_link(report).into_iter().chain([button("primary", "Back to the result", None)]).collect(),
-    };
-    let state = |(item, grade): (&Item, &Grade)| {
-        let (class, sign, words) =
-            if grade.is_right { ("right", "✓", "correct") } else { ("wrong", "✗", "missed") };
-        NumberState { label: item.label.clone(), class: classes!(class), sign, words: words.to_owned() }
-    };
-    let name = format!("Question {} of {}", item.label, report.questions.n_questions());
-    let response = report.answers[at].response.as_ref();
-    let actions = html! { <>{ for buttons }</> };
-    let question = match &item.task {
-        Task::Card(question) => html! {
-            <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}
-                phase={Phase::Answered} name={name.clone()} {actions}>
-                { marked_answer(question, response) }
-            </CardFrame>
-        },
-        Task::Part(part) => html! {
-            <PartFrame key={item.id()} part={part.clone()} response={response.cloned()} on_change={None} name={name.clone()} {actions}>
-                { marked_part(part, response) }
-            </PartFrame>
-        },
-    };
+    let name = format!("Question {} of {}", report.questions.items[at].label, report.questions.n_questions());
+    let actions = html! { <>{ for buttons(report, at, &go_to) }</> };
+    let question = marked_question(report, at, name.clone(), actions);
+
     html! {
         <div key="review" class="page card-set exam">
             <div class="set-header">
                 <h1 tabindex="-1" dir="auto">{ super::report::heading(report.config) }</h1>
                 <p class="card-place">{ dynamic_text(name) }</p>
-                { numbers(report.items().map(state), at, &go_to.reform(Some)) }
+                { numbers(report.items().map(number_state), at, &go_to.reform(Some)) }
             </div>
             <div>{ question }</div>
         </div>
     }
 }
 
+/// Renders the ways on from the question at `at`.
+fn buttons(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> Vec<Html> {
+    let button = |class: &'static str, name: &'static str, to: Option<usize>| {
+        let onclick = go_to.reform(move |_: MouseEvent| to);
+        html! { <button key={name} type="button" {class} {onclick}>{ name }</button> }
+    };
+
+    let next_mistake = (at + 1..report.grades.len()).find(|later| !report.grades[*later].is_right);
+    match next_mistake {
+        Some(next) => vec![button("plain", "Back to the result", None), button("primary", "Next mistake", Some(next))],
+        None => retry_link(report).into_iter().chain([button("primary", "Back to the result", None)]).collect(),
+    }
+}
+
+fn marked_question(report: &Report, at: usize, name: String, actions: Html) -> Html {
+    let item = &report.questions.items[at];
+    let response = report.answers[at].response.as_ref();
+    match &item.task {
+        Task::Card(question) => html! {
+            <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}
+                phase={CardPhase::Answered} {name} {actions}>
+                { marked_answer(question, response) }
+            </CardFrame>
+        },
+        Task::Part(part) => html! {
+            <PartFrame key={item.id()} part={part.clone()} response={response.cloned()} on_change={None}
+                {name} {actions}>
+                { marked_part(part, response) }
+            </PartFrame>
+        },
+    }
+}
+
+fn number_state((item, grade): (&Item, &Grade)) -> NumberState {
+    let label = item.label.clone();
+    if grade.is_right {
+        NumberState { label, class: classes!("right"), sign: "✓", words: "correct".to_owned() }
+    } else {
+        NumberState { label, class: classes!("wrong"), sign: "✗", words: "missed".to_owned() }
+    }
+}
+
 /// Renders a link that asks the missed cards again. A list of cards cannot name those of an own deck.
 pub fn retry_link(report: &Report) -> Option<Html> {
-    let missed =
-        report.items().filter(|(_, grade)| !grade.is_right).filter_map(|(item, _)| Some(item.card()?.card.id.as_str()));
-    let ids =
-        Some(missed.collect::<Vec<_>>().join(",")).filter(|ids| !ids.is_empty() && !report.config.has_own_deck())?;
-    Some(
-        html! { <Link key="retry" to={Route::Cards} query={query::write(&[(CHOSEN_KEY, ids)])}>{ "Retry the missed cards" }</Link> },
-    )
+    let missed = report.items().filter(|(_, grade)| !grade.is_right).filter_map(|(item, _)| item.card());
+    let ids = missed.map(|question| question.card.id.as_str()).collect::<Vec<_>>().join(",");
+    if ids.is_empty() || report.config.has_own_deck() {
+        return None;
+    }
+
+    let query = query::write(&[(CHOSEN_KEY, ids)]);
+    Some(html! { <Link key="retry" to={Route::Cards} {query}>{ "Retry the missed cards" }</Link> })
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -22,10 +22,12 @@ const FILE_MAX: usize = 50_000_000;
 
 /// The contents of a file or of the text area.
 type Bytes = Rc<[u8]>;
+/// A file's name and contents.
+type NamedFile = (String, Bytes);
 
 thread_local! {
     /// The pasted text and the files, so that Back from a lab returns to them. They hold names, so they are never stored.
-    static LAST_INPUT: RefCell<(String, Vec<(String, Bytes)>)> = RefCell::default();
+    static LAST_INPUT: RefCell<(String, Vec<NamedFile>)> = RefCell::default();
 }
 
 lazy_view! { static TABLES: ClassTablesProps = teaching_tables::load_class_tables(class_tables::render); }
@@ -50,52 +52,8 @@ pub fn ClassResultsPage() -> Html {
     let files = use_state(|| LAST_INPUT.with_borrow(|(_, files)| files.clone()));
     let input = ((*pasted).clone(), (*files).clone());
     use_effect(move || LAST_INPUT.set(input));
-    let on_input = {
-        let pasted = pasted.setter();
-        Callback::from(move |event: InputEvent| {
-            pasted.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
-        })
-    };
-    let on_open = {
-        let files = files.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            let chosen = field.files();
-            let chosen = (0..chosen.as_ref().map_or(0, web_sys::FileList::length))
-                .filter_map(|at| chosen.as_ref()?.get(at))
-                .collect::<Vec<_>>();
-            field.set_value("");
-            let files = files.clone();
-            spawn_local(async move {
-                let mut all = (*files).clone();
-                for file in chosen {
-                    let bytes = browser::read_slice(&file, 0, FILE_MAX + 1).await.unwrap_or_default();
-                    all.push((file.name(), bytes.into()));
-                }
-                files.set(all);
-            });
-        })
-    };
-    let on_remove = {
-        let files = files.setter();
-        Callback::from(move |_: MouseEvent| files.set(Vec::new()))
-    };
-    let pasted_bytes = Bytes::from(pasted.as_bytes());
-    let has_mail = mail::needs_reader(&pasted_bytes) || files.iter().any(|(_, bytes)| mail::needs_reader(bytes));
-    let mail_reader = use_lazy_fn(&MAIL_READER, if has_mail { Fetch::Now } else { Fetch::WhenIdle });
-    let read_mail = mail_reader.as_ref().ok().copied();
-    let decoded = use_memo(((*files).clone(), read_mail.is_some()), |(files, _)| {
-        files.iter().filter_map(|(file, bytes)| decode(file, bytes, read_mail)).collect::<Vec<_>>()
-    });
-    let sources: Vec<Source> = decoded.iter().cloned().chain(decode("", &pasted_bytes, read_mail)).collect();
 
-    let has_input = !files.is_empty() || !pasted.trim().is_empty();
-    let tables = use_lazy_if(&TABLES, has_input);
-    let results = match mail_reader {
-        Err(loading) if has_mail => loading,
-        _ if has_input => tables.render(&ClassTablesProps { sources }),
-        _ => placeholder(),
-    };
+    let results = use_results(&pasted, &files);
     let too_large = files.iter().filter(|(_, bytes)| bytes.len() > FILE_MAX).map(|(file, _)| {
         error_message(format!("Only the first 50 MB of {file} were read. Save its emails as separate files."))
     });
@@ -108,41 +66,129 @@ pub fn ClassResultsPage() -> Html {
             </p>
             <p>
                 { "Send your students a homework link from " }<Link to={Route::OwnCourse}>{ "your course" }</Link>
-                { ". At its end they copy their report or save it as a file, and send it to you. Paste or open all the reports here." }
+                { ". At its end they copy their report or save it as a file, and send it to you. Paste or open all \
+                   the reports here." }
             </p>
-            { client_only(|| html! {
-                <div class="opening">
-                    <div class="field">
-                        <label for="reports">{ "Paste the reports, one below the other" }</label>
-                        <textarea id="reports" rows="6" spellcheck="false" value={(*pasted).clone()} oninput={on_input} />
-                    </div>
-                    <div>
-                        <div class="tools">
-                            <label class="button file">
-                                <span>{ "Or open text files or saved emails" }</span>
-                                <input type="file" multiple=true accept=".txt,.eml,.mbox,.md,.csv,.tsv,.html,.htm,text/*" onchange={on_open} />
-                            </label>
-                            if !files.is_empty() {
-                                { button("Remove the files", on_remove) }
-                            }
-                        </div>
-                        { hint("Nothing leaves this computer, and nothing is kept: closing or reloading the page forgets all names.") }
-                    </div>
-                </div>
-            }) }
+            { client_only(|| input_form(&pasted, &files)) }
             <div>{ for too_large }</div>
             <div>{ results }</div>
             <h2>{ "How it counts" }</h2>
-            <ul>
-                <li>{ "A report counts once, even if it arrived twice. A student’s report after a correction or with extra time replaces their earlier one. Other reports with the same name all count, and are numbered." }</li>
-                <li>{ "Saved emails (.eml or .mbox) are read with their text attachments and forwarded messages." }</li>
-                <li>{ "A form’s responses (CSV), a copied column, a chat log and Moodle’s text submissions (HTML) are read too." }</li>
-                <li>{ "Every answer is marked again here, so an edited score or mark is pointed out and does not count. An incomplete report is listed, but not counted." }</li>
-                <li>{ "Students write their name above “Copy the report”. A report without a name takes that of its sender, its row or its file, or else a number." }</li>
-                <li>{ "A mistake is common if at least a fifth of the class, and two students, gave the same wrong answer. A question that half of the class missed in different ways is listed too. If a lab can show what is right, the mistake links to that run." }</li>
-                <li>{ "Each part of a problem counts as one answer." }</li>
-                <li>{ "Each homework has one table, even if you have corrected it or given a student more time." }</li>
-            </ul>
+            { counting_rules() }
         </div>
+    }
+}
+
+/// Decodes the input and renders its tables, once the code for both has loaded.
+#[hook]
+fn use_results(pasted: &str, files: &[NamedFile]) -> Html {
+    let pasted_bytes = Bytes::from(pasted.as_bytes());
+    let has_mail = mail::needs_reader(&pasted_bytes) || files.iter().any(|(_, bytes)| mail::needs_reader(bytes));
+    let mail_reader = use_lazy_fn(&MAIL_READER, if has_mail { Fetch::Now } else { Fetch::WhenIdle });
+    let read_mail = mail_reader.as_ref().ok().copied();
+
+    let decoded = use_memo((files.to_vec(), read_mail.is_some()), |(files, _)| {
+        files.iter().filter_map(|(file, bytes)| decode(file, bytes, read_mail)).collect::<Vec<_>>()
+    });
+    let sources: Vec<Source> = decoded.iter().cloned().chain(decode("", &pasted_bytes, read_mail)).collect();
+
+    let has_input = !files.is_empty() || !pasted.trim().is_empty();
+    let tables = use_lazy_if(&TABLES, has_input);
+    if has_mail && let Err(loading) = mail_reader {
+        return loading;
+    }
+    if has_input { tables.render(&ClassTablesProps { sources }) } else { placeholder() }
+}
+
+fn input_form(pasted: &UseStateHandle<String>, files: &UseStateHandle<Vec<NamedFile>>) -> Html {
+    let oninput = {
+        let pasted = pasted.setter();
+        Callback::from(move |event: InputEvent| {
+            pasted.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+        })
+    };
+    let on_open = {
+        let files = files.clone();
+        Callback::from(move |event: Event| {
+            let chosen = take_files(&event.target_unchecked_into());
+            spawn_local(add_files(files.clone(), chosen));
+        })
+    };
+    let on_remove = {
+        let files = files.setter();
+        Callback::from(move |_: MouseEvent| files.set(Vec::new()))
+    };
+
+    html! {
+        <div class="opening">
+            <div class="field">
+                <label for="reports">{ "Paste the reports, one below the other" }</label>
+                <textarea id="reports" rows="6" spellcheck="false" value={(**pasted).clone()} {oninput} />
+            </div>
+            <div>
+                <div class="tools">
+                    <label class="button file">
+                        <span>{ "Or open text files or saved emails" }</span>
+                        <input type="file" multiple=true accept=".txt,.eml,.mbox,.md,.csv,.tsv,.html,.htm,text/*"
+                            onchange={on_open} />
+                    </label>
+                    if !files.is_empty() {
+                        { button("Remove the files", on_remove) }
+                    }
+                </div>
+                { hint("Nothing leaves this computer, and nothing is kept: closing or reloading the page forgets all \
+                        names.") }
+            </div>
+        </div>
+    }
+}
+
+/// Returns the files that are chosen in a field, and clears it.
+fn take_files(field: &HtmlInputElement) -> Vec<File> {
+    let chosen = match field.files() {
+        Some(list) => (0..list.length()).filter_map(|at| list.get(at)).collect(),
+        None => Vec::new(),
+    };
+    field.set_value("");
+    chosen
+}
+
+async fn add_files(files: UseStateHandle<Vec<NamedFile>>, chosen: Vec<File>) {
+    let mut all = (*files).clone();
+    for file in chosen {
+        // The extra byte shows that a file is too large.
+        let bytes = browser::read_slice(&file, 0, FILE_MAX + 1).await.unwrap_or_default();
+        all.push((file.name(), bytes.into()));
+    }
+    files.set(all);
+}
+
+fn counting_rules() -> Html {
+    html! {
+        <ul>
+            <li>
+                { "A report counts once, even if it arrived twice. A student’s report after a correction or with extra \
+                   time replaces their earlier one. Other reports with the same name all count, and are numbered." }
+            </li>
+            <li>{ "Saved emails (.eml or .mbox) are read with their text attachments and forwarded messages." }</li>
+            <li>
+                { "A form’s responses (CSV), a copied column, a chat log and Moodle’s text submissions (HTML) are read \
+                   too." }
+            </li>
+            <li>
+                { "Every answer is marked again here, so an edited score or mark is pointed out and does not count. An \
+                   incomplete report is listed, but not counted." }
+            </li>
+            <li>
+                { "Students write their name above “Copy the report”. A report without a name takes that of its \
+                   sender, its row or its file, or else a number." }
+            </li>
+            <li>
+                { "A mistake is common if at least a fifth of the class, and two students, gave the same wrong answer. \
+                   A question that half of the class missed in different ways is listed too. If a lab can show what is \
+                   right, the mistake links to that run." }
+            </li>
+            <li>{ "Each part of a problem counts as one answer." }</li>
+            <li>{ "Each homework has one table, even if you have corrected it or given a student more time." }</li>
+        </ul>
     }
 }

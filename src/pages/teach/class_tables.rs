@@ -126,7 +126,7 @@ fn class_view(class: &ClassResults) -> Html {
             <p>{ button("Save as a table (CSV)", on_save) }</p>
             { mistakes_view(class) }
             <h3>{ "By question" }</h3>
-            { table(format!("Right answers by question, {}", class.title()), &head(&["Question", "Right"]), class.columns.iter().map(question_row).collect()) }
+            { question_table(class) }
         </section>
     }
 }
@@ -205,6 +205,11 @@ fn mark(answer: Option<&ReportedAnswer>) -> Html {
     html! { <span {class}>{ mark }</span> }
 }
 
+fn question_table(class: &ClassResults) -> Html {
+    let rows = class.columns.iter().map(question_row).collect();
+    table(format!("Right answers by question, {}", class.title()), &head(&["Question", "Right"]), rows)
+}
+
 fn question_row(column: &Column) -> Row {
     let n = column.n_asked();
     let n_right = column.n_right();
@@ -235,13 +240,17 @@ fn mistakes_view(class: &ClassResults) -> Html {
 fn mistake_view(mistake: &Mistake, column: &Column) -> Html {
     let n = column.n_asked();
     let answer = &mistake.answer;
-    let heading = match (answer.misconception.is_empty(), answer.given.is_empty()) {
-        _ if !mistake.is_same_answer => format!("{} of {n} missed this question. One example:", mistake.n),
-        (false, _) => format!("{} of {n} think: “{}”", mistake.n, answer.misconception),
-        (true, false) => format!("{} of {n} answered: “{}”", mistake.n, answer.given),
-        (true, true) => format!("{} of {n} left it blank", mistake.n),
+    let heading = if !mistake.is_same_answer {
+        format!("{} of {n} missed this question. One example:", mistake.n)
+    } else if !answer.misconception.is_empty() {
+        format!("{} of {n} think: “{}”", mistake.n, answer.misconception)
+    } else if !answer.given.is_empty() {
+        format!("{} of {n} answered: “{}”", mistake.n, answer.given)
+    } else {
+        format!("{} of {n} left it blank", mistake.n)
     };
     let shows_given = !answer.given.is_empty() && (!answer.misconception.is_empty() || !mistake.is_same_answer);
+
     html! {
         <li>
             <strong>{ heading }</strong>

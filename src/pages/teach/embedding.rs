@@ -22,6 +22,10 @@ pub fn EmbeddingPage() -> Html {
     // A prerendered page does not know its host, and the single-file build has none.
     let has_host = browser::IS_BROWSER && !site.root.is_single_file();
     let root = if has_host { browser::absolute_url(&site.href(&Route::Home, "")) } else { ROOT.to_owned() };
+    let contents = PLATFORMS.iter().map(|(id, platform)| {
+        html! { <li key={*id}><a href={format!("#{id}")}>{ platform.name() }</a></li> }
+    });
+
     html! {
         <div class="page prose">
             <h1 tabindex="-1">{ Route::Embedding.title() }</h1>
@@ -36,9 +40,7 @@ pub fn EmbeddingPage() -> Html {
                        in the place of " }<code>{ ROOT }</code>{ "." }
                 </p>
             }
-            <ul>{ for PLATFORMS.iter().map(|(id, platform)| html! {
-                <li key={*id}><a href={format!("#{id}")}>{ platform.name() }</a></li>
-            }) }</ul>
+            <ul>{ for contents }</ul>
             { for PLATFORMS.iter().map(|(id, platform)| section(id, *platform, &example, &root)) }
             { hosting() }
         </div>

@@ -17,44 +17,59 @@ const NOTE_HEADINGS: [&str; 4] = ["Aim", "Key terms", "Common mistake", "Ask the
 pub fn LecturePicker() -> Html {
     let chosen = use_state(|| rows::QUORUM.id.to_owned());
     let lab = content::lab(&chosen).unwrap_or(&LABS[0]);
+    let on_select = Callback::from(move |id| chosen.set(id));
+
+    html! {
+        <div onclick={Callback::from(enter_fullscreen)}>
+            { lecture(lab, on_select) }
+            { notes_table() }
+        </div>
+    }
+}
+
+/// Renders the menu of labs, with the notes and the picture of the chosen one.
+fn lecture(lab: &'static Lab, on_select: Callback<String>) -> Html {
     let options = labs().map(|lab| (lab.id.to_owned(), lab.title.to_owned())).collect();
     let time = format!("About {} minutes, with a vote and a short discussion.", lab.guide().minutes);
     let facts = NOTE_HEADINGS.into_iter().zip(notes(lab)).chain([("Time", time)]);
-    let onclick = Callback::from(enter_fullscreen);
+    let facts = facts.map(|(name, text)| html! { <><dt>{ name }</dt><dd>{ dynamic_text(text) }</dd></> });
+
     html! {
-        <div {onclick}>
-            <section class="lecture" id="present">
-                <div class="lecture-guide">
-                    <h2>{ "Present a lab" }</h2>
-                    <p>
-                        { "The story fills the screen, the class votes by a show of hands, and the run gives the answer. A \
-                           presentation remote works too." }
-                    </p>
-                    <div class="lecture-choice">
-                        { select("Lab to present", options, lab.id, Callback::from(move |id| chosen.set(id))) }
-                        { present_link(lab, "button primary", html! { <>{ icon(icon::PLAY) }{ "Present" }</> }) }
-                    </div>
-                    <dl>{ for facts.map(|(name, text)| html! { <><dt>{ name }</dt><dd>{ dynamic_text(text) }</dd></> }) }</dl>
-                </div>
-                <div class="lecture-slide">
-                    <p>{ dynamic_text(lab.title.to_owned()) }</p>
-                    { thumbnail(lab) }
-                </div>
-            </section>
-            <details class="teaching-notes">
-                <summary>{ format!("Teaching notes for all {} labs", LABS.len()) }</summary>
-                <table>
-                    <thead>
-                        <tr>{ for ["Lab"].into_iter().chain(NOTE_HEADINGS).map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
-                    </thead>
-                    <tbody>{ for labs().map(notes_row) }</tbody>
-                </table>
-                <p class="hint">
-                    { "The minutes are our estimates. To present a single challenge or a run that you have prepared, open \
-                       the lab and choose Share, then Present." }
+        <section class="lecture" id="present">
+            <div class="lecture-guide">
+                <h2>{ "Present a lab" }</h2>
+                <p>
+                    { "The story fills the screen, the class votes by a show of hands, and the run gives the answer. A \
+                       presentation remote works too." }
                 </p>
-            </details>
-        </div>
+                <div class="lecture-choice">
+                    { select("Lab to present", options, lab.id, on_select) }
+                    { present_link(lab, "button primary", html! { <>{ icon(icon::PLAY) }{ "Present" }</> }) }
+                </div>
+                <dl>{ for facts }</dl>
+            </div>
+            <div class="lecture-slide">
+                <p>{ dynamic_text(lab.title.to_owned()) }</p>
+                { thumbnail(lab) }
+            </div>
+        </section>
+    }
+}
+
+fn notes_table() -> Html {
+    let headings = ["Lab"].into_iter().chain(NOTE_HEADINGS).map(|name| html! { <th scope="col">{ name }</th> });
+    html! {
+        <details class="teaching-notes">
+            <summary>{ format!("Teaching notes for all {} labs", LABS.len()) }</summary>
+            <table>
+                <thead><tr>{ for headings }</tr></thead>
+                <tbody>{ for labs().map(notes_row) }</tbody>
+            </table>
+            <p class="hint">
+                { "The minutes are our estimates. To present a single challenge or a run that you have prepared, open \
+                   the lab and choose Share, then Present." }
+            </p>
+        </details>
     }
 }
 

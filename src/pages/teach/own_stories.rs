@@ -5,10 +5,10 @@ use yew::prelude::*;
 use super::own_course::opened_file::OpenedFile;
 use super::own_work::{edit_location, file_button, icon_button, now, save_as_draft, with_note};
 use crate::content::{self, rows};
-use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::navigation::{Link, Location, Site, use_site};
 use crate::platform::route::Route;
 use crate::platform::{attachment, course_path};
-use crate::study::decks::use_decks;
+use crate::study::decks::{DecksHandle, use_decks};
 use crate::study::own::draft_tab::Document;
 use crate::study::own::drafts::{Draft, DraftStorage, Kind};
 use crate::study::own::story_file::{self, Story};
@@ -47,28 +47,62 @@ fn render_saved((): &()) -> Html {
 fn SavedStories() -> Html {
     let site = use_site();
     let decks = use_decks();
-    let n_opened = use_state_eq(|| None::<usize>);
+    let n_opened = use_state_eq(|| None);
     let drafts = use_state_eq(Vec::new);
-    let deleted = use_state_eq(|| None::<Draft>);
+    let deleted = use_state_eq(|| None);
     let error = use_state_eq(|| None);
-    let reload = {
-        let drafts = drafts.setter();
-        move || drafts.set(DraftStorage::list(Kind::Story))
-    };
-    use_storage_refresh(reload.clone());
+    let list = StoryList { drafts, deleted, n_opened, error };
+    use_storage_refresh({
+        let list = list.clone();
+        move || list.reload()
+    });
+
     let on_file = {
-        let error = error.setter();
-        let reload = reload.clone();
-        let n_opened = n_opened.setter();
-        Callback::from(move |text: Result<String, String>| match text.and_then(|text| OpenedFile::parse(&text)) {
+        let list = list.clone();
+        Callback::from(move |text| list.open_file(text, &site, &decks))
+    };
+    let opened = list.n_opened.map(|n| hint(format!("The file’s {n} stories are now in this list.")));
+
+    html! {
+        <>
+            { file_button("Open a story or course file", on_file) }
+            <div class="own-stories">
+                <div>{ for (*list.error).clone().map(error_message) }</div>
+                <div data-announce="">{ for opened }</div>
+                <ul aria-label="Your stories">{ for list.drafts.iter().filter_map(|draft| list.row(draft)) }</ul>
+                <div data-announce="">{ for list.deletion_notice() }</div>
+            </div>
+        </>
+    }
+}
+
+/// The drafts, and what the latest presses did to them.
+#[derive(Clone)]
+struct StoryList {
+    drafts: UseStateHandle<Vec<Draft>>,
+    deleted: UseStateHandle<Option<Draft>>,
+    /// The number of stories that the last file added.
+    n_opened: UseStateHandle<Option<usize>>,
+    /// Why the last file could not be opened.
+    error: UseStateHandle<Option<String>>,
+}
+
+impl StoryList {
+    fn reload(&self) {
+        self.drafts.set(DraftStorage::list(Kind::Story));
+    }
+
+    /// Stores what a file has. A single story or a course is then opened.
+    fn open_file(&self, text: Result<String, String>, site: &Site, decks: &DecksHandle) {
+        match text.and_then(|text| OpenedFile::parse(&text)) {
             Ok(OpenedFile::Stories(stories)) => {
                 let ids: Vec<String> = stories.iter().map(save_as_draft).collect();
                 if let [id] = &ids[..] {
                     return site.push.emit(edit_location(stories[0].lab.get_ref(), id));
                 }
-                error.set(None);
-                n_opened.set(Some(ids.len()));
-                reload();
+                self.error.set(None);
+                self.n_opened.set(Some(ids.len()));
+                self.reload();
             }
             Ok(OpenedFile::Course(file)) => {
                 // Your course opens the latest draft.
@@ -76,53 +110,49 @@ fn SavedStories() -> Html {
                 site.push.emit(Location { route: Route::OwnCourse, query: String::new() });
             }
             Err(why) => {
-                error.set(Some(why));
-                n_opened.set(None);
+                self.error.set(Some(why));
+                self.n_opened.set(None);
             }
-        })
-    };
-    let item = |draft: &Draft| {
+        }
+    }
+
+    /// Renders a draft, if it can be read.
+    fn row(&self, draft: &Draft) -> Option<Html> {
         let story = Story::parse(&draft.text).ok()?;
         let title = with_note(story_file::name(&story), &draft.note);
         let lab = content::lab(story.lab.get_ref())?;
         let Location { route, query } = edit_location(lab.id, &draft.id);
-        let key = draft.id.clone();
-        let draft = draft.clone();
-        let deleted = deleted.setter();
-        let reload = reload.clone();
-        let on_delete = Callback::from(move |_| {
-            let _ = DraftStorage.remove(&Kind::Story.key(&draft.id));
-            deleted.set(Some(draft.clone()));
-            reload();
-        });
+
+        let on_delete = {
+            let list = self.clone();
+            let draft = draft.clone();
+            Callback::from(move |_| {
+                let _ = DraftStorage.remove(&Kind::Story.key(&draft.id));
+                list.deleted.set(Some(draft.clone()));
+                list.reload();
+            })
+        };
+
         Some(html! {
-            <li {key}>
+            <li key={draft.id.clone()}>
                 <Link to={route} {query}>{ title.clone() }</Link>
                 <small>{ format!("{} · {}", lab.title, pluralise(story.steps.len(), "step")) }</small>
                 { icon_button(icon::BIN, format!("Delete: {title}"), Some(on_delete)) }
             </li>
         })
-    };
-    let undo = (*deleted).clone().map(|draft| {
-        let deleted = deleted.setter();
-        let reload = reload.clone();
+    }
+
+    fn deletion_notice(&self) -> Option<Html> {
+        let draft = (*self.deleted).clone()?;
+        let list = self.clone();
         let onclick = Callback::from(move |_| {
             // If storage refuses it, it lasts until the page is closed.
             let _ = Kind::Story.add(&DraftStorage, draft.clone(), "restored");
-            deleted.set(None);
-            reload();
+            list.deleted.set(None);
+            list.reload();
         });
-        html! { <>{ "The story is deleted. " }<button type="button" class="plain" {onclick}>{ "Undo" }</button></> }
-    });
-    html! {
-        <>
-            { file_button("Open a story or course file", on_file) }
-            <div class="own-stories">
-                <div>{ for (*error).clone().map(error_message) }</div>
-                <div data-announce="">{ for n_opened.map(|n| hint(format!("The file’s {n} stories are now in this list."))) }</div>
-                <ul aria-label="Your stories">{ for drafts.iter().filter_map(item) }</ul>
-                <div data-announce="">{ for undo }</div>
-            </div>
-        </>
+        Some(html! {
+            <>{ "The story is deleted. " }<button type="button" class="plain" {onclick}>{ "Undo" }</button></>
+        })
     }
 }

@@ -1,6 +1,6 @@
 //! What the pages about a lecturer's own stories and courses share: new drafts, files, and editable titles.
 
-use web_sys::HtmlInputElement;
+use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -44,20 +44,28 @@ pub fn with_note(title: &str, note: &str) -> String {
 pub fn file_button(name: &'static str, on_text: Callback<Result<String, String>>) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        let (Some(file), on_text) = (field.files().and_then(|files| files.get(0)), on_text.clone()) else { return };
+        let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
         field.set_value("");
-        spawn_local(async move {
-            if file.size() > SAVED_BYTES_MAX as f64 {
-                return on_text.emit(Err(format!("{} is too large for a story or a course.", file.name())));
-            }
-            let text = file_import::read_bytes(&file).await.map(|bytes| plain_text(&bytes)).unwrap_or_default();
-            let error = || {
-                format!("{} is empty, or is not a text file. Choose the .toml file that Faultline saved.", file.name())
-            };
-            on_text.emit(Some(text).filter(|text| !text.trim().is_empty()).ok_or_else(error));
-        });
+
+        let on_text = on_text.clone();
+        spawn_local(async move { on_text.emit(read_text(&file).await) });
     });
-    html! { <label class="button file"><span>{ name }</span><input type="file" accept=".toml,.txt" {onchange} /></label> }
+    html! {
+        <label class="button file"><span>{ name }</span><input type="file" accept=".toml,.txt" {onchange} /></label>
+    }
+}
+
+async fn read_text(file: &File) -> Result<String, String> {
+    let name = file.name();
+    if file.size() > SAVED_BYTES_MAX as f64 {
+        return Err(format!("{name} is too large for a story or a course."));
+    }
+
+    let text = file_import::read_bytes(file).await.map(|bytes| plain_text(&bytes)).unwrap_or_default();
+    if text.trim().is_empty() {
+        return Err(format!("{name} is empty, or is not a text file. Choose the .toml file that Faultline saved."));
+    }
+    Ok(text)
 }
 
 /// Renders a heading's text as a field.

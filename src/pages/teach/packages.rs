@@ -30,7 +30,7 @@ const ITEMISED_NOTE: &str = "Use this to update a package that already lists sep
     item gives full marks.";
 
 /// What a package contains.
-struct Contents {
+struct PackageContents {
     name: &'static str,
     /// The end of its SCORM file names.
     scorm_suffix: String,
@@ -40,9 +40,9 @@ struct Contents {
     note: &'static str,
 }
 
-impl Contents {
-    fn all() -> Vec<Contents> {
-        let new = |name, suffix: &str, cmi5_suffix, note| Contents {
+impl PackageContents {
+    fn all() -> Vec<PackageContents> {
+        let new = |name, suffix: &str, cmi5_suffix, note| PackageContents {
             name,
             scorm_suffix: suffix.to_owned(),
             cmi5_suffix,
@@ -63,7 +63,10 @@ impl Contents {
     }
 
     fn file_name(&self, standard: Standard) -> String {
-        let suffix = self.cmi5_suffix.filter(|_| standard == CMI5).unwrap_or(&self.scorm_suffix);
+        let suffix = match self.cmi5_suffix {
+            Some(suffix) if standard == CMI5 => suffix,
+            _ => &self.scorm_suffix,
+        };
         format!("faultline-{}{suffix}.zip", standard.0)
     }
 }
@@ -73,10 +76,12 @@ pub fn PackagePicker() -> Html {
     let root = use_site().href(&Route::Home, "");
     let chosen_name = use_state(String::new);
     let chosen_slug = use_state(String::new);
-    let all = Contents::all();
+
+    let all = PackageContents::all();
     let contents = all.iter().find(|contents| contents.name == *chosen_name).unwrap_or(&all[0]);
     let standards = contents.standards();
     let standard = standards.iter().copied().find(|(slug, _)| *slug == *chosen_slug).unwrap_or(STANDARDS[0]);
+
     let names = all.iter().map(|contents| (contents.name.to_owned(), contents.name.to_owned())).collect();
     let formats = standards.iter().map(|(slug, name)| ((*slug).to_owned(), (*name).to_owned())).collect();
     let file = contents.file_name(standard);
@@ -103,7 +108,8 @@ mod tests {
     #[test]
     fn the_menus_offer_the_files_that_the_build_writes() {
         let files = |name: &str| {
-            let contents = Contents::all().into_iter().find(|contents| contents.name == name).expect("a menu entry");
+            let contents =
+                PackageContents::all().into_iter().find(|contents| contents.name == name).expect("a menu entry");
             contents.standards().into_iter().map(|standard| contents.file_name(standard)).collect::<Vec<_>>().join(" ")
         };
         for (name, expected) in [

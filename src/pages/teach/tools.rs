@@ -119,6 +119,7 @@ pub fn tools(root: &str) -> Html {
             <span data-announce=""></span>
         </span>
     };
+
     html! {
         <div class="teaching-tools">
             <h2>{ "Make it your own" }</h2>

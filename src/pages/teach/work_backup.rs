@@ -31,6 +31,7 @@ pub fn WorkBackupReminder() -> Html {
             setter.set(false);
         }
     });
+
     let on_save = {
         let progress = progress.clone();
         let setter = is_shown.setter();
@@ -41,6 +42,7 @@ pub fn WorkBackupReminder() -> Html {
         progress.postpone_backup();
         is_shown.set(false);
     });
+
     let body = html! {
         <>
             <p>{ EXPLANATION }</p>

@@ -24,6 +24,13 @@ const SKIPPED_CARDS: &str = "A card with a problem is skipped, so replacing the 
 /// Selector of the message about the last import.
 const MESSAGE: &str = ".decks .message";
 
+/// The paste area and the deck name field. Both are cleared after an import without errors.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct PasteFields {
+    pub text: NodeRef,
+    pub name: NodeRef,
+}
+
 /// A file or pasted text to import.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ImportSource {
@@ -32,14 +39,23 @@ pub struct ImportSource {
     /// File name, which also names the deck unless the text has a title.
     file_name: String,
     blob: Blob,
-    /// The paste area and the deck name field. Both are cleared after an import without errors.
-    fields: [NodeRef; 2],
+    fields: PasteFields,
 }
 
 impl ImportSource {
     pub fn from_file(file: File) -> ImportSource {
         let name = file.name();
-        ImportSource { display_name: name.clone(), file_name: name, blob: file.into(), fields: Default::default() }
+        ImportSource { display_name: name.clone(), file_name: name, blob: file.into(), fields: PasteFields::default() }
+    }
+
+    fn from_pasted(fields: &PasteFields) -> Option<ImportSource> {
+        let text = fields.text.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+        let name = fields.name.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+        let blob = browser::text_blob(&text)?;
+
+        // Add an extension, or the text after the name's last dot would be taken for one.
+        let file_name = if name.trim().is_empty() { name } else { format!("{name}.txt") };
+        Some(ImportSource { display_name: "The text".to_owned(), file_name, blob, fields: fields.clone() })
     }
 }
 
@@ -54,7 +70,7 @@ pub struct ImportOutcome {
     /// Set if the source is ambiguous and the user has to choose an interpretation.
     ambiguity: Option<(ImportSource, Ambiguity)>,
     conflict: Option<Conflict>,
-    fields: [NodeRef; 2],
+    fields: PasteFields,
 }
 
 /// An imported deck that may be another version of a stored one. The user chooses between replacing and keeping both.
@@ -70,11 +86,10 @@ struct Conflict {
 impl ImportOutcome {
     /// Clears the paste fields, unless their text has errors to fix.
     fn clear_fields(&self) {
-        if self.n_errors > 0 {
-            return;
-        }
-        let [text, name] = &self.fields;
-        if let (Some(text), Some(name)) = (text.cast::<HtmlTextAreaElement>(), name.cast::<HtmlInputElement>()) {
+        if self.n_errors == 0
+            && let Some(text) = self.fields.text.cast::<HtmlTextAreaElement>()
+            && let Some(name) = self.fields.name.cast::<HtmlInputElement>()
+        {
             text.set_value("");
             name.set_value("");
         }
@@ -194,66 +209,68 @@ fn deck_sentence(deck: &UserDeck, verb: &str) -> String {
 }
 
 /// Renders the file picker and the paste area.
-pub fn import_form(decks: &DecksHandle, set_outcome: &UseStateSetter<ImportOutcome>, fields: &[NodeRef; 2]) -> Html {
-    let [text, name] = fields;
-    let on_file = {
-        let decks = decks.clone();
-        let set_outcome = set_outcome.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            if let Some(file) = field.files().and_then(|files| files.get(0)) {
-                import_deck(
-                    ImportSource::from_file(file),
-                    ImportOptions::default(),
-                    decks.clone(),
-                    set_outcome.clone(),
-                );
-            }
-            field.set_value("");
-        })
-    };
-    let on_paste = {
-        let decks = decks.clone();
-        let set_outcome = set_outcome.clone();
-        let fields = fields.clone();
-        Callback::from(move |_: MouseEvent| {
-            let [text, name] = &fields;
-            let text = text.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
-            let name = name.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            if let Some(blob) = browser::text_blob(&text) {
-                // Add an extension, or the text after the name's last dot would be taken for one.
-                let file = if name.trim().is_empty() { name } else { format!("{name}.txt") };
-                let source =
-                    ImportSource { display_name: "The text".to_owned(), file_name: file, blob, fields: fields.clone() };
-                import_deck(source, ImportOptions::default(), decks.clone(), set_outcome.clone());
-            }
-        })
-    };
+pub fn import_form(decks: &DecksHandle, set_outcome: &UseStateSetter<ImportOutcome>, fields: &PasteFields) -> Html {
+    let decks = decks.clone();
+    let set_outcome = set_outcome.clone();
+    let on_source =
+        Callback::from(move |source| import_deck(source, ImportOptions::default(), decks.clone(), set_outcome.clone()));
+
     html! {
         <div class="opening">
-            <div>
-                <label class="button file primary">
-                    <span>{ "Open a file" }</span>
-                    <input type="file" accept=".xlsx,.csv,.toml,.tsv,.txt,.gift,text/csv" onchange={on_file} />
-                </label>
-                { hint("A table (.xlsx or CSV), TOML, GIFT, Aiken, or a text file from Anki or Quizlet, up to 1 MB and 2,000 cards. You can \
-                       also drop it on this page.") }
+            { file_picker(on_source.clone()) }
+            { paste_form(fields, on_source) }
+        </div>
+    }
+}
+
+fn file_picker(on_source: Callback<ImportSource>) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        if let Some(file) = field.files().and_then(|files| files.get(0)) {
+            on_source.emit(ImportSource::from_file(file));
+        }
+        field.set_value("");
+    });
+
+    html! {
+        <div>
+            <label class="button file primary">
+                <span>{ "Open a file" }</span>
+                <input type="file" accept=".xlsx,.csv,.toml,.tsv,.txt,.gift,text/csv" {onchange} />
+            </label>
+            { hint("A table (.xlsx or CSV), TOML, GIFT, Aiken, or a text file from Anki or Quizlet, up to 1 MB and \
+                    2,000 cards. You can also drop it on this page.") }
+        </div>
+    }
+}
+
+fn paste_form(fields: &PasteFields, on_source: Callback<ImportSource>) -> Html {
+    let onclick = {
+        let fields = fields.clone();
+        Callback::from(move |_: MouseEvent| {
+            if let Some(source) = ImportSource::from_pasted(&fields) {
+                on_source.emit(source);
+            }
+        })
+    };
+
+    html! {
+        <div>
+            <div class="field">
+                <label for="pasted">{ "Or paste cards" }</label>
+                <textarea ref={fields.text.clone()} id="pasted" rows="4" spellcheck="false"
+                    aria-describedby="pasted-hint" />
+                <p id="pasted-hint" class="hint">
+                    { "Two columns of a spreadsheet, lines from Quizlet or Anki, or texts with Q: and A: before them." }
+                </p>
             </div>
-            <div>
-                <div class="field">
-                    <label for="pasted">{ "Or paste cards" }</label>
-                    <textarea ref={text.clone()} id="pasted" rows="4" spellcheck="false" aria-describedby="pasted-hint" />
-                    <p id="pasted-hint" class="hint">
-                        { "Two columns of a spreadsheet, lines from Quizlet or Anki, or texts with Q: and A: before them." }
-                    </p>
-                </div>
-                <div class="transfer">
-                    <label class="field">
-                        <span>{ "Name of the deck" }</span>
-                        <input ref={name.clone()} type="text" maxlength={TITLE_MAX.to_string()} placeholder="My deck" />
-                    </label>
-                    <button type="button" onclick={on_paste}>{ "Add the deck" }</button>
-                </div>
+            <div class="transfer">
+                <label class="field">
+                    <span>{ "Name of the deck" }</span>
+                    <input ref={fields.name.clone()} type="text" maxlength={TITLE_MAX.to_string()}
+                        placeholder="My deck" />
+                </label>
+                <button type="button" {onclick}>{ "Add the deck" }</button>
             </div>
         </div>
     }
@@ -261,37 +278,44 @@ pub fn import_form(decks: &DecksHandle, set_outcome: &UseStateSetter<ImportOutco
 
 /// Renders the outcome of the last import, with its errors.
 pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseStateSetter<ImportOutcome>) -> Html {
-    let ambiguity = outcome.ambiguity.as_ref().map_or_else(placeholder, |(source, ambiguity)| {
-        let source = source.clone();
-        let decks = decks.clone();
-        let setter = setter.clone();
-        ambiguity
-            .view(&Callback::from(move |options| import_deck(source.clone(), options, decks.clone(), setter.clone())))
-    });
-    let error = |error: &ImportError| {
-        let position = format!("Line {}, column {}", error.position.line, error.position.column);
-        Row { class: "", name: text(position), cells: vec![message(&error.message)] }
+    let problems = match outcome.n_errors {
+        0 => String::new(),
+        1 => " There is one problem, listed below.".to_owned(),
+        n => format!(" There are {n} problems, listed below."),
     };
     let n_more = outcome.n_errors - outcome.errors.len();
+
     html! {
         <div>
-            <p class="message" tabindex="-1" data-announce="">{ &outcome.message }{ match outcome.n_errors {
-                0 => String::new(),
-                1 => " There is one problem, listed below.".to_owned(),
-                n => format!(" There are {n} problems, listed below."),
-            } }</p>
+            <p class="message" tabindex="-1" data-announce="">{ &outcome.message }{ problems }</p>
             { for outcome.notes.iter().map(|note| html! { <p class="hint">{ message(note) }</p> }) }
-            { ambiguity }
+            { ambiguity_prompt(outcome, decks, setter) }
             { conflict_prompt(outcome, decks, setter) }
             if outcome.errors.is_empty() {
                 { placeholder() }
             } else {
-                { table("What could not be used", &head(&["Where", "The problem, and how to fix it"]),
-                    outcome.errors.iter().map(error).collect()) }
+                { error_table(&outcome.errors) }
             }
             { if n_more > 0 { hint(format!("and {n_more} more")) } else { placeholder() } }
         </div>
     }
+}
+
+fn error_table(errors: &[ImportError]) -> Html {
+    let rows = errors.iter().map(|error| {
+        let position = format!("Line {}, column {}", error.position.line, error.position.column);
+        Row { class: "", name: text(position), cells: vec![message(&error.message)] }
+    });
+    table("What could not be used", &head(&["Where", "The problem, and how to fix it"]), rows.collect())
+}
+
+/// Asks how to read an ambiguous source, and imports it again with the answer.
+fn ambiguity_prompt(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseStateSetter<ImportOutcome>) -> Html {
+    let Some((source, ambiguity)) = &outcome.ambiguity else { return placeholder() };
+    let source = source.clone();
+    let decks = decks.clone();
+    let setter = setter.clone();
+    ambiguity.view(&Callback::from(move |options| import_deck(source.clone(), options, decks.clone(), setter.clone())))
 }
 
 /// Asks whether to replace the earlier deck or keep both.

@@ -9,13 +9,13 @@ mod replacement;
 use yew::prelude::*;
 
 use crate::content::{self, TextBundle};
-use crate::platform::browser;
 use crate::platform::browser::storage::StorageError;
 use crate::platform::file_import::{self, ImportOptions};
 use crate::platform::loader::{LoadState, use_text_bundles};
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;
+use crate::platform::{browser, course_path};
 use crate::study::decks::import::toml;
 use crate::study::decks::{DecksHandle, DraftKind, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
 use crate::ui::format::format_thousands;
@@ -23,7 +23,7 @@ use crate::ui::notice::notice;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{button, client_only, confirming_button, placeholder, select};
 use editor::DeckEditor;
-use import::{ImportOutcome, ImportSource, import_deck, import_form, import_report};
+use import::{ImportOutcome, ImportSource, PasteFields, import_deck, import_form, import_report};
 
 const TOML_MIME: &str = "application/toml";
 const CSV_MIME: &str = "text/csv";
@@ -45,10 +45,12 @@ enum DeckAction {
 pub fn DecksPage() -> Html {
     let decks = use_decks();
     let outcome = use_state(ImportOutcome::default);
-    let paste_fields = [use_node_ref(), use_node_ref()];
+    let paste_fields = PasteFields { text: use_node_ref(), name: use_node_ref() };
     let action = use_state(DeckAction::default);
     let selected_topic = use_state(|| content::published_topics().next());
     let loading = use_text_bundles(selected_topic.iter().map(|topic| TextBundle::Cards(topic)).collect());
+    file_import::use_prefetch_importers();
+
     let on_drop = {
         let decks = decks.clone();
         let outcome = outcome.setter();
@@ -59,8 +61,8 @@ pub fn DecksPage() -> Html {
             }
         })
     };
-    file_import::use_prefetch_importers();
     let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
+
     html! {
         <div class="page decks" ondragover={on_drag_over} ondrop={on_drop}>
             <h1 tabindex="-1">{ "Your own decks" }</h1>
@@ -109,7 +111,6 @@ fn deck_list(decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
 }
 
 fn deck_view(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
-    let n = deck.cards.len();
     let actions = if **action == DeckAction::Editing(deck.id.clone()) {
         let action = action.setter();
         let on_close = Callback::from(move |()| {
@@ -121,59 +122,70 @@ fn deck_view(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckA
         actions(deck, decks, action)
     };
     let title = decks.collection.distinct_title(deck);
+    let n = deck.cards.len();
+    let size = if n == 1 { "1 card".to_owned() } else { format!("{} cards", format_thousands(n as u64)) };
+
     html! {
         <section aria-label={title.clone()}>
             <h2>{ title }</h2>
-            <p class="soft">{ if n == 1 { "1 card".to_owned() } else { format!("{} cards", format_thousands(n as u64)) } }</p>
+            <p class="soft">{ size }</p>
             { actions }
         </section>
     }
 }
 
 fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
-    let save = |extension: &'static str, mime: &'static str, write: fn(&UserDeck) -> String| {
-        let name = format!("Save “{}” as {}", deck.title, extension.to_ascii_uppercase());
-        let deck = deck.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let _ = browser::save_file(&format!("{}.{extension}", deck.id), mime, &write(&deck));
-        });
-        html! { <button type="button" {onclick} aria-label={name}>{ extension.to_ascii_uppercase() }</button> }
-    };
     let on_edit = {
         let action = action.setter();
         let id = deck.id.clone();
         Callback::from(move |_| action.set(DeckAction::Editing(id.clone())))
     };
-    let is_confirming = **action == DeckAction::Removing(deck.id.clone());
-    let on_remove = {
-        let decks = decks.clone();
-        let action = action.setter();
-        let id = deck.id.clone();
-        Callback::from(move |()| {
-            if is_confirming {
-                decks.remove(&id);
-                browser::focus("h1");
-            }
-            action.set(if is_confirming { DeckAction::None } else { DeckAction::Removing(id.clone()) });
-        })
-    };
     let query = |key: &str| query::write(&[(key, deck.topic_id())]);
+    let has_exam_cards = deck.cards.iter().any(|card| card.kind != DraftKind::Recall);
+
     html! {
         <p class="transfer">
             <Link to={Route::Study} query={query("topic")}>{ "Study" }</Link>
             <Link to={Route::Cards} query={query::write(&[("deck", deck.id.clone())])}>{ "All its cards" }</Link>
-            if deck.cards.iter().any(|card| card.kind != DraftKind::Recall) {
+            if has_exam_cards {
                 <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
             } else {
                 <span class="hint">{ "No exam: its cards are all self-marked" }</span>
             }
             <Link to={Route::CardExport} query={query("topics")}>{ "Anki, Moodle, paper" }</Link>
             { button("Edit", on_edit) }
-            { save("toml", TOML_MIME, toml::write) }
-            { save("csv", CSV_MIME, |deck| csv::for_spreadsheets(&deck.cards)) }
-            { confirming_button(["Remove", "Yes, remove it"], is_confirming, on_remove) }
+            { save_button(deck, "toml", TOML_MIME, toml::write) }
+            { save_button(deck, "csv", CSV_MIME, |deck| csv::for_spreadsheets(&deck.cards)) }
+            { remove_button(deck, decks, action) }
         </p>
     }
+}
+
+fn save_button(deck: &UserDeck, extension: &'static str, mime: &'static str, write: fn(&UserDeck) -> String) -> Html {
+    let format = extension.to_ascii_uppercase();
+    let name = format!("Save “{}” as {format}", deck.title);
+    let deck = deck.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let _ = browser::save_file(&format!("{}.{extension}", deck.id), mime, &write(&deck));
+    });
+    html! { <button type="button" {onclick} aria-label={name}>{ format }</button> }
+}
+
+fn remove_button(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
+    let is_confirming = **action == DeckAction::Removing(deck.id.clone());
+    let decks = decks.clone();
+    let action = action.setter();
+    let id = deck.id.clone();
+    let on_press = Callback::from(move |()| {
+        if is_confirming {
+            decks.remove(&id);
+            browser::focus("h1");
+            action.set(DeckAction::None);
+        } else {
+            action.set(DeckAction::Removing(id.clone()));
+        }
+    });
+    confirming_button(["Remove", "Yes, remove it"], is_confirming, on_press)
 }
 
 fn how_to() -> Html {
@@ -214,40 +226,39 @@ fn templates(
     set_selected: &UseStateSetter<Option<&'static content::Topic>>,
     loading: &LoadState,
 ) -> Html {
-    let save = |name: &'static str, file: &'static str, mime: &'static str, text: &'static str| {
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let _ = browser::save_file(file, mime, text);
-        });
-        html! { <button type="button" {onclick}>{ name }</button> }
-    };
-    let options = crate::platform::course_path::topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned()));
+    let options = course_path::topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned()));
     let on_select = {
         let set_selected = set_selected.clone();
         Callback::from(move |id: String| set_selected.set(content::topic(&id)))
     };
-    let texts = selected.and_then(|topic| Some((topic, TextBundle::Cards(topic).texts()?)));
+
+    let loaded = selected.and_then(|topic| Some((topic, TextBundle::Cards(topic).texts()?)));
     let onclick = Callback::from(move |_: MouseEvent| {
-        if let Some((topic, texts)) = texts {
-            let _ = browser::save_file(
-                &format!("{}.toml", topic.id),
-                TOML_MIME,
-                &toml::write(&topic_to_deck(topic, texts)),
-            );
-        }
+        let Some((topic, texts)) = loaded else { return };
+        let text = toml::write(&topic_to_deck(topic, texts));
+        let _ = browser::save_file(&format!("{}.toml", topic.id), TOML_MIME, &text);
     });
+
     html! {
         <div>
             <p class="transfer">
-                { save("A template in TOML", "deck.toml", TOML_MIME, TEMPLATE_TOML) }
-                { save("A template in CSV", "deck.csv", CSV_MIME, TEMPLATE_CSV) }
+                { template_button("A template in TOML", "deck.toml", TOML_MIME, TEMPLATE_TOML) }
+                { template_button("A template in CSV", "deck.csv", CSV_MIME, TEMPLATE_CSV) }
             </p>
             <div class="transfer">
                 { select("Or the cards of", options.collect(), selected.map_or("", |topic| topic.id), on_select) }
-                <button type="button" {onclick} disabled={texts.is_none()}>{ "Save them as TOML" }</button>
+                <button type="button" {onclick} disabled={loaded.is_none()}>{ "Save them as TOML" }</button>
             </div>
-            { if texts.is_none() { loading.view() } else { placeholder() } }
+            { if loaded.is_none() { loading.view() } else { placeholder() } }
         </div>
     }
+}
+
+fn template_button(name: &'static str, file: &'static str, mime: &'static str, text: &'static str) -> Html {
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let _ = browser::save_file(file, mime, text);
+    });
+    html! { <button type="button" {onclick}>{ name }</button> }
 }
 
 #[cfg(test)]

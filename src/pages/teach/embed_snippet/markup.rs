@@ -27,17 +27,22 @@ pub fn script(root: &str) -> String {
 
 /// Formats the element's attributes: content, scenario and display options.
 fn attributes(config: &EmbedConfig) -> String {
-    let first = match &config.content {
-        EmbedContent::Lab { lab, .. } => ("lab", lab.id.to_owned()),
-        EmbedContent::Card { topic, .. } => ("topic", topic.id.to_owned()),
-        EmbedContent::Task { challenge, .. } => ("write", challenge.clone()),
-    };
-    let mut pairs: Vec<(&str, String)> = Vec::from_iter((config.route() != Route::Cards).then_some(first));
+    let mut pairs: Vec<(&str, String)> = Vec::new();
+    match &config.content {
+        EmbedContent::Lab { lab, .. } => pairs.push(("lab", lab.id.to_owned())),
+        // Chosen cards may come from any topic.
+        EmbedContent::Card { .. } if config.route() == Route::Cards => {}
+        EmbedContent::Card { topic, .. } => pairs.push(("topic", topic.id.to_owned())),
+        EmbedContent::Task { challenge, .. } => pairs.push(("write", challenge.clone())),
+    }
+
     pairs.extend(config.story.as_ref().map(|story| (attachment::STORY, story.link.clone())));
     pairs.extend(config.scenario().iter().map(|(key, value)| (key.as_str(), value.clone())));
+    // `write` has named a task's challenge already.
     pairs.extend(config.content_param().filter(|(key, _)| *key != "c").map(|(key, value)| (key, value.to_owned())));
     pairs.extend(config.settings().map(|(key, value)| (key as &str, value)));
     pairs.push(("height", config.height.to_string()));
+
     let pairs: Vec<String> = pairs.iter().map(|(key, value)| format!("{key}=\"{}\"", escape_html(value))).collect();
     pairs.join(" ")
 }

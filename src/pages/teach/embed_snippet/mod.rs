@@ -202,31 +202,38 @@ impl EmbedConfig {
             Some((topic, id)) => Self::for_card(topic, id),
             None => lab.map_or_else(Self::default, Self::for_lab),
         };
-        config.theme = take_choice(&mut params, "look", Theme::Auto, THEMES);
-        config.is_motion_off = take_choice(&mut params, "still", false, &[("no", false), ("yes", true)]);
-        config.allows_storage = take_choice(&mut params, "kept", false, &[("no", false), ("yes", true)]);
-        config.height = params.take("height", config.height, parse_height);
-        // Released links say `place`, which is also a setting of one lab.
-        if config.lab().is_none_or(|lab| lab_keys(lab.id).all(|key| key != "place")) {
-            params.rename("place", "platform", |_| true);
-        }
-        config.platform = take_choice(&mut params, "platform", HostPlatform::Html, platforms::PLATFORMS);
-        if config.lab().is_some() {
-            config.goal = params.take_text("aim").unwrap_or_default();
-            config.locked = take_names(&mut params, "locked", config.lockable());
-            let retired = config.lab().and_then(|lab| labs::embed_options(lab.id)).map_or(&[][..], |it| it.retired);
-            config.hidden = take_names(&mut params, "hidden", &[&config.hideable(), retired].concat());
-            config.take_scenario(&mut params);
-        } else {
-            config.card_set = CardSet::take(&mut params);
+
+        config.take_display_options(&mut params);
+        match config.lab() {
+            Some(lab) => config.take_lab_options(lab, &mut params),
+            None => config.card_set = CardSet::take(&mut params),
         }
         (config, params.finish(&KEYS))
     }
 
-    /// Consumes the preset and the parameters that the lab recognises.
-    fn take_scenario(&mut self, params: &mut QueryParams) {
-        let keys: Vec<&str> = self.lab().map_or(Vec::new(), |lab| lab_keys(lab.id).collect());
+    /// Consumes the options that every embed has.
+    fn take_display_options(&mut self, params: &mut QueryParams) {
+        self.theme = take_choice(params, "look", Theme::Auto, THEMES);
+        self.is_motion_off = take_choice(params, "still", false, &[("no", false), ("yes", true)]);
+        self.allows_storage = take_choice(params, "kept", false, &[("no", false), ("yes", true)]);
+        self.height = params.take("height", self.height, parse_height);
+
+        // Released links say `place`, which is also a setting of one lab.
+        if self.lab().is_none_or(|lab| lab_keys(lab.id).all(|key| key != "place")) {
+            params.rename("place", "platform", |_| true);
+        }
+        self.platform = take_choice(params, "platform", HostPlatform::Html, platforms::PLATFORMS);
+    }
+
+    /// Consumes the goal, the locks, the hidden elements, the preset and the parameters that the lab recognises.
+    fn take_lab_options(&mut self, lab: &Lab, params: &mut QueryParams) {
+        self.goal = params.take_text("aim").unwrap_or_default();
+        self.locked = take_names(params, "locked", self.lockable());
+        let retired = labs::embed_options(lab.id).map_or(&[][..], |options| options.retired);
+        self.hidden = take_names(params, "hidden", &[&self.hideable(), retired].concat());
+
         if let EmbedContent::Lab { preset, scenario, .. } = &mut self.content {
+            let keys: Vec<&str> = lab_keys(lab.id).collect();
             *preset = params.take_text("preset").unwrap_or_default();
             *scenario = params.take_all(&keys);
         }
@@ -235,20 +242,22 @@ impl EmbedConfig {
     /// Serialises the config as the builder's query.
     pub fn to_query(&self) -> String {
         let mut pairs: Vec<(&str, String)> = Vec::new();
-        let (default_height, preset) = match &self.content {
-            EmbedContent::Card { topic, id } => {
-                pairs.push(("card", (*id).to_owned()));
-                (Self::for_card(topic, id).height, "")
-            }
-            EmbedContent::Lab { lab, preset, scenario } => {
+        match &self.content {
+            EmbedContent::Card { id, .. } => pairs.push(("card", (*id).to_owned())),
+            EmbedContent::Lab { lab, scenario, .. } => {
                 pairs.push(("lab", lab.id.to_owned()));
                 pairs.extend(scenario.iter().map(|(key, value)| (key.as_str(), value.clone())));
-                (HEIGHT_DEFAULT, preset.as_str())
             }
             // The address `embed/` has no form for a task.
-            EmbedContent::Task { .. } => (TASK_HEIGHT, ""),
-        };
-        let rest = [
+            EmbedContent::Task { .. } => {}
+        }
+
+        // An option that has its default is empty, and is left out.
+        let preset = if let EmbedContent::Lab { preset, .. } = &self.content { preset.as_str() } else { "" };
+        let height = if self.height == self.default_height() { String::new() } else { self.height.to_string() };
+        let platform =
+            if self.platform == HostPlatform::Html { "" } else { choice_name(self.platform, platforms::PLATFORMS) };
+        let options = [
             (CHOSEN_KEY, self.card_set.query_value().to_owned()),
             ("preset", preset.to_owned()),
             ("locked", self.locked.join(",")),
@@ -257,15 +266,19 @@ impl EmbedConfig {
             ("still", if self.is_motion_off { "yes" } else { "" }.to_owned()),
             ("kept", if self.allows_storage { "yes" } else { "" }.to_owned()),
             ("aim", self.goal.clone()),
-            ("height", if self.height == default_height { String::new() } else { self.height.to_string() }),
-            (
-                "platform",
-                if self.platform == HostPlatform::Html { "" } else { choice_name(self.platform, platforms::PLATFORMS) }
-                    .to_owned(),
-            ),
+            ("height", height),
+            ("platform", platform.to_owned()),
         ];
-        pairs.extend(rest.into_iter().filter(|(_, value)| !value.is_empty()));
+        pairs.extend(options.into_iter().filter(|(_, value)| !value.is_empty()));
         query::write(&pairs)
+    }
+
+    fn default_height(&self) -> u32 {
+        match self.content {
+            EmbedContent::Lab { .. } => HEIGHT_DEFAULT,
+            EmbedContent::Card { .. } => CARD_HEIGHT,
+            EmbedContent::Task { .. } => TASK_HEIGHT,
+        }
     }
 
     /// Returns the theme's query value, or an empty string for the default.

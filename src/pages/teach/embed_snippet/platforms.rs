@@ -136,6 +136,7 @@ impl HostPlatform {
         let text = |name, text: String| Snippet { name, text };
         let frame = || iframe(config, root);
         let url = || format!("{}\n", iframe_url(config, root));
+
         match self {
             HostPlatform::Html => vec![text("element", element(config, root)), text("iframe", frame())],
             HostPlatform::Moodle => vec![text("iframe", frame()), text("address", url())],

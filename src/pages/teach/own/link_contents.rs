@@ -34,6 +34,7 @@ impl LinkContents {
                 deliveries.push(Delivery::new(&sent_deck::parse(text)?, link, query, edited_at));
                 continue;
             }
+
             let mut contents = Contents::from_file(&Course::parse(text)?)?;
             let source = if contents.id.is_empty() { link.clone() } else { contents.id.clone() };
             let deck_ids = std::mem::take(&mut contents.deck_ids);
@@ -85,12 +86,14 @@ pub fn is_hosted(link: &str) -> bool {
 
 /// Returns whether the student follows a later version of the course in `link`.
 pub fn is_outdated(storage: &dyn Storage, link: &str) -> bool {
-    let version = |link: &str| match unpack(link, attachment::COURSE) {
-        Ok(Source::Text(text)) => Some((Course::parse(&text).ok()?, edit_time::read(&text))),
-        _ => None,
-    };
-    let Some((followed, followed_at)) = Joined::load(storage).and_then(|joined| version(&joined.link)) else {
+    let Some((followed, followed_at)) = Joined::load(storage).and_then(|joined| course_in(&joined.link)) else {
         return false;
     };
-    version(link).is_some_and(|(course, at)| course.id == followed.id && at < followed_at && course != followed)
+    course_in(link).is_some_and(|(course, at)| course.id == followed.id && at < followed_at && course != followed)
+}
+
+/// Returns the course that a link holds itself, with the time of its last edit.
+fn course_in(link: &str) -> Option<(Course, u64)> {
+    let Ok(Source::Text(text)) = unpack(link, attachment::COURSE) else { return None };
+    Some((Course::parse(&text).ok()?, edit_time::read(&text)))
 }

@@ -33,48 +33,63 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
     let texts = use_attachments(vec![(attachment::STORY, link.clone())]);
     let glossary = use_text_bundles(vec![TextBundle::Glossary]);
     let is_ready = TextBundle::Glossary.is_loaded() || glossary.has_failed();
-    let parsed = use_memo(texts, |texts| {
-        let story = texts.clone()?.and_then(|texts| story_file::parse(&texts[0], lab.id)).map(|story| finished(&story));
-        Some(story.and_then(|story| check(&story).map(|()| story)))
-    });
+    let parsed = use_memo(texts, |texts| Some(texts.clone()?.and_then(|texts| parse(&texts[0], lab))));
     let story = (*parsed).as_ref().and_then(|parsed| parsed.as_ref().ok());
+
     // A story that was pasted behind another lab's address opens in its own lab.
     let other_lab = story.map(|story| Route::lab(story.lab.get_ref())).filter(|route| *route != Route::Lab(lab));
-    {
-        let site = site.clone();
-        let query = format!("{}={link}", attachment::STORY);
-        use_effect_with(other_lab.clone(), move |route| {
-            if let Some(route) = route.clone() {
-                browser::replace_url(&site.href(&route, &query));
-                site.push.emit(Location { route, query });
-            }
-        });
-    }
-    let story = story.filter(|_| is_ready && other_lab.is_none());
+    let story = if is_ready && other_lab.is_none() { story } else { None };
+    use_redirect(&site, other_lab, link);
+
     let opened = use_memo(story.is_some(), |_| story.map(|story| (leaked(lab, story, link), draft_of(story))));
-    let own = opened.as_ref().as_ref().map(|(own, _)| *own);
-    use_effect_with(own.map(|own| own.title.clone()), |title| {
-        title.iter().for_each(|title| browser::set_title(&format!("{title} · Faultline")));
+    let opened = (*opened).as_ref();
+    use_effect_with(opened.map(|(own, _)| own.title.clone()), |title| {
+        if let Some(title) = title {
+            browser::set_title(&format!("{title} · Faultline"));
+        }
     });
-    match (&*parsed, story.zip(opened.as_ref().as_ref())) {
-        (Some(Err(error)), _) => failure(&Route::Lab(lab), error),
-        (_, Some((story, (own, draft)))) => html! {
-            <div class="page lab own-story">
-                if embed::is_in_package() {
-                    { credit(&own.by) }
-                } else {
-                    // The style sheet shows the second in place of the first on slides and on paper.
-                    { byline("Written", &own.by) }
-                    { credit(&own.by) }
-                }
-                <ContextProvider<Heading> context={heading(lab, own, edit_button(&site, lab, story, draft.clone()))}>
-                    <ContextProvider<Guest> context={Guest::Story(own)}>{ view.0() }</ContextProvider<Guest>>
-                </ContextProvider<Heading>>
-                <Definitions />
-            </div>
-        },
-        _ => waiting(),
+
+    if let Some(Err(error)) = &*parsed {
+        return failure(&Route::Lab(lab), error);
     }
+    let Some((story, (own, draft))) = story.zip(opened) else { return waiting() };
+    let heading = heading(lab, own, edit_button(&site, lab, story, draft.clone()));
+
+    html! {
+        <div class="page lab own-story">
+            if embed::is_in_package() {
+                { credit(&own.by) }
+            } else {
+                // The style sheet shows the second in place of the first on slides and on paper.
+                { byline("Written", &own.by) }
+                { credit(&own.by) }
+            }
+            <ContextProvider<Heading> context={heading}>
+                <ContextProvider<Guest> context={Guest::Story(own)}>{ view.0() }</ContextProvider<Guest>>
+            </ContextProvider<Heading>>
+            <Definitions />
+        </div>
+    }
+}
+
+/// Reads a story as students get it, and checks that it can be played.
+fn parse(text: &str, lab: &Lab) -> Result<Story, String> {
+    let story = finished(&story_file::parse(text, lab.id)?);
+    check(&story)?;
+    Ok(story)
+}
+
+/// Opens the story of `link` at another route, if there is one.
+#[hook]
+fn use_redirect(site: &Site, to: Option<Route>, link: &str) {
+    let site = site.clone();
+    let query = format!("{}={link}", attachment::STORY);
+    use_effect_with(to, move |route| {
+        if let Some(route) = route.clone() {
+            browser::replace_url(&site.href(&route, &query));
+            site.push.emit(Location { route, query });
+        }
+    });
 }
 
 /// Compiles a story. It is leaked, like all exercises, because the page's modes refer to its steps.

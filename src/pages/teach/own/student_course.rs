@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::content;
+use crate::content::{self, Topic};
 use crate::pages::common::progress_marks::done_mark;
 use crate::pages::teach::byline::byline;
 use crate::pages::teach::own_course::items::{Contents, Entry};
@@ -28,28 +28,22 @@ pub fn student_course(
     contents: &Contents,
     is_outdated: bool,
 ) -> Html {
-    let leave = {
-        let progress = progress.clone();
-        site.push.reform(move |_: MouseEvent| {
-            progress.set_selected_topics(Joined::leave(&LocalStorage));
-            Location { route: Route::Course, query: String::new() }
-        })
-    };
     let done: Vec<_> = contents.entries.iter().map(|entry| parts_done(entry, progress, activity)).collect();
-    let next = done.iter().position(|(n_done, n_all)| n_done < n_all);
-    let item = |(index, entry): (usize, &Entry)| {
-        let button = if next == Some(index) {
-            ("button primary", if done[index].0 > 0 { "Continue" } else { "Start" })
-        } else {
-            ("button", "Open")
-        };
-        item(index, entry, activity, done[index], button)
-    };
-    let n_cards = contents.n_cards();
-    let quiz = html! { <Link to={Route::Quiz} class="button">{ dynamic_text(quiz_label(contents, &progress.selected_topics)) }</Link> };
+    let next = done.iter().position(|parts| parts.n_done < parts.n_all);
+    let entries = contents.entries.iter().enumerate();
+    let items = entries.map(|(index, entry)| item(index, entry, activity, done[index], next == Some(index)));
+
+    let quiz = (contents.n_cards() > 0).then(|| {
+        let label = quiz_label(contents, &progress.selected_topics);
+        html! { <Link to={Route::Quiz} class="button">{ dynamic_text(label) }</Link> }
+    });
+
     html! {
         <div class="page student-course">
-            <header class="page-intro"><h1 tabindex="-1" dir="auto">{ contents.title.clone() }</h1>{ for (n_cards > 0).then_some(quiz) }</header>
+            <header class="page-intro">
+                <h1 tabindex="-1" dir="auto">{ contents.title.clone() }</h1>
+                { for quiz }
+            </header>
             { byline("Put together", "") }
             if is_outdated {
                 <p class="notice">
@@ -58,13 +52,24 @@ pub fn student_course(
                 </p>
             }
             <h2 class="hidden-name">{ "Contents" }</h2>
-            <ol class="course-list">{ for contents.entries.iter().enumerate().map(item) }</ol>
-            <p>
-                <button type="button" class="plain" onclick={leave}>{ format!("See all {} topics", course_path::topics().count()) }</button>
+            <ol class="course-list">{ for items }</ol>
+            <p>{ leave_button(site, progress) }</p>
+            <p class="hint" hidden={is_outdated}>
+                { "In this browser, Course and Quiz now follow this list. Your answers and your own decks stay as they \
+                   are." }
             </p>
-            <p class="hint" hidden={is_outdated}>{ "In this browser, Course and Quiz now follow this list. Your answers and your own decks stay as they are." }</p>
         </div>
     }
+}
+
+fn leave_button(site: &Site, progress: &ProgressHandle) -> Html {
+    let progress = progress.clone();
+    let onclick = site.push.reform(move |_: MouseEvent| {
+        progress.set_selected_topics(Joined::leave(&LocalStorage));
+        Location { route: Route::Course, query: String::new() }
+    });
+    let name = format!("See all {} topics", course_path::topics().count());
+    html! { <button type="button" class="plain" {onclick}>{ name }</button> }
 }
 
 /// Names the quiz with its number of cards, which a quiz link or the student may have limited to `selected` topics.
@@ -76,63 +81,90 @@ fn quiz_label(contents: &Contents, selected: &[String]) -> String {
     format!("Quiz: {part}{}", pluralise(n_cards, "card"))
 }
 
-/// Returns how many parts of an item the student has been through, and how many it has. Those of a topic are its lesson
-/// and its labs, because the quiz brings its cards back.
-fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> (usize, usize) {
-    let parts: Vec<bool> = match entry {
+/// How many parts of an item the student has been through, and how many it has.
+#[derive(Clone, Copy)]
+struct PartsDone {
+    n_done: usize,
+    n_all: usize,
+}
+
+/// Counts an item's parts. Those of a topic are its lesson and its labs, because the quiz brings its cards back.
+fn parts_done(entry: &Entry, saved: &ProgressHandle, activity: &Activity) -> PartsDone {
+    match entry {
         Entry::Topic(topic) => {
             let labs = course_path::labs_of(topic).map(|lab| activity.lab(lab).is_finished);
-            labs.chain([activity.has_read(topic)]).collect()
+            let parts: Vec<bool> = labs.chain([activity.has_read(topic)]).collect();
+            PartsDone { n_done: parts.iter().filter(|is_done| **is_done).count(), n_all: parts.len() }
         }
         Entry::Story { story, .. } => {
             let ids = [progress_id(story), former_progress_id(story)];
-            let n_steps = story.steps.len().max(1);
+            let n_all = story.steps.len().max(1);
             let is_finished = ids.iter().any(|id| activity.contains(Kind::Story, id, ""));
             let n_passed =
                 step_progress_ids(story).iter().rposition(|id| activity.contains(Kind::Step, id, "")).unwrap_or(0);
-            return (if is_finished { n_steps } else { n_passed }, n_steps);
+            PartsDone { n_done: if is_finished { n_all } else { n_passed }, n_all }
         }
         Entry::Deck(deck) => {
             let topic = format!("{}{}", decks::PREFIX, deck.id);
             let counts = saved.progress.count(content::card_ids(&topic).iter().copied());
-            return (counts.n_answered, counts.n_cards.max(1));
+            PartsDone { n_done: counts.n_answered, n_all: counts.n_cards.max(1) }
         }
-    };
-    (parts.iter().filter(|is_done| **is_done).count(), parts.len())
+    }
 }
 
-fn item(
-    index: usize,
-    entry: &Entry,
-    activity: &Activity,
-    (n_done, n_all): (usize, usize),
-    (class, name): (&'static str, &'static str),
-) -> Html {
-    let (to, query, detail) = match entry {
-        Entry::Topic(topic) => {
-            let labs = course_path::labs_of(topic)
-                .map(|lab| html! { <Link to={Route::Lab(lab)}>{ format!("Lab: {}", lab.title) }</Link> });
-            let detail = html! {
-                <>
-                    { for labs }
-                    <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
-                    <Link to={Route::TopicCards(topic)}>{ pluralise(topic.n_essential, "card") }</Link>
-                </>
-            };
-            match course_path::labs_of(topic).find(|lab| !activity.lab(lab).is_finished) {
-                Some(lab) => (Route::Lab(lab), activity.lab(lab).query(), detail),
-                None => (Route::Topic(topic), String::new(), detail),
-            }
-        }
+/// Renders an item. `is_next` marks the first that is unfinished.
+fn item(index: usize, entry: &Entry, activity: &Activity, parts: PartsDone, is_next: bool) -> Html {
+    let detail = match entry {
+        Entry::Topic(topic) => topic_links(topic),
+        Entry::Story { .. } | Entry::Deck(_) => own_detail(entry, "Sender’s"),
+    };
+
+    let Location { route, query } = resume_location(entry, activity, parts);
+    let class = if is_next { "button primary" } else { "button" };
+    let name = match (is_next, parts.n_done) {
+        (false, _) => "Open",
+        (true, 0) => "Start",
+        (true, _) => "Continue",
+    };
+
+    html! {
+        <li>
+            { row(index, entry, detail) }
+            { done_mark(parts.n_done, parts.n_all) }
+            <Link to={route} {query} {class}>
+                { name }
+                <span class="hidden-name">{ format!(": {}", entry.title()) }</span>
+            </Link>
+        </li>
+    }
+}
+
+fn topic_links(topic: &'static Topic) -> Html {
+    let labs = course_path::labs_of(topic)
+        .map(|lab| html! { <Link to={Route::Lab(lab)}>{ format!("Lab: {}", lab.title) }</Link> });
+    html! {
+        <>
+            { for labs }
+            <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
+            <Link to={Route::TopicCards(topic)}>{ pluralise(topic.n_essential, "card") }</Link>
+        </>
+    }
+}
+
+/// Returns where the student goes on with an item.
+fn resume_location(entry: &Entry, activity: &Activity, PartsDone { n_done, n_all }: PartsDone) -> Location {
+    match entry {
+        Entry::Topic(topic) => match course_path::labs_of(topic).find(|lab| !activity.lab(lab).is_finished) {
+            Some(lab) => Location { route: Route::Lab(lab), query: activity.lab(lab).query() },
+            None => Location { route: Route::Topic(topic), query: String::new() },
+        },
         Entry::Story { story, .. } => {
             let place = if (1..n_all).contains(&n_done) { format!("step={}&", n_done + 1) } else { String::new() };
-            let link = format!("{place}{}={}", attachment::STORY, pack(&story.to_text()));
-            (Route::lab(story.lab.get_ref()), link, own_detail(entry, "Sender’s"))
+            let query = format!("{place}{}={}", attachment::STORY, pack(&story.to_text()));
+            Location { route: Route::lab(story.lab.get_ref()), query }
         }
-        Entry::Deck(deck) => (Route::Cards, query::write(&[("deck", deck.id.clone())]), own_detail(entry, "Sender’s")),
-    };
-    let open = html! { <Link {to} {query} {class}>{ name }<span class="hidden-name">{ format!(": {}", entry.title()) }</span></Link> };
-    html! { <li>{ row(index, entry, detail) }{ done_mark(n_done, n_all) }{ open }</li> }
+        Entry::Deck(deck) => Location { route: Route::Cards, query: query::write(&[("deck", deck.id.clone())]) },
+    }
 }
 
 #[cfg(test)]

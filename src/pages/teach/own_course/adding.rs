@@ -35,18 +35,21 @@ pub fn AddButtons(AddButtonsProps { course, decks }: &AddButtonsProps) -> Html {
     let open = use_state_eq(|| None::<&'static str>);
     let button = |name: &'static str, path, class: &'static str| {
         let open = open.setter();
-        html! { <button type="button" {class} aria-haspopup="dialog" onclick={move |_| open.set(Some(name))}>{ icon(path) }{ name }</button> }
+        let onclick = Callback::from(move |_: MouseEvent| open.set(Some(name)));
+        html! { <button type="button" {class} aria-haspopup="dialog" {onclick}>{ icon(path) }{ name }</button> }
     };
+
     let dialog = open.map(|title| {
-        let (choices, more) = if title == ADD_TOPICS { topics(course) } else { own(course, decks) };
+        let DialogContent { choices, actions } = if title == ADD_TOPICS { topics(course) } else { own(course, decks) };
         let open = open.setter();
         html! {
             <Dialog {title} class="course-dialog" on_close={move |_| open.set(None)}>
                 { choices }
-                <form method="dialog" class="actions">{ more }<button class="primary">{ "Done" }</button></form>
+                <form method="dialog" class="actions">{ actions }<button class="primary">{ "Done" }</button></form>
             </Dialog>
         }
     });
+
     html! {
         <div class="course-adding actions">
             { button(ADD_TOPICS, icon::PLUS, if course.value.items.is_empty() { "primary" } else { "" }) }
@@ -56,50 +59,59 @@ pub fn AddButtons(AddButtonsProps { course, decks }: &AddButtonsProps) -> Html {
     }
 }
 
+struct DialogContent {
+    choices: Html,
+    /// What stands before the Done button.
+    actions: Html,
+}
+
 fn option(course: &CourseHandle, item: Item, title: String, detail: String) -> Html {
     let is_on = course.value.items.contains(&item);
     let course = course.clone();
-    html! { <li>{ checkbox("", title, is_on, move |is_on| course.set_item(item.clone(), is_on)) }<small>{ detail }</small></li> }
+    let checkbox = checkbox("", title, is_on, move |is_on| course.set_item(item.clone(), is_on));
+    html! { <li>{ checkbox }<small>{ detail }</small></li> }
 }
 
-fn topics(course: &CourseHandle) -> (Html, Html) {
-    let part = |part: &'static Part| {
-        let topic = |topic: &content::Topic| {
-            option(course, Item::Topic(topic.id.to_owned()), topic.title.to_owned(), pluralise(topic.n_cards, "card"))
-        };
-        html! { <section><h3>{ part.title }</h3><ul>{ for course_path::topics_in(part).map(topic) }</ul></section> }
-    };
+fn topics(course: &CourseHandle) -> DialogContent {
     let on_all = course.callback(|course, _| {
-        course_path::topics().for_each(|topic| course.set_item(Item::Topic(topic.id.to_owned()), true));
+        for topic in course_path::topics() {
+            course.set_item(Item::Topic(topic.id.to_owned()), true);
+        }
     });
-    (
-        html! { <div class="course-parts">{ for PARTS.iter().map(part) }</div> },
-        html! { <button type="button" class="plain" onclick={on_all}>{ "Select all" }</button> },
-    )
+    DialogContent {
+        choices: html! { <div class="course-parts">{ for PARTS.iter().map(|part| part_section(course, part)) }</div> },
+        actions: html! { <button type="button" class="plain" onclick={on_all}>{ "Select all" }</button> },
+    }
 }
 
-fn own(course: &CourseHandle, decks: &DeckCollection) -> (Html, Html) {
+fn part_section(course: &CourseHandle, part: &'static Part) -> Html {
+    let options = course_path::topics_in(part).map(|topic| {
+        option(course, Item::Topic(topic.id.to_owned()), topic.title.to_owned(), pluralise(topic.n_cards, "card"))
+    });
+    html! { <section><h3>{ part.title }</h3><ul>{ for options }</ul></section> }
+}
+
+fn own(course: &CourseHandle, decks: &DeckCollection) -> DialogContent {
     let stories = DraftStorage::list(Kind::Story).into_iter().filter_map(|draft| {
         let story = Story::parse(&draft.text).ok()?;
         let detail = format!("Story · {}", content::lab(story.lab.get_ref())?.title);
         Some(option(course, Item::SavedStory(draft.id), with_note(story_file::name(&story), &draft.note), detail))
     });
     let decks = decks.decks().iter().filter(|deck| !is_sent(deck)).map(|deck| {
-        option(
-            course,
-            Item::SavedDeck(deck.id.clone()),
-            decks.distinct_title(deck),
-            format!("Deck · {}", pluralise(deck.cards.len(), "card")),
-        )
+        let detail = format!("Deck · {}", pluralise(deck.cards.len(), "card"));
+        option(course, Item::SavedDeck(deck.id.clone()), decks.distinct_title(deck), detail)
     });
     let options: Vec<Html> = stories.chain(decks).collect();
+
     let heading = if options.is_empty() { "This browser has no stories or decks yet" } else { "In this browser" };
-    let links = html! {
-        <>
-            <Link to={Route::Teachers}>{ "Make a story" }</Link>
-            <Link to={Route::Deck}>{ "Write or import cards" }</Link>
-            <Link to={Route::ProtocolEditor}>{ "Set a programming task" }</Link>
-        </>
-    };
-    (html! { <section><h3>{ heading }</h3><ul>{ for options }</ul></section> }, links)
+    DialogContent {
+        choices: html! { <section><h3>{ heading }</h3><ul>{ for options }</ul></section> },
+        actions: html! {
+            <>
+                <Link to={Route::Teachers}>{ "Make a story" }</Link>
+                <Link to={Route::Deck}>{ "Write or import cards" }</Link>
+                <Link to={Route::ProtocolEditor}>{ "Set a programming task" }</Link>
+            </>
+        },
+    }
 }

@@ -5,13 +5,13 @@ use yew::prelude::*;
 
 use super::card_picker::{CardPicker, Offers};
 use super::items::Contents;
-use super::selection::{KINDS, KindFilter, Selection};
+use super::selection::{Entry, KINDS, KindFilter, Selection};
 use super::worksheet::worksheet;
 use crate::content::{TextBundle, Topic};
-use crate::pages::common::query_state::use_query_state;
+use crate::pages::common::query_state::{QueryState, use_query_state};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::use_site;
+use crate::platform::navigation::{Site, use_site};
 use crate::platform::query::with_value;
 use crate::platform::query::{QUERY_MAX, QueryParams};
 use crate::platform::query_values::choice_name;
@@ -23,8 +23,14 @@ use crate::ui::format::pluralise;
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{checkbox, dynamic_text, hint, select, status};
 
+/// Error shown if a change would make the query string too long.
+const QUERY_TOO_LONG: &str = "That is too many individual cards for one link. Add their topic to your course, then \
+                              untick the cards you do not want.";
+/// More topics than this are counted rather than named.
+const N_NAMED_TOPICS_MAX: usize = 3;
+
 /// A way to take the cards away.
-struct Output {
+struct ExportOutput {
     name: &'static str,
     /// The file format, or `None` for paper.
     format: Option<Format>,
@@ -33,29 +39,29 @@ struct Output {
     help: &'static str,
 }
 
-const OUTPUTS: [Output; 5] = [
-    Output { name: "Paper", format: None, action: "Print", help: "A worksheet, with or without the answers." },
-    Output {
+const OUTPUTS: [ExportOutput; 5] = [
+    ExportOutput { name: "Paper", format: None, action: "Print", help: "A worksheet, with or without the answers." },
+    ExportOutput {
         name: "Anki",
         format: Some(Format::Anki),
         action: "Download for Anki",
         help: "A text file for File › Import. Importing a newer file updates the cards and keeps their schedules. If \
                your Anki is not in English, choose its basic note type in the import dialogue.",
     },
-    Output {
+    ExportOutput {
         name: "Moodle",
         format: Some(Format::Moodle),
         action: "Download for Moodle",
         help: "XML for the question bank, with a category for each topic. A calculation has its own, with up to five \
                variants to draw from. Recall cards become essay questions. Delete the old “Faultline” category before you import again.",
     },
-    Output {
+    ExportOutput {
         name: "GIFT",
         format: Some(Format::Gift),
         action: "Download as GIFT",
         help: "Plain text that Moodle and other systems read, and that is easy to edit by hand.",
     },
-    Output {
+    ExportOutput {
         name: "CSV",
         format: Some(Format::Csv),
         action: "Download as CSV",
@@ -73,83 +79,95 @@ pub struct CardExportProps {
 #[component]
 pub fn CardExport(CardExportProps { contents, decks }: &CardExportProps) -> Html {
     let site = use_site();
+    let query = &site.location.query;
     let mut all_topics = decks.all_topics();
     let of_course = contents.topics_among(&all_topics);
     all_topics.sort_by_key(|topic| of_course.iter().position(|own| own == topic).unwrap_or(usize::MAX));
-    let (mut selection, warnings) = Selection::from_query(&site.location.query, &all_topics);
+
+    let (mut selection, mut warnings) = Selection::from_query(query, &all_topics);
     let has_topics = !of_course.is_empty();
-    let follows_course = has_topics && !QueryParams::parse(&site.location.query).has("topics");
+    let follows_course = has_topics && !QueryParams::parse(query).has("topics");
     if follows_course {
         selection.topics.clone_from(&of_course);
     }
-    let is_own_query = site.location.query.starts_with(super::ADD);
-    let warnings = if is_own_query || decks.status == StorageStatus::NotLoaded { Vec::new() } else { warnings };
+    let is_own_query = query.starts_with(super::ADD);
+    if is_own_query || decks.status == StorageStatus::NotLoaded {
+        warnings.clear();
+    }
+
     let sources = selection.sources(&all_topics);
     let loading = use_text_bundles(sources.iter().copied().map(TextBundle::Cards).collect());
     let message = use_state(String::new);
-    let output = use_state(|| 0);
+    let nth_output = use_state(|| 0);
     let latest = use_query_state(&selection);
-    let change = {
-        let site = site.clone();
-        let message = message.setter();
-        move |change: &dyn Fn(&mut Selection)| {
-            let before = latest.borrow().clone();
-            change(&mut latest.borrow_mut());
-            let query = latest.borrow().to_query();
-            let is_whole_course = has_topics && latest.borrow().topics == of_course;
-            let query = if is_whole_course { with_value(&query, "topics", None) } else { query };
-            if query.len() > QUERY_MAX {
-                latest.replace(before);
-                return message.set(QUERY_TOO_LONG.to_owned());
-            }
-            site.replace_query.emit(query);
-        }
-    };
+    let change = selection_changer(latest, of_course, site.replace_query.clone(), message.setter());
+
     let cards = selection.entries(&all_topics);
     let is_loaded = sources.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
-    let root = site.href(&Route::Home, "");
-    let save = {
-        let cards = cards.clone();
-        let message = message.setter();
-        let root = root.clone();
-        move |format: Format| {
-            let export = Export { cards: cards.clone(), root: browser::absolute_url(&root) };
-            let (name, mime) = format.file();
-            message.set(match browser::save_file(name, mime, &format.write(&export)) {
-                Ok(()) => format!("{} saved as {name}.", pluralise(export.cards.len(), "card")),
-                Err(_) => "The browser did not let the page save a file.".to_owned(),
-            });
-        }
-    };
-    let formats = OUTPUTS.iter().enumerate().map(|(nth, output)| (nth.to_string(), output.name.to_owned())).collect();
-    let on_format = output.setter();
-    let on_format = Callback::from(move |nth: String| on_format.set(nth.parse().unwrap_or_default()));
-    let on_follow = site.replace_query.reform(|_: MouseEvent| String::new());
-    let titles: Vec<&str> = sources.iter().map(|topic| topic.title).collect();
-    let from = if titles.len() < 4 { titles.join("; ") } else { pluralise(titles.len(), "topic") };
+    let output = &OUTPUTS[*nth_output];
+    let is_for_paper = output.format.is_none();
+    let sheet = (is_loaded && is_for_paper).then(|| worksheet(&cards, &sources, selection.has_answers));
+
     html! {
         <div class="card-export">
             { query_warnings(&warnings) }
-            <p class="hint" hidden={follows_course || titles.is_empty() && !has_topics}>
-                <span hidden={titles.is_empty()}>{ dynamic_text(format!("These cards are from {from}. ")) }</span>
-                <button type="button" class="plain" hidden={!has_topics} onclick={on_follow}>{ "Use your course’s cards" }</button>
-            </p>
-            { select("Format", formats, &output.to_string(), on_format) }
-            { hint(OUTPUTS[*output].help) }
-            { selection_form(&selection, &all_topics, OUTPUTS[*output].format.is_none(), change) }
+            { sources_note(&site, &sources, has_topics, follows_course) }
+            { format_select(&nth_output) }
+            { hint(output.help) }
+            { selection_form(&selection, &all_topics, is_for_paper, change) }
             <div class="actions">
-                { export_button(&OUTPUTS[*output], is_loaded && !cards.is_empty(), save) }
+                { export_button(&site, output, &cards, is_loaded, message.setter()) }
                 { status(format!("{} chosen.", pluralise(cards.len(), "card"))) }
             </div>
             <p class="message" data-announce="">{ &*message }</p>
             { loading.error_view() }
-            <div>{ for (is_loaded && OUTPUTS[*output].format.is_none()).then(|| worksheet(&cards, &sources, selection.has_answers)) }</div>
+            <div>{ for sheet }</div>
         </div>
     }
 }
 
-/// Error shown if a change would make the query string too long.
-const QUERY_TOO_LONG: &str = "That is too many individual cards for one link. Add their topic to your course, then untick the cards you do not want.";
+/// Returns the function that changes the selection and writes it to the URL, if it fits there.
+fn selection_changer(
+    latest: QueryState<Selection>,
+    of_course: Vec<&'static Topic>,
+    replace_query: Callback<String>,
+    message: UseStateSetter<String>,
+) -> impl Fn(&dyn Fn(&mut Selection)) + Clone {
+    move |change| {
+        let before = latest.borrow().clone();
+        change(&mut latest.borrow_mut());
+
+        let query = latest.borrow().to_query();
+        let is_whole_course = !of_course.is_empty() && latest.borrow().topics == of_course;
+        let query = if is_whole_course { with_value(&query, "topics", None) } else { query };
+        if query.len() > QUERY_MAX {
+            latest.replace(before);
+            return message.set(QUERY_TOO_LONG.to_owned());
+        }
+        replace_query.emit(query);
+    }
+}
+
+/// Says where the cards are from, unless they follow the course, and leads back to the course's if it `has_topics`.
+fn sources_note(site: &Site, sources: &[&'static Topic], has_topics: bool, follows_course: bool) -> Html {
+    let titles: Vec<&str> = sources.iter().map(|topic| topic.title).collect();
+    let from = if titles.len() <= N_NAMED_TOPICS_MAX { titles.join("; ") } else { pluralise(titles.len(), "topic") };
+    let onclick = site.replace_query.reform(|_: MouseEvent| String::new());
+
+    html! {
+        <p class="hint" hidden={follows_course || titles.is_empty() && !has_topics}>
+            <span hidden={titles.is_empty()}>{ dynamic_text(format!("These cards are from {from}. ")) }</span>
+            <button type="button" class="plain" hidden={!has_topics} {onclick}>{ "Use your course’s cards" }</button>
+        </p>
+    }
+}
+
+fn format_select(nth_output: &UseStateHandle<usize>) -> Html {
+    let formats = OUTPUTS.iter().enumerate().map(|(nth, output)| (nth.to_string(), output.name.to_owned())).collect();
+    let setter = nth_output.setter();
+    let on_select = Callback::from(move |nth: String| setter.set(nth.parse().unwrap_or_default()));
+    select("Format", formats, &nth_output.to_string(), on_select)
+}
 
 /// Renders the form for card kinds, individual cards and whether to print answers.
 fn selection_form(
@@ -178,6 +196,7 @@ fn selection_form(
     let answers = checkbox("answers", "Print the answers".to_owned(), selection.has_answers, move |is_on| {
         change(&|selection| selection.has_answers = is_on);
     });
+
     html! {
         <div class="choosing">
             <div class="fields">{ kinds }<div hidden={!is_for_paper}>{ answers }</div></div>
@@ -187,8 +206,29 @@ fn selection_form(
     }
 }
 
-fn export_button(output: &Output, is_enabled: bool, save: impl Fn(Format) + 'static) -> Html {
+fn export_button(
+    site: &Site,
+    output: &ExportOutput,
+    cards: &[Entry],
+    is_loaded: bool,
+    message: UseStateSetter<String>,
+) -> Html {
+    let disabled = !is_loaded || cards.is_empty();
     let format = output.format;
-    let onclick = Callback::from(move |_: MouseEvent| format.map_or_else(browser::print, &save));
-    html! { <button type="button" class="primary" {onclick} disabled={!is_enabled}>{ dynamic_text(output.action) }</button> }
+    let cards = cards.to_vec();
+    let root = site.href(&Route::Home, "");
+    let onclick = Callback::from(move |_: MouseEvent| match format {
+        Some(format) => message.set(save(format, &Export { cards: cards.clone(), root: browser::absolute_url(&root) })),
+        None => browser::print(),
+    });
+    html! { <button type="button" class="primary" {onclick} {disabled}>{ dynamic_text(output.action) }</button> }
+}
+
+/// Saves the file, and says how that went.
+fn save(format: Format, export: &Export) -> String {
+    let (name, mime) = format.file();
+    match browser::save_file(name, mime, &format.write(export)) {
+        Ok(()) => format!("{} saved as {name}.", pluralise(export.cards.len(), "card")),
+        Err(_) => "The browser did not let the page save a file.".to_owned(),
+    }
 }

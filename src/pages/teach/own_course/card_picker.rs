@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::question_list::{CardAnswers, label, question_answers, question_text};
 use super::selection::entries;
 use crate::content::{TextBundle, Topic};
-use crate::platform::loader::use_text_bundles;
+use crate::platform::loader::{LoadState, use_text_bundles};
 use crate::study::exam::Askable;
 use crate::study::export;
 use crate::ui::format::pluralise;
@@ -68,61 +68,87 @@ impl PartialEq for CardPickerProps {
 /// The search field and its results. A separate component, so that typing does not re-render the worksheet.
 #[component]
 pub fn CardPicker(props: &CardPickerProps) -> Html {
-    let CardPickerProps { offers, all_topics, listed_topics, chosen, seed, on_toggle, .. } = props;
     let is_open = use_state(|| props.is_open);
     let search_text = use_state(String::new);
     let n_visible = use_state(|| PAGE_SIZE);
     // What is ticked when a dialogue opens comes first. Later ticks do not move a row.
-    let first = use_state(|| if props.is_open { chosen.clone() } else { Vec::new() });
-    let loading = use_text_bundles(if *is_open {
-        all_topics.iter().copied().map(TextBundle::Cards).collect()
-    } else {
-        Vec::new()
-    });
+    let first = use_state(|| if props.is_open { props.chosen.clone() } else { Vec::new() });
+    let needed = if *is_open { props.all_topics.as_slice() } else { &[] };
+    let loading = use_text_bundles(needed.iter().copied().map(TextBundle::Cards).collect());
+
     let toggle = {
         let is_open = is_open.clone();
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
-    let list = || {
-        let found = matching(*offers, &search_text, *seed, listed_topics, all_topics);
-        let mut results: Vec<Askable> =
-            first.iter().filter_map(|id| found.iter().copied().find(|it| it.id() == *id)).collect();
-        results.extend(found.into_iter().filter(|it| !first.contains(&it.id())));
-        let n = results.len();
-        let noun = offers.noun();
-        let toggle_all = |name: String, is_on: bool| {
-            let results = results.clone();
-            let onclick = on_toggle.reform(move |_: MouseEvent| (results.clone(), is_on));
-            html! { <button type="button" {onclick}>{ name }</button> }
-        };
-        let more = {
-            let (n_visible, n) = (n_visible.setter(), *n_visible + PAGE_SIZE);
-            Callback::from(move |_| n_visible.set(n))
-        };
-        let is_loaded = all_topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
-        html! {
-            <div>
-                <label class="field">
-                    <span>{ format!("Find {noun}s that mention") }</span>
-                    <input type="search" oninput={on_search_input(&search_text.setter(), &n_visible.setter())} />
-                </label>
-                <p data-announce="">{ format!("{} found.", pluralise(n, noun)) }</p>
-                <p class="transfer" hidden={n < 2}>
-                    { toggle_all(format!("Tick all {n}"), true) }
-                    { toggle_all(format!("Untick all {n}"), false) }
-                </p>
-                <ul>{ for results.iter().take(*n_visible).map(|it| row(*it, *seed, chosen.contains(&it.id()), on_toggle)) }</ul>
-                { if n > *n_visible { button("Show more", more) } else { placeholder() } }
-                { if is_loaded { placeholder() } else { loading.view() } }
-            </div>
-        }
+    let list = if *is_open {
+        let found = matching(props.offers, &search_text, props.seed, &props.listed_topics, &props.all_topics);
+        let on_search = on_search_input(&search_text.setter(), &n_visible.setter());
+        result_list(props, &with_first(found, &first), &n_visible, on_search, &loading)
+    } else {
+        placeholder()
     };
+
     html! {
         <div class="picking">
-            <button type="button" hidden={props.is_open} onclick={toggle} aria-expanded={is_open.to_string()}>{ "Choose individual cards" }</button>
-            { if *is_open { list() } else { placeholder() } }
+            <button type="button" hidden={props.is_open} onclick={toggle} aria-expanded={is_open.to_string()}>
+                { "Choose individual cards" }
+            </button>
+            { list }
         </div>
     }
+}
+
+/// Moves the offers with the ids in `first` to the front, in that order.
+fn with_first(found: Vec<Askable>, first: &[&'static str]) -> Vec<Askable> {
+    let mut ordered: Vec<Askable> =
+        first.iter().filter_map(|id| found.iter().copied().find(|it| it.id() == *id)).collect();
+    ordered.extend(found.into_iter().filter(|it| !first.contains(&it.id())));
+    ordered
+}
+
+/// Renders the search field and its results.
+fn result_list(
+    props: &CardPickerProps,
+    results: &[Askable],
+    n_visible: &UseStateHandle<usize>,
+    on_search: Callback<InputEvent>,
+    loading: &LoadState,
+) -> Html {
+    let CardPickerProps { offers, all_topics, chosen, seed, on_toggle, .. } = props;
+    let n = results.len();
+    let noun = offers.noun();
+    let rows = results.iter().take(**n_visible).map(|it| row(*it, *seed, chosen.contains(&it.id()), on_toggle));
+    let is_loaded = all_topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
+
+    html! {
+        <div>
+            <label class="field">
+                <span>{ format!("Find {noun}s that mention") }</span>
+                <input type="search" oninput={on_search} />
+            </label>
+            <p data-announce="">{ format!("{} found.", pluralise(n, noun)) }</p>
+            <p class="transfer" hidden={n < 2}>
+                { toggle_all_button(results, true, on_toggle) }
+                { toggle_all_button(results, false, on_toggle) }
+            </p>
+            <ul>{ for rows }</ul>
+            { if n > **n_visible { more_button(n_visible) } else { placeholder() } }
+            { if is_loaded { placeholder() } else { loading.view() } }
+        </div>
+    }
+}
+
+fn toggle_all_button(results: &[Askable], is_on: bool, on_toggle: &Callback<(Vec<Askable>, bool)>) -> Html {
+    let name = format!("{} all {}", if is_on { "Tick" } else { "Untick" }, results.len());
+    let results = results.to_vec();
+    let onclick = on_toggle.reform(move |_: MouseEvent| (results.clone(), is_on));
+    html! { <button type="button" {onclick}>{ name }</button> }
+}
+
+fn more_button(n_visible: &UseStateHandle<usize>) -> Html {
+    let n_next = **n_visible + PAGE_SIZE;
+    let n_visible = n_visible.setter();
+    button("Show more", Callback::from(move |_| n_visible.set(n_next)))
 }
 
 fn on_search_input(search_text: &UseStateSetter<String>, n_visible: &UseStateSetter<usize>) -> Callback<InputEvent> {

@@ -18,7 +18,7 @@ const TITLE: &str = "Embed a few cards";
 const N_CARDS_MAX: usize = 30;
 
 #[derive(Clone, Copy, PartialEq)]
-enum Stage {
+enum DialogStage {
     Closed,
     Choosing,
     Sharing,
@@ -31,52 +31,64 @@ pub struct EmbeddedCardsProps {
 
 #[component]
 pub fn EmbeddedCards(EmbeddedCardsProps { topics }: &EmbeddedCardsProps) -> Html {
-    let stage = use_state_eq(|| Stage::Closed);
+    let stage = use_state_eq(|| DialogStage::Closed);
     let selection = use_state(|| Selection::from_query("topics=", topics).0);
-    let go = |to: Stage| {
-        let stage = stage.setter();
-        move || stage.set(to)
-    };
-    let ids = selection.ids(topics);
-    let open = go(Stage::Choosing);
-    let close = go(Stage::Closed);
-    let share = go(Stage::Sharing);
+
+    let setter = stage.setter();
+    let go_to = Callback::from(move |to| setter.set(to));
     let dialog = match *stage {
-        Stage::Closed => None,
-        Stage::Choosing => {
-            let on_toggle = {
-                let selection = selection.clone();
-                let topics = topics.clone();
-                Callback::from(move |(picked, is_on): (Vec<Askable>, bool)| {
-                    let mut next = (*selection).clone();
-                    next.set_picked(&picked, is_on, &topics);
-                    selection.set(next);
-                })
-            };
-            let limit = if ids.len() > N_CARDS_MAX { format!(" Choose at most {N_CARDS_MAX}.") } else { String::new() };
-            Some(html! {
-                <Dialog key="choosing" title={TITLE} class="course-dialog" on_close={move |_| close()}>
-                    <CardPicker offers={Offers::AllCards} all_topics={topics.clone()} chosen={ids.clone()} {on_toggle} is_open=true />
-                    <form method="dialog" class="actions">
-                        { status(format!("{} chosen.{limit}", pluralise(ids.len(), "card"))) }
-                        <button class="plain">{ "Cancel" }</button>
-                        <button type="button" class="primary" disabled={!(1..=N_CARDS_MAX).contains(&ids.len())} onclick={move |_| share()}>
-                            { "Continue to Share" }
-                        </button>
-                    </form>
-                </Dialog>
-            })
-        }
-        Stage::Sharing => {
-            let query = query::write(&[(CHOSEN_KEY, ids.join(","))]);
-            let request = ShareRequest { route: Route::Cards, query, story: None, run: None };
-            Some(html! { <ShareDialog key="sharing" {request} first={Output::Embed} on_close={move |()| close()} /> })
-        }
+        DialogStage::Closed => None,
+        DialogStage::Choosing => Some(choosing_dialog(topics, &selection, &go_to)),
+        DialogStage::Sharing => Some(sharing_dialog(&selection.ids(topics), &go_to)),
     };
+    let onclick = go_to.reform(|_: MouseEvent| DialogStage::Choosing);
+
     html! {
         <div hidden={topics.is_empty()}>
-            <button type="button" class="plain" aria-haspopup="dialog" onclick={move |_| open()}>{ TITLE }</button>
+            <button type="button" class="plain" aria-haspopup="dialog" {onclick}>{ TITLE }</button>
             <>{ for dialog }</>
         </div>
     }
+}
+
+fn choosing_dialog(
+    topics: &[&'static Topic],
+    selection: &UseStateHandle<Selection>,
+    go_to: &Callback<DialogStage>,
+) -> Html {
+    let chosen = selection.ids(topics);
+    let n = chosen.len();
+    let limit = if n > N_CARDS_MAX { format!(" Choose at most {N_CARDS_MAX}.") } else { String::new() };
+
+    let on_toggle = {
+        let selection = selection.clone();
+        let topics = topics.to_vec();
+        Callback::from(move |(picked, is_on): (Vec<Askable>, bool)| {
+            let mut next = (*selection).clone();
+            next.set_picked(&picked, is_on, &topics);
+            selection.set(next);
+        })
+    };
+    let on_close = go_to.reform(|_: Event| DialogStage::Closed);
+    let on_share = go_to.reform(|_: MouseEvent| DialogStage::Sharing);
+
+    html! {
+        <Dialog key="choosing" title={TITLE} class="course-dialog" {on_close}>
+            <CardPicker offers={Offers::AllCards} all_topics={topics.to_vec()} {chosen} {on_toggle} is_open=true />
+            <form method="dialog" class="actions">
+                { status(format!("{} chosen.{limit}", pluralise(n, "card"))) }
+                <button class="plain">{ "Cancel" }</button>
+                <button type="button" class="primary" disabled={!(1..=N_CARDS_MAX).contains(&n)} onclick={on_share}>
+                    { "Continue to Share" }
+                </button>
+            </form>
+        </Dialog>
+    }
+}
+
+fn sharing_dialog(ids: &[&str], go_to: &Callback<DialogStage>) -> Html {
+    let query = query::write(&[(CHOSEN_KEY, ids.join(","))]);
+    let request = ShareRequest { route: Route::Cards, query, story: None, run: None };
+    let on_close = go_to.reform(|()| DialogStage::Closed);
+    html! { <ShareDialog key="sharing" {request} first={Output::Embed} {on_close} /> }
 }

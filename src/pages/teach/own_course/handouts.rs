@@ -47,25 +47,44 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
         (edited_at, course_query(&file, edited_at))
     });
     let (edited_at, query) = &*version;
+
     let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));
     let no_cards = (contents.n_cards() == 0).then(|| "This needs cards. Add a topic or a deck.".to_owned());
-    let unless = |reason: Option<&String>, form: Html| reason.map_or(form, |reason| hint(reason.clone()));
-    let quiz_blocker = blocker.as_ref().or(no_cards.as_ref());
-    let exam_blocker = card_problem.as_ref().or(no_cards.as_ref());
+
+    let link = unless_blocked(blocker.as_ref(), course_link(&site, query));
+    let quiz = unless_blocked(
+        blocker.as_ref().or(no_cards.as_ref()),
+        html! { <QuizForm course={course.clone()} contents={contents.clone()} query={query.clone()} /> },
+    );
+    let homework = unless_blocked(
+        card_problem.as_ref().or(no_cards.as_ref()),
+        html! {
+            <HomeworkList course={course.clone()} contents={contents.clone()} edited_at={*edited_at}
+                decks={decks.clone()} />
+        },
+    );
+    let export = html! { <CardExport contents={contents.clone()} decks={decks.clone()} /> };
+    let package =
+        html! { <PackageForm course={course.clone()} contents={contents.clone()} decks={decks.clone()} {blocker} /> };
+
     let is_export = site.location.route == Route::CardExport;
-    let contents = || contents.clone();
     html! {
         <section class="handouts" aria-labelledby="handouts">
             <header><h2 id="handouts">{ "Hand it out" }</h2></header>
             <div>
-                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, unless(blocker.as_ref(), course_link(&site, query))) }
-                { handout("Quiz", "Daily practice with these cards", false, unless(quiz_blocker, html! { <QuizForm course={course.clone()} contents={contents()} query={query.clone()} /> })) }
-                { handout("Homework or practice exam", "One for each week, with questions that you choose", false, unless(exam_blocker, html! { <HomeworkList course={course.clone()} contents={contents()} edited_at={*edited_at} decks={decks.clone()} /> })) }
-                { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, html! { <CardExport contents={contents()} decks={decks.clone()} /> }) }
-                { handout("LMS package", "Tracks practice in Moodle or Canvas", false, html! { <PackageForm course={course.clone()} contents={contents()} decks={decks.clone()} {blocker} /> }) }
+                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, link) }
+                { handout("Quiz", "Daily practice with these cards", false, quiz) }
+                { handout("Homework or practice exam", "One for each week, with questions that you choose", false, homework) }
+                { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, export) }
+                { handout("LMS package", "Tracks practice in Moodle or Canvas", false, package) }
             </div>
         </section>
     }
+}
+
+/// Renders a form, or else the reason why it cannot be used yet.
+fn unless_blocked(reason: Option<&String>, form: Html) -> Html {
+    reason.map_or(form, |reason| hint(reason.clone()))
 }
 
 fn handout(name: &'static str, about: &'static str, open: bool, form: Html) -> Html {
@@ -114,23 +133,29 @@ struct QuizFormProps {
 fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
     let site = use_site();
     let HandoutSettings { quiz_up_to: last, quiz_date: date, .. } = &course.value.handouts;
-    let with_cards =
-        || contents.entries.iter().enumerate().filter_map(|(index, it)| Some((index, it.topic_id()?, it.title())));
-    let n_items = with_cards().find(|(_, id, _)| *id == *last).map_or(contents.entries.len(), |(index, ..)| index + 1);
-    let options = [(String::new(), "The last topic".to_owned())].into_iter();
-    let options = options.chain(with_cards().map(|(_, id, title)| (id, title.to_owned()))).collect();
+    let last_index = contents.entries.iter().position(|entry| entry.topic_id().as_ref() == Some(last));
+    let n_items = last_index.map_or(contents.entries.len(), |index| index + 1);
+
+    let mut options = vec![(String::new(), "The last topic".to_owned())];
+    options.extend(contents.entries.iter().filter_map(|entry| Some((entry.topic_id()?, entry.title().to_owned()))));
     let on_last = course.callback(|course, id| course.edit("", |course| course.handouts.quiz_up_to = id));
+
     let on_date = course.callback(|course, date| course.edit("date", |course| course.handouts.quiz_date = date));
     let oninput = on_date.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let tomorrow = browser::local_time().day().plus(1).to_string();
     let is_past = !date.is_empty() && *date < tomorrow;
+    let warning = if is_past { "Choose a date after today. Students’ plans ignore an earlier one." } else { "" };
+
     html! {
         <>
             <div class="fields">
                 { select("Up to and including", options, last, on_last) }
-                <label class="field"><span>{ "Exam date (optional)" }</span><input type="date" min={tomorrow} value={date.clone()} {oninput} /></label>
+                <label class="field">
+                    <span>{ "Exam date (optional)" }</span>
+                    <input type="date" min={tomorrow} value={date.clone()} {oninput} />
+                </label>
             </div>
-            { status(if is_past { "Choose a date after today. Students’ plans ignore an earlier one." } else { "" }.to_owned()) }
+            { status(warning.to_owned()) }
             { link(&site, &Route::Quiz, &quiz_query(query, n_items, date), ["Quiz link", "Copy quiz link", "Try it"]) }
             <EmbeddedCards topics={contents.topics()} />
         </>

@@ -76,23 +76,13 @@ pub fn HomeworkList(props: &HomeworkListProps) -> Html {
     let rows = identified.map(|(index, homework)| shared.row(index, homework));
     let deleted = deleted.as_ref().filter(|it| it.course_id == course.id && !is_known(&it.homework.id));
 
-    let on_add = {
-        let contents = contents.clone();
-        let topics = topics.clone();
-        let unfolded = unfolded.setter();
-        course.callback(move |course, _| {
-            add_homework(course, &contents, &topics);
-            unfolded.set(Unfolded::Last);
-        })
-    };
-
     html! {
         <>
             <ol class="homework-list" hidden={homeworks.is_empty()}>{ for rows }</ol>
-            <div data-announce="" hidden={deleted.is_none()}>{ for deleted.map(|it| deletion_notice(course, contents, it)) }</div>
-            <button type="button" class={classes!("add-homework", homeworks.is_empty().then_some("primary"))} onclick={on_add}>
-                { icon(icon::PLUS) }{ "Add a homework" }
-            </button>
+            <div data-announce="" hidden={deleted.is_none()}>
+                { for deleted.map(|it| deletion_notice(course, contents, it)) }
+            </div>
+            { shared.add_button() }
             { hint("Each homework has its own questions and link. Students keep their answers to all of them.") }
             <p class="hint">
                 { "Students send you their reports, and " }
@@ -172,6 +162,20 @@ impl Rows<'_> {
                 </div>
             </li>
         }
+    }
+
+    fn add_button(&self) -> Html {
+        let course = &self.props.course;
+        let class = classes!("add-homework", course.value.handouts.homeworks.is_empty().then_some("primary"));
+
+        let contents = self.props.contents.clone();
+        let topics = self.topics.to_vec();
+        let unfolded = self.unfolded.clone();
+        let onclick = course.callback(move |course, _| {
+            add_homework(course, &contents, &topics);
+            unfolded.set(Unfolded::Last);
+        });
+        html! { <button type="button" {class} {onclick}>{ icon(icon::PLUS) }{ "Add a homework" }</button> }
     }
 
     fn on_delete(&self, index: usize, homework: &Homework) -> Callback<MouseEvent> {

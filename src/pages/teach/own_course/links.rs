@@ -35,14 +35,17 @@ pub fn exam_query(contents: &Contents, config: &ExamConfig, questions: &[Askable
     let mut asked = contents.sent(Channel::Link);
     let pairs = contents.entries.iter().zip(asked.entries);
     asked.entries = pairs.filter(|(own, _)| is_asked(own)).map(|(_, sent)| sent).collect();
+
     let entries: Vec<&Entry> = asked.distinct().collect();
     let topics: Vec<String> = entries.iter().filter_map(|entry| entry.topic_id()).collect();
     let chosen = contents.ids_in_links(questions);
     let config = ExamConfig { n: chosen.len() as u8, kinds: QuestionFilter::All, chosen, ..config.clone() };
-    let deck = |entry: &Entry| match entry {
-        Entry::Deck(deck) => Some(format!("&{}={}", attachment::DECK, pack(&stamp(&toml::write(deck), edited_at)))),
-        _ => None,
-    };
-    let exam = config.to_query_about(&topics);
-    entries.into_iter().filter_map(deck).fold(exam, |query, deck| query + &deck)
+
+    let mut query = config.to_query_about(&topics);
+    for entry in entries {
+        if let Entry::Deck(deck) = entry {
+            query += &format!("&{}={}", attachment::DECK, pack(&stamp(&toml::write(deck), edited_at)));
+        }
+    }
+    query
 }

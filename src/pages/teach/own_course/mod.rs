@@ -39,7 +39,7 @@ use super::share::save_toml;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
-use crate::study::decks::use_decks;
+use crate::study::decks::{DecksHandle, use_decks};
 use crate::study::own::course::{Course, Item, TITLE_MAX};
 use crate::study::own::draft_tab::{Document, SaveStatus};
 use crate::study::own::drafts::{DraftStorage, Kind};
@@ -88,47 +88,26 @@ fn Builder() -> Html {
     use_effect_with((course.clone(), decks.collection.clone()), |(course, decks)| {
         course.amend(|course| course.identify_decks(decks))
     });
-    let found =
-        use_memo((course.value.items.clone(), decks.collection.clone(), course.revision), |(items, decks, _)| {
-            items.iter().map(|item| Entry::find(item, &DraftStorage, decks)).collect::<Vec<_>>()
-        });
+
+    let items = &course.value.items;
+    let found = use_memo((items.clone(), decks.collection.clone(), course.revision), |(items, decks, _)| {
+        items.iter().map(|item| Entry::find(item, &DraftStorage, decks)).collect::<Vec<_>>()
+    });
     let contents = Contents::new(&course.value, found.iter().flatten().cloned().collect());
-    let problem_at = |index: usize| {
-        let problem = found[index].as_ref().map_or_else(|error| Some(error.clone()), Entry::problem)?;
-        Some(format!("Item {} is not ready. {problem} Mend it or remove it.", index + 1))
-    };
-    let has_cards = |index: &usize| !matches!(course.value.items[*index], Item::SavedStory(_) | Item::Story { .. });
+
+    let problem_at = |index: usize| item_problem(index, &found[index]);
+    let has_cards = |index: &usize| !matches!(items[*index], Item::SavedStory(_) | Item::Story { .. });
     let problem = (0..found.len()).find_map(problem_at);
     let card_problem = (0..found.len()).filter(has_cards).find_map(problem_at);
-    let total = if contents.entries.is_empty() {
-        String::new()
-    } else {
-        format!("{} · {}", pluralise(contents.topics().len(), "topic"), pluralise(contents.n_cards(), "card"))
-    };
-    let on_title = course.callback(|course, title| course.edit("title", |course| course.title = title));
-    let on_file = {
-        let decks = decks.clone();
-        course.callback(move |course, text: Result<String, String>| course.open_file(text, &decks))
-    };
-    let on_save = {
-        let contents = contents.clone();
-        course.callback(move |course, _| save_file(course, &contents))
-    };
+
+    let message = (!course.message.is_empty()).then(|| dynamic_text(course.message.clone()));
     html! {
         <>
-            <div class="course-tools">
-                <span data-announce="" class={classes!((course.status == SaveStatus::Refused).then_some("fault"))}>{ dynamic_text(course.status.text()) }</span>
-                { tool_button("Undo", course.can_undo, course.callback(|course, _| course.undo())) }
-                <button type="button" onclick={on_save}>{ "Save as a file" }</button>
-                { file_button("Open a file", on_file) }
-            </div>
-            <p class="message notice" data-announce="">{ for Some(course.message.clone()).filter(|it| !it.is_empty()).map(dynamic_text) }</p>
+            { tools(&course, &contents, &decks) }
+            <p class="message notice" data-announce="">{ for message }</p>
             <div class="course-columns">
                 <section aria-label="Contents">
-                    <header>
-                        <h2>{ title_field("Name of your course", &course.value.title, TITLE_MAX, on_title) }</h2>
-                        <p data-announce="">{ dynamic_text(total) }</p>
-                    </header>
+                    { header(&course, &contents) }
                     { list::list(&course, &found, &decks.collection) }
                     <adding::AddButtons course={course.clone()} decks={decks.collection.clone()} />
                     { other_courses(&course) }
@@ -136,6 +115,53 @@ fn Builder() -> Html {
                 <handouts::Handouts course={course.clone()} {contents} {problem} {card_problem} {decks} />
             </div>
         </>
+    }
+}
+
+/// Says why the item at `index` cannot be handed out.
+fn item_problem(index: usize, found: &Result<Entry, String>) -> Option<String> {
+    let problem = match found {
+        Ok(entry) => entry.problem()?,
+        Err(error) => error.clone(),
+    };
+    Some(format!("Item {} is not ready. {problem} Mend it or remove it.", index + 1))
+}
+
+fn tools(course: &CourseHandle, contents: &Contents, decks: &DecksHandle) -> Html {
+    let on_save = {
+        let contents = contents.clone();
+        course.callback(move |course, _| save_file(course, &contents))
+    };
+    let on_file = {
+        let decks = decks.clone();
+        course.callback(move |course, text: Result<String, String>| course.open_file(text, &decks))
+    };
+    let status_class = classes!((course.status == SaveStatus::Refused).then_some("fault"));
+
+    html! {
+        <div class="course-tools">
+            <span data-announce="" class={status_class}>{ dynamic_text(course.status.text()) }</span>
+            { tool_button("Undo", course.can_undo, course.callback(|course, _| course.undo())) }
+            <button type="button" onclick={on_save}>{ "Save as a file" }</button>
+            { file_button("Open a file", on_file) }
+        </div>
+    }
+}
+
+/// Renders the course's title and size.
+fn header(course: &CourseHandle, contents: &Contents) -> Html {
+    let on_title = course.callback(|course, title| course.edit("title", |course| course.title = title));
+    let total = if contents.entries.is_empty() {
+        String::new()
+    } else {
+        format!("{} · {}", pluralise(contents.topics().len(), "topic"), pluralise(contents.n_cards(), "card"))
+    };
+
+    html! {
+        <header>
+            <h2>{ title_field("Name of your course", &course.value.title, TITLE_MAX, on_title) }</h2>
+            <p data-announce="">{ dynamic_text(total) }</p>
+        </header>
     }
 }
 
@@ -167,17 +193,25 @@ fn use_added_story(site: &Site, course: &CourseHandle) {
 /// Renders the way to the browser's other courses: those from files, backups and other tabs, and a new one.
 fn other_courses(course: &CourseHandle) -> Html {
     let drafts = DraftStorage::list(Kind::Course);
-    let others = drafts
-        .iter()
-        .filter(|draft| draft.id != course.id)
-        .filter_map(|draft| Some((draft.id.clone(), with_note(Course::parse(&draft.text).ok()?.name(), &draft.note))));
-    let options: Vec<_> = [(String::new(), "Open another course …".to_owned())].into_iter().chain(others).collect();
+    let mut options = vec![(String::new(), "Open another course …".to_owned())];
+    for draft in drafts.iter().filter(|draft| draft.id != course.id) {
+        if let Ok(other) = Course::parse(&draft.text) {
+            options.push((draft.id.clone(), with_note(other.name(), &draft.note)));
+        }
+    }
+
     let on_open = course.callback(|course, id: String| course.open(&id));
+    let on_start = course.callback(|course, _| course.start_another());
+    let on_delete = course.callback(|course, _| course.delete());
     html! {
         <div class="other-courses" hidden={drafts.is_empty()}>
-            <><div key={course.id.clone()} class="add-menu" hidden={options.len() < 2}>{ select("Your other courses", options, "", on_open) }</div></>
-            <button type="button" class="plain" onclick={course.callback(|course, _| course.start_another())}>{ "Start another course" }</button>
-            <button type="button" class="plain" onclick={course.callback(|course, _| course.delete())}>{ "Delete this course" }</button>
+            <>
+                <div key={course.id.clone()} class="add-menu" hidden={options.len() < 2}>
+                    { select("Your other courses", options, "", on_open) }
+                </div>
+            </>
+            <button type="button" class="plain" onclick={on_start}>{ "Start another course" }</button>
+            <button type="button" class="plain" onclick={on_delete}>{ "Delete this course" }</button>
         </div>
     }
 }

@@ -60,9 +60,12 @@ impl CourseFile {
                 Entry::Story { id, story } => *item = Item::SavedStory(story.store(drafts, &id, now)),
                 Entry::Deck(mut deck) => {
                     // In a file that was written by hand, a reworded card has got another id.
-                    if let Some(earlier) = decks.deck(&deck.id).filter(|_| !deck_ids.contains_key(&deck.id)) {
+                    if !deck_ids.contains_key(&deck.id)
+                        && let Some(earlier) = decks.deck(&deck.id)
+                    {
                         reuse_ids(&mut deck, earlier);
                     }
+
                     let ids = DeckIds::assign(&mut deck_ids, &deck).clone();
                     let stored_id = store_deck(deck, decks, |id| course.deck_ids.get(id).is_none_or(|it| *it == ids));
                     course.deck_ids.insert(stored_id.clone(), ids);

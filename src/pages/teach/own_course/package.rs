@@ -12,6 +12,7 @@ use crate::content::Topic;
 use crate::pages::teach::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker};
 use crate::study::decks::DecksHandle;
 use crate::study::exam::Askable;
+use crate::study::own::course::HandoutSettings;
 use crate::ui::format::pluralise;
 use crate::ui::widgets::{dynamic_text, hint, select};
 
@@ -47,31 +48,25 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
         _ => Vec::new(),
     };
     let is_ready = blocker.is_none() && (!uses_chosen || !questions.is_empty());
-
-    let saved_pass = PASS_MARKS.iter().find(|(value, _)| *value == handouts.package_pass);
-    let score = chosen(&SCORES, &handouts.package_score);
-    let settings = PackageSettings {
-        standard: chosen(&ALL_STANDARDS, &handouts.package_format),
-        is_combined: score == SCORES[0].0,
-        pass: saved_pass.map_or(USUAL_PASS_MARK, |(value, _)| value),
-        questions: questions.clone(),
-        asked_again: handouts.package_asked_again.clone(),
-        seed: exam.seed,
-    };
-
-    let on_standard = course.callback(|course, value| course.edit("", |course| course.handouts.package_format = value));
-    let on_score = course.callback(|course, value| course.edit("", |course| course.handouts.package_score = value));
-    let on_pass = course.callback(|course, value| course.edit("", |course| course.handouts.package_pass = value));
     let choosing = match topics {
         Ok(topics) => choosing(course, contents, topics, &questions),
         Err(loading) => loading,
     };
+
+    let settings = saved_settings(handouts, questions, exam.seed);
+    let score = chosen(&SCORES, &handouts.package_score);
+    let on_standard = course.callback(|course, value| course.edit("", |course| course.handouts.package_format = value));
+    let on_score = course.callback(|course, value| course.edit("", |course| course.handouts.package_score = value));
+    let on_pass = course.callback(|course, value| course.edit("", |course| course.handouts.package_pass = value));
     let has_repeats = contents.distinct().count() < contents.entries.len();
 
     html! {
         <>
             <div class="courses on-a-host">
-                <div class="fields">{ choice("Format", &ALL_STANDARDS, settings.standard, on_standard) }{ choice("Score", &SCORES, score, on_score) }</div>
+                <div class="fields">
+                    { choice("Format", &ALL_STANDARDS, settings.standard, on_standard) }
+                    { choice("Score", &SCORES, score, on_score) }
+                </div>
                 { hint("Once students have begun, keep both settings. Changing either can reset their progress.") }
                 <div class="choosing" hidden={contents.n_cards() == 0 && !uses_chosen}>{ choosing }</div>
                 { choice("Pass mark", &PASS_MARKS, settings.pass, on_pass) }
@@ -79,10 +74,28 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
                 { hint(blocker.clone().unwrap_or_else(|| platform_note(&settings).to_owned())) }
                 <PackageDownload course={course.clone()} contents={contents.clone()} {settings} {is_ready} />
                 { hint(ON_PASSING) }
-                <details><summary>{ "Ready-made packages" }</summary><div class="tool-actions"><PackagePicker /></div></details>
+                <details>
+                    <summary>{ "Ready-made packages" }</summary>
+                    <div class="tool-actions"><PackagePicker /></div>
+                </details>
             </div>
-            <p class="without-packages hint">{ "This copy of Faultline has no packages. They come with the whole site on a web server." }</p>
+            <p class="without-packages hint">
+                { "This copy of Faultline has no packages. They come with the whole site on a web server." }
+            </p>
         </>
+    }
+}
+
+/// Reads the package's settings, with a default for each value that is not on offer.
+fn saved_settings(handouts: &HandoutSettings, questions: Vec<Askable>, seed: u64) -> PackageSettings {
+    let saved_pass = PASS_MARKS.iter().find(|(value, _)| *value == handouts.package_pass);
+    PackageSettings {
+        standard: chosen(&ALL_STANDARDS, &handouts.package_format),
+        is_combined: chosen(&SCORES, &handouts.package_score) == SCORES[0].0,
+        pass: saved_pass.map_or(USUAL_PASS_MARK, |(value, _)| value),
+        questions,
+        asked_again: handouts.package_asked_again.clone(),
+        seed,
     }
 }
 
@@ -90,23 +103,7 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
 fn choosing(course: &CourseHandle, contents: &Contents, topics: Vec<&'static Topic>, questions: &[Askable]) -> Html {
     let exam = course.value.package_exam();
     let has_all_cards = course.value.handouts.package_has_all_cards;
-    let n_gone = exam.chosen.len() - questions.len();
-
-    let counted = if exam.chosen.is_empty() || has_all_cards {
-        format!(
-            "All {} cards count towards the score, including any that students mark themselves.",
-            contents.n_cards()
-        )
-    } else if questions.is_empty() {
-        ALL_GONE.to_owned()
-    } else if n_gone > 0 {
-        format!(
-            "These count towards the score. The course no longer has {} that you chose. To score a replacement, choose the questions again.",
-            pluralise(n_gone, "question")
-        )
-    } else {
-        "These questions count towards the score. No homework changes them.".to_owned()
-    };
+    let counted = what_counts(contents, exam.chosen.len(), questions.len(), has_all_cards);
 
     let contents = contents.clone();
     let on_choose = course.callback(move |course, chosen: Vec<Askable>| {
@@ -125,9 +122,32 @@ fn choosing(course: &CourseHandle, contents: &Contents, topics: Vec<&'static Top
                 <div hidden={has_all_cards && !exam.chosen.is_empty()}>
                     <ChooseQuestions {topics} ticked={questions.to_vec()} seed={exam.seed} {on_choose} />
                 </div>
-                <button type="button" class="plain" hidden={exam.chosen.is_empty()} onclick={on_switch}>{ dynamic_text(switch) }</button>
+                <button type="button" class="plain" hidden={exam.chosen.is_empty()} onclick={on_switch}>
+                    { dynamic_text(switch) }
+                </button>
             </div>
         </>
+    }
+}
+
+/// Says what counts towards the score. The course still has `n_left` of the `n_chosen` questions.
+fn what_counts(contents: &Contents, n_chosen: usize, n_left: usize, has_all_cards: bool) -> String {
+    let n_gone = n_chosen - n_left;
+    if n_chosen == 0 || has_all_cards {
+        format!(
+            "All {} cards count towards the score, including any that students mark themselves.",
+            contents.n_cards()
+        )
+    } else if n_left == 0 {
+        ALL_GONE.to_owned()
+    } else if n_gone > 0 {
+        format!(
+            "These count towards the score. The course no longer has {} that you chose. To score a replacement, choose \
+             the questions again.",
+            pluralise(n_gone, "question")
+        )
+    } else {
+        "These questions count towards the score. No homework changes them.".to_owned()
     }
 }
 

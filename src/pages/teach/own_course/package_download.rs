@@ -43,6 +43,7 @@ pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
         let said = said.setter();
         move |_| said.set(String::new())
     });
+
     let last = course.value.handouts.last_package.as_deref().unwrap_or_default();
     let onclick = {
         let props = props.clone();

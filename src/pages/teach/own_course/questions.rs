@@ -24,16 +24,18 @@ pub type IdSpace = Option<Channel>;
 impl Contents {
     /// Translates the ids of questions. Only those of a deck's cards differ.
     pub fn translate<'a>(&self, ids: impl Iterator<Item = &'a str>, [from, to]: [IdSpace; 2]) -> Vec<String> {
-        let prefixes = |space: IdSpace| -> Vec<String> {
-            let sent = space.map(|channel| self.sent(channel));
-            sent.as_ref().unwrap_or(self).entries.iter().filter_map(Entry::topic_id).map(|id| id + "--").collect()
-        };
-        let pairs: Vec<(String, String)> = prefixes(from).into_iter().zip(prefixes(to)).collect();
-        let translate = |id: &str| {
+        let pairs: Vec<(String, String)> = self.id_prefixes(from).into_iter().zip(self.id_prefixes(to)).collect();
+        let translated = ids.map(|id| {
             let renamed = pairs.iter().find_map(|(from, to)| Some(format!("{to}{}", id.strip_prefix(from)?)));
             renamed.unwrap_or_else(|| id.to_owned())
-        };
-        ids.map(translate).collect()
+        });
+        translated.collect()
+    }
+
+    /// Returns each topic's or deck's id in `space`, as the start of a card's id.
+    fn id_prefixes(&self, space: IdSpace) -> Vec<String> {
+        let sent = space.map(|channel| self.sent(channel));
+        sent.as_ref().unwrap_or(self).entries.iter().filter_map(Entry::topic_id).map(|id| id + "--").collect()
     }
 
     /// Returns the ids under which links and the course's file list these questions.
@@ -75,56 +77,64 @@ pub struct ChooseQuestionsProps {
 
 /// The button and the dialogue in which the questions are chosen.
 #[component]
-pub fn ChooseQuestions(ChooseQuestionsProps { topics, ticked, seed, on_choose }: &ChooseQuestionsProps) -> Html {
+pub fn ChooseQuestions(props: &ChooseQuestionsProps) -> Html {
     // The ticked questions, while the dialogue is open.
     let draft = use_state(|| None::<Vec<Askable>>);
-    let dialog = (*draft).clone().map(|questions| {
-        let chosen: Vec<&str> = questions.iter().map(|it| it.id()).collect();
-        let on_toggle = {
-            let questions = questions.clone();
-            let draft = draft.setter();
-            Callback::from(move |(toggled, is_on): (Vec<Askable>, bool)| {
-                let mut next = questions.clone();
-                if is_on {
-                    next.extend(toggled.iter().filter(|it| !questions.contains(it)))
-                } else {
-                    next.retain(|it| !toggled.contains(it))
-                }
-                draft.set(Some(next));
-            })
-        };
-        let on_save = {
-            let questions = questions.clone();
-            on_choose.reform(move |_| questions.clone())
-        };
-        let on_close = {
-            let draft = draft.setter();
-            Callback::from(move |_| draft.set(None))
-        };
-        let n_max = usize::from(ExamConfig::N_MAX);
-        let limit = if questions.len() > n_max { format!(" Choose at most {n_max}.") } else { String::new() };
-        html! {
-            <Dialog title={TITLE} class="course-dialog" {on_close}>
-                <CardPicker offers={Offers::ExamQuestions} all_topics={topics.clone()} {chosen} seed={*seed} {on_toggle} is_open=true />
-                <form method="dialog" class="actions">
-                    { status(format!("{}.{limit}", size(&questions))) }
-                    <button class="plain">{ "Cancel" }</button>
-                    <button class="primary" disabled={!(1..=n_max).contains(&questions.len())} onclick={on_save}>
-                        { "Use these questions" }
-                    </button>
-                </form>
-            </Dialog>
-        }
-    });
+    let dialog = draft.as_ref().map(|questions| dialog(props, questions, draft.setter()));
     let on_open = {
         let draft = draft.setter();
-        let ticked = ticked.clone();
+        let ticked = props.ticked.clone();
         Callback::from(move |_| draft.set(Some(ticked.clone())))
     };
+
     html! {
         <div>
             <button type="button" aria-haspopup="dialog" onclick={on_open}>{ TITLE }</button>
             <>{ for dialog }</>
         </div>
     }
+}
+
+fn dialog(props: &ChooseQuestionsProps, questions: &[Askable], draft: UseStateSetter<Option<Vec<Askable>>>) -> Html {
+    let on_toggle = {
+        let questions = questions.to_vec();
+        let draft = draft.clone();
+        Callback::from(move |(toggled, is_on): (Vec<Askable>, bool)| {
+            draft.set(Some(with_toggled(&questions, &toggled, is_on)));
+        })
+    };
+    let on_save = {
+        let questions = questions.to_vec();
+        props.on_choose.reform(move |_| questions.clone())
+    };
+    let on_close = Callback::from(move |_| draft.set(None));
+
+    let chosen: Vec<&str> = questions.iter().map(|it| it.id()).collect();
+    let n_max = usize::from(ExamConfig::N_MAX);
+    let limit = if questions.len() > n_max { format!(" Choose at most {n_max}.") } else { String::new() };
+
+    html! {
+        <Dialog title={TITLE} class="course-dialog" {on_close}>
+            <CardPicker offers={Offers::ExamQuestions} all_topics={props.topics.clone()} {chosen} seed={props.seed}
+                {on_toggle} is_open=true />
+            <form method="dialog" class="actions">
+                { status(format!("{}.{limit}", size(questions))) }
+                <button class="plain">{ "Cancel" }</button>
+                <button class="primary" disabled={!(1..=n_max).contains(&questions.len())} onclick={on_save}>
+                    { "Use these questions" }
+                </button>
+            </form>
+        </Dialog>
+    }
+}
+
+/// Returns the questions with the `toggled` ones added at the end, or removed.
+fn with_toggled(questions: &[Askable], toggled: &[Askable], is_on: bool) -> Vec<Askable> {
+    let mut next = questions.to_vec();
+    if is_on {
+        next.extend(toggled.iter().filter(|it| !questions.contains(it)));
+    } else {
+        next.retain(|it| !toggled.contains(it));
+    }
+    next
 }

@@ -127,9 +127,11 @@ impl Selection {
                 ids.retain(|known| *known != id);
             }
             if self.contains(entry) != is_on {
-                if is_on { &mut self.cards } else { &mut self.excluded }.push(id);
+                let exceptions = if is_on { &mut self.cards } else { &mut self.excluded };
+                exceptions.push(id);
             }
         }
+
         let is_affected = |topic: &&&'static Topic| entries.iter().any(|(card_topic, _)| *card_topic == **topic);
         for topic in all_topics.iter().filter(is_affected) {
             self.normalise(topic, all_topics);
@@ -159,11 +161,13 @@ impl Selection {
 
 /// Returns the loaded cards of `topics`.
 pub fn entries(topics: &[&'static Topic]) -> Vec<Entry> {
-    let cards_of = |topic: &&'static Topic| {
-        let (topic, texts) = (*topic, TextBundle::Cards(topic).texts());
-        texts.map_or(&[][..], |texts| &texts.cards).iter().map(move |card| (topic, card))
-    };
-    topics.iter().flat_map(cards_of).collect()
+    let mut entries = Vec::new();
+    for &topic in topics {
+        if let Some(texts) = TextBundle::Cards(topic).texts() {
+            entries.extend(texts.cards.iter().map(|card| (topic, card)));
+        }
+    }
+    entries
 }
 
 fn hashed(id: &str) -> String {

@@ -17,7 +17,7 @@ use crate::study::progress::storage_events::use_storage_listener;
 const NO_IDS: &str =
     " Save it as a file again, and use that file from now on: it has the ids that keep students’ progress.";
 
-struct State {
+struct CourseState {
     tab: DraftTab<Course>,
     message: String,
     revision: u32,
@@ -34,7 +34,7 @@ pub struct CourseHandle {
     pub message: String,
     /// Changes whenever the stories in this browser may have.
     pub revision: u32,
-    state: Rc<RefCell<State>>,
+    state: Rc<RefCell<CourseState>>,
     redraw: UseForceUpdateHandle,
 }
 
@@ -52,18 +52,22 @@ fn latest() -> DraftTab<Course> {
 
 #[hook]
 pub fn use_course() -> CourseHandle {
-    let state = use_mut_ref(|| State { tab: latest(), message: String::new(), revision: 0 });
+    let state = use_mut_ref(|| CourseState { tab: latest(), message: String::new(), revision: 0 });
     let redraw = use_force_update();
     let handle = {
-        let State { tab, message, revision } = &*state.borrow();
-        let id = tab.id.clone();
-        let value = Rc::new(tab.value.clone());
-        let message = message.clone();
-        let status = tab.status;
-        let can_undo = tab.can_undo();
-        let revision = *revision;
-        CourseHandle { id, value, status, can_undo, message, revision, state: state.clone(), redraw }
+        let CourseState { tab, message, revision } = &*state.borrow();
+        CourseHandle {
+            id: tab.id.clone(),
+            value: Rc::new(tab.value.clone()),
+            status: tab.status,
+            can_undo: tab.can_undo(),
+            message: message.clone(),
+            revision: *revision,
+            state: state.clone(),
+            redraw,
+        }
     };
+
     let follower = handle.clone();
     use_storage_listener(move || {
         follower.update(|state| {
@@ -94,12 +98,19 @@ impl CourseHandle {
 
     /// Adds an item at the end, or removes it.
     pub fn set_item(&self, item: Item, is_on: bool) {
+        if !is_on {
+            return self.edit("", |course| course.items.retain(|other| *other != item));
+        }
+
         let mut is_full = false;
-        self.edit("", |course| match is_on {
-            false => course.items.retain(|other| *other != item),
-            true if course.items.contains(&item) => {}
-            true if course.items.len() >= N_ITEMS_MAX => is_full = true,
-            true => course.items.push(item),
+        self.edit("", |course| {
+            if course.items.contains(&item) {
+                return;
+            }
+            is_full = course.items.len() >= N_ITEMS_MAX;
+            if !is_full {
+                course.items.push(item);
+            }
         });
         if is_full {
             self.say(format!("A course has at most {N_ITEMS_MAX} items. Remove one to add another."));
@@ -116,7 +127,7 @@ impl CourseHandle {
     pub fn open(&self, id: &str) {
         match DraftTab::open(&DraftStorage, id, Course::default()) {
             Ok(tab) => {
-                self.update(|state| *state = State { tab, message: String::new(), revision: state.revision + 1 })
+                self.update(|state| *state = CourseState { tab, message: String::new(), revision: state.revision + 1 })
             }
             Err(error) => self.say(error),
         }
@@ -175,7 +186,7 @@ impl CourseHandle {
         self.update(|state| state.message = message);
     }
 
-    fn update(&self, change: impl FnOnce(&mut State)) {
+    fn update(&self, change: impl FnOnce(&mut CourseState)) {
         change(&mut self.state.borrow_mut());
         self.redraw.force_update();
     }

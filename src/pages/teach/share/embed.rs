@@ -39,7 +39,7 @@ pub struct Builder {
 }
 
 /// Applies an edit to the embed's options.
-type Change = Rc<dyn Fn(&dyn Fn(&mut EmbedConfig))>;
+type ChangeConfig = Rc<dyn Fn(&dyn Fn(&mut EmbedConfig))>;
 
 pub fn embed(
     site: &Site,
@@ -47,38 +47,53 @@ pub fn embed(
     state: &UseStateHandle<EmbedConfig>,
     builder: Option<&Builder>,
 ) -> Html {
-    if let Some(reason) =
-        site.root.is_single_file().then_some(SINGLE_FILE).or(is_too_long(site, request).then_some(TOO_LONG))
-    {
+    if let Some(reason) = obstacle(site, request) {
         return halves(html! { <p class="lead">{ reason }</p> }, Html::default());
     }
+
     let config = EmbedConfig { story: request.story.clone(), ..(**state).clone() };
-    let change: Change = {
-        let state = state.clone();
-        let on_change = builder.map(|builder| builder.on_change.clone());
-        Rc::new(move |change| {
-            let mut config = (*state).clone();
-            change(&mut config);
-            on_change.iter().for_each(|on_change| on_change.emit(config.clone()));
-            state.set(config);
-        })
-    };
+    let platform = config.platform;
+    let change = changer(state, builder);
     let root = browser::absolute_url(&site.href(&Route::Home, ""));
-    let snippets = config.platform.snippets(&config, &root).into_iter().chain(oembed(site, &config));
+
+    let builder_fields =
+        builder.map(|builder| html! { <>{ query_warnings(&builder.warnings) }{ lab_choice(&config, &change) }</> });
+    let snippets = platform.snippets(&config, &root).into_iter().chain(oembed(site, &config));
+    let steps = platform.steps().iter().map(|step| html! { <li key={*step}>{ *step }</li> });
     let form = html! {
         <>
-            { for builder.map(|builder| html! { <>{ query_warnings(&builder.warnings) }{ lab_choice(&config, &change) }</> }) }
-            { choice("Where will it go?", PLATFORMS, HostPlatform::name, config.platform, &change, |it, to| it.platform = to) }
+            { for builder_fields }
+            { choice("Where will it go?", PLATFORMS, HostPlatform::name, platform, &change, |it, to| it.platform = to) }
             <>{ for snippets.enumerate().map(snippet) }</>
-            <ol class="hint">{ for config.platform.steps().iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }</ol>
+            <ol class="hint">{ for steps }</ol>
             <details><summary>{ "Options" }</summary>{ options(&config, &change) }</details>
         </>
     };
-    let config = config.platform.sized(&config);
-    halves(
-        form,
-        html! { <EmbedPreview src={iframe_url(&config, &root)} size={(config.platform.width(), config.height)} /> },
-    )
+
+    let sized = platform.sized(&config);
+    let preview = html! { <EmbedPreview src={iframe_url(&sized, &root)} size={(platform.width(), sized.height)} /> };
+    halves(form, preview)
+}
+
+/// Says why nothing can be embedded, if that is so.
+fn obstacle(site: &Site, request: &ShareRequest) -> Option<&'static str> {
+    if site.root.is_single_file() {
+        return Some(SINGLE_FILE);
+    }
+    is_too_long(site, request).then_some(TOO_LONG)
+}
+
+fn changer(state: &UseStateHandle<EmbedConfig>, builder: Option<&Builder>) -> ChangeConfig {
+    let state = state.clone();
+    let on_change = builder.map(|builder| builder.on_change.clone());
+    Rc::new(move |change| {
+        let mut config = (*state).clone();
+        change(&mut config);
+        if let Some(on_change) = &on_change {
+            on_change.emit(config.clone());
+        }
+        state.set(config);
+    })
 }
 
 #[derive(Properties, PartialEq)]
@@ -107,7 +122,10 @@ fn snippet((nth, Snippet { name, text }): (usize, Snippet)) -> Html {
 
 /// Returns the lab's oEmbed URL. It exists only if the site was built with its public URL.
 fn oembed(site: &Site, config: &EmbedConfig) -> Option<Snippet> {
-    let lab = config.lab().filter(|_| config.platform == HostPlatform::Elsewhere && config.story.is_none())?;
+    if config.platform != HostPlatform::Elsewhere || config.story.is_some() {
+        return None;
+    }
+    let lab = config.lab()?;
     let url = browser::meta_property("og:url")?;
     let root = url.strip_suffix(&site.location.route.path())?;
     Some(Snippet { name: "lab’s oEmbed address", text: format!("{}\n", oembed_url(lab, root)) })
@@ -118,7 +136,7 @@ fn choice<T: Copy + PartialEq + 'static>(
     choices: Choices<T>,
     name: fn(T) -> &'static str,
     selected: T,
-    change: &Change,
+    change: &ChangeConfig,
     set: fn(&mut EmbedConfig, T),
 ) -> Html {
     let options = choices.iter().map(|(value, it)| ((*value).to_owned(), name(*it).to_owned())).collect();
@@ -131,7 +149,7 @@ fn choice<T: Copy + PartialEq + 'static>(
     select(label, options, choice_name(selected, choices), on_select)
 }
 
-fn lab_choice(config: &EmbedConfig, change: &Change) -> Html {
+fn lab_choice(config: &EmbedConfig, change: &ChangeConfig) -> Html {
     let cards = config.lab().is_none().then(|| (String::new(), "The cards in this link".to_owned()));
     let labs = content::LABS.iter().map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
     let change = change.clone();
@@ -151,40 +169,52 @@ fn lab_choice(config: &EmbedConfig, change: &Change) -> Html {
     }
 }
 
-fn options(config: &EmbedConfig, change: &Change) -> Html {
-    let theme_name = |theme| match theme {
-        Theme::Auto => "The student’s own setting",
-        Theme::Light => "Light",
-        Theme::Dark => "Dark",
-        Theme::Projector => "For a projector",
-    };
-    let switch = |key, name: String, is_on, set: fn(&mut EmbedConfig, bool)| {
-        let change = change.clone();
-        checkbox(key, name, is_on, move |is_on| change(&|config| set(config, is_on)))
-    };
-    let goal = format!("Mark the goal {}", truncate(&config.goal));
-    let goal = (!config.goal.is_empty()).then(|| switch("goal", goal, true, |config, _| config.goal.clear()));
-    let lockable = config
-        .lockable()
-        .iter()
-        .copied()
-        .filter(|(key, _)| !config.story.as_deref().is_some_and(|it| changes(it, key)));
+fn options(config: &EmbedConfig, change: &ChangeConfig) -> Html {
+    let mut lockable = config.lockable().to_vec();
+    if let Some(story) = &config.story {
+        lockable.retain(|(key, _)| !changes(story, key));
+    }
     let lock_note = (config.story.is_none() && !config.locked.is_empty())
         .then(|| hint("With a lock, the lab opens without its story."));
+
     html! {
         <>
             { choice("Theme", THEMES, theme_name, config.theme, change, |config, theme| config.theme = theme) }
             { height_field(config, change) }
-            <div>
-                { switch("kept", "Remember students’ answers".to_owned(), config.allows_storage, |it, is_on| it.allows_storage = is_on) }
-                { switch("still", "Nothing moves by itself".to_owned(), config.is_motion_off, |it, is_on| it.is_motion_off = is_on) }
-                { for goal }
-            </div>
-            { option_list("Lock settings", lockable.collect(), &config.locked, change, |it| &mut it.locked) }
+            { switches(config, change) }
+            { option_list("Lock settings", lockable, &config.locked, change, |it| &mut it.locked) }
             <div>{ for lock_note }</div>
             { option_list("Hide parts", config.hideable(), &config.hidden, change, |it| &mut it.hidden) }
             <p>{ "There is also a " }<Link to={Route::Embedding}>{ "step-by-step guide" }</Link>{ "." }</p>
         </>
+    }
+}
+
+fn theme_name(theme: Theme) -> &'static str {
+    match theme {
+        Theme::Auto => "The student’s own setting",
+        Theme::Light => "Light",
+        Theme::Dark => "Dark",
+        Theme::Projector => "For a projector",
+    }
+}
+
+fn switches(config: &EmbedConfig, change: &ChangeConfig) -> Html {
+    let switch = |key, name: &str, is_on, set: fn(&mut EmbedConfig, bool)| {
+        let change = change.clone();
+        checkbox(key, name.to_owned(), is_on, move |is_on| change(&|config| set(config, is_on)))
+    };
+    let goal = (!config.goal.is_empty()).then(|| {
+        let name = format!("Mark the goal {}", truncate(&config.goal));
+        switch("goal", &name, true, |config, _| config.goal.clear())
+    });
+
+    html! {
+        <div>
+            { switch("kept", "Remember students’ answers", config.allows_storage, |it, on| it.allows_storage = on) }
+            { switch("still", "Nothing moves by itself", config.is_motion_off, |it, on| it.is_motion_off = on) }
+            { for goal }
+        </div>
     }
 }
 
@@ -197,7 +227,7 @@ fn changes(story: &OwnStory, key: &str) -> bool {
     scenes.iter().any(|scene| scene.contains(&timed) || value_of(scene, key) != value_of(scenes[0], key))
 }
 
-fn height_field(config: &EmbedConfig, change: &Change) -> Html {
+fn height_field(config: &EmbedConfig, change: &ChangeConfig) -> Html {
     let change = change.clone();
     let on_input = Callback::from(move |input: InputValue| {
         if let Ok(height) = parse_height(&input.text) {
@@ -217,7 +247,7 @@ fn option_list(
     name: &'static str,
     all: Vec<EmbedOption>,
     selected: &[&'static str],
-    change: &Change,
+    change: &ChangeConfig,
     list: fn(&mut EmbedConfig) -> &mut Vec<&'static str>,
 ) -> Html {
     let names: Rc<[&'static str]> = all.iter().map(|(name, _)| *name).collect();

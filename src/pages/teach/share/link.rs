@@ -28,27 +28,26 @@ pub fn is_too_long(site: &Site, ShareRequest { route, query, story, .. }: &Share
 
 pub fn link(site: &Site, request: &ShareRequest, extras: Html) -> Html {
     let ShareRequest { route, query, story, run } = request;
-    let report = run.as_ref().filter(|_| story.is_none()).map(|run| run.report.clone());
-    let copy_result =
-        report.map(|text| html! { <CopyButton name="Copy result" {text} done="Result copied" class="" /> });
+    let copy_result = match (run, story) {
+        (Some(run), None) => {
+            Some(html! { <CopyButton name="Copy result" text={run.report.clone()} done="Result copied" class="" /> })
+        }
+        _ => None,
+    };
+
     let no_link = run.as_ref().and_then(|run| run.no_link).or(is_too_long(site, request).then_some(TOO_LONG));
     if let Some(reason) = no_link {
         return halves(html! { <><p class="lead">{ reason }</p>{ for copy_result }</> }, Html::default());
     }
-    let lead = match (story, run, route) {
-        (Some(_), ..) => "The link holds the whole story. Nothing is uploaded.",
-        (_, Some(_), _) => "The link replays the same run, with your settings and faults.",
-        (.., Route::ProtocolEditor) => "The link holds the whole task. Nothing is uploaded.",
-        _ => "The link opens this page for your students.",
-    };
+
     let href = site.href(route, query);
     let url = browser::absolute_url(&href);
-    let note = story.as_ref().map(|_| {
+    let note = story.is_some().then(|| {
         hint("If you edit the story later, send a new link. Students can find the answers in it, so do not grade it.")
     });
     let form = html! {
         <>
-            <p class="lead">{ lead }</p>
+            <p class="lead">{ link_lead(request) }</p>
             { local_warning(site) }
             { link_field("Link", &url) }
             <CopyButton name="Copy link" text={url.clone()} done="Link copied" />
@@ -61,19 +60,33 @@ pub fn link(site: &Site, request: &ShareRequest, extras: Html) -> Html {
     halves(form, html! { <Preview src={href} size={LAPTOP} /> })
 }
 
+fn link_lead(request: &ShareRequest) -> &'static str {
+    if request.story.is_some() {
+        "The link holds the whole story. Nothing is uploaded."
+    } else if request.run.is_some() {
+        "The link replays the same run, with your settings and faults."
+    } else if request.route == Route::ProtocolEditor {
+        "The link holds the whole task. Nothing is uploaded."
+    } else {
+        "The link opens this page for your students."
+    }
+}
+
 pub fn present(site: &Site, ShareRequest { route, query, story, .. }: &ShareRequest, on_close: &Callback<()>) -> Html {
     let query = format!("{query}&{KEY}={ON}");
     let preview = html! { <Preview src={site.href(route, &format!("embed=1&motion=off&{query}"))} size={PROJECTOR} /> };
+    let is_story = story.is_some() || query.starts_with("step=");
+
     let go = site.push_in_page.clone();
     let on_close = on_close.clone();
     let location = Location { route: route.clone(), query };
-    let is_story = story.is_some() || location.query.starts_with("step=");
     let onclick = Callback::from(move |_| {
         // Browsers allow full screen only in response to a user gesture.
         browser::set_fullscreen(true);
         on_close.emit(());
         go.emit(location.clone());
     });
+
     let lead = if is_story {
         "The story fills the screen. The class votes, and then the run gives the answer."
     } else {

@@ -83,6 +83,7 @@ pub fn ShareDialog(ShareDialogProps { request, first, link_extras, builder, on_c
     let open = use_state_eq(|| *first);
     let config =
         use_state_eq(|| builder.as_ref().map_or_else(|| EmbedConfig::from_request(request), |it| it.config.clone()));
+
     let (outputs, names): (Vec<Output>, Vec<&str>) =
         Output::ALL.into_iter().filter(|(it, _)| it.applies_to(request)).unzip();
     let selected = outputs.iter().position(|output| *output == *open).unwrap_or_default();
@@ -94,6 +95,7 @@ pub fn ShareDialog(ShareDialogProps { request, first, link_extras, builder, on_c
         Output::File => request.story.as_deref().map(file).unwrap_or_default(),
         Output::Worksheet => html! { <worksheet::WorksheetOutput request={request.clone()} /> },
     };
+
     // A dialogue focuses its first radio button, even if another is selected.
     use_effect_with((), |()| browser::focus(".share > .radio-row :checked"));
     let on_select = Callback::from(move |nth: usize| open.set(outputs[nth]));

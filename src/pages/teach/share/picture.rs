@@ -86,7 +86,7 @@ pub async fn save(action: &str, picture: &Picture) -> String {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-struct Options {
+struct PictureOptions {
     hides_results: bool,
     is_white: bool,
     has_caption: bool,
@@ -100,60 +100,34 @@ pub struct PictureOutputProps {
 #[component]
 pub fn PictureOutput(PictureOutputProps { request }: &PictureOutputProps) -> Html {
     let url = question_url(&use_site(), request);
-    let options = use_state_eq(|| Options { hides_results: false, is_white: true, has_caption: true });
+    let can_hide_results = url.is_some();
+    let options = use_state_eq(|| PictureOptions { hides_results: false, is_white: true, has_caption: true });
     let chosen = use_state_eq(|| 0);
     let said = use_state_eq(String::new);
-    // Each result is stored with its options, because a slow one may arrive after a later one.
-    let results = use_mut_ref(Vec::<(Options, Result<Drawn, String>)>::new);
-    let redraw = use_force_update();
-    use_effect_with(*options, {
-        let url = url.clone();
-        let results = results.clone();
-        move |&options| {
-            spawn_local(async move {
-                let Options { hides_results, is_white, has_caption } = options;
-                // The caption and its link would give the result away.
-                let drawn =
-                    draw(url.filter(|_| hides_results), is_white || hides_results, has_caption && !hides_results).await;
-                results.borrow_mut().push((options, drawn));
-                redraw.force_update();
-            });
-        }
-    });
-    let drawn = results.borrow().iter().rfind(|(of, _)| *of == *options).map(|(_, drawn)| drawn.clone());
-    let pictures = drawn.as_ref().and_then(|drawn| drawn.as_ref().ok()).map_or(&[][..], |drawn| &drawn.pictures);
+    let drawn = use_drawing(url, *options);
+
+    let pictures = match &drawn {
+        Some(Ok(drawn)) => drawn.pictures.as_slice(),
+        _ => &[],
+    };
     let picture = pictures.get(*chosen).or(pictures.first());
-    let titles = pictures.iter().enumerate().map(|(nth, picture)| (nth.to_string(), picture.title.clone())).collect();
-    let on_choose = chosen.setter();
-    let on_choose = Callback::from(move |nth: String| on_choose.set(nth.parse().unwrap_or_default()));
-    let switch = |key, name: &str, get: fn(&mut Options) -> &mut bool| {
-        let options = options.clone();
-        checkbox(key, name.to_owned(), *get(&mut { *options }), move |is_on| {
-            let mut next = *options;
-            *get(&mut next) = is_on;
-            options.set(next);
-        })
-    };
-    let button = |name: &'static str, class: &'static str, action: &'static str| {
-        let picture = picture.cloned();
-        let said = said.setter();
-        let disabled = picture.is_none();
-        let onclick = Callback::from(move |_| {
-            let Some((picture, said)) = picture.clone().zip(Some(said.clone())) else { return };
-            spawn_local(async move { said.set(save(action, &picture).await) });
-        });
-        html! { <button type="button" {class} {disabled} {onclick}>{ name }</button> }
-    };
+
     let form = html! {
         <>
             <p class="lead">{ "For your slides, your notes or an exam paper." }</p>
-            <div hidden={pictures.len() < 2}>{ select("Picture", titles, &chosen.to_string(), on_choose) }</div>
-            <div hidden={url.is_none()}>{ switch("results", "Without the results", |it| &mut it.hides_results) }</div>
-            <div hidden={options.hides_results}>
-                { switch("white", "On white", |it| &mut it.is_white) }
-                { switch("caption", "With a caption and the link", |it| &mut it.has_caption) }
+            <div hidden={pictures.len() < 2}>{ picture_select(pictures, &chosen) }</div>
+            <div hidden={!can_hide_results}>
+                { switch(&options, "results", "Without the results", |it| &mut it.hides_results) }
             </div>
-            <p class="actions">{ button("Save as SVG", "primary", "svg") }{ button("Save as PNG", "", "png") }{ button("Copy", "", "copy") }</p>
+            <div hidden={options.hides_results}>
+                { switch(&options, "white", "On white", |it| &mut it.is_white) }
+                { switch(&options, "caption", "With a caption and the link", |it| &mut it.has_caption) }
+            </div>
+            <p class="actions">
+                { save_button("Save as SVG", "primary", "svg", picture, said.setter()) }
+                { save_button("Save as PNG", "", "png", picture, said.setter()) }
+                { save_button("Copy", "", "copy", picture, said.setter()) }
+            </p>
             { status((*said).clone()) }
         </>
     };
@@ -165,4 +139,72 @@ pub fn PictureOutput(PictureOutputProps { request }: &PictureOutputProps) -> Htm
         _ => status("Drawing the picture …"),
     };
     halves(form, preview)
+}
+
+/// Draws the pictures whenever the options change. Returns `None` until there is a result for these.
+#[hook]
+fn use_drawing(question_url: Option<String>, options: PictureOptions) -> Option<Result<Drawn, String>> {
+    // Each result is stored with its options, because a slow one may arrive after a later one.
+    let results = use_mut_ref(Vec::<(PictureOptions, Result<Drawn, String>)>::new);
+    let redraw = use_force_update();
+    use_effect_with(options, {
+        let results = results.clone();
+        move |&options| {
+            spawn_local(async move {
+                let url = if options.hides_results { question_url } else { None };
+                let is_white = options.is_white || options.hides_results;
+                // The caption and its link would give the result away.
+                let has_caption = options.has_caption && !options.hides_results;
+
+                let drawn = draw(url, is_white, has_caption).await;
+                results.borrow_mut().push((options, drawn));
+                redraw.force_update();
+            });
+        }
+    });
+
+    let results = results.borrow();
+    results.iter().rfind(|(of, _)| *of == options).map(|(_, drawn)| drawn.clone())
+}
+
+fn picture_select(pictures: &[Picture], chosen: &UseStateHandle<usize>) -> Html {
+    let titles = pictures.iter().enumerate().map(|(nth, picture)| (nth.to_string(), picture.title.clone())).collect();
+    let setter = chosen.setter();
+    let on_select = Callback::from(move |nth: String| setter.set(nth.parse().unwrap_or_default()));
+    select("Picture", titles, &chosen.to_string(), on_select)
+}
+
+/// Renders the checkbox for one `field` of the options.
+fn switch(
+    options: &UseStateHandle<PictureOptions>,
+    key: &'static str,
+    name: &str,
+    field: fn(&mut PictureOptions) -> &mut bool,
+) -> Html {
+    let mut current = **options;
+    let is_on = *field(&mut current);
+    let options = options.clone();
+    checkbox(key, name.to_owned(), is_on, move |is_on| {
+        let mut next = *options;
+        *field(&mut next) = is_on;
+        options.set(next);
+    })
+}
+
+/// Renders the button for one `action` of [`save`].
+fn save_button(
+    name: &'static str,
+    class: &'static str,
+    action: &'static str,
+    picture: Option<&Picture>,
+    said: UseStateSetter<String>,
+) -> Html {
+    let disabled = picture.is_none();
+    let picture = picture.cloned();
+    let onclick = Callback::from(move |_| {
+        let Some(picture) = picture.clone() else { return };
+        let said = said.clone();
+        spawn_local(async move { said.set(save(action, &picture).await) });
+    });
+    html! { <button type="button" {class} {disabled} {onclick}>{ name }</button> }
 }

@@ -25,29 +25,22 @@ pub struct PreviewProps {
 pub fn Preview(PreviewProps { src, size: (width, height), is_live, children }: &PreviewProps) -> Html {
     let site = use_site();
     let room = use_node_ref();
-    let percent = use_state_eq(|| 100);
-    use_effect_with((*width, *height), {
-        let room = room.clone();
-        let percent = percent.setter();
-        move |&size| {
-            let fit = move || scale_to_fit(&room, size).into_iter().for_each(|scaled| percent.set(scaled));
-            fit();
-            // The dialogue opens only after this effect.
-            let later = gloo::timers::callback::Timeout::new(0, fit.clone());
-            let resize = web_sys::window().map(|window| EventListener::new(&window, "resize", move |_| fit()));
-            move || drop((later, resize))
-        }
-    });
+    let percent = use_scale(&room, (*width, *height));
+
     if is_embedded() {
         return Html::default();
     }
     if site.root.is_single_file() {
         return hint("The site in one file shows no preview.");
     }
-    let scale = if *percent < 100 { format!("shown at {} %", *percent) } else { "actual size".to_owned() };
+
+    let scale = if percent < 100 { format!("shown at {percent} %") } else { "actual size".to_owned() };
     html! {
         <>
-            <p class="preview-caption">{ dynamic_text(format!("What students see: {width} × {height} px, {scale}")) }{ children.clone() }</p>
+            <p class="preview-caption">
+                { dynamic_text(format!("What students see: {width} × {height} px, {scale}")) }
+                { children.clone() }
+            </p>
             <div class="preview-room" ref={room}>
                 // A new frame, because a changed `src` would add to the browser's history.
                 <div><iframe key={src.clone()} src={src.clone()} title="Preview" width={width.to_string()}
@@ -55,6 +48,28 @@ pub fn Preview(PreviewProps { src, size: (width, height), is_live, children }: &
             </div>
         </>
     }
+}
+
+/// Keeps a frame of this size scaled to its room, and returns the scale in per cent.
+#[hook]
+fn use_scale(room: &NodeRef, size: (u32, u32)) -> u32 {
+    let percent = use_state_eq(|| 100);
+    let room = room.clone();
+    let setter = percent.setter();
+
+    use_effect_with(size, move |&size| {
+        let fit = move || {
+            if let Some(percent) = scale_to_fit(&room, size) {
+                setter.set(percent);
+            }
+        };
+        fit();
+        // The dialogue opens only after this effect.
+        let later = gloo::timers::callback::Timeout::new(0, fit.clone());
+        let resize = web_sys::window().map(|window| EventListener::new(&window, "resize", move |_| fit()));
+        move || drop((later, resize))
+    });
+    *percent
 }
 
 /// Sets the properties by which the style sheet scales the frame, and returns the scale in per cent.

@@ -24,8 +24,8 @@ use crate::ui::widgets::{checkbox, hint, status};
 const ANY_SOLUTION: &str = "Any change that meets the goal is correct.";
 
 /// One numbered task.
-#[derive(Clone, PartialEq)]
-struct Task {
+#[derive(Clone, Default, PartialEq)]
+struct WorksheetTask {
     /// The sentence steps since the task before.
     lead_in: String,
     text: String,
@@ -61,9 +61,33 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
     let tasks = use_memo((), |()| tasks(&site, request));
     let drawn = use_drawings(&tasks);
     let is_ready = drawn.len() == tasks.len() && !tasks.is_empty();
+
+    let form = html! {
+        <>
+            <p class="lead">{ "The questions on paper. Each picture stops before the answer." }</p>
+            { hint("Later pictures and sentences continue the run, so check that they do not give an earlier answer \
+                    away.") }
+            { switch("paged", "One question a page, to hand out in turn", &is_paged) }
+            { switch("answers", "Show the answers", &has_answers) }
+            <button type="button" class="primary" disabled={!is_ready} onclick={|_| browser::print()}>{ "Print" }</button>
+            { save_button(&drawn, is_ready) }
+            { status(progress(&drawn, tasks.len())) }
+            { for request.run.is_some().then(print_run_button) }
+        </>
+    };
+    halves(form, sheet(request, &tasks, &drawn, *has_answers, *is_paged))
+}
+
+fn switch(key: &'static str, name: &str, state: &UseStateHandle<bool>) -> Html {
+    let setter = state.setter();
+    checkbox(key, name.to_owned(), **state, move |is_on| setter.set(is_on))
+}
+
+/// Renders the button that saves each task's main picture.
+fn save_button(drawn: &[Option<Drawn>], is_ready: bool) -> Html {
     let pictures: Vec<Picture> = drawn.iter().flatten().filter_map(|drawn| drawn.pictures.first().cloned()).collect();
-    let has_pictures = is_ready && !pictures.is_empty();
-    let on_save = Callback::from(move |_| {
+    let disabled = !is_ready || pictures.is_empty();
+    let onclick = Callback::from(move |_| {
         let pictures = pictures.clone();
         spawn_local(async move {
             for (nth, picture) in (1..).zip(pictures) {
@@ -71,56 +95,61 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
             }
         });
     });
-    let progress = match () {
-        () if drawn.len() < tasks.len() => "Drawing the pictures …",
-        () if drawn.iter().any(Option::is_none) => {
-            "Some pictures could not be drawn here. Open the lab by itself, on a web server that does not send \
-             “X-Frame-Options: DENY” or “frame-ancestors 'none'”."
-        }
-        () => "",
+    html! { <button type="button" {disabled} {onclick}>{ "Save the pictures" }</button> }
+}
+
+fn progress(drawn: &[Option<Drawn>], n_tasks: usize) -> &'static str {
+    if drawn.len() < n_tasks {
+        "Drawing the pictures …"
+    } else if drawn.iter().any(Option::is_none) {
+        "Some pictures could not be drawn here. Open the lab by itself, on a web server that does not send \
+         “X-Frame-Options: DENY” or “frame-ancestors 'none'”."
+    } else {
+        ""
+    }
+}
+
+/// Renders the button with which `static/print.js` prints the page behind the dialogue.
+fn print_run_button() -> Html {
+    html! {
+        <div class="take">
+            <button type="button" name="print">{ "Print this run instead" }</button>
+            { hint("The picture, the settings, the results and a QR code.") }
+        </div>
+    }
+}
+
+fn sheet(
+    request: &ShareRequest,
+    tasks: &[WorksheetTask],
+    drawn: &[Option<Drawn>],
+    has_answers: bool,
+    is_paged: bool,
+) -> Html {
+    let story = request.story.as_ref();
+    let title = story.map_or_else(|| request.route.title(), |story| story.title.clone());
+    let items = tasks.iter().enumerate();
+    let items = items.map(|(nth, task)| task.view(drawn.get(nth).and_then(Option::as_ref), has_answers));
+    let closing = match story {
+        // The closing sentences lead to no task, and may sum up the answers.
+        Some(story) if has_answers => last_sentences(&story.exercises.story),
+        _ => String::new(),
     };
-    // `static/print.js` prints the page behind the dialogue.
-    let print_run = request.run.as_ref().map(|_| {
-        html! {
-            <div class="take">
-                <button type="button" name="print">{ "Print this run instead" }</button>
-                { hint("The picture, the settings, the results and a QR code.") }
-            </div>
-        }
-    });
-    let on_answers = has_answers.setter();
-    let on_paged = is_paged.setter();
-    let form = html! {
-        <>
-            <p class="lead">{ "The questions on paper. Each picture stops before the answer." }</p>
-            { hint("Later pictures and sentences continue the run, so check that they do not give an earlier answer away.") }
-            { checkbox("paged", "One question a page, to hand out in turn".to_owned(), *is_paged, move |is_on| on_paged.set(is_on)) }
-            { checkbox("answers", "Show the answers".to_owned(), *has_answers, move |is_on| on_answers.set(is_on)) }
-            <button type="button" class="primary" disabled={!is_ready} onclick={|_| browser::print()}>{ "Print" }</button>
-            <button type="button" disabled={!has_pictures} onclick={on_save}>{ "Save the pictures" }</button>
-            { status(progress) }
-            { for print_run }
-        </>
-    };
-    let title = request.story.as_ref().map_or_else(|| request.route.title(), |story| story.title.clone());
-    let task = |(nth, task): (usize, &Task)| task.view(drawn.get(nth).and_then(Option::as_ref), *has_answers);
-    // The closing sentences lead to no task, and may sum up the answers.
-    let closing = request.story.as_ref().filter(|_| *has_answers).map(|story| last_sentences(&story.exercises.story));
-    let sheet = html! {
+
+    html! {
         <article class="worksheet">
             <header><h3 dir="auto">{ title }</h3><span>{ "Name" }</span></header>
-            { for request.story.as_ref().map(|story| credit(&story.by)) }
-            <ol class={is_paged.then_some("paged")}>{ for tasks.iter().enumerate().map(task) }</ol>
-            <p dir="auto">{ closing.unwrap_or_default() }</p>
+            { for story.map(|story| credit(&story.by)) }
+            <ol class={is_paged.then_some("paged")}>{ for items }</ol>
+            <p dir="auto">{ closing }</p>
             <p hidden={!tasks.is_empty()}>{ "Add a question or a goal to the story to get a worksheet." }</p>
         </article>
-    };
-    halves(form, sheet)
+    }
 }
 
 /// Draws the tasks' pictures one after another, and returns those so far. `None` stands for one that failed.
 #[hook]
-fn use_drawings(tasks: &Rc<Vec<Task>>) -> Vec<Option<Drawn>> {
+fn use_drawings(tasks: &Rc<Vec<WorksheetTask>>) -> Vec<Option<Drawn>> {
     let drawn = use_state(Vec::new);
     let setter = drawn.setter();
     let tasks = tasks.clone();
@@ -136,36 +165,29 @@ fn use_drawings(tasks: &Rc<Vec<Task>>) -> Vec<Option<Drawn>> {
     (*drawn).clone()
 }
 
-fn tasks(site: &Site, request: &ShareRequest) -> Vec<Task> {
-    let ShareRequest { route, query, story, run } = request;
+fn tasks(site: &Site, request: &ShareRequest) -> Vec<WorksheetTask> {
+    let ShareRequest { route, query, story, .. } = request;
     let Route::Lab(lab) = route else { return Vec::new() };
     let (steps, attachment) = match story {
         Some(story) => (&story.exercises.story, query.as_str()),
         None if query.starts_with("step=") => (&content::exercises(lab.id).story, ""),
-        None => {
-            let text = "What happens, and why?".to_owned();
-            let answer = run.as_ref().map(|run| run.report.clone());
-            return vec![Task {
-                lead_in: String::new(),
-                text,
-                goal: None,
-                choices: Vec::new(),
-                answer: answer.unwrap_or_default(),
-                url: question_url(site, request),
-                concealed_url: None,
-            }];
+        None => return vec![WorksheetTask::about_run(site, request)],
+    };
+
+    let mut tasks = Vec::new();
+    for (index, step) in steps.iter().enumerate().filter(|(_, step)| step.answer != Answer::None) {
+        let mut task = WorksheetTask::new(lab.id, step, steps.get(index + 1));
+        if has_frames(site) {
+            task.url = Some(still_url(site, route, &format!("step={}&{attachment}", index + 1)));
+            task.concealed_url =
+                concealed_scene(steps, step).map(|scene| concealed_url(site, route, &encode_query(scene)));
         }
-    };
-    let task = |(index, step): (usize, &Exercise)| {
-        let url = has_frames(site).then(|| still_url(site, route, &format!("step={}&{attachment}", index + 1)));
-        let concealed_url = url.as_ref().and_then(|_| {
-            let scene = concealed_scene(steps, step)?;
-            Some(concealed_url(site, route, &encode_query(scene)))
-        });
-        let lead_in = if story.is_some() { last_sentences(&steps[..index]) } else { String::new() };
-        Task { lead_in, concealed_url, ..Task::new(lab.id, step, steps.get(index + 1), url) }
-    };
-    steps.iter().enumerate().filter(|(_, step)| step.answer != Answer::None).map(task).collect()
+        if story.is_some() {
+            task.lead_in = last_sentences(&steps[..index]);
+        }
+        tasks.push(task);
+    }
+    tasks
 }
 
 /// Joins the sentence steps with which `steps` end. One that answers the question before it is left out.
@@ -182,39 +204,66 @@ fn last_sentences(steps: &[Exercise]) -> String {
 /// Returns the run to draw for a goal in a story with questions. If the goal starts where the answer to one of them
 /// ends, that is the question's run.
 fn concealed_scene<'a>(steps: &'a [Exercise], goal: &'a Exercise) -> Option<&'a str> {
-    let run = |step: &Exercise| {
-        let settings = with_value(&with_value(&step.scene.query, "at", None), FINGERPRINT_KEY, None);
-        let mut pairs: Vec<&str> = Query::new(&settings).pairs().collect();
-        pairs.sort_unstable();
-        pairs.join("&")
-    };
-    let questions = || steps.iter().filter(|step| step.is_question());
-    let answered = questions().find(|step| step.outcome(None).is_some_and(|answer| run(&answer.shown) == run(goal)));
-    (goal.is_goal() && questions().next().is_some()).then(|| answered.unwrap_or(goal).scene.query.as_str())
+    if !goal.is_goal() || !steps.iter().any(Exercise::is_question) {
+        return None;
+    }
+
+    let goal_run = run_key(goal);
+    let mut questions = steps.iter().filter(|step| step.is_question());
+    let answered = questions.find(|step| step.outcome(None).is_some_and(|answer| run_key(&answer.shown) == goal_run));
+    Some(&answered.unwrap_or(goal).scene.query)
 }
 
-impl Task {
-    fn new(lab: &str, step: &Exercise, next: Option<&Exercise>, url: Option<String>) -> Task {
+/// Returns a text that is the same for all steps that show the same run, wherever they stop it.
+fn run_key(step: &Exercise) -> String {
+    let settings = with_value(&with_value(&step.scene.query, "at", None), FINGERPRINT_KEY, None);
+    let mut pairs: Vec<&str> = Query::new(&settings).pairs().collect();
+    pairs.sort_unstable();
+    pairs.join("&")
+}
+
+/// Names the settings that a step locks, after a space.
+fn locks_sentence(lab: &str, step: &Exercise) -> String {
+    let settings = lockable(lab, &step.scene.query);
+    let locked = settings.iter().filter(|(key, _)| step.locked.iter().any(|it| it == key)).map(|(_, label)| *label);
+    let locked = locked.collect::<Vec<_>>().join("; ");
+    if locked.is_empty() { String::new() } else { format!(" Do not change: {locked}.") }
+}
+
+/// Returns a step's answer. That of a question without outcomes is in the `next` step.
+fn answer_text(step: &Exercise, next: Option<&Exercise>) -> String {
+    let sentence = match (step.outcome(None), next) {
+        (Some(outcome), _) => outcome.shown.takeaway.clone(),
+        (None, Some(next)) if step.is_question() => format!("{} {}", next.prompt, next.takeaway),
+        _ => step.takeaway.clone(),
+    };
+    let number = if let Answer::Number { answer, .. } = &step.answer { format!("{answer}. ") } else { String::new() };
+
+    let answer = number + &strip_terms(&sentence);
+    if answer.is_empty() && step.is_goal() { ANY_SOLUTION.to_owned() } else { answer }
+}
+
+impl WorksheetTask {
+    /// Creates a step's task, without its picture.
+    fn new(lab: &str, step: &Exercise, next: Option<&Exercise>) -> WorksheetTask {
         let is_right =
             |nth: usize| step.outcomes.get(nth).map_or(step.correct() == Some(nth), |outcome| outcome.is_right);
         let choices = choice_order(step).into_iter().map(|nth| (step.choices()[nth].clone(), is_right(nth))).collect();
-        let sentence = match (step.outcome(None), next) {
-            (Some(outcome), _) => outcome.shown.takeaway.clone(),
-            (None, Some(next)) if step.is_question() => format!("{} {}", next.prompt, next.takeaway),
-            _ => step.takeaway.clone(),
-        };
-        let number =
-            if let Answer::Number { answer, .. } = &step.answer { format!("{answer}. ") } else { String::new() };
-        let settings = lockable(lab, &step.scene.query);
-        let locked = settings.iter().filter(|(key, _)| step.locked.iter().any(|it| it == key)).map(|(_, label)| *label);
-        let locked = locked.collect::<Vec<_>>().join("; ");
-        let note = if locked.is_empty() { locked } else { format!(" Do not change: {locked}.") };
-        let text = strip_terms(&step.prompt) + &note;
-        let answer = number + &strip_terms(&sentence);
+
+        let text = strip_terms(&step.prompt) + &locks_sentence(lab, step);
         let count = content::exercises(lab).count_condition(step);
         let goal = step.is_goal().then(|| Goal { count, hint: step.hint.clone() });
-        let answer = if answer.is_empty() && step.is_goal() { ANY_SOLUTION.to_owned() } else { answer };
-        Task { lead_in: String::new(), text, goal, choices, answer, url, concealed_url: None }
+        WorksheetTask { text, goal, choices, answer: answer_text(step, next), ..WorksheetTask::default() }
+    }
+
+    /// Creates the task that asks about the run on screen.
+    fn about_run(site: &Site, request: &ShareRequest) -> WorksheetTask {
+        WorksheetTask {
+            text: "What happens, and why?".to_owned(),
+            answer: request.run.as_ref().map(|run| run.report.clone()).unwrap_or_default(),
+            url: question_url(site, request),
+            ..WorksheetTask::default()
+        }
     }
 
     async fn draw(&self) -> Option<Drawn> {
@@ -224,17 +273,16 @@ impl Task {
     }
 
     fn view(&self, drawn: Option<&Drawn>, has_answers: bool) -> Html {
-        let choice = |(text, is_right): &(String, bool)| {
-            html! { <li><i>{ if has_answers && *is_right { "✓" } else { "" } }</i>{ text.clone() }</li> }
-        };
         let checks = drawn.map(|drawn| drawn.checks.join("; ")).filter(|checks| !checks.is_empty());
         let checks = checks.or_else(|| self.goal.as_ref()?.count.clone());
         let hint = self.goal.as_ref().map(|goal| &goal.hint).filter(|hint| !hint.is_empty());
-        let figure = drawn.and_then(|drawn| {
-            let Picture { title, shows, src, .. } = drawn.pictures.first()?;
-            let settings: Vec<String> = drawn.settings.iter().map(|(label, value)| format!("{label}: {value}")).collect();
-            Some(html! { <figure><img src={src.clone()} alt={format!("{title}. {shows}")} /><figcaption>{ settings.join(" · ") }</figcaption></figure> })
+
+        let choices = self.choices.iter().map(|(text, is_right)| {
+            let mark = if has_answers && *is_right { "✓" } else { "" };
+            html! { <li><i>{ mark }</i>{ text.clone() }</li> }
         });
+        let answer = if has_answers { self.answer.clone() } else { String::new() };
+
         html! {
             <li>
                 <div dir="auto">
@@ -242,14 +290,27 @@ impl Task {
                     <p>{ self.text.clone() }</p>
                     <div>{ for checks.map(|checks| html! { <p>{ format!("Goal: {checks}") }</p> }) }</div>
                     <div>{ for hint.map(|hint| html! { <p>{ format!("Hint: {hint}") }</p> }) }</div>
-                    <ul>{ for self.choices.iter().map(choice) }</ul>
-                    <p class="answer-line" hidden={!self.choices.is_empty() && !has_answers}>
-                        { if has_answers { self.answer.clone() } else { String::new() } }
-                    </p>
-                    <div hidden={self.goal.is_none() || has_answers}><p class="answer-line" /><p class="answer-line" /></div>
+                    <ul>{ for choices }</ul>
+                    <p class="answer-line" hidden={!self.choices.is_empty() && !has_answers}>{ answer }</p>
+                    <div hidden={self.goal.is_none() || has_answers}>
+                        <p class="answer-line" />
+                        <p class="answer-line" />
+                    </div>
                 </div>
-                { for figure }
+                { for drawn.and_then(figure) }
             </li>
         }
     }
+}
+
+/// Renders the main picture, with its settings as the caption.
+fn figure(drawn: &Drawn) -> Option<Html> {
+    let Picture { title, shows, src, .. } = drawn.pictures.first()?;
+    let settings: Vec<String> = drawn.settings.iter().map(|(label, value)| format!("{label}: {value}")).collect();
+    Some(html! {
+        <figure>
+            <img src={src.clone()} alt={format!("{title}. {shows}")} />
+            <figcaption>{ settings.join(" · ") }</figcaption>
+        </figure>
+    })
 }

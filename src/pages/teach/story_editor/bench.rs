@@ -17,10 +17,13 @@ use crate::platform::query::{is_live, with_value};
 use crate::study::own::story_step::{self, QUESTION_VIEW, kind};
 use crate::ui::portal::Portal;
 use crate::ui::widgets::use_is_mounted;
-use crate::viz::playback::PlaySegment;
+use crate::viz::playback::{PlaySegment, Playhead};
 
 /// The number of requests for which a live run plays on after an action: a write, and the read that follows it.
 const N_REQUESTS_PLAYED: usize = 2;
+
+/// The value for [`Desk::play_requests`] that plays nothing.
+const NO_REQUESTS: (Tick, usize) = (Tick::ZERO, 0);
 
 #[derive(Properties)]
 pub struct BenchProps {
@@ -57,7 +60,7 @@ impl Desk {
         let scene = Scene { query, from_ms: question_ms.unwrap_or_default().into(), until_ms: None };
         let answer = if question_ms.is_some() { Answer::Spoken } else { Answer::None };
         let view = Vec::from_iter(question_ms.map(|_| QUESTION_VIEW));
-        self.play_requests.emit((Tick::ZERO, 0));
+        self.play_requests.emit(NO_REQUESTS);
         self.run.layout.on_move.emit(Move::Show(Rc::new(Exercise { scene, answer, view, ..Exercise::default() })));
     }
 
@@ -88,35 +91,56 @@ impl Desk {
 pub fn Bench(BenchProps { run }: &BenchProps) -> Html {
     let editor = use_context::<Editor>().expect("the editor's page provides it");
     let desk = Desk { editor, run: run.clone(), play_requests: use_pause(run) };
-    use_effect_with(desk.editor.view.n_cues, {
-        let desk = desk.clone();
-        move |n_cues| match (n_cues, desk.run.layout.playhead()) {
-            (0, Some(playhead)) if playhead.is_open_ended() => playhead.seek(playhead.now()),
-            (0, _) => {}
-            _ => desk.show_place(),
-        }
-    });
-    let n_cues_shown = use_mut_ref(|| desk.editor.view.n_cues);
-    use_effect_with((run.layout.state_key.clone(), desk.editor.view.n_cues), {
-        let desk = desk.clone();
-        move |(_, n_cues)| match desk.run.layout.cause {
-            Cause::Link => *n_cues_shown.borrow_mut() = *n_cues,
-            // A step has been opened, and the edited run plays on until that step's picture arrives.
-            _ if desk.editor.latest_cue() != *n_cues_shown.borrow() => {}
-            _ => follow_edit(&desk),
-        }
-    });
+    use_cues(&desk);
+    use_follow_edits(&desk);
     // The hosts exist only after the first render.
     use_is_mounted();
-    let portal = |content: Html, host: &NodeRef| {
-        host.cast::<Element>().map(|host| html! { <Portal {host}>{ content }</Portal> })
-    };
+
+    let beside_picture = form::form(&desk);
+    let below_picture = html! { <>{ happened::happened(&desk) }<film::Film editor={desk.editor.clone()} /></> };
     html! {
         <>
-            { for portal(form::form(&desk), &run.layout.challenge_host) }
-            { for portal(html! { <>{ happened::happened(&desk) }<film::Film editor={desk.editor.clone()} /></> }, &run.layout.step_host) }
+            { for portal(beside_picture, &run.layout.challenge_host) }
+            { for portal(below_picture, &run.layout.step_host) }
         </>
     }
+}
+
+fn portal(content: Html, host: &NodeRef) -> Option<Html> {
+    let host = host.cast::<Element>()?;
+    Some(html! { <Portal {host}>{ content }</Portal> })
+}
+
+/// Shows the open place's picture at each cue. Before the first, the URL's scene stays, and a live run is paused.
+#[hook]
+fn use_cues(desk: &Desk) {
+    let desk = desk.clone();
+    use_effect_with(desk.editor.view.n_cues, move |&n_cues| {
+        if n_cues > 0 {
+            desk.show_place();
+        } else if let Some(playhead) = desk.run.layout.playhead().filter(Playhead::is_open_ended) {
+            playhead.seek(playhead.now());
+        }
+    });
+}
+
+/// Calls [`follow_edit`] when the author has changed the picture.
+#[hook]
+fn use_follow_edits(desk: &Desk) {
+    let desk = desk.clone();
+    let n_cues_shown = use_mut_ref(|| desk.editor.view.n_cues);
+    use_effect_with((desk.run.layout.state_key.clone(), desk.editor.view.n_cues), move |(_, n_cues)| {
+        if matches!(desk.run.layout.cause, Cause::Link) {
+            *n_cues_shown.borrow_mut() = *n_cues;
+            return;
+        }
+
+        // If a step has been opened, the edited run plays on until that step's picture arrives.
+        let awaits_picture = desk.editor.latest_cue() != *n_cues_shown.borrow();
+        if !awaits_picture {
+            follow_edit(&desk);
+        }
+    });
 }
 
 /// Reacts to the author's own change of the picture. The editor's changes have [`Cause::Link`].
@@ -135,20 +159,25 @@ fn follow_edit(Desk { editor, run, play_requests }: &Desk) {
 /// of the pause may be known only after it has played for a while.
 #[hook]
 fn use_pause(run: &RunHandle) -> Callback<(Tick, usize)> {
-    let wanted = use_state_eq(|| (Tick::ZERO, 0));
-    let (since, n) = *wanted;
-    let playhead = run.layout.playhead().filter(|_| run.shared.events.is_some());
-    let until = (n > 0).then(|| pause_time(&events_since(run, since).requests, since, n)).flatten();
-    let has_arrived = playhead.as_ref().zip(until).is_some_and(|(playhead, until)| playhead.at >= until);
+    let wanted = use_state_eq(|| NO_REQUESTS);
     let setter = wanted.setter();
-    use_effect_with((since, n, until, has_arrived), move |_| match (playhead.filter(|_| n > 0), until) {
-        (Some(playhead), Some(until)) if has_arrived => {
-            playhead.seek(until);
-            wanted.set((Tick::ZERO, 0));
+    let (since, n) = *wanted;
+
+    let is_playing_requests = n > 0 && run.shared.events.is_some();
+    let playhead = if is_playing_requests { run.layout.playhead() } else { None };
+    let until = if n > 0 { pause_time(&events_since(run, since).requests, since, n) } else { None };
+    let has_arrived = playhead.as_ref().zip(until).is_some_and(|(playhead, until)| playhead.at >= until);
+
+    use_effect_with((since, n, until, has_arrived), move |_| {
+        let Some(playhead) = playhead else { return };
+        match until {
+            Some(until) if has_arrived => {
+                playhead.seek(until);
+                wanted.set(NO_REQUESTS);
+            }
+            Some(_) => playhead.request_segment(PlaySegment { from: None, until, lasts_ms: None }),
+            None => playhead.jump(playhead.now(), true),
         }
-        (Some(playhead), Some(_)) => playhead.request_segment(PlaySegment { from: None, until, lasts_ms: None }),
-        (Some(playhead), None) => playhead.jump(playhead.now(), true),
-        (None, _) => {}
     });
     Callback::from(move |value| setter.set(value))
 }

@@ -95,7 +95,7 @@ pub fn step_run(run: &RunHandle, scene: String, from: Tick) -> StepRun {
         None => from,
     };
     let question_scene = if run.layout.playhead().is_some() { stopped_at(&scene, asked_at) } else { scene.clone() };
-    let ms = |at: Tick| (at.0 / 1_000) as u32;
+    let ms = |at: Tick| (at.0 / Tick::MILLISECOND.0) as u32;
     StepRun { scene, from_ms: ms(from), question_scene, question_ms: ms(asked_at) }
 }
 
@@ -113,70 +113,85 @@ pub fn request_on_screen(events: &LiveEvents, until: Tick) -> Option<&LiveReques
 
 /// Proposes a step's sentence: why its last request ended as it did, or else the picture's caption.
 pub fn proposed_sentence(last: Option<&LiveRequest>) -> String {
-    let caption = || {
-        let found = browser::document()?.query_selector("#picture .stage-caption").ok()??;
-        Some(found.dyn_ref::<HtmlElement>()?.inner_text().lines().next()?.to_owned())
-    };
     let text = match last {
         Some(LiveRequest { caption, explanation, .. }) if explanation.starts_with(caption) => explanation.clone(),
         Some(LiveRequest { caption, explanation, .. }) => format!("{caption}. {explanation}"),
-        None => {
-            let is_kept = |it: &&str| !ASIDES.iter().any(|start| it.starts_with(start));
-            caption().unwrap_or_default().split_inclusive(". ").filter(is_kept).collect()
-        }
+        None => without_asides(&caption_on_screen().unwrap_or_default()),
     };
+
     let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    // Drop sentences from the end until the rest fits.
     while text.chars().count() > TEXT_MAX {
         text.truncate(text[..text.len() - 1].rfind(". ").map_or(0, |end| end + 1));
     }
     text
 }
 
+/// Returns the first line of the picture's caption.
+fn caption_on_screen() -> Option<String> {
+    let caption = browser::document()?.query_selector("#picture .stage-caption").ok()??;
+    Some(caption.dyn_ref::<HtmlElement>()?.inner_text().lines().next()?.to_owned())
+}
+
+fn without_asides(caption: &str) -> String {
+    caption.split_inclusive(". ").filter(|sentence| !ASIDES.iter().any(|start| sentence.starts_with(start))).collect()
+}
+
 /// Proposes a question about a step's last request, with its answer.
 pub fn proposal(last: Option<&LiveRequest>) -> Proposal {
-    let Some((request, client)) = last.and_then(|request| Some((request, request.client.as_ref()?))) else {
-        return Proposal::default();
+    let Some(request @ LiveRequest { client: Some(client), .. }) = last else { return Proposal::default() };
+    if request.is_read {
+        return read_proposal(request, client);
+    }
+
+    Proposal {
+        question: format!("What happens to {client}’s write?"),
+        choices: &["It is confirmed", "It is not confirmed"],
+        correct: usize::from(request.status == OpStatus::Failed),
+        number: String::new(),
+    }
+}
+
+fn read_proposal(request: &LiveRequest, client: &str) -> Proposal {
+    // Where one reply decides, chance would otherwise decide the answer.
+    let question = match request.explanation.split_once(REPLIED_FIRST) {
+        Some((server, _)) => format!("{server}{REPLIES_FIRST}. What does {client} get?"),
+        None => format!("What does {client} get?"),
     };
-    let number = request.value.filter(|_| request.is_read && request.status != OpStatus::Failed);
-    let (question, choices, correct): (_, &[&str], _) = if request.is_read {
-        (
-            // Where one reply decides, chance would otherwise decide the answer.
-            match request.explanation.split_once(REPLIED_FIRST) {
-                Some((server, _)) => format!("{server}{REPLIES_FIRST}. What does {client} get?"),
-                None => format!("What does {client} get?"),
-            },
-            &["The latest value", "An old value", "No value"],
-            match request.status {
-                OpStatus::Ok => 0,
-                OpStatus::Anomaly => 1,
-                OpStatus::Failed => 2,
-            },
-        )
-    } else {
-        (
-            format!("What happens to {client}’s write?"),
-            &["It is confirmed", "It is not confirmed"],
-            usize::from(request.status == OpStatus::Failed),
-        )
+
+    let choices = &["The latest value", "An old value", "No value"];
+    let correct = match request.status {
+        OpStatus::Ok => 0,
+        OpStatus::Anomaly => 1,
+        OpStatus::Failed => 2,
     };
-    Proposal { question, choices, correct, number: number.map(|value| value.to_string()).unwrap_or_default() }
+    let number = match request.value {
+        Some(value) if request.status != OpStatus::Failed => value.to_string(),
+        _ => String::new(),
+    };
+    Proposal { question, choices, correct, number }
 }
 
 /// Proposes the button that leads from the scene `before` to `scene`. Empty if nothing stands out.
 pub fn proposed_button(lab: &str, before: &str, scene: &str, events: &LiveEvents) -> String {
-    let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
-    let mut changed = settings.iter().filter(|(key, _)| value_of(scene, key) != value_of(before, key));
     let actions: Vec<_> = events.actions.iter().filter(|action| action.at <= end_of(scene)).collect();
-    let button = match (&actions[..], changed.next(), changed.next()) {
-        ([action], ..) => action.name.clone(),
-        ([], Some((key, label)), None) if !is_live(scene) => {
-            let is_short =
-                |value: &&str| value.starts_with(|c: char| c.is_ascii_digit()) && value.len() <= NAMED_VALUE_MAX;
-            value_of(scene, key).filter(is_short).map(|value| format!("{label}: {value}")).unwrap_or_default()
-        }
+    let button = match actions[..] {
+        [action] => action.name.clone(),
+        [] if !is_live(scene) => setting_button(lab, before, scene).unwrap_or_default(),
         _ => String::new(),
     };
     if button.chars().count() <= BUTTON_MAX { button } else { String::new() }
+}
+
+/// Names the setting in which the scenes differ, if there is only one and its new value is a short number.
+fn setting_button(lab: &str, before: &str, scene: &str) -> Option<String> {
+    let settings = labs::embed_options(lab)?.lockable;
+    let changed: Vec<_> = settings.iter().filter(|(key, _)| value_of(scene, key) != value_of(before, key)).collect();
+    let [(key, label)] = changed[..] else { return None };
+
+    let value = value_of(scene, key)?;
+    let is_short_number = value.starts_with(|c: char| c.is_ascii_digit()) && value.len() <= NAMED_VALUE_MAX;
+    is_short_number.then(|| format!("{label}: {value}"))
 }
 
 /// Returns the time at which a live run pauses once the `n` requests that start after `since` have ended.
@@ -187,10 +202,12 @@ pub fn pause_time(requests: &[LiveRequest], since: Tick, n: usize) -> Option<Tic
     starts.dedup();
     let last_start = *starts.get(n - 1)?;
     let end = requests.iter().filter(|request| request.invoked <= last_start).map(|request| request.returned).max()?;
+
     // The late replies may arrive too, but the author's next action must come before the next request.
-    let next_start =
-        starts.iter().find(|start| **start > end).map_or(u64::MAX, |start| start.0.saturating_sub(ACTION_ROOM.0));
-    Some(Tick((end.0 + (end.0 - last_start.0) / 2).min(next_start).max(end.0)))
+    let after_late_replies = end.0 + (end.0 - last_start.0) / 2;
+    let next_start = starts.iter().find(|start| **start > end);
+    let before_next = next_start.map_or(u64::MAX, |start| start.0.saturating_sub(ACTION_ROOM.0));
+    Some(Tick(after_late_replies.min(before_next).max(end.0)))
 }
 
 #[cfg(test)]

@@ -19,34 +19,57 @@ pub struct FilmProps {
 
 #[component]
 pub fn Film(FilmProps { editor }: &FilmProps) -> Html {
-    let place = editor.view.place;
-    let view = labs::static_view(editor.story.lab.get_ref());
-    let tile = |key: String, class: &'static str, to: Place, is_current: bool, content: Html| {
-        let onclick = editor.callback(move |editor, _| {
-            editor.open(to);
-            if matches!(place, Place::New { has_origin: true, .. }) {
-                editor.say("The changed picture was not kept. To keep one, add it as a step.".to_owned());
-            }
-        });
-        html! { <li {key} {class}><button type="button" aria-current={is_current.then_some("step")} {onclick}>{ content }</button></li> }
-    };
-    let step = |(index, step): (usize, &StoryStep)| {
-        let picture =
-            view.map(|view| html! { <Still view={ViewRef(view)} scene={without_fingerprint(scene(step))} /> });
-        let name = format!("{} · {}", index + 1, problem(step).unwrap_or(kind(step).name()));
-        let text = [&step.say, &step.ask, &step.then].map(String::as_str).join(" ");
-        let content = html! {
-            <>{ for picture }<b class={classes!(problem(step).map(|_| "fault"))}>{ dynamic_text(name) }</b>{ " " }{ dynamic_text(text) }</>
-        };
-        tile(index.to_string(), "", Place::Step(index), place == Place::Step(index), content)
-    };
+    let view = labs::static_view(editor.story.lab.get_ref()).map(ViewRef);
+    let steps = editor.story.steps.iter().enumerate();
+    let steps = steps.map(|(index, step)| tile(editor, Place::Step(index), step_content(index, step, view)));
+
     let named = |path, name: &'static str| html! { <>{ icon(path) }<b>{ name }</b></> };
     let new = Place::New { index: editor.story.steps.len(), has_origin: false };
     let last = [
-        tile("new".to_owned(), "new", new, matches!(place, Place::New { .. }), named(icon::PLUS, "New step")),
-        tile("end".to_owned(), "end", Place::Learned, place == Place::Learned, named(icon::TICK, "What you learned")),
+        tile(editor, new, named(icon::PLUS, "New step")),
+        tile(editor, Place::Learned, named(icon::TICK, "What you learned")),
     ];
-    html! { <ol class="film" aria-label="Steps of your story">{ for editor.story.steps.iter().enumerate().map(step).chain(last) }</ol> }
+
+    html! { <ol class="film" aria-label="Steps of your story">{ for steps.chain(last) }</ol> }
+}
+
+/// Renders the tile that opens the place `to`.
+fn tile(editor: &Editor, to: Place, content: Html) -> Html {
+    let place = editor.view.place;
+    let is_current = to == place || matches!((to, place), (Place::New { .. }, Place::New { .. }));
+    let (key, class) = match to {
+        Place::Step(index) => (index.to_string(), ""),
+        Place::New { .. } => ("new".to_owned(), "new"),
+        Place::Learned => ("end".to_owned(), "end"),
+    };
+    let onclick = editor.callback(move |editor, _| {
+        editor.open(to);
+        if matches!(place, Place::New { has_origin: true, .. }) {
+            editor.say("The changed picture was not kept. To keep one, add it as a step.".to_owned());
+        }
+    });
+
+    html! {
+        <li {key} {class}>
+            <button type="button" aria-current={is_current.then_some("step")} {onclick}>{ content }</button>
+        </li>
+    }
+}
+
+fn step_content(index: usize, step: &StoryStep, view: Option<ViewRef>) -> Html {
+    let picture = view.map(|view| html! { <Still {view} scene={without_fingerprint(scene(step))} /> });
+    let problem = problem(step);
+    let name = format!("{} · {}", index + 1, problem.unwrap_or(kind(step).name()));
+    let text = [&step.say, &step.ask, &step.then].map(String::as_str).join(" ");
+
+    html! {
+        <>
+            { for picture }
+            <b class={classes!(problem.is_some().then_some("fault"))}>{ dynamic_text(name) }</b>
+            { " " }
+            { dynamic_text(text) }
+        </>
+    }
 }
 
 #[derive(Clone, Copy)]

@@ -21,22 +21,43 @@ use crate::ui::widgets::{dynamic_text, hint, select};
 /// The task of a goal with conditions, which students see below it.
 const MEET_CONDITIONS: &str = "Change the system until it meets this goal.";
 
+/// A limit that can be judged on this run, with its words and its verdict.
+struct OfferedLimit {
+    limit: Limit,
+    condition: Condition,
+}
+
+/// One of a step's conditions.
+struct JudgedCondition {
+    name: String,
+    value: String,
+    /// `None` if this run cannot judge it.
+    condition: Option<Condition>,
+}
+
 /// Returns the limits that can be judged on this run, in words. They are those of the lab's challenges. A count is met
 /// if the run reaches it by itself.
-fn offered(RunHandle { layout, judge, shared }: &RunHandle) -> Vec<(Limit, Condition)> {
-    let mut limits: Vec<(Limit, Condition)> = Vec::new();
+fn offered(RunHandle { layout, judge, shared }: &RunHandle) -> Vec<OfferedLimit> {
+    let mut limits: Vec<OfferedLimit> = Vec::new();
     for Requirement { name, value, .. } in layout.exercises.goals().flat_map(|goal| goal.requirements()) {
         // The author types a number, so one example of it is enough.
-        let is_known = |(limit, _): &(Limit, Condition)| matches!(limit, Limit::Condition(other, known) if other == name && (is_number(value) || known == value));
-        if !limits.iter().any(is_known) {
-            limits.extend(judge.condition(name, value).map(|it| (Limit::Condition(name.clone(), value.clone()), it)));
+        let is_known = limits.iter().any(|known| match &known.limit {
+            Limit::Condition(known_name, known_value) => {
+                known_name == name && (is_number(value) || known_value == value)
+            }
+            Limit::Count(..) => false,
+        });
+        if !is_known && let Some(condition) = judge.condition(name, value) {
+            limits.push(OfferedLimit { limit: Limit::Condition(name.clone(), value.clone()), condition });
         }
     }
+
     let Some(unaided) = shared.unaided_counts.as_ref().map(|count| count()) else { return limits };
     for goal in layout.exercises.goals() {
         if let Answer::Count { of, needed } = goal.answer.clone() {
             let is_met = unaided.iter().any(|(name, n)| *name == of && *n >= needed);
-            limits.push((Limit::Count(of, needed), Condition::new(strip_terms(&goal.prompt), is_met)));
+            let condition = Condition::new(strip_terms(&goal.prompt), is_met);
+            limits.push(OfferedLimit { limit: Limit::Count(of, needed), condition });
         }
     }
     limits
@@ -44,7 +65,7 @@ fn offered(RunHandle { layout, judge, shared }: &RunHandle) -> Vec<(Limit, Condi
 
 /// Returns the limit with which a goal starts, and its task: if possible, one that the run does not meet.
 pub fn first_limit(run: &RunHandle) -> Option<(Limit, String)> {
-    let (limit, condition) = offered(run).into_iter().min_by_key(|(_, condition)| condition.is_met)?;
+    let OfferedLimit { limit, condition } = offered(run).into_iter().min_by_key(|offer| offer.condition.is_met)?;
     let task = if matches!(limit, Limit::Count(..)) { condition.text.to_string() } else { MEET_CONDITIONS.to_owned() };
     Some((limit, task))
 }
@@ -52,18 +73,24 @@ pub fn first_limit(run: &RunHandle) -> Option<(Limit, String)> {
 /// Changes a goal's limits. Its task follows them, unless the author has reworded it.
 type ChangeGoal = Rc<dyn Fn(&mut StoryStep, &dyn Fn(&mut StoryStep))>;
 
-fn goal_changer(offered: Rc<Vec<(Limit, Condition)>>) -> ChangeGoal {
-    let task = move |step: &StoryStep| {
-        let count = offered.iter().find(|(limit, _)| Some(limit) == counted(step).as_ref());
-        count.map_or_else(|| MEET_CONDITIONS.to_owned(), |(_, it)| it.text.to_string())
-    };
+fn goal_changer(offered: Rc<Vec<OfferedLimit>>) -> ChangeGoal {
     Rc::new(move |step, change| {
-        let is_proposed = step.say == task(step);
+        let is_proposed = step.say == proposed_task(&offered, step);
         change(step);
         if is_proposed {
-            step.say = task(step);
+            step.say = proposed_task(&offered, step);
         }
     })
+}
+
+fn proposed_task(offered: &[OfferedLimit], step: &StoryStep) -> String {
+    count_condition(offered, step).map_or_else(|| MEET_CONDITIONS.to_owned(), |count| count.text.to_string())
+}
+
+/// Returns the words and the verdict of a step's count, if it has one that is on offer.
+fn count_condition<'a>(offered: &'a [OfferedLimit], step: &StoryStep) -> Option<&'a Condition> {
+    let counted = counted(step)?;
+    offered.iter().find(|offer| offer.limit == counted).map(|offer| &offer.condition)
 }
 
 fn counted(step: &StoryStep) -> Option<Limit> {
@@ -97,73 +124,116 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
     // Some conditions run the simulation again.
     let offered = use_memo((run.layout.state_key.clone(), of_run.clone()), |_| offered(run));
     let judged = use_memo((run.layout.state_key.clone(), of_run, step.goal.clone()), |(.., goal)| {
-        let judge = |(name, value): (&String, &toml::Value)| {
-            (name.clone(), text_of(value), run.judge.condition(name, &text_of(value)))
-        };
-        goal.iter().map(judge).collect::<Vec<_>>()
+        goal.iter().map(|(name, value)| judge_condition(&run.judge, name, value)).collect::<Vec<_>>()
     });
-    let change_goal = goal_changer(offered.clone());
-    let condition = |(name, value, condition): &(String, String, Option<Condition>)| {
-        let text =
-            condition.as_ref().map_or_else(|| format!("{name}: not known for this run"), |it| it.text.to_string());
-        let removed = name.clone();
-        let change = change_goal.clone();
-        let on_remove = editor.callback(move |editor, _| {
-            editor.change_step(|step| change(step, &|step| drop(step.goal.remove(&removed))));
-        });
-        html! {
-            <li key={name.clone()}>
-                <span>{ dynamic_text(text.clone()) }</span>
-                { for is_number(value).then(|| number_field(editor, &run.judge, change_goal.clone(), name, value)) }
-                { icon_button(icon::CROSS, format!("Remove the condition: {text}"), (judged.len() > 1).then_some(on_remove)) }
-            </li>
-        }
-    };
-    let counted = counted(step);
-    let count = offered.iter().find(|(limit, _)| Some(limit) == counted.as_ref());
-    let reaches_itself = count.is_some_and(|(_, it)| it.is_met);
-    let count = count.map(|(_, it)| html! { <li key="count"><span>{ dynamic_text(it.text.to_string()) }</span></li> });
-    let is_free = |(_, (limit, _)): &(usize, &(Limit, Condition))| match limit {
-        Limit::Condition(name, value) => !judged.iter().any(|it| it.0 == *name && (is_number(value) || it.1 == *value)),
-        Limit::Count(..) => Some(limit) != counted.as_ref(),
-    };
-    // A goal has either conditions or one count, so any other choice replaces it.
-    let options = |replaces: bool| {
-        let is_listed = |limit: &Limit| replaces == (counted.is_some() || matches!(limit, Limit::Count(..)));
-        let listed = offered.iter().enumerate().filter(is_free).filter(|(_, (limit, _))| is_listed(limit));
-        listed.map(|(nth, (_, it))| (nth.to_string(), it.text.to_string())).collect()
-    };
+
+    let change = goal_changer(offered.clone());
+    let can_remove = judged.len() > 1;
+    let conditions = judged.iter().map(|judged| condition_row(editor, &run.judge, &change, judged, can_remove));
+
+    let count = count_condition(&offered, step);
+    let count_row = count.map(|it| html! { <li key="count"><span>{ dynamic_text(it.text.to_string()) }</span></li> });
+    let reaches_itself = count.is_some_and(|count| count.is_met);
+    let warning = warning(&judged, reaches_itself);
+
+    let LimitMenus { additions, replacements } = limit_menus(&offered, &judged, step);
     let on_add = {
         let offered = offered.clone();
-        let change = change_goal.clone();
+        let change = change.clone();
         editor.callback(move |editor, nth: String| {
-            if let Some((limit, _)) = nth.parse().ok().and_then(|nth: usize| offered.get(nth)) {
-                editor.change_step(|step| change(step, &|step| add_limit(step, limit)));
+            if let Some(offer) = nth.parse().ok().and_then(|nth: usize| offered.get(nth)) {
+                editor.change_step(|step| change(step, &|step| add_limit(step, &offer.limit)));
             }
         })
     };
-    let is_met =
-        !judged.is_empty() && judged.iter().all(|(.., condition)| condition.as_ref().is_some_and(|it| it.is_met));
-    let warning = match () {
-        () if is_met => "The picture meets this goal already, so students would have nothing to do.",
-        () if reaches_itself => {
-            "The run reaches this goal by itself, so students would only have to wait. Change the picture, or choose another goal."
-        }
-        () => "",
-    };
+
     html! {
         <>
             <div class="step-limits" role="group" aria-label="Goal">
                 <b>{ "The goal" }</b>
-                <ul>{ for judged.iter().map(condition).chain(count) }</ul>
+                <ul>{ for conditions.chain(count_row) }</ul>
                 <p class="step-message" data-announce="" hidden={warning.is_empty()}>{ dynamic_text(warning) }</p>
-                <div hidden={counted.is_none() || reaches_itself}>{ hint("Only what students do after this picture counts. Try the goal with Preview.") }</div>
-                { menu("Add a condition", options(false), on_add.clone()) }
-                { menu("Choose another goal", options(true), on_add) }
+                <div hidden={step.count.is_none() || reaches_itself}>
+                    { hint("Only what students do after this picture counts. Try the goal with Preview.") }
+                </div>
+                { menu("Add a condition", additions, on_add.clone()) }
+                { menu("Choose another goal", replacements, on_add) }
             </div>
             { locks(editor, &lockable(run.layout.lab, scene(step)), &step.lock) }
         </>
     }
+}
+
+fn judge_condition(judge: &Judge, name: &str, value: &toml::Value) -> JudgedCondition {
+    let value = text_of(value);
+    JudgedCondition { name: name.to_owned(), condition: judge.condition(name, &value), value }
+}
+
+fn condition_row(
+    editor: &Editor,
+    judge: &Judge,
+    change: &ChangeGoal,
+    JudgedCondition { name, value, condition }: &JudgedCondition,
+    can_remove: bool,
+) -> Html {
+    let text = condition.as_ref().map_or_else(|| format!("{name}: not known for this run"), |it| it.text.to_string());
+    let on_remove = {
+        let name = name.clone();
+        let change = change.clone();
+        editor.callback(move |editor, _| {
+            editor.change_step(|step| change(step, &|step| drop(step.goal.remove(&name))));
+        })
+    };
+
+    html! {
+        <li key={name.clone()}>
+            <span>{ dynamic_text(text.clone()) }</span>
+            { for is_number(value).then(|| number_field(editor, judge, change.clone(), name, value)) }
+            { icon_button(icon::CROSS, format!("Remove the condition: {text}"), can_remove.then_some(on_remove)) }
+        </li>
+    }
+}
+
+/// Warns of a goal that asks nothing of students.
+fn warning(judged: &[JudgedCondition], reaches_itself: bool) -> &'static str {
+    let are_all_met = judged.iter().all(|judged| judged.condition.as_ref().is_some_and(|it| it.is_met));
+    if are_all_met && !judged.is_empty() {
+        "The picture meets this goal already, so students would have nothing to do."
+    } else if reaches_itself {
+        "The run reaches this goal by itself, so students would only have to wait. Change the picture, or choose \
+         another goal."
+    } else {
+        ""
+    }
+}
+
+/// The limits that a goal does not have, as menu options whose values are positions in the offer.
+#[derive(Default)]
+struct LimitMenus {
+    additions: Vec<(String, String)>,
+    replacements: Vec<(String, String)>,
+}
+
+fn limit_menus(offered: &[OfferedLimit], judged: &[JudgedCondition], step: &StoryStep) -> LimitMenus {
+    let counted = counted(step);
+    let mut menus = LimitMenus::default();
+    for (nth, OfferedLimit { limit, condition }) in offered.iter().enumerate() {
+        let is_in_goal = match limit {
+            Limit::Condition(name, value) => {
+                judged.iter().any(|it| it.name == *name && (is_number(value) || it.value == *value))
+            }
+            Limit::Count(..) => Some(limit) == counted.as_ref(),
+        };
+        if is_in_goal {
+            continue;
+        }
+
+        // A goal has either conditions or one count, so any other choice replaces it.
+        let replaces = counted.is_some() || matches!(limit, Limit::Count(..));
+        let options = if replaces { &mut menus.replacements } else { &mut menus.additions };
+        options.push((nth.to_string(), condition.text.to_string()));
+    }
+    menus
 }
 
 /// Renders a list whose choice is an action. It is rebuilt when its options change, and so returns to its label.
@@ -184,6 +254,7 @@ fn number_field(editor: &Editor, judge: &Judge, change: ChangeGoal, name: &str, 
         let value = format!("{number}{}", if unit.is_empty() || typed_unit.is_empty() { &unit } else { &typed_unit });
         judge.condition(&condition, &value).map(|_| value).ok_or_else(|| error_sentence(refusal.clone()))
     });
+
     let condition = name.to_owned();
     let on_input = editor.on_step_input(name, move |step, value| {
         change(step, &|step| drop(step.goal.insert(condition.clone(), value.clone().into())));
@@ -195,22 +266,31 @@ fn number_field(editor: &Editor, judge: &Judge, change: ChangeGoal, name: &str, 
 fn locks(editor: &Editor, settings: &[EmbedOption], locked: &str) -> Html {
     let (fixed, free): (Vec<EmbedOption>, Vec<EmbedOption>) =
         settings.iter().partition(|(key, _)| locked.split(' ').any(|it| it == *key));
-    let chip = |&(key, label): &EmbedOption| {
-        let onclick = editor.callback(move |editor, _| {
-            editor.change_step(|step| {
-                step.lock = step.lock.split(' ').filter(|it| *it != key).collect::<Vec<_>>().join(" ")
-            });
-        });
-        html! { <button {key} type="button" class="chip own" aria-label={format!("Unlock: {label}")} {onclick}>{ label }{ icon(icon::CROSS) }</button> }
-    };
+    let options = free.iter().map(|(key, label)| ((*key).to_owned(), (*label).to_owned())).collect();
     let on_lock = editor.callback(|editor, key: String| {
         editor.change_step(|step| step.lock = format!("{} {key}", step.lock).trim().to_owned())
     });
-    let options = free.iter().map(|(key, label)| ((*key).to_owned(), (*label).to_owned())).collect();
+
     html! {
         <div class="step-limits" role="group" aria-label="Students cannot change">
-            <p hidden={fixed.is_empty()}><b>{ "Students cannot change" }</b><>{ for fixed.iter().map(chip) }</></p>
+            <p hidden={fixed.is_empty()}>
+                <b>{ "Students cannot change" }</b>
+                <>{ for fixed.iter().map(|setting| unlock_chip(editor, *setting)) }</>
+            </p>
             { menu("Keep students from changing", options, on_lock) }
         </div>
+    }
+}
+
+fn unlock_chip(editor: &Editor, (key, label): EmbedOption) -> Html {
+    let onclick = editor.callback(move |editor, _| {
+        editor.change_step(|step| {
+            step.lock = step.lock.split(' ').filter(|it| *it != key).collect::<Vec<_>>().join(" ");
+        });
+    });
+    html! {
+        <button {key} type="button" class="chip own" aria-label={format!("Unlock: {label}")} {onclick}>
+            { label }{ icon(icon::CROSS) }
+        </button>
     }
 }

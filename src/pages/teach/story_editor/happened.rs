@@ -40,17 +40,15 @@ pub fn stretch(Desk { editor, run, .. }: &Desk) -> Option<(Tick, Tick)> {
 
 pub fn happened(desk: &Desk) -> Html {
     let editor = &desk.editor;
-    let when = editor.step().filter(|(_, step)| kind(step).is_question()).map(|_| {
+    let is_question = editor.step().is_some_and(|(_, step)| kind(step).is_question());
+    let when = is_question.then(|| {
+        let selected = usize::from(!editor.view.is_before_answer);
         let on_select = editor.callback(|editor, nth| editor.show_before_answer(nth == 0));
-        radio_group(
-            "What students see",
-            &["Before the answer", "After"],
-            usize::from(!editor.view.is_before_answer),
-            on_select,
-        )
+        radio_group("What students see", &["Before the answer", "After"], selected, on_select)
     });
-    let events =
-        stretch(desk).filter(|_| desk.run.shared.events.is_some()).map(|(from, until)| events(desk, from, until));
+
+    let stretch = if desk.run.shared.events.is_some() { stretch(desk) } else { None };
+    let events = stretch.map(|(from, until)| events(desk, from, until));
     html! { <div class="happened"><>{ for events }</><>{ for when }</></div> }
 }
 
@@ -59,47 +57,65 @@ fn events(desk: &Desk, from: Tick, until: Tick) -> Html {
     let (done, coming): (Vec<&LiveRequest>, Vec<&LiveRequest>) =
         events.requests.iter().partition(|it| it.returned <= until);
     let n_unlisted = done.len().saturating_sub(N_LISTED_MAX);
-    let request = |(nth, request): (usize, &&LiveRequest)| {
-        let before = nth.checked_sub(1).filter(|_| nth + 1 == done.len()).map(|before| done[before].returned);
-        (
-            request.returned,
-            chip("", &request.caption, before.map(|end| desk.callback(move |desk, _| shorten(desk, end)))),
-        )
-    };
-    let action = |action: &LiveAction| {
-        let without = action.without.clone();
-        (
-            action.at,
-            chip("own", &action.name, Some(desk.callback(move |desk, _| reshow(desk, decoded(&without()), until)))),
-        )
-    };
-    let actions = events.actions.iter().filter(|action| action.at <= until).map(action);
-    let mut chips: Vec<(Tick, Html)> = actions.chain(done.iter().enumerate().skip(n_unlisted).map(request)).collect();
-    chips.sort_by_key(|(at, _)| *at);
+
+    let actions = events.actions.iter().filter(|action| action.at <= until);
+    let mut chips: Vec<TimedChip> = actions.map(|action| action_chip(desk, action, until)).collect();
+    chips.extend((n_unlisted..done.len()).map(|nth| request_chip(desk, &done, nth)));
+    chips.sort_by_key(|chip| chip.at);
+
     let note = match n_unlisted {
         0 if chips.is_empty() => "nothing has happened yet".to_owned(),
         0 => String::new(),
         n => format!("{}, then", pluralise(n, "earlier result")),
     };
-    let next = coming.iter().find(|request| request.invoked >= until);
-    let name = match next.and_then(|request| Some((request.client.as_ref()?, request.is_read))) {
-        Some((client, is_read)) => format!("Let {client} {}", if is_read { "read" } else { "write" }),
-        None => "Next request".to_owned(),
+    let next = coming.into_iter().find(|request| request.invoked >= until);
+
+    html! {
+        <>
+            <b>{ "In this step" }</b>
+            <p>{ dynamic_text(note) }{ for chips.into_iter().map(|chip| chip.view) }</p>
+            { next_button(desk, next, until) }
+        </>
+    }
+}
+
+/// A chip, with the time by which it is sorted.
+struct TimedChip {
+    at: Tick,
+    view: Html,
+}
+
+fn action_chip(desk: &Desk, action: &LiveAction, until: Tick) -> TimedChip {
+    let without = action.without.clone();
+    let on_remove = desk.callback(move |desk, _| reshow(desk, decoded(&without()), until));
+    TimedChip { at: action.at, view: chip("own", &action.name, Some(on_remove)) }
+}
+
+/// Renders one of the requests that are `done`. The last can be removed, by ending the step at the one before it.
+fn request_chip(desk: &Desk, done: &[&LiveRequest], nth: usize) -> TimedChip {
+    let is_removable = nth > 0 && nth + 1 == done.len();
+    let on_remove = is_removable.then(|| {
+        let end = done[nth - 1].returned;
+        desk.callback(move |desk, _| shorten(desk, end))
+    });
+    TimedChip { at: done[nth].returned, view: chip("", &done[nth].caption, on_remove) }
+}
+
+/// Renders the button that plays one more request from `until` on.
+fn next_button(desk: &Desk, next: Option<&LiveRequest>, until: Tick) -> Html {
+    let name = match next {
+        Some(LiveRequest { client: Some(client), is_read: true, .. }) => format!("Let {client} read"),
+        Some(LiveRequest { client: Some(client), .. }) => format!("Let {client} write"),
+        _ => "Next request".to_owned(),
     };
-    let on_next = desk.callback(move |desk, _| {
+    let onclick = desk.callback(move |desk, _| {
         if desk.run.layout.is_asking() {
             reshow(desk, current_scene(desk), until);
         }
         desk.editor.leave_step();
         desk.play_requests.emit((until, 1));
     });
-    html! {
-        <>
-            <b>{ "In this step" }</b>
-            <p>{ dynamic_text(note) }{ for chips.into_iter().map(|(_, chip)| chip) }</p>
-            <button type="button" onclick={on_next}>{ icon(icon::STEP_FORWARD) }{ dynamic_text(name) }</button>
-        </>
-    }
+    html! { <button type="button" {onclick}>{ icon(icon::STEP_FORWARD) }{ dynamic_text(name) }</button> }
 }
 
 fn chip(class: &'static str, text: &str, on_remove: Option<Callback<MouseEvent>>) -> Html {

@@ -55,36 +55,44 @@ pub fn with_settings(
         steps[..first].last().filter(|before| is_live(scene(before)) && !starts_new_run(before, &steps[first]));
     let mut from = continued.map_or(Tick::ZERO, |before| end_of(scene(before)));
     let mut until = end_of(origin);
+
     let mut edited = steps.to_vec();
     for (index, step) in edited.iter_mut().enumerate().skip(first) {
-        if kind(step) == StepKind::Scripted || is_live(scene(step)) != is_live(origin) {
+        let can_take_edits = kind(step) != StepKind::Scripted && is_live(scene(step)) == is_live(origin);
+        if !can_take_edits {
             step.changed = true;
             continue;
         }
+
         if index > first && starts_new_run(&steps[index - 1], step) {
             from = Tick::ZERO;
             until = Tick::ZERO;
         }
         for scene in [&mut step.scenario, &mut step.common.scenario].into_iter().flatten() {
-            for edit in edits {
-                if is_live(scene) {
-                    *scene = with_live_setting(scene, edit, from, until);
-                } else if value_of(scene, &edit.key) == value_of(origin, &edit.key) {
-                    *scene = with_value(&without_fingerprint(scene), &edit.key, edit.value.as_deref());
-                }
-            }
+            edit_scene(scene, edits, origin, from, until);
         }
+
         match replay {
-            Some(replay) => replay_step(step, &steps[index], replay).map_err(|why| {
-                format!(
-                    "Step {} cannot run with this setting ({why}). Change that step first, or choose another value.",
-                    index + 1
-                )
-            })?,
+            Some(replay) => replay_step(step, &steps[index], replay).map_err(|why| cannot_run(index, &why))?,
             None => step.changed |= *step != steps[index],
         }
     }
     Ok(edited)
+}
+
+/// Applies the edits to a scene. One that is not live takes only those settings that it shares with `origin`.
+fn edit_scene(scene: &mut String, edits: &[SettingEdit], origin: &str, from: Tick, until: Tick) {
+    for edit in edits {
+        if is_live(scene) {
+            *scene = with_live_setting(scene, edit, from, until);
+        } else if value_of(scene, &edit.key) == value_of(origin, &edit.key) {
+            *scene = with_value(&without_fingerprint(scene), &edit.key, edit.value.as_deref());
+        }
+    }
+}
+
+fn cannot_run(index: usize, why: &str) -> String {
+    format!("Step {} cannot run with this setting ({why}). Change that step first, or choose another value.", index + 1)
 }
 
 fn changes(scene: &str) -> impl Iterator<Item = &str> {
@@ -117,18 +125,21 @@ fn replay_step(step: &mut StoryStep, before: &StoryStep, replay: Replay) -> Resu
     let is_goal = kind(step) == StepKind::Goal;
     // Whether a goal can still be reached depends on what students do.
     step.changed |= is_goal;
+
     let mut last_request = None;
-    for (scene, former) in
-        [(&mut step.scenario, &before.scenario), (&mut step.common.scenario, &before.common.scenario)]
-    {
-        let (Some(scene), Some(former)) = (scene, former) else { continue };
+    let scenes = [(&mut step.scenario, &before.scenario), (&mut step.common.scenario, &before.common.scenario)];
+    for pair in scenes {
+        let (Some(scene), Some(former)) = pair else { continue };
         let mut replayed = run(scene)?;
         step.changed |= !run(former).is_ok_and(|former| has_same_results(&former.requests, &replayed.requests));
+
         let permalink = decoded(&replayed.permalink)?;
-        *scene = if without_fingerprint(former) == *former { without_fingerprint(&permalink) } else { permalink };
+        let had_fingerprint = without_fingerprint(former) != *former;
+        *scene = if had_fingerprint { permalink } else { without_fingerprint(&permalink) };
         last_request = replayed.requests.pop();
     }
-    if let Some(request) = last_request.filter(|_| !is_goal) {
+
+    if !is_goal && let Some(request) = last_request {
         let proposed = proposed_sentence(Some(&request));
         // Another replica may reply first now.
         step.changed |= step.ask.contains(REPLIES_FIRST) && proposed != step.proposed;

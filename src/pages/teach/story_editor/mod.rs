@@ -5,8 +5,9 @@
 //! state   the draft, and the place in it that is open
 //! bench   rendered inside the lab: keeps its picture and the open place in step
 //! capture reads a step's run off the lab; happened lists it
-//! form, question_form, goal_form    the open step, beside the picture
-//! apply_settings, later_steps       carry a changed setting into the later steps
+//! form, new_step                         the open place, beside the picture
+//! step_form, question_form, goal_form    the fields of a step
+//! apply_settings, later_steps            carry a changed setting into the later steps
 //! film    all steps, below it
 //! ```
 //!
@@ -21,8 +22,10 @@ mod form;
 mod goal_form;
 mod happened;
 mod later_steps;
+mod new_step;
 mod question_form;
 mod state;
+mod step_form;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -42,7 +45,7 @@ use crate::lab_kit::page_state::scene_query;
 use crate::lab_kit::page_state::session::Guest;
 use crate::platform::attachment;
 use crate::platform::loader::{STORY_EDITOR_STYLES, load_stylesheet};
-use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::navigation::{Link, Location, Site, use_site};
 use crate::platform::query::with_value;
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
@@ -72,16 +75,8 @@ pub fn render(props: &EditorProps) -> Html {
 fn DraftLoader(props: &EditorProps) -> Html {
     let site = use_site();
     let lab = props.lab;
-    let is_styled = use_state_eq(|| false);
-    let on_styled = is_styled.setter();
-    use_effect_with((), move |()| {
-        spawn_local(async move {
-            if let Some(loading) = load_stylesheet(STORY_EDITOR_STYLES) {
-                let _ = loading.await;
-            }
-            on_styled.set(true);
-        });
-    });
+    let is_styled = use_editor_styles();
+
     let is_new = props.id == attachment::NEW_DRAFT || !is_id(&props.id);
     let has_scene = !scene_query(&site.location.query).is_empty();
     use_effect_with((), move |()| {
@@ -89,19 +84,39 @@ fn DraftLoader(props: &EditorProps) -> Html {
             site.replace_query.emit(with_value(&site.location.query, attachment::EDIT, Some(&new_id())));
         }
     });
-    let opened = use_memo((), |()| {
-        let tab = DraftTab::open(&DraftStorage, &props.id, Story::new(lab.id, "My story".to_owned()))?;
-        if tab.value.lab.get_ref() == lab.id {
-            Ok(Rc::new(RefCell::new(EditorState::new(tab, has_scene))))
-        } else {
-            Err("This story belongs to another lab. Open it from the page Teach.".to_owned())
-        }
-    });
+    let opened = use_memo((), |()| open_draft(lab, &props.id, has_scene));
+
+    if is_new || !is_styled {
+        return placeholder();
+    }
     match &*opened {
-        _ if is_new || !*is_styled => placeholder(),
         Ok(state) => html! { <StoryEditor {lab} view={props.view} state={state.clone()} /> },
         Err(error) => failure(&Route::Lab(lab), error),
     }
+}
+
+/// Loads the editor's style sheet, and returns whether the wait for it is over.
+#[hook]
+fn use_editor_styles() -> bool {
+    let is_styled = use_state_eq(|| false);
+    let setter = is_styled.setter();
+    use_effect_with((), move |()| {
+        spawn_local(async move {
+            if let Some(loading) = load_stylesheet(STORY_EDITOR_STYLES) {
+                let _ = loading.await;
+            }
+            setter.set(true);
+        });
+    });
+    *is_styled
+}
+
+fn open_draft(lab: &Lab, id: &str, has_scene: bool) -> Result<Rc<RefCell<EditorState>>, String> {
+    let tab = DraftTab::open(&DraftStorage, id, Story::new(lab.id, "My story".to_owned()))?;
+    if tab.value.lab.get_ref() != lab.id {
+        return Err("This story belongs to another lab. Open it from the page Teach.".to_owned());
+    }
+    Ok(Rc::new(RefCell::new(EditorState::new(tab, has_scene))))
 }
 
 #[derive(Properties, PartialEq)]
@@ -119,35 +134,10 @@ fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html
     let follower = editor.clone();
     use_storage_listener(move || follower.follow_other_tab());
     let form = use_memo((), |()| EditorView(Callback::from(|run| html! { <bench::Bench {run} /> })));
-    let on_title = editor.on_input("title", |story, title| story.title = title);
-    let on_preview = {
-        let site = site.clone();
-        let editor = editor.clone();
-        let route = Route::Lab(lab);
-        Callback::from(move |_| {
-            if let Some(story) = ready(&editor) {
-                site.push.emit(Location { route: route.clone(), query: story_query(&pack(&story.to_text())) });
-            }
-        })
-    };
-    let on_share = {
-        let editor = editor.clone();
-        let is_sharing = is_sharing.setter();
-        Callback::from(move |_| is_sharing.set(ready(&editor).is_some()))
-    };
-    let is_unsaved = editor.status == SaveStatus::Refused;
+
     html! {
         <div class="page lab story-editor">
-            <header class="editor-head">
-                <h1 tabindex="-1">{ title_field("Title of your story", &editor.story.title, TITLE_MAX, on_title) }</h1>
-                <p data-announce="" class={classes!(is_unsaved.then_some("fault"))}>{ dynamic_text(editor.status.text()) }</p>
-                <nav aria-label="This story">
-                    { tool_button("Undo edit", editor.can_undo, editor.callback(|editor, _| editor.undo())) }
-                    <Link to={Route::Teachers}>{ "Close" }</Link>
-                    <button type="button" onclick={on_preview}>{ icon(icon::PLAY) }{ "Preview" }</button>
-                    <button type="button" aria-haspopup="dialog" onclick={on_share}>{ "Share" }</button>
-                </nav>
-            </header>
+            { header(&site, lab, &editor, is_sharing.setter()) }
             <ContextProvider<Editor> context={editor.clone()}>
                 <ContextProvider<Guest> context={Guest::Editor}>
                     <ContextProvider<EditorView> context={(*form).clone()}>{ view.0() }</ContextProvider<EditorView>>
@@ -159,6 +149,31 @@ fn StoryEditor(StoryEditorProps { lab, view, state }: &StoryEditorProps) -> Html
     }
 }
 
+fn header(site: &Site, lab: &'static Lab, editor: &Editor, is_sharing: UseStateSetter<bool>) -> Html {
+    let on_title = editor.on_input("title", |story, title| story.title = title);
+    let push = site.push.clone();
+    let on_preview = editor.callback(move |editor, _| {
+        if let Some(story) = ready(editor) {
+            push.emit(Location { route: Route::Lab(lab), query: story_query(&pack(&story.to_text())) });
+        }
+    });
+    let on_share = editor.callback(move |editor, _| is_sharing.set(ready(editor).is_some()));
+    let status_class = classes!((editor.status == SaveStatus::Refused).then_some("fault"));
+
+    html! {
+        <header class="editor-head">
+            <h1 tabindex="-1">{ title_field("Title of your story", &editor.story.title, TITLE_MAX, on_title) }</h1>
+            <p data-announce="" class={status_class}>{ dynamic_text(editor.status.text()) }</p>
+            <nav aria-label="This story">
+                { tool_button("Undo edit", editor.can_undo, editor.callback(|editor, _| editor.undo())) }
+                <Link to={Route::Teachers}>{ "Close" }</Link>
+                <button type="button" onclick={on_preview}>{ icon(icon::PLAY) }{ "Preview" }</button>
+                <button type="button" aria-haspopup="dialog" onclick={on_share}>{ "Share" }</button>
+            </nav>
+        </header>
+    }
+}
+
 fn story_query(link: &str) -> String {
     format!("{}={link}", attachment::STORY)
 }
@@ -166,15 +181,17 @@ fn story_query(link: &str) -> String {
 /// Returns the story as students get it. If it is not ready, leads to the first step that is not.
 fn ready(editor: &Editor) -> Option<Story> {
     let story = finished(&editor.story);
-    match (first_problem(&editor.story), check(&story)) {
-        (Some((index, problem)), _) => {
-            editor.open(Place::Step(index));
-            editor.say(format!("Step {} {}.", index + 1, problem.to_lowercase()));
-        }
-        _ if story.steps.is_empty() => editor.say("Add a step first.".to_owned()),
-        (None, Err(error)) => editor.say(error),
-        (None, Ok(())) => return Some(story),
+    if let Some((index, problem)) = first_problem(&editor.story) {
+        editor.open(Place::Step(index));
+        editor.say(format!("Step {} {}.", index + 1, problem.to_lowercase()));
+    } else if story.steps.is_empty() {
+        editor.say("Add a step first.".to_owned());
+    } else if let Err(error) = check(&story) {
+        editor.say(error);
+    } else {
+        return Some(story);
     }
+
     form::focus_first_field();
     None
 }

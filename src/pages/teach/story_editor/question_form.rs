@@ -35,33 +35,36 @@ fn outcome(step: &mut StoryStep, nth: usize) -> &mut StepOutcome {
 }
 
 fn choices(editor: &Editor, step: &StoryStep) -> Html {
-    let choice = |nth: usize| {
-        let StepOutcome { choice, right, .. } = step.outcomes.get(nth).cloned().unwrap_or_default();
-        let onchange = editor.callback(move |editor, _: Event| {
-            editor.change_step(|step| {
-                step.outcomes.iter_mut().for_each(|outcome| outcome.right = false);
-                outcome(step, nth).right = true;
-            });
-        });
-        let oninput =
-            editor.on_step_input(&format!("choice {nth}"), move |step, text| outcome(step, nth).choice = text);
-        let oninput = oninput.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
-        html! {
-            <span>
-                <input type="radio" name="correct" aria-label={format!("Choice {} is correct", nth + 1)} checked={right} {onchange} />
-                <input type="text" dir="auto" aria-label={format!("Choice {}", nth + 1)} placeholder="Add a choice"
-                    maxlength={CHOICE_MAX.max(choice.chars().count()).to_string()} value={choice.clone()} {oninput} />
-            </span>
-        }
-    };
     let is_full = step.outcomes.iter().any(|it| it.choice.chars().count() >= CHOICE_MAX);
     let note = is_full.then(|| html! { { format!("At most {CHOICE_MAX} characters, so that it fits a phone.") } });
     html! {
         <fieldset class="step-choices">
             <legend>{ "Choices, with the correct one marked" }</legend>
-            { for (0..N_CHOICES).map(choice) }
+            { for (0..N_CHOICES).map(|nth| choice_fields(editor, step, nth)) }
             <small data-announce="">{ for note }</small>
         </fieldset>
+    }
+}
+
+/// Renders a choice's text, and the radio button that makes it the correct one.
+fn choice_fields(editor: &Editor, step: &StoryStep, nth: usize) -> Html {
+    let StepOutcome { choice, right, .. } = step.outcomes.get(nth).cloned().unwrap_or_default();
+    let onchange = editor.callback(move |editor, _: Event| {
+        editor.change_step(|step| {
+            step.outcomes.iter_mut().for_each(|outcome| outcome.right = false);
+            outcome(step, nth).right = true;
+        });
+    });
+    let on_text = editor.on_step_input(&format!("choice {nth}"), move |step, text| outcome(step, nth).choice = text);
+    let oninput = on_text.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+
+    html! {
+        <span>
+            <input type="radio" name="correct" aria-label={format!("Choice {} is correct", nth + 1)} checked={right}
+                {onchange} />
+            <input type="text" dir="auto" aria-label={format!("Choice {}", nth + 1)} placeholder="Add a choice"
+                maxlength={CHOICE_MAX.max(choice.chars().count()).to_string()} value={choice.clone()} {oninput} />
+        </span>
     }
 }
 
@@ -69,11 +72,13 @@ fn number_fields(editor: &Editor, step: &StoryStep, NumberAnswer { answer, toler
     let on_answer = editor.on_step_input("answer", |step, text| step.number.get_or_insert_default().answer = text);
     let on_tolerance =
         editor.on_step_input("tolerance", |step, text| step.number.get_or_insert_default().tolerance = text);
+    let problem = if answer.is_empty() { None } else { number_problem(step) };
+
     html! {
         <div class="step-number">
             { text_line("Correct answer", "with its unit, if any", answer, CHOICE_MAX, on_answer) }
             { text_line("Tolerance (±)", "none", tolerance, CHOICE_MAX, on_tolerance) }
-            <div>{ for number_problem(step).filter(|_| !answer.is_empty()).map(error_message) }</div>
+            <div>{ for problem.map(error_message) }</div>
         </div>
     }
 }

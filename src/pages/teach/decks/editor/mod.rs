@@ -52,9 +52,39 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
             context.flush(false);
         })
     };
-    let on_close = {
+
+    let is_match = |card: &CardDraft| matching_ids.as_ref().is_none_or(|ids| ids.binary_search(&card.id).is_ok());
+    let cards: Vec<(usize, &CardDraft)> = deck.cards.iter().enumerate().filter(|(_, card)| is_match(card)).collect();
+
+    html! {
+        <div class="editor" tabindex="-1" onfocusout={on_blur}>
+            { hint("A change is saved when you leave its field, and the card keeps its progress. For a different \
+                    question, add a new card. For explanations, steps and units, save the deck as CSV or TOML, change \
+                    the file, and open it again.") }
+            { fields::new_card(&context) }
+            { if deck.cards.len() > SEARCH_THRESHOLD { search(&deck, &matching_ids.setter()) } else { placeholder() } }
+            <ol>{ for cards.iter().take(*n_visible).map(|(at, card)| fields::stored_card(&context, *at, card)) }</ol>
+            { if cards.len() > *n_visible { more_button(&n_visible) } else { placeholder() } }
+            { status_bar(&context, &status, &props.on_close) }
+        </div>
+    }
+}
+
+fn more_button(n_visible: &UseStateHandle<usize>) -> Html {
+    let n_next = **n_visible + PAGE_SIZE;
+    let n_visible = n_visible.setter();
+    button("Show more cards", Callback::from(move |_| n_visible.set(n_next)))
+}
+
+/// Renders the message about the last change, with Undo and Done.
+fn status_bar(context: &EditorContext, status: &EditStatus, on_close: &Callback<()>) -> Html {
+    let undo = status.undo.clone().map_or_else(placeholder, |edit| {
         let context = context.clone();
-        let on_close = props.on_close.clone();
+        button("Undo", Callback::from(move |_| context.undo(edit.clone())))
+    });
+    let on_done = {
+        let context = context.clone();
+        let on_close = on_close.clone();
         Callback::from(move |_: MouseEvent| {
             if context.flush(true) {
                 on_close.emit(());
@@ -62,37 +92,11 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
         })
     };
 
-    let cards: Vec<(usize, &CardDraft)> = deck.cards.iter().enumerate().collect();
-    let cards = match &*matching_ids {
-        None => cards,
-        Some(matching_ids) => {
-            cards.into_iter().filter(|(_, card)| matching_ids.binary_search(&card.id).is_ok()).collect()
-        }
-    };
-
-    let undo = status.undo.clone().map_or_else(placeholder, |edit| {
-        let context = context.clone();
-        button("Undo", Callback::from(move |_| context.undo(edit.clone())))
-    });
-    let more = {
-        let (n_visible, n) = (n_visible.setter(), *n_visible + PAGE_SIZE);
-        Callback::from(move |_| n_visible.set(n))
-    };
-
     html! {
-        <div class="editor" tabindex="-1" onfocusout={on_blur}>
-            { hint("A change is saved when you leave its field, and the card keeps its progress. For a different question, add a new card. For \
-                    explanations, steps and \
-                    units, save the deck as CSV or TOML, change the file, and open it again.") }
-            { fields::new_card(&context) }
-            { if deck.cards.len() > SEARCH_THRESHOLD { search(&deck, &matching_ids.setter()) } else { placeholder() } }
-            <ol>{ for cards.iter().take(*n_visible).map(|(at, card)| fields::stored_card(&context, *at, card)) }</ol>
-            { if cards.len() > *n_visible { button("Show more cards", more) } else { placeholder() } }
-            <div class="saying">
-                <p data-announce="">{ message(&status.text) }</p>
-                { undo }
-                { button("Done", on_close) }
-            </div>
+        <div class="saying">
+            <p data-announce="">{ message(&status.text) }</p>
+            { undo }
+            { button("Done", on_done) }
         </div>
     }
 }

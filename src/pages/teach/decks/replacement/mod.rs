@@ -28,7 +28,7 @@ pub struct ReplacementProps {
 
 /// A list of cards. A card stays in the list in which it began, so that nothing moves when it is answered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum List {
+enum CardGroup {
     InDoubt,
     Changed,
     New,
@@ -39,7 +39,7 @@ enum List {
 #[derive(Clone, PartialEq)]
 struct Review {
     matching: DeckMatching,
-    n_pages_added: BTreeMap<List, usize>,
+    n_pages_added: BTreeMap<CardGroup, usize>,
     /// The card whose drop-down of old cards is shown. One for every card could have millions of options.
     choosing: Option<usize>,
     /// Whether "Replace it" was pressed too early.
@@ -68,21 +68,23 @@ impl ReviewContext {
     }
 
     /// Returns the indices of a list's cards: in the old deck for those that are removed, and otherwise in the new one.
-    fn cards_in(&self, list: List) -> Vec<usize> {
-        if list == List::Removed {
+    fn cards_in(&self, list: CardGroup) -> Vec<usize> {
+        if list == CardGroup::Removed {
             return self.review.matching.removed();
         }
         (0..self.new.cards.len()).filter(|&index| self.list_of(index) == Some(list)).collect()
     }
 
-    fn list_of(&self, index: usize) -> Option<List> {
+    fn list_of(&self, index: usize) -> Option<CardGroup> {
         let found = self.suggested.matches()[index];
         let new = &self.new.cards[index];
         let is_changed = |old: &CardDraft| old.prompt != new.prompt || old.full_answer() != new.full_answer();
         match found.verdict {
-            Verdict::InDoubt => Some(List::InDoubt),
-            Verdict::New => Some(List::New),
-            Verdict::Same => found.old.is_some_and(|old| is_changed(&self.old.cards[old])).then_some(List::Changed),
+            Verdict::InDoubt => Some(CardGroup::InDoubt),
+            Verdict::New => Some(CardGroup::New),
+            Verdict::Same => {
+                found.old.is_some_and(|old| is_changed(&self.old.cards[old])).then_some(CardGroup::Changed)
+            }
         }
     }
 }
@@ -102,9 +104,9 @@ pub fn Replacement(props: &ReplacementProps) -> Html {
     html! {
         <section class="replacement" aria-label="Replacing the deck">
             { doubts(&context) }
-            { folded_list(&context, List::Changed, "Cards with a changed question or answer") }
-            { folded_list(&context, List::New, "Cards without a match") }
-            { folded_list(&context, List::Removed, "Cards that will be removed") }
+            { folded_list(&context, CardGroup::Changed, "Cards with a changed question or answer") }
+            { folded_list(&context, CardGroup::New, "Cards without a match") }
+            { folded_list(&context, CardGroup::Removed, "Cards that will be removed") }
             { status(format!("If you replace it: {}", tally_sentence(tally))) }
             { refusal(&context, tally) }
             <p class="actions">
@@ -166,7 +168,7 @@ fn refusal(context: &ReviewContext, tally: Tally) -> Html {
 }
 
 fn doubts(context: &ReviewContext) -> Html {
-    let cards = context.cards_in(List::InDoubt);
+    let cards = context.cards_in(CardGroup::InDoubt);
     if cards.is_empty() {
         return placeholder();
     }
@@ -175,7 +177,7 @@ fn doubts(context: &ReviewContext) -> Html {
         <div>
             <h2>{ "Are these the same cards?" }</h2>
             { hint("The same card keeps its progress, for you and for your students. A new card starts without any.") }
-            { paged_list(context, List::InDoubt, &cards) }
+            { paged_list(context, CardGroup::InDoubt, &cards) }
             { if cards.len() > 1 { answer_the_rest(context) } else { placeholder() } }
         </div>
     }
@@ -199,7 +201,7 @@ fn answer_the_rest(context: &ReviewContext) -> Html {
     }
 }
 
-fn folded_list(context: &ReviewContext, list: List, title: &'static str) -> Html {
+fn folded_list(context: &ReviewContext, list: CardGroup, title: &'static str) -> Html {
     let cards = context.cards_in(list);
     let summary = format!("{title} ({})", format_thousands(cards.len() as u64));
 
@@ -211,11 +213,11 @@ fn folded_list(context: &ReviewContext, list: List, title: &'static str) -> Html
     }
 }
 
-fn paged_list(context: &ReviewContext, list: List, cards: &[usize]) -> Html {
+fn paged_list(context: &ReviewContext, list: CardGroup, cards: &[usize]) -> Html {
     let n_pages = 1 + context.review.n_pages_added.get(&list).unwrap_or(&0);
     let n_shown = cards.len().min(n_pages * PAGE_SIZE);
     let entry = |&index: &usize| match list {
-        List::Removed => html! { <li key={index}>{ comparison::card_text(&context.old.cards[index]) }</li> },
+        CardGroup::Removed => html! { <li key={index}>{ comparison::card_text(&context.old.cards[index]) }</li> },
         _ => html! { <li key={index}>{ comparison::view(context, index) }</li> },
     };
     let on_more = context.on(move |review, _| *review.n_pages_added.entry(list).or_default() += 1);

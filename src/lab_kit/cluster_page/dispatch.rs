@@ -24,8 +24,10 @@ pub fn suggestion<C: SimConfig>(state: &PageState<C>) -> Option<UserActionKind> 
     if let Some(step) = parse_steps(&format!("0 {}", next.opened_by)).0.pop() {
         return Some(UserActionKind::Step(step.deed));
     }
-    let next = user_actions(&scene::parse::<C>(&next.scene.query));
-    next.into_iter().nth(user_actions(state.scene()).len()).map(|action| action.kind)
+
+    let next_actions = user_actions(&scene::parse::<C>(&next.scene.query));
+    let n_done = user_actions(state.scene()).len();
+    next_actions.into_iter().nth(n_done).map(|action| action.kind)
 }
 
 /// Returns what a fault, a repair or a changed setting does to the page. Doing what the story suggests counts as
@@ -36,14 +38,10 @@ pub fn live_actions<C: SimConfig>(
     kind: UserActionKind,
     is_gesture: bool,
 ) -> Vec<page_state::Action<C>> {
-    if let Some((next, _)) = state.next_step().filter(|_| suggestion(state).as_ref() == Some(&kind)) {
-        return vec![page_state::Action::Move(Move::OpenStep(next))];
+    if let Some(story_move) = story_move(state, &kind) {
+        return vec![page_state::Action::Move(story_move)];
     }
-    if let UserActionKind::Set(key, value) = &kind
-        && let Some(attempt) = state.mode().attempt(key, value)
-    {
-        return vec![page_state::Action::Move(attempt)];
-    }
+
     let at = next_tenth(moment.at);
     if let UserActionKind::Set(key, value) = &kind {
         let mut changed = state.scene().clone();
@@ -52,29 +50,53 @@ pub fn live_actions<C: SimConfig>(
             return Vec::new();
         }
     }
-    // Record the current time first, so that undo returns to it.
-    let record_time = move |config: &mut C| {
-        let scenario = config.scenario_mut();
-        (scenario.live.until, scenario.at) = (Some(moment.now), scenario.at.filter(|paused| *paused == moment.at));
-    };
+
     let change = move |config: &mut C| {
-        let scenario = config.scenario_mut();
-        // Otherwise they stay: a goal's solution may have actions that still lie in the future.
-        if moment.at < moment.now {
-            scenario.steps.retain(|step| step.at < at);
-            scenario.live.changes.retain(|change| change.at < at);
-        }
-        scenario.live.until = Some(at);
-        scenario.at = None;
+        fork(config, moment, at);
         match kind {
             UserActionKind::Step(action) => add_step(config, at, action),
             UserActionKind::Set(key, value) => add_change(config, at, key, &value, is_gesture),
         }
     };
     vec![
-        page_state::Action::UpdateView(Box::new(record_time)),
+        // Record the current time first, so that undo returns to it.
+        page_state::Action::UpdateView(Box::new(move |config| record_time(config, moment))),
         page_state::Action::Edit { is_gesture, change: Box::new(change) },
     ]
+}
+
+/// Returns the move that an action counts as, if the story suggests it or a task awaits it.
+fn story_move<C: SimConfig>(state: &PageState<C>, kind: &UserActionKind) -> Option<Move> {
+    if let Some((next, _)) = state.next_step()
+        && suggestion(state).as_ref() == Some(kind)
+    {
+        return Some(Move::OpenStep(next));
+    }
+
+    let UserActionKind::Set(key, value) = kind else { return None };
+    state.mode().attempt(key, value)
+}
+
+/// Records how far the run has advanced, and forgets a pause that is not at the playhead.
+fn record_time<C: SimConfig>(config: &mut C, moment: Moment) {
+    let scenario = config.scenario_mut();
+    scenario.live.until = Some(moment.now);
+    scenario.at = scenario.at.filter(|paused| *paused == moment.at);
+}
+
+/// Makes the run go on from `at`. A rewound run loses its later actions.
+fn fork<C: SimConfig>(config: &mut C, moment: Moment, at: Tick) {
+    let scenario = config.scenario_mut();
+
+    // Otherwise they stay: a goal's solution may have actions that still lie in the future.
+    let is_rewound = moment.at < moment.now;
+    if is_rewound {
+        scenario.steps.retain(|step| step.at < at);
+        scenario.live.changes.retain(|change| change.at < at);
+    }
+
+    scenario.live.until = Some(at);
+    scenario.at = None;
 }
 
 /// Records where the playhead rests, so that a reload returns there. A live run grows to that time only if `may_grow`.
@@ -107,10 +129,12 @@ fn add_step<C: SimConfig>(config: &mut C, at: Tick, action: Action) {
 /// Changes a setting from `at` on. A drag is coalesced into one change.
 fn add_change<C: SimConfig>(config: &mut C, at: Tick, key: &'static str, value: &str, is_gesture: bool) {
     let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) else { return };
+
     let changes = &mut config.scenario_mut().live.changes;
     changes.pop_if(|last| is_gesture && last.key == key);
     let index = changes.partition_point(|change| change.at <= at);
     let has_room = changes.len() < CHANGES_MAX;
+
     let mut next = config_at(config, at);
     if has_room && setting.value.read(&mut next, value).is_ok() {
         config.scenario_mut().live.changes.insert(index, SettingChange { at, key, value: setting.value.write(&next) });

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::stage::{Rewind, Stage};
 use crate::viz::cluster::history_chart::HistoryChart;
+use crate::viz::cluster::view_model::ClientResult;
 use crate::viz::playback::PlaySegment;
 
 /// The longest interval before a response that is replayed when its mark is selected, for a time scale of 1.
@@ -18,27 +19,10 @@ pub type StripProps = (Rc<Stage>, Tick);
 /// Renders the chart. Selecting a mark asks why it happened, or else replays its request.
 pub fn history_strip(&(ref stage, at): &StripProps) -> Html {
     let run = &stage.canvas.run;
-    let Rewind { from, selected } = stage.rewind.get();
-    let playhead = stage.playhead.clone();
-    let rewind = stage.rewind.clone();
-    let model = run.model.clone();
-    let from = stage.why.held_at.unwrap_or(from);
-    let replay_max = (REPLAY_MAX_US * stage.time_scale) as u64;
-    let on_ask = stage.why.on_ask.clone();
-    let on_select = Callback::from(move |index: usize| {
-        let Some(result) = model.results.get(index) else { return };
-        if let Some((on_ask, origin)) = on_ask.as_ref().zip(result.origin) {
-            return on_ask.emit(origin);
-        }
-        let now = rewind.get().from.max(playhead.now());
-        // A lost write is replayed from its acknowledgement to its loss.
-        let (from, until) = match result.lost_at.filter(|lost_at| *lost_at <= now) {
-            Some(lost_at) => (result.returned, lost_at),
-            None => (result.invoked.max(Tick(result.returned.0.saturating_sub(replay_max))), result.returned),
-        };
-        rewind.set(Rewind { from: now, selected: Some(index) });
-        playhead.request_segment(PlaySegment { from: Some(from), until: Some(until), lasts_ms: None });
-    });
+    let rewind = stage.rewind.get();
+    let reached = stage.why.held_at.unwrap_or(rewind.from);
+    let is_past = at < reached;
+
     let chart = HistoryChart {
         model: &run.model,
         actions: &run.actions,
@@ -47,12 +31,45 @@ pub fn history_strip(&(ref stage, at): &StripProps) -> Html {
         is_narrow: stage.is_narrow,
         has_wide_marks: stage.has_wide_marks,
         time_scale: stage.time_scale,
-        now: from.max(at),
+        now: reached.max(at),
         at,
-        is_past: at < from,
-        selected: selected.filter(|_| at < from),
+        is_past,
+        selected: if is_past { rewind.selected } else { None },
         aside: stage.why.aside.as_deref(),
         asks_why: stage.why.on_ask.is_some(),
     };
-    chart.view(&on_select)
+    chart.view(&select_handler(stage))
+}
+
+/// Returns the handler that receives the index of a selected result.
+fn select_handler(stage: &Stage) -> Callback<usize> {
+    let playhead = stage.playhead.clone();
+    let rewind = stage.rewind.clone();
+    let model = stage.canvas.run.model.clone();
+    let on_ask = stage.why.on_ask.clone();
+    let replay_max = Tick::from_micros((REPLAY_MAX_US * stage.time_scale) as u64);
+
+    Callback::from(move |index: usize| {
+        let Some(result) = model.results.get(index) else { return };
+        if let Some((on_ask, origin)) = on_ask.as_ref().zip(result.origin) {
+            return on_ask.emit(origin);
+        }
+
+        let now = rewind.get().from.max(playhead.now());
+        rewind.set(Rewind { from: now, selected: Some(index) });
+        playhead.request_segment(replayed_segment(result, now, replay_max));
+    })
+}
+
+/// Returns the part of the run that shows how a result came about.
+fn replayed_segment(result: &ClientResult, now: Tick, replay_max: Tick) -> PlaySegment {
+    // A lost write is replayed from its acknowledgement to its loss.
+    if let Some(lost_at) = result.lost_at
+        && lost_at <= now
+    {
+        return PlaySegment { from: Some(result.returned), until: Some(lost_at), lasts_ms: None };
+    }
+
+    let earliest = Tick(result.returned.0.saturating_sub(replay_max.0));
+    PlaySegment { from: Some(result.invoked.max(earliest)), until: Some(result.returned), lasts_ms: None }
 }

@@ -11,6 +11,7 @@
 pub mod dispatch;
 pub(crate) mod events;
 mod history_strip;
+mod live_diagram;
 mod live_sections;
 mod page;
 mod playback;

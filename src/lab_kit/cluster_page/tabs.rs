@@ -46,30 +46,44 @@ impl<C: LiveLab> SimPage<C> {
 
     /// Like [`Self::tabs`], for tabs that depend on more than the settings. `memo_key` must cover all their inputs.
     pub fn tabs_with_key<V>(&self, props: V, tab_set: &TabSet<V>, memo_key: &MemoKey) -> Html {
-        let page = Rc::new(self.clone());
         let props = Rc::new(props);
-        let report = tab_set.report;
         let is_live = self.live().is_some();
         let own = tab_set.sections.iter().filter(|section| !is_live || section.is_also_live);
-        let own = self.layout.render_sections(&props, own, memo_key);
-        // A lab's own sections describe other runs than the live one, so they follow it.
-        let (mut all, rest) =
-            if is_live { (self.live_sections(memo_key), own) } else { (own, self.finite_sections(memo_key)) };
-        all.extend(rest);
+        let mut sections = self.layout.render_sections(&props, own, memo_key);
+        if is_live {
+            // A lab's own sections describe other runs than the live one, so they follow it.
+            let own = std::mem::replace(&mut sections, self.live_sections(memo_key));
+            sections.extend(own);
+        } else {
+            sections.extend(self.finite_sections(memo_key));
+        }
+
         let of_settings = tab_set.judge(&props, memo_key);
-        let judge = self.live().map_or_else(|| of_settings.clone(), |live| self.live_judge(live, &of_settings));
+        let judge = match self.live() {
+            Some(live) => self.live_judge(live, &of_settings),
+            None => of_settings,
+        };
+
+        let report = tab_set.report;
+        self.layout.tab_bar(sections, self.shared(move || report(&props)), judge)
+    }
+
+    /// Returns what sharing and the story editor get of the run. `own_report` is used if no live run gives a report.
+    fn shared(&self, own_report: impl Fn() -> String + 'static) -> Shared {
+        let page = Rc::new(self.clone());
+        let linked = page.clone();
         let reported = page.clone();
+
         // The run on screen is simulated ahead of the playhead, so its sentences depend on what is yet to happen.
-        let report = move || reported.live_config().as_ref().and_then(live_report).unwrap_or_else(|| report(&props));
-        let ahead = page.clone();
-        let mut shared = Shared::new(move || page.permalink_query(), report);
+        let report = move || reported.live_config().as_ref().and_then(live_report).unwrap_or_else(&own_report);
+        let mut shared = Shared::new(move || linked.permalink_query(), report);
+
         if let Some(LivePart { config, run, .. }) = self.live().cloned() {
             shared.events = Some(Rc::new(move |since| live_events(&config, &run, since)));
             shared.replay = Some(replay::<C>);
-            shared.unaided_counts =
-                Some(Rc::new(move || ahead.live_config().iter().flat_map(unaided_counts).collect()));
+            shared.unaided_counts = Some(Rc::new(move || page.live_config().iter().flat_map(unaided_counts).collect()));
         }
-        self.layout.tab_bar(all, shared, judge)
+        shared
     }
 
     /// Returns the judge of a live run, which counts from the start of a goal's scene up to the playhead.
@@ -122,7 +136,10 @@ impl<C: LiveLab> SimPage<C> {
 
     /// Renders a section about the live run. It follows the playhead, so it is rendered only while its tab is open.
     fn live_section(&self, view: fn(&live_sections::LiveRunView) -> Html) -> Html {
-        let Some(live) = self.live().filter(|_| self.layout.is_open(Tab::Run)) else { return placeholder() };
+        let Some(live) = self.live() else { return placeholder() };
+        if !self.layout.is_open(Tab::Run) {
+            return placeholder();
+        }
         let run = &live.run;
         let at = self.playhead.at;
         let layouts =
@@ -238,21 +255,24 @@ impl<C: SimConfig> SimPage<C> {
 
     /// Renders the step editor in its tab, unless the open goal has brought it.
     fn steps(&self) -> Html {
-        let editor = (!self.session.is_brought(FAULTS_KEY)).then(|| self.steps_editor());
-        editor.map_or_else(placeholder, |editor| panel("steps-panel", strings::STEPS, vec![editor]))
+        if self.session.is_brought(FAULTS_KEY) {
+            return placeholder();
+        }
+        panel("steps-panel", strings::STEPS, vec![self.steps_editor()])
     }
 
     /// Renders the step editor below a goal that needs it.
     fn brought_steps(&self) -> Html {
-        let editor = (self.session.is_brought(FAULTS_KEY) && self.live().is_none()).then(|| self.steps_editor());
-        editor.map_or_else(placeholder, |editor| {
-            html! {
-                <details class="steps-panel" data-setting={FAULTS_KEY} aria-label={strings::STEPS}>
-                    <summary>{ "Edit the requests and faults" }</summary>
-                    { editor }
-                </details>
-            }
-        })
+        if !self.session.is_brought(FAULTS_KEY) || self.live().is_some() {
+            return placeholder();
+        }
+
+        html! {
+            <details class="steps-panel" data-setting={FAULTS_KEY} aria-label={strings::STEPS}>
+                <summary>{ "Edit the requests and faults" }</summary>
+                { self.steps_editor() }
+            </details>
+        }
     }
 
     fn steps_editor(&self) -> Html {
@@ -262,10 +282,12 @@ impl<C: SimConfig> SimPage<C> {
         });
         let n_replicas = self.config().n_replicas();
         let validate = Rc::new(move |steps: &[Step]| missing_replica_warnings(steps, n_replicas));
+        let editor = steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps);
+
         let names = Names::of(self.systems()[0].index.recording());
         let [first, second] = [0, 1].map(|server| names.server(server));
         let key = format!("Times are in ms. c0 is Ana and c1 is Ben; r0 is server {first}, r1 is {second}, and so on.");
-        html! { <>{ hint(key) }{ lockable(FAULTS_KEY, steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps)) }</> }
+        html! { <>{ hint(key) }{ lockable(FAULTS_KEY, editor) }</> }
     }
 
     /// Renders `part` for each system, under the system's name if there are several.

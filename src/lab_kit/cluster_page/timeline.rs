@@ -25,9 +25,12 @@ impl Timeline for LiveTimeline {
     fn stop_after(&self, at: Tick) -> Option<Tick> {
         let model = &self.run.model;
         let result = model.results.get(model.n_results(at)).map(|result| result.returned);
-        let messages = model.panels.iter().filter(|_| !self.is_coarse).filter_map(|panel| panel.next_event_after(at));
+        let panels = if self.is_coarse { &[][..] } else { &model.panels[..] };
+        let messages = panels.iter().filter_map(|panel| panel.next_event_after(at));
+
         // The run is simulated further ahead only on a render, so there must be a stop even when nothing happens.
-        let at_the_latest = at + Tick(self.speed() * if self.is_coarse { 3 } else { 1 });
+        let playback_secs = if self.is_coarse { 3 } else { 1 };
+        let at_the_latest = at + Tick(self.speed() * playback_secs);
         messages.chain(result).chain([at_the_latest]).min()
     }
 

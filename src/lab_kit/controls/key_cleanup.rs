@@ -80,21 +80,28 @@ fn trim(key: &[u8]) -> &[u8] {
 
 /// Returns the indices of the keys that look like summaries, by their label or because their numbers are column sums.
 fn summary_rows(imported: &ImportedKeys) -> Vec<usize> {
-    let n = imported.keys.len();
-    let has_label = |at: usize| {
-        let key = trim(imported.keys.get(at));
-        let key = key.strip_suffix(b":").unwrap_or(key);
-        SUMMARY_LABELS.split('|').any(|label| key.eq_ignore_ascii_case(label.as_bytes()))
-    };
-    let is_sum = |at: usize| {
-        let columns = || [&imported.reads, &imported.writes, &imported.bytes].into_iter().flatten();
-        let sum_above = |column: &[u32]| column[..at].iter().copied().map(u64::from).sum::<u64>();
-        columns().any(|column| column[at] > 0) && columns().all(|column| sum_above(column) == u64::from(column[at]))
-    };
-    let candidates = (0..n).filter(|at| n > 1 && (*at == 0 || at + FOOTER_ROWS >= n));
-    let rows: Vec<usize> =
-        candidates.filter(|at| has_label(*at) || at + 1 == n && n >= KEYS_MIN_FOR_SUM && is_sum(*at)).collect();
-    if rows.len() < n { rows } else { Vec::new() }
+    let n_keys = imported.keys.len();
+    let may_be_sum = |at: usize| at + 1 == n_keys && n_keys >= KEYS_MIN_FOR_SUM;
+    let rows: Vec<usize> = (0..n_keys)
+        .filter(|at| n_keys > 1 && (*at == 0 || at + FOOTER_ROWS >= n_keys))
+        .filter(|at| is_summary_label(imported.keys.get(*at)) || may_be_sum(*at) && is_sum_of_rows_above(imported, *at))
+        .collect();
+
+    let leaves_a_key = rows.len() < n_keys;
+    if leaves_a_key { rows } else { Vec::new() }
+}
+
+fn is_summary_label(key: &[u8]) -> bool {
+    let key = trim(key);
+    let key = key.strip_suffix(b":").unwrap_or(key);
+    SUMMARY_LABELS.split('|').any(|label| key.eq_ignore_ascii_case(label.as_bytes()))
+}
+
+/// Returns whether each number in a row is the sum of its column so far, and not all of them are zero.
+fn is_sum_of_rows_above(imported: &ImportedKeys, at: usize) -> bool {
+    let columns = || [&imported.reads, &imported.writes, &imported.bytes].into_iter().flatten();
+    let sum_above = |column: &[u32]| column[..at].iter().copied().map(u64::from).sum::<u64>();
+    columns().any(|column| column[at] > 0) && columns().all(|column| sum_above(column) == u64::from(column[at]))
 }
 
 /// Serialises keys, each with the index of its numbers in `imported`, as CSV with a header.

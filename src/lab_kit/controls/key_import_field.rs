@@ -8,13 +8,14 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_model::placement::key_import::{BadRow, Format, ImportedKeys, Reader};
+use faultline_model::placement::key_import::{BadRow, Format, ImportedKeys};
 use faultline_model::placement::keys::BYTES_MAX;
 use web_sys::{Blob, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::key_cleanup::{Cleanup, write_csv};
+use super::key_pieces::{PieceParser, late_encoding};
 use crate::platform::browser;
 use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
 use crate::ui::format::format_thousands;
@@ -75,43 +76,21 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
     let state = use_state(|| ImportState::Idle);
     let field = use_node_ref();
     file_import::use_prefetch_importers();
+
     // Incremented for each import. An import with an older generation stops.
     let generation = use_memo((), |()| Cell::new(0_u32));
     {
         let generation = generation.clone();
         use_effect_with((), move |()| move || generation.set(u32::MAX));
     }
+
     let importer =
         Importer { generation, state: state.setter(), text_max: props.text_max, on_import: props.on_import.clone() };
-    let on_paste = {
-        let importer = importer.clone();
-        let field = field.clone();
-        Callback::from(move |_: MouseEvent| {
-            let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
-            importer.start(browser::text_blob(&text), ImportOptions::default());
-        })
-    };
-    let on_open = {
-        let importer = importer.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            if let Some(file) = field.files().and_then(|files| files.get(0)) {
-                importer.start(Some(file.into()), ImportOptions::default());
-            }
-            field.set_value("");
-        })
-    };
-    let on_drop = {
-        let importer = importer.clone();
-        Callback::from(move |event: DragEvent| {
-            let file = event.data_transfer().and_then(|data| data.files()?.get(0));
-            if let Some(file) = file {
-                event.prevent_default();
-                importer.start(Some(file.into()), ImportOptions::default());
-            }
-        })
-    };
+    let on_paste = paste_handler(importer.clone(), field.clone());
+    let on_open = open_handler(importer.clone());
+    let on_drop = drop_handler(importer.clone());
     let on_over = Callback::from(|event: DragEvent| event.prevent_default());
+
     html! {
         <div ondragover={on_over} ondrop={on_drop}>
             <div class="field">
@@ -133,47 +112,81 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
     }
 }
 
+/// Returns the handler that imports the content of the text area `field`.
+fn paste_handler(importer: Importer, field: NodeRef) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+        importer.start(browser::text_blob(&text), ImportOptions::default());
+    })
+}
+
+fn open_handler(importer: Importer) -> Callback<Event> {
+    Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        if let Some(file) = field.files().and_then(|files| files.get(0)) {
+            importer.start(Some(file.into()), ImportOptions::default());
+        }
+        field.set_value("");
+    })
+}
+
+fn drop_handler(importer: Importer) -> Callback<DragEvent> {
+    Callback::from(move |event: DragEvent| {
+        let file = event.data_transfer().and_then(|data| data.files()?.get(0));
+        if let Some(file) = file {
+            event.prevent_default();
+            importer.start(Some(file.into()), ImportOptions::default());
+        }
+    })
+}
+
 /// Renders the progress bar and cancel button. The live region is always present, so that screen readers announce
 /// changes.
 fn progress(state: &ImportState, importer: Importer) -> Html {
-    let (text, bar) = match state {
+    let (text, details) = match state {
         ImportState::Idle => ("", placeholder()),
         ImportState::Stopped => (key_strings::STOPPED, placeholder()),
         ImportState::Failed(error) => (*error, placeholder()),
-        ImportState::Ambiguous(blob, ambiguity) => {
-            let blob = blob.clone();
-            ("", ambiguity.view(&Callback::from(move |options| importer.start(Some(blob.clone()), options))))
-        }
+        ImportState::Ambiguous(blob, ambiguity) => ("", format_question(blob.clone(), ambiguity, importer)),
         ImportState::Questionable(import, cleanup) => {
-            let (question, labels) = cleanup.prompt(&import.imported);
-            let choice = |(label, at)| (label, ImportOptions { encoding: None, selection: Some(at) });
-            let ambiguity = Ambiguity { question, candidates: labels.into_iter().zip(0..).map(choice).collect() };
-            let import = import.clone();
-            let cleanup = cleanup.clone();
-            let on_choose = Callback::from(move |options: ImportOptions| {
-                let import = match options.selection {
-                    Some(0) => importer.corrected(&import, &cleanup),
-                    _ => (*import).clone(),
-                };
-                importer.finish(import, Some(&cleanup));
-            });
-            (key_strings::WAITING, ambiguity.view(&on_choose))
+            (key_strings::WAITING, cleanup_question(import.clone(), cleanup.clone(), importer))
         }
         ImportState::Rejected(imported) => (key_strings::ALL_BAD, bad_rows(imported)),
-        ImportState::Reading { n_bytes, n_read } => {
-            let onclick = Callback::from(move |_: MouseEvent| importer.cancel());
-            let max = n_bytes.to_string();
-            let value = n_read.to_string();
-            let bar = html! {
-                <span class="work">
-                    <progress {max} {value} aria-label={key_strings::READING} />
-                    <button type="button" {onclick}>{ strings::CANCEL }</button>
-                </span>
-            };
-            (key_strings::READING, bar)
-        }
+        ImportState::Reading { n_bytes, n_read } => (key_strings::READING, progress_bar(*n_read, *n_bytes, importer)),
     };
-    html! { <div class="work"><span data-announce="">{ text }</span>{ bar }</div> }
+    html! { <div class="work"><span data-announce="">{ text }</span>{ details }</div> }
+}
+
+/// Asks how a file is to be read. The answer starts its import again.
+fn format_question(blob: Blob, ambiguity: &Ambiguity, importer: Importer) -> Html {
+    ambiguity.view(&Callback::from(move |options| importer.start(Some(blob.clone()), options)))
+}
+
+/// Asks whether to make a correction.
+fn cleanup_question(import: Rc<KeyImport>, cleanup: Cleanup, importer: Importer) -> Html {
+    let (question, labels) = cleanup.prompt(&import.imported);
+    let choice = |(label, at)| (label, ImportOptions { encoding: None, selection: Some(at) });
+    let ambiguity = Ambiguity { question, candidates: labels.into_iter().zip(0..).map(choice).collect() };
+
+    let on_choose = Callback::from(move |options: ImportOptions| {
+        let is_accepted = options.selection == Some(0);
+        let import = if is_accepted { importer.corrected(&import, &cleanup) } else { (*import).clone() };
+        importer.finish(import, Some(&cleanup));
+    });
+    ambiguity.view(&on_choose)
+}
+
+fn progress_bar(n_read: usize, n_bytes: usize, importer: Importer) -> Html {
+    let onclick = Callback::from(move |_: MouseEvent| importer.cancel());
+    let max = n_bytes.to_string();
+    let value = n_read.to_string();
+
+    html! {
+        <span class="work">
+            <progress {max} {value} aria-label={key_strings::READING} />
+            <button type="button" {onclick}>{ strings::CANCEL }</button>
+        </span>
+    }
 }
 
 /// Runs imports asynchronously. Starting a new one cancels the previous one.
@@ -239,10 +252,10 @@ impl Importer {
         let blob = &(importers.first_sheet)(blob.clone()).await;
         // One byte over the limit, so that the parser notices the excess.
         let n_bytes = (blob.size() as usize).min(BYTES_MAX + 1);
+        let keeps_text = n_bytes <= self.text_max;
+
         let mut whole = Vec::new();
-        let mut reader = Reader::new(n_bytes);
-        let mut decoder = None;
-        let mut is_plain = true;
+        let mut parser = PieceParser::plain(n_bytes);
         let mut n_read = 0;
         let mut reported_ms = browser::clock_ms();
         while n_read < n_bytes {
@@ -252,57 +265,37 @@ impl Importer {
             if self.generation.get() != id {
                 break;
             }
+
             if n_read == 0 {
-                let plan = (importers.keys)(&piece, options)?;
-                reader = Reader::new(n_bytes);
-                if let Some((layout, n_above)) = plan.layout {
-                    reader = reader.with_layout(layout, n_above);
-                }
-                decoder = (plan.encoding != UTF_8).then(|| (importers.decoder)(plan.encoding));
-                is_plain = decoder.is_none() && plan.layout.is_none();
-            } else if decoder.is_none() {
+                parser = PieceParser::detect(&importers, &piece, n_bytes, options)?;
+            } else if parser.decoder.is_none()
+                && let Some(encoding) = late_encoding(&importers, &piece, options)?
+            {
                 // The first invalid UTF-8 may appear late. The text is then read again from the start in the new
                 // encoding.
-                let n_continuation = piece.iter().take(3).take_while(|byte| **byte & 0xc0 == 0x80).count();
-                let plan =
-                    (importers.keys)(&piece[n_continuation..], ImportOptions { encoding: None, selection: Some(0) });
-                match plan {
-                    Ok(plan) if plan.encoding == UTF_8 => {}
-                    Ok(plan) => {
-                        options.encoding = Some(plan.encoding);
-                        n_read = 0;
-                        continue;
-                    }
-                    Err(ImportBlocked::Ambiguous(mut ambiguity)) => {
-                        ambiguity.candidates.iter_mut().for_each(|(_, answer)| answer.selection = options.selection);
-                        return Err(ImportBlocked::Ambiguous(ambiguity));
-                    }
-                    Err(error) => return Err(error),
-                }
+                options.encoding = Some(encoding);
+                n_read = 0;
+                continue;
             }
-            match &mut decoder {
-                Some(decoder) => reader.feed(decoder(&piece, end == n_bytes).as_bytes()),
-                // Strip the byte order mark, which would become part of the first key.
-                None if n_read == 0 => reader.feed(piece.strip_prefix(b"\xef\xbb\xbf").unwrap_or(&piece)),
-                None => reader.feed(&piece),
-            }
-            if n_bytes <= self.text_max {
+
+            parser.feed(&piece, n_read == 0, end == n_bytes);
+            if keeps_text {
                 whole.extend_from_slice(&piece);
             }
             n_read = end;
+
             if browser::clock_ms() - reported_ms > PROGRESS_INTERVAL_MS {
                 reported_ms = browser::clock_ms();
                 self.state.set(ImportState::Reading { n_bytes, n_read });
             }
         }
-        let imported = reader.finish();
+
+        let imported = parser.reader.finish();
         // Keys in a URL are parsed without prompting the user, so convert the text to an unambiguous form.
-        let text = if is_plain { String::from_utf8(whole).ok() } else { Some(to_csv(&imported)) };
-        Ok(KeyImport { imported, text: text.filter(|text| n_bytes <= self.text_max && text.len() <= self.text_max) })
+        let text = if parser.is_plain { String::from_utf8(whole).ok() } else { Some(to_csv(&imported)) };
+        Ok(KeyImport { imported, text: text.filter(|text| keeps_text && text.len() <= self.text_max) })
     }
 }
-
-const UTF_8: &str = "utf-8";
 
 /// Serialises the keys and their columns as unambiguous CSV with a header.
 pub fn to_csv(imported: &ImportedKeys) -> String {
@@ -362,6 +355,8 @@ pub fn import_summary(imported: &ImportedKeys, n_keys: usize) -> String {
 
 #[cfg(test)]
 mod tests {
+    use faultline_model::placement::key_import::Reader;
+
     use super::*;
 
     fn check(text: &str, expect: &str) {

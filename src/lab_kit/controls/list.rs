@@ -10,7 +10,7 @@ use crate::ui::memo::{Memo, MemoKey};
 /// A lab's controls, the most important first. Those that the guide has no room for begin the Settings tab.
 #[derive(Clone, Default)]
 pub struct Controls {
-    pub(crate) items: Vec<Item>,
+    pub(crate) items: Vec<ControlItem>,
     pub(crate) n_main: Option<usize>,
     /// What the settings lead to, in one sentence or formula.
     pub result: Option<Html>,
@@ -27,7 +27,7 @@ pub struct Controls {
 }
 
 #[derive(Clone)]
-pub(crate) struct Item {
+pub(crate) struct ControlItem {
     /// The keys of the settings that it changes, separated by spaces.
     pub keys: &'static str,
     pub view: Html,
@@ -35,7 +35,7 @@ pub(crate) struct Item {
     pub is_unused: bool,
 }
 
-impl Item {
+impl ControlItem {
     pub fn changes(&self, key: &str) -> bool {
         self.keys.split(' ').any(|own| own == key)
     }
@@ -44,13 +44,13 @@ impl Item {
 impl Controls {
     /// Adds a control of the lab's own. `keys` names its settings, separated by spaces.
     pub fn with(mut self, keys: &'static str, view: Html) -> Controls {
-        self.items.push(Item { keys, view, is_unused: false });
+        self.items.push(ControlItem { keys, view, is_unused: false });
         self
     }
 
     /// Like [`Self::with`], for a control that comes before all others.
     pub fn with_first(mut self, keys: &'static str, view: Html) -> Controls {
-        self.items.insert(0, Item { keys, view, is_unused: false });
+        self.items.insert(0, ControlItem { keys, view, is_unused: false });
         self
     }
 

@@ -3,6 +3,7 @@
 pub mod advanced;
 mod key_cleanup;
 pub mod key_import_field;
+mod key_pieces;
 pub mod list;
 pub mod lockable;
 pub mod service_form;
@@ -75,18 +76,22 @@ fn place<C: Config>(
     render: fn(Field, Control, &Drag) -> Html,
 ) -> Html {
     let key = field.key;
-    let class =
-        classes!(wrapper_classes(session, key), matches!(control, Control::Examples { .. }).then_some("example-list"));
-    match session.is_brought(key) {
-        true => html! { <div key={field.key} hidden=true></div> },
-        false if session.is_fixed(key) => html! {
-            <fieldset key={field.key} class="setting fixed" disabled=true>
-                { render(field.clone(), control, &session.drag) }
+    if session.is_brought(key) {
+        return html! { <div {key} hidden=true></div> };
+    }
+
+    if session.is_fixed(key) {
+        return html! {
+            <fieldset {key} class="setting fixed" disabled=true>
+                { render(field, control, &session.drag) }
                 <p class="hint" hidden={!session.mode().is_challenges()}>{ "Fixed in this challenge." }</p>
             </fieldset>
-        },
-        false => wrapper(key, class, render(field, control, &session.drag)),
+        };
     }
+
+    let has_examples = matches!(control, Control::Examples { .. });
+    let class = classes!(wrapper_classes(session, key), has_examples.then_some("example-list"));
+    wrapper(key, class, render(field, control, &session.drag))
 }
 
 fn wrapper(key: &'static str, class: Classes, control: Html) -> Html {

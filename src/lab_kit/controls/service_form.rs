@@ -9,7 +9,7 @@ use super::lockable::lockable;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::arrivals::{Arrivals, DECIMALS, RANGE_HUNDREDTHS};
 use crate::lab_kit::settings::service_inputs::{DerivedMetrics, LOAD, NumberInput, SentencePart, ServiceInputs};
-use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::settings::setting::{Config, Lens};
 use crate::platform::browser;
 use crate::platform::number::Quantity;
 use crate::ui::inline_input::InlineInput;
@@ -39,12 +39,15 @@ pub fn service_controls<C: Config>(session: &Session<C>, keys: &[&'static str]) 
 /// Renders the section of the Settings tab that activates the service form.
 pub fn own_numbers<C: Config>(session: &Session<C>) -> Html {
     let Some(inputs) = C::SERVICE_INPUTS else { return placeholder() };
-    let parts = match (inputs.is_active)(&session.config) {
-        true => vec![hint(ACTIVE_HINT)],
-        // The form's numbers would take the place of locked settings.
-        false if !session.access.can_replace_scene => return placeholder(),
-        false => vec![hint(INACTIVE_HINT), activate_button(session, inputs)],
-    };
+    let is_active = (inputs.is_active)(&session.config);
+
+    // The form's numbers would take the place of locked settings.
+    if !is_active && !session.access.can_replace_scene {
+        return placeholder();
+    }
+
+    let parts =
+        if is_active { vec![hint(ACTIVE_HINT)] } else { vec![hint(INACTIVE_HINT), activate_button(session, inputs)] };
     client_only(|| panel("own-service", SUMMARY, parts))
 }
 
@@ -59,62 +62,90 @@ fn activate_button<C: Config>(session: &Session<C>, inputs: &'static ServiceInpu
 }
 
 fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) -> Html {
-    let name = |key: &str| match key {
-        // A lab's own label may use another time unit; here it is always per second.
-        LOAD => LOAD_NAME,
-        _ => C::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label),
-    };
-    let part = |(at, part): (usize, &'static SentencePart<C>)| match part {
-        SentencePart::Text(text) => html! { <>{ *text }</> },
-        SentencePart::Noun(singular, plural) => match &inputs.sentence[..at] {
-            [.., SentencePart::Input(count)] if (count.get)(&session.config) == 1 => html! { <>{ *singular }</> },
-            _ => html! { <>{ *plural }</> },
-        },
-        SentencePart::Arrivals(lens) => {
-            let Some(arrivals) = (lens.get)(&session.config) else { return placeholder() };
-            let session = session.clone();
-            let on_change = Callback::from(move |(arrivals, is_gesture)| {
-                session.change(is_gesture, move |config| (lens.set)(config, Some(arrivals)));
-            });
-            lockable(LOAD, arrival_inputs(arrivals, on_change))
-        }
-        SentencePart::Input(NumberInput { key, range, get, set }) => {
-            let number = get(&session.config);
-            let session = session.clone();
-            let on_change = Callback::from(move |(number, is_gesture): (u32, bool)| {
-                session.change(is_gesture, move |config| set(config, number));
-            });
-            let unit = match inputs.sentence.get(at + 1) {
-                Some(SentencePart::Text(text) | SentencePart::Noun(_, text)) => {
-                    text.split('.').next().unwrap_or_default()
-                }
-                _ => "",
-            };
-            lockable(key, html! { <InlineInput name={name(key)} {unit} range={*range} {number} {on_change} /> })
-        }
-        SentencePart::Duration { key, range_ms, lens } => {
-            let us = (lens.get)(&session.config).0 as u32;
-            let session = session.clone();
-            let on_change = Callback::from(move |(us, is_gesture): (u32, bool)| {
-                session.change(is_gesture, move |config| (lens.set)(config, Tick(us.into())));
-            });
-            let range = range_ms.map(|ms| ms * 1_000);
-            lockable(
-                key,
-                html! { <InlineInput name={name(key)} quantity={Quantity::Duration} decimals=3 {range} number={us}
-                {on_change} /> },
-            )
-        }
-    };
+    let parts = (0..inputs.sentence.len()).map(|at| sentence_part(session, inputs.sentence, at));
     let DerivedMetrics { headline, is_bad, detail } = (inputs.result)(&session.config);
+
     html! {
         <section class="own-numbers" aria-label={LABEL}>
-            <div class="blanks">{ for inputs.sentence.iter().enumerate().map(part) }</div>
+            <div class="blanks">{ for parts }</div>
             <p class="follows" data-announce="">
-                <strong class={is_bad.then_some("bad")}>{ dynamic_text(headline) }</strong>{ " " }{ dynamic_text(detail) }
+                <strong class={is_bad.then_some("bad")}>{ dynamic_text(headline) }</strong>
+                { " " }
+                { dynamic_text(detail) }
             </p>
         </section>
     }
+}
+
+fn sentence_part<C: Config>(session: &Session<C>, sentence: &'static [SentencePart<C>], at: usize) -> Html {
+    match &sentence[at] {
+        SentencePart::Text(text) => html! { <>{ *text }</> },
+        SentencePart::Noun(singular, plural) => match &sentence[..at] {
+            [.., SentencePart::Input(count)] if (count.get)(&session.config) == 1 => html! { <>{ *singular }</> },
+            _ => html! { <>{ *plural }</> },
+        },
+        SentencePart::Arrivals(lens) => arrivals_blank(session, lens),
+        SentencePart::Input(input) => number_blank(session, input, sentence.get(at + 1)),
+        SentencePart::Duration { key, range_ms, lens } => duration_blank(session, key, *range_ms, lens),
+    }
+}
+
+fn arrivals_blank<C: Config>(session: &Session<C>, lens: &'static Lens<C, Option<Arrivals>>) -> Html {
+    let Some(arrivals) = (lens.get)(&session.config) else { return placeholder() };
+
+    let session = session.clone();
+    let on_change = Callback::from(move |(arrivals, is_gesture)| {
+        session.change(is_gesture, move |config| (lens.set)(config, Some(arrivals)));
+    });
+    lockable(LOAD, arrival_inputs(arrivals, on_change))
+}
+
+/// Renders the field for a number, whose unit is the text that follows it.
+fn number_blank<C: Config>(
+    session: &Session<C>,
+    NumberInput { key, range, get, set }: &'static NumberInput<C>,
+    following: Option<&'static SentencePart<C>>,
+) -> Html {
+    let number = get(&session.config);
+    let unit = match following {
+        Some(SentencePart::Text(text) | SentencePart::Noun(_, text)) => text.split('.').next().unwrap_or_default(),
+        _ => "",
+    };
+
+    let session = session.clone();
+    let on_change = Callback::from(move |(number, is_gesture): (u32, bool)| {
+        session.change(is_gesture, move |config| set(config, number));
+    });
+    lockable(key, html! { <InlineInput name={blank_name::<C>(key)} {unit} range={*range} {number} {on_change} /> })
+}
+
+fn duration_blank<C: Config>(
+    session: &Session<C>,
+    key: &'static str,
+    range_ms: [u32; 2],
+    lens: &'static Lens<C, Tick>,
+) -> Html {
+    let micros = (lens.get)(&session.config).0 as u32;
+    let range = range_ms.map(|ms| ms * 1_000);
+
+    let session = session.clone();
+    let on_change = Callback::from(move |(micros, is_gesture): (u32, bool)| {
+        session.change(is_gesture, move |config| (lens.set)(config, Tick::from_micros(micros.into())));
+    });
+    let input = html! {
+        <InlineInput name={blank_name::<C>(key)} quantity={Quantity::Duration} decimals=3 {range} number={micros}
+            {on_change} />
+    };
+    lockable(key, input)
+}
+
+/// Returns the accessible name of a setting's field.
+fn blank_name<C: Config>(key: &str) -> &'static str {
+    // A lab's own label may use another time unit; here it is always per second.
+    if key == LOAD {
+        return LOAD_NAME;
+    }
+    C::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label)
 }
 
 /// Renders the words "300 requests a second", with a field and a choice of unit. `on_change` also receives whether

@@ -1,5 +1,8 @@
 //! Pointer and keyboard input for a picture with [`CrashPoints`].
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
@@ -14,39 +17,59 @@ const HANDLE: &str = "data-handle";
 #[hook]
 pub fn use_crash_drag(picture: Html, points: &CrashPoints, on_move: Option<Callback<(usize, bool)>>) -> Html {
     let surface = use_drag_surface();
-    // During a drag, whether it has moved the crash yet.
     let drag = use_mut_ref(|| None::<bool>);
+
+    let on_move = on_move.unwrap_or_default();
+    let on_pointer = pointer_handler(points, drag, on_move.clone());
+    let onkeydown = key_handler(points, on_move);
+    surface.view(picture, picture_size(points.is_upright), on_pointer, onkeydown)
+}
+
+/// Returns the handler that drags the crash to the nearest point. During a drag, `drag` says whether it has moved the
+/// crash yet.
+fn pointer_handler(
+    points: &CrashPoints,
+    drag: Rc<RefCell<Option<bool>>>,
+    on_move: Callback<(usize, bool)>,
+) -> Callback<Pointer> {
     let chosen = points.chosen.unwrap_or_default();
     let axis = usize::from(points.is_upright);
     let stops: Vec<i32> = points.points.iter().map(|point| point.at[axis]).collect();
-    let last = stops.len() - 1;
-    let on_move = on_move.unwrap_or_default();
-    let on_pointer = {
-        let on_move = on_move.clone();
-        Callback::from(move |Pointer { phase, at, event }| {
-            let has_moved = match phase {
-                Phase::Down => index_in(&event, HANDLE).map(|_| false),
-                Phase::Move => *drag.borrow(),
-                Phase::Up | Phase::Cancel => None,
-            };
-            let to = (0..=last).min_by_key(|index| stops[*index].abs_diff(at[axis])).unwrap_or(chosen);
-            drag.replace(has_moved.map(|has_moved| has_moved || to != chosen));
-            if let Some(has_moved) = has_moved.filter(|_| to != chosen) {
-                on_move.emit((to, has_moved));
-            }
-        })
-    };
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+
+    Callback::from(move |Pointer { phase, at, event }| {
+        let has_moved = match phase {
+            Phase::Down => index_in(&event, HANDLE).map(|_| false),
+            Phase::Move => *drag.borrow(),
+            Phase::Up | Phase::Cancel => None,
+        };
+        let Some(has_moved) = has_moved else {
+            drag.replace(None);
+            return;
+        };
+
+        let nearest = (0..stops.len()).min_by_key(|index| stops[*index].abs_diff(at[axis])).unwrap_or(chosen);
+        drag.replace(Some(has_moved || nearest != chosen));
+        if nearest != chosen {
+            on_move.emit((nearest, has_moved));
+        }
+    })
+}
+
+fn key_handler(points: &CrashPoints, on_move: Callback<(usize, bool)>) -> Callback<KeyboardEvent> {
+    let chosen = points.chosen.unwrap_or_default();
+    let last = points.points.len() - 1;
+
+    Callback::from(move |event: KeyboardEvent| {
         let to = match event.key().as_str() {
             "Home" => Some(0),
             "End" => Some(last),
             _ => arrow_step(&event).map(|by| chosen.saturating_add_signed(by as isize).min(last)),
         };
         let Some(to) = index_in(&event, HANDLE).and(to) else { return };
+
         event.prevent_default();
         if to != chosen {
             on_move.emit((to, false));
         }
-    });
-    surface.view(picture, picture_size(points.is_upright), on_pointer, onkeydown)
+    })
 }

@@ -97,23 +97,7 @@ impl DragSurface {
         on_pointer: Callback<Pointer>,
         onkeydown: Callback<KeyboardEvent>,
     ) -> Html {
-        let listener = |phase: Phase| {
-            let node = self.node.clone();
-            let on_pointer = on_pointer.clone();
-            Callback::from(move |event: PointerEvent| {
-                let Some(wrapper) = node.cast::<Element>().filter(|_| event.is_primary()) else { return };
-                match phase {
-                    // Capturing the pointer would take the click away from a button.
-                    Phase::Down if event.button() != 0 || closest(&event, BUTTON).is_some() => return,
-                    Phase::Down => drop(wrapper.set_pointer_capture(event.pointer_id())),
-                    Phase::Move if !wrapper.has_pointer_capture(event.pointer_id()) => return,
-                    _ => {}
-                }
-                if let Ok(Some(svg)) = wrapper.query_selector("svg") {
-                    on_pointer.emit(Pointer { phase, at: position(&svg, size, &event), event });
-                }
-            })
-        };
+        let listener = |phase| self.listener(phase, size, on_pointer.clone());
         html! {
             <div ref={&self.node} class="drag-surface squared" onpointerdown={listener(Phase::Down)}
                 onpointermove={listener(Phase::Move)} onpointerup={listener(Phase::Up)}
@@ -121,6 +105,30 @@ impl DragSurface {
                 { picture }
             </div>
         }
+    }
+
+    /// Returns the handler that passes the primary pointer's events in one phase on to `on_pointer`.
+    fn listener(&self, phase: Phase, size: [i32; 2], on_pointer: Callback<Pointer>) -> Callback<PointerEvent> {
+        let node = self.node.clone();
+
+        Callback::from(move |event: PointerEvent| {
+            let Some(wrapper) = node.cast::<Element>() else { return };
+            if !event.is_primary() {
+                return;
+            }
+
+            match phase {
+                // Capturing the pointer would take the click away from a button.
+                Phase::Down if event.button() != 0 || closest(&event, BUTTON).is_some() => return,
+                Phase::Down => drop(wrapper.set_pointer_capture(event.pointer_id())),
+                Phase::Move if !wrapper.has_pointer_capture(event.pointer_id()) => return,
+                _ => {}
+            }
+
+            if let Ok(Some(svg)) = wrapper.query_selector("svg") {
+                on_pointer.emit(Pointer { phase, at: position(&svg, size, &event), event });
+            }
+        })
     }
 }
 

@@ -38,6 +38,7 @@ pub struct BarProps {
 pub fn Bar(BarProps { share_hosts: [in_bar, in_menu], children }: &BarProps) -> Html {
     let site = use_site();
     let Some(heading) = use_context::<Heading>() else { return Html::default() };
+
     html! {
         <header class="lab-bar">
             <div class="lab-head">
@@ -46,27 +47,39 @@ pub fn Bar(BarProps { share_hosts: [in_bar, in_menu], children }: &BarProps) -> 
             </div>
             // `static/speech/shortcuts.js` puts the page's first tab stops here.
             <div class="shortcuts"></div>
-            <Link to={Route::Home} class="brand site-links if-wide">{ logo() }<span class="hidden-name">{ "Faultline" }</span></Link>
-            <nav class="site-links if-roomy" aria-label="Shortcuts">{ for [Route::Labs, Route::Quiz].map(link) }{ heading.main_link }</nav>
+            <Link to={Route::Home} class="brand site-links if-wide">
+                { logo() }
+                <span class="hidden-name">{ "Faultline" }</span>
+            </Link>
+            <nav class="site-links if-roomy" aria-label="Shortcuts">
+                { for [Route::Labs, Route::Quiz].map(link) }
+                { heading.main_link }
+            </nav>
             <div class="if-roomy" ref={in_bar}></div>
             { children.clone() }
-            <details class="lab-menu" onkeydown={menu_keys()}>
-                <summary class="flat">{ icon(icon::MENU) }<span class="hidden-name">{ "Menu" }</span></summary>
-                <div>
-                    <nav aria-label="This lab">
-                        <div class="site-links">{ heading.links }</div>
-                        <div ref={in_menu}></div>
-                        { for embed::is_in_frame().then(|| whole_page_link(&site)) }
-                    </nav>
-                    <nav class="site-links" aria-label="Faultline">
-                        <Link to={Route::Home}>{ "Home" }</Link>
-                        { for Route::MAIN.map(link) }
-                        { link(Route::Accessibility) }
-                        <ThemePicker />
-                    </nav>
-                </div>
-            </details>
+            { menu(&site, heading.links, in_menu) }
         </header>
+    }
+}
+
+fn menu(site: &Site, lab_links: Html, share_host: &NodeRef) -> Html {
+    html! {
+        <details class="lab-menu" onkeydown={menu_keys()}>
+            <summary class="flat">{ icon(icon::MENU) }<span class="hidden-name">{ "Menu" }</span></summary>
+            <div>
+                <nav aria-label="This lab">
+                    <div class="site-links">{ lab_links }</div>
+                    <div ref={share_host}></div>
+                    { for embed::is_in_frame().then(|| whole_page_link(site)) }
+                </nav>
+                <nav class="site-links" aria-label="Faultline">
+                    <Link to={Route::Home}>{ "Home" }</Link>
+                    { for Route::MAIN.map(link) }
+                    { link(Route::Accessibility) }
+                    <ThemePicker />
+                </nav>
+            </div>
+        </details>
     }
 }
 
@@ -100,28 +113,33 @@ fn whole_page_link(site: &Site) -> Html {
 
 pub(super) fn mode_switch(layout: &LabLayout) -> Html {
     let mode = &layout.mode;
-    let button = |name: &'static str, to: Move, is_current: bool, is_offered: bool| {
-        // From an open challenge, its button leads back to the list.
-        let leads_away = !is_current || matches!(mode, Mode::Challenge { .. });
-        let on_move = layout.on_move.clone();
-        let room = layout.room.clone();
-        let onclick = Callback::from(move |_| {
-            room.open(None);
-            if leads_away {
-                on_move.emit(to.clone());
-            }
-        });
-        html! { <button type="button" aria-pressed={is_current.to_string()} hidden={!is_offered} {onclick}>{ name }</button> }
-    };
     // A prediction brings its own scene, which a host's locks would bend.
     let has_predictions = !embed::hides("predictions") && layout.access.can_replace_scene;
     let has_goals = !embed::hides("challenges");
     let has_challenges = !embed::hides("panels") && (has_goals || has_predictions);
+
     html! {
         <div class="modes" role="group" aria-label="Mode">
-            { button("Story", Move::ResumeStory, mode.is_story(), layout.offers_story) }
-            { button("Play", Move::Play, *mode == Mode::Play, true) }
-            { button("Challenges", Move::ListChallenges, mode.is_challenges(), has_challenges) }
+            { mode_button(layout, "Story", Move::ResumeStory, mode.is_story(), layout.offers_story) }
+            { mode_button(layout, "Play", Move::Play, *mode == Mode::Play, true) }
+            { mode_button(layout, "Challenges", Move::ListChallenges, mode.is_challenges(), has_challenges) }
         </div>
+    }
+}
+
+fn mode_button(layout: &LabLayout, name: &'static str, to: Move, is_current: bool, is_offered: bool) -> Html {
+    // From an open challenge, its button leads back to the list.
+    let leads_away = !is_current || matches!(layout.mode, Mode::Challenge { .. });
+    let on_move = layout.on_move.clone();
+    let room = layout.room.clone();
+    let onclick = Callback::from(move |_| {
+        room.open(None);
+        if leads_away {
+            on_move.emit(to.clone());
+        }
+    });
+
+    html! {
+        <button type="button" aria-pressed={is_current.to_string()} hidden={!is_offered} {onclick}>{ name }</button>
     }
 }

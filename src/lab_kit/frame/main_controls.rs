@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::content::Exercise;
-use crate::lab_kit::controls::list::{Controls, Item};
+use crate::lab_kit::controls::list::{ControlItem, Controls};
 use crate::lab_kit::controls::lockable::lockable;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::Mode;
@@ -35,7 +35,7 @@ impl Controls {
             needed.retain(|key| self.items.iter().any(|item| item.changes(key)));
             needed.truncate(1);
         }
-        let is_needed = |item: &Item| needed.iter().any(|key| item.changes(key));
+        let is_needed = |item: &ControlItem| needed.iter().any(|key| item.changes(key));
         let brought = layout.brought.keys();
         let items = self.items.iter().filter(|item| !brought.contains(&item.keys));
         let n_taken = brought.len() + items.clone().filter(|item| is_needed(item)).count();

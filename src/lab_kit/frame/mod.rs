@@ -31,7 +31,7 @@ use crate::content::ViewOption;
 use crate::lab_kit::controls::undo_keys;
 use crate::lab_kit::guide::presenter::PresenterMode;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::page_state::{Access, Mode};
+use crate::lab_kit::page_state::{Access, Mode, Shown};
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::notice::query_warnings;
 use crate::viz::playback::Playhead;
@@ -76,6 +76,16 @@ pub struct PageSlots<'a> {
     pub tabs: Html,
 }
 
+impl PageSlots<'_> {
+    /// Renders the notice that the run on screen does not have the `expected` fingerprint.
+    fn mismatch_notice(&self, expected: Option<&str>) -> Html {
+        match self.fingerprint {
+            Some(actual) if !self.is_stale => fingerprint_notice(expected, actual),
+            _ => fingerprint_notice(None, String::new),
+        }
+    }
+}
+
 impl LabLayout {
     /// Renders the page.
     pub fn view<C: Config>(&self, session: &Session<C>, mut page: PageSlots) -> Html {
@@ -86,47 +96,61 @@ impl LabLayout {
     /// Non-generic body of `view`, so that it is compiled only once for all labs.
     fn frame(&self, page: PageSlots, warnings: Html, expected: Option<&str>) -> Html {
         self.playhead.replace(page.playhead.clone());
+
         let mut shown = self.access.shown;
         shown.controls &= page.inquiry.is_none();
         let mode_name = if page.inquiry.is_some() { "why" } else { self.mode_name() };
-        let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
         let options = self.mode.shown().map(|shown| ViewOption::write_all(&shown.view));
-        let placed = PlacedControls::new(self, &page, shown);
-        // The style sheets cannot ask with `:has()`, which would search the picture after each of its changes.
-        let has_choices = self.mode.exercise().is_some_and(|(exercise, _)| !exercise.choices().is_empty());
-        let has_input = placed.has_controls || has_choices && self.mode.awaits_answer();
+
         let view = html! {
             <div class={classes!("lab-view", page.class)} data-mode={mode_name}
                 data-asking={self.is_asking().then_some("")} data-scripted={self.mode.is_scripted().then_some("")}
                 data-stale={page.is_stale.then_some("")} data-text-only={(!shown.picture).then_some("")}
                 data-view={options.filter(|options| !options.is_empty())} onkeydown={undo_keys(&self.on_move)}>
                 { warnings }
-                { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
+                { page.mismatch_notice(expected) }
                 { page.notice.clone() }
                 <div ref={&self.banner_host}></div>
-                <div class="frame">
-                    <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}
-                        data-selecting={page.selection.is_some().then_some("")} data-goal={(mode_name == "goal").then_some("")}
-                        data-no-input={(!has_input).then_some("")} onkeydown={self.room.on_escape()}>
-                        <Bar share_hosts={self.share_hosts.clone()}>{ bar::mode_switch(self) }</Bar>
-                        { panel::tab_list(self, &page) }
-                        { panel::panel(self, &page, shown, placed) }
-                        { stage::stage(self, &page, shown) }
-                        { player::player(self, &page, shown) }
-                        { for self.editor.as_ref().map(|_| html! { <div class="story-film" ref={&self.step_host}></div> }) }
-                    </div>
-                </div>
+                <div class="frame">{ self.bench(&page, shown, mode_name == "goal") }</div>
                 <PresenterMode is_on={self.is_presented} on_move={&self.on_move} />
             </div>
         };
         html! { <ContextProvider<Rc<Access>> context={&self.access}>{ view }</ContextProvider<Rc<Access>>> }
     }
 
+    /// Renders the grid of the bar, the panel, the stage and the player.
+    fn bench(&self, page: &PageSlots, shown: Shown, is_goal: bool) -> Html {
+        let placed = PlacedControls::new(self, page, shown);
+        let story_film = self.is_editing().then(|| html! { <div class="story-film" ref={&self.step_host}></div> });
+
+        // The style sheets cannot ask with `:has()`, which would search the picture after each of its changes.
+        let has_choices = self.mode.exercise().is_some_and(|(exercise, _)| !exercise.choices().is_empty());
+        let has_input = placed.has_controls || has_choices && self.mode.awaits_answer();
+
+        html! {
+            <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}
+                data-selecting={page.selection.is_some().then_some("")} data-goal={is_goal.then_some("")}
+                data-no-input={(!has_input).then_some("")} onkeydown={self.room.on_escape()}>
+                <Bar share_hosts={self.share_hosts.clone()}>{ bar::mode_switch(self) }</Bar>
+                { panel::tab_list(self, page) }
+                { panel::panel(self, page, shown, placed) }
+                { stage::stage(self, page, shown) }
+                { player::player(self, page, shown) }
+                { for story_film }
+            </div>
+        }
+    }
+
     /// Returns the value of `data-mode`.
     fn mode_name(&self) -> &'static str {
+        if self.is_editing() {
+            return "play";
+        }
+        if self.is_presented {
+            return "story";
+        }
+
         match &self.mode {
-            _ if self.is_editing() => "play",
-            _ if self.is_presented => "story",
             Mode::Story { .. } | Mode::Summary => "story",
             Mode::Play => "play",
             Mode::ChallengeList => "list",

@@ -48,30 +48,28 @@ impl PlacedControls {
 
 pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: PlacedControls) -> Html {
     let room = &layout.room;
-    let controls = &page.controls;
     let PlacedControls { main, others, has_controls } = placed;
-    // A similar run would give the answer to a story's question away.
-    let is_frozen = layout.is_asking() && layout.mode.is_story();
+
     let has_strip = !room.has_strip() && layout.is_open(Tab::Run) && shown.picture;
     let strip = if has_strip { page.strip.clone() } else { None };
     let is_playing = page.playhead.as_ref().is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
     let status = RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false };
-    let settings = client_only(|| html! { <><div class="fields">{ for others }</div>{ controls.settings.clone() }</> });
+
     html! {
         <section class={classes!("beside", tab_id(room.tab()))} aria-label={page.aria_labels[1]}>
             <button type="button" class="panel-handle" aria-label="Expand the panel" hidden={room.tab().is_none()}
                 aria-expanded={room.is_expanded(Expanded::Panel).to_string()} onclick={room.toggle(Expanded::Panel)}>
                 { icon(icon::UP) }
             </button>
-            <div id={PANEL_ID} class={classes!("panel-body", page.selection.is_some().then_some("selecting"))} role="tabpanel"
-                aria-label={tab_name(room.tab())} tabindex={room.tab().map(|_| "0")}>
+            <div id={PANEL_ID} class={classes!("panel-body", page.selection.is_some().then_some("selecting"))}
+                role="tabpanel" aria-label={tab_name(room.tab())} tabindex={room.tab().map(|_| "0")}>
                 <div class="guide-host">{ guide(layout, page) }</div>
                 <div class="challenge-host" ref={&layout.challenge_host}></div>
-                <fieldset class={classes!("more-controls", layout.drawer_class(Tab::Settings))} disabled={is_frozen}>
-                    { in_tab(layout, Tab::Settings, settings) }
-                </fieldset>
+                { settings(layout, page, others) }
                 <div class="drawer open strip" hidden={strip.is_none()}>{ for strip }</div>
-                <div id={Tab::Working.id()} class={layout.drawer_class(Tab::Working)}>{ in_tab(layout, Tab::Working, working(layout, page, shown)) }</div>
+                <div id={Tab::Working.id()} class={layout.drawer_class(Tab::Working)}>
+                    { in_tab(layout, Tab::Working, working(layout, page, shown)) }
+                </div>
                 <ContextProvider<RunStatus> context={status}>{ page.tabs.clone() }</ContextProvider<RunStatus>>
                 <fieldset class="controls" aria-label="Main controls" hidden={!has_controls}>
                     <div class="goal-host" ref={&layout.goal_host}></div>
@@ -80,8 +78,23 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
                 <div class="selection" hidden={page.selection.is_none()}>{ for page.selection.clone() }</div>
                 { result(layout, page, shown) }
             </div>
-            <OpenTab room={room.clone()} tab={controls.opens_working.then_some(Tab::Working)} />
+            <OpenTab room={room.clone()} tab={page.controls.opens_working.then_some(Tab::Working)} />
         </section>
+    }
+}
+
+/// Renders the start of the Settings tab. `others` are the controls that the guide does not have.
+fn settings(layout: &LabLayout, page: &PageSlots, others: Vec<Html>) -> Html {
+    // A similar run would give the answer to a story's question away.
+    let is_frozen = layout.is_asking() && layout.mode.is_story();
+    let content = client_only(|| {
+        html! { <><div class="fields">{ for others }</div>{ page.controls.settings.clone() }</> }
+    });
+
+    html! {
+        <fieldset class={classes!("more-controls", layout.drawer_class(Tab::Settings))} disabled={is_frozen}>
+            { in_tab(layout, Tab::Settings, content) }
+        </fieldset>
     }
 }
 
@@ -95,25 +108,31 @@ fn guide(layout: &LabLayout, page: &PageSlots) -> Html {
     if let Some(inquiry) = &page.inquiry {
         return inquiry.clone();
     }
-    let playhead = page.playhead.as_ref();
-    match (&layout.mode, &page.controls.editor) {
-        (mode, Some(editor)) => {
-            html! { <div class="guide" hidden={*mode == Mode::ChallengeList}>{ editor.clone() }</div> }
-        }
-        _ if layout.is_editing() => placeholder(),
-        _ if layout.is_presented => presenter::slide(layout, playhead),
-        (Mode::Story { .. } | Mode::Summary, _) => story_panel(layout, playhead),
-        (Mode::ChallengeList | Mode::Challenge { .. }, _) => placeholder(),
-        (Mode::Play, _) => {
-            let text = page.play_prompt.unwrap_or(&layout.exercises.play.prompt);
-            html! {
-                <section class="guide play" aria-label="Play">
-                    <p class="say" hidden={text.is_empty() || page.anomaly.is_some()}>{ with_terms(text) }</p>
-                    <div data-announce="guide" hidden={page.anomaly.is_none()}>{ for page.anomaly.clone() }</div>
-                    { page.play.clone() }
-                </section>
-            }
-        }
+    if let Some(editor) = &page.controls.editor {
+        return html! { <div class="guide" hidden={layout.mode == Mode::ChallengeList}>{ editor.clone() }</div> };
+    }
+    if layout.is_editing() {
+        return placeholder();
+    }
+    if layout.is_presented {
+        return presenter::slide(layout, page.playhead.as_ref());
+    }
+
+    match layout.mode {
+        Mode::Story { .. } | Mode::Summary => story_panel(layout, page.playhead.as_ref()),
+        Mode::ChallengeList | Mode::Challenge { .. } => placeholder(),
+        Mode::Play => play_guide(layout, page),
+    }
+}
+
+fn play_guide(layout: &LabLayout, page: &PageSlots) -> Html {
+    let text = page.play_prompt.unwrap_or(&layout.exercises.play.prompt);
+    html! {
+        <section class="guide play" aria-label="Play">
+            <p class="say" hidden={text.is_empty() || page.anomaly.is_some()}>{ with_terms(text) }</p>
+            <div data-announce="guide" hidden={page.anomaly.is_none()}>{ for page.anomaly.clone() }</div>
+            { page.play.clone() }
+        </section>
     }
 }
 
@@ -135,28 +154,39 @@ fn working(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
     if !shown.results {
         return withheld();
     }
-    let problem = layout.problems.as_ref().filter(|_| layout.mode == Mode::Play);
-    html! { <><div>{ for page.controls.working.clone() }</div>{ for problem.and_then(|links| links.about_scene.clone()) }</> }
+
+    let problem_link = match &layout.problems {
+        Some(links) if layout.mode == Mode::Play => links.about_scene.clone(),
+        _ => None,
+    };
+    html! { <><div>{ for page.controls.working.clone() }</div>{ for problem_link }</> }
 }
 
 pub(super) fn tab_list(layout: &LabLayout, page: &PageSlots) -> Html {
     let controls = &page.controls;
     let has_working = controls.working.is_some() || controls.result.is_some() || controls.figure.is_some();
-    let button = |tab: Option<Tab>| {
-        let room = layout.room.clone();
-        let is_selected = room.tab() == tab;
-        let hidden = tab == Some(Tab::Working) && !has_working && !is_selected;
-        // The guide has the takeaway of a goal that was reached from another tab.
-        let has_news = tab.is_none() && !is_selected && layout.mode.is_goal_reached();
-        html! {
-            <button type="button" role="tab" class={has_news.then_some("has-news")} data-drawer={tab_id(tab)} {hidden}
-                aria-controls={PANEL_ID} aria-selected={is_selected.to_string()} tabindex={if is_selected { "0" } else { "-1" }}
-                onclick={move |_| room.open(tab)}>
-                { tab_name(tab) }
-            </button>
-        }
-    };
-    html! { <div class="drawer-names" role="tablist" aria-label="Panel" onkeydown={arrow_keys(layout)}>{ for TABS.map(button) }</div> }
+
+    html! {
+        <div class="drawer-names" role="tablist" aria-label="Panel" onkeydown={arrow_keys(layout)}>
+            { for TABS.map(|tab| tab_button(layout, tab, has_working)) }
+        </div>
+    }
+}
+
+fn tab_button(layout: &LabLayout, tab: Option<Tab>, has_working: bool) -> Html {
+    let room = layout.room.clone();
+    let is_selected = room.tab() == tab;
+    let hidden = tab == Some(Tab::Working) && !has_working && !is_selected;
+    // The guide has the takeaway of a goal that was reached from another tab.
+    let has_news = tab.is_none() && !is_selected && layout.mode.is_goal_reached();
+
+    html! {
+        <button type="button" role="tab" class={has_news.then_some("has-news")} data-drawer={tab_id(tab)} {hidden}
+            aria-controls={PANEL_ID} aria-selected={is_selected.to_string()}
+            tabindex={if is_selected { "0" } else { "-1" }} onclick={move |_| room.open(tab)}>
+            { tab_name(tab) }
+        </button>
+    }
 }
 
 /// Returns the key handler that opens the next or the previous tab, of those that an embed's host has left.

@@ -18,36 +18,53 @@ const RESUME: &str = "Resume";
 
 pub(super) fn player(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
     let steps = (layout.mode.is_story() && !layout.is_presented).then(|| step_numbers(layout));
+
     // A clip that the text does not play keeps its clock beside the steps.
     let has_clock = shown.clock || shown.results && layout.mode.is_story() && page.playhead.is_none();
     let clock = if has_clock && page.controls.editor.is_none() { page.clock.clone() } else { None };
-    let on_redo = layout.on_move.reform(|_| {
+    let steps_class = classes!("player-steps", (shown.clock && clock.is_some()).then_some("if-roomy"));
+
+    html! {
+        <div class="player" role="group" aria-label="Player">
+            { undo_button(layout) }
+            <span>{ for layout.can_redo.then(|| redo_button(layout)) }</span>
+            <div class={steps_class} hidden={steps.is_none()}>{ for steps }</div>
+            <div class="player-clock" hidden={clock.is_none()}>{ for clock }</div>
+            { restart_button(layout, page, shown) }
+        </div>
+    }
+}
+
+fn undo_button(layout: &LabLayout) -> Html {
+    let onclick = layout.can_undo.then(|| layout.on_move.reform(|_: MouseEvent| Move::Undo));
+    html! {
+        <button type="button" class="flat undo" aria-disabled={(!layout.can_undo).to_string()} {onclick}>
+            { icon(icon::UNDO) }<span>{ "Undo" }</span>
+        </button>
+    }
+}
+
+fn redo_button(layout: &LabLayout) -> Html {
+    let onclick = layout.on_move.reform(|_| {
         // The button goes with the last step that can be redone.
         browser::focus_after_render(".player .undo".to_owned(), browser::focus_if_lost);
         Move::Redo
     });
-    let redo = layout.can_redo.then(|| {
-        html! { <button type="button" class="flat" aria-label="Redo" title="Redo" onclick={on_redo}>{ icon(icon::REDO) }</button> }
-    });
+    html! { <button type="button" class="flat" aria-label="Redo" title="Redo" {onclick}>{ icon(icon::REDO) }</button> }
+}
+
+fn restart_button(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
     let (name, onclick) = last_button(layout, page, shown).unzip();
     let playback = match name {
         Some(PAUSE | RESUME) => page.playhead.as_ref().map(Playhead::state_name),
         Some(REPLAY) => Some(Playhead::ENDED_NAME),
         _ => None,
     };
+
     html! {
-        <div class="player" role="group" aria-label="Player">
-            <button type="button" class="flat undo" aria-disabled={(!layout.can_undo).to_string()}
-                onclick={layout.can_undo.then(|| layout.on_move.reform(|_| Move::Undo))}>
-                { icon(icon::UNDO) }<span>{ "Undo" }</span>
-            </button>
-            <span>{ for redo }</span>
-            <div class={classes!("player-steps", (shown.clock && clock.is_some()).then_some("if-roomy"))} hidden={steps.is_none()}>{ for steps }</div>
-            <div class="player-clock" hidden={clock.is_none()}>{ for clock }</div>
-            <button type="button" class="flat restart" hidden={name.is_none()} data-playback={playback} {onclick}>
-                { dynamic_text(name.unwrap_or(REPLAY)) }
-            </button>
-        </div>
+        <button type="button" class="flat restart" hidden={name.is_none()} data-playback={playback} {onclick}>
+            { dynamic_text(name.unwrap_or(REPLAY)) }
+        </button>
     }
 }
 

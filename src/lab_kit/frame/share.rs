@@ -58,7 +58,7 @@ fn query(RunHandle { layout, shared, .. }: &RunHandle) -> String {
 
 fn request(run: &RunHandle) -> ShareRequest {
     let RunHandle { layout, shared, .. } = run;
-    let story = layout.own_story.filter(|_| layout.mode.is_story());
+    let story = if layout.mode.is_story() { layout.own_story } else { None };
     ShareRequest {
         route: Route::lab(layout.lab),
         query: story.map_or_else(|| query(run), |story| format!("{}={}", attachment::STORY, story.link)),
@@ -74,13 +74,13 @@ fn request(run: &RunHandle) -> ShareRequest {
 /// Returns the query of the scene without its outcome. A live run stops before the result of its last request.
 fn question_query(RunHandle { layout, shared, .. }: &RunHandle) -> String {
     let scene = with_value(&(shared.permalink)(), FINGERPRINT_KEY, None);
-    match shared.events.as_ref().zip(layout.playhead()).filter(|_| !layout.is_asking()) {
-        Some((events, playhead)) => {
-            let until = events(Tick::ZERO).question_time(Tick::ZERO, playhead.now());
-            with_value(&with_value(&scene, "at", None), "live", Some(&until.compact()))
-        }
-        None => scene,
+    if layout.is_asking() {
+        return scene;
     }
+    let Some((events, playhead)) = shared.events.as_ref().zip(layout.playhead()) else { return scene };
+
+    let until = events(Tick::ZERO).question_time(Tick::ZERO, playhead.now());
+    with_value(&with_value(&scene, "at", None), "live", Some(&until.compact()))
 }
 
 /// Renders a notice if the fingerprint or version in the URL differs from the current run's. `actual` is called only if

@@ -216,39 +216,51 @@ impl LabLayout {
     pub fn tab_bar(&self, sections: Vec<RenderedSection>, shared: Shared, judge: Judge) -> Html {
         let run = RunHandle { layout: self.clone(), judge: judge.clone(), shared };
         let share = self.editor.is_none().then(|| share_button(&run));
-        let sections_of = |tab: Option<Tab>| sections.iter().filter(move |section| section.tab == tab);
-        let contents = |tab: Option<Tab>| {
-            let is_withheld = match tab {
-                Some(Tab::Theory) => !self.access.shown.theory,
-                Some(Tab::Run) => !self.access.shown.results,
-                // The panel has that tab's note.
-                Some(Tab::Working) if !self.access.shown.results => return Html::default(),
-                _ => false,
-            };
-            if is_withheld {
-                return withheld();
-            }
-            // Keyed by summary, because a live run and a finite scenario have different sections.
-            let content = |(nth, section): (usize, &RenderedSection)| {
-                html! { <div key={format!("{nth} {}", section.summary)} class="section">{ section.content.clone() }</div> }
-            };
-            sections_of(tab).enumerate().map(content).collect::<Html>()
-        };
-        let drawer =
-            |tab: Tab| html! { <div id={tab.id()} class={self.drawer_class(tab)}>{ contents(Some(tab)) }</div> };
+
+        let contents = |tab| self.sections_of(tab, &sections);
+        let drawers = [Tab::Settings, Tab::Run, Tab::Theory].map(|tab| {
+            html! { <div id={tab.id()} class={self.drawer_class(tab)}>{ contents(Some(tab)) }</div> }
+        });
+        let has_working = sections.iter().any(|section| section.tab == Some(Tab::Working));
+
         let may_open = self.mode == Mode::Play && !embed::is_embedded() && !self.is_editing();
         let opened = sections.iter().find(|section| may_open && section.opens_tab).and_then(|section| section.tab);
+        let challenges_or_editor = match &self.editor {
+            Some(editor) => editor.emit(run),
+            None => challenge_panel(self, judge, contents(None)),
+        };
+
         html! {
             <div class="drawers" data-complete={self.renders_closed_tabs.then_some("")}>
-                { for [Tab::Settings, Tab::Run, Tab::Theory].map(drawer) }
-                <div class={self.drawer_class(Tab::Working)} hidden={sections_of(Some(Tab::Working)).next().is_none()}>
+                { for drawers }
+                <div class={self.drawer_class(Tab::Working)} hidden={!has_working}>
                     { contents(Some(Tab::Working)) }
                 </div>
                 <OpenTab room={self.room.clone()} tab={opened} />
                 { for share }
-                { self.editor.as_ref().map_or_else(|| challenge_panel(self, judge, contents(None)), |editor| editor.emit(run)) }
+                { challenges_or_editor }
             </div>
         }
+    }
+
+    /// Renders those `sections` that belong to a tab or to the open goal, unless they could give an answer away.
+    fn sections_of(&self, tab: Option<Tab>, sections: &[RenderedSection]) -> Html {
+        let shown = self.access.shown;
+        match tab {
+            Some(Tab::Theory) if !shown.theory => return withheld(),
+            Some(Tab::Run) if !shown.results => return withheld(),
+            // The panel has that tab's note.
+            Some(Tab::Working) if !shown.results => return Html::default(),
+            _ => {}
+        }
+
+        let own = sections.iter().filter(|section| section.tab == tab);
+        let keyed = own.enumerate().map(|(nth, section)| {
+            // Keyed by summary, because a live run and a finite scenario have different sections.
+            let key = format!("{nth} {}", section.summary);
+            html! { <div {key} class="section">{ section.content.clone() }</div> }
+        });
+        keyed.collect()
     }
 }
 

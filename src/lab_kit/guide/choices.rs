@@ -32,7 +32,8 @@ pub fn say_and_ask(sentence: &str, ask: &str) -> Html {
 
 /// Renders the button that ends the playback of an exercise's run.
 pub fn skip_button(exercise: &Exercise, playhead: &Playhead) -> Html {
-    let (playhead, until) = (playhead.clone(), end_time(exercise, playhead));
+    let until = end_time(exercise, playhead);
+    let playhead = playhead.clone();
     let onclick = Callback::from(move |_| playhead.seek(until));
     html! { <button type="button" class="" {onclick}>{ dynamic_text("Skip to the result") }</button> }
 }
@@ -73,10 +74,13 @@ pub fn choice_keys(question: &Exercise, on_move: &Callback<Move>) -> Callback<Ke
 pub fn verdict(question: &Exercise, choice: usize, has_played: bool) -> Html {
     let said = &question.choices()[choice];
     let correct = &question.choices()[question.correct().unwrap_or_default()];
-    match () {
-        () if !has_played => verdict_line(None, format!("You said “{said}”.")),
-        () if said == correct => verdict_line(Some(true), format!("You predicted it: “{correct}”.")),
-        () => verdict_line(Some(false), format!("You said “{said}”. Answer: “{correct}”.")),
+
+    if !has_played {
+        verdict_line(None, format!("You said “{said}”."))
+    } else if said == correct {
+        verdict_line(Some(true), format!("You predicted it: “{correct}”."))
+    } else {
+        verdict_line(Some(false), format!("You said “{said}”. Answer: “{correct}”."))
     }
 }
 

@@ -28,22 +28,21 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
             (taken_over(index), vec![layout.move_button("primary", RETURN, Move::OpenStep(index))])
         }
         Mode::Story { index, step, phase } => StepView { layout, index, step, phase, playhead }.text_and_buttons(),
-        _ if layout.own_story.is_some() && follows_course() => {
-            (summary(layout), vec![course_link("button primary"), layout.move_button("", EXPLORE, Move::Explore)])
-        }
-        _ if layout.own_story.is_some() => {
-            (summary(layout), vec![layout.move_button("primary", EXPLORE, Move::Explore)])
-        }
-        _ => (summary(layout), story_links(layout.lab)),
+        _ => (summary(layout), summary_buttons(layout)),
     };
-    let step = layout.mode.exercise().map(|(step, _)| step);
-    let onkeydown = step.filter(|_| layout.mode.awaits_answer()).map(|question| choice_keys(question, &layout.on_move));
+
+    let onkeydown = match layout.mode.exercise() {
+        Some((question, _)) if layout.mode.awaits_answer() => Some(choice_keys(question, &layout.on_move)),
+        _ => None,
+    };
     let place = match layout.mode {
         Mode::Story { index, .. } => format!("Step {} of {}", index + 1, layout.exercises.story.len()),
         _ => String::new(),
     };
+
+    let class = classes!("guide", "story", layout.is_asking().then_some("asks"));
     html! {
-        <section class={classes!("guide", "story", layout.is_asking().then_some("asks"))} aria-label="Story" {onkeydown}>
+        <section {class} aria-label="Story" {onkeydown}>
             <p class="where if-tall" aria-hidden="true" hidden={place.is_empty()}>{ dynamic_text(place.clone()) }</p>
             <p class="hidden-name" data-announce="guide">{ dynamic_text(place) }</p>
             <div class="words" data-announce="guide">{ text }<div class="step-host" ref={&layout.step_host}></div></div>
@@ -52,43 +51,58 @@ pub fn story_panel(layout: &LabLayout, playhead: Option<&Playhead>) -> Html {
     }
 }
 
+fn summary_buttons(layout: &LabLayout) -> Vec<Html> {
+    if layout.own_story.is_none() {
+        return story_links(layout.lab);
+    }
+
+    if follows_course() {
+        vec![course_link("button primary"), layout.move_button("", EXPLORE, Move::Explore)]
+    } else {
+        vec![layout.move_button("primary", EXPLORE, Move::Explore)]
+    }
+}
+
 /// Renders a button for each step and one for the summary.
 pub fn step_numbers(layout: &LabLayout) -> Html {
-    let story = &layout.exercises.story;
-    let n_steps = story.len();
-    // In a lecturer's story, a later step could give the answer to an open question away.
-    let is_withheld = |nth: usize| {
-        let between = story.get(layout.n_passed..nth).unwrap_or_default();
-        layout.own_story.is_some() && !layout.is_presented && between.iter().any(Exercise::is_question)
-    };
+    let n_steps = layout.exercises.story.len();
     let open = match layout.mode {
         Mode::Story { phase: Phase::TakenOver, .. } if layout.is_presented => None,
         Mode::Story { index, .. } => Some(index),
         Mode::Summary => Some(n_steps),
         _ => None,
     };
-    let number = |nth: usize| {
-        let (label, face) = if nth < n_steps {
-            (format!("Step {}", nth + 1), dynamic_text((nth + 1).to_string()))
-        } else {
-            (LEARNED.to_owned(), icon(icon::TICK))
-        };
-        let room = layout.room.clone();
-        let onclick = layout.on_move.reform(move |_| {
-            room.open(None);
-            Move::OpenStep(nth)
-        });
-        html! {
-            <li key={nth}>
-                <button type="button" class={classes!((Some(nth) < open).then_some("seen"))} aria-label={label}
-                    aria-current={(open == Some(nth)).then_some("step")} disabled={open != Some(nth) && is_withheld(nth)}
-                    {onclick}>
-                    <i>{ face }</i>
-                </button>
-            </li>
-        }
-    };
-    html! { <ol class="story-steps" aria-label="Steps">{ for (0..=n_steps).map(number) }</ol> }
+
+    let numbers = (0..=n_steps).map(|nth| step_number(layout, nth, open));
+    html! { <ol class="story-steps" aria-label="Steps">{ for numbers }</ol> }
+}
+
+fn step_number(layout: &LabLayout, nth: usize, open: Option<usize>) -> Html {
+    let is_summary = nth == layout.exercises.story.len();
+    let label = if is_summary { LEARNED.to_owned() } else { format!("Step {}", nth + 1) };
+    let face = if is_summary { icon(icon::TICK) } else { dynamic_text((nth + 1).to_string()) };
+    let is_open = open == Some(nth);
+
+    let room = layout.room.clone();
+    let onclick = layout.on_move.reform(move |_| {
+        room.open(None);
+        Move::OpenStep(nth)
+    });
+
+    html! {
+        <li key={nth}>
+            <button type="button" class={classes!((Some(nth) < open).then_some("seen"))} aria-label={label}
+                aria-current={is_open.then_some("step")} disabled={!is_open && is_withheld(layout, nth)} {onclick}>
+                <i>{ face }</i>
+            </button>
+        </li>
+    }
+}
+
+/// In a lecturer's story, a later step could give the answer to an open question away.
+fn is_withheld(layout: &LabLayout, nth: usize) -> bool {
+    let between = layout.exercises.story.get(layout.n_passed..nth).unwrap_or_default();
+    layout.own_story.is_some() && !layout.is_presented && between.iter().any(Exercise::is_question)
 }
 
 /// Renders "What you learned".

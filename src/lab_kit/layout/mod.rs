@@ -98,12 +98,15 @@ pub fn use_layout<C: Config>(session: &Session<C>) -> LabLayout {
     let state = &session.state;
     let has_moved = state.cause == Cause::Move;
     use_guide_focus(state.mode(), has_moved, state.n_cues);
+
     let room = use_room();
     use_panel_effects(&room, state.mode(), state.cause, state.n_cues);
     let renders_closed_tabs = use_script_flag(ScriptFlag::AllTabs) || !browser::IS_BROWSER;
     let kept_tabs = use_kept_tabs(&room, session.memo_key());
+
     let site = use_site();
     let editor = use_context::<EditorView>().map(|editor| editor.0);
+
     LabLayout {
         lab: C::LAB,
         viewport: room.viewport(),
@@ -181,13 +184,22 @@ fn use_guide_focus(mode: &Mode, has_moved: bool, n_cues: u32) {
     let is_unanswered = mode.awaits_answer() && mode.outcome().is_none();
     let is_summary = *mode == Mode::Summary;
     let is_play = *mode == Mode::Play;
-    use_effect_with((n_cues, mode.is_story() && mode.is_goal_reached()), move |_| match () {
-        () if !has_moved => {}
-        // Not one of the choices, or a second press of Enter would answer.
-        () if is_unanswered => browser::focus(".beside .guide .say"),
-        () if is_summary => browser::focus(MAIN_BUTTON),
-        () if is_play => browser::focus_if_lost(".modes > [aria-pressed=true]"),
-        () => browser::focus_if_lost(MAIN_BUTTON),
+
+    use_effect_with((n_cues, mode.is_story() && mode.is_goal_reached()), move |_| {
+        if !has_moved {
+            return;
+        }
+
+        if is_unanswered {
+            // Not one of the choices, or a second press of Enter would answer.
+            browser::focus(".beside .guide .say");
+        } else if is_summary {
+            browser::focus(MAIN_BUTTON);
+        } else if is_play {
+            browser::focus_if_lost(".modes > [aria-pressed=true]");
+        } else {
+            browser::focus_if_lost(MAIN_BUTTON);
+        }
     });
 }
 

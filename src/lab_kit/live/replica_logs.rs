@@ -105,34 +105,53 @@ fn aligned_logs(
     let mut times: Vec<Tick> = logs.iter().flat_map(TimeSeries::times).chain(committed_at.values().copied()).collect();
     sort_by_time(&mut times, |at| *at);
     times.dedup();
+
     let mut servers = vec![TimeSeries::default(); logs.len()];
     for at in times {
         let now: Vec<Option<&LogState>> = logs.iter().map(|log| log.at(at)).collect();
-        // The greatest values of all logs, in descending order.
-        let mut visible: Vec<i64> = Vec::new();
-        for value in now.iter().copied().flatten().flat_map(|log| &log.entries) {
-            if let Err(at) = visible.binary_search_by(|other| value.cmp(other)) {
-                visible.insert(at, *value);
-                visible.truncate(n_cards);
-            }
-        }
+        let visible = greatest_entries(&now, n_cards);
+
         for (index, (log, server)) in (0..).zip(now.into_iter().zip(&mut servers)) {
             let Some(log) = log else { continue };
-            let card = |value: &i64| {
-                let is_committed = committed_at.get(value).is_some_and(|from| *from <= at);
-                let style = if is_committed { ValueStyle::Committed } else { ValueStyle::Uncommitted };
-                log.entries.contains(value).then_some(ValueCard { value: *value, style })
+            let is_stale = log.is_leader && leader.at(at) != Some(&index);
+            let view = ServerView {
+                is_down: log.is_down,
+                is_leader: log.is_leader && !is_stale,
+                notes: if is_stale { vec!["stale leader".to_owned()] } else { log.notes.clone() },
+                cards: log_cards(log, &visible, committed_at, at),
+                values: Vec::new(),
             };
-            let mut cards: Vec<_> = visible.iter().rev().map(card).collect();
-            if let Some(last) = log.entries.last().filter(|_| cards.iter().all(Option::is_none)) {
-                cards[0] = card(last);
-            }
-            let LogState { is_down, is_leader, notes, .. } = log.clone();
-            let is_stale = is_leader && leader.at(at) != Some(&index);
-            let (is_leader, notes) =
-                if is_stale { (false, vec!["stale leader".to_owned()]) } else { (is_leader, notes) };
-            server.push(at, ServerView { is_down, is_leader, notes, cards, values: Vec::new() });
+            server.push(at, view);
         }
     }
     servers
+}
+
+/// Returns the `n` greatest values of all logs, in descending order.
+fn greatest_entries(logs: &[Option<&LogState>], n: usize) -> Vec<i64> {
+    let mut greatest: Vec<i64> = Vec::new();
+    for value in logs.iter().copied().flatten().flat_map(|log| &log.entries) {
+        if let Err(index) = greatest.binary_search_by(|other| value.cmp(other)) {
+            greatest.insert(index, *value);
+            greatest.truncate(n);
+        }
+    }
+    greatest
+}
+
+/// Returns a card or a gap for each of the `visible` entries, oldest first.
+fn log_cards(log: &LogState, visible: &[i64], committed_at: &BTreeMap<i64, Tick>, at: Tick) -> Vec<Option<ValueCard>> {
+    let card = |value: &i64| {
+        let is_committed = committed_at.get(value).is_some_and(|from| *from <= at);
+        let style = if is_committed { ValueStyle::Committed } else { ValueStyle::Uncommitted };
+        log.entries.contains(value).then_some(ValueCard { value: *value, style })
+    };
+
+    let mut cards: Vec<_> = visible.iter().rev().map(card).collect();
+    if let Some(last) = log.entries.last()
+        && cards.iter().all(Option::is_none)
+    {
+        cards[0] = card(last);
+    }
+    cards
 }

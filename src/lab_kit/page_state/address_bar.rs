@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::{Cause, PageState};
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::attachment::carried_over;
-use crate::platform::navigation::{Location, use_site};
+use crate::platform::navigation::{Location, Site, use_site};
 use crate::ui::memo::Identity;
 
 /// Debounce interval for writing the URL, in milliseconds.
@@ -37,6 +37,7 @@ pub fn latest_query() -> Option<String> {
 #[hook]
 pub(crate) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Callback<String>) {
     let site = use_site();
+
     // The query that the state has come from, or has just been pushed as.
     let known = use_mut_ref(|| Some(site.location.query.clone()));
     {
@@ -49,36 +50,50 @@ pub(crate) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Call
             }
         });
     }
+
     let previous = use_mut_ref(|| state.clone());
     let state = state.clone();
     use_effect_with((Identity::of(&state), site.navigation_id), move |_| {
         let before = previous.replace(state.clone());
         remember_latest(&state);
-        let url_query = site.location.query.clone();
-        let replace = site.replace_query.clone();
-        let next_query = |state: &PageState<C>| carried_over(&site.location.query, state.to_query());
-        // An equivalent URL stays as it is, such as an empty query for the first step.
-        let write = move |state: &PageState<C>| {
-            if !state.is_named_by(&url_query) {
-                replace.emit(carried_over(&url_query, state.to_query()));
-            }
-        };
+
         let has_moved = before.mode() != state.mode() || before.is_presented != state.is_presented;
         let mut timer = None;
-        if state.cause != Cause::Move || !has_moved {
-            timer = Some(Timeout::new(URL_DEBOUNCE_MS, move || {
-                // On a busy machine the timer can fire after the state has moved on, before the effect cancels it.
-                if latest_query() == Some(state.to_query()) {
-                    write(&state);
-                }
-            }));
-        } else if before.is_presented || before.mode().is_same_place(state.mode()) {
-            site.replace_query.emit(next_query(&state));
+        if state.cause == Cause::Move && has_moved {
+            write_move(&site, &before, &state, &known);
         } else {
-            write(&before);
-            known.replace(Some(next_query(&state)));
-            site.push_in_page.emit(Location { route: site.location.route.clone(), query: next_query(&state) });
+            timer = Some(replace_later(site, state));
         }
         move || drop(timer)
     });
+}
+
+/// Writes the state after a move at once. If that adds an entry to the history, `known` gets its query.
+fn write_move<C: Config>(site: &Site, before: &PageState<C>, state: &PageState<C>, known: &RefCell<Option<String>>) {
+    let query = carried_over(&site.location.query, state.to_query());
+    if before.is_presented || before.mode().is_same_place(state.mode()) {
+        site.replace_query.emit(query);
+        return;
+    }
+
+    replace_entry(site, before);
+    known.replace(Some(query.clone()));
+    site.push_in_page.emit(Location { route: site.location.route.clone(), query });
+}
+
+/// Replaces the current entry after the debounce, unless the returned timer is dropped first.
+fn replace_later<C: Config>(site: Site, state: Rc<PageState<C>>) -> Timeout {
+    Timeout::new(URL_DEBOUNCE_MS, move || {
+        // On a busy machine the timer can fire after the state has moved on, before the effect cancels it.
+        if latest_query() == Some(state.to_query()) {
+            replace_entry(&site, &state);
+        }
+    })
+}
+
+fn replace_entry<C: Config>(site: &Site, state: &PageState<C>) {
+    // An equivalent URL stays as it is, such as an empty query for the first step.
+    if !state.is_named_by(&site.location.query) {
+        site.replace_query.emit(carried_over(&site.location.query, state.to_query()));
+    }
 }

@@ -23,26 +23,46 @@ const ANSWER_MS: u64 = 4_000;
 #[hook]
 pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Playhead {
     let mode = session.mode();
-    let is_new = use_is_cued(session);
-    if let Some(effect) = session.state.press_effect().filter(|_| is_new) {
+    let is_cued = use_is_cued(session);
+    if is_cued && let Some(effect) = session.state.press_effect() {
         return playhead.playing(PlaySegment { from: Some(effect.start), until: Some(effect.end), lasts_ms: None });
     }
-    match (mode, segment(&session.state.exercises().story, mode)) {
-        // On every render, because a slow run arrives later and may be longer than the one before.
-        (Mode::Challenge { exercise, phase: Phase::Open }, _) if !playhead.is_open_ended() || mode.is_prediction() => {
-            playhead.jumped(start_time(exercise), false)
-        }
-        _ if !is_new => playhead,
-        _ if session.state.is_part_way() => playhead.returned(),
-        _ if mode.is_text_only() => playhead.jumped(Tick::ZERO, false),
-        // The end of Play's run would answer the predictions about it.
-        (Mode::ChallengeList, _) if !playhead.is_open_ended() => playhead.jumped(Tick::ZERO, false),
-        (_, Some(segment)) => playhead.playing(segment),
-        _ if playhead.is_open_ended() => playhead,
-        (Mode::Challenge { phase: Phase::Answered(_), .. }, _) => {
+
+    // On every render, because a slow run arrives later and may be longer than the one before.
+    if let Mode::Challenge { exercise, phase: Phase::Open } = mode
+        && (!playhead.is_open_ended() || mode.is_prediction())
+    {
+        return playhead.jumped(start_time(exercise), false);
+    }
+
+    if !is_cued {
+        return playhead;
+    }
+    if session.state.is_part_way() {
+        return playhead.returned();
+    }
+    start_playback(&session.state.exercises().story, mode, session.state.cause, playhead)
+}
+
+/// Returns the playhead with which a mode begins.
+fn start_playback(story: &[Exercise], mode: &Mode, cause: Cause, playhead: Playhead) -> Playhead {
+    // The end of Play's run would answer the predictions about it.
+    let hides_end = *mode == Mode::ChallengeList && !playhead.is_open_ended();
+    if mode.is_text_only() || hides_end {
+        return playhead.jumped(Tick::ZERO, false);
+    }
+    if let Some(segment) = segment(story, mode) {
+        return playhead.playing(segment);
+    }
+    if playhead.is_open_ended() {
+        return playhead;
+    }
+
+    match mode {
+        Mode::Challenge { phase: Phase::Answered(_), .. } => {
             playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
         }
-        (Mode::Story { phase: Phase::TakenOver, .. }, _) if session.state.cause == Cause::Edit => {
+        Mode::Story { phase: Phase::TakenOver, .. } if cause == Cause::Edit => {
             playhead.playing(PlaySegment { from: None, until: None, lasts_ms: None })
         }
         _ => playhead.returned(),
@@ -54,8 +74,11 @@ pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Play
 pub fn segment(story: &[Exercise], mode: &Mode) -> Option<PlaySegment> {
     let exercise = mode.shown()?;
     let (_, phase) = mode.exercise()?;
+    if mode.free_goal().is_some() {
+        return None;
+    }
+
     let lasts_ms = match (mode, phase) {
-        _ if mode.free_goal().is_some() => return None,
         (&Mode::Story { index, step, .. }, _) => {
             let before = index.checked_sub(1).map(|before| &story[before]);
             if mode.is_asking() && before.is_some_and(|before| before.scene.query == step.scene.query) {
@@ -69,6 +92,7 @@ pub fn segment(story: &[Exercise], mode: &Mode) -> Option<PlaySegment> {
         (_, Phase::Answered(_)) if mode.is_prediction() => ANSWER_MS,
         _ => return None,
     };
+
     let until = scene::end_time(&exercise.scene);
     Some(PlaySegment { from: Some(start_time(exercise)), until, lasts_ms: Some(lasts_ms) })
 }

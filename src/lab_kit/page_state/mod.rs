@@ -194,8 +194,11 @@ impl<C: Config> PageState<C> {
 
     /// Returns the step that the story's main button leads to, if there is such a button.
     pub fn next_step(&self) -> Option<(usize, &'static Exercise)> {
+        if self.mode().awaits_answer() || self.mode().free_goal().is_some() {
+            return None;
+        }
+
         match *self.mode() {
-            _ if self.mode().awaits_answer() || self.mode().free_goal().is_some() => None,
             Mode::Story { index, phase, .. } if phase != Phase::TakenOver => {
                 Some((index + 1, self.exercises().story.get(index + 1)?))
             }
@@ -209,44 +212,56 @@ impl<C: Config> PageState<C> {
         let mut questions = ahead.filter(|step| step.is_question());
         matches!(self.mode(), Mode::Story { .. })
             && self.mode().is_scripted()
-            && questions.any(|question| scene::is_same(self.scene(), &scene::parse(&question.scene.query)))
+            && questions.any(|question| is_scene_of(self.scene(), question))
     }
 
     /// Returns the state after `action`.
     pub fn reduce(&self, action: Action<C>) -> PageState<C> {
         let mut next = self.clone();
-        match action {
-            Action::Move(pressed) => next.apply_move(pressed),
-            Action::Edit { is_gesture, change } => {
-                let mut scene = self.scene().clone();
-                scene.clear_fingerprint();
-                change(&mut scene);
-                next.edit(scene, is_gesture);
-            }
-            Action::Press { at, change } => next.press(at, change),
-            Action::Restart(scene) => {
-                next.edit(scene, false);
-                next.cause = Cause::Move;
-                next.n_cues = self.n_cues + 1;
-            }
-            Action::OpenInPlay(scene) => next.open_in_play(scene, Cause::Move),
-            Action::UpdateView(change) => next.update_view(change),
-            Action::Open(query) => next.open(&query),
-        }
-        if let Mode::Story { index, step, phase } = *next.mode() {
-            next.bookmark = (index, if let Phase::Answered(choice) = phase { Some(choice) } else { None });
+        next.apply(action);
+        next.update_story_progress();
 
-            // Changing a question's scene does not answer it.
-            let is_unanswered = step.is_question() && matches!(phase, Phase::Open | Phase::TakenOver);
-            next.n_passed = next.n_passed.max(index + usize::from(!is_unanswered));
-        }
         let is_same_attempt = next.cause == Cause::Edit && next.bookmark.0 == self.bookmark.0;
         next.was_goal_reached = is_same_attempt && (self.was_goal_reached || self.mode().is_goal_reached());
+
         let mut next = next.enforce_locks(self);
         if next.screen() != self.screen() {
             next.update_revealed(self.mode());
         }
         next
+    }
+
+    fn apply(&mut self, action: Action<C>) {
+        match action {
+            Action::Move(pressed) => self.apply_move(pressed),
+            Action::Edit { is_gesture, change } => {
+                let mut scene = self.scene().clone();
+                scene.clear_fingerprint();
+                change(&mut scene);
+                self.edit(scene, is_gesture);
+            }
+            Action::Press { at, change } => self.press(at, change),
+            Action::Restart(scene) => {
+                let n_cues = self.n_cues + 1;
+                self.edit(scene, false);
+                self.cause = Cause::Move;
+                self.n_cues = n_cues;
+            }
+            Action::OpenInPlay(scene) => self.open_in_play(scene, Cause::Move),
+            Action::UpdateView(change) => self.update_view(change),
+            Action::Open(query) => self.open(&query),
+        }
+    }
+
+    /// Moves the bookmark to the open step, and counts the steps that are behind the student.
+    fn update_story_progress(&mut self) {
+        let Mode::Story { index, step, phase } = *self.mode() else { return };
+        let answer = if let Phase::Answered(choice) = phase { Some(choice) } else { None };
+        self.bookmark = (index, answer);
+
+        // Changing a question's scene does not answer it.
+        let is_unanswered = step.is_question() && matches!(phase, Phase::Open | Phase::TakenOver);
+        self.n_passed = self.n_passed.max(index + usize::from(!is_unanswered));
     }
 
     /// Returns the lab's exercises, with a lecturer's own story if there is one.
@@ -275,10 +290,14 @@ impl<C: Config> PageState<C> {
             return;
         }
         let Some(mode) = self.mode_after_edit(&scene) else { return self.open_in_play(scene, Cause::Edit) };
+
         // A step plays again for its new scene, and one that has just been taken over plays to its end.
         let was_taken_over = matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. });
         let is_played = mode.is_story() && mode.free_goal().is_none();
-        self.n_cues += u32::from(is_played && !(was_taken_over && mode == *self.mode()));
+        if is_played && !(was_taken_over && mode == *self.mode()) {
+            self.n_cues += 1;
+        }
+
         if is_gesture {
             self.history.present = Screen { scene, mode }
         } else {
@@ -303,10 +322,12 @@ impl<C: Config> PageState<C> {
                 _ => return None,
             },
         };
+
         // This scene's address would be read as an old link to the step, so a reload would lose the edit.
         if matches!(mode, Mode::Story { step, phase: Phase::TakenOver, .. } if scene::is_former(scene, step)) {
             return None;
         }
+
         // Conditions are judged afresh, whereas what has happened in a live run stays true.
         let is_counted = mode.goal().is_some_and(|goal| goal.requirements().is_empty());
         if let Some(Phase::Attempt { is_reached, .. }) = mode.phase_mut() {
@@ -319,21 +340,38 @@ impl<C: Config> PageState<C> {
     /// Making the scene of one of a task's outcomes counts as that attempt.
     fn story_after_edit(&self, index: usize, step: &'static Exercise, phase: Phase, scene: &C) -> Mode {
         let in_phase = |phase| Mode::Story { index, step, phase };
+        let advance = |step| Mode::Story { index: index + 1, step, phase: Phase::start(step) };
         let stay = in_phase(if phase == Phase::TakenOver { Phase::start(step) } else { phase });
         let shown = stay.outcome().map_or(step, |outcome| &outcome.shown);
 
         // A lecturer's goal may be scored, so it must be judged even if its solution is the next step's scene.
         let awaits_verdict = self.own_story().is_some() && step.is_goal() && !stay.is_goal_reached();
-        let next = self.exercises().story.get(index + 1).filter(|_| !stay.awaits_answer() && !awaits_verdict);
-        let advance = |step| Mode::Story { index: index + 1, step, phase: Phase::start(step) };
-        let is_own = |step: &Exercise| scene::is_same(scene, &scene::parse(&step.scene.query));
-        let attempt = step.outcomes.iter().position(|outcome| step.is_task() && is_own(&outcome.shown));
+        let may_advance = !stay.awaits_answer() && !awaits_verdict;
+        let next = if may_advance { self.exercises().story.get(index + 1) } else { None };
+
+        // A step's very scene takes precedence over one that only fits its text.
+        if is_scene_of(scene, shown) {
+            return stay;
+        }
+        if let Some(next) = next
+            && is_scene_of(scene, next)
+        {
+            return advance(next);
+        }
+
+        if scene::fits(scene, shown) {
+            return stay;
+        }
+        if scene::fits(scene, step) || scene::is_part_way(scene, step) {
+            return in_phase(Phase::start(step));
+        }
+        if step.is_task()
+            && let Some(attempt) = step.outcomes.iter().position(|outcome| is_scene_of(scene, &outcome.shown))
+        {
+            return in_phase(Phase::Answered(Some(attempt)));
+        }
+
         match next {
-            _ if is_own(shown) => stay,
-            Some(next) if is_own(next) => advance(next),
-            _ if scene::fits(scene, shown) => stay,
-            _ if scene::fits(scene, step) || scene::is_part_way(scene, step) => in_phase(Phase::start(step)),
-            _ if attempt.is_some() => in_phase(Phase::Answered(attempt)),
             Some(next) if !next.is_goal() && scene::fits(scene, next) => advance(next),
             _ => in_phase(Phase::TakenOver),
         }
@@ -375,6 +413,7 @@ impl<C: Config> PageState<C> {
         let locked = || C::SETTINGS.iter().filter(|row| keys.split(',').any(|key| key == row.key));
         let mut kept = old.to_query();
         let (mut scene, mut warnings) = C::from_query(&embed::apply_locks(keys, &next, &kept));
+
         // A query omits a default, which may depend on other settings. If those have changed, it must name the value.
         for row in locked() {
             let value = row.value.write(old);
@@ -383,9 +422,15 @@ impl<C: Config> PageState<C> {
                 (scene, warnings) = C::from_query(&embed::apply_locks(keys, &next, &kept));
             }
         }
+
         let is_kept =
             locked().all(|row| row.value.write(&scene) == row.value.write(old) && !scene.evades_lock(old, row.key));
         self.history.present.scene = scene;
         if warnings.is_empty() && is_kept { self } else { before.clone() }
     }
+}
+
+/// Returns whether a scene is the one that a step shows.
+fn is_scene_of<C: Config>(scene: &C, step: &Exercise) -> bool {
+    scene::is_same(scene, &scene::parse(&step.scene.query))
 }

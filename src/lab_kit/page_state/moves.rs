@@ -34,7 +34,9 @@ impl<C: Config> PageState<C> {
             Move::Undo => self.history.undo(),
             Move::Redo => self.history.redo(),
         }
-        (self.cause, self.n_cues) = (Cause::Move, self.n_cues + 1);
+
+        self.cause = Cause::Move;
+        self.n_cues += 1;
         self.warnings.clear();
     }
 
@@ -45,22 +47,31 @@ impl<C: Config> PageState<C> {
         index: usize,
         answer: Option<Option<usize>>,
     ) -> Option<Screen<C>> {
-        let Some(step) = story.get(index) else {
-            // A question's own run stops before its answer, and a task's before its presses.
-            let last = story.last()?;
-            let has_outcome = last.is_question() || scene::pressed_solution::<C>(last).is_some();
-            let last = last.outcome(None).filter(|_| has_outcome).map_or(last, |outcome| &outcome.shown);
-            return Some(Screen { scene: scene::parse(&last.scene.query), mode: Mode::Summary });
-        };
+        let Some(step) = story.get(index) else { return story.last().map(Self::summary_screen) };
+
         let answer = answer.filter(|choice| choice.is_some() || !step.outcomes.is_empty());
         let mode = Mode::Story { index, step, phase: answer.map_or(Phase::start(step), Phase::Answered) };
         Some(Screen { scene: scene::parse(&mode.shown()?.scene.query), mode })
     }
 
+    /// Returns the screen of the summary, which follows the step `last`.
+    fn summary_screen(last: &'static Exercise) -> Screen<C> {
+        // A question's own run stops before its answer, and a task's before its presses.
+        let has_outcome = last.is_question() || scene::pressed_solution::<C>(last).is_some();
+        let shown = match last.outcome(None) {
+            Some(outcome) if has_outcome => &outcome.shown,
+            _ => last,
+        };
+        Screen { scene: scene::parse(&shown.scene.query), mode: Mode::Summary }
+    }
+
     /// Returns the answer with which a step opens, if it follows the outcome on screen and that outcome names one.
     fn outcome_led_to(&self, next: usize) -> Option<Option<usize>> {
         let follows = matches!(*self.mode(), Mode::Story { index, .. } if index + 1 == next);
-        self.mode().outcome().filter(|_| follows)?.leads_to.map(Some)
+        if !follows {
+            return None;
+        }
+        self.mode().outcome()?.leads_to.map(Some)
     }
 
     /// Returns the screen on which a challenge opens.
@@ -76,18 +87,21 @@ impl<C: Config> PageState<C> {
     }
 
     fn open_step(&mut self, index: usize, answer: Option<Option<usize>>) {
-        match Self::step_screen(&self.exercises().story, index, answer).filter(|_| self.offers_story) {
-            // Undo leads back to what the student had made of a step.
-            Some(screen) if matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) => {
-                self.history.push(screen);
-            }
-            // The student's own solution of the last step stays beside the summary.
-            Some(Screen { mode: Mode::Summary, .. }) if self.is_at_last_goal() && self.mode().is_goal_reached() => {
-                self.enter(Screen { scene: self.scene().clone(), mode: Mode::Summary });
-            }
-            Some(screen) => self.enter(screen),
-            None => {}
+        if !self.offers_story {
+            return;
         }
+        let Some(mut screen) = Self::step_screen(&self.exercises().story, index, answer) else { return };
+
+        // Undo leads back to what the student had made of a step.
+        if matches!(self.mode(), Mode::Story { phase: Phase::TakenOver, .. }) {
+            return self.history.push(screen);
+        }
+
+        // The student's own solution of the last step stays beside the summary.
+        if screen.mode == Mode::Summary && self.is_at_last_goal() && self.mode().is_goal_reached() {
+            screen.scene = self.scene().clone();
+        }
+        self.enter(screen);
     }
 
     fn is_at_last_goal(&self) -> bool {
@@ -206,7 +220,10 @@ impl<C: Config> PageState<C> {
         for stack in [&mut self.history.past, &mut self.history.future] {
             stack.retain(|screen| screen.mode.own_prompt().is_none());
         }
-        self.parked_play = self.parked_play.take().filter(|_| self.mode() != &Mode::Play);
+
+        if *self.mode() == Mode::Play {
+            self.parked_play = None;
+        }
         self.is_presented = false;
         self.cause = Cause::Move;
     }

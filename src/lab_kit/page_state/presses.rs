@@ -39,14 +39,17 @@ impl<C: Config> PageState<C> {
         if self.is_part_way() {
             return scene::playhead(self.scene()).unwrap_or(playhead);
         }
-        let step = self.mode().shown().filter(|_| self.mode().is_story() && self.mode().is_scripted());
-        step.and_then(|step| scene::end_time(&step.scene)).unwrap_or(playhead)
+        if !(self.mode().is_story() && self.mode().is_scripted()) {
+            return playhead;
+        }
+        self.mode().shown().and_then(|step| scene::end_time(&step.scene)).unwrap_or(playhead)
     }
 
     pub(super) fn press(&mut self, playhead: Tick, change: PressChange<C>) {
         if !self.accepts_presses() {
             return;
         }
+
         let at = self.press_time(playhead);
         let mut pressed = self.scene().clone();
         pressed.clear_fingerprint();
@@ -54,10 +57,12 @@ impl<C: Config> PageState<C> {
         if scene::is_same(&pressed, self.scene()) || self.mode().forbids(self.scene(), &pressed) {
             return;
         }
+
         // Undo returns to the moment of the press.
         self.history.present.scene = scene::with_playhead(self.scene().clone(), at);
         self.edit(scene::with_playhead(pressed, effect.end), false);
         self.n_cues += 1;
+
         // A press that completes a task opens its outcome, which has its own playhead and part of the run.
         if let Some(outcome) = self.mode().outcome() {
             self.history.present.scene = scene::parse(&outcome.shown.scene.query);

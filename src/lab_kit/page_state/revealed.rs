@@ -5,6 +5,14 @@ use crate::content::Exercise;
 use crate::lab_kit::settings::setting::{Config, Control, Prominence, Setting};
 use crate::platform::query::value_of;
 
+/// The scenes with which a setting's value is compared.
+struct Baseline<'a, C> {
+    /// The scene of the open step of the lab's own story, or else the one in which Play starts.
+    usual: C,
+    usual_query: &'a str,
+    default: C,
+}
+
 impl<C: Config> PageState<C> {
     /// Returns the keys of the settings that a link, an embed's lock or an edit has brought into sight.
     pub fn revealed(&self) -> &[&'static str] {
@@ -43,26 +51,34 @@ impl<C: Config> PageState<C> {
     pub(super) fn reveal(&mut self, link: &str) {
         let step = self.built_in_step().map(|step| self.mode().shown().unwrap_or(step));
         let usual_query = &step.unwrap_or(&self.exercises().play).scene.query;
-        let usual: C = scene::parse(usual_query);
-        let default = C::default();
-        let locked = self.host.locked_keys.as_deref().unwrap_or_default();
-        let is_set = |row: &&Setting<C>| {
-            let value = row.value.write(self.scene());
-            let is_named = value_of(link, row.key).is_some();
-            match row.prominence {
-                _ if step.is_some() => value != row.value.write(&usual),
-                Prominence::Shown => false,
-                _ if is_example(&row.value.control(self.scene()), &value) => false,
-                _ if locked.split(',').any(|key| key == row.key) => true,
-                // The address of Play's own scene names some settings too.
-                _ if value == row.value.write(&usual) => is_named && value_of(usual_query, row.key).is_none(),
-                Prominence::LinkOnly { .. } => true,
-                _ => is_named || value != row.value.write(&default),
-            }
-        };
+        let baseline = Baseline { usual: scene::parse(usual_query), usual_query, default: C::default() };
+
         let concealed = C::SETTINGS.iter().filter(|row| row.key != "at" && !self.revealed.contains(&row.key));
-        let keys: Vec<&str> = concealed.filter(is_set).map(|row| row.key).collect();
+        let keys: Vec<&str> = concealed.filter(|row| self.must_show(row, &baseline, link)).map(|row| row.key).collect();
         self.revealed.extend(keys);
+    }
+
+    fn must_show(&self, row: &Setting<C>, baseline: &Baseline<C>, link: &str) -> bool {
+        let value = row.value.write(self.scene());
+        let is_usual = || value == row.value.write(&baseline.usual);
+        if self.built_in_step().is_some() {
+            return !is_usual();
+        }
+
+        if matches!(row.prominence, Prominence::Shown) || is_example(&row.value.control(self.scene()), &value) {
+            return false;
+        }
+        let locked = self.host.locked_keys.as_deref().unwrap_or_default();
+        if locked.split(',').any(|key| key == row.key) {
+            return true;
+        }
+
+        let is_named = value_of(link, row.key).is_some();
+        if is_usual() {
+            // The address of Play's own scene names some settings too.
+            return is_named && value_of(baseline.usual_query, row.key).is_none();
+        }
+        matches!(row.prominence, Prominence::LinkOnly { .. }) || is_named || value != row.value.write(&baseline.default)
     }
 }
 

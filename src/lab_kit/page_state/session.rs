@@ -241,18 +241,12 @@ pub fn use_session<C: Config>() -> Session<C> {
     let guest = use_context::<Guest>();
     let drag = use_memo((), |()| Cell::new(false));
     let store = use_reducer_eq(|| Store(Rc::new(PageState::<C>::new(&site.location.query, host_options(guest)))));
+
     let state = store.0.clone();
     let dispatcher = store.dispatcher();
     use_address_bar(&state, Callback::from(move |query| dispatcher.dispatch(Action::Open(query))));
     use_saved_progress(C::LAB, &state);
-    let step = match *state.mode() {
-        Mode::Story { step, .. } if state.mode().exercise().is_some() => Some(step),
-        _ => None,
-    };
-    let has_open_goal = state.mode().goal().is_some() && !state.mode().is_goal_reached();
-    let next =
-        state.next_step().map(|(_, next)| next).filter(|next| !next.is_task() && !next.is_goal() && !has_open_goal);
-    let steps = step.into_iter().chain(next);
+
     Session {
         config: state.scene().clone(),
         access: Rc::new(state.access()),
@@ -260,13 +254,30 @@ pub fn use_session<C: Config>() -> Session<C> {
         can_redo: state.can_redo(),
         is_user_edit: state.cause == Cause::Edit,
         drag,
-        highlighted: steps.flat_map(|step| &step.controls).map(String::as_str).collect(),
+        highlighted: highlighted_keys(&state),
         timed: None,
         faults: Default::default(),
         store: store.dispatcher(),
         memo_key: OnceCell::new(),
         state,
     }
+}
+
+/// Returns the keys of the settings that the current and the next story step change.
+fn highlighted_keys<C: Config>(state: &PageState<C>) -> Vec<&'static str> {
+    let mode = state.mode();
+    let current = match *mode {
+        Mode::Story { step, .. } if mode.exercise().is_some() => Some(step),
+        _ => None,
+    };
+
+    let has_open_goal = mode.goal().is_some() && !mode.is_goal_reached();
+    let next = match state.next_step() {
+        Some((_, next)) if !next.is_task() && !next.is_goal() && !has_open_goal => Some(next),
+        _ => None,
+    };
+
+    current.into_iter().chain(next).flat_map(|step| &step.controls).map(String::as_str).collect()
 }
 
 fn host_options(guest: Option<Guest>) -> HostOptions {

@@ -42,6 +42,41 @@ enum Target {
     OwnQuestion(String),
 }
 
+impl Target {
+    fn step(exercises: &LabExercises, name: &str) -> Option<Target> {
+        let n_steps = exercises.story.len();
+        if name == SUMMARY {
+            return Some(Target::Step(n_steps));
+        }
+
+        // A story may have been shortened, so a number beyond its end opens the last step.
+        let number = name.parse::<usize>().ok()?.min(n_steps);
+        number.checked_sub(1).map(Target::Step)
+    }
+
+    fn challenge(exercises: &'static LabExercises, name: &str) -> Option<Target> {
+        let by_neutral_name = || exercises.predictions().find(|prediction| neutral_name(prediction) == name);
+        exercises.challenge(name).or_else(by_neutral_name).map(Target::Challenge)
+    }
+
+    fn mode(name: &str) -> Option<Target> {
+        match name {
+            "play" => Some(Target::Play),
+            "challenges" => Some(Target::ChallengeList),
+            _ => None,
+        }
+    }
+
+    /// Reads the value of `present=` as a step's number, a challenge's name, or else the lecturer's own question.
+    fn slide(exercises: &'static LabExercises, text: &str) -> Target {
+        let is_step = text.parse().is_ok_and(|number: usize| number <= exercises.story.len());
+        if is_step && let Some(step) = Target::step(exercises, text) {
+            return step;
+        }
+        Target::challenge(exercises, text).unwrap_or_else(|| Target::OwnQuestion(text.to_owned()))
+    }
+}
+
 /// Splits a query into the pairs that name the mode and those that describe the scene.
 fn split(query: &str) -> [String; 2] {
     let is_foreign = |pair: &str| query::is_tracking(pair) || attachment::is_own(pair);
@@ -69,20 +104,21 @@ impl<C: Config> PageState<C> {
     pub fn new(query: &str, host: HostOptions) -> PageState<C> {
         let [mode_query, scene_query] = split(query);
         let mut params = QueryParams::parse(&mode_query);
+        let exercises = host.exercises(C::LAB);
+
         let is_default = params.take_known("scene", |name| (name == "default").then_some(()), unknown("default"));
         let (parsed, mut warnings) = C::from_query(&scene_query);
-        let given = (!scene_query.is_empty() || is_default.is_some()).then_some(parsed);
+        let mut given = (!scene_query.is_empty() || is_default.is_some()).then_some(parsed);
         let slide = params.take_text(presenter_link::KEY);
-        let exercises = host.exercises(C::LAB);
         let named = target(exercises, &mut params, slide.as_deref(), &host);
+
         // A lock or a goal sets a task, so its run waits at the start unless the link says otherwise.
         let has_time = query::value_of(&scene_query, "at").is_some() || query::is_live(&scene_query);
-        let waits = host.replaces_story && named.is_none() && !has_time;
-        let given = given.map(|given| if waits { scene::with_playhead(given, Tick::ZERO) } else { given });
-        // An embed of settings alone shows just that scene.
-        let names_mode = named.as_ref().is_some_and(|named| !matches!(named, Target::OwnQuestion(_)));
-        let is_wanted = !host.is_embedded || given.is_none() || names_mode || host.own_story.is_some();
-        let offers_story = is_wanted && !host.replaces_story && !host.is_editing;
+        if host.replaces_story && named.is_none() && !has_time {
+            given = given.map(|given| scene::with_playhead(given, Tick::ZERO));
+        }
+
+        let offers_story = offers_story(&host, named.as_ref(), given.is_some());
         let play_start = match &given {
             Some(given) if host.is_embedded && named.is_none() => given.clone(),
             _ if host.replaces_story => scene::with_playhead(C::default(), Tick::ZERO),
@@ -93,33 +129,42 @@ impl<C: Config> PageState<C> {
         if screen.mode.is_story() && !offers_story {
             screen.mode = Mode::Play;
         }
+
         // Whatever is left of the mode's keys does not apply to this mode.
         params.take_all(&KEYS);
         warnings.extend(params.finish(&KEYS));
-        // Nothing has checked the scenes of a lecturer's own story.
-        for step in exercises.story.iter().filter(|_| host.own_story.is_some()) {
-            warnings.extend(C::from_query(&query::encode_query(&step.scene.query)).1);
-        }
-        let bookmark = if let Mode::Story { index, .. } = screen.mode { index } else { 0 };
+        warnings.extend(own_story_warnings::<C>(&host));
+
         let mut state = PageState {
+            is_presented: slide.is_some(),
+            offers_story,
+            warnings,
+            ..Self::opening(screen, play_start, host)
+        };
+        state.reveal(&scene_query);
+        state
+    }
+
+    /// Returns a state on whose first screen nothing has happened yet.
+    fn opening(screen: Screen<C>, play_start: C, host: HostOptions) -> PageState<C> {
+        let bookmark = if let Mode::Story { index, .. } = screen.mode { index } else { 0 };
+        PageState {
             bookmark: (bookmark, None),
             n_passed: bookmark + usize::from(screen.mode.is_story() && !screen.mode.is_asking()),
             was_goal_reached: false,
             history: History::new(screen),
             parked_play: None,
             play_start: Rc::new(play_start),
-            is_presented: slide.is_some(),
-            offers_story,
+            is_presented: false,
+            offers_story: true,
             solved: Vec::new(),
-            warnings,
+            warnings: Vec::new(),
             cause: Cause::Link,
             n_cues: 0,
             press_effect: None,
             revealed: Vec::new(),
             host,
-        };
-        state.reveal(&scene_query);
-        state
+        }
     }
 
     /// Returns the screen for a mode, in the URL's scene if it has one and the mode allows it.
@@ -135,38 +180,34 @@ impl<C: Config> PageState<C> {
             Target::Play => free(given, Mode::Play),
             Target::ChallengeList => free(given, Mode::ChallengeList),
             Target::OwnQuestion(prompt) => {
-                let first_step = || Self::step_screen(story, 0, None).map(|screen| screen.scene);
-                with_phase(free(given.or_else(first_step), Mode::own_question(prompt)), params)
+                let given = given.or_else(|| Some(Self::step_screen(story, 0, None)?.scene));
+                with_phase(free(given, Mode::own_question(prompt)), params)
             }
-            Target::Challenge(exercise) => {
-                let own = Self::challenge_screen(exercise);
-                let applies = |given: &C| {
-                    if exercise.is_goal() {
-                        scene::live_until(given).is_some() == scene::live_until(&own.scene).is_some()
-                    } else {
-                        scene::is_same(given, &own.scene)
-                    }
-                };
-                let given = given.filter(applies);
-                // A link from before the goal locked a setting keeps its run, but cannot win with it.
-                if given.as_ref().is_some_and(|given| own.mode.forbids(&own.scene, given)) {
-                    return free(given, Mode::Play);
-                }
-                let own = with_phase(own, params);
-                let is_shown = matches!(own.mode.exercise(), Some((_, Phase::Attempt { help: Help::Solution, .. })));
-                let solution = || exercise.solution.as_deref().filter(|_| is_shown).map(scene::parse);
-                Screen { scene: given.or_else(solution).unwrap_or(own.scene), mode: own.mode }
-            }
+            Target::Challenge(exercise) => Self::linked_challenge(exercise, given, params),
             Target::Step(index) => {
-                let own = story.get(index).filter(|step| !step.outcomes.is_empty());
-                let before = || story.get(index.checked_sub(1)?).filter(|step| step.outcomes.is_empty());
-                let guess = own.or_else(before).and_then(|question| take_guess(params, question));
+                let guess = guessed_question(story, index).and_then(|question| take_guess(params, question));
                 match Self::step_screen(story, index, guess) {
                     Some(own) => in_scene(own, given, story),
                     None => free(given, Mode::Play),
                 }
             }
         }
+    }
+
+    /// Returns the screen for a link to a challenge.
+    fn linked_challenge(exercise: &'static Exercise, given: Option<C>, params: &mut QueryParams) -> Screen<C> {
+        let own = Self::challenge_screen(exercise);
+        let given = match given.filter(|given| suits_challenge(given, exercise, &own.scene)) {
+            // A link from before the goal locked a setting keeps its run, but cannot win with it.
+            Some(scene) if own.mode.forbids(&own.scene, &scene) => return Screen { scene, mode: Mode::Play },
+            given => given,
+        };
+
+        let own = with_phase(own, params);
+        let shows_solution = matches!(own.mode.exercise(), Some((_, Phase::Attempt { help: Help::Solution, .. })));
+        let solution = if shows_solution { exercise.solution.as_deref() } else { None };
+        let scene = given.or_else(|| solution.map(scene::parse)).unwrap_or(own.scene);
+        Screen { scene, mode: own.mode }
     }
 
     /// Follows a navigation. Play keeps its scene and undo history, so nothing that the user has made is lost.
@@ -183,12 +224,14 @@ impl<C: Config> PageState<C> {
             }
             _ => self.enter(Screen { scene, mode }),
         }
+
         self.play_start = opened.play_start;
         self.offers_story = opened.offers_story;
         self.is_presented = opened.is_presented;
         self.warnings = opened.warnings;
         self.revealed = opened.revealed;
-        (self.cause, self.n_cues) = (Cause::Link, self.n_cues + 1);
+        self.cause = Cause::Link;
+        self.n_cues += 1;
     }
 
     /// Returns whether opening `query` would show what this state shows.
@@ -255,36 +298,59 @@ fn target(
     slide: Option<&str>,
     host: &HostOptions,
 ) -> Option<Target> {
-    let n_steps = exercises.story.len();
-    // A story may have been shortened, so a number beyond its end opens the last step.
-    let step = |name: &str| match name {
-        SUMMARY => Some(Target::Step(n_steps)),
-        number => number.parse::<usize>().ok()?.min(n_steps).checked_sub(1).map(Target::Step),
-    };
-    let prediction = |name: &str| exercises.predictions().find(|it| neutral_name(it) == name);
-    let challenge = |name: &str| exercises.challenge(name).or_else(|| prediction(name)).map(Target::Challenge);
-    let mode = |name: &str| match name {
-        "play" => Some(Target::Play),
-        "challenges" => Some(Target::ChallengeList),
-        _ => None,
-    };
-    let slide = slide.filter(|slide| !slide.trim().is_empty() && *slide != presenter_link::ON);
-    let own_question = || slide.map(|prompt| Target::OwnQuestion(prompt.to_owned()));
     let no_challenge = |id: &str| format!("this lab has no challenge `{id}`; choose one under Challenges");
     let named = [
-        params.take_known("challenge", challenge, no_challenge),
-        params.take_known("step", step, unknown("a step’s number or summary")),
-        params.take_known("mode", mode, unknown("play or challenges")),
+        params.take_known("challenge", |name| Target::challenge(exercises, name), no_challenge),
+        params.take_known("step", |name| Target::step(exercises, name), unknown("a step’s number or summary")),
+        params.take_known("mode", Target::mode, unknown("play or challenges")),
     ];
-    match named.into_iter().flatten().next() {
-        Some(Target::Play) => own_question().or(Some(Target::Play)),
-        Some(named) => Some(named),
-        None => {
-            let is_step = |slide: &&str| slide.parse().is_ok_and(|number: usize| number <= n_steps);
-            let presented = slide.filter(is_step).and_then(step).or_else(|| challenge(slide?)).or_else(own_question);
-            presented.or_else(|| challenge(host.preset.as_deref()?))
-        }
+    let named = named.into_iter().flatten().next();
+    let slide = slide.filter(|slide| !slide.trim().is_empty() && *slide != presenter_link::ON);
+
+    match (named, slide) {
+        (Some(Target::Play), Some(prompt)) => Some(Target::OwnQuestion(prompt.to_owned())),
+        (Some(named), _) => Some(named),
+        (None, Some(slide)) => Some(Target::slide(exercises, slide)),
+        (None, None) => Target::challenge(exercises, host.preset.as_deref()?),
     }
+}
+
+/// Returns whether the page has a story. `has_scene` says whether the link describes a scene.
+fn offers_story(host: &HostOptions, named: Option<&Target>, has_scene: bool) -> bool {
+    // An embed of settings alone shows just that scene.
+    let names_mode = named.is_some_and(|named| !matches!(named, Target::OwnQuestion(_)));
+    let is_wanted = !host.is_embedded || !has_scene || names_mode || host.own_story.is_some();
+    is_wanted && !host.replaces_story && !host.is_editing
+}
+
+/// Checks the scenes of a lecturer's own story, which nothing else has done.
+fn own_story_warnings<C: Config>(host: &HostOptions) -> Vec<QueryWarning> {
+    let Some(own) = host.own_story else { return Vec::new() };
+
+    let mut warnings = Vec::new();
+    for step in &own.exercises.story {
+        warnings.extend(C::from_query(&query::encode_query(&step.scene.query)).1);
+    }
+    warnings
+}
+
+/// Returns whether a challenge whose own scene is `own` can open in the scene `given`.
+fn suits_challenge<C: Config>(given: &C, challenge: &Exercise, own: &C) -> bool {
+    if challenge.is_goal() {
+        scene::live_until(given).is_some() == scene::live_until(own).is_some()
+    } else {
+        scene::is_same(given, own)
+    }
+}
+
+/// Returns the step that `guess` answers in a link to a step: that step if it has outcomes, or else the one before.
+fn guessed_question(story: &[Exercise], index: usize) -> Option<&Exercise> {
+    if let Some(own) = story.get(index)
+        && !own.outcomes.is_empty()
+    {
+        return Some(own);
+    }
+    story.get(index.checked_sub(1)?).filter(|before| before.outcomes.is_empty())
 }
 
 /// Returns the warning for a value that is not the expected one.
@@ -322,17 +388,34 @@ fn with_phase<C>(mut screen: Screen<C>, params: &mut QueryParams) -> Screen<C> {
 /// Shows a step in the URL's scene. If the step's text is not true of that scene, the step has been taken over.
 fn in_scene<C: Config>(own: Screen<C>, given: Option<C>, story: &[Exercise]) -> Screen<C> {
     let Some(scene) = given else { return own };
+    if is_text_true_of(&own, &scene, story) {
+        return Screen { scene, ..own };
+    }
+
+    let is_old_link = matches!(own.mode, Mode::Story { step, .. } if scene::is_former(&scene, step));
+    let was_copied_while_playing = || scene.fingerprint().is_some() && scene::is_prefix_of(&scene, &own.scene);
+    if is_old_link || was_copied_while_playing() {
+        return own;
+    }
+
     match own.mode {
-        _ if own.mode.shown().is_some_and(|shown| scene::fits(&scene, shown)) => Screen { scene, ..own },
-        Mode::Story { step, phase: Phase::Open, .. } if scene::is_part_way(&scene, step) => Screen { scene, ..own },
-        Mode::Story { step, .. } if scene::is_former(&scene, step) => own,
-        Mode::Summary if scene::is_same(&scene, &own.scene) => Screen { scene, ..own },
-        Mode::Summary if story.last().is_some_and(|last| last.is_goal() && scene::fits(&scene, last)) => {
-            Screen { scene, ..own }
-        }
-        // A link that was copied while the step was playing.
-        _ if scene.fingerprint().is_some() && scene::is_prefix_of(&scene, &own.scene) => own,
         Mode::Story { index, step, .. } => Screen { scene, mode: Mode::Story { index, step, phase: Phase::TakenOver } },
         _ => Screen { scene, mode: Mode::Play },
+    }
+}
+
+/// Returns whether the text of a step or of the summary is also true of another scene.
+fn is_text_true_of<C: Config>(own: &Screen<C>, scene: &C, story: &[Exercise]) -> bool {
+    if own.mode.shown().is_some_and(|shown| scene::fits(scene, shown)) {
+        return true;
+    }
+
+    match own.mode {
+        Mode::Story { step, phase: Phase::Open, .. } => scene::is_part_way(scene, step),
+        Mode::Summary => {
+            scene::is_same(scene, &own.scene)
+                || story.last().is_some_and(|last| last.is_goal() && scene::fits(scene, last))
+        }
+        _ => false,
     }
 }

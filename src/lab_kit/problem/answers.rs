@@ -26,29 +26,38 @@ pub fn write(attempts: &[Attempt]) -> String {
 /// Replays the responses. One that does not fit its part is skipped, and so are the parts after an unfinished one.
 pub fn replay(parts: &[Part], text: &str) -> Vec<Attempt> {
     let mut attempts = vec![Attempt::default(); parts.len()];
-    for ((Part { expected, .. }, attempt), tries) in parts.iter().zip(&mut attempts).zip(text.split(';')) {
-        for text in tries.split('~').filter(|text| !text.is_empty()) {
-            let response = match expected {
-                Expected::Choice { options, .. } => {
-                    text.parse().ok().filter(|nth| *nth < options.len()).map(Response::Choice)
-                }
-                Expected::Set(set) => {
-                    text.parse().ok().filter(|it| *it <= first(set.options.len() as u8)).map(Response::Set)
-                }
-                _ => Some(Response::Text(text.to_owned())),
-            };
-            match response {
-                _ if attempt.is_done => break,
-                _ if text == REVEAL => attempt.reveal(expected),
-                Some(response) => attempt.check(expected, &response),
-                None => {}
-            }
-        }
+    for ((part, attempt), tries) in parts.iter().zip(&mut attempts).zip(text.split(';')) {
+        replay_tries(attempt, &part.expected, tries);
         if !attempt.is_done {
             break;
         }
     }
     attempts
+}
+
+fn replay_tries(attempt: &mut Attempt, expected: &Expected, tries: &str) {
+    for text in tries.split('~').filter(|text| !text.is_empty()) {
+        if attempt.is_done {
+            return;
+        }
+
+        if text == REVEAL {
+            attempt.reveal(expected);
+        } else if let Some(response) = parse_response(text, expected) {
+            attempt.check(expected, &response);
+        }
+    }
+}
+
+fn parse_response(text: &str, expected: &Expected) -> Option<Response> {
+    match expected {
+        Expected::Choice { options, .. } => text.parse().ok().filter(|nth| *nth < options.len()).map(Response::Choice),
+        Expected::Set(set) => {
+            let all_options = first(set.options.len() as u8);
+            text.parse().ok().filter(|picked| *picked <= all_options).map(Response::Set)
+        }
+        _ => Some(Response::Text(text.to_owned())),
+    }
 }
 
 #[cfg(test)]

@@ -16,9 +16,9 @@ impl Equation {
 
 /// Renders a formula, with each `^(…)` as a superscript.
 pub fn math(formula: &str) -> Html {
-    let piece = |(nth, piece): (usize, &str)| match piece.split_once(')').filter(|_| nth > 0) {
-        Some((exponent, rest)) => html! { <><sup>{ exponent }</sup>{ rest }</> },
-        None => html! { <>{ piece }</> },
-    };
-    html! { <span key={formula.to_owned()}>{ for formula.split("^(").enumerate().map(piece) }</span> }
+    let pieces = formula.split("^(").enumerate().map(|(nth, piece)| match piece.split_once(')') {
+        Some((exponent, rest)) if nth > 0 => html! { <><sup>{ exponent }</sup>{ rest }</> },
+        _ => html! { <>{ piece }</> },
+    });
+    html! { <span key={formula.to_owned()}>{ for pieces }</span> }
 }

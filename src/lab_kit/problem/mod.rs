@@ -76,24 +76,33 @@ impl<C: Config> ProblemSource<C> {
             let (scene, warnings) = scene_in_link(&rest);
             return Some(ProblemLink { number: None, problem: (self.ask)(&scene), scene, warnings });
         }
+
         let mut params = QueryParams::parse(&rest);
-        let number = value.parse().ok().filter(|number| (1..=NUMBER_MAX).contains(number)).unwrap_or_else(|| {
-            let value = truncate(&value);
-            params.warn(
-                KEY,
-                format!("expected a number from 1 to {NUMBER_MAX} or `{THIS}`, not `{value}`; used 1 instead"),
-            );
-            1
-        });
+        let number = parse_number(&value, &mut params);
+
+        // Released links to the labs that have the number as a setting also hold the problem's own scene.
         let keys: Vec<&str> = C::SETTINGS.iter().map(|setting| setting.key).collect();
         let given = params.take_all(&keys);
-        // Released links to the labs that have the number as a setting also hold the problem's own scene.
-        for (key, _) in given.iter().filter(|_| !keys.contains(&KEY)) {
-            params.warn(key, format!("ignored, because a numbered problem has its own scene; use `{KEY}={THIS}`"));
+        if !keys.contains(&KEY) {
+            for (key, _) in &given {
+                params.warn(key, format!("ignored, because a numbered problem has its own scene; use `{KEY}={THIS}`"));
+            }
         }
+
         let (scene, problem) = (self.numbered)(number);
         Some(ProblemLink { number: Some(number), scene, problem, warnings: params.finish(&[KEY]) })
     }
+}
+
+/// Parses a problem's number. An invalid one adds a warning to `params`, and counts as 1.
+fn parse_number(text: &str, params: &mut QueryParams) -> u32 {
+    if let Ok(number @ 1..=NUMBER_MAX) = text.parse() {
+        return number;
+    }
+
+    let text = truncate(text);
+    params.warn(KEY, format!("expected a number from 1 to {NUMBER_MAX} or `{THIS}`, not `{text}`; used 1 instead"));
+    1
 }
 
 impl<C: Config> ProblemLink<C> {

@@ -98,43 +98,16 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     let site = use_site();
     let field = use_node_ref();
     let is_narrow = use_viewport().is_narrow;
-    let at = *current;
     let copied = use_state(|| "");
+
+    let at = *current;
     let is_done = attempts.get(at).is_none_or(|attempt| attempt.is_done);
-    let is_untouched = at == 0 && !is_done;
-    use_effect_with((at, is_done), move |_| match () {
-        () if is_untouched => {}
-        () if is_done => browser::focus(".problem .moves > .primary"),
-        // Not one of the options, or a second press of Enter would answer.
-        () => browser::focus(".problem .reply input, .problem .guide:not(:has(input)) .say"),
-    });
-    let on_press = {
-        let attempts = attempts.clone();
-        let problem = problem.clone();
-        let own = if links.number.is_some() { links.keeping_back(links.own.clone()) } else { links.own.clone() };
-        let replace_query = site.replace_query.clone();
-        let kind = links.number.and_then(|number| ProblemKind::of_number(links.lab, number));
-        Callback::from(move |press| {
-            let mut next = (*attempts).clone();
-            let Some((attempt, part)) = next.get_mut(at).zip(problem.parts.get(at)) else { return };
-            match press {
-                _ if attempt.is_done => return,
-                Press::Answer(response) => attempt.check(&part.expected, &response),
-                Press::Toggle(nth) => attempt.picked ^= 1 << nth,
-                Press::Reveal => attempt.reveal(&part.expected),
-            }
-            if let Some(kind) = kind.filter(|_| attempt.is_done) {
-                save_result(kind, at, part, attempt);
-            }
-            let written = answers::write(&next);
-            if !written.is_empty() {
-                replace_query.emit(format!("{own}&{}", query::write(&[(ANSWERS_KEY, written)])));
-            }
-            attempts.set(next);
-        })
-    };
+    use_part_focus(at, is_done);
+
+    let on_press = press_handler(problem.clone(), attempts.clone(), at, links, &site);
     let setter = current.setter();
     let on_go = Callback::from(move |to| setter.set(to));
+
     let part = problem.parts.get(at);
     let is_picking = !is_done && part.is_some_and(|part| matches!(part.expected, Expected::Set(_)));
     let figure = Figure {
@@ -145,18 +118,19 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
         on_press: is_picking.then(|| on_press.reform(Press::Toggle)),
         is_narrow,
     };
+
     let question = part.map(|part| Question { part, attempt: &attempts[at], field: &field, on_press });
-    let [words, feedback, moves] = match &question {
+    let GuideContent { words, feedback, moves } = match &question {
         Some(question) => part_view(question, at, problem.parts.len(), &on_go),
         None => summary(problem, &attempts, links),
     };
-    let title = links.number.map_or_else(|| "Problem. ".to_owned(), |number| format!("Problem {number}. "));
+
     html! {
         <div class="frame">
             <div class="bench" data-tab="tab-guide">
                 <Bar />
                 <section id={STAGE_ID} class="stage" aria-label="The problem">
-                    <p class="statement"><b>{ title }</b>{ message(&problem.statement) }{ " " }<i>{ problem.remark }</i></p>
+                    { statement(problem, links.number) }
                     <div class="canvas"><div class="squared">{ (problem.picture)(&figure) }</div></div>
                     { solution(&problem.parts, &attempts, at) }
                 </section>
@@ -184,6 +158,66 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     }
 }
 
+/// Moves the keyboard to each new part, and to the main button once the part is done.
+#[hook]
+fn use_part_focus(at: usize, is_done: bool) {
+    use_effect_with((at, is_done), move |_| {
+        if is_done {
+            browser::focus(".problem .moves > .primary");
+        } else if at > 0 {
+            // Not one of the options, or a second press of Enter would answer.
+            browser::focus(".problem .reply input, .problem .guide:not(:has(input)) .say");
+        }
+    });
+}
+
+/// Returns the handler of the presses in the part `at`. It marks an answer, saves the result and updates the address.
+fn press_handler(
+    problem: Rc<Problem>,
+    attempts: UseStateHandle<Vec<Attempt>>,
+    at: usize,
+    links: &Links,
+    site: &Site,
+) -> Callback<Press> {
+    let own = if links.number.is_some() { links.keeping_back(links.own.clone()) } else { links.own.clone() };
+    let replace_query = site.replace_query.clone();
+    let kind = links.number.and_then(|number| ProblemKind::of_number(links.lab, number));
+
+    Callback::from(move |press| {
+        let mut next = (*attempts).clone();
+        let Some((attempt, part)) = next.get_mut(at).zip(problem.parts.get(at)) else { return };
+        if attempt.is_done {
+            return;
+        }
+
+        match press {
+            Press::Answer(response) => attempt.check(&part.expected, &response),
+            Press::Toggle(nth) => attempt.picked ^= 1 << nth,
+            Press::Reveal => attempt.reveal(&part.expected),
+        }
+        if attempt.is_done
+            && let Some(kind) = kind
+        {
+            save_result(kind, at, part, attempt);
+        }
+
+        let written = answers::write(&next);
+        if !written.is_empty() {
+            replace_query.emit(format!("{own}&{}", query::write(&[(ANSWERS_KEY, written)])));
+        }
+        attempts.set(next);
+    })
+}
+
+fn statement(problem: &Problem, number: Option<u32>) -> Html {
+    let title = number.map_or_else(|| "Problem. ".to_owned(), |number| format!("Problem {number}. "));
+    html! {
+        <p class="statement">
+            <b>{ title }</b>{ message(&problem.statement) }{ " " }<i>{ problem.remark }</i>
+        </p>
+    }
+}
+
 /// Saves the result of a finished part, or tells the host page of it.
 fn save_result(kind: &ProblemKind, at: usize, part: &Part, attempt: &Attempt) {
     let is_right = attempt.has_mark();
@@ -202,8 +236,15 @@ fn save_result(kind: &ProblemKind, at: usize, part: &Part, attempt: &Attempt) {
     embed::post_to_host("answer", &values);
 }
 
+/// What the guide shows, from top to bottom.
+struct GuideContent {
+    words: Html,
+    feedback: Html,
+    moves: Html,
+}
+
 /// Renders a part's question, its feedback and its buttons.
-fn part_view(question: &Question, at: usize, n_parts: usize, on_go: &Callback<usize>) -> [Html; 3] {
+fn part_view(question: &Question, at: usize, n_parts: usize, on_go: &Callback<usize>) -> GuideContent {
     let next = if at + 1 < n_parts { format!("Next: part ({})", LETTERS[at + 1]) } else { "Finish".to_owned() };
     let moves = if question.attempt.is_done {
         html! { <button type="button" class="primary" onclick={on_go.reform(move |_| at + 1)}>{ next }</button> }
@@ -213,23 +254,30 @@ fn part_view(question: &Question, at: usize, n_parts: usize, on_go: &Callback<us
     let words = html! {
         <><p id="part-question" class="say" tabindex="-1">{ &question.part.question }</p>{ question.controls() }</>
     };
-    [words, question.feedback(), moves]
+    GuideContent { words, feedback: question.feedback(), moves }
 }
 
 /// Renders the marks, the mistakes that were made, and the ways on.
-fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> [Html; 3] {
+fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> GuideContent {
     let marks = format!("{} of {} right first time. ", n_marks(attempts), attempts.len());
-    let mistake = |(letter, attempt): (char, &Attempt)| {
-        attempt.wrong.iter().find_map(|(_, mistake)| mistake.as_ref()).map(|it| hint(format!("({letter}) {it}")))
-    };
-    let lettered =
-        |(letter, part)| html! { <div class="lettered"><b>{ format!("({letter})") }</b>{ working(part) }</div> };
+    let mistakes = LETTERS.into_iter().zip(attempts).filter_map(|(letter, attempt)| {
+        let mistake = attempt.wrong.iter().find_map(|(_, mistake)| mistake.as_ref())?;
+        Some(hint(format!("({letter}) {mistake}")))
+    });
+    let workings = LETTERS.into_iter().zip(&problem.parts).map(|(letter, part)| {
+        html! { <div class="lettered"><b>{ format!("({letter})") }</b>{ working(part) }</div> }
+    });
+
     let picked = attempts.iter().fold(0, |set, attempt| set | attempt.picked);
-    [
-        html! { <p class="say"><b>{ marks }</b>{ "Now run this system in the lab, and watch what happens." }</p> },
-        html! { <>{ for LETTERS.into_iter().zip(attempts).filter_map(mistake) }{ for LETTERS.into_iter().zip(&problem.parts).map(lettered) }</> },
-        html! { <>{ links.link("button primary", "Run it", &(problem.run)(picked)) }{ links.another("button") }</> },
-    ]
+    let run_link = links.link("button primary", "Run it", &(problem.run)(picked));
+
+    GuideContent {
+        words: html! {
+            <p class="say"><b>{ marks }</b>{ "Now run this system in the lab, and watch what happens." }</p>
+        },
+        feedback: html! { <>{ for mistakes }{ for workings }</> },
+        moves: html! { <>{ run_link }{ links.another("button") }</> },
+    }
 }
 
 /// Renders the numbers that earlier parts have found, for the layouts that have no list of parts.
@@ -267,48 +315,39 @@ fn progress(attempts: &[Attempt], at: usize, on_go: &Callback<usize>) -> Html {
 
 /// Renders every part: with its working if it is done, and otherwise as its question.
 fn solution(parts: &[Part], attempts: &[Attempt], at: usize) -> Html {
-    let row = |(nth, (part, attempt)): (usize, (&Part, &Attempt))| {
-        let mark = match attempt {
-            _ if attempt.has_mark() => "✓ 1 mark",
-            Attempt { is_solved: true, .. } => "second try",
-            _ => "0 marks",
-        };
-        html! {
-            <li class={classes!(attempt.is_done.then_some("done"), (nth == at).then_some("current"))}>
-                <b>{ format!("({})", LETTERS[nth]) }</b>
-                if attempt.is_done {
-                    { working(part) }<span class={classes!(attempt.has_mark().then_some("won"))}>{ mark }</span>
-                } else {
-                    <p>{ dynamic_text(if nth == at { "The working appears here when you have answered.".to_owned() } else { part.question.clone() }) }</p>
-                }
-            </li>
-        }
+    let rows = parts.iter().zip(attempts).enumerate();
+    let rows = rows.map(|(nth, (part, attempt))| solution_row(LETTERS[nth], part, attempt, nth == at));
+    html! { <ol class="solution" aria-label="The working">{ for rows }</ol> }
+}
+
+fn solution_row(letter: char, part: &Part, attempt: &Attempt, is_current: bool) -> Html {
+    let mark = if attempt.has_mark() {
+        "✓ 1 mark"
+    } else if attempt.is_solved {
+        "second try"
+    } else {
+        "0 marks"
     };
-    html! { <ol class="solution" aria-label="The working">{ for parts.iter().zip(attempts).enumerate().map(row) }</ol> }
+    let stand_in = if is_current { "The working appears here when you have answered." } else { &part.question };
+
+    html! {
+        <li class={classes!(attempt.is_done.then_some("done"), is_current.then_some("current"))}>
+            <b>{ format!("({letter})") }</b>
+            if attempt.is_done {
+                { working(part) }<span class={classes!(attempt.has_mark().then_some("won"))}>{ mark }</span>
+            } else {
+                <p>{ dynamic_text(stand_in.to_owned()) }</p>
+            }
+        </li>
+    }
 }
 
 /// Renders the problem's link, for a teacher to hand out.
 fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>) -> Html {
     let url = browser::absolute_url(&site.href(&Route::lab(links.lab), &links.own));
-    let text = url.clone();
-    let setter = copied.setter();
-    let onclick = Callback::from(move |_| {
-        let text = text.clone();
-        let setter = setter.clone();
-        spawn_local(async move {
-            setter.set(
-                browser::copy(&text)
-                    .await
-                    .map_or("Copying is not allowed here. Select the link above.", |()| "Link copied"),
-            );
-        });
-    });
-    let sets_problems = |lab: &&Lab| lab.id != links.lab && KINDS.iter().any(|kind| kind.lab == lab.id);
-    let others = content::LABS.iter().filter(sets_problems).map(|lab| {
-        let number = any_number(lab.id, links.number.unwrap_or_default().into());
-        html! { <Link to={Route::lab(lab.id)} query={problem_link::numbered(number)}>{ lab.title }</Link> }
-    });
+    let onclick = copy_handler(url.clone(), copied.setter());
     let takes_own_scenes = content::PROBLEM_LABS.iter().any(|lab| lab.id == links.lab);
+
     html! {
         <>
             <details class="for-a-class" open={links.number.is_none()}>
@@ -328,7 +367,35 @@ fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>
                     { "The lab shows the answers, so use it for practice." }
                 </p>
             </details>
-            <details class="other-topics"><summary>{ "Problems on other topics" }</summary><p>{ for others }</p></details>
+            { other_topics(links) }
         </>
+    }
+}
+
+/// Returns the handler that copies `url`, and says in `status` whether that worked.
+fn copy_handler(url: String, status: UseStateSetter<&'static str>) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        let url = url.clone();
+        let status = status.clone();
+        spawn_local(async move {
+            let is_copied = browser::copy(&url).await.is_ok();
+            status.set(if is_copied { "Link copied" } else { "Copying is not allowed here. Select the link above." });
+        });
+    })
+}
+
+/// Renders a link to a problem in each other lab that sets some.
+fn other_topics(links: &Links) -> Html {
+    let sets_problems = |lab: &&Lab| lab.id != links.lab && KINDS.iter().any(|kind| kind.lab == lab.id);
+    let others = content::LABS.iter().filter(sets_problems).map(|lab| {
+        let number = any_number(lab.id, links.number.unwrap_or_default().into());
+        html! { <Link to={Route::lab(lab.id)} query={problem_link::numbered(number)}>{ lab.title }</Link> }
+    });
+
+    html! {
+        <details class="other-topics">
+            <summary>{ "Problems on other topics" }</summary>
+            <p>{ for others }</p>
+        </details>
     }
 }

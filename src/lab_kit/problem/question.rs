@@ -94,33 +94,51 @@ impl Question<'_> {
 
     /// Renders the verdict on the latest answer.
     pub fn feedback(&self) -> Html {
-        let Attempt { wrong, notice, is_solved, is_done, picked, .. } = self.attempt;
-        let (answer, is_example) = match &self.part.expected {
-            Expected::Set(set) => (names(&set.options, *picked), !set.is_only),
-            _ => (self.part.answer.clone(), false),
-        };
-        let mistake = wrong.last().and_then(|(_, mistake)| mistake.clone());
+        let Attempt { wrong, is_solved, is_done, .. } = self.attempt;
         if !is_done {
-            let text = mistake.unwrap_or_else(|| {
-                let given = wrong.last().map_or("", |(given, _)| given);
-                format!("You answered {given}. Check your working, and try once more.")
-            });
-            let mistake = html! { <p class="mistake"><b>{ "Not quite. " }</b>{ dynamic_text(text) }</p> };
-            return html! { <>{ for notice.clone().map(hint) }{ for (notice.is_none() && !wrong.is_empty()).then_some(mistake) }</> };
+            return self.feedback_between_tries();
         }
-        let right = if is_example { "One right answer" } else { "The answer" };
-        let text = match wrong.last() {
-            None if *is_solved => format!("Correct: {answer}."),
-            _ if *is_solved => format!("Correct on the second try, so no mark: {answer}."),
-            Some((said, _)) => format!("You said “{said}”. {right}: {answer}."),
-            None => format!("{right}: {answer}."),
-        };
+
+        let tick = is_solved.then(|| sign(Some(true)));
+        let mistake = if *is_solved { None } else { wrong.last().and_then(|(_, mistake)| mistake.as_ref()) };
         html! {
             <>
-                <p class={classes!("verdict", is_solved.then_some("right"))}>{ for is_solved.then(|| sign(Some(true))) }{ dynamic_text(text) }</p>
-                { for mistake.filter(|_| !is_solved).map(|why| hint(format!("About your answer: {why}"))) }
+                <p class={classes!("verdict", is_solved.then_some("right"))}>
+                    { for tick }{ dynamic_text(self.verdict()) }
+                </p>
+                { for mistake.map(|why| hint(format!("About your answer: {why}"))) }
                 { working(self.part) }
             </>
+        }
+    }
+
+    /// Renders the attempt's notice, or else what is wrong with its latest answer.
+    fn feedback_between_tries(&self) -> Html {
+        let Attempt { wrong, notice, .. } = self.attempt;
+        let latest = if notice.is_none() { wrong.last() } else { None };
+        let mistake = latest.map(|(given, mistake)| {
+            let advice = || format!("You answered {given}. Check your working, and try once more.");
+            let text = mistake.clone().unwrap_or_else(advice);
+            html! { <p class="mistake"><b>{ "Not quite. " }</b>{ dynamic_text(text) }</p> }
+        });
+        html! { <>{ for notice.clone().map(hint) }{ for mistake }</> }
+    }
+
+    /// Words the result of a part that is done.
+    fn verdict(&self) -> String {
+        let Attempt { wrong, is_solved, picked, .. } = self.attempt;
+        let answer = match &self.part.expected {
+            Expected::Set(set) => names(&set.options, *picked),
+            _ => self.part.answer.clone(),
+        };
+        let is_example = matches!(&self.part.expected, Expected::Set(set) if !set.is_only);
+        let right = if is_example { "One right answer" } else { "The answer" };
+
+        match wrong.last() {
+            None if *is_solved => format!("Correct: {answer}."),
+            Some(_) if *is_solved => format!("Correct on the second try, so no mark: {answer}."),
+            Some((said, _)) => format!("You said “{said}”. {right}: {answer}."),
+            None => format!("{right}: {answer}."),
         }
     }
 

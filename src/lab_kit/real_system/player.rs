@@ -83,22 +83,13 @@ fn Player(PlayerProps { gallery, index, real }: &PlayerProps) -> Html {
     });
     let opening = replay.time_of(exhibit.opens_at).unwrap_or(replay.end());
     let playhead = use_timeline(replay.clone(), opening, &Callback::noop());
+
     let current = replay.step_at(playhead.at);
-    let step = &replay.steps[current];
-    let is_settled = playhead.at >= step.settled || browser::prefers_reduced_motion();
-    let caption = if is_settled { describe(&step.caption, step.message) } else { describe(&step.interim, None) };
+    let rows = replay.steps.iter().enumerate().map(|(index, step)| step_row(step, index == current));
     let method = real.settings.map_or_else(|| METHOD.to_owned(), |settings| format!("{METHOD} Settings: {settings}."));
-    // A screen reader could not keep up with playback.
     let operations = replay.run.systems[0].experiment.recording.operations();
     let history = history_link::links(gallery.lab, &[(real.system, operations)], replay.end());
-    let row = |(index, step): (usize, &ReplayStep)| {
-        html! {
-            <li aria-current={(index == current).then_some("step")}>
-                <span class="real-time">{ seconds(step.real_time) }</span>
-                { describe(&strip_terms(&step.caption), step.message) }
-            </li>
-        }
-    };
+
     html! {
         <>
             <p class="real-summary">{ with_terms(exhibit.summary) }</p>
@@ -107,13 +98,28 @@ fn Player(PlayerProps { gallery, index, real }: &PlayerProps) -> Html {
                     <p class="real-product"><b>{ format!("Recorded on {} {}", real.system, real.version) }</b></p>
                     <div class="squared">{ picture(&replay, &playhead) }</div>
                     { controls(&replay, &playhead, opening) }
-                    <p class="real-caption" data-announce="caption">{ caption }</p>
+                    <p class="real-caption" data-announce="caption">{ caption(&replay.steps[current], playhead.at) }</p>
                 </div>
-                <ol aria-label="Recorded steps">{ for replay.steps.iter().enumerate().map(row) }</ol>
+                <ol aria-label="Recorded steps">{ for rows }</ol>
             </div>
             { comparison(exhibit, history) }
             { hint(method) }
         </>
+    }
+}
+
+/// Renders a step's caption, or its interim one until the picture shows its event.
+fn caption(step: &ReplayStep, at: Tick) -> Html {
+    let is_settled = at >= step.settled || browser::prefers_reduced_motion();
+    if is_settled { describe(&step.caption, step.message) } else { describe(&step.interim, None) }
+}
+
+fn step_row(step: &ReplayStep, is_current: bool) -> Html {
+    html! {
+        <li aria-current={is_current.then_some("step")}>
+            <span class="real-time">{ seconds(step.real_time) }</span>
+            { describe(&strip_terms(&step.caption), step.message) }
+        </li>
     }
 }
 
@@ -147,11 +153,34 @@ fn controls(replay: &Replay, playhead: &Playhead, opening: Tick) -> Html {
     let current = replay.step_at(playhead.at);
     let last = replay.steps.len() - 1;
     let restarts = [opening, replay.end()].contains(&playhead.at) && !playhead.is_playing;
-    let (name, path) = if playhead.is_playing {
-        ("Pause", icon::PAUSE)
+
+    html! {
+        <div class="real-controls" role="group" aria-label="Playback of the recording">
+            { step_button(playhead, "Previous step", icon::STEP_BACK, current.saturating_sub(1)) }
+            { step_button(playhead, "Next step", icon::STEP_FORWARD, last.min(current + 1)) }
+            { play_button(playhead, restarts) }
+            <span>{ dynamic_text(format!("Step {} of {}", current + 1, last + 1)) }</span>
+        </div>
+    }
+}
+
+/// Renders a button that jumps to the end of the step `to`.
+fn step_button(playhead: &Playhead, name: &'static str, icon_path: &'static str, to: usize) -> Html {
+    let playhead = playhead.clone();
+    let onclick = Callback::from(move |_: MouseEvent| playhead.seek(rest(to)));
+    html! { <button type="button" aria-label={name} title={name} {onclick}>{ icon(icon_path) }</button> }
+}
+
+fn play_button(playhead: &Playhead, restarts: bool) -> Html {
+    let icon_path = if playhead.is_playing { icon::PAUSE } else { icon::PLAY };
+    let name = if playhead.is_playing {
+        "Pause"
+    } else if restarts {
+        "Play from the start"
     } else {
-        (if restarts { "Play from the start" } else { "Continue" }, icon::PLAY)
+        "Continue"
     };
+
     let toggled = playhead.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         if restarts {
@@ -159,18 +188,11 @@ fn controls(replay: &Replay, playhead: &Playhead, opening: Tick) -> Html {
         }
         toggled.toggle();
     });
-    let step_button = |name: &'static str, path: &'static str, to: usize| {
-        let playhead = playhead.clone();
-        let onclick = Callback::from(move |_: MouseEvent| playhead.seek(rest(to)));
-        html! { <button type="button" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
-    };
+
     html! {
-        <div class="real-controls" role="group" aria-label="Playback of the recording">
-            { step_button("Previous step", icon::STEP_BACK, current.saturating_sub(1)) }
-            { step_button("Next step", icon::STEP_FORWARD, last.min(current + 1)) }
-            <button type="button" data-playback={playhead.state_name()} {onclick}>{ icon(path) }{ dynamic_text(name) }</button>
-            <span>{ dynamic_text(format!("Step {} of {}", current + 1, last + 1)) }</span>
-        </div>
+        <button type="button" data-playback={playhead.state_name()} {onclick}>
+            { icon(icon_path) }{ dynamic_text(name) }
+        </button>
     }
 }
 

@@ -96,30 +96,7 @@ impl<'a> RealRun<'a> {
 fn parse_line<'a>(fields: &[&'a str]) -> Option<(Tick, RealEvent<'a>)> {
     let [kind, at, rest @ ..] = fields else { return None };
     let event = match (*kind, rest) {
-        (
-            "op",
-            &[
-                returned,
-                role @ ("compared" | "probe"),
-                client,
-                server,
-                kind @ ("read" | "write"),
-                value,
-                option,
-                outcome,
-                message,
-            ],
-        ) => RealEvent::Operation(RealOperation {
-            returned: Tick(returned.parse().ok()?),
-            is_compared: role == "compared",
-            client: parse_id(client, 'c')?,
-            server: parse_id(server, 'r')?,
-            is_write: kind == "write",
-            value: parse_value(value)?,
-            option: optional(option),
-            outcome: parse_outcome(outcome)?,
-            message: optional(message),
-        }),
+        ("op", _) => RealEvent::Operation(parse_operation(rest)?),
         ("fault", &[step]) => RealEvent::Fault(step),
         ("leader" | "follower", &[server, sentence]) => {
             RealEvent::Role { server: parse_id(server, 'r')?, is_leader: *kind == "leader", sentence }
@@ -130,6 +107,25 @@ fn parse_line<'a>(fields: &[&'a str]) -> Option<(Tick, RealEvent<'a>)> {
         _ => return None,
     };
     Some((Tick(at.parse().ok()?), event))
+}
+
+fn parse_operation<'a>(fields: &[&'a str]) -> Option<RealOperation<'a>> {
+    let &[returned, role, client, server, kind, value, option, outcome, message] = fields else { return None };
+    if !matches!(role, "compared" | "probe") || !matches!(kind, "read" | "write") {
+        return None;
+    }
+
+    Some(RealOperation {
+        returned: Tick(returned.parse().ok()?),
+        is_compared: role == "compared",
+        client: parse_id(client, 'c')?,
+        server: parse_id(server, 'r')?,
+        is_write: kind == "write",
+        value: parse_value(value)?,
+        option: optional(option),
+        outcome: parse_outcome(outcome)?,
+        message: optional(message),
+    })
 }
 
 fn optional(field: &str) -> Option<&str> {

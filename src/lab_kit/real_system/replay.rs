@@ -51,7 +51,7 @@ pub struct ReplayStep {
 
 /// Something that happens at one instant.
 #[derive(Clone, Copy)]
-enum Moment<'a> {
+enum RealMoment<'a> {
     Event(&'a RealEvent<'static>),
     Response(OpId, &'a RealOperation<'static>),
 }
@@ -81,24 +81,33 @@ impl Replay {
             trace.add(&mut steps, real_time, moment);
         }
         trace.end = rest(steps.len().saturating_sub(1));
+
         let trace = Rc::new(trace);
         let experiment = Experiment::from_recording(trace.clone(), trace.stored_at(trace.end));
         let system = System::new(real.system, experiment, &[], Rc::new(move |at| trace.stored_at(at)));
         let run = FiniteRun::with_picture(vec![system], is_narrow, lay_out);
-        let operations = run.systems[0].experiment.recording.operations();
+
         // The checkers have now judged the operations, so their captions can name any anomaly.
-        for (index, result) in run.run.model.results.iter().enumerate() {
-            if let Some(step) = steps.iter_mut().find(|it| it.settled == result.returned && it.caption.is_empty()) {
-                let caption = run.run.model.explain_at(index, Tick::ZERO);
-                let operation = operations.iter().find(|operation| operation.returned == Some(result.returned));
-                let server = operation.map(|operation| display_name(Endpoint::Replica(operation.replica)));
-                step.caption =
-                    caption.replacen(" returned", &format!(" from {} returned", server.unwrap_or_default()), 1);
-            }
-        }
         let mut replay = Replay { run, steps };
+        replay.caption_results();
         replay.name_lost_writes();
         replay
+    }
+
+    /// Gives each response that has no caption yet the simulator's sentence, with the server that answered.
+    fn caption_results(&mut self) {
+        let model = &self.run.run.model;
+        let operations = self.run.systems[0].experiment.recording.operations();
+
+        for (index, result) in model.results.iter().enumerate() {
+            let step = self.steps.iter_mut().find(|step| step.settled == result.returned && step.caption.is_empty());
+            let Some(step) = step else { continue };
+
+            let operation = operations.iter().find(|operation| operation.returned == Some(result.returned));
+            let server = operation.map(|operation| display_name(Endpoint::Replica(operation.replica)));
+            let with_server = format!(" from {} returned", server.unwrap_or_default());
+            step.caption = model.explain_at(index, Tick::ZERO).replacen(" returned", &with_server, 1);
+        }
     }
 
     /// Names the lost writes, if any, at the last change of a server's role, which is what discards them.
@@ -163,10 +172,11 @@ pub fn rest(index: usize) -> Tick {
 }
 
 /// Returns the events and the responses in time order.
-fn moments<'a>(real: &'a RealRun<'static>) -> Vec<(Tick, Moment<'a>)> {
-    let responses = (0..).zip(real.operations()).map(|(id, op)| (op.returned, Moment::Response(OpId(id), op)));
+fn moments<'a>(real: &'a RealRun<'static>) -> Vec<(Tick, RealMoment<'a>)> {
+    let responses = (0..).zip(real.operations()).map(|(id, op)| (op.returned, RealMoment::Response(OpId(id), op)));
     // The sort is stable, so a response precedes the values that were sampled with it.
-    let mut moments: Vec<_> = responses.chain(real.events.iter().map(|(at, it)| (*at, Moment::Event(it)))).collect();
+    let mut moments: Vec<_> =
+        responses.chain(real.events.iter().map(|(at, it)| (*at, RealMoment::Event(it)))).collect();
     sort_by_time(&mut moments, |(at, _)| *at);
     moments
 }
@@ -179,39 +189,54 @@ impl ReplayStep {
 
 impl RealTrace {
     /// Adds a moment to the trace, as a new step or as part of the last one.
-    fn add(&mut self, steps: &mut Vec<ReplayStep>, real_time: Tick, moment: Moment) {
+    fn add(&mut self, steps: &mut Vec<ReplayStep>, real_time: Tick, moment: RealMoment) {
+        let event = match moment {
+            RealMoment::Response(op, real) => return self.add_response(steps, op, real),
+            RealMoment::Event(event) => event,
+        };
+
         let joins_last = steps.last().is_some_and(|last| last.real_time == real_time);
-        let at = start(steps.len() - usize::from(joins_last));
-        let caption = match moment {
-            Moment::Response(op, real) => return self.add_response(steps, op, real),
-            Moment::Event(RealEvent::Fact(..)) => return,
-            Moment::Event(RealEvent::Operation(real)) => {
+        let index = steps.len() - usize::from(joins_last);
+        let at = start(index);
+        let caption = match *event {
+            RealEvent::Fact(..) => return,
+            RealEvent::Operation(ref real) => {
                 let at = start(steps.len());
                 return steps.push(ReplayStep::new(real_time, at, self.add_request(at, real)));
             }
-            Moment::Event(RealEvent::Value { server, value }) => {
-                let request = self.messages.iter().rev().find(|message| matches!(message.from, Endpoint::Client(_)));
-                self.values.push((request.map_or(at, |request| request.due.max(at)), *server, *value));
+            RealEvent::Value { server, value } => {
+                let caption = self.add_value(at, server, value);
                 if joins_last {
                     return;
                 }
-                value.map_or_else(
-                    || format!("r{server} has no value."),
-                    |value| format!("The {value} reaches r{server}."),
-                )
+                caption
             }
-            Moment::Event(RealEvent::Fault(step)) => self.add_fault(at, step),
-            Moment::Event(RealEvent::Role { server: replica, is_leader, sentence }) => {
-                let replica = *replica;
-                let change =
-                    if *is_leader { EventKind::Leads { replica, term: 0 } } else { EventKind::Follows { replica } };
-                self.add_event(at, change);
+            RealEvent::Fault(step) => self.add_fault(at, step),
+            RealEvent::Role { server, is_leader, sentence } => {
+                self.add_role_change(at, server, is_leader);
                 format!("{sentence}.")
             }
-            Moment::Event(RealEvent::Note(sentence)) => format!("{sentence}."),
+            RealEvent::Note(sentence) => format!("{sentence}."),
         };
-        steps.truncate(steps.len() - usize::from(joins_last));
+
+        steps.truncate(index);
         steps.push(ReplayStep::new(real_time, at, with_display_names(&caption)));
+    }
+
+    /// Changes a server's value, though not before the latest request has arrived. Returns the caption.
+    fn add_value(&mut self, at: Tick, server: u8, value: Option<i64>) -> String {
+        let request = self.messages.iter().rev().find(|message| matches!(message.from, Endpoint::Client(_)));
+        self.values.push((request.map_or(at, |request| request.due.max(at)), server, value));
+
+        match value {
+            Some(value) => format!("The {value} reaches r{server}."),
+            None => format!("r{server} has no value."),
+        }
+    }
+
+    fn add_role_change(&mut self, at: Tick, replica: u8, is_leader: bool) {
+        let change = if is_leader { EventKind::Leads { replica, term: 0 } } else { EventKind::Follows { replica } };
+        self.add_event(at, change);
     }
 
     /// Adds an event and returns its caption.
@@ -235,7 +260,10 @@ impl RealTrace {
     fn add_request(&mut self, at: Tick, real: &RealOperation) -> String {
         let id = OpId(self.operations.len() as u32);
         let key = parse_builtin("x");
-        let action = real.value.filter(|_| real.is_write).map_or(Command::Read, |it| Command::Write(Value::Number(it)));
+        let action = match real.value {
+            Some(value) if real.is_write => Command::Write(Value::Number(value)),
+            _ => Command::Read,
+        };
         let label = action.describe(key);
         self.operations.push(Operation {
             id,
@@ -249,6 +277,7 @@ impl RealTrace {
             outcome: Outcome::Pending,
             after: Vec::new(),
         });
+
         let caption = self.add_described(at, EventKind::Invoked(id));
         self.add_message(Endpoint::Client(real.client), Endpoint::Replica(real.server), at, label);
         caption + &real.option.map(|option| format!(" ({option})")).unwrap_or_default() + "."
@@ -256,42 +285,50 @@ impl RealTrace {
 
     /// Adds a response. It shares its request's step if nothing has happened in between.
     fn add_response(&mut self, steps: &mut Vec<ReplayStep>, op: OpId, real: &RealOperation<'static>) {
-        let client = Endpoint::Client(real.client);
-        let server = Endpoint::Replica(real.server);
         let invoked = self.operations[op.0 as usize].invoked;
         let request = steps.pop_if(|last| last.settled == invoked);
         let sent = if request.is_some() { invoked + HOP } else { start(steps.len()) };
-        let seen = self.stored_value(real.value.filter(|_| !real.is_write));
-        let (outcome, label) = match real.outcome {
-            RealOutcome::Succeeded => {
-                let read = seen.map(|StoredValue { value, write, .. }| ReadValue { value, write });
-                let outcome = Outcome::Done(read.into_iter().collect());
-                let label = if real.is_write { "done".to_owned() } else { outcome.to_string() };
-                (outcome, Some(label))
-            }
-            RealOutcome::Refused => (Outcome::Refused { n_answers: 0, n_needed: 0 }, Some("Refused".to_owned())),
-            RealOutcome::Unknown => (Outcome::TimedOut, real.message.map(|_| "Refused".to_owned())),
-        };
-        let [client_name, server_name] = [client, server].map(display_name);
-        let interim = match &request {
-            Some(request) => request.caption.clone(),
-            None if label.is_some() => format!("{server_name} answers {client_name}."),
-            None => format!("{client_name} is still waiting."),
-        };
+        let returned = sent + HOP;
+
+        let client = Endpoint::Client(real.client);
+        let server = Endpoint::Replica(real.server);
+        let outcome = self.outcome(real);
+        let label = response_label(real, &outcome);
+        let is_answered = label.is_some();
         if let Some(label) = label {
             self.add_message(server, client, sent, label);
         }
+
         let operation = &mut self.operations[op.0 as usize];
-        operation.returned = Some(sent + HOP);
+        operation.returned = Some(returned);
         operation.outcome = outcome;
-        self.add_event(sent + HOP, EventKind::Returned(op));
+        self.add_event(returned, EventKind::Returned(op));
+
+        let [client_name, server_name] = [client, server].map(display_name);
+        let interim = match request {
+            Some(request) => request.caption,
+            None if is_answered => format!("{server_name} answers {client_name}."),
+            None => format!("{client_name} is still waiting."),
+        };
         // The simulator's sentence for a refusal would count replicas. The other results are captioned later.
         let caption = match real.outcome {
             RealOutcome::Refused => format!("{interim} {server_name} refuses."),
             _ => String::new(),
         };
-        let step = ReplayStep::new(real.returned, sent + HOP, caption);
-        steps.push(ReplayStep { interim, message: real.message, ..step });
+        steps.push(ReplayStep { real_time: real.returned, caption, message: real.message, settled: returned, interim });
+    }
+
+    /// Returns a real operation's outcome in the simulator's terms.
+    fn outcome(&self, real: &RealOperation) -> Outcome {
+        match real.outcome {
+            RealOutcome::Succeeded => {
+                let seen = if real.is_write { None } else { self.stored_value(real.value) };
+                let read = seen.map(|StoredValue { value, write, .. }| ReadValue { value, write });
+                Outcome::Done(read.into_iter().collect())
+            }
+            RealOutcome::Refused => Outcome::Refused { n_answers: 0, n_needed: 0 },
+            RealOutcome::Unknown => Outcome::TimedOut,
+        }
     }
 
     fn add_message(&mut self, from: Endpoint, to: Endpoint, sent: Tick, label: String) {
@@ -322,6 +359,16 @@ impl RealTrace {
             (self.stored_value(change.and_then(|(.., value)| *value)).into_iter().collect(), is_up)
         };
         (0..self.n_replicas()).map(state).collect()
+    }
+}
+
+/// Returns the label of the server's response, or `None` if it sent none.
+fn response_label(real: &RealOperation, outcome: &Outcome) -> Option<String> {
+    match real.outcome {
+        RealOutcome::Succeeded if real.is_write => Some("done".to_owned()),
+        RealOutcome::Succeeded => Some(outcome.to_string()),
+        RealOutcome::Unknown if real.message.is_none() => None,
+        RealOutcome::Refused | RealOutcome::Unknown => Some("Refused".to_owned()),
     }
 }
 

@@ -54,20 +54,13 @@ pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
 /// Offers the lab's first recording, which must be that of a lost write, once the run has lost a write.
 pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
     let layout = &page.layout;
-    let at = page.playhead.at;
-    let has_lost_write = match page.live() {
-        Some(live) => live.run.model.results.iter().any(|result| result.lost_at.is_some_and(|lost| lost <= at)),
-        // Waiting for the last response keeps a prediction's answer secret.
-        None => page.systems().iter().any(|system| {
-            let mut responses = system.experiment.recording.operations().iter().filter_map(|it| it.returned);
-            responses.all(|returned| returned <= at) && system.experiment.violates(Property::NoAckedWriteLost)
-        }),
-    };
+
     // A story may have gone on to the remedy, which would then seem to have lost the write.
     let is_misleading = layout.is_asking() || layout.mode.is_story();
-    if !has_lost_write || is_misleading || layout.is_open(Tab::Theory) || embed::is_embedded() {
+    if !has_lost_write(page) || is_misleading || layout.is_open(Tab::Theory) || embed::is_embedded() {
         return placeholder();
     }
+
     let room = layout.room.clone();
     let onclick = Callback::from(move |_| {
         room.open(Some(Tab::Theory));
@@ -79,4 +72,18 @@ pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
             { button("Watch PostgreSQL lose one", onclick) }
         </p>
     }
+}
+
+/// Returns whether the run has lost a write by the playhead.
+fn has_lost_write<C: SimConfig>(page: &SimPage<C>) -> bool {
+    let at = page.playhead.at;
+    if let Some(live) = page.live() {
+        return live.run.model.results.iter().any(|result| result.lost_at.is_some_and(|lost| lost <= at));
+    }
+
+    // Waiting for the last response keeps a prediction's answer secret.
+    page.systems().iter().any(|system| {
+        let mut responses = system.experiment.recording.operations().iter().filter_map(|it| it.returned);
+        responses.all(|returned| returned <= at) && system.experiment.violates(Property::NoAckedWriteLost)
+    })
 }

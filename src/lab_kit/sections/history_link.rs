@@ -5,7 +5,7 @@
 use std::any::Any;
 use std::fmt::Write;
 
-use faultline_model::history::{Command, Operation, Outcome, Value};
+use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{self, Leaderless};
@@ -34,39 +34,62 @@ pub const LINK_OPS_MAX: usize = 200;
 /// withdrawals or increments.
 pub fn history_query(from: &str, operations: &[Operation], until: Tick) -> Option<String> {
     let until = operations.get(LINK_OPS_MAX).map_or(until, |first_cut| first_cut.invoked.min(until));
-    // Each lane's client, the end of its last operation, and its text.
-    let mut lanes: Vec<(u8, Tick, String)> = Vec::new();
+
+    let mut lanes: Vec<Lane> = Vec::new();
     for operation in operations.iter().take(LINK_OPS_MAX).take_while(|operation| operation.invoked <= until) {
         let Operation { client, key, invoked, .. } = operation;
         let returned = operation.returned.filter(|returned| *returned <= until);
         let outcome = if returned.is_some() { &operation.outcome } else { &Outcome::Pending };
         let text = match (&operation.action, outcome) {
-            (Command::Read, Outcome::Done(seen)) => match &seen[..] {
-                [] => format!("R({key})nil"),
-                [first, ..] if seen.iter().all(|it| it.value == first.value) => {
-                    format!("R({key}){}", word(&first.value)?)
-                }
-                _ => return None,
-            },
+            (Command::Read, Outcome::Done(seen)) => format!("R({key}){}", read_word(seen)?),
             (Command::Read, _) | (Command::Write(_), Outcome::Refused { .. }) => continue,
             (Command::Write(value), _) => {
                 format!("W({key}){}{}", word(value)?, if outcome.is_done() { "" } else { "?" })
             }
             _ => return None,
         };
-        // A request that its client sent before the last one had returned gets a lane of its own.
-        let lane = lanes.iter().position(|(owner, free, _)| owner == client && free <= invoked).unwrap_or_else(|| {
-            let primes = "_".repeat(lanes.iter().filter(|(owner, ..)| owner == client).count());
-            lanes.push((*client, Tick::ZERO, format!(";{}{primes}:", participant_name(Participant::Client(*client)))));
-            lanes.len() - 1
-        });
-        let (_, free, lane) = &mut lanes[lane];
-        *free = returned.unwrap_or(*invoked);
+
+        let lane = free_lane(&mut lanes, *client, *invoked);
+        lane.free_from = returned.unwrap_or(*invoked);
         // Times are in microseconds. Writing to a string cannot fail.
-        let _ = write!(lane, " {text}@{}..{}", invoked.0, free.0);
+        let _ = write!(lane.text, " {text}@{}..{}", invoked.0, lane.free_from.0);
     }
-    let history = lanes.iter().fold("init nil".to_owned(), |history, (.., lane)| history + lane);
-    (!lanes.is_empty()).then(|| query::write(&[("from", from.to_owned()), ("h", history)]))
+
+    if lanes.is_empty() {
+        return None;
+    }
+    let history = lanes.iter().fold("init nil".to_owned(), |history, lane| history + &lane.text);
+    Some(query::write(&[("from", from.to_owned()), ("h", history)]))
+}
+
+/// Operations of one client that do not overlap.
+struct Lane {
+    client: u8,
+    /// The end of its last operation.
+    free_from: Tick,
+    text: String,
+}
+
+/// Returns the lane for a request. One that its client sent before the last one had returned gets a lane of its own.
+fn free_lane(lanes: &mut Vec<Lane>, client: u8, invoked: Tick) -> &mut Lane {
+    if let Some(index) = lanes.iter().position(|lane| lane.client == client && lane.free_from <= invoked) {
+        return &mut lanes[index];
+    }
+
+    let name = participant_name(Participant::Client(client));
+    let primes = "_".repeat(lanes.iter().filter(|lane| lane.client == client).count());
+    let index = lanes.len();
+    lanes.push(Lane { client, free_from: Tick::ZERO, text: format!(";{name}{primes}:") });
+    &mut lanes[index]
+}
+
+/// Formats what a read returned, unless that is a set or siblings that differ.
+fn read_word(seen: &[ReadValue]) -> Option<String> {
+    let Some(first) = seen.first() else { return Some("nil".to_owned()) };
+    if seen.iter().any(|other| other.value != first.value) {
+        return None;
+    }
+    word(&first.value).map(Value::to_string)
 }
 
 fn word(value: &Value) -> Option<&Value> {

@@ -143,10 +143,26 @@ pub fn rules_yaml(settings: &Settings, timeout: Tick) -> String {
     if sentences.is_empty() {
         return NO_RULES.to_owned();
     }
+
+    let bucket = bucket_matcher(timeout);
+    let mut text = header(settings, &sentences);
+    for window in windows(settings) {
+        text += &error_ratio_records(&window.compact(), &bucket);
+    }
+    text += SERVERS_DOWN_RECORDS;
+
+    text += &page_alert(settings);
+    text.extend(enabled_rules(settings).filter(|rule| !rule.is_page).map(|rule| ticket_alert(settings, rule)));
+    text + &missing_bucket_alert(&bucket, timeout)
+}
+
+/// Returns the comment that describes the file, and the keys that open its list of rules.
+fn header(settings: &Settings, sentences: &[String]) -> String {
     let objective = percent(1_000_000 - settings.allowed_ppm);
     let mut text = format!("# Alerts for an SLO of {objective} % successful requests in 30 days.\n#\n");
+
+    // Writing to a `String` cannot fail.
     for sentence in sentences {
-        // Writing to a `String` cannot fail.
         let _ = writeln!(text, "# - {sentence}");
     }
     let _ = write!(
@@ -156,18 +172,18 @@ pub fn rules_yaml(settings: &Settings, timeout: Tick) -> String {
          # To check the file: promtool check rules {FILE}\n\
          groups:\n  - name: error-budget\n    rules:\n"
     );
-    let bucket = bucket_matcher(timeout);
-    let mut recorded = Vec::new();
+    text
+}
+
+/// Returns each window that an enabled rule uses, once.
+fn windows(settings: &Settings) -> Vec<Tick> {
+    let mut windows = Vec::new();
     for window in enabled_rules(settings).flat_map(|rule| [reset_window(settings, rule), rule.long]) {
-        if !recorded.contains(&window) {
-            recorded.push(window);
-            text += &error_ratio_records(&window.compact(), &bucket);
+        if !windows.contains(&window) {
+            windows.push(window);
         }
     }
-    text += SERVERS_DOWN_RECORDS;
-    text += &page_alert(settings);
-    text.extend(enabled_rules(settings).filter(|rule| !rule.is_page).map(|rule| ticket_alert(settings, rule)));
-    text + &missing_bucket_alert(&bucket, timeout)
+    windows
 }
 
 /// Returns the label matcher for the histogram bucket that ends at `timeout`.

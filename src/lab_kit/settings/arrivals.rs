@@ -37,16 +37,23 @@ impl Arrivals {
     fn parse(text: &str) -> Option<Arrivals> {
         let per_minute = text.strip_suffix(PER_MINUTE);
         let number = per_minute.or(text.strip_suffix(PER_SECOND)).unwrap_or(text);
-        let with_decimals = || {
-            let number: Decimal = number.trim().parse().ok()?;
-            number.digits_at_scale(DECIMALS.into())?.try_into().ok()
-        };
-        // `1.500` is 1500, as in every other setting, but `0.500` is not 500.
-        let whole = parse_integer(number, 1, LOAD_RANGE[1]).ok().filter(|_| !number.starts_with("0."));
-        let hundredths = whole.map(|whole| whole * 100).or_else(with_decimals)?;
+        let hundredths = parse_hundredths(number)?;
+
         let [min, max] = RANGE_HUNDREDTHS;
         (min..=max).contains(&hundredths).then_some(Arrivals { hundredths, is_per_minute: per_minute.is_some() })
     }
+}
+
+fn parse_hundredths(number: &str) -> Option<u32> {
+    // `1.500` is 1500, as in every other setting, but `0.500` is not 500.
+    if !number.starts_with("0.")
+        && let Ok(whole) = parse_integer(number, 1, LOAD_RANGE[1])
+    {
+        return Some(whole * 100);
+    }
+
+    let number: Decimal = number.trim().parse().ok()?;
+    number.digits_at_scale(DECIMALS.into())?.try_into().ok()
 }
 
 /// An optional arrival rate. Without it, the utilisation determines the load.

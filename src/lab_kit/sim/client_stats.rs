@@ -39,26 +39,9 @@ impl ClientStats {
     /// Computes the statistics of a finished run.
     pub fn from_run<P: CausalProtocol>(protocol: &P, finished: Run<P>, n_homes: u8, merges: bool) -> ClientStats {
         let causality = Causality::from_trace(&finished.trace);
-        let mut stats =
-            ClientStats::without_conflicts(Experiment::from_run(protocol, finished, n_homes).with_merging(merges));
-        let ClientStats { experiment, .. } = &stats;
-        let recording = &*experiment.recording;
-        let lost = lost_writes(experiment);
-        let conflict = |(first, second): (OpId, OpId)| {
-            let key = recording.operations()[first.0 as usize].key;
-            let resolution = causality.resolution((first, second), key, &experiment.replicas, &lost, merges);
-            Conflict { first, second, resolution }
-        };
-        let took_effect = |write: &Operation| {
-            // Without a response, a write's causal past is known only if the protocol fixes it at request time. In
-            // other protocols the write must show through its effects.
-            let is_lost = |other: &OpId| recording.operations()[other.0 as usize].key == write.key;
-            let is_observable = P::IS_ORDERED_ON_REQUEST || lost.iter().any(is_lost);
-            write.outcome.is_done() || is_observable && is_served(experiment, write)
-        };
-        let conflicts = causality.conflicts(recording.operations(), &took_effect).into_iter().map(conflict).collect();
-        stats.conflicts = conflicts;
-        stats
+        let experiment = Experiment::from_run(protocol, finished, n_homes).with_merging(merges);
+        let conflicts = find_conflicts(&experiment, &causality, P::IS_ORDERED_ON_REQUEST);
+        ClientStats { conflicts, ..ClientStats::without_conflicts(experiment) }
     }
 
     /// Computes the statistics apart from the conflicts.
@@ -106,6 +89,26 @@ impl ClientStats {
         let number = operations.iter().filter(is_same_client).position(|operation| operation.id == request.id)?;
         self.operations().iter().filter(is_same_client).nth(number)
     }
+}
+
+/// Returns the pairs of concurrent writes that both took effect, with what became of them.
+fn find_conflicts(experiment: &Experiment, causality: &Causality, is_ordered_on_request: bool) -> Rc<[Conflict]> {
+    let operations = experiment.recording.operations();
+    let key_of = |op: OpId| operations[op.0 as usize].key;
+    let lost = lost_writes(experiment);
+
+    let pairs = causality.conflicts(operations, &|write| {
+        // Without a response, a write's causal past is known only if the protocol fixes it at request time. In
+        // other protocols the write must show through its effects.
+        let is_observable = is_ordered_on_request || lost.iter().any(|other| key_of(*other) == write.key);
+        write.outcome.is_done() || is_observable && is_served(experiment, write)
+    });
+
+    let conflicts = pairs.into_iter().map(|pair @ (first, second)| {
+        let resolution = causality.resolution(pair, key_of(first), &experiment.replicas, &lost, experiment.merges);
+        Conflict { first, second, resolution }
+    });
+    conflicts.collect()
 }
 
 /// Returns whether a running replica serves the write's value.

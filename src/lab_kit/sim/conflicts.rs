@@ -172,15 +172,21 @@ impl Causality {
         if let Some(lost_write) = [first, second].into_iter().find(|write| lost.contains(write)) {
             return Resolution::Lost(lost_write);
         }
+
         let is_set = all.iter().all(|(_, value)| matches!(value, Value::Set(_)));
-        let all_equal = all.iter().all(|(_, value)| *value == all[0].1);
+        if all.len() > 1 {
+            let all_equal = all.iter().all(|(_, value)| *value == all[0].1);
+            return if merges && (is_set || all_equal) { Resolution::Merged } else { Resolution::Siblings };
+        }
+        if is_set {
+            return Resolution::Merged;
+        }
+
         let has = |write: OpId| all.iter().any(|(stored, _)| *stored == write || self.depends_on(*stored, write));
-        match (all.len() > 1, is_set) {
-            (true, _) if merges && (is_set || all_equal) => Resolution::Merged,
-            (true, _) => Resolution::Siblings,
-            (false, true) => Resolution::Merged,
-            (false, false) if has(first) && has(second) => Resolution::Replaced,
-            (false, false) => Resolution::Overwritten(if has(second) { first } else { second }),
+        if has(first) && has(second) {
+            Resolution::Replaced
+        } else {
+            Resolution::Overwritten(if has(second) { first } else { second })
         }
     }
 }
@@ -194,43 +200,44 @@ fn served(stored: &[StoredValue], key: ShortStr) -> Vec<(OpId, &Value)> {
 /// Computes the causal past of each write.
 fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> Vec<WriteSet> {
     let index_of = |op: OpId| writes.iter().position(|write| write.id == op);
-    let key_mask = |key: ShortStr| {
-        let key_mask = writes.iter().enumerate().filter(|(_, write)| write.key == key);
-        key_mask.fold(0, |bits: WriteSet, (at, _)| bits | 1 << at)
-    };
     let mut at_replica: Vec<WriteSet> = vec![0; trace.n_replicas.into()];
     let mut in_message: Vec<WriteSet> = vec![0; trace.journeys.len()];
     let mut pasts: Vec<WriteSet> = vec![0; writes.len()];
+
     for event in &trace.events {
         let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { continue };
         let is_sent = matches!(event.what, EventKind::Sent(_));
         let at = message.0 as usize;
-        let record = &trace.journeys[message.0 as usize];
+        let record = &trace.journeys[at];
         let Endpoint::Replica(replica) = (if is_sent { record.from } else { record.to }) else { continue };
         let replica_past = &mut at_replica[usize::from(replica)];
+
         let original = original(trace, at);
-        match (&trace.parcels[original], is_sent) {
-            (Payload::Request(request), false) => {
-                if let Some(index) = index_of(request.op) {
-                    *replica_past |= 1 << index | client_past(index, writes, &pasts);
-                    let rivals = if P::IS_ORDERED_ON_REQUEST { rivals(writes[index], writes) } else { 0 };
-                    pasts[index] = *replica_past & !rivals;
-                }
+        match &trace.parcels[original] {
+            Payload::Request(request) if !is_sent => {
+                let Some(index) = index_of(request.op) else { continue };
+                *replica_past |= 1 << index | client_past(index, writes, &pasts);
+                let rivals = if P::IS_ORDERED_ON_REQUEST { rivals(writes[index], writes) } else { 0 };
+                pasts[index] = *replica_past & !rivals;
             }
-            (Payload::Answer(answer), true) if !P::IS_ORDERED_ON_REQUEST => {
-                if let Some(index) = index_of(answer.op) {
-                    pasts[index] = *replica_past;
-                }
+            Payload::Answer(answer) if is_sent && !P::IS_ORDERED_ON_REQUEST => {
+                let Some(index) = index_of(answer.op) else { continue };
+                pasts[index] = *replica_past;
             }
-            (Payload::Peer(content), true) if at == original => {
+            Payload::Peer(content) if is_sent && at == original => {
                 let carried = &mut in_message[at];
-                P::carried_keys(content, &mut |key| *carried |= *replica_past & key_mask(key));
+                P::carried_keys(content, &mut |key| *carried |= *replica_past & writes_to(key, writes));
             }
-            (Payload::Peer(_), false) => *replica_past |= in_message[original],
+            Payload::Peer(_) if !is_sent => *replica_past |= in_message[original],
             _ => {}
         }
     }
     pasts
+}
+
+fn writes_to(key: ShortStr, writes: &[&Operation]) -> WriteSet {
+    let of_key = writes.iter().enumerate().filter(|(_, write)| write.key == key);
+    of_key.fold(0, |bits, (at, _)| bits | 1 << at)
 }
 
 /// Returns the other read-modify-writes that changed the same version as `write`. None of them builds on another,

@@ -91,30 +91,18 @@ impl FiniteRun {
         let is_comparison = systems.len() > 1;
         let titles: Vec<&'static str> =
             systems.iter().map(|system| if is_comparison { system.name } else { "" }).collect();
-        // A comparison has a row for each system, and a single system one for each client.
-        let mut rows = match &clusters[..] {
-            [only] => (0..only.n_clients()).map(|client| participant_name(Participant::Client(client))).collect(),
-            _ => titles.clone(),
-        };
-        rows.push(FAULTS_ROW);
-        let marks = (0_u8..)
-            .zip(&clusters)
-            .flat_map(|(nth, cluster)| cluster.results(nth.into(), &|client| if is_comparison { nth } else { client }));
-        let panel = |(cluster, title): (&RecordedCluster, &&'static str)| Panel {
-            layouts: lay_out.map(|lay_out| layouts_over_time(cluster.index.recording(), lay_out)).unwrap_or_default(),
-            ..cluster.panel(title)
-        };
-        let panels = clusters.iter().zip(&titles).map(panel).collect();
-        let fingerprinted = systems.clone();
-        let model = LiveViewModel::new(panels, marks.collect(), Vec::new());
-        let format = Format::for_stage(systems.len(), is_narrow);
+
+        let model = view_model(&clusters, &titles, lay_out);
         let actions = Rc::new(clusters.first().map(RecordedCluster::actions).unwrap_or_default());
-        let first_layout = |(cluster, panel): (&RecordedCluster, &Panel)| {
+        let format = Format::for_stage(systems.len(), is_narrow);
+        let layouts = clusters.iter().zip(&model.panels).map(|(cluster, panel)| {
             panel.layouts.at(Tick::ZERO).cloned().unwrap_or_else(|| Rc::new(cluster.layout(format)))
-        };
+        });
+
+        let fingerprinted = systems.clone();
         FiniteRun {
-            layouts: clusters.iter().zip(&model.panels).map(first_layout).collect(),
-            rows: rows.into(),
+            layouts: layouts.collect(),
+            rows: history_rows(&clusters, &titles).into(),
             time_scale: history::time_scale(&model.results, end(&indexes), is_narrow),
             run: ClusterRun { model: Rc::new(model), actions, stale_from: NEVER, kind: RunKind::Finite },
             timeline: Rc::new(indexes.clone()),
@@ -201,6 +189,31 @@ impl FiniteRun {
     }
 }
 
+/// Returns the labels of the history chart. A comparison has a row for each system, and a single system one for each
+/// client.
+fn history_rows(clusters: &[RecordedCluster], titles: &[&'static str]) -> Vec<&'static str> {
+    let mut rows = match clusters {
+        [only] => (0..only.n_clients()).map(|client| participant_name(Participant::Client(client))).collect(),
+        _ => titles.to_vec(),
+    };
+    rows.push(FAULTS_ROW);
+    rows
+}
+
+/// Returns a panel for each system, and their results in the [`history_rows`].
+fn view_model(clusters: &[RecordedCluster], titles: &[&'static str], lay_out: Option<LayOut>) -> LiveViewModel {
+    let panels = clusters.iter().zip(titles).map(|(cluster, title)| Panel {
+        layouts: lay_out.map(|lay_out| layouts_over_time(cluster.index.recording(), lay_out)).unwrap_or_default(),
+        ..cluster.panel(title)
+    });
+
+    let is_comparison = clusters.len() > 1;
+    let marks = (0_u8..)
+        .zip(clusters)
+        .flat_map(|(nth, cluster)| cluster.results(nth.into(), &|client| if is_comparison { nth } else { client }));
+    LiveViewModel::new(panels.collect(), marks.collect(), Vec::new())
+}
+
 /// Returns the layout from each request on, or nothing if the run has too many clients for a lab's own picture.
 fn layouts_over_time(recording: &dyn Recording, lay_out: LayOut) -> TimeSeries<Rc<ClusterLayout>> {
     let mut cast = Cast::from_recording(recording);
@@ -246,47 +259,63 @@ fn is_item_lost(facts: &RunFacts, write: OpId, at: Tick) -> bool {
 fn recorded_cluster(system: &System) -> RecordedCluster {
     let System { experiment, index, styles, stored_at, explanations, facts, .. } = system.clone();
     let has_values = !experiment.recording.operations().is_empty();
-    let n_replicas = experiment.recording.n_replicas();
-    experiment.verdicts();
-    // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
     let is_merging = experiment.merges;
-    let stored_at = move |at| if has_values { stored_at(at) } else { Vec::new() };
     let names = Names::of(index.recording());
     let holdings_at = Rc::new(move |at| {
-        let mut replicas = stored_at(at);
-        if is_merging {
-            replicas.iter_mut().for_each(|(values, _)| merge_sets(values));
+        // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
+        let mut replicas = if has_values { stored_at(at) } else { Vec::new() };
+        if !is_merging {
+            return holdings(&replicas, names);
         }
-        let mut holdings = holdings(&replicas, names);
+
         // Merged writes show one value. Siblings show one each, even if they are equal.
-        holdings.iter_mut().filter(|_| is_merging).for_each(Vec::dedup);
+        replicas.iter_mut().for_each(|(values, _)| merge_sets(values));
+        let mut holdings = holdings(&replicas, names);
+        holdings.iter_mut().for_each(Vec::dedup);
         holdings
     });
+
+    // There are no violating operations until the verdicts have been computed.
+    experiment.verdicts();
     let mut cluster = RecordedCluster::new(index, holdings_at, &experiment.violating_ops());
     for anomaly in &mut cluster.anomalies {
-        let violation = |(property, term): &(Property, &'static Term)| {
-            let mut violations = experiment.verdict(*property)?.violations.iter();
-            let own = violations.find(|it| is_client_visible(it) && it.operations.first() == Some(&anomaly.op))?;
-            Some((*term, own.operations.get(1).copied()))
-        };
-        let preferred = if system.names_session_anomalies { &ANOMALY_TERMS[SESSION_TERMS] } else { &[] };
-        if let Some((term, witness)) = preferred.iter().chain(&ANOMALY_TERMS).find_map(violation) {
-            let is_lost =
-                facts.as_ref().zip(witness).is_some_and(|(facts, write)| is_item_lost(facts, write, anomaly.at));
-            anomaly.term = Some(if is_lost { &labels::LOST_WRITE } else { term });
-            anomaly.witness = witness;
-        }
+        name_anomaly(anomaly, system);
     }
-    // The linearizability check stops at its first violation.
-    let inversions =
-        facts.iter().flat_map(|facts| facts.anomalies()).filter(|it| it.kind == AnomalyKind::NonMonotonicRead);
-    for &explain::Anomaly { op, at, witness, .. } in inversions {
-        if cluster.anomalies.iter().all(|known| known.op != op) {
-            cluster.anomalies.push(Anomaly { op, at, term: Some(&labels::NEW_OLD_INVERSION), witness });
-        }
+    if let Some(facts) = &facts {
+        add_inversions(&mut cluster.anomalies, facts);
     }
+
+    let n_replicas = experiment.recording.n_replicas();
     let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
     RecordedCluster { styles, explanations, facts, first_spare, ..cluster }
+}
+
+/// Sets an anomaly's term and witness from the first guarantee that its operation violates.
+fn name_anomaly(anomaly: &mut Anomaly, system: &System) {
+    let preferred = if system.names_session_anomalies { &ANOMALY_TERMS[SESSION_TERMS] } else { &[] };
+    for &(property, term) in preferred.iter().chain(&ANOMALY_TERMS) {
+        let Some(verdict) = system.experiment.verdict(property) else { continue };
+        let mut violations = verdict.violations.iter();
+        let own = violations.find(|it| is_client_visible(it) && it.operations.first() == Some(&anomaly.op));
+        let Some(own) = own else { continue };
+
+        let witness = own.operations.get(1).copied();
+        let is_lost =
+            system.facts.as_ref().zip(witness).is_some_and(|(facts, write)| is_item_lost(facts, write, anomaly.at));
+        anomaly.term = Some(if is_lost { &labels::LOST_WRITE } else { term });
+        anomaly.witness = witness;
+        return;
+    }
+}
+
+/// Adds the new-old inversions that the linearizability check has missed, because it stops at its first violation.
+fn add_inversions(anomalies: &mut Vec<Anomaly>, facts: &RunFacts) {
+    let inversions = facts.anomalies().iter().filter(|it| it.kind == AnomalyKind::NonMonotonicRead);
+    for &explain::Anomaly { op, at, witness, .. } in inversions {
+        if anomalies.iter().all(|known| known.op != op) {
+            anomalies.push(Anomaly { op, at, term: Some(&labels::NEW_OLD_INVERSION), witness });
+        }
+    }
 }
 
 /// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.

@@ -82,22 +82,29 @@ impl Experiment {
     ///
     /// A lost write that no server has counts from its acknowledgement.
     pub fn violating_ops(&self) -> Vec<(OpId, Tick)> {
-        let verdicts = self.verdicts.get().into_iter().flatten();
-        let violations =
-            verdicts.flat_map(|verdict| verdict.violations.iter().map(|violation| (verdict.property, violation)));
-        let visible_at = |(property, violation): (Property, &Violation)| {
-            let op = *violation.operations.first()?;
-            let operation = self.recording.operations().get(op.0 as usize)?;
-            // A client that adds is not shown the value that it added to, so it sees no stale read.
-            let is_blind =
-                matches!(operation.action, Command::Add(_) | Command::Increment(_)) && operation.outcome.is_answer();
-            if is_blind && property != Property::NoAckedWriteLost {
-                return None;
-            }
-            let is_lost = property == Property::NoAckedWriteLost && matches!(operation.action, Command::Write(_));
-            Some((op, operation.returned.filter(|_| is_lost).unwrap_or(violation.at)))
-        };
-        violations.filter(|(_, violation)| is_client_visible(violation)).filter_map(visible_at).collect()
+        let mut ops = Vec::new();
+        for verdict in self.verdicts.get().into_iter().flatten() {
+            let visible = verdict.violations.iter().filter(|violation| is_client_visible(violation));
+            ops.extend(visible.filter_map(|violation| self.violating_op(verdict.property, violation)));
+        }
+        ops
+    }
+
+    fn violating_op(&self, property: Property, violation: &Violation) -> Option<(OpId, Tick)> {
+        let op = *violation.operations.first()?;
+        let operation = self.recording.operations().get(op.0 as usize)?;
+        let is_loss = property == Property::NoAckedWriteLost;
+
+        // A client that adds is not shown the value that it added to, so it sees no stale read.
+        let is_blind =
+            matches!(operation.action, Command::Add(_) | Command::Increment(_)) && operation.outcome.is_answer();
+        if is_blind && !is_loss {
+            return None;
+        }
+
+        let is_lost_write = is_loss && matches!(operation.action, Command::Write(_));
+        let visible_at = if is_lost_write { operation.returned.unwrap_or(violation.at) } else { violation.at };
+        Some((op, visible_at))
     }
 
     /// Runs a scenario. The first `n_homes` replicas store every key; the others store only hints.

@@ -50,7 +50,7 @@ pub struct LivePart<C> {
 
 /// Forks a finite scenario with `action` at the playhead, and plays the consequences.
 pub fn fork_at_playhead<C: SimConfig>(session: &Session<C>, playhead: &Playhead, action: Action) {
-    let (playhead, at) = (playhead.clone(), playhead.now());
+    let at = playhead.now();
     playhead.request_segment(PlaySegment { from: Some(at), until: None, lasts_ms: None });
     session.change(false, move |config| {
         let scenario = config.scenario_mut();

@@ -58,11 +58,13 @@ impl<C: SimConfig> Rerun for C {
     fn with_moves_delayed(&self, delay: Tick) -> C {
         let later = |at: &mut Tick| *at = (*at + delay).min(AT_MAX);
         edited(self, |scenario| {
-            let is_live = scenario.live.until.is_some();
             // A script's faults are timed to fit its requests, so they stay.
-            for step in scenario.steps.iter_mut().filter(|_| is_live) {
-                later(&mut step.at);
-                step.repeat.iter_mut().for_each(|repeat| later(&mut repeat.until));
+            let is_live = scenario.live.until.is_some();
+            if is_live {
+                for step in &mut scenario.steps {
+                    later(&mut step.at);
+                    step.repeat.iter_mut().for_each(|repeat| later(&mut repeat.until));
+                }
             }
             scenario.live.changes.iter_mut().for_each(|change| later(&mut change.at));
         })
@@ -108,7 +110,6 @@ struct Naming {
 
 impl Naming {
     fn name(&self, fault: &Action) -> String {
-        let owner = self.owner;
         let of = |server: &u8, noun: &str| format!("{}’s {noun}", self.names.server(*server));
         match fault {
             Action::Crash(server) => of(server, "crash"),
@@ -116,17 +117,9 @@ impl Naming {
             Action::Slow(server, _) => of(server, "slowness"),
             Action::Skew(server, _) => of(server, "clock skew"),
             Action::Partition(_) if FaultState::after([fault]).is_partitioned(self.n_servers) => {
-                format!("{owner} partition")
+                format!("{} partition", self.owner)
             }
-            Action::Partition(links) => match self.ends(links).filter(|_| self.has_several_cuts) {
-                Some([one, other]) => format!("{owner} cut between {one} and {other}"),
-                None => match links {
-                    Links::Between(groups) if self.has_several_cuts && groups.len() == 2 => {
-                        format!("{owner} cut of {} from {}", self.group(&groups[0]), self.group(&groups[1]))
-                    }
-                    _ => format!("{owner} cut"),
-                },
-            },
+            Action::Partition(links) => self.cut(links),
             Action::Hold(HoldTarget::Links(links)) => match self.ends(links) {
                 Some([one, other]) => format!("the delay between {one} and {other}"),
                 None => "the delayed messages".to_owned(),
@@ -134,6 +127,24 @@ impl Naming {
             Action::Hold(_) => "the delayed message".to_owned(),
             Action::Drop(_) => "the dropped message".to_owned(),
             _ => "the duplicated message".to_owned(),
+        }
+    }
+
+    /// Names a cut. Its ends are named only to tell it from other cuts.
+    fn cut(&self, links: &Links) -> String {
+        let owner = self.owner;
+        if !self.has_several_cuts {
+            return format!("{owner} cut");
+        }
+        if let Some([one, other]) = self.ends(links) {
+            return format!("{owner} cut between {one} and {other}");
+        }
+
+        match links {
+            Links::Between(groups) if groups.len() == 2 => {
+                format!("{owner} cut of {} from {}", self.group(&groups[0]), self.group(&groups[1]))
+            }
+            _ => format!("{owner} cut"),
         }
     }
 

@@ -39,37 +39,43 @@ const VIOLATIONS_MAX: usize = 5;
 
 /// Formats a verdict as one line of a report.
 pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
-    let n = verdict.violations.len();
     if !verdict.is_tested(recording.operations()) {
-        let name = match verdict.property {
-            Property::NoAckedWriteLost => "Acknowledged writes lost",
-            Property::NoStaleRead => "Stale reads",
-            Property::OneLeader => "Split brain",
-            property => self::property(property),
-        };
-        return format!("{name}: not tested");
+        return untested_finding(verdict.property);
     }
+
+    let n = verdict.violations.len();
     match verdict.property {
         Property::NoAckedWriteLost => format!("Acknowledged writes lost: {n}"),
         Property::NoStaleRead => format!("Stale reads: {n}"),
         Property::ReadYourWrites => format!("Read your writes: {}", held_or_violated(verdict)),
         Property::MonotonicReads => format!("Monotonic reads: {}", held_or_violated(verdict)),
-        Property::Linearizable => format!(
-            "Linearizable: {}",
-            match verdict.finding {
-                Finding::Holds => "yes",
-                Finding::Violated => "no",
-                Finding::Undecided => "not decided",
-            }
-        ),
-        Property::Converged => format!("Converged: {}", if verdict.is_violated() { "no" } else { "yes" }),
+        Property::Linearizable => match verdict.finding {
+            Finding::Holds => "Linearizable: yes".to_owned(),
+            Finding::Violated => "Linearizable: no".to_owned(),
+            Finding::Undecided => "Linearizable: not decided".to_owned(),
+        },
+        Property::Converged => format!("Converged: {}", yes_or_no(!verdict.is_violated())),
         Property::Available => {
             let RequestCounts { n_asked, n_answered, .. } = request_counts(recording);
             format!("Requests answered: {n_answered} of {n_asked}")
         }
         Property::ConsistentPrefix => format!("Consistent prefix: {}", held_or_violated(verdict)),
-        Property::OneLeader => format!("Split brain: {}", if verdict.is_violated() { "yes" } else { "no" }),
+        Property::OneLeader => format!("Split brain: {}", yes_or_no(verdict.is_violated())),
     }
+}
+
+fn untested_finding(property: Property) -> String {
+    let name = match property {
+        Property::NoAckedWriteLost => "Acknowledged writes lost",
+        Property::NoStaleRead => "Stale reads",
+        Property::OneLeader => "Split brain",
+        property => self::property(property),
+    };
+    format!("{name}: not tested")
+}
+
+fn yes_or_no(is_true: bool) -> &'static str {
+    if is_true { "yes" } else { "no" }
 }
 
 fn held_or_violated(verdict: &Verdict) -> &'static str {
@@ -98,30 +104,33 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
 pub fn caveats(experiment: &Experiment, name: fn(&Operation) -> String) -> Vec<(Property, String)> {
     let operations = experiment.recording.operations();
     let mut caveats = Vec::new();
+
     let unreachable = experiment.unreachable_writes();
     if !unreachable.is_empty() {
         let named: Vec<String> =
             unreachable.iter().filter_map(|write| operations.get(write.0 as usize)).map(name).collect();
-        caveats.push((
-            Property::NoAckedWriteLost,
-            format!("Out of reach, and not lost: {}. {UNREACHABLE_NOTE}", named.join(", ")),
-        ));
+        let caveat = format!("Out of reach, and not lost: {}. {UNREACHABLE_NOTE}", named.join(", "));
+        caveats.push((Property::NoAckedWriteLost, caveat));
     }
+
     let lost: Vec<OpId> = experiment.verdict(Property::NoAckedWriteLost).map(witnesses).unwrap_or_default();
-    let is_replaced = |write: &&OpId| {
-        let mut later = lost.iter().filter_map(|later| operations.get(later.0 as usize));
-        later.any(|later| matches!(later.action, Command::Write(_)) && later.after.contains(write))
-    };
-    match lost.iter().filter(is_replaced).count() {
+    match lost.iter().filter(|write| is_replaced(**write, &lost, operations)).count() {
         0 => {}
         1 => caveats.push((Property::NoAckedWriteLost, REPLACED_ONE.to_owned())),
         n => caveats.push((Property::NoAckedWriteLost, format!("{n} of them {REPLACED}"))),
     }
+
     let linearizable = experiment.verdict(Property::Linearizable);
     if !lost.is_empty() && linearizable.is_some_and(|verdict| verdict.holds() && verdict.is_tested(operations)) {
         caveats.push((Property::Linearizable, UNSEEN_LOSS.to_owned()));
     }
     caveats
+}
+
+/// Returns whether one of `others` has overwritten `write`, knowing of it.
+fn is_replaced(write: OpId, others: &[OpId], operations: &[Operation]) -> bool {
+    let mut others = others.iter().filter_map(|other| operations.get(other.0 as usize));
+    others.any(|other| matches!(other.action, Command::Write(_)) && other.after.contains(&write))
 }
 
 const UNREACHABLE_NOTE: &str = "Only servers that are down have it, and the others can’t take over.";

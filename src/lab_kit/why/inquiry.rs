@@ -44,7 +44,7 @@ pub struct Inquiry {
     /// What went wrong, if anything.
     pub statement: String,
     /// Not empty.
-    pub steps: Vec<Step>,
+    pub steps: Vec<InquiryStep>,
     pub remark: Option<&'static str>,
     pub rule: Option<&'static str>,
     /// `None` for a request that succeeded.
@@ -52,7 +52,7 @@ pub struct Inquiry {
 }
 
 /// A moment as the page shows it.
-pub struct Step {
+pub struct InquiryStep {
     pub moment: Moment,
     /// Where its replay starts and stops.
     pub from: Tick,
@@ -111,18 +111,23 @@ pub fn inquire<C: Explained>(Question { config, subject, locked }: &Question<C>)
     let facts = &*subject.facts;
     let wording = Wording { facts, names: config.names(), is_live: config.is_live() };
     let Some(anomaly) = &subject.anomaly else { return of_success(&wording, subject) };
+
     let moments = facts.moments(anomaly);
     let case = Case { facts, anomaly, moments: &moments };
     let in_force = config.in_force(case.operation().invoked);
-    let mut steps: Vec<Step> = moments.iter().map(|moment| step(&wording, subject.system, moment)).collect();
+
+    let mut steps: Vec<InquiryStep> = moments.iter().map(|moment| step(&wording, subject.system, moment)).collect();
     if let Some(extra) = in_force.extra_moment(&case) {
         // The anomaly itself stays last.
         let index = moments.partition_point(|moment| moment.at <= extra.at).min(moments.len().saturating_sub(1));
         steps.insert(index, step(&wording, subject.system, &extra));
     }
-    if let Some(last) = steps.last_mut().filter(|_| anomaly.kind == AnomalyKind::LostWrite) {
+    if anomaly.kind == AnomalyKind::LostWrite
+        && let Some(last) = steps.last_mut()
+    {
         last.sentence = format!("{} {}", last.sentence, wording.conclusion(anomaly.op));
     }
+
     Inquiry {
         question: wording.question(anomaly),
         statement: wording.statement(anomaly),
@@ -135,8 +140,10 @@ pub fn inquire<C: Explained>(Question { config, subject, locked }: &Question<C>)
 
 fn of_success(wording: &Wording, subject: &Subject) -> Inquiry {
     let moment = wording.facts.result(wording.facts.operation(subject.op));
-    let step =
-        |moment: &Moment| Step { sentence: wording.success(subject.op), ..step(wording, subject.system, moment) };
+    let step = |moment: &Moment| InquiryStep {
+        sentence: wording.success(subject.op),
+        ..step(wording, subject.system, moment)
+    };
     Inquiry {
         question: wording.achievement(subject.op),
         statement: String::new(),
@@ -147,10 +154,10 @@ fn of_success(wording: &Wording, subject: &Subject) -> Inquiry {
     }
 }
 
-fn step(wording: &Wording, system: usize, moment: &Moment) -> Step {
+fn step(wording: &Wording, system: usize, moment: &Moment) -> InquiryStep {
     let invoked = wording.facts.operation(moment.op).invoked;
     let earliest = Tick(moment.shown_at.0.saturating_sub(LEAD_IN.0));
-    Step {
+    InquiryStep {
         moment: moment.clone(),
         from: if invoked < moment.shown_at { earliest.max(invoked) } else { earliest },
         // A message that a cut has stopped is shown falling, so that it does not hide the cut.
@@ -165,24 +172,16 @@ fn reruns<C: Explained>(config: &C, case: &Case, system: usize, locked: &[&str])
     let are_moves_fixed = locked.contains(&FAULTS_KEY);
     let mut base = if are_moves_fixed { config.clone() } else { config.without_moves_after(anomaly.at) };
     base.clear_fingerprint();
+
     let mut tried = settings(&base, case, locked);
     let mut faults: Vec<(usize, Fault)> = base.faults(base.names()).into_iter().enumerate().collect();
     faults.retain(|(_, fault)| fault.at <= anomaly.at);
     let n_untested = faults.len().saturating_sub(REMOVALS_MAX);
-    for (index, Fault { notation, name, .. }) in faults.into_iter().skip(n_untested) {
-        let change = Change {
-            candidate: Candidate::Removal,
-            notation,
-            name,
-            cost: String::new(),
-            theorem: None,
-            is_offered: !are_moves_fixed,
-        };
-        tried.push((change, base.without_fault(index)));
+    for (index, fault) in faults.into_iter().skip(n_untested) {
+        tried.push((removal(fault, !are_moves_fixed), base.without_fault(index)));
     }
     let (changes, changed) = tried.into_iter().unzip();
-    let is_first = case.facts.anomalies().iter().all(|other| !other.counts_as(anomaly.kind) || other.at >= anomaly.at);
-    let first = case.moments.iter().map(|moment| case.facts.operation(moment.op).invoked.min(moment.at)).min();
+
     let runs = TypedRuns {
         end: anomaly.at + base.horizon(),
         base,
@@ -194,18 +193,37 @@ fn reruns<C: Explained>(config: &C, case: &Case, system: usize, locked: &[&str])
     Reruns {
         anomaly,
         client: case.operation().client,
-        since: if is_first { Tick::ZERO } else { since(case) },
-        from: first.filter(|_| config.is_live()).unwrap_or_default(),
+        since: since(case),
+        from: if config.is_live() { first_cause(case) } else { Tick::ZERO },
         changes,
         has_untested_faults: n_untested > 0,
         runs: Rc::new(runs),
     }
 }
 
-/// Returns the start of the request of an anomaly that is not the first of its kind.
+fn removal(Fault { notation, name, .. }: Fault, is_offered: bool) -> Change {
+    Change { candidate: Candidate::Removal, notation, name, cost: String::new(), theorem: None, is_offered }
+}
+
+/// Returns the earliest time of a case's moments and their requests.
+fn first_cause(case: &Case) -> Tick {
+    let starts = case.moments.iter().map(|moment| case.facts.operation(moment.op).invoked.min(moment.at));
+    starts.min().unwrap_or_default()
+}
+
+/// Returns the time from which anomalies count: zero for the first of a kind, and otherwise the start of its request.
 fn since(case: &Case) -> Tick {
-    let other = case.anomaly.witness.filter(|_| case.anomaly.kind == AnomalyKind::TwoLeaders);
-    case.facts.operation(other.unwrap_or(case.anomaly.op)).invoked
+    let anomaly = case.anomaly;
+    let is_first = case.facts.anomalies().iter().all(|other| !other.counts_as(anomaly.kind) || other.at >= anomaly.at);
+    if is_first {
+        return Tick::ZERO;
+    }
+
+    let op = match anomaly.witness {
+        Some(other) if anomaly.kind == AnomalyKind::TwoLeaders => other,
+        _ => anomaly.op,
+    };
+    case.facts.operation(op).invoked
 }
 
 /// Returns the lab's remedies that are allowed and change something, each with the changed configuration.

@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::inquiry::{Question, Subject, inquire};
 use super::lab::Explained;
-use super::open_inquiry::{OpenInquiry, Press, View, run_identity};
-use super::page::{Scene, Why};
+use super::open_inquiry::{InquiryView, OpenInquiry, Press, run_identity};
+use super::page::{Why, WhyContext};
 use super::panel::{PanelProps, panel};
 use super::state::WhyState;
 use crate::lab_kit::page_state::Move;
@@ -17,14 +17,22 @@ use crate::ui::memo::Identity;
 use crate::viz::cluster::history_chart::Aside;
 
 /// Shows an open inquiry, and plays its view once.
-pub fn show_inquiry<C: Config>(scene: &Scene<C>, state: &Rc<WhyState>, open: &OpenInquiry, view: View) -> Why {
-    let props = PanelProps { inquiry: open.inquiry.clone(), view, on_press: press_handler(scene, state, open, view) };
+pub fn show_inquiry<C: Config>(
+    context: &WhyContext<C>,
+    state: &Rc<WhyState>,
+    open: &OpenInquiry,
+    view: InquiryView,
+) -> Why {
+    let props = PanelProps { inquiry: open.inquiry.clone(), view, on_press: press_handler(context, state, open, view) };
     let shown = Some((Identity::of(&open.inquiry), view));
-    let segment = open.segment(view, scene.run.is_live);
+    let segment = open.segment(view, context.run.is_live);
+
     let state = state.clone();
-    let playhead = scene.playhead.clone();
+    let playhead = context.playhead.clone();
     let play = Callback::from(move |()| {
-        if let Some(segment) = segment.filter(|_| state.played.replace(shown.clone()) != shown) {
+        let Some(segment) = segment else { return };
+        let has_played = state.played.replace(shown.clone()) == shown;
+        if !has_played {
             playhead.request_segment(segment);
         }
     });
@@ -33,7 +41,7 @@ pub fn show_inquiry<C: Config>(scene: &Scene<C>, state: &Rc<WhyState>, open: &Op
 
 /// Returns the handler that opens an inquiry.
 pub fn ask_handler<C: Explained>(
-    Scene { session, layout, playhead, run, .. }: &Scene<C>,
+    WhyContext { session, layout, playhead, run, .. }: &WhyContext<C>,
     state: &Rc<WhyState>,
 ) -> Callback<Subject> {
     let session = session.clone();
@@ -51,7 +59,7 @@ pub fn ask_handler<C: Explained>(
         let locked = C::SETTINGS.iter().map(|setting| setting.key).filter(|key| session.access.locks(key)).collect();
         let inquiry = Rc::new(inquire(&Question { config: session.config.clone(), subject, locked }));
         state.played.take();
-        state.open.replace(Some(OpenInquiry { inquiry, view: View::Moment(0), origin, reached, watched: None }));
+        state.open.replace(Some(OpenInquiry { inquiry, view: InquiryView::Moment(0), origin, reached, watched: None }));
         on_hold.emit(reached);
         room.open(None);
         playhead.redraw();
@@ -60,10 +68,10 @@ pub fn ask_handler<C: Explained>(
 
 /// Returns the handler of the presses in an open inquiry.
 fn press_handler<C: Config>(
-    Scene { session, playhead, .. }: &Scene<C>,
+    WhyContext { session, playhead, .. }: &WhyContext<C>,
     state: &Rc<WhyState>,
     open: &OpenInquiry,
-    view: View,
+    view: InquiryView,
 ) -> Callback<Press> {
     let session = session.clone();
     let playhead = playhead.clone();
@@ -78,28 +86,28 @@ fn press_handler<C: Config>(
         Press::Undo => session.go(Move::Undo),
         Press::Leave(plays) => {
             state.set(None, &playhead);
-            playhead.jump(if matches!(view, View::Watch(_)) { playhead.now() } else { open.reached }, plays);
+            playhead.jump(if matches!(view, InquiryView::Watch(_)) { playhead.now() } else { open.reached }, plays);
             browser::focus_after_render(".why-offer .primary, .player .play".to_owned(), browser::focus);
         }
     })
 }
 
-fn inquiry_parts(open: &OpenInquiry, view: View, (guide, steps): (Html, Option<Html>)) -> Why {
+fn inquiry_parts(open: &OpenInquiry, view: InquiryView, (guide, steps): (Html, Option<Html>)) -> Why {
     let inquiry = &open.inquiry;
     let mut why = Why { inquiry: Some(guide), steps, ..Why::default() };
     match view {
-        View::Moment(nth) => {
+        InquiryView::Moment(nth) => {
             let times = inquiry.steps.iter().map(|step| step.until).collect();
             why.spotlight = inquiry.steps.get(nth).map(|step| Rc::new(step.spotlight.clone()) as _);
             why.aside = Some(Rc::new(Aside::Moments(times, nth)));
             why.caption = Some(inquiry.question.clone());
             why.held_at = Some(open.reached);
         }
-        View::Changes => {
+        InquiryView::Changes => {
             why.caption = Some(inquiry.statement.clone());
             why.held_at = Some(open.reached);
         }
-        View::Watch(_) => {
+        InquiryView::Watch(_) => {
             why.aside = open.watched.as_ref().map(|watched| watched.before.clone());
             why.hint = Some("Watch the run with this change.");
         }

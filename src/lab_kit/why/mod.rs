@@ -25,6 +25,6 @@ mod words;
 
 pub use self::inquiry::{Question, Subject, inquire};
 pub use self::lab::{Case, Explained, Fault, Remedy, Rerun};
-pub use self::page::{RenderWhy, RunOnScreen, Scene, Why, use_why};
+pub use self::page::{RenderWhy, RunOnScreen, Why, WhyContext, use_why};
 pub use self::render::render_why;
 pub use self::report::{ChangeReport, Explain, Explanation, MomentReport, explain_query};

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::inquiry::Subject;
 use super::notice::{self, Notice};
 use super::open_inquiry::run_identity;
-use super::page::{RunOnScreen, Scene, Why};
+use super::page::{RunOnScreen, Why, WhyContext};
 use super::state::WhyState;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::settings::setting::Config;
@@ -25,15 +25,19 @@ thread_local! {
 }
 
 /// Shows the notice that stands, and sets the next pause.
-pub fn show_notice<C: Config>(scene: &Scene<C>, state: &WhyState, on_ask: &Callback<Subject>) -> Why {
-    let Scene { session, layout, playhead, run, .. } = scene;
+pub fn show_notice<C: Config>(context: &WhyContext<C>, state: &WhyState, on_ask: &Callback<Subject>) -> Why {
+    let WhyContext { session, layout, playhead, run, .. } = context;
     let anomalies: Vec<_> = run.systems.iter().map(|facts| facts.anomalies()).collect();
     let notices = notice::notices(&anomalies, &run.moves);
+
     let next = notices.iter().find(|notice| notice.pauses && notice.anomaly.at > run.reached);
-    if let Some(next) = next.filter(|_| PAUSES_AT_ANOMALIES.get()) {
+    if PAUSES_AT_ANOMALIES.get()
+        && let Some(next) = next
+    {
         let drag = session.drag.clone();
         playhead.pause_at(next.anomaly.at, Callback::from(move |()| !drag.get()));
     }
+
     let Some(standing) = notice::current(&notices, &run.moves, run.reached) else { return Why::default() };
     let is_paused = !playhead.is_playing && playhead.at == standing.anomaly.at;
     if is_paused && run.is_live {
@@ -53,22 +57,21 @@ fn notice_parts(
     let facts = run.systems[system].clone();
     let wording = Wording { facts: &facts, names: run.names, is_live: run.is_live };
     let term = wording.term(&anomaly);
-    let place = run.titles.get(system).map(|title| format!(" ({title})")).unwrap_or_default();
-    let name = match is_paused {
-        true => format!("[{}](term:{}){place}:", capitalised(term.text.to_owned()), term.id),
-        // The statement of a failure already names it.
-        false if anomaly.kind.is_failure() => format!("Earlier{place}:"),
-        false => format!("Earlier, a [{}](term:{}){place}:", term.text, term.id),
-    };
     let statement = wording.statement(&anomaly);
+
+    let place = run.titles.get(system).map(|title| format!(" ({title})")).unwrap_or_default();
+    let name = if is_paused {
+        format!("[{}](term:{}){place}:", capitalised(term.text.to_owned()), term.id)
+    } else if anomaly.kind.is_failure() {
+        // The statement of a failure already names it.
+        format!("Earlier{place}:")
+    } else {
+        format!("Earlier, a [{}](term:{}){place}:", term.text, term.id)
+    };
+
     let onclick =
         on_ask.reform(move |_| Subject { system, facts: facts.clone(), op: anomaly.op, anomaly: Some(anomaly) });
     let ask = html! { <button type="button" class="primary" {onclick}>{ "Why?" }</button> };
-    let resumed = playhead.clone();
-    let on_resume = Callback::from(move |_| {
-        resumed.toggle();
-        browser::focus(".player .play");
-    });
     let has_stopped = is_paused && pauses && playhead.at < playhead.end;
     let notice = html! {
         <div class="why-notice">
@@ -76,11 +79,12 @@ fn notice_parts(
             <p class="hidden-name" hidden={!has_stopped}>{ "The run is paused." }</p>
             <div class="why-offer">
                 { ask.clone() }
-                <button type="button" hidden={!has_stopped} onclick={on_resume}>{ "Keep playing" }</button>
+                { resume_button(playhead, has_stopped) }
                 <div class="if-roomy">{ pause_switch(playhead) }</div>
             </div>
         </div>
     };
+
     Why {
         caption: has_stopped.then(|| format!("Paused at the first {}.", term.text)),
         offer: (has_stopped && layout.room.tab().is_some()).then_some(ask),
@@ -89,11 +93,25 @@ fn notice_parts(
     }
 }
 
+fn resume_button(playhead: &Playhead, is_shown: bool) -> Html {
+    let playhead = playhead.clone();
+    let onclick = Callback::from(move |_| {
+        playhead.toggle();
+        browser::focus(".player .play");
+    });
+    html! { <button type="button" hidden={!is_shown} {onclick}>{ "Keep playing" }</button> }
+}
+
 pub fn pause_switch(playhead: &Playhead) -> Html {
     let playhead = playhead.clone();
     let onchange = Callback::from(move |_: Event| {
         PAUSES_AT_ANOMALIES.set(!PAUSES_AT_ANOMALIES.get());
         playhead.redraw();
     });
-    html! { <label class="check why-pausing" data-unspoken=""><input type="checkbox" checked={PAUSES_AT_ANOMALIES.get()} {onchange} />{ PAUSE_LABEL }</label> }
+
+    html! {
+        <label class="check why-pausing" data-unspoken="">
+            <input type="checkbox" checked={PAUSES_AT_ANOMALIES.get()} {onchange} />{ PAUSE_LABEL }
+        </label>
+    }
 }

@@ -28,7 +28,7 @@ pub struct Watched {
 
 /// What an open inquiry shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum View {
+pub enum InquiryView {
     Moment(usize),
     Changes,
     /// The change with this index.
@@ -37,7 +37,7 @@ pub enum View {
 
 /// A press in an open inquiry.
 pub enum Press {
-    Show(View),
+    Show(InquiryView),
     Watch(Watched),
     Undo,
     /// Ends the inquiry, and lets the run on screen go on if the flag is set.
@@ -47,8 +47,8 @@ pub enum Press {
 #[derive(Clone)]
 pub struct OpenInquiry {
     pub inquiry: Rc<Inquiry>,
-    /// Never [`View::Watch`], which follows from the scene.
-    pub view: View,
+    /// Never [`InquiryView::Watch`], which follows from the scene.
+    pub view: InquiryView,
     /// The [`run_identity`] of the run that was asked about, and how far it had got.
     pub origin: String,
     pub reached: Tick,
@@ -57,29 +57,29 @@ pub struct OpenInquiry {
 
 impl OpenInquiry {
     /// Returns what is shown beside the run with this identity, or `None` if the inquiry is not about it.
-    pub fn view_of(&self, identity: &str) -> Option<View> {
+    pub fn view_of(&self, identity: &str) -> Option<InquiryView> {
         if identity == self.origin {
             return Some(self.view);
         }
         self.watched
             .as_ref()
             .filter(|watched| run_identity(&watched.query) == identity)
-            .map(|watched| View::Watch(watched.index))
+            .map(|watched| InquiryView::Watch(watched.index))
     }
 
     /// Returns the part of the run that a view plays.
-    pub fn segment(&self, view: View, is_live: bool) -> Option<PlaySegment> {
+    pub fn segment(&self, view: InquiryView, is_live: bool) -> Option<PlaySegment> {
         let steps = &self.inquiry.steps;
         Some(match view {
-            View::Moment(nth) => {
+            InquiryView::Moment(nth) => {
                 let lasts_ms = (!is_live).then_some(MOMENT_MS);
                 PlaySegment { from: Some(steps.get(nth)?.from), until: Some(steps[nth].until), lasts_ms }
             }
-            View::Changes => {
+            InquiryView::Changes => {
                 let at = Some(steps.last()?.moment.shown_at);
                 PlaySegment { from: at, until: at, lasts_ms: None }
             }
-            View::Watch(_) => {
+            InquiryView::Watch(_) => {
                 let watched = self.watched.as_ref()?;
                 PlaySegment { from: Some(watched.from), until: watched.until, lasts_ms: None }
             }

@@ -21,7 +21,7 @@ use crate::viz::playback::Playhead;
 use crate::viz::wording::Narrate;
 
 /// The function that does the work of [`use_why`]. It is part of a lab's [rest](crate::lab_kit::rest).
-pub type RenderWhy<C> = fn(&Scene<C>) -> Why;
+pub type RenderWhy<C> = fn(&WhyContext<C>) -> Why;
 
 /// The run in the picture.
 pub struct RunOnScreen {
@@ -40,7 +40,7 @@ pub struct RunOnScreen {
 }
 
 /// A page in one render.
-pub struct Scene<C: Config> {
+pub struct WhyContext<C: Config> {
     pub(super) session: Session<C>,
     pub(super) layout: LabLayout,
     pub(super) playhead: Playhead,
@@ -101,8 +101,9 @@ pub fn use_why<C: Config>(
     run: RunOnScreen,
 ) -> Why {
     let state = use_memo((), |()| OnceCell::new());
-    let scene = || Scene { session: session.clone(), layout: layout.clone(), playhead: playhead.clone(), run, state };
-    let mut why = render.map(|render| render(&scene())).unwrap_or_default();
+    let context =
+        || WhyContext { session: session.clone(), layout: layout.clone(), playhead: playhead.clone(), run, state };
+    let mut why = render.map(|render| render(&context())).unwrap_or_default();
     let after_render = why.after_render.take();
     use_effect(move || after_render.into_iter().for_each(|callback| callback.emit(())));
     why

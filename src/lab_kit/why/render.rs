@@ -11,8 +11,8 @@ use super::inquiry::Subject;
 use super::inquiry_view::{ask_handler, show_inquiry};
 use super::lab::Explained;
 use super::notice_view::{pause_switch, show_notice};
-use super::open_inquiry::{View, run_identity};
-use super::page::{Scene, Why};
+use super::open_inquiry::{InquiryView, run_identity};
+use super::page::{Why, WhyContext};
 use super::state::WhyState;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Cause, Mode};
@@ -30,35 +30,33 @@ fn is_offered(layout: &LabLayout) -> bool {
 }
 
 /// Returns what "Why?" adds to a page in this render.
-pub fn render_why<C: Explained>(scene: &Scene<C>) -> Why {
-    let Scene { session, layout, playhead, run, .. } = scene;
-    let state = WhyState::of(scene);
+pub fn render_why<C: Explained>(context: &WhyContext<C>) -> Why {
+    let WhyContext { session, layout, playhead, run, .. } = context;
+    let state = WhyState::of(context);
     let paused_run = state.paused_run.take();
     if !is_offered(layout) || run.systems.is_empty() {
         state.open.take();
         return Why { narrate: Some(narrate), ..Why::default() };
     }
+
     let identity = || run_identity(&session.config.to_query());
-    let on_ask = ask_handler(scene, &state);
+    let on_ask = ask_handler(context, &state);
     let mut reached = run.reached;
     let mut why = match state.inquiry_about(identity) {
         Some((open, view)) => {
-            if !matches!(view, View::Watch(_)) {
+            if !matches!(view, InquiryView::Watch(_)) {
                 reached = open.reached;
             }
-            show_inquiry(scene, &state, &open, view)
+            show_inquiry(context, &state, &open, view)
         }
-        None => show_notice(scene, &state, &on_ask),
+        None => show_notice(context, &state, &on_ask),
     };
+
     // A live run that has paused at an anomaly goes on when a setting changes, as it does after a fault.
     if session.state.cause == Cause::Edit && paused_run.is_some_and(|paused_run| paused_run != identity()) {
-        let playhead = playhead.clone();
-        why.after_render = Some(Callback::from(move |()| {
-            if !playhead.latest().is_playing {
-                playhead.jump(playhead.now(), true);
-            }
-        }));
+        why.after_render = Some(resume_handler(playhead.clone()));
     }
+
     state.on_mark.replace(mark_handler(run.systems.clone(), reached, playhead, &on_ask));
     Why {
         narrate: Some(narrate),
@@ -66,6 +64,14 @@ pub fn render_why<C: Explained>(scene: &Scene<C>) -> Why {
         on_ask: Some(state.on_mark_proxy.clone()),
         ..why
     }
+}
+
+fn resume_handler(playhead: Playhead) -> Callback<()> {
+    Callback::from(move |()| {
+        if !playhead.latest().is_playing {
+            playhead.jump(playhead.now(), true);
+        }
+    })
 }
 
 /// Returns the handler that asks about a mark's operation, with the anomaly that it is known to have.

@@ -6,13 +6,14 @@ use faultline_model::job;
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 
-use super::inquiry::{Question, Reruns, Step, Subject, inquire};
+use super::inquiry::{InquiryStep, Question, Reruns, Subject, inquire};
 use super::lab::Explained;
 use super::words;
 use crate::content::strip_terms;
 use crate::lab_kit::page_state::scene_in_link;
 use crate::platform::query::decode_query;
 use crate::ui::format::capitalised;
+use crate::viz::names::Names;
 use crate::viz::wording::Wording;
 
 /// A function like [`explain_query`].
@@ -81,26 +82,21 @@ fn explain<C: Explained>(question: &Question<C>) -> Option<Explanation> {
     let reruns = inquiry.reruns.as_ref()?;
     let anomaly = &reruns.anomaly;
     let facts = &question.subject.facts;
-    let names = question.config.names();
+    let wording = Wording { facts, names: question.config.names(), is_live: question.config.is_live() };
+
     let findings = job::run(reruns.trials());
-    let moment = |Step { moment, sentence, .. }: &Step| MomentReport {
-        at: moment.at,
-        fact: moment.fact.name(),
-        servers: members(moment.fact.servers()).map(|server| names.server(server)).collect(),
-        sentence: plain(sentence),
-    };
     let necessary = match &findings.cause {
         Cause::Faults(indices) => indices.iter().map(|index| reruns.changes[*index].notation.clone()).collect(),
         _ => Vec::new(),
     };
-    let wording = Wording { facts, names, is_live: question.config.is_live() };
+
     Some(Explanation {
         kind: anomaly.kind,
         name: capitalised(wording.term(anomaly).text.to_owned()),
         at: anomaly.at,
         value: value(facts, anomaly, wording.is_live),
         sentence: plain(&inquiry.statement),
-        moments: inquiry.steps.iter().map(moment).collect(),
+        moments: inquiry.steps.iter().map(|step| moment(step, wording.names)).collect(),
         rule: inquiry.rule.map(plain),
         cause: findings.cause.name(),
         cause_sentence: words::cause(reruns, &findings.cause),
@@ -108,6 +104,15 @@ fn explain<C: Explained>(question: &Question<C>) -> Option<Explanation> {
         changes: findings.outcomes.iter().enumerate().map(|(index, outcome)| change(reruns, index, outcome)).collect(),
         no_remedy: words::no_remedy(reruns, &findings.outcomes),
     })
+}
+
+fn moment(InquiryStep { moment, sentence, .. }: &InquiryStep, names: Names) -> MomentReport {
+    MomentReport {
+        at: moment.at,
+        fact: moment.fact.name(),
+        servers: members(moment.fact.servers()).map(|server| names.server(server)).collect(),
+        sentence: plain(sentence),
+    }
 }
 
 fn value(facts: &RunFacts, anomaly: &Anomaly, is_live: bool) -> Option<Value> {

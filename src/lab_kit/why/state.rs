@@ -7,8 +7,8 @@ use faultline_model::ids::OpId;
 use yew::Callback;
 
 use super::inquiry::Inquiry;
-use super::open_inquiry::{OpenInquiry, View};
-use super::page::Scene;
+use super::open_inquiry::{InquiryView, OpenInquiry};
+use super::page::WhyContext;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::memo::Identity;
 use crate::viz::playback::Playhead;
@@ -16,7 +16,7 @@ use crate::viz::playback::Playhead;
 pub struct WhyState {
     pub open: RefCell<Option<OpenInquiry>>,
     /// The inquiry and the view that were last played.
-    pub played: Cell<Option<(Identity<Inquiry>, View)>>,
+    pub played: Cell<Option<(Identity<Inquiry>, InquiryView)>>,
     /// The [`run_identity`](super::open_inquiry::run_identity) of the live run, if it was paused at an anomaly in the last render.
     pub paused_run: RefCell<Option<String>>,
     /// The latest handler of a mark.
@@ -26,8 +26,8 @@ pub struct WhyState {
 }
 
 impl WhyState {
-    pub fn of<C: Config>(scene: &Scene<C>) -> Rc<WhyState> {
-        let state = scene.state.get_or_init(|| Rc::new(WhyState::new()));
+    pub fn of<C: Config>(context: &WhyContext<C>) -> Rc<WhyState> {
+        let state = context.state.get_or_init(|| Rc::new(WhyState::new()));
         state.clone().downcast().expect("nothing else fills the cell")
     }
 
@@ -54,7 +54,7 @@ impl WhyState {
     }
 
     /// Returns the inquiry about a run and what it shows. An inquiry about another run is forgotten.
-    pub fn inquiry_about(&self, identity: impl FnOnce() -> String) -> Option<(OpenInquiry, View)> {
+    pub fn inquiry_about(&self, identity: impl FnOnce() -> String) -> Option<(OpenInquiry, InquiryView)> {
         let open = self.open.take()?;
         let view = open.view_of(&identity())?;
         self.open.replace(Some(open.clone()));

@@ -55,36 +55,45 @@ impl<'a> ChallengeList<'a> {
 
     pub fn view(&self) -> Html {
         let suggested = self.entries.iter().position(|(_, is_solved)| !is_solved);
-        let row = |(nth, &(challenge, is_solved)): (usize, &(&'static Exercise, bool))| {
-            let (class, kind) = if challenge.is_goal() { ("goal", "Goal") } else { ("predictions", "Predict") };
-            html! {
-                <li key={challenge.id.as_str()} {class}>
-                    <button type="button" class={classes!((Some(nth) == suggested).then_some("suggested"))}
-                        onclick={self.layout.on_move.reform(move |_| Move::OpenChallenge(challenge))}>
-                        <i class={classes!("tick", is_solved.then_some("solved"))}>{ for is_solved.then(|| icon(icon::TICK)) }</i>
-                        <span>{ challenge.title.as_str() }</span>{ " " }
-                        <small>{ kind }</small>
-                        <span class="hidden-name">{ if is_solved { ", solved" } else { "" } }</span>
-                    </button>
-                </li>
-            }
-        };
-        let main_button = match suggested {
-            Some(nth) => {
-                let is_untried = self.entries.iter().all(|(_, is_solved)| !is_solved);
-                let name = if is_untried { "Start with the first" } else { "Continue" };
-                self.layout.move_button("primary", name, Move::OpenChallenge(self.entries[nth].0))
-            }
-            None => next_link(self.layout.lab),
-        };
+        let rows = (0..self.entries.len()).map(|nth| self.row(nth, Some(nth) == suggested));
+        let problem_link = self.layout.problems.as_ref().map(|links| links.random.clone());
+
         html! {
             <section key="list" class="guide challenges listing" aria-label={super::CHALLENGES}>
                 <p class="where">{ self.score() }</p>
-                <ol class="tasks">{ for self.entries.iter().enumerate().map(row) }</ol>
-                <div class="moves">{ main_button }{ for self.layout.problems.as_ref().map(|links| links.random.clone()) }</div>
+                <ol class="tasks">{ for rows }</ol>
+                <div class="moves">{ self.main_button(suggested) }{ for problem_link }</div>
                 <p class="hint" hidden={!embed::is_storage_disabled() || embed::is_in_package()}>{ UNSAVED }</p>
             </section>
         }
+    }
+
+    fn row(&self, nth: usize, is_suggested: bool) -> Html {
+        let (challenge, is_solved) = self.entries[nth];
+        let class = if challenge.is_goal() { "goal" } else { "predictions" };
+        let kind = if challenge.is_goal() { "Goal" } else { "Predict" };
+        let tick = is_solved.then(|| icon(icon::TICK));
+        let onclick = self.layout.on_move.reform(move |_| Move::OpenChallenge(challenge));
+
+        html! {
+            <li key={challenge.id.as_str()} {class}>
+                <button type="button" class={classes!(is_suggested.then_some("suggested"))} {onclick}>
+                    <i class={classes!("tick", is_solved.then_some("solved"))}>{ for tick }</i>
+                    <span>{ challenge.title.as_str() }</span>{ " " }
+                    <small>{ kind }</small>
+                    <span class="hidden-name">{ if is_solved { ", solved" } else { "" } }</span>
+                </button>
+            </li>
+        }
+    }
+
+    /// Renders the button that opens the suggested challenge, or the link onwards if all are solved.
+    fn main_button(&self, suggested: Option<usize>) -> Html {
+        let Some(nth) = suggested else { return next_link(self.layout.lab) };
+
+        let is_untried = self.entries.iter().all(|(_, is_solved)| !is_solved);
+        let name = if is_untried { "Start with the first" } else { "Continue" };
+        self.layout.move_button("primary", name, Move::OpenChallenge(self.entries[nth].0))
     }
 }
 
@@ -100,9 +109,12 @@ pub fn heading(layout: &LabLayout, challenge: &Exercise) -> Html {
 
 /// Renders the main button after a challenge: to the next one, or to the list after the last or an unlisted one.
 pub fn onward(layout: &LabLayout, challenge: &Exercise) -> Option<Html> {
+    // The host has asked for this one question.
+    if embed::preset().is_some() {
+        return None;
+    }
+
     match offered(layout).into_iter().skip_while(|other| other.id != challenge.id).nth(1) {
-        // The host has asked for this one question.
-        _ if embed::preset().is_some() => None,
         Some(next) => Some(layout.move_button("primary", NEXT, Move::OpenChallenge(next))),
         None => Some(layout.move_button("primary", "Back to the list", Move::ListChallenges)),
     }

@@ -54,45 +54,22 @@ impl PartialEq for PanelProps {
 #[component]
 fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let status = use_context::<RunStatus>().unwrap_or_default();
-    let judgement = use_judgement(judge, layout.mode.goal().filter(|_| layout.own_goal.is_none()), status);
+    let goal = if layout.own_goal.is_none() { layout.mode.goal() } else { None };
+    let judgement = use_judgement(judge, goal, status);
+
     // New settings with the old run could meet a goal that neither meets alone, and the picture must show it first.
     let is_met = layout.own_goal.as_ref().map_or(judgement.is_met(), |own| own.is_met);
     let is_met = is_met && !status.is_stale && !status.is_playing;
-    let is_reached = layout.mode.is_goal_reached();
-    let on_move = layout.on_move.clone();
-    // An edit can reopen a goal and meet it again in one render.
-    use_effect_with((is_met && !is_reached, layout.state_key.clone()), move |(is_new, _)| {
-        if *is_new {
-            on_move.emit(Move::GoalReached);
-        }
-    });
-    let host_goal = use_memo((), |()| embed::goal());
-    // A host's conditions are about finished runs.
-    let can_judge = matches!(judge, Judge::Finished { .. }) && !layout.is_asking() && !status.is_stale;
-    let host_goal = if can_judge { host_goal.as_ref().as_ref() } else { None };
-    let host_judgement = use_judgement(judge, host_goal, status);
-    let banner = use_host_goal(layout, judge.vocabulary(), host_goal.and(Some(host_judgement)));
+    use_report_goal_reached(layout, is_met);
+    let banner = use_host_banner(layout, judge, status);
+
     // The sidebar's elements exist only after the first render.
     use_is_mounted();
     let is_pending = status.is_stale || status.is_estimating || status.is_playing;
     let step_extras = use_step_extras(layout, &judgement, is_pending);
-    let is_asking = layout.is_asking();
-    let is_in_use = layout.mode.is_challenges() && layout.has_moved;
-    let open_id = layout.mode.exercise().map(|(challenge, _)| challenge.id.clone());
-    let place = (open_id.clone(), layout.state_key.clone());
-    let previous_id = use_mut_ref(|| None);
-    use_effect_with((place, is_reached), move |_| {
-        let is_new = previous_id.replace(open_id.clone()) != open_id && open_id.is_some();
-        match is_in_use {
-            // Not one of the buttons, or a second press of Enter would answer or show the hint.
-            true if is_asking || is_new => browser::focus(".challenge-host .say"),
-            true => {
-                browser::focus_if_lost(".challenge-host :is(.goal.guide > .say, .suggested, .predictions .moves > *)")
-            }
-            false => {}
-        }
-    });
+    use_challenge_focus(layout);
     let saved = use_activity();
+
     let has_goal = layout.mode.is_challenges() && layout.mode.goal().is_some();
     let controls = if has_goal { goal_controls(layout, sections.clone()) } else { placeholder() };
     let content = match (&layout.mode, &layout.own_goal) {
@@ -102,19 +79,12 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
             prediction_panel(layout, exercise, *phase, layout.playhead().as_ref())
         }
         (Mode::Challenge { exercise: goal, phase: Phase::Attempt { help, .. } }, None) => {
-            let is_reached = is_reached || is_met;
+            let is_reached = layout.mode.is_goal_reached() || is_met;
             GoalView { layout, goal, help: *help, judgement: &judgement, is_reached, is_pending }.view()
         }
         _ => placeholder(),
     };
-    // A server-side render has no portals.
-    let portal = |content: Html, host: &NodeRef| {
-        if IS_BROWSER {
-            host.cast::<Element>().map(|host| html! { <Portal {host}>{ content }</Portal> })
-        } else {
-            Some(html! { <div class="challenge-host">{ content }</div> })
-        }
-    };
+
     html! {
         <>
             { for portal(content, &layout.challenge_host) }
@@ -123,6 +93,65 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
             { for portal(banner, &layout.banner_host) }
         </>
     }
+}
+
+/// Renders `content` into `host`, once that exists.
+fn portal(content: Html, host: &NodeRef) -> Option<Html> {
+    // A server-side render has no portals.
+    if !IS_BROWSER {
+        return Some(html! { <div class="challenge-host">{ content }</div> });
+    }
+    host.cast::<Element>().map(|host| html! { <Portal {host}>{ content }</Portal> })
+}
+
+/// Tells the page when the open goal has just been met.
+#[hook]
+fn use_report_goal_reached(layout: &LabLayout, is_met: bool) {
+    let is_new = is_met && !layout.mode.is_goal_reached();
+    let on_move = layout.on_move.clone();
+
+    // An edit can reopen a goal and meet it again in one render.
+    use_effect_with((is_new, layout.state_key.clone()), move |(is_new, _)| {
+        if *is_new {
+            on_move.emit(Move::GoalReached);
+        }
+    });
+}
+
+/// Judges the goal of an embed's host, and renders its banner.
+#[hook]
+fn use_host_banner(layout: &LabLayout, judge: &Judge, status: RunStatus) -> Html {
+    let host_goal = use_memo((), |()| embed::goal());
+
+    // A host's conditions are about finished runs.
+    let can_judge = matches!(judge, Judge::Finished { .. }) && !layout.is_asking() && !status.is_stale;
+    let host_goal = if can_judge { host_goal.as_ref().as_ref() } else { None };
+    let judgement = use_judgement(judge, host_goal, status);
+    use_host_goal(layout, judge.vocabulary(), host_goal.and(Some(judgement)))
+}
+
+/// Keeps the keyboard in the challenges after a press that replaces their buttons.
+#[hook]
+fn use_challenge_focus(layout: &LabLayout) {
+    let is_asking = layout.is_asking();
+    let is_in_use = layout.mode.is_challenges() && layout.has_moved;
+    let open_id = layout.mode.exercise().map(|(challenge, _)| challenge.id.clone());
+    let place = (open_id.clone(), layout.state_key.clone());
+
+    let previous_id = use_mut_ref(|| None);
+    use_effect_with((place, layout.mode.is_goal_reached()), move |_| {
+        let is_new = previous_id.replace(open_id.clone()) != open_id && open_id.is_some();
+        if !is_in_use {
+            return;
+        }
+
+        if is_asking || is_new {
+            // Not one of the buttons, or a second press of Enter would answer or show the hint.
+            browser::focus(".challenge-host .say");
+        } else {
+            browser::focus_if_lost(".challenge-host :is(.goal.guide > .say, .suggested, .predictions .moves > *)");
+        }
+    });
 }
 
 /// Judges `goal`. Some conditions run the simulation again, so a finished run is judged only when it changes.

@@ -16,23 +16,16 @@ const EXPLORE: &str = "Explore this run";
 
 /// Renders the question with its choices, or with the answer and what the run has shown.
 pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, playhead: Option<&Playhead>) -> Html {
-    let (feedback, buttons) = match (phase, playhead) {
-        (Phase::Answered(choice), _) if question.is_text_only => {
-            (Some(feedback(question, choice)), onward(layout, question).into_iter().collect())
-        }
-        (Phase::Answered(choice), Some(playhead)) if !has_played(question, Some(playhead)) => {
-            (choice.map(|choice| verdict(question, choice, false)), vec![skip_button(question, playhead)])
-        }
-        (Phase::Answered(choice), _) => {
-            let buttons = [onward(layout, question), Some(layout.move_button("", EXPLORE, Move::Explore))];
-            (Some(feedback(question, choice)), buttons.into_iter().flatten().collect())
-        }
+    let (feedback, buttons) = match phase {
+        Phase::Answered(choice) => feedback_and_buttons(layout, question, choice, playhead),
         _ => (None, choice_buttons(question, &layout.on_move)),
     };
+
     let is_asking = layout.is_asking();
     let onkeydown = is_asking.then(|| choice_keys(question, &layout.on_move));
     // The keys pass the focus from a choice, and from Skip, to the main button.
     let keyed = |(nth, button): (usize, Html)| html! { <key={format!("{is_asking} {nth}")}>{ button }</> };
+
     html! {
         <section class={classes!("guide", "challenges", "predictions", is_asking.then_some("asks"))}
             aria-label={super::CHALLENGES} {onkeydown}>
@@ -44,6 +37,28 @@ pub fn prediction_panel(layout: &LabLayout, question: &Exercise, phase: Phase, p
             <div class="moves">{ for buttons.into_iter().enumerate().map(keyed) }</div>
         </section>
     }
+}
+
+/// Renders what follows an answer. Whether it was right stays hidden until the run has played.
+fn feedback_and_buttons(
+    layout: &LabLayout,
+    question: &Exercise,
+    choice: Option<usize>,
+    playhead: Option<&Playhead>,
+) -> (Option<Html>, Vec<Html>) {
+    if let Some(playhead) = playhead
+        && !question.is_text_only
+        && !has_played(question, Some(playhead))
+    {
+        let said = choice.map(|choice| verdict(question, choice, false));
+        return (said, vec![skip_button(question, playhead)]);
+    }
+
+    let mut buttons: Vec<Html> = onward(layout, question).into_iter().collect();
+    if !question.is_text_only {
+        buttons.push(layout.move_button("", EXPLORE, Move::Explore));
+    }
+    (Some(feedback(question, choice)), buttons)
 }
 
 fn feedback(question: &Exercise, choice: Option<usize>) -> Html {

@@ -33,53 +33,97 @@ pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending
     let typed = use_state(Typed::default);
     let field = use_node_ref();
     use_report_to_host(layout, &typed.text);
+
     let Mode::Story { index, step, phase } = layout.mode else { return placeholder() };
+    let is_typed_here = typed.step == index;
     match (&step.answer, phase) {
         (Answer::Number { answer, tolerance }, Phase::Open) => {
-            let error = typed.error.clone().filter(|_| typed.step == index);
-            let on_move = layout.on_move.clone();
-            let input = field.clone();
-            let onsubmit = Callback::from(move |event: SubmitEvent| {
-                event.prevent_default();
-                let text = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-                let marked = is_correct(&text, answer, tolerance);
-                typed.set(Typed { step: index, text: text.trim().to_owned(), error: marked.clone().err() });
-                marked.into_iter().for_each(|is_right| on_move.emit(Move::Answer(Some(usize::from(!is_right)))));
-            });
-            html! {
-                <form key={index} class="number-answer" {onsubmit}>
-                    <label>{ "Your answer" }<input ref={&field} type="text" inputmode="decimal" autocomplete="off" /></label>
-                    { sign_key(&field) }
-                    <span>{ dynamic_text(unit(answer)) }</span>
-                    <button class="primary">{ "Check" }</button>
-                    <div>{ for error.map(error_message) }</div>
-                </form>
-            }
+            let error = if is_typed_here { typed.error.clone() } else { None };
+            let onsubmit = submit_handler(layout, typed, field.clone(), index, answer, tolerance);
+            number_form(index, answer, &field, error, onsubmit)
         }
         (Answer::Number { answer, .. }, Phase::Answered(choice)) => {
-            let said = Some(typed.text.as_str()).filter(|text| typed.step == index && !text.is_empty());
-            let is_over = layout.mode.shown().is_some_and(|shown| has_played(shown, layout.playhead().as_ref()));
-            let (is_right, text) = match (choice, said) {
-                (Some(_), Some(said)) if !is_over => (None, format!("You said {said}.")),
-                _ if !is_over => (None, String::new()),
-                (Some(0), _) => (Some(true), format!("You predicted it: {answer}.")),
-                (Some(_), Some(said)) => (Some(false), format!("You said {said}. Answer: {answer}.")),
-                _ => (None, format!("Answer: {answer}.")),
-            };
-            html! { <div class="answered"><p class="asked" dir="auto">{ dynamic_text(step.ask.clone()) }</p>{ verdict_line(is_right, text) }</div> }
+            let said = (is_typed_here && !typed.text.is_empty()).then_some(typed.text.as_str());
+            html! {
+                <div class="answered">
+                    <p class="asked" dir="auto">{ dynamic_text(step.ask.clone()) }</p>
+                    { number_verdict(layout, answer, choice, said) }
+                </div>
+            }
         }
         (_, Phase::Attempt { is_reached, .. }) if step.is_free_goal() => {
+            let condition = if is_reached { None } else { count_condition(layout, step) };
+            let advice = (!is_reached && judgement.count.is_some()).then(|| how_to_count(layout, step));
+            let help = (!is_reached && layout.own_story.is_some()).then(|| help(step));
             html! {
                 <div key={index}>
                     { checks(judgement, is_pending) }
-                    <div>{ for count_condition(layout, step).filter(|_| !is_reached) }</div>
+                    <div>{ for condition }</div>
                     { pips(judgement, is_reached) }
-                    <div>{ for judgement.count.filter(|_| !is_reached).map(|_| how_to_count(layout, step)) }</div>
-                    <div class="goal-help">{ for layout.own_story.filter(|_| !is_reached).map(|_| help(step)) }</div>
+                    <div>{ for advice }</div>
+                    <div class="goal-help">{ for help }</div>
                 </div>
             }
         }
         _ => placeholder(),
+    }
+}
+
+/// Returns the handler that marks the number in `field`. A right number counts as choice 0, and a wrong one as 1.
+fn submit_handler(
+    layout: &LabLayout,
+    typed: UseStateHandle<Typed>,
+    field: NodeRef,
+    index: usize,
+    answer: &'static str,
+    tolerance: &'static str,
+) -> Callback<SubmitEvent> {
+    let on_move = layout.on_move.clone();
+
+    Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        let text = field.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let marked = is_correct(&text, answer, tolerance);
+
+        typed.set(Typed { step: index, text: text.trim().to_owned(), error: marked.clone().err() });
+        if let Ok(is_right) = marked {
+            on_move.emit(Move::Answer(Some(usize::from(!is_right))));
+        }
+    })
+}
+
+fn number_form(
+    index: usize,
+    answer: &'static str,
+    field: &NodeRef,
+    error: Option<String>,
+    onsubmit: Callback<SubmitEvent>,
+) -> Html {
+    html! {
+        <form key={index} class="number-answer" {onsubmit}>
+            <label>{ "Your answer" }<input ref={field} type="text" inputmode="decimal" autocomplete="off" /></label>
+            { sign_key(field) }
+            <span>{ dynamic_text(unit(answer)) }</span>
+            <button class="primary">{ "Check" }</button>
+            <div>{ for error.map(error_message) }</div>
+        </form>
+    }
+}
+
+/// Renders the number that the student `said` and, once the run has played, the answer.
+fn number_verdict(layout: &LabLayout, answer: &str, choice: Option<usize>, said: Option<&str>) -> Html {
+    let said = choice.and(said);
+    let is_over = layout.mode.shown().is_some_and(|shown| has_played(shown, layout.playhead().as_ref()));
+    if !is_over {
+        return verdict_line(None, said.map(|said| format!("You said {said}.")).unwrap_or_default());
+    }
+
+    if choice == Some(0) {
+        return verdict_line(Some(true), format!("You predicted it: {answer}."));
+    }
+    match said {
+        Some(said) => verdict_line(Some(false), format!("You said {said}. Answer: {answer}.")),
+        None => verdict_line(None, format!("Answer: {answer}.")),
     }
 }
 

@@ -30,6 +30,7 @@ const BLANK_ATTR: &str = "data-dark";
 /// Handles the remote's keys until the returned listeners are dropped. `on_end` is called on Escape.
 pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 3]> {
     let window = web_sys::window()?;
+
     // After a mouse click, move the focus back to "next" so that the remote keeps working.
     let clicks = EventListener::new(&window, "click", |event| {
         let is_by_mouse = event.dyn_ref::<MouseEvent>().is_some_and(|event| event.detail() > 0);
@@ -37,49 +38,59 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 3]> {
             browser::focus(NEXT);
         }
     });
-    let had_popup = Rc::new(Cell::new(false));
+
     // In the capture phase, because Escape has closed the pop-up by the time that it bubbles to the window.
+    let had_popup = Rc::new(Cell::new(false));
     let popups = EventListener::new_with_options(&window, "keydown", EventListenerOptions::run_in_capture_phase(), {
         let had_popup = had_popup.clone();
         move |_| had_popup.set(query_selector(POPUPS).is_some())
     });
+
     let options = EventListenerOptions::enable_prevent_default();
     let keys = EventListener::new_with_options(&window, "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-        // The picture and the history strip handle the arrow keys themselves.
-        if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
-            return;
-        }
-        let key = event.key();
-        let is_handled = match key.as_str() {
-            // Any key unblanks the screen and does nothing else.
-            _ if browser::has_root_attribute(BLANK_ATTR) => {
-                unblank_screen();
-                true
-            }
-            // Escape closes a definition or a menu first.
-            "Escape" if had_popup.get() => false,
-            "Escape" => {
-                on_end.emit(());
-                true
-            }
-            // A remote may have no other keys, so these work wherever the focus is.
-            "PageDown" => click(NEXT),
-            "PageUp" => click(BACK),
-            // A remote's start button sends F5, which must never reload the page.
-            "F5" => {
-                click(FULLSCREEN);
-                true
-            }
-            // A vote count needs only digits and editing keys, none of which is a shortcut.
-            _ if is_within(event, TEXT_INPUTS) && !is_within(event, VOTE) => false,
-            key => focus_vote_input(key) || handle_shortcut(key, event),
-        };
-        if is_handled {
+        if handle_key(event, had_popup.get(), &on_end) {
             event.prevent_default();
         }
     });
+
     Some([clicks, popups, keys])
+}
+
+/// Acts on a key press. Returns whether the key was handled.
+fn handle_key(event: &KeyboardEvent, had_popup: bool, on_end: &Callback<()>) -> bool {
+    // The picture and the history strip handle the arrow keys themselves.
+    if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return false;
+    }
+
+    // Any key unblanks the screen and does nothing else.
+    if browser::has_root_attribute(BLANK_ATTR) {
+        unblank_screen();
+        return true;
+    }
+
+    match event.key().as_str() {
+        // Escape closes a definition or a menu first.
+        "Escape" if had_popup => false,
+        "Escape" => {
+            on_end.emit(());
+            true
+        }
+        // A remote may have no other keys, so these work wherever the focus is.
+        "PageDown" => click(NEXT),
+        "PageUp" => click(BACK),
+        // A remote's start button sends F5, which must never reload the page.
+        "F5" => {
+            click(FULLSCREEN);
+            true
+        }
+        key => {
+            // A vote count needs only digits and editing keys, none of which is a shortcut.
+            let is_typing = is_within(event, TEXT_INPUTS) && !is_within(event, VOTE);
+            !is_typing && (focus_vote_input(key) || handle_shortcut(key, event))
+        }
+    }
 }
 
 pub fn unblank_screen() {
@@ -115,15 +126,15 @@ fn handle_shortcut(key: &str, event: &KeyboardEvent) -> bool {
 fn focus_vote_input(key: &str) -> bool {
     let letter = key.to_ascii_lowercase();
     let is_letter = letter.len() == 1 && letter.as_bytes()[0].is_ascii_lowercase();
-    let field = is_letter.then(|| query_selector(&format!("[data-vote={letter}] input"))).flatten();
-    match field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
-        Some(field) => {
-            let _ = field.focus();
-            field.select();
-            true
-        }
-        None => false,
+    if !is_letter {
+        return false;
     }
+
+    let field = query_selector(&format!("[data-vote={letter}] input"));
+    let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else { return false };
+    let _ = field.focus();
+    field.select();
+    true
 }
 
 /// Returns whether the event's target is inside an element that matches `selector`.

@@ -52,12 +52,15 @@ enum RunState {
     Finished,
 }
 
+/// The label and the handler of the button that advances.
+type NextButton = (&'static str, Callback<MouseEvent>);
+
 /// The content of a slide.
 struct SlideContent {
     headline: Html,
     sidebar: Html,
     class: &'static str,
-    next: Option<(&'static str, Callback<MouseEvent>)>,
+    next: Option<NextButton>,
     back: Option<Callback<MouseEvent>>,
     pause: Option<Callback<MouseEvent>>,
     rewind: Option<Callback<MouseEvent>>,
@@ -73,18 +76,10 @@ fn SlideView(presentation: &Presentation) -> Html {
     use_wake_lock();
     // Focus "next", for keyboard users and for remotes that send Space.
     use_effect(|| browser::focus_if_idle("[data-hall=next]:not([hidden])"));
+
     let rerender = use_force_update();
     let on_vote = Callback::from(move |()| rerender.force_update());
-    let mode = &presentation.layout.mode;
-    let content = match mode.exercise().filter(|_| mode.is_story() || mode.is_prediction()) {
-        Some((question, _)) if mode.awaits_answer() && mode.outcome().is_none() => {
-            presentation.question(question, &on_vote)
-        }
-        Some((exercise, _)) => presentation.run(mode.shown().unwrap_or(exercise), &on_vote),
-        None if *mode == Mode::Summary => presentation.summary(),
-        None => presentation.custom(),
-    };
-    presentation.view(content)
+    presentation.view(presentation.content(&on_vote))
 }
 
 impl Presentation {
@@ -94,6 +89,20 @@ impl Presentation {
 
     fn go(&self, to: Move) -> Callback<MouseEvent> {
         self.layout.on_move.reform(move |_| to.clone())
+    }
+
+    fn content(&self, on_vote: &Callback<()>) -> SlideContent {
+        let mode = &self.layout.mode;
+        if let Some((exercise, _)) = mode.exercise()
+            && (mode.is_story() || mode.is_prediction())
+        {
+            if mode.awaits_answer() && mode.outcome().is_none() {
+                return self.question(exercise, on_vote);
+            }
+            return self.run(mode.shown().unwrap_or(exercise), on_vote);
+        }
+
+        if *mode == Mode::Summary { self.summary() } else { self.custom() }
     }
 
     fn question(&self, question: &Exercise, on_vote: &Callback<()>) -> SlideContent {
@@ -111,36 +120,52 @@ impl Presentation {
     /// Builds the slide for a story step, or for the run that answers a prediction.
     fn run(&self, exercise: &Exercise, on_vote: &Callback<()>) -> SlideContent {
         let run = self.run_state();
-        let mode = &self.layout.mode;
         let is_finished = run == RunState::Finished;
-        let next = match (run, mode) {
-            (_, &Mode::Story { index, step, .. }) if step.is_free_goal() => {
-                Some((step.next.as_str(), self.go(Move::OpenStep(index + 1))))
-            }
-            (RunState::Playing, _) => Some((SKIP, self.skip_to_end())),
-            (RunState::Paused, _) => Some((RESUME, self.resume())),
-            _ if mode.awaits_answer() => Some((SHOW_IT, self.go(Move::Answer(None)))),
-            (_, &Mode::Story { index, step, .. }) => {
-                let label = &mode.outcome().map_or(step, |outcome| &outcome.shown).next;
-                Some((label.as_str(), self.go(Move::OpenStep(index + 1))))
-            }
-            _ => self.next_question(),
-        };
+        let shows_result = if exercise.is_goal() { self.layout.mode.is_goal_reached() } else { is_finished };
         let ballot = self.ballot(is_finished, on_vote);
+
         SlideContent {
-            headline: cause_and_result(exercise, if exercise.is_goal() { mode.is_goal_reached() } else { is_finished }),
+            headline: cause_and_result(exercise, shows_result),
             class: if ballot.is_some() { "hall polls" } else { "hall" },
-            sidebar: match ballot {
-                Some(ballot) => ballot,
-                None if self.has_extras() => html! { <div class="step-host" ref={&self.layout.step_host}></div> },
-                None if is_finished => self.table_and_choices(exercise),
-                None => placeholder(),
-            },
-            next,
+            sidebar: ballot.unwrap_or_else(|| self.sidebar_without_votes(exercise, is_finished)),
+            next: self.next_in_run(run),
             back: self.previous_slide(),
             pause: self.pause(run),
             rewind: self.rewind(),
         }
+    }
+
+    fn next_in_run(&self, run: RunState) -> Option<NextButton> {
+        let mode = &self.layout.mode;
+        if let Mode::Story { index, step, .. } = *mode
+            && step.is_free_goal()
+        {
+            return Some((step.next.as_str(), self.go(Move::OpenStep(index + 1))));
+        }
+
+        match run {
+            RunState::Playing => Some((SKIP, self.skip_to_end())),
+            RunState::Paused => Some((RESUME, self.resume())),
+            RunState::Finished => self.next_after_run(),
+        }
+    }
+
+    fn next_after_run(&self) -> Option<NextButton> {
+        let mode = &self.layout.mode;
+        if mode.awaits_answer() {
+            return Some((SHOW_IT, self.go(Move::Answer(None))));
+        }
+
+        let Mode::Story { index, step, .. } = *mode else { return self.next_question() };
+        let shown = mode.outcome().map_or(step, |outcome| &outcome.shown);
+        Some((shown.next.as_str(), self.go(Move::OpenStep(index + 1))))
+    }
+
+    fn sidebar_without_votes(&self, exercise: &Exercise, is_finished: bool) -> Html {
+        if self.has_extras() {
+            return html! { <div class="step-host" ref={&self.layout.step_host}></div> };
+        }
+        if is_finished { self.table_and_choices(exercise) } else { placeholder() }
     }
 
     /// Returns whether the tabs' chunk adds to the step: a goal's checks, or the number that answers a question.
@@ -173,29 +198,45 @@ impl Presentation {
     fn custom(&self) -> SlideContent {
         let run = self.run_state();
         let mode = &self.layout.mode;
-        let next = match self.playhead.clone() {
-            _ if mode.is_asking() => Some((SHOW_IT, self.go(Move::Answer(None)))),
-            // A live run has no end to skip to.
-            Some(playhead) if playhead.is_open_ended() => {
-                Some((if playhead.is_playing { PAUSE } else { RESUME }, Callback::from(move |_| playhead.toggle())))
-            }
-            Some(_) => Some(match run {
-                RunState::Playing => (SKIP, self.skip_to_end()),
-                RunState::Paused => (RESUME, self.resume()),
-                RunState::Finished => (AGAIN, self.resume()),
-            }),
-            None => None,
-        };
-        let left_step = if let Mode::Story { index, .. } = *mode { Some(self.go(Move::OpenStep(index))) } else { None };
-        SlideContent {
+        let can_pause = !self.is_endless() && !mode.is_asking();
+
+        let mut content = SlideContent {
             headline: mode.goal().map_or_else(|| self.own_question(), |goal| headline(&goal.prompt)),
             sidebar: placeholder(),
             class: "hall own",
-            next,
-            rewind: left_step.as_ref().and_then(|_| self.rewind()),
-            back: left_step.or_else(|| self.rewind()),
-            pause: self.pause(run).filter(|_| !self.is_endless() && !mode.is_asking()),
+            next: self.next_in_own_run(run),
+            back: None,
+            pause: if can_pause { self.pause(run) } else { None },
+            rewind: None,
+        };
+
+        // Without a step to return to, "back" rewinds.
+        if let Mode::Story { index, .. } = *mode {
+            content.back = Some(self.go(Move::OpenStep(index)));
+            content.rewind = self.rewind();
+        } else {
+            content.back = self.rewind();
         }
+        content
+    }
+
+    fn next_in_own_run(&self, run: RunState) -> Option<NextButton> {
+        if self.layout.mode.is_asking() {
+            return Some((SHOW_IT, self.go(Move::Answer(None))));
+        }
+
+        // A live run has no end to skip to.
+        let playhead = self.playhead.clone()?;
+        if playhead.is_open_ended() {
+            let label = if playhead.is_playing { PAUSE } else { RESUME };
+            return Some((label, Callback::from(move |_| playhead.toggle())));
+        }
+
+        Some(match run {
+            RunState::Playing => (SKIP, self.skip_to_end()),
+            RunState::Paused => (RESUME, self.resume()),
+            RunState::Finished => (AGAIN, self.resume()),
+        })
     }
 
     fn own_question(&self) -> Html {
@@ -212,25 +253,36 @@ impl Presentation {
 
     /// Renders the votes on the question that is open, or that the run on screen answers.
     fn ballot(&self, is_revealed: bool, on_vote: &Callback<()>) -> Option<Html> {
-        let story_id = self.layout.own_story.map(|story| story.link.as_str());
-        let (question, id, index) = match self.layout.mode {
-            Mode::Story { index, step, .. } if step.is_question() => (step, story_id, index),
-            Mode::Story { index, .. } => {
-                let before = self.exercises().story.get(index.checked_sub(1)?);
-                (before.filter(|before| before.outcomes.is_empty())?, story_id, index - 1)
-            }
-            _ => self.prediction().map(|prediction| (prediction, Some(prediction.id.as_str()), 0))?,
-        };
+        let (question, key) = self.voted_question()?;
         let order = choice_order(question);
         let correct = question.correct()?;
+
         let ballot = Ballot {
-            key: votes::storage_key(self.layout.lab, id, index),
+            key,
             on_change: on_vote,
             texts: order.iter().map(|nth| question.choices()[*nth].as_str()).collect(),
-            correct: order.iter().position(|nth| *nth == correct).filter(|_| is_revealed),
+            correct: if is_revealed { order.iter().position(|nth| *nth == correct) } else { None },
             is_open: self.layout.is_asking(),
         };
         Some(ballot.view())
+    }
+
+    /// Returns the exercise that the slide's votes would be about, and their storage key.
+    fn voted_question(&self) -> Option<(&'static Exercise, String)> {
+        let lab = self.layout.lab;
+        let Mode::Story { index, step, .. } = self.layout.mode else {
+            let prediction = self.prediction()?;
+            return Some((prediction, votes::storage_key(lab, Some(&prediction.id), 0)));
+        };
+
+        let story_id = self.layout.own_story.map(|story| story.link.as_str());
+        if step.is_question() {
+            return Some((step, votes::storage_key(lab, story_id, index)));
+        }
+
+        // A question without outcomes of its own is answered by the next step.
+        let before = self.exercises().story.get(index.checked_sub(1)?)?;
+        before.outcomes.is_empty().then(|| (before, votes::storage_key(lab, story_id, index - 1)))
     }
 
     /// Returns the prediction that is being presented.
@@ -251,9 +303,12 @@ impl Presentation {
     }
 
     /// Returns the "next" button after the summary or a prediction's answer, which opens the next prediction.
-    fn next_question(&self) -> Option<(&'static str, Callback<MouseEvent>)> {
-        let mut predictions = self.questions().filter(|_| self.layout.own_story.is_none());
-        let next = predictions.nth(self.question_index().map_or(0, |at| at + 1))?;
+    fn next_question(&self) -> Option<NextButton> {
+        if self.layout.own_story.is_some() {
+            return None;
+        }
+
+        let next = self.questions().nth(self.question_index().map_or(0, |at| at + 1))?;
         Some((NEXT_QUESTION, self.go(Move::OpenChallenge(next))))
     }
 
@@ -348,6 +403,7 @@ impl Presentation {
         let shows_pause = content.pause.is_some() && self.run_state() == RunState::Playing;
         let (label, on_next) = content.next.unwrap_or_default();
         let is_last = label.is_empty();
+
         html! {
             <section class={classes!("story", content.class, has_control.then_some("has-control"))} aria-label="Story">
                 <div class="say" data-announce="guide" dir="auto">{ content.headline }</div>

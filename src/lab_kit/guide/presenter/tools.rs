@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::remote;
 use crate::lab_kit::page_state::Move;
 use crate::platform::browser;
-use crate::platform::navigation::use_site;
+use crate::platform::navigation::{Site, use_site};
 use crate::ui::widgets::dynamic_text;
 
 /// Renders the toolbar, and listens to the remote while it is shown.
@@ -23,6 +23,7 @@ struct ToolsProps {
 fn Tools(ToolsProps { on_move }: &ToolsProps) -> Html {
     let site = use_site();
     let copy_status = use_state(|| "");
+
     let on_exit = on_move.reform(|()| {
         browser::set_fullscreen(false);
         Move::EndPresentation
@@ -35,33 +36,34 @@ fn Tools(ToolsProps { on_move }: &ToolsProps) -> Html {
             remote::unblank_screen();
         }
     });
+
     let on_fullscreen = Callback::from(|_: MouseEvent| browser::set_fullscreen(!browser::is_fullscreen()));
-    let on_copy = {
-        let site = site.clone();
-        let copy_status = copy_status.setter();
-        Callback::from(move |_: MouseEvent| {
-            let url = browser::absolute_url(&site.href(&site.location.route, &site.location.query));
-            let copy_status = copy_status.clone();
-            spawn_local(async move {
-                copy_status.set(if browser::copy(&url).await.is_ok() {
-                    "Link copied"
-                } else {
-                    "Copy the address instead"
-                });
-            });
-        })
-    };
+    let on_blank = Callback::from(|_: MouseEvent| remote::blank_screen());
+    let on_copy = copy_handler(site, copy_status.setter());
+
     html! {
         <p class="hall-tools">
             { tool("end", "End (Escape)", "M6 6 18 18M18 6 6 18", on_end) }
             if browser::can_fullscreen() {
                 { tool("fill", "Full screen (F)", "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15", on_fullscreen) }
             }
-            { tool("dark", "Black screen (.)", "M4 5H20V16H4ZM9 20H15", Callback::from(|_: MouseEvent| remote::blank_screen())) }
+            { tool("dark", "Black screen (.)", "M4 5H20V16H4ZM9 20H15", on_blank) }
             { tool("link", "Copy the link to this screen (L)", LINK_ICON, on_copy) }
             <span data-announce="">{ dynamic_text(*copy_status) }</span>
         </p>
     }
+}
+
+/// Returns the handler that copies the page's link, and says in `status` whether that worked.
+fn copy_handler(site: Site, status: UseStateSetter<&'static str>) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        let url = browser::absolute_url(&site.href(&site.location.route, &site.location.query));
+        let status = status.clone();
+        spawn_local(async move {
+            let is_copied = browser::copy(&url).await.is_ok();
+            status.set(if is_copied { "Link copied" } else { "Copy the address instead" });
+        });
+    })
 }
 
 const LINK_ICON: &str =

@@ -83,37 +83,40 @@ impl Ballot<'_> {
         let counts = load_counts(&self.key, self.texts.len());
         let labels = choice_labels(&self.texts);
         let max_count = counts.iter().copied().max().unwrap_or_default().max(1);
-        let choice = |index: usize| {
-            let name = labels[index];
-            let n = counts[index];
-            let (class, sign) = match self.correct {
-                Some(right) if right == index => ("right", "✓"),
-                Some(_) => ("other", ""),
-                None => ("", ""),
-            };
-            let number = if self.is_open {
-                self.counter(index, name, n)
-            } else {
-                html! { <output aria-live="off">{ if n > 0 { n.to_string() } else { String::new() } }</output> }
-            };
-            let width = (u32::from(n) * 100 / u32::from(max_count)).to_string();
-            html! {
-                <li key={index} {class}>
-                    <b>{ name }</b>
-                    <span class="text">{ self.texts[index] }</span>
-                    <span class="sign">{ sign }</span>
-                    { number }
-                    <svg class="share" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true">
-                        <rect {width} height="1" />
-                    </svg>
-                </li>
-            }
-        };
+        let choices = (0..self.texts.len()).map(|index| self.choice(index, labels[index], counts[index], max_count));
+
         html! {
             <>
-                <ol class="ballot" aria-label="Choices">{ for (0..self.texts.len()).map(choice) }</ol>
+                <ol class="ballot" aria-label="Choices">{ for choices }</ol>
                 <p class="tally" data-announce="">{ self.tally(&counts) }</p>
             </>
+        }
+    }
+
+    /// Renders a choice that has `n` votes. Its bar is full at `max_count`.
+    fn choice(&self, index: usize, name: char, n: u16, max_count: u16) -> Html {
+        let (class, sign) = match self.correct {
+            Some(right) if right == index => ("right", "✓"),
+            Some(_) => ("other", ""),
+            None => ("", ""),
+        };
+        let number = if self.is_open {
+            self.counter(index, name, n)
+        } else {
+            html! { <output aria-live="off">{ format_count(n) }</output> }
+        };
+        let width = (u32::from(n) * 100 / u32::from(max_count)).to_string();
+
+        html! {
+            <li key={index} {class}>
+                <b>{ name }</b>
+                <span class="text">{ self.texts[index] }</span>
+                <span class="sign">{ sign }</span>
+                { number }
+                <svg class="share" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true">
+                    <rect {width} height="1" />
+                </svg>
+            </li>
         }
     }
 
@@ -128,27 +131,14 @@ impl Ballot<'_> {
 
     /// Renders a count input with decrement and increment buttons.
     fn counter(&self, index: usize, name: char, n: u16) -> Html {
-        let set = {
-            let key = self.key.clone();
-            let on_change = self.on_change.clone();
-            let n_choices = self.texts.len();
-            move |n: u16| {
-                let mut counts = load_counts(&key, n_choices);
-                counts[index] = n.min(VOTES_MAX);
-                save_counts(&key, counts);
-                on_change.emit(());
-            }
-        };
-        let set_to = |n: u16| {
-            let set = set.clone();
-            Callback::from(move |_: MouseEvent| set(n))
-        };
-        let less = set_to(n.saturating_sub(1));
-        let more = set_to(n + 1);
+        let on_set = self.count_handler(index);
+        let less = on_set.reform(move |_: MouseEvent| n.saturating_sub(1));
+        let more = on_set.reform(move |_: MouseEvent| n + 1);
+        let on_input = on_set.reform(move |input: InputValue| parse_count(&input.text).unwrap_or(n));
         let validate: Validator = Rc::new(|text| {
             parse_count(text).map(format_count).ok_or_else(|| error_sentence("Write a whole number up to 9,999."))
         });
-        let on_input = Callback::from(move |input: InputValue| set(parse_count(&input.text).unwrap_or(n)));
+
         // The shortcut key that focuses this input.
         let key = char::from(b'a' + index.min(25) as u8);
         html! {
@@ -163,6 +153,20 @@ impl Ballot<'_> {
                 </button>
             </span>
         }
+    }
+
+    /// Returns the handler that saves a new count for one choice.
+    fn count_handler(&self, index: usize) -> Callback<u16> {
+        let key = self.key.clone();
+        let on_change = self.on_change.clone();
+        let n_choices = self.texts.len();
+
+        Callback::from(move |n: u16| {
+            let mut counts = load_counts(&key, n_choices);
+            counts[index] = n.min(VOTES_MAX);
+            save_counts(&key, counts);
+            on_change.emit(());
+        })
     }
 }
 

@@ -84,7 +84,8 @@ fn checked_property(value: &str, experiment: &Experiment) -> Option<Property> {
 /// Renders the offer to search for a shorter run, once the open goal has been reached by violating a property.
 pub fn shorter_run<C: SimConfig>(page: &SimPage<C>, search: &'static LazyView<SearchRequest<C>>) -> Html {
     searchable(page, search, |page, search_button| {
-        let reached = page.layout.mode.goal().filter(|_| page.layout.mode.is_goal_reached());
+        let mode = &page.layout.mode;
+        let reached = if mode.is_goal_reached() { mode.goal() } else { None };
         reached.and_then(|goal| shorter_run_button(goal, page.systems(), search_button)).unwrap_or_else(placeholder)
     })
 }

@@ -36,7 +36,7 @@ pub struct SearchRequest<C: SimConfig> {
 /// Renders the search button for a property of the system with the given index.
 pub type SearchButton<'a> = dyn Fn(usize, Property) -> Html + 'a;
 
-type View<C> = Rc<dyn Fn(&SimPage<C>, &SearchButton) -> Html>;
+type SearchableView<C> = Rc<dyn Fn(&SimPage<C>, &SearchButton) -> Html>;
 
 /// Renders the verdicts of a page's only system as the Guarantees panel, each with a search button. `search` is the
 /// lab's lazily loaded search view.
@@ -55,14 +55,14 @@ pub fn searchable<C: SimConfig>(
     search: &'static LazyView<SearchRequest<C>>,
     view: impl Fn(&SimPage<C>, &SearchButton) -> Html + 'static,
 ) -> Html {
-    html! { <Searchable<C> page={page.clone()} {search} view={Rc::new(view) as View<C>} /> }
+    html! { <Searchable<C> page={page.clone()} {search} view={Rc::new(view) as SearchableView<C>} /> }
 }
 
 #[derive(Properties)]
 struct SearchableProps<C: SimConfig + 'static> {
     page: SimPage<C>,
     search: &'static LazyView<SearchRequest<C>>,
-    view: View<C>,
+    view: SearchableView<C>,
 }
 
 /// Never equal: the parent re-renders it only when the run changes.

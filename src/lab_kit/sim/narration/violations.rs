@@ -11,58 +11,78 @@ use crate::viz::narrated::outcome_text;
 
 /// Describes a violation, without a full stop. `recording` must be the run that was checked.
 pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, names: Names) -> String {
-    let operations = recording.operations();
-    let witness = |nth: usize, describe: fn(&Operation) -> String| {
-        violation.operations.get(nth).and_then(|op| operations.get(op.0 as usize)).map(describe).unwrap_or_default()
-    };
-    let first = witness(0, with_start);
-    let saw = witness(0, seen);
-    let second = witness(1, with_start);
-    let second_saw = witness(1, seen);
-    let missed_write = || {
-        let done = witness(1, |write| write.returned.map(ms).unwrap_or_default());
-        format!("{first} saw {saw}, though {} was done at {done} ms", witness(1, request_name))
-    };
+    let witnesses = Witnesses { violation, operations: recording.operations() };
+    let first = witnesses.describe(0, with_start);
+    let second = witnesses.describe(1, with_start);
+
     match &violation.kind {
         ViolationKind::AckedWriteLost { held } => {
             format!("{first} was done, and is lost to the replicas that are up: they hold {}", all_of(held))
         }
-        ViolationKind::StaleRead | ViolationKind::ReadYourWrites => missed_write(),
-        ViolationKind::MonotonicReads => format!("{first} saw {saw}, though {second} saw {second_saw}, which is newer"),
+        ViolationKind::StaleRead | ViolationKind::ReadYourWrites => witnesses.missed_write(),
+        ViolationKind::MonotonicReads => format!("{}, though {}, which is newer", witnesses.saw(0), witnesses.saw(1)),
         ViolationKind::Diverged { key, left, right } => {
             let one = names.server(left.replica);
             let other = names.server(right.replica);
             format!("{key} is {} at {one}, and {} at {other}", all_of(&left.values), all_of(&right.values))
         }
         ViolationKind::Unanswered => {
-            let request = violation.operations.first().and_then(|op| operations.get(op.0 as usize));
-            let outcome = request.map(|request| outcome_text(recording, request)).unwrap_or_default();
+            let outcome = witnesses.get(0).map(|request| outcome_text(recording, request)).unwrap_or_default();
             format!("{first} reached a replica that stayed up, and was not answered: {outcome}")
         }
         ViolationKind::ConsistentPrefix => {
-            let cause = witness(2, request_name);
-            format!("{first} saw {saw}, though {second} saw {second_saw}, which came after {cause}")
+            let cause = witnesses.describe(2, request_name);
+            format!("{}, though {}, which came after {cause}", witnesses.saw(0), witnesses.saw(1))
         }
         ViolationKind::TwoLeaders { left, right } => {
             let one = names.server(*left);
             let other = names.server(*right);
             format!("{first} was acknowledged by {one}, and {second} by {other}, while both led")
         }
-        ViolationKind::NotLinearizable(explanation) => match explanation.reason {
-            Reason::Siblings if operations.get(violation.operations[0].0 as usize).is_some_and(saw_one_value) => {
-                format!("{first} saw {saw}, merged from several writes, where one copy has the last one")
+        ViolationKind::NotLinearizable(explanation) => {
+            let first_saw = witnesses.saw(0);
+            match explanation.reason {
+                Reason::Siblings if witnesses.get(0).is_some_and(saw_one_value) => {
+                    format!("{first_saw}, merged from several writes, where one copy has the last one")
+                }
+                Reason::Siblings => format!("{first_saw}, and one copy has one value"),
+                Reason::OldAfterWrite => witnesses.missed_write(),
+                Reason::OldAfterNew => format!("{first_saw}, though {} before, which is newer", witnesses.saw(1)),
+                Reason::SameBefore => format!("{first_saw}, which {second} saw too, and both changed it"),
+                Reason::NoPlace => {
+                    let possible: Vec<String> = explanation.could_hold.iter().map(all_of).collect();
+                    format!("{first_saw}, where one copy would hold {}", possible.join(" or "))
+                }
             }
-            Reason::Siblings => format!("{first} saw {saw}, and one copy has one value"),
-            Reason::OldAfterWrite => missed_write(),
-            Reason::OldAfterNew => {
-                format!("{first} saw {saw}, though {second} saw {second_saw} before, which is newer")
-            }
-            Reason::SameBefore => format!("{first} saw {saw}, which {second} saw too, and both changed it"),
-            Reason::NoPlace => {
-                let possible: Vec<String> = explanation.could_hold.iter().map(all_of).collect();
-                format!("{first} saw {saw}, where one copy would hold {}", possible.join(" or "))
-            }
-        },
+        }
+    }
+}
+
+/// The operations that show a violation. The first is the offending one.
+struct Witnesses<'a> {
+    violation: &'a Violation,
+    /// All operations of the run.
+    operations: &'a [Operation],
+}
+
+impl Witnesses<'_> {
+    fn get(&self, nth: usize) -> Option<&Operation> {
+        self.operations.get(self.violation.operations.get(nth)?.0 as usize)
+    }
+
+    /// Returns an empty text if there is no such witness.
+    fn describe(&self, nth: usize, describe: fn(&Operation) -> String) -> String {
+        self.get(nth).map(describe).unwrap_or_default()
+    }
+
+    /// Formats `Ben’s read of x at 41 ms saw 1`.
+    fn saw(&self, nth: usize) -> String {
+        format!("{} saw {}", self.describe(nth, with_start), self.describe(nth, seen))
+    }
+
+    fn missed_write(&self) -> String {
+        let done = self.describe(1, |write| write.returned.map(ms).unwrap_or_default());
+        format!("{}, though {} was done at {done} ms", self.saw(0), self.describe(1, request_name))
     }
 }
 

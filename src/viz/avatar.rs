@@ -78,49 +78,58 @@ pub fn speech_bubble(
         SpeakerSide::Left => format!("M{} {}l-15 9l15 9", left + 1, y - 9),
         SpeakerSide::Right => format!("M{} {}l15 9l-15 9", left + width - 1, y - 9),
     };
+
     let class = classes!("bubble", expression.class());
-    let line = if expression == Expression::Bad { "second" } else { "" };
-    let middle = y + size * 7 / 20;
-    let apart = if second.is_empty() { 0 } else { size * 5 / 8 };
+    let line_class = if expression == Expression::Bad { "second" } else { "" };
+    let baseline = y + size * 7 / 20;
+    let line_offset = if second.is_empty() { 0 } else { size * 5 / 8 };
+
     html! {
         <g {class}>
             { rounded_rect("", [left, top], [width, height], 7) }
             <path d={tail} />
-            { text(line, [x, middle - apart], size, first) }
-            { text(line, [x, middle + apart], size, second) }
+            { text(line_class, [x, baseline - line_offset], size, first) }
+            { text(line_class, [x, baseline + line_offset], size, second) }
         </g>
     }
 }
 
 /// Renders Ana, who represents all users, with a speech bubble in the top left corner. The second line may be empty.
-pub fn ana(is_narrow: bool, expression: Expression, [first, second]: [AttrValue; 2]) -> Html {
-    const NAME: &str = "Ana";
+pub fn ana(is_narrow: bool, expression: Expression, lines: [AttrValue; 2]) -> Html {
     let placement = if is_narrow { "translate(42 50) scale(0.8)" } else { "translate(96 182) scale(1.12)" };
-    let ([x, y, width], size) = if is_narrow { ([86, 14, 130], 16) } else { ([14, 52, 164], 21) };
-    let height = match (is_narrow, second.is_empty()) {
-        (true, _) => 46,
-        (false, true) => 52,
-        (false, false) => 70,
-    };
-    let middle = x + width / 2;
-    let line = if second.is_empty() { y + height / 2 + size / 3 } else { y + height * 2 / 5 };
-    let tail = if is_narrow {
-        format!("M{x} {}l-12 8l12 6", y + height / 2 - 8)
-    } else {
-        format!("M{} {}l10 14l10-14", middle - 10, y + height)
-    };
-    let class = classes!("bubble", (expression == Expression::Bad).then_some("bad"));
+    let name = if is_narrow { "" } else { "Ana" };
+
     html! {
         <>
             <g class={classes!("person", expression.class())} transform={placement}>{ face(0, expression) }</g>
-            <g {class}>
-                { rounded_rect("", [x, y], [width, height], 7) }
-                <path d={tail} />
-                { text("", [middle, line], size, first) }
-                { text("second", [middle, y + height - 10], size - 3, second) }
-            </g>
-            { text("", [96, 256], 20, if is_narrow { "" } else { NAME }) }
+            { anas_bubble(is_narrow, expression, lines) }
+            { text("", [96, 256], 20, name) }
         </>
+    }
+}
+
+/// Renders the bubble to the right of Ana in a narrow picture, and otherwise above her.
+fn anas_bubble(is_narrow: bool, expression: Expression, [first, second]: [AttrValue; 2]) -> Html {
+    let [left, top] = if is_narrow { [86, 14] } else { [14, 52] };
+    let wide_height = if second.is_empty() { 52 } else { 70 };
+    let [width, height] = if is_narrow { [130, 46] } else { [164, wide_height] };
+    let middle = left + width / 2;
+    let tail = if is_narrow {
+        format!("M{left} {}l-12 8l12 6", top + height / 2 - 8)
+    } else {
+        format!("M{} {}l10 14l10-14", middle - 10, top + height)
+    };
+
+    let font_size = if is_narrow { 16 } else { 21 };
+    let first_y = if second.is_empty() { top + height / 2 + font_size / 3 } else { top + height * 2 / 5 };
+
+    html! {
+        <g class={classes!("bubble", (expression == Expression::Bad).then_some("bad"))}>
+            { rounded_rect("", [left, top], [width, height], 7) }
+            <path d={tail} />
+            { text("", [middle, first_y], font_size, first) }
+            { text("second", [middle, top + height - 10], font_size - 3, second) }
+        </g>
     }
 }
 

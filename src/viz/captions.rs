@@ -13,28 +13,22 @@ use super::strings::display_name;
 /// Returns a sentence about an event, without a full stop.
 pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
     let names = Names::of(recording);
-    let server = |replica| names.server(replica);
-    let message_that = |message: MessageId, happens: &str| {
-        let record = recording.journey(message);
-        format!("The message from {} to {} {happens}", names.name(record.from), names.name(record.to))
-    };
     let operation = |op: OpId| recording.operations().get(op.0 as usize);
+
     let sentence = match event.what {
         EventKind::Sent(message) => Some(message_sentence(recording, message)),
         EventKind::Step(step) => Some(action_caption(&recording.steps()[usize::from(step)].deed, names)),
-        EventKind::Leads { replica, term } => {
-            let mut earlier = recording.events().iter().take_while(|other| other.at < event.at);
-            Some(if earlier.any(|other| other.what == event.what) {
-                format!("{} still believes that it is the leader for term {term}", server(replica))
-            } else {
-                format!("{} becomes the leader for term {term}", server(replica))
-            })
+        EventKind::Leads { replica, term } if is_repeat(recording, event) => {
+            Some(format!("{} still believes that it is the leader for term {term}", names.server(replica)))
         }
-        EventKind::Follows { replica } => Some(format!("{} steps down as leader", server(replica))),
-        EventKind::Delivered(message) => Some(message_that(message, "arrives")),
-        EventKind::Lost(message) => Some(message_that(message, "is lost")),
-        EventKind::Held(message) => Some(message_that(message, "is held back")),
-        EventKind::TooLate(message) => Some(message_that(message, "arrives after the timeout")),
+        EventKind::Leads { replica, term } => {
+            Some(format!("{} becomes the leader for term {term}", names.server(replica)))
+        }
+        EventKind::Follows { replica } => Some(format!("{} steps down as leader", names.server(replica))),
+        EventKind::Delivered(message) => Some(message_that(recording, message, "arrives")),
+        EventKind::Lost(message) => Some(message_that(recording, message, "is lost")),
+        EventKind::Held(message) => Some(message_that(recording, message, "is held back")),
+        EventKind::TooLate(message) => Some(message_that(recording, message, "arrives after the timeout")),
         EventKind::Invoked(op) => operation(op).map(|operation| request_sentence(operation, names)),
         EventKind::Returned(op) => operation(op).map(|operation| result_sentence(recording, operation)),
         EventKind::Noted { replica, note } => {
@@ -42,6 +36,18 @@ pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
         }
     };
     sentence.unwrap_or_else(|| names.replace_ids(&recording.sentence(event)))
+}
+
+/// Returns whether the same thing has happened at an earlier time.
+fn is_repeat(recording: &dyn Recording, event: &Event) -> bool {
+    let mut earlier = recording.events().iter().take_while(|other| other.at < event.at);
+    earlier.any(|other| other.what == event.what)
+}
+
+fn message_that(recording: &dyn Recording, message: MessageId, happens: &str) -> String {
+    let names = Names::of(recording);
+    let record = recording.journey(message);
+    format!("The message from {} to {} {happens}", names.name(record.from), names.name(record.to))
 }
 
 fn request_sentence(Operation { client, replica, action, key, .. }: &Operation, names: Names) -> String {

@@ -135,10 +135,12 @@ pub fn format_time(time: Tick) -> String {
 
 /// Returns a tenth of the display unit for a long time, in microseconds, and the unit's name.
 fn tenth_of(time: Tick) -> (u64, &'static str) {
-    match time.0 {
-        ..=10_800_000_000 => (Tick::MINUTE.0 / 10, "min"),
-        10_800_000_001..=259_200_000_000 => (Tick::HOUR.0 / 10, "h"),
-        _ => (Tick::DAY.0 / 10, "days"),
+    if time <= Tick::from_hours(3) {
+        (Tick::MINUTE.0 / 10, "min")
+    } else if time <= Tick::from_hours(72) {
+        (Tick::HOUR.0 / 10, "h")
+    } else {
+        (Tick::DAY.0 / 10, "days")
     }
 }
 
@@ -232,18 +234,7 @@ const NAMED_MAX: usize = 4;
 
 /// Returns the text alternative of a cluster view: replica status, partitions, held messages and messages in flight.
 pub fn summary(index: &TraceIndex, state: &ClusterState, now: Tick) -> String {
-    let replicas = |is_up: bool| {
-        let matching = (0..).zip(&state.replicas).filter(move |(_, replica)| replica.is_up == is_up);
-        list(matching.map(|(replica, _)| Endpoint::Replica(replica).to_string()))
-    };
-    let mut text = format!("At {}: ", format_time(now));
-    let up = replicas(true);
-    let down = replicas(false);
-    match (up.is_empty(), down.is_empty()) {
-        (false, true) => text.push_str("all replicas are up"),
-        (false, false) => text.push_str(&format!("{up} up; {down} down")),
-        (true, _) => text.push_str("all replicas are down"),
-    }
+    let mut text = format!("At {}: {}", format_time(now), replicas_up(state));
     for (replica, term) in state.leaders() {
         text.push_str(&format!("; {} is the leader for term {term}", Endpoint::Replica(replica)));
     }
@@ -253,17 +244,37 @@ pub fn summary(index: &TraceIndex, state: &ClusterState, now: Tick) -> String {
     if state.has_hold() {
         text.push_str("; some messages are held back");
     }
-    let in_flight = index.in_flight(now);
-    match in_flight.len() {
-        0 => text.push_str("; no message in flight."),
-        n => {
-            let named = list(in_flight.iter().take(NAMED_MAX).map(|message| message_summary(index, *message)));
-            let plural = if n == 1 { "message" } else { "messages" };
-            let more = if n > NAMED_MAX { ", …" } else { "." };
-            text.push_str(&format!("; {n} {plural} in flight: {named}{more}"));
-        }
+    text + "; " + &messages_in_flight(index, now)
+}
+
+/// Says which replicas are up: `r0, r1 up; r2 down`.
+fn replicas_up(state: &ClusterState) -> String {
+    let [up, down] = [true, false].map(|is_up| {
+        let matching = (0..).zip(&state.replicas).filter(|(_, replica)| replica.is_up == is_up);
+        list(matching.map(|(replica, _)| Endpoint::Replica(replica).to_string()))
+    });
+
+    if up.is_empty() {
+        "all replicas are down".to_owned()
+    } else if down.is_empty() {
+        "all replicas are up".to_owned()
+    } else {
+        format!("{up} up; {down} down")
     }
-    text
+}
+
+/// Counts the messages in flight, and names the first few. It ends a sentence.
+fn messages_in_flight(index: &TraceIndex, now: Tick) -> String {
+    let in_flight = index.in_flight(now);
+    let n = in_flight.len();
+    if n == 0 {
+        return "no message in flight.".to_owned();
+    }
+
+    let named = list(in_flight.iter().take(NAMED_MAX).map(|message| message_summary(index, *message)));
+    let plural = if n == 1 { "message" } else { "messages" };
+    let more = if n > NAMED_MAX { ", …" } else { "." };
+    format!("{n} {plural} in flight: {named}{more}")
 }
 
 /// Like [`summary`], with display names.

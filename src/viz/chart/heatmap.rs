@@ -33,36 +33,43 @@ pub fn heatmap(title: &'static str, counts: &[usize], today: Day) -> Html {
     let day = |at: usize| Day(today.0 - (counts.len() - 1 - at) as i64);
     let width = LEFT + counts.len().div_ceil(7) * STEP;
     let height = TOP + 7 * STEP;
-    let level = |(at, path): (usize, String)| {
-        html! { <path key={at} class={format!("level-{at}")} d={path} /> }
-    };
-    // Label the first week of each month.
-    let month = |at: usize| {
-        let date = day(at).date();
-        let x = (LEFT + at / 7 * STEP).to_string();
-        (date.day <= 7).then(|| html! { <text key={at} {x} y="11">{ MONTHS[date.month - 1] }</text> })
-    };
-    let weekday = |(at, name): (usize, &'static str)| {
-        html! { <text key={at} x="0" y={(TOP + at * STEP + 10).to_string()}>{ name }</text> }
-    };
-    let week =
-        |(at, counts): (usize, &[usize])| row(date_name(day(at * 7)), counts.iter().map(usize::to_string).collect());
+
+    let months = (0..counts.len()).step_by(7).filter_map(|at| month_label(at, day(at)));
+    let weekdays = [(0, "Mon"), (2, "Wed"), (4, "Fri")].map(|(at, name)| weekday_label(at, name));
+    let levels = squares(counts).into_iter().enumerate().map(|(level, d)| {
+        html! { <path key={level} class={format!("level-{level}")} {d} /> }
+    });
+
     let columns = head(&["Week of", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"]);
+    let weeks = counts.chunks(7).enumerate();
+    let rows = weeks.map(|(week, counts)| row(date_name(day(week * 7)), counts.iter().map(usize::to_string).collect()));
+
     html! {
         <div class="calendar">
             <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={description(title, counts, day)}>
                 <g aria-hidden="true">
-                    <g>{ for (0..counts.len()).step_by(7).filter_map(month) }</g>
-                    <g>{ for [(0, "Mon"), (2, "Wed"), (4, "Fri")].into_iter().map(weekday) }</g>
-                    <g>{ for squares(counts).into_iter().enumerate().map(level) }</g>
+                    <g>{ for months }</g>
+                    <g>{ for weekdays }</g>
+                    <g>{ for levels }</g>
                 </g>
             </svg>
             <details>
                 <summary>{ "Show as a table" }</summary>
-                { table(title, &columns, counts.chunks(7).enumerate().map(week).collect()) }
+                { table(title, &columns, rows.collect()) }
             </details>
         </div>
     }
+}
+
+/// Labels the week that starts with the day at index `at`, if it is the first of its month.
+fn month_label(at: usize, monday: Day) -> Option<Html> {
+    let date = monday.date();
+    let x = (LEFT + at / 7 * STEP).to_string();
+    (date.day <= 7).then(|| html! { <text key={at} {x} y="11">{ MONTHS[date.month - 1] }</text> })
+}
+
+fn weekday_label(weekday: usize, name: &'static str) -> Html {
+    html! { <text key={weekday} x="0" y={(TOP + weekday * STEP + 10).to_string()}>{ name }</text> }
 }
 
 /// Returns one path per square size.
@@ -80,17 +87,16 @@ fn squares(counts: &[usize]) -> [String; 5] {
 }
 
 fn description(title: &str, counts: &[usize], day: impl Fn(usize) -> Day) -> String {
-    let total: usize = counts.iter().sum();
-    let n_days = counts.iter().filter(|count| **count > 0).count();
     let since = date_name(day(0));
     let most = counts.iter().copied().max().unwrap_or_default();
-    match counts.iter().rposition(|count| *count == most).filter(|_| most > 0) {
-        None => format!("{title} since {since}: none"),
-        Some(at) => {
-            let best = date_name(day(at));
-            format!("{title} since {since}: {total} on {n_days} of {} days, most on {best} ({most})", counts.len())
-        }
+    if most == 0 {
+        return format!("{title} since {since}: none");
     }
+
+    let total: usize = counts.iter().sum();
+    let n_days = counts.iter().filter(|count| **count > 0).count();
+    let best = date_name(day(counts.iter().rposition(|count| *count == most).unwrap_or_default()));
+    format!("{title} since {since}: {total} on {n_days} of {} days, most on {best} ({most})", counts.len())
 }
 
 #[cfg(test)]

@@ -206,9 +206,9 @@ fn axes(plot: &Plot) -> Html {
     let Plot { chart, width, height } = *plot;
     let bottom = height - BOTTOM;
     let right = width - RIGHT;
-    let (count_x, count_y) = if chart.is_narrow { (4, 4) } else { (8, 5) };
-    let x_ticks = chart.x.ticks(count_x);
-    let y_ticks = chart.y.ticks(count_y);
+    let x_ticks = chart.x.ticks(if chart.is_narrow { 4 } else { 8 });
+    let y_ticks = chart.y.ticks(if chart.is_narrow { 4 } else { 5 });
+
     let mut grid = String::new();
     let mut labels = Vec::new();
     for tick in x_ticks {
@@ -224,6 +224,7 @@ fn axes(plot: &Plot) -> Html {
         let y = format_tenths(y + 40);
         labels.push(html! { <text key={format!("y{tick}")} class="y" {x} {y}>{ from_millionths(tick) }</text> });
     }
+
     html! {
         <g class="axes" aria-hidden="true">
             <path class="grid" d={grid} />

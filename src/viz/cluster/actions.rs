@@ -111,12 +111,10 @@ pub fn describe_action_among(server_names: &[&'static str], action: &Action) -> 
         Action::Slow(replica, by) if *by > Tick::ZERO => format!("{} is now slow.", server(replica)),
         Action::Slow(replica, _) => format!("{} is back to normal speed.", server(replica)),
         Action::Skew(replica, 0) => format!("The clock of {} is correct again.", server(replica)),
-        Action::Skew(replica, by) => format!(
-            "The clock of {} is now {} {}.",
-            server(replica),
-            format_skew(*by),
-            if *by > 0 { "ahead" } else { "behind" }
-        ),
+        Action::Skew(replica, by) => {
+            let side = if *by > 0 { "ahead" } else { "behind" };
+            format!("The clock of {} is now {} {side}.", server(replica), format_skew(*by))
+        }
         Action::Partition(links) => match single_link(links) {
             Some((a, b)) => format!("The link between {a} and {b} is cut."),
             None => "The network is partitioned.".to_owned(),
@@ -169,7 +167,9 @@ fn single_link(server_names: &[&'static str], links: &Links) -> Option<(&'static
         ends = ends.or(Some((name(from), name(to))));
         n_links += 1;
     });
-    ends.filter(|_| n_links <= 2)
+
+    // Each direction counts.
+    if n_links <= 2 { ends } else { None }
 }
 
 /// Formats the size of a clock skew: `2 s`, `50 ms`.

@@ -56,7 +56,7 @@ pub struct Staging {
 impl Staging {
     /// Returns the server that cannot see the others.
     pub fn viewpoint(&self) -> Option<u8> {
-        self.role.filter(|_| self.is_fogged)
+        if self.is_fogged { self.role } else { None }
     }
 }
 
@@ -154,19 +154,23 @@ impl Canvas {
 
     /// Renders the systems at `at`, each under its title.
     pub fn view(&self, at: Tick) -> Html {
-        let scene = |index: usize| {
-            // A lane draws its own title.
-            let class = self.layouts[index].is_lane.then_some("hidden-name");
-            let title = Some(self.title(index)).filter(|title| !title.is_empty());
-            html! {
-                <div key={index} class="scene">
-                    <div>{ for title.map(|title| html! { <h2 {class}>{ dynamic_text(title.to_owned()) }</h2> }) }</div>
-                    { self.svg(index, at) }
-                </div>
-            }
-        };
         let class = classes!("pictures", format!("n{}", self.layouts.len()), self.is_stacked().then_some("stacked"));
-        html! { <div {class}>{ for (0..self.layouts.len()).map(scene) }</div> }
+        let systems = (0..self.layouts.len()).map(|index| self.titled_svg(index, at));
+        html! { <div {class}>{ for systems }</div> }
+    }
+
+    fn titled_svg(&self, index: usize, at: Tick) -> Html {
+        // A lane draws its own title.
+        let class = self.layouts[index].is_lane.then_some("hidden-name");
+        let title = self.title(index);
+        let heading = (!title.is_empty()).then(|| html! { <h2 {class}>{ dynamic_text(title.to_owned()) }</h2> });
+
+        html! {
+            <div key={index} class="scene">
+                <div>{ for heading }</div>
+                { self.svg(index, at) }
+            </div>
+        }
     }
 
     pub(super) fn title(&self, index: usize) -> &str {
@@ -253,62 +257,104 @@ impl Canvas {
     /// Returns the layers of one system, and whether its partition line is in force.
     fn layers(&self, index: usize, at: Tick, is_interactive: bool) -> (Html, bool) {
         let panel = &self.run.model.panels[index];
-        let actions = &self.run.actions;
+        let is_finite = panel.replay.is_some();
         let SystemFrame { layout, mut snapshot, mut utterances, annotations, messages } = self.frame(index, at);
-        if panel.replay.is_some() && !layout.is_in_pixels() {
+        if is_finite && !layout.is_in_pixels() {
             keep_side_bubbles(&mut utterances, layout);
         }
-        let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
-        let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
-        let mut labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), layout, &snapshot, &speeches);
-        let lit = self.spotlight.as_ref().filter(|lighting| lighting.spotlight().system == index);
-        if self.spotlight.is_some() {
-            labels = lit.map(|lighting| lighting.labels(&labels)).unwrap_or_default();
-        }
+
+        let labels = self.labels(index, at, layout, &snapshot, &utterances);
         clear_notes_under_labels(&mut snapshot, &labels, layout);
-        let snapshot = Rc::new(snapshot);
-        let has_band = layout.is_lane && !self.title(index).is_empty();
-        let overlay = (self.overlay)(&OverlayContext {
-            run: &self.run,
-            index,
-            layout,
-            snapshot: &snapshot,
-            staging: &self.staging,
-            at,
-            is_asking: self.is_asking,
-        });
-        // Nothing can be pressed in a prerendered page.
-        let input = self.input.as_ref().filter(|_| IS_BROWSER);
-        let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, panel.replay.is_some()));
-        let band = has_band.then(|| title_band(self.title(index), layout));
-        let mut own = html! { <><g aria-hidden="true">{ for band }</g><g aria-hidden="true">{ for annotations }</g><g>{ overlay }</g></> };
-        // A lab's own parts, such as its logs, are evidence, so a spotlight leaves them lit.
-        let lit = lit.map(|spotlight| (spotlight, std::mem::take(&mut own)));
-        // Screen readers get the description instead of these loose letters and numbers.
-        let drawing = html! {
-            <>
-                <g aria-hidden="true">{ memo((layout.clone(), snapshot), |(layout, snapshot)| draw::topology(layout, snapshot)) }</g>
-                { own }
-                <g aria-hidden="true">
-                    { messages.unwrap_or_else(|| draw::messages(panel, layout, at)) }
-                    { memo((layout.clone(), utterances), |(layout, utterances)| draw::clients_saying(layout, utterances)) }
-                </g>
-            </>
-        };
-        let drawing = match lit {
-            Some((spotlight, own)) => html! { <g>{ spotlight.apply(layout, drawing) }{ own }</g> },
-            None if self.spotlight.is_some() => html! { <g class="unlit">{ drawing }</g> },
-            None => drawing,
-        };
         let is_interactive = is_interactive && self.spotlight.is_none();
-        let layers = html! {
-            <>
-                { drawing }
-                <g>{ for hit_layer }</g>
-                { memo((layout.clone(), labels, is_interactive), |(layout, labels, is_interactive)| render_labels(labels, layout, *is_interactive)) }
-            </>
+        let label_layer = memo((layout.clone(), labels, is_interactive), |(layout, labels, is_interactive)| {
+            render_labels(labels, layout, *is_interactive)
+        });
+
+        // Nothing can be pressed in a prerendered page.
+        let input = if IS_BROWSER { self.input.as_ref() } else { None };
+        let snapshot = Rc::new(snapshot);
+        let partition = layout.partition_links.as_ref();
+        let is_divided = partition.is_some_and(|links| is_partitioned(&self.run.actions, at, links));
+        let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, is_finite));
+
+        let own = self.own_parts(index, at, layout, &snapshot, annotations);
+        let messages = messages.unwrap_or_else(|| draw::messages(panel, layout, at));
+        let drawing_with = |own| drawing(layout, snapshot, own, messages, utterances);
+        let drawing = match self.lighting(index) {
+            // A lab's own parts, such as its logs, are evidence, so a spotlight leaves them lit.
+            Some(lighting) => html! { <g>{ lighting.apply(layout, drawing_with(Html::default())) }{ own }</g> },
+            None if self.spotlight.is_some() => html! { <g class="unlit">{ drawing_with(own) }</g> },
+            None => drawing_with(own),
         };
-        (layers, is_divided)
+
+        (html! { <>{ drawing }<g>{ for hit_layer }</g>{ label_layer }</> }, is_divided)
+    }
+
+    /// Returns the spotlight, if it is on this system.
+    fn lighting(&self, index: usize) -> Option<&dyn Lighting> {
+        self.spotlight.as_deref().filter(|lighting| lighting.spotlight().system == index)
+    }
+
+    /// Returns a system's labels. While a moment is being explained, its spotlight chooses them.
+    fn labels(
+        &self,
+        index: usize,
+        at: Tick,
+        layout: &ClusterLayout,
+        snapshot: &ClusterSnapshot,
+        utterances: &[Utterance],
+    ) -> Vec<Label> {
+        let own = self.run.model.panels[index].labels.at(at).map_or(&[][..], Vec::as_slice);
+        let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
+        let labels = visible_labels(own, layout, snapshot, &speeches);
+        if self.spotlight.is_none() {
+            return labels;
+        }
+        self.lighting(index).map(|lighting| lighting.labels(&labels)).unwrap_or_default()
+    }
+
+    /// Renders a lane's title, a finished run's annotations and the lab's overlay.
+    fn own_parts(
+        &self,
+        index: usize,
+        at: Tick,
+        layout: &Rc<ClusterLayout>,
+        snapshot: &ClusterSnapshot,
+        annotations: Option<Html>,
+    ) -> Html {
+        let title = self.title(index);
+        let band = (layout.is_lane && !title.is_empty()).then(|| title_band(title, layout));
+        let Canvas { run, staging, is_asking, .. } = self;
+        let context = OverlayContext { run, index, layout, snapshot, staging, at, is_asking: *is_asking };
+
+        html! {
+            <>
+                <g aria-hidden="true">{ for band }</g>
+                <g aria-hidden="true">{ for annotations }</g>
+                <g>{ (self.overlay)(&context) }</g>
+            </>
+        }
+    }
+}
+
+/// Stacks the links and servers, a lab's `own` parts, the messages and the clients.
+fn drawing(
+    layout: &Rc<ClusterLayout>,
+    snapshot: Rc<ClusterSnapshot>,
+    own: Html,
+    messages: Html,
+    utterances: Vec<Utterance>,
+) -> Html {
+    let topology = memo((layout.clone(), snapshot), |(layout, snapshot)| draw::topology(layout, snapshot));
+    let clients = memo((layout.clone(), utterances), |(layout, utterances)| draw::clients_saying(layout, utterances));
+
+    // Screen readers get the description instead of these loose letters and numbers.
+    html! {
+        <>
+            <g aria-hidden="true">{ topology }</g>
+            { own }
+            <g aria-hidden="true">{ messages }{ clients }</g>
+        </>
     }
 }
 
@@ -316,7 +362,12 @@ impl Canvas {
 fn title_band(title: &str, layout: &ClusterLayout) -> Html {
     let title = if layout.is_narrow { title.split(':').next().unwrap_or(title) } else { title };
     let band = Rect::new((layout.size.0 / 2.0, BAND_HEIGHT / 2.0), (layout.size.0, BAND_HEIGHT));
-    html! { <>{ centred_rect("title-band", band, 0.0) }{ centred_text("start", (8.0, band.centre.1), 14.0, title.to_owned()) }</> }
+    html! {
+        <>
+            { centred_rect("title-band", band, 0.0) }
+            { centred_text("start", (8.0, band.centre.1), 14.0, title.to_owned()) }
+        </>
+    }
 }
 
 /// Removes a server's notes where its label takes their place.

@@ -12,6 +12,8 @@ use crate::viz::wording::Narrate;
 
 /// How many of the latest results may still be the subject of the caption.
 const N_RECENT: usize = 8;
+/// How many requests in a row must succeed before the caption says so.
+const N_CALM: usize = 4;
 /// Follows a problem that the settings on the screen may not explain.
 const EARLY: &str = " It began under the earlier settings.";
 /// Follows a crash that the settings on the screen did not govern.
@@ -87,37 +89,59 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
 
 /// Chooses the subject. A result is one only while a bubble shows it, and the gravest of those comes first.
 fn subject<'a>(instant: &Instant<'a>, options: &CaptionOptions) -> Subject<'a> {
-    let results = instant.results();
     let action = instant.run.actions.iter().rfind(|action| action.at <= instant.at);
     let acted_at = action.map_or(Tick::ZERO, |action| action.at);
-    let is_new_loss = |nth: &usize| results[*nth].lost_at >= Some(acted_at) && instant.is_loss_current(&results[*nth]);
-    if let Some(index) = recent(instant, None).find(is_new_loss) {
+    if let Some(index) = current_loss(instant, acted_at) {
         return Subject::Result(index);
     }
+
     let narration = narration(instant, acted_at);
     let since = narration.map_or(acted_at, |(from, _)| *from);
-    let follows_results =
-        options.explains_every_result || recent(instant, Some(since)).any(|nth| is_problem(&results[nth]));
-    let mut current = recent(instant, Some(since)).filter(|nth| instant.is_current(&results[*nth]));
-    let gravest =
-        if options.prefers_latest { current.next() } else { current.min_by_key(|nth| Gravity::of(&results[*nth])) };
-    let is_told = |nth: &usize| {
-        options.prefers_latest || is_problem(&results[*nth]) || follows_results && nth + 1 == results.len()
-    };
-    if let Some(index) = gravest.filter(is_told) {
+    let follows_results = options.explains_every_result || has_recent_problem(instant, since);
+    if let Some(index) = notable_result(instant, since, options.prefers_latest, follows_results) {
         return Subject::Result(index);
     }
+
     // A sentence that comes with a result goes with it.
-    let mut narrated =
-        recent(instant, None).map(|nth| &results[nth]).filter(|result| result.returned == since).peekable();
-    let is_retired =
-        narration.is_some() && narrated.peek().is_some() && !narrated.any(|result| instant.is_current(result));
+    let is_retired = narration.is_some() && have_results_gone(instant, since);
     let has_moved_on = is_retired || follows_results && recent(instant, Some(since)).next().is_some();
     match (instant.latest_pending(), narration) {
         (Some(request), _) if has_moved_on => Subject::Request(request),
         (_, Some((_, text))) if !is_retired => Subject::Narration(text),
         _ => action.map_or(Subject::Nothing, Subject::Action),
     }
+}
+
+/// Returns the index of a write that was lost at or after `since`, while a bubble shows the loss.
+fn current_loss(instant: &Instant, since: Tick) -> Option<usize> {
+    let results = instant.results();
+    recent(instant, None).find(|nth| results[*nth].lost_at >= Some(since) && instant.is_loss_current(&results[*nth]))
+}
+
+/// Returns the index of the result after `since` that deserves the caption, if one does.
+fn notable_result(instant: &Instant, since: Tick, prefers_latest: bool, follows_results: bool) -> Option<usize> {
+    let results = instant.results();
+    let mut current = recent(instant, Some(since)).filter(|nth| instant.is_current(&results[*nth]));
+    if prefers_latest {
+        return current.next();
+    }
+
+    let gravest = current.min_by_key(|nth| Gravity::of(&results[*nth]))?;
+    let is_latest = gravest + 1 == results.len();
+    (is_problem(&results[gravest]) || follows_results && is_latest).then_some(gravest)
+}
+
+fn has_recent_problem(instant: &Instant, since: Tick) -> bool {
+    let results = instant.results();
+    recent(instant, Some(since)).any(|nth| is_problem(&results[nth]))
+}
+
+/// Returns whether recent results came at the time `returned`, and no bubble shows any of them now.
+fn have_results_gone(instant: &Instant, returned: Tick) -> bool {
+    let results = instant.results();
+    let mut at_that_time =
+        recent(instant, None).map(|nth| &results[nth]).filter(|result| result.returned == returned).peekable();
+    at_that_time.peek().is_some() && !at_that_time.any(|result| instant.is_current(result))
 }
 
 /// Returns the indices of the latest results that returned `after` a time, newest first.
@@ -145,15 +169,19 @@ fn is_early_crash(instant: &Instant, action: &UserAction) -> bool {
 /// Says how the requests have fared since a fault or a repair, once several in a row have succeeded.
 fn aftermath(instant: &Instant, action: &UserAction) -> &'static str {
     let UserActionKind::Step(step) = &action.kind else { return "" };
-    let results = instant.results();
     let since = narration(instant, action.at).map_or(action.at, |(from, _)| *from);
-    let is_calm =
-        recent(instant, Some(since)).count() > 3 && !recent(instant, Some(since)).any(|nth| is_problem(&results[nth]));
-    let mut later = results.iter().rev().take_while(|result| result.returned > action.at);
-    match is_calm {
-        true if later.any(is_problem) => " The latest requests have succeeded.",
-        true if is_fault(step) => " So far, no later request has failed.",
-        _ => "",
+    let is_calm = recent(instant, Some(since)).count() >= N_CALM && !has_recent_problem(instant, since);
+    if !is_calm {
+        return "";
+    }
+
+    let mut later = instant.results().iter().rev().take_while(|result| result.returned > action.at);
+    if later.any(is_problem) {
+        " The latest requests have succeeded."
+    } else if is_fault(step) {
+        " So far, no later request has failed."
+    } else {
+        ""
     }
 }
 

@@ -2,7 +2,7 @@
 //! read.
 
 use faultline_model::explain::{Anomaly, AnomalyKind, RunFacts};
-use faultline_model::history::{Command, Value};
+use faultline_model::history::{Command, Operation, Value};
 use faultline_model::network::NetworkSetup;
 use faultline_model::tick::Tick;
 use faultline_model::world::{EVENTS_MAX, Setup};
@@ -63,6 +63,27 @@ pub struct ClientHistory {
 }
 
 impl CompletedOp {
+    fn new(op: usize, operation: &Operation, anomaly: Option<Anomaly>, newest: &TimeSeries<i64>) -> CompletedOp {
+        let is_read = !operation.action.is_write();
+        let status = if is_read && anomaly.is_some_and(|anomaly| anomaly.kind == AnomalyKind::StaleRead) {
+            OpStatus::Anomaly
+        } else if operation.outcome.is_done() {
+            OpStatus::Ok
+        } else {
+            OpStatus::Failed
+        };
+
+        CompletedOp {
+            op,
+            client: operation.client,
+            is_read,
+            values: if is_read { read_values(operation) } else { [Some(written_value(operation)), None] },
+            newest: newest.at(operation.invoked).copied().unwrap_or_default(),
+            anomaly,
+            status,
+        }
+    }
+
     pub fn value(&self) -> i64 {
         self.values.iter().copied().flatten().max().unwrap_or_default()
     }
@@ -92,15 +113,69 @@ pub fn client_history(
     refusal: Speech,
 ) -> ClientHistory {
     let operations = facts.operations();
-    let mut anomalies: Vec<Option<Anomaly>> = vec![None; operations.len()];
-    let mut losses: Vec<Option<Tick>> = vec![None; operations.len()];
+    let newest = newest_acknowledged(operations);
+
+    let mut bubbles = SpeechBuilder::default();
+    let mut all: Vec<(CompletedOp, ClientResult)> = Vec::new();
+    for ((op, operation), Problems { anomaly, lost_at }) in operations.iter().enumerate().zip(problems_by_op(facts)) {
+        let client = operation.client;
+        bubbles.say(client, operation.invoked, request_speech(operation));
+        let Some(returned) = operation.returned else { continue };
+
+        let completed = CompletedOp::new(op, operation, anomaly, &newest);
+        let has_refusal = anomaly.is_some_and(|anomaly| anomaly.is_refused);
+        let (response, caption) = describe_response(facts, &completed);
+        bubbles.say(client, returned, if has_refusal { refusal } else { response });
+        if let Some(lost_at) = lost_at {
+            bubbles.report_loss(client, lost_at, written_value(operation));
+        }
+
+        let result = ClientResult {
+            row: row(client),
+            is_read: completed.is_read,
+            invoked: operation.invoked,
+            returned,
+            status: completed.status,
+            values: if completed.status == OpStatus::Failed { [None; 2] } else { completed.values },
+            wait: None,
+            lost_at,
+            has_refusal,
+            goes_back: anomaly.is_some_and(|anomaly| anomaly.kind == AnomalyKind::NonMonotonicRead),
+            origin: Some((system, operation.id)),
+            caption,
+        };
+        all.push((completed, result));
+    }
+
+    sort_by_time(&mut all, |(_, result)| result.returned);
+    let (ops, results) = all.into_iter().unzip();
+    let requests = Requests::from_operations(operations);
+    ClientHistory { ops, results, requests, speech: bubbles.build(n_clients), newest }
+}
+
+/// What goes wrong with one operation.
+#[derive(Clone, Default)]
+struct Problems {
+    /// What was wrong with its response.
+    anomaly: Option<Anomaly>,
+    lost_at: Option<Tick>,
+}
+
+fn problems_by_op(facts: &RunFacts) -> Vec<Problems> {
+    let mut problems = vec![Problems::default(); facts.operations().len()];
     for anomaly in facts.anomalies() {
+        let op = anomaly.op.0 as usize;
         match anomaly.kind {
-            AnomalyKind::LostWrite => losses[anomaly.op.0 as usize] = Some(anomaly.at),
+            AnomalyKind::LostWrite => problems[op].lost_at = Some(anomaly.at),
             AnomalyKind::TwoLeaders => {}
-            _ => anomalies[anomaly.op.0 as usize] = Some(*anomaly),
+            _ => problems[op].anomaly = Some(*anomaly),
         }
     }
+    problems
+}
+
+/// Returns the greatest value acknowledged so far, over time.
+fn newest_acknowledged(operations: &[Operation]) -> TimeSeries<i64> {
     let mut acked: Vec<(Tick, i64)> = Vec::new();
     for operation in operations.iter().filter(|operation| operation.outcome.is_done()) {
         if let (Command::Write(value), Some(returned)) = (&operation.action, operation.returned) {
@@ -108,69 +183,41 @@ pub fn client_history(
         }
     }
     sort_by_time(&mut acked, |(at, _)| *at);
+
     let mut newest = TimeSeries::default();
     let mut greatest = 0;
     for (at, value) in acked {
         greatest = greatest.max(value);
         newest.push(at, greatest);
     }
-    let mut builder = SpeechBuilder::default();
-    let mut all: Vec<(CompletedOp, ClientResult)> = Vec::new();
-    for ((op, operation), anomaly) in operations.iter().enumerate().zip(anomalies) {
-        let is_read = !operation.action.is_write();
-        let written = if let Command::Write(value) = &operation.action { Value::number(Some(value)) } else { 0 };
-        let client = operation.client;
-        let request = if is_read {
-            Speech::from_text("Read", Expression::Calm)
-        } else {
-            Speech::with_value("Write", written, ValueStyle::Latest, Expression::Calm)
-        };
-        builder.say(client, operation.invoked, request);
-        let Some(returned) = operation.returned else { continue };
-        let before = newest.at(operation.invoked).copied().unwrap_or_default();
-        let mut seen: Vec<i64> = Vec::new();
-        for value in operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))) {
-            seen.insert(seen.partition_point(|other| *other <= value), value);
-        }
-        let values = match seen[..] {
-            _ if !is_read => [Some(written), None],
-            [.., older, newer] => [Some(older), Some(newer)],
-            _ => [Some(seen.first().copied().unwrap_or_default()), None],
-        };
-        let kind = anomaly.map(|anomaly| anomaly.kind);
-        let status = match kind {
-            Some(AnomalyKind::StaleRead) if is_read => OpStatus::Anomaly,
-            _ if operation.outcome.is_done() => OpStatus::Ok,
-            _ => OpStatus::Failed,
-        };
-        let completed = CompletedOp { op, client, is_read, values, newest: before, anomaly, status };
-        let has_refusal = anomaly.is_some_and(|anomaly| anomaly.is_refused);
-        let (response, sentence) = describe_response(facts, &completed);
-        builder.say(client, returned, if has_refusal { refusal } else { response });
-        let lost_at = losses[op];
-        if let Some(lost_at) = lost_at {
-            builder.report_loss(client, lost_at, written);
-        }
-        let result = ClientResult {
-            row: row(client),
-            is_read,
-            invoked: operation.invoked,
-            returned,
-            status: completed.status,
-            values: if completed.status == OpStatus::Failed { [None; 2] } else { values },
-            wait: None,
-            lost_at,
-            has_refusal,
-            goes_back: kind == Some(AnomalyKind::NonMonotonicRead),
-            origin: Some((system, operation.id)),
-            caption: sentence,
-        };
-        all.push((completed, result));
+    newest
+}
+
+fn request_speech(operation: &Operation) -> Speech {
+    if operation.action.is_write() {
+        Speech::with_value("Write", written_value(operation), ValueStyle::Latest, Expression::Calm)
+    } else {
+        Speech::from_text("Read", Expression::Calm)
     }
-    sort_by_time(&mut all, |(_, result)| result.returned);
-    let (completed, result) = all.into_iter().unzip();
-    let requests = Requests::from_operations(operations);
-    ClientHistory { ops: completed, results: result, requests, speech: builder.build(n_clients), newest }
+}
+
+/// Returns the number in a plain write, or else 0.
+fn written_value(operation: &Operation) -> i64 {
+    if let Command::Write(value) = &operation.action { Value::number(Some(value)) } else { 0 }
+}
+
+/// Returns the newest one or two values that a read saw, the older first. A read of nothing gives 0.
+fn read_values(operation: &Operation) -> [Option<i64>; 2] {
+    let mut seen: Vec<i64> = Vec::new();
+    for value in operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))) {
+        seen.insert(seen.partition_point(|other| *other <= value), value);
+    }
+
+    match seen[..] {
+        [.., older, newer] => [Some(older), Some(newer)],
+        [only] => [Some(only), None],
+        [] => [Some(0), None],
+    }
 }
 
 /// Returns the marks of one client's results in any run.
@@ -197,41 +244,43 @@ pub fn marks_of_client(facts: &RunFacts, client: u8) -> Vec<ClientResult> {
 fn describe_response(facts: &RunFacts, op: &CompletedOp) -> (Speech, String) {
     let who = participant_name(Participant::Client(op.client));
     let value = op.value();
-    let card = |value| ValueCard { value, style: ValueStyle::Latest };
-    let timed_out = Speech { term: Some(&labels::TIMEOUT), ..Speech::from_text("Timed out", Expression::Failed) };
+
     if let Some(Anomaly { kind: AnomalyKind::NonMonotonicRead, witness: Some(earlier), .. }) = op.anomaly {
         let seen = facts.operation(earlier).outcome.seen().iter();
         let newer = seen.map(|seen| Value::number(Some(&seen.value))).max().unwrap_or_default();
-        let mut speech = Speech::with_value("Got", value, ValueStyle::Anomalous, Expression::Bad);
-        speech.second_line = SecondLine::After(newer);
-        speech.term = Some(&labels::NON_MONOTONIC_READ);
+        let speech = anomalous_read(value, SecondLine::After(newer), &labels::NON_MONOTONIC_READ);
         return (speech, format!("{who} got {value}, a non-monotonic read: {newer} had already been read"));
     }
-    let failed = if op.anomaly.is_some_and(|anomaly| anomaly.is_refused) { "was refused" } else { "timed out" };
-    match (op.is_read, op.status) {
-        (false, OpStatus::Failed) => (timed_out, format!("{who}’s write of {value} {failed}")),
-        (false, _) => (
-            Speech::with_value("Saved", value, ValueStyle::Latest, Expression::Good),
-            format!("{who}’s write of {value} was saved"),
-        ),
-        (true, OpStatus::Failed) => (timed_out, format!("{who}’s read {failed}")),
-        (true, OpStatus::Anomaly) => {
-            let speech = Speech::with_value("Got", value, ValueStyle::Anomalous, Expression::Bad);
-            let sentence = format!("{who} got {value}, a stale read: the latest value was {}", op.newest);
-            (
-                Speech { second_line: SecondLine::ShouldBe(op.newest), term: Some(&labels::STALE_READ), ..speech },
-                sentence,
-            )
-        }
-        (true, OpStatus::Ok) => {
-            let cards = op.values.map(|value| value.map(card));
-            let values = op.values.iter().flatten().map(i64::to_string).collect::<Vec<_>>().join(" and ");
-            (
-                Speech { text: "Got", cards, expression: Expression::Good, ..Speech::default() },
-                format!("{who} got {values}"),
-            )
-        }
+
+    if op.status == OpStatus::Failed {
+        let speech = Speech { term: Some(&labels::TIMEOUT), ..Speech::from_text("Timed out", Expression::Failed) };
+        let failed = if op.anomaly.is_some_and(|anomaly| anomaly.is_refused) { "was refused" } else { "timed out" };
+        let caption = if op.is_read {
+            format!("{who}’s read {failed}")
+        } else {
+            format!("{who}’s write of {value} {failed}")
+        };
+        return (speech, caption);
     }
+
+    if !op.is_read {
+        let speech = Speech::with_value("Saved", value, ValueStyle::Latest, Expression::Good);
+        return (speech, format!("{who}’s write of {value} was saved"));
+    }
+
+    if op.status == OpStatus::Anomaly {
+        let speech = anomalous_read(value, SecondLine::ShouldBe(op.newest), &labels::STALE_READ);
+        return (speech, format!("{who} got {value}, a stale read: the latest value was {}", op.newest));
+    }
+
+    let cards = op.values.map(|value| value.map(|value| ValueCard { value, style: ValueStyle::Latest }));
+    let speech = Speech { text: "Got", cards, expression: Expression::Good, ..Speech::default() };
+    let values = op.values.iter().flatten().map(i64::to_string).collect::<Vec<_>>().join(" and ");
+    (speech, format!("{who} got {values}"))
+}
+
+fn anomalous_read(value: i64, second_line: SecondLine, term: &'static labels::Term) -> Speech {
+    Speech { second_line, term: Some(term), ..Speech::with_value("Got", value, ValueStyle::Anomalous, Expression::Bad) }
 }
 
 /// Summarises client results up to a time as fragments, each flagged if it reports an anomaly.

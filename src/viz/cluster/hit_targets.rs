@@ -51,60 +51,63 @@ pub fn hit_targets(
     is_divided: bool,
     has_client_menus: bool,
 ) -> Vec<HitTarget> {
-    let server = |(index, rect): (u8, &Rect)| {
-        let is_down = snapshot.is_down(index);
-        let name = layout.name(Participant::Server(index));
-        let (label, action) = if is_down {
-            (format!("Restart {name}"), Action::Restart(index))
-        } else {
-            (format!("Crash {name}"), Action::Crash(index))
-        };
-        HitTarget { id: TargetId::Server(index), at: rect.centre, label, is_broken: is_down, press: Press::Act(action) }
-    };
-    let link = |(index, link): (usize, &LinkCurve)| {
-        let (a, b) = link.ends;
-        let links = Links::Between(vec![vec![to_endpoint(a)], vec![to_endpoint(b)]]);
-        let is_broken = snapshot.is_link_down[index];
-        let (verb, action) =
-            if is_broken { ("Repair", Action::Heal(Some(links))) } else { ("Cut", Action::Partition(links)) };
-        let label = format!("{verb} the link between {} and {}", layout.name(a), layout.name(b));
-        let at = link.mark();
-        HitTarget { id: TargetId::Link(index), at, label, is_broken, press: Press::Act(action) }
-    };
-    let more = |(index, rect): (u8, &Rect)| {
-        let inset = if layout.is_in_pixels() {
-            (if layout.style == PictureStyle::Column { 19.0 } else { 11.0 }, 5.5)
-        } else if rect.is_flat() {
-            (9.0, -8.0)
-        } else if layout.is_narrow {
-            (12.0, 11.0)
-        } else {
-            (16.0, 14.0)
-        };
-        let at = (rect.right() - inset.0, rect.top() + inset.1);
-        let label = format!("More faults for {}", layout.name(Participant::Server(index)));
-        HitTarget {
-            id: TargetId::Menu(index),
-            at,
-            label,
-            is_broken: false,
-            press: Press::Menu(Participant::Server(index)),
-        }
-    };
     let mut all: Vec<HitTarget> =
         layout.partition_links.iter().map(|links| partition_target(links, is_divided, layout)).collect();
-    let is_offered = |(index, link): &(usize, &LinkCurve)| link.can_partition && snapshot.shows_link(layout, *index);
-    all.extend(layout.links.iter().enumerate().filter(is_offered).map(link));
-    all.extend((0..).zip(&layout.servers).map(server));
-    all.extend((0..).zip(&layout.servers).map(more));
-    let clients = (0..).zip(&layout.clients).filter(|_| has_client_menus);
-    all.extend(clients.filter_map(|(client, slot)| {
-        let participant = Participant::Client(client);
-        let id = TargetId::Client(client);
-        let label = format!("Send a request as {}", layout.name(participant));
-        Some(HitTarget { id, at: (*slot)?.at, label, is_broken: false, press: Press::Menu(participant) })
-    }));
+    for (index, link) in layout.links.iter().enumerate() {
+        if link.can_partition && snapshot.shows_link(layout, index) {
+            all.push(link_target(index, link, snapshot.is_link_down[index], layout));
+        }
+    }
+
+    let servers = || (0..).zip(&layout.servers);
+    all.extend(servers().map(|(server, rect)| server_target(server, *rect, snapshot.is_down(server), layout)));
+    all.extend(servers().map(|(server, rect)| menu_target(server, *rect, layout)));
+
+    if has_client_menus {
+        let clients = (0..).zip(&layout.clients);
+        all.extend(clients.filter_map(|(client, slot)| Some(client_target(client, (*slot)?.at, layout))));
+    }
     all
+}
+
+fn server_target(server: u8, rect: Rect, is_broken: bool, layout: &ClusterLayout) -> HitTarget {
+    let (verb, action) =
+        if is_broken { ("Restart", Action::Restart(server)) } else { ("Crash", Action::Crash(server)) };
+    let label = format!("{verb} {}", layout.name(Participant::Server(server)));
+    HitTarget { id: TargetId::Server(server), at: rect.centre, label, is_broken, press: Press::Act(action) }
+}
+
+fn link_target(index: usize, link: &LinkCurve, is_broken: bool, layout: &ClusterLayout) -> HitTarget {
+    let (a, b) = link.ends;
+    let links = Links::Between(vec![vec![to_endpoint(a)], vec![to_endpoint(b)]]);
+    let (verb, action) =
+        if is_broken { ("Repair", Action::Heal(Some(links))) } else { ("Cut", Action::Partition(links)) };
+    let label = format!("{verb} the link between {} and {}", layout.name(a), layout.name(b));
+    HitTarget { id: TargetId::Link(index), at: link.mark(), label, is_broken, press: Press::Act(action) }
+}
+
+/// Returns the three dots at the top right corner of a server's box.
+fn menu_target(server: u8, rect: Rect, layout: &ClusterLayout) -> HitTarget {
+    let inset = if layout.is_in_pixels() {
+        (if layout.style == PictureStyle::Column { 19.0 } else { 11.0 }, 5.5)
+    } else if rect.is_flat() {
+        (9.0, -8.0)
+    } else if layout.is_narrow {
+        (12.0, 11.0)
+    } else {
+        (16.0, 14.0)
+    };
+    let at = (rect.right() - inset.0, rect.top() + inset.1);
+
+    let participant = Participant::Server(server);
+    let label = format!("More faults for {}", layout.name(participant));
+    HitTarget { id: TargetId::Menu(server), at, label, is_broken: false, press: Press::Menu(participant) }
+}
+
+fn client_target(client: u8, at: Point, layout: &ClusterLayout) -> HitTarget {
+    let participant = Participant::Client(client);
+    let label = format!("Send a request as {}", layout.name(participant));
+    HitTarget { id: TargetId::Client(client), at, label, is_broken: false, press: Press::Menu(participant) }
 }
 
 /// Returns the target that partitions the whole network.
@@ -238,21 +241,27 @@ fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
                 <path class="icon" transform={translate((x, y))} d={if hit.is_broken { LINK } else { SCISSORS }} />
             </>
         },
-        TargetId::Menu(index) => html! {
-            <>
-                if layout.is_in_pixels() {
-                    <rect x={coord(x - 12.0)} y={coord(y - 10.0)} width="25" height="25" rx="4" />
-                } else if layout.servers[usize::from(index)].is_flat() {
-                    <rect x={coord(x - 14.0)} y={coord(y - 14.0)} width="28" height="24" rx="4" />
-                } else if layout.servers[usize::from(index)].size.0 < 80.0 {
-                    // The middle of a small box must still crash or restart it.
-                    <rect x={coord(x - 8.0)} y={coord(y - 16.0)} width="26" height="24" rx="4" />
-                } else {
-                    <rect x={coord(x - 20.0)} y={coord(y - 16.0)} width="38" height="32" rx="4" />
-                }
-                <path class="dots" d={format!("M{0} {3}h.01M{1} {3}h.01M{2} {3}h.01", coord(x - 6.0), coord(x), coord(x + 6.0), coord(y))} />
-            </>
-        },
+        TargetId::Menu(index) => menu_shape(hit.at, layout.servers[usize::from(index)], layout),
+    }
+}
+
+/// Renders a server's three dots, and the area around them that takes a press.
+fn menu_shape((x, y): Point, server: Rect, layout: &ClusterLayout) -> Html {
+    let dots = format!("M{0} {3}h.01M{1} {3}h.01M{2} {3}h.01", coord(x - 6.0), coord(x), coord(x + 6.0), coord(y));
+    html! {
+        <>
+            if layout.is_in_pixels() {
+                <rect x={coord(x - 12.0)} y={coord(y - 10.0)} width="25" height="25" rx="4" />
+            } else if server.is_flat() {
+                <rect x={coord(x - 14.0)} y={coord(y - 14.0)} width="28" height="24" rx="4" />
+            } else if server.size.0 < 80.0 {
+                // The middle of a small box must still crash or restart it.
+                <rect x={coord(x - 8.0)} y={coord(y - 16.0)} width="26" height="24" rx="4" />
+            } else {
+                <rect x={coord(x - 20.0)} y={coord(y - 16.0)} width="38" height="32" rx="4" />
+            }
+            <path class="dots" d={dots} />
+        </>
     }
 }
 

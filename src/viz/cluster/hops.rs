@@ -16,19 +16,29 @@ pub fn message_hops<P: Protocol>(
     trace: &Trace<P>,
     glyph_of: impl Fn(&P::Message) -> Option<(MessageGlyph, bool)>,
 ) -> Vec<MessageHop> {
-    let hop = |(record, payload): (&MessageRecord, &Payload<P::Message>)| {
+    let hops = trace.messages().filter_map(|(record, payload)| {
         let (glyph, is_write) = match payload {
             Payload::Peer(message) => glyph_of(message)?,
             other => client_glyph(other, &trace.operations)?,
         };
-        let from = to_participant(record.from);
-        let to = to_participant(record.to);
-        let lost = lost_at(record, &trace.steps);
-        // A message that was held arrives late.
-        let due = record.ended.filter(|_| record.fate == DeliveryStatus::Delivered).unwrap_or(record.due);
-        Some(MessageHop { from, to, sent: record.sent, due, lost, glyph, is_write, is_used: false })
-    };
-    trace.messages().filter_map(hop).collect()
+        Some(hop(record, glyph, is_write, &trace.steps))
+    });
+    hops.collect()
+}
+
+fn hop(record: &MessageRecord, glyph: MessageGlyph, is_write: bool, steps: &[Step]) -> MessageHop {
+    // A message that was held arrives late.
+    let arrived = if record.fate == DeliveryStatus::Delivered { record.ended } else { None };
+    MessageHop {
+        from: to_participant(record.from),
+        to: to_participant(record.to),
+        sent: record.sent,
+        due: arrived.unwrap_or(record.due),
+        lost: lost_at(record, steps),
+        glyph,
+        is_write,
+        is_used: false,
+    }
 }
 
 /// Returns the glyph of a client request or response, and whether it belongs to a write. Returns `None` for other

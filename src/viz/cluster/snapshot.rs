@@ -27,27 +27,16 @@ impl ClusterSnapshot {
         at: Tick,
         stale_from: Tick,
     ) -> ClusterSnapshot {
-        let newest = panel.newest.at(at).copied().unwrap_or_default();
         let visible = panel.servers.iter().take(layout.servers.len());
         let mut servers: Vec<ServerView> = visible.map(|server| server.at(at).cloned().unwrap_or_default()).collect();
-        for card in servers.iter_mut().flat_map(|server| server.cards.iter_mut().flatten()) {
-            if card.style == ValueStyle::Latest && card.value < newest {
-                card.style = ValueStyle::Stale;
-            }
-        }
+        mark_stale_cards(&mut servers, panel.newest.at(at).copied().unwrap_or_default());
         for (index, server) in (0..).zip(&mut servers) {
             server.notes.extend(fault_labels(actions, at, index));
         }
         for action in actions.iter().filter(|action| action.at >= stale_from && action.at <= at) {
-            let (index, is_down) = match action.kind {
-                UserActionKind::Step(Action::Crash(server)) => (server, true),
-                UserActionKind::Step(Action::Restart(server)) => (server, false),
-                _ => continue,
-            };
-            if let Some(server) = servers.get_mut(usize::from(index)) {
-                server.is_down = is_down;
-            }
+            apply_crash_or_restart(&mut servers, action);
         }
+
         let links_down = layout.links.iter().map(|link| is_link_down(actions, at, link.ends.0, link.ends.1)).collect();
         ClusterSnapshot {
             servers,
@@ -71,5 +60,24 @@ impl ClusterSnapshot {
 
     pub fn is_down(&self, server: u8) -> bool {
         self.servers.get(usize::from(server)).is_some_and(|server| server.is_down)
+    }
+}
+
+fn mark_stale_cards(servers: &mut [ServerView], newest: i64) {
+    for card in servers.iter_mut().flat_map(|server| server.cards.iter_mut().flatten()) {
+        if card.style == ValueStyle::Latest && card.value < newest {
+            card.style = ValueStyle::Stale;
+        }
+    }
+}
+
+fn apply_crash_or_restart(servers: &mut [ServerView], action: &UserAction) {
+    let (index, is_down) = match action.kind {
+        UserActionKind::Step(Action::Crash(server)) => (server, true),
+        UserActionKind::Step(Action::Restart(server)) => (server, false),
+        _ => return,
+    };
+    if let Some(server) = servers.get_mut(usize::from(index)) {
+        server.is_down = is_down;
     }
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::hops::to_participant;
 use super::labels::{self, Anchor, Label, Term, Tone};
-use super::layout::{Bubble, ClusterLayout};
+use super::layout::{Bubble, ClientSlot, ClusterLayout};
 use super::view_model::Participant;
 use crate::viz::shapes::{Rect, curve_path, rounded_rect};
 
@@ -88,6 +88,10 @@ impl Spotlight {
         let is_subject = matches!(participant, Participant::Server(server) if self.servers >> server & 1 == 1);
         is_subject || self.peers.contains(&participant)
     }
+
+    fn lights_link(&self, (one, other): (Participant, Participant)) -> bool {
+        self.lights(one) && self.lights(other) && (self.peers.contains(&one) || self.peers.contains(&other))
+    }
 }
 
 impl Lighting for Spotlight {
@@ -112,21 +116,24 @@ impl Lighting for Spotlight {
             }
         }
         for (client, slot) in (0..).zip(&layout.clients) {
-            if let Some(slot) = slot.filter(|_| self.lights(Participant::Client(client))) {
-                let Bubble { corner, size, .. } = slot.bubble;
-                boxes.push(Rect::new(slot.at, (104.0 * slot.scale + 16.0, 104.0 * slot.scale + 44.0)));
-                boxes.push(Rect::new(
-                    (corner.0 + size.0 / 2.0, corner.1 + size.1 / 2.0),
-                    (size.0 + 20.0, size.1 + 20.0),
-                ));
+            if let Some(slot) = slot
+                && self.lights(Participant::Client(client))
+            {
+                boxes.extend(client_boxes(slot));
             }
         }
-        let is_lit = |(one, other): (Participant, Participant)| {
-            self.lights(one) && self.lights(other) && (self.peers.contains(&one) || self.peers.contains(&other))
-        };
-        let links = layout.links.iter().filter(|link| is_lit(link.ends)).map(|link| curve_path(link.curve));
+
+        let links = layout.links.iter().filter(|link| self.lights_link(link.ends)).map(|link| curve_path(link.curve));
         dimmed(drawing, &boxes, links.collect())
     }
+}
+
+/// Returns a box around a client's avatar, and one around its bubble.
+fn client_boxes(slot: &ClientSlot) -> [Rect; 2] {
+    let avatar = Rect::new(slot.at, (104.0 * slot.scale + 16.0, 104.0 * slot.scale + 44.0));
+    let Bubble { corner: (left, top), size: (width, height), .. } = slot.bubble;
+    let bubble = Rect::new((left + width / 2.0, top + height / 2.0), (width + 20.0, height + 20.0));
+    [avatar, bubble]
 }
 
 /// Dims a drawing, apart from `boxes` and a band along `path`.

@@ -490,32 +490,37 @@ impl SpeechBuilder {
     pub fn build(mut self, n_clients: u8) -> Vec<TimeSeries<Speech>> {
         sort_by_time(&mut self.bubbles, |(_, at, _)| *at);
         sort_by_time(&mut self.losses, |(_, at, _)| *at);
-        let series_for = |client: u8| {
-            let mut series = TimeSeries::default();
-            series.push(Tick::ZERO, Speech::default());
-            let mut losses = self.losses.iter().filter(|(speaker, ..)| *speaker == client).peekable();
-            let mut until = Tick::ZERO;
-            let mut deferred = None;
-            for (_, at, speech) in self.bubbles.iter().filter(|(speaker, ..)| *speaker == client) {
-                while let Some((_, from, loss)) = losses.next_if(|(_, from, _)| from <= at) {
-                    series.push(*from, *loss);
-                    until = *from + LOSS_DURATION;
-                }
-                if *at < until {
-                    deferred = Some(*speech);
-                    continue;
-                }
-                if let Some(speech) = deferred.take() {
-                    series.push(until, speech);
-                }
-                series.push(*at, *speech);
-            }
-            for (_, from, loss) in losses {
+        (0..n_clients).map(|client| self.series_of(client)).collect()
+    }
+
+    /// Merges one client's bubbles and losses, which must be sorted. The last bubble that a loss hides follows it.
+    fn series_of(&self, client: u8) -> TimeSeries<Speech> {
+        let mut series = TimeSeries::default();
+        series.push(Tick::ZERO, Speech::default());
+
+        let mut losses = self.losses.iter().filter(|(speaker, ..)| *speaker == client).peekable();
+        let mut loss_ends = Tick::ZERO;
+        let mut deferred = None;
+        for (_, at, speech) in self.bubbles.iter().filter(|(speaker, ..)| *speaker == client) {
+            while let Some((_, from, loss)) = losses.next_if(|(_, from, _)| from <= at) {
                 series.push(*from, *loss);
+                loss_ends = *from + LOSS_DURATION;
             }
-            series
-        };
-        (0..n_clients).map(series_for).collect()
+            if *at < loss_ends {
+                deferred = Some(*speech);
+                continue;
+            }
+
+            if let Some(speech) = deferred.take() {
+                series.push(loss_ends, speech);
+            }
+            series.push(*at, *speech);
+        }
+
+        for (_, from, loss) in losses {
+            series.push(*from, *loss);
+        }
+        series
     }
 }
 

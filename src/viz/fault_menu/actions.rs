@@ -47,40 +47,53 @@ pub fn action_controls(
     on_action: &Callback<Action>,
 ) -> Html {
     let recording = index.recording();
-    let state = ClusterState::from_index(index, playhead.at);
     if let Some(partition) = controls.partition() {
         return partition_editor(partition, recording, controls, on_action);
     }
-    let action = Some(Command::Write(fresh_value(recording)));
-    let filled = menu_options
-        .operations
-        .iter()
-        .map(|op_button| ClientOpButton { action: op_button.action.clone().or(action.clone()), ..op_button.clone() });
-    let menu_options = &MenuOptions { operations: &filled.collect::<Vec<_>>(), ..*menu_options };
-    let (choices, more) = match controls.selected() {
-        None => (Vec::new(), hint(strings::CHOOSE_HINT)),
-        Some(Selection::Replica(replica)) => (
-            replica_choices(replica, &state, (recording.n_replicas(), recording.n_clients()), menu_options),
-            Html::default(),
-        ),
-        Some(Selection::Client(client)) => (request_choices(client, None, menu_options), Html::default()),
-        Some(Selection::Link(from, to)) => {
-            (link_choices(from, to, &state, Names::of(recording)), link_fields(index, from, to, controls))
+
+    let state = ClusterState::from_index(index, playhead.at);
+    let operations = with_fresh_writes(menu_options.operations, recording);
+    let menu_options = &MenuOptions { operations: &operations, ..*menu_options };
+    let choices = match controls.selected() {
+        None => Vec::new(),
+        Some(Selection::Replica(replica)) => {
+            replica_choices(replica, &state, (recording.n_replicas(), recording.n_clients()), menu_options)
         }
-        Some(Selection::Message(message)) => {
-            (message_choices(index, message, &state, playhead.at), message_field(index, message, playhead.at, controls))
-        }
+        Some(Selection::Client(client)) => request_choices(client, None, menu_options),
+        Some(Selection::Link(from, to)) => link_choices(from, to, &state, Names::of(recording)),
+        Some(Selection::Message(message)) => message_choices(index, message, &state, playhead.at),
     };
+
     html! {
         <div class="act" role="group" aria-label={strings::ACT_ON}>
             { target_select(index, playhead.at, controls) }
-            { more }
+            { target_details(index, playhead.at, controls) }
             <div class="deeds">
                 { for choices.into_iter().enumerate().map(|choice| action_button(choice, on_action)) }
             </div>
             <div class="deeds everywhere">{ global_actions(index, &state, controls, on_action) }</div>
         </div>
     }
+}
+
+/// Renders the fields that say which link or message is meant, or a hint if nothing is selected.
+fn target_details(index: &TraceIndex, at: Tick, controls: &ClusterControls) -> Html {
+    match controls.selected() {
+        None => hint(strings::CHOOSE_HINT),
+        Some(Selection::Replica(_) | Selection::Client(_)) => Html::default(),
+        Some(Selection::Link(from, to)) => link_fields(index, from, to, controls),
+        Some(Selection::Message(message)) => message_field(index, message, at, controls),
+    }
+}
+
+/// Makes each button without an action write a new number.
+fn with_fresh_writes(buttons: &[ClientOpButton], recording: &dyn Recording) -> Vec<ClientOpButton> {
+    let write = Command::Write(fresh_value(recording));
+    let mut buttons = buttons.to_vec();
+    for button in &mut buttons {
+        button.action.get_or_insert_with(|| write.clone());
+    }
+    buttons
 }
 
 /// Returns a number greater than any written in the run.
@@ -194,30 +207,38 @@ fn link_choices(from: Endpoint, to: Endpoint, state: &ClusterState, names: Names
 
 fn link_fields(index: &TraceIndex, from: Endpoint, to: Endpoint, controls: &ClusterControls) -> Html {
     let recording = index.recording();
-    let n_replicas = recording.n_replicas();
-    let n_clients = recording.n_clients();
-    let ends = |other: Endpoint| {
-        // Clients talk to replicas only.
-        let is_valid = move |end: &Endpoint| {
-            *end != other && (matches!(end, Endpoint::Replica(_)) || matches!(other, Endpoint::Replica(_)))
-        };
-        let ends = endpoints(n_replicas, n_clients).filter(is_valid);
-        ends.map(|end| (end.to_string(), strings::endpoint(end, Names::of(recording)))).collect()
-    };
-    let set = |link: fn(Endpoint, Endpoint) -> Selection, fixed: Endpoint| {
-        let controls = controls.clone();
-        Callback::from(move |name: String| {
-            if let Ok(end) = name.parse() {
-                controls.select(link(fixed, end));
-            }
-        })
-    };
+    let on_from = end_handler(controls, to, |to, from| Selection::Link(from, to));
+    let on_to = end_handler(controls, from, Selection::Link);
+
     html! {
         <>
-            { select(strings::LINK_FROM, ends(to), &from.to_string(), set(|to, from| Selection::Link(from, to), to)) }
-            { select(strings::LINK_TO, ends(from), &to.to_string(), set(Selection::Link, from)) }
+            { select(strings::LINK_FROM, peer_options(recording, to), &from.to_string(), on_from) }
+            { select(strings::LINK_TO, peer_options(recording, from), &to.to_string(), on_to) }
         </>
     }
+}
+
+/// Returns an option for each endpoint that has a link to `other`.
+fn peer_options(recording: &dyn Recording, other: Endpoint) -> Vec<(String, String)> {
+    // Clients talk to replicas only.
+    let is_replica = |end: Endpoint| matches!(end, Endpoint::Replica(_));
+    let all = endpoints(recording.n_replicas(), recording.n_clients());
+    let peers = all.filter(|end| *end != other && (is_replica(*end) || is_replica(other)));
+    peers.map(|end| (end.to_string(), strings::endpoint(end, Names::of(recording)))).collect()
+}
+
+/// Returns the handler of the field for one end of a link. `link` takes the `fixed` end, and then the chosen one.
+fn end_handler(
+    controls: &ClusterControls,
+    fixed: Endpoint,
+    link: fn(Endpoint, Endpoint) -> Selection,
+) -> Callback<String> {
+    let controls = controls.clone();
+    Callback::from(move |name: String| {
+        if let Ok(end) = name.parse() {
+            controls.select(link(fixed, end));
+        }
+    })
 }
 
 fn message_choices(index: &TraceIndex, message: MessageId, state: &ClusterState, at: Tick) -> Vec<MenuItem> {

@@ -58,11 +58,10 @@ impl PartitionDraft {
         let of_side = |side| endpoints(n_replicas, n_clients).filter(move |it| self.side_of(*it) == Some(side));
         let a: Vec<Endpoint> = of_side(Side::A).collect();
         let b: Vec<Endpoint> = of_side(Side::B).collect();
-        match (a.is_empty() || b.is_empty(), self.is_one_way) {
-            (true, _) => None,
-            (_, true) => Some(Links::From(a, b)),
-            (_, false) => Some(Links::Between(vec![a, b])),
+        if a.is_empty() || b.is_empty() {
+            return None;
         }
+        Some(if self.is_one_way { Links::From(a, b) } else { Links::Between(vec![a, b]) })
     }
 }
 
@@ -82,44 +81,45 @@ pub fn partition_editor(
     let n_clients = recording.n_clients();
     let names = Names::of(recording);
     let sides = endpoints(n_replicas, n_clients).map(|endpoint| side_toggle(endpoint, names, partition, controls));
-    let set = |next: Option<PartitionDraft>| {
-        let controls = controls.clone();
-        Callback::from(move |_| controls.set_partition(next))
-    };
-    let one_way = set(Some(PartitionDraft { is_one_way: !partition.is_one_way, ..partition }));
+
+    let on_one_way = draft_handler(controls, Some(PartitionDraft { is_one_way: !partition.is_one_way, ..partition }));
     let is_one_way = partition.is_one_way.to_string();
-    let links = partition.links(n_replicas, n_clients);
-    let is_disabled = links.is_none().to_string();
-    let apply = {
-        let controls = controls.clone();
-        let on_action = on_action.clone();
-        Callback::from(move |_| {
-            if let Some(links) = links.clone() {
-                on_action.emit(Action::Partition(links));
-                controls.set_partition(None);
-            }
-        })
-    };
+
     html! {
         <div class="act cut" role="group" aria-label={strings::DRAW_CUT}>
             { hint(strings::CUT_HINT) }
             <ul class="sides">{ for sides }</ul>
             <div class="deeds">
-                <button type="button" onclick={one_way} aria-pressed={is_one_way}>{ strings::ONE_WAY }</button>
-                <button type="button" class="primary" onclick={apply} aria-disabled={is_disabled}>
-                    { strings::CUT_HERE }
-                </button>
-                <button type="button" onclick={set(None)}>{ strings::CANCEL }</button>
+                <button type="button" onclick={on_one_way} aria-pressed={is_one_way}>{ strings::ONE_WAY }</button>
+                { apply_button(partition.links(n_replicas, n_clients), controls, on_action) }
+                <button type="button" onclick={draft_handler(controls, None)}>{ strings::CANCEL }</button>
             </div>
         </div>
     }
 }
 
+/// Returns the handler that replaces the draft. `None` closes the editor.
+fn draft_handler(controls: &ClusterControls, next: Option<PartitionDraft>) -> Callback<MouseEvent> {
+    let controls = controls.clone();
+    Callback::from(move |_| controls.set_partition(next))
+}
+
+/// Renders the button that cuts `links` and closes the editor.
+fn apply_button(links: Option<Links>, controls: &ClusterControls, on_action: &Callback<Action>) -> Html {
+    let is_disabled = links.is_none().to_string();
+    let controls = controls.clone();
+    let on_action = on_action.clone();
+    let onclick = Callback::from(move |_| {
+        if let Some(links) = links.clone() {
+            on_action.emit(Action::Partition(links));
+            controls.set_partition(None);
+        }
+    });
+    html! { <button type="button" class="primary" {onclick} aria-disabled={is_disabled}>{ strings::CUT_HERE }</button> }
+}
+
 fn side_toggle(endpoint: Endpoint, names: Names, partition: PartitionDraft, controls: &ClusterControls) -> Html {
-    let onclick = {
-        let controls = controls.clone();
-        Callback::from(move |_| controls.set_partition(Some(partition.toggled(endpoint))))
-    };
+    let onclick = draft_handler(controls, Some(partition.toggled(endpoint)));
     let is_b = partition.side_of(endpoint) == Some(Side::B);
     let (class, side) = if is_b { ("side-b", "2") } else { ("side-a", "1") };
     html! {

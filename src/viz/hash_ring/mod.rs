@@ -59,17 +59,21 @@ impl HashRing {
         let arcs = |end: &str| self.moved.iter().map(|arc| geometry.arc(*arc) + end).collect::<String>();
         let spokes = |all: &[u64], radii| all.iter().map(|at| geometry.spoke(*at, radii)).collect::<String>();
         let Walk { from, to, .. } = self.walk;
-        let dot = |at: &u64| disc(geometry.point(*at, radius), if *at == from { 4 } else { 2 }, Tone::Solid);
+        let walk = if from == to { String::new() } else { geometry.arc([from, to]) };
+        let dots = self.keys.iter().map(|at| {
+            let dot_radius = if *at == from { 4 } else { 2 };
+            disc(geometry.point(*at, radius), dot_radius, Tone::Solid)
+        });
         html! {
             <g class="hash-ring">
                 <path class="wedge" d={arcs(&format!("L{x} {y}Z"))} />
                 { stroke("thin", geometry.arc([0, 0]), Tone::Plain) }
                 { stroke("thin faded", spokes(&self.ticks, [radius - 4, radius + 4]), Tone::Grey) }
-                { stroke("walk", if from == to { String::new() } else { geometry.arc([from, to]) }, Tone::Lit) }
+                { stroke("walk", walk, Tone::Lit) }
                 { stroke("thin", spokes(&self.changed_ticks, [radius - 7, radius + 7]), Tone::Pen) }
                 { stroke("moved", arcs(""), Tone::Pen) }
                 { stroke("thin", spokes(&self.keys, [radius, radius + STEM]), Tone::Plain) }
-                <g>{ for self.keys.iter().map(dot) }</g>
+                <g>{ for dots }</g>
                 { self.hub() }
                 { self.tokens() }
             </g>
@@ -99,15 +103,21 @@ impl HashRing {
         let positions: Vec<u64> = self.tokens.iter().map(|token| token.position).collect();
         let radii = geometry.token_radii(&positions, self.token_diameter);
         let placed = || self.tokens.iter().zip(&radii).filter_map(|(token, radius)| Some((token, (*radius)?)));
-        let stem = |(position, radius): (&u64, &Option<i32>)| {
+
+        let stems = positions.iter().zip(&radii).map(|(position, radius)| {
             geometry.spoke(*position, [radius.unwrap_or(geometry.radius - 4), geometry.radius + 4])
-        };
-        let disc = |(nth, (token, radius))| html! { <g key={nth} class="token">{ self.token(token, radius) }</g> };
+        });
+        let numbers =
+            self.is_numbered.then(|| self.numbers(placed().map(|(token, radius)| (token.position, radius)).collect()));
+        let discs = placed().enumerate().map(|(nth, (token, radius))| {
+            html! { <g key={nth} class="token">{ self.token(token, radius) }</g> }
+        });
+
         html! {
             <>
-                { stroke("thin", positions.iter().zip(&radii).map(stem).collect(), Tone::Grey) }
-                <g>{ for self.is_numbered.then(|| self.numbers(placed().map(|(token, radius)| (token.position, radius)).collect())) }</g>
-                { by_key(placed().enumerate().map(disc)) }
+                { stroke("thin", stems.collect(), Tone::Grey) }
+                <g>{ for numbers }</g>
+                { by_key(discs) }
             </>
         }
     }

@@ -11,13 +11,13 @@ pub fn animated(playhead: &Playhead, view: impl Fn(Tick) -> Html + 'static) -> H
 }
 
 #[derive(Properties)]
-struct Props {
+struct AnimatedProps {
     playhead: Playhead,
     view: Callback<Tick, Html>,
 }
 
 /// Never equal: each render of the playhead's owner drops the frame callbacks, so they must be registered again.
-impl PartialEq for Props {
+impl PartialEq for AnimatedProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
@@ -30,7 +30,7 @@ struct Animated {
 impl Component for Animated {
     /// The time of the frame.
     type Message = Tick;
-    type Properties = Props;
+    type Properties = AnimatedProps;
 
     fn create(context: &Context<Self>) -> Self {
         let link = context.link().clone();
@@ -39,7 +39,7 @@ impl Component for Animated {
         Animated { drawn_at: playhead.now() }
     }
 
-    fn changed(&mut self, context: &Context<Self>, _: &Props) -> bool {
+    fn changed(&mut self, context: &Context<Self>, _: &AnimatedProps) -> bool {
         *self = <Self as Component>::create(context);
         true
     }

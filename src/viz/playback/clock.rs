@@ -133,11 +133,14 @@ impl PlaybackClock {
         let end = self.end();
         let ends = until.unwrap_or(end).min(end);
         let from = from.unwrap_or(if at < ends { at } else { Tick::ZERO });
+
         self.at.set(ends);
         if from < ends && !browser::prefers_reduced_motion() {
             self.at.set(from);
-            let lasts_ms = lasts_ms.filter(|_| !self.timeline().is_open_ended());
-            let pace = lasts_ms.map_or_else(|| self.timeline().speed(), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
+            let pace = match lasts_ms {
+                Some(ms) if !self.timeline().is_open_ended() => (ends.0 - from.0) * 1_000 / ms.max(1),
+                _ => self.timeline().speed(),
+            };
             // A longer run may arrive later.
             self.segment.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
             self.play();
@@ -182,7 +185,9 @@ impl PlaybackClock {
     pub fn replay_soon(self: &Rc<Self>) {
         let clock = Rc::downgrade(self);
         let replay = move || {
-            if let Some(clock) = clock.upgrade().filter(|_| !browser::prefers_reduced_motion()) {
+            if let Some(clock) = clock.upgrade()
+                && !browser::prefers_reduced_motion()
+            {
                 clock.pause();
                 clock.at.set(Tick::ZERO);
                 clock.play();
@@ -315,35 +320,50 @@ impl PlaybackClock {
         if !self.is_playing.get() {
             return;
         }
+
         // `static/frame.js` sets this while the host's page has scrolled the embed out of view.
         if browser::has_root_attribute("data-offscreen") {
             self.framed_ms.set(f64::NAN);
             return self.request_frame();
         }
+
         let before_ms = self.framed_ms.replace(now_ms);
         let is_waiting = before_ms.is_nan() || term::is_being_read(now_ms);
         let passed_ms = if is_waiting { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };
+
         let at = self.at.get();
         let end = self.segment.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end()));
         let next =
-            if self.is_reduced_motion.get() { self.next_discrete(at, passed_ms) } else { self.next(at, passed_ms) }
-                .min(end);
-        let breakpoint = self.breakpoint.borrow().clone();
-        let stop = breakpoint.filter(|(stop, may_pause)| at < *stop && *stop <= next && may_pause.emit(()));
-        self.at.set(stop.as_ref().map_or(next, |(stop, _)| *stop));
+            if self.is_reduced_motion.get() { self.next_discrete(at, passed_ms) } else { self.next(at, passed_ms) };
+        let next = next.min(end);
+        let breakpoint = self.breakpoint_between(at, next);
+        self.at.set(breakpoint.unwrap_or(next));
         self.run_frame_callbacks();
-        if next >= end || stop.is_some() {
+
+        if next >= end || breakpoint.is_some() {
             self.pause();
             self.redraw();
             return self.settle();
         }
         self.request_frame();
+        self.redraw_if_due(next, now_ms, passed_ms);
+    }
+
+    /// Returns the breakpoint, if it lies in `(after, until]` and its callback agrees to pause.
+    fn breakpoint_between(&self, after: Tick, until: Tick) -> Option<Tick> {
+        let (at, may_pause) = self.breakpoint.borrow().clone()?;
+        (after < at && at <= until && may_pause.emit(())).then_some(at)
+    }
+
+    /// Renders the page if the last render is old enough, and an event lies between that one and `at`.
+    fn redraw_if_due(&self, at: Tick, now_ms: f64, passed_ms: f64) {
         // The frame after a render is late by the render's duration.
         if self.is_drawn.take() {
             self.pause_ms.set((passed_ms * REDRAW_SHARE).clamp(REDRAW_MS.0, REDRAW_MS.1));
         }
+
         let is_due = now_ms - self.drawn_ms.get() >= self.pause_ms.get();
-        if is_due && self.has_stop_between(self.drawn_at.get(), next) {
+        if is_due && self.has_stop_between(self.drawn_at.get(), at) {
             self.drawn_ms.set(now_ms);
             self.is_drawn.set(true);
             self.redraw();

@@ -60,15 +60,8 @@ pub fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
     let slider = NodeRef::default();
     let output = NodeRef::default();
     follow_playhead(playhead, &slider, &output);
-    let oninput = {
-        let playhead = playhead.clone();
-        Callback::from(move |event: InputEvent| {
-            let slider: HtmlInputElement = event.target_unchecked_into();
-            if let Ok(at) = slider.value().parse() {
-                playhead.scrub(Tick(at));
-            }
-        })
-    };
+
+    let oninput = scrub_handler(playhead.clone());
     let at = playhead.at;
     let end = playhead.end;
     let value_text =
@@ -78,6 +71,7 @@ pub fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
     } else {
         html! { { strings::playhead_position(at, end) } }
     };
+
     html! {
         <div class="scrubber">
             <span class="track">
@@ -89,6 +83,15 @@ pub fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
             <output aria-live="off" ref={output}>{ text }</output>
         </div>
     }
+}
+
+fn scrub_handler(playhead: Playhead) -> Callback<InputEvent> {
+    Callback::from(move |event: InputEvent| {
+        let slider: HtmlInputElement = event.target_unchecked_into();
+        if let Ok(at) = slider.value().parse() {
+            playhead.scrub(Tick(at));
+        }
+    })
 }
 
 /// Updates the scrubber and its text on each frame. Moving the thumb forces a layout, so it is skipped unless the

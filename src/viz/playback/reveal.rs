@@ -22,7 +22,8 @@ pub fn reveal(
     [left, right, top, bottom]: [i32; 4],
     drawing: Html,
 ) -> [Html; 2] {
-    let [clip, line] = [(); 2].map(|()| NodeRef::default());
+    let clip = NodeRef::default();
+    let line = NodeRef::default();
     if let Some(playhead) = playhead {
         let clip = clip.clone();
         let line = line.clone();
@@ -32,21 +33,20 @@ pub fn reveal(
             set_attribute(&line, "transform", &translate([x, 0]));
         });
     }
+
     let x = x_of(at, end, [left, right]);
     let width = (x - left).max(1);
     let height = bottom - top + 3 * MARGIN;
     let view = format!("{left} {} {} {height}", top - MARGIN, right - left);
-    [
-        html! {
-            <svg ref={clip} x={left.to_string()} y={(top - MARGIN).to_string()} width={width.to_string()}
-                height={height.to_string()} viewBox={view} preserveAspectRatio="xMinYMin slice">
-                { drawing }
-            </svg>
-        },
-        html! {
-            <path ref={line} class="playhead" transform={translate([x, 0])} d={format!("M0 {}V{}", top - MARGIN, bottom + MARGIN)} />
-        },
-    ]
+    let clipped = html! {
+        <svg ref={clip} x={left.to_string()} y={(top - MARGIN).to_string()} width={width.to_string()}
+            height={height.to_string()} viewBox={view} preserveAspectRatio="xMinYMin slice">
+            { drawing }
+        </svg>
+    };
+
+    let d = format!("M0 {}V{}", top - MARGIN, bottom + MARGIN);
+    [clipped, html! { <path ref={line} class="playhead" transform={translate([x, 0])} {d} /> }]
 }
 
 /// Sets an attribute directly in the DOM, bypassing Yew.

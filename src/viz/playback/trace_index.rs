@@ -75,30 +75,18 @@ impl TraceIndex {
                 steps.push(at);
             }
         }
-        let end = recording.end().max(stops.last().copied().unwrap_or_default());
-        let mut latest = Tick::ZERO;
-        let visible_until = recording.journeys().iter().map(|record| {
-            latest = latest.max(disappears_at(record));
-            latest
-        });
-        let visible_until = visible_until.collect();
-        let slots = assign_slots(recording.journeys(), is_shown);
-        let mut adjacency = [0; Endpoint::COUNT];
-        for record in recording.journeys() {
-            adjacency[record.from.index()] |= 1 << record.to.index();
-            adjacency[record.to.index()] |= 1 << record.from.index();
-        }
+
         Rc::new(TraceIndex {
+            end: recording.end().max(stops.last().copied().unwrap_or_default()),
+            visible_until: visible_until(recording.journeys()),
+            slots: assign_slots(recording.journeys(), is_shown),
+            adjacency: adjacency(recording.journeys()),
             leaderships: leadership_intervals(&*recording),
             recording,
             steps,
-            visible_until,
             stops,
             lines,
-            slots,
             shows_routine,
-            adjacency,
-            end,
         })
     }
 
@@ -216,6 +204,25 @@ fn disappears_at(record: &MessageRecord) -> Tick {
         Some(from) => from + linger,
         None => record.ended.unwrap_or(Tick(u64::MAX)),
     }
+}
+
+/// Returns the time by which each message and all those before it have disappeared.
+fn visible_until(records: &[MessageRecord]) -> Vec<Tick> {
+    let mut latest = Tick::ZERO;
+    let running_max = records.iter().map(|record| {
+        latest = latest.max(disappears_at(record));
+        latest
+    });
+    running_max.collect()
+}
+
+fn adjacency(records: &[MessageRecord]) -> [u64; Endpoint::COUNT] {
+    let mut adjacency = [0; Endpoint::COUNT];
+    for record in records {
+        adjacency[record.from.index()] |= 1 << record.to.index();
+        adjacency[record.to.index()] |= 1 << record.from.index();
+    }
+    adjacency
 }
 
 /// Assigns each message the first free slot. A message that finds none is not drawn.

@@ -138,9 +138,10 @@ impl SpaceTimeLayout {
             _ => 19,
         };
         let clients = (0..recording.n_clients()).map(Endpoint::Client);
-        let middle = |at: i32| HEAD + lane_height * at + lane_height / 2;
-        let lanes: Vec<(Endpoint, i32)> =
-            clients.chain((0..recording.n_replicas()).map(Endpoint::Replica)).zip((0..).map(middle)).collect();
+        let replicas = (0..recording.n_replicas()).map(Endpoint::Replica);
+        let middles = (0..).map(|nth: i32| HEAD + lane_height * nth + lane_height / 2);
+        let lanes = clients.chain(replicas).zip(middles).collect();
+
         let mut layout = SpaceTimeLayout {
             window,
             width,
@@ -154,11 +155,7 @@ impl SpaceTimeLayout {
             ticks: ticks(window, width),
             n_replicas: recording.n_replicas().into(),
         };
-        let messages = index
-            .messages_near(window.from, window.to)
-            .map(|id| MessageId(id as u32))
-            .filter(|message| index.shows(*message));
-        layout.arrows = messages.filter_map(|message| layout.arrow(message, recording.journey(message))).collect();
+        layout.arrows = layout.arrows(index);
         layout.bars = layout.bars(index);
         layout.notes = layout.notes(index);
         layout.faults = ClusterState::fault_spans(index).iter().filter_map(|span| layout.fault_band(span)).collect();
@@ -188,30 +185,36 @@ impl SpaceTimeLayout {
         self.lanes.get(at).map_or(HEAD, |(_, y)| *y)
     }
 
+    fn arrows(&self, index: &TraceIndex) -> Vec<Arrow> {
+        let near = index.messages_near(self.window.from, self.window.to).map(|id| MessageId(id as u32));
+        let shown = near.filter(|message| index.shows(*message));
+        shown.filter_map(|message| self.arrow(message, index.recording().journey(message))).collect()
+    }
+
     fn arrow(&self, message: MessageId, record: &MessageRecord) -> Option<Arrow> {
-        let start = self.lane(record.from);
-        let destination = self.lane(record.to);
         let lost = lost_from(record);
         let last = lost.or(record.ended).unwrap_or(self.window.to).max(record.sent);
         if last < self.window.from || record.sent > self.window.to {
             return None;
         }
+
+        let start = self.lane(record.from);
+        let destination = self.lane(record.to);
         let until = lost.unwrap_or(record.due).min(record.due);
-        let share = |y: i32| {
-            let done = until.0 - record.sent.0;
-            let whole = (record.due.0 - record.sent.0).max(1);
-            start + i32::try_from(i128::from(y - start) * i128::from(done) / i128::from(whole)).unwrap_or_default()
+        let end_y = if lost.is_some() { start + covered(destination - start, record, until) } else { destination };
+        let end = if lost.is_some() {
+            ArrowEnd::Lost
+        } else if record.fate == DeliveryStatus::Underway {
+            ArrowEnd::Open
+        } else {
+            ArrowEnd::Arrived
         };
+
         let is_held = record.was_held && lost.is_none_or(|lost| lost > record.due);
-        let (end, y) = match (lost, record.fate) {
-            (Some(_), _) => (ArrowEnd::Lost, share(destination)),
-            (None, DeliveryStatus::Underway) => (ArrowEnd::Open, destination),
-            (None, _) => (ArrowEnd::Arrived, destination),
-        };
         Some(Arrow {
             message,
             from: (self.x(record.sent), start),
-            to: (self.x(until), y),
+            to: (self.x(until), end_y),
             waits_until: is_held.then(|| self.x(record.ended.unwrap_or(self.window.to))),
             end,
         })
@@ -256,6 +259,13 @@ impl SpaceTimeLayout {
         let end = self.x(to.min(self.window.to));
         Some(FaultBand { fault: span.fault, x, width: (end - x).max(10) })
     }
+}
+
+/// Returns how much of the `distance` between two lanes a message has covered by `at`.
+fn covered(distance: i32, record: &MessageRecord, at: Tick) -> i32 {
+    let done = at.0 - record.sent.0;
+    let whole = (record.due.0 - record.sent.0).max(1);
+    i32::try_from(i128::from(distance) * i128::from(done) / i128::from(whole)).unwrap_or_default()
 }
 
 /// Returns round times, about one per 80 units.

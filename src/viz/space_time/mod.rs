@@ -34,6 +34,10 @@ const CHAR_WIDTH: i32 = 64;
 /// Height of a label.
 const LINE_HEIGHT: i32 = 12;
 
+/// Size of an arrowhead, in tenths.
+const HEAD_LENGTH: i32 = 80;
+const HEAD_HALF_WIDTH: i32 = 32;
+
 /// Renders the diagram, `width` units wide, with its zoom buttons.
 pub fn space_time(
     index: &Rc<TraceIndex>,
@@ -45,24 +49,15 @@ pub fn space_time(
     let window = if controls.is_whole() { Window::whole(index) } else { Window::near(index, playhead.at) };
     let memo_key = MemoKey::new((Identity::of(index), window.from, window.to, width));
     let layout = playhead.cached(memo_key.clone(), || SpaceTimeLayout::new(index, window, width));
-    let onclick = {
-        let playhead = playhead.clone();
-        let layout = layout.clone();
-        Callback::from(move |event: MouseEvent| {
-            let target = event.target_dyn_into::<Element>();
-            if let Some(svg) = target.and_then(|target| target.closest(".space-time").ok()?) {
-                let area = svg.get_bounding_client_rect();
-                let share = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
-                playhead.seek(layout.time_at(share));
-            }
-        })
-    };
+
+    let onclick = seek_handler(layout.clone(), playhead.clone());
     let now = playhead_overlay(&layout, playhead);
     let deferred = Deferred { selector: ".space-time-box", is_playing: playhead.is_playing };
     let view = {
         let index = index.clone();
         Callback::from(move |()| render(&index, styles, &layout))
     };
+
     html! {
         <div class="space-time-box" role="group" tabindex="0" aria-label={strings::SPACE_TIME}
             onkeydown={playhead.on_key()}>
@@ -73,6 +68,18 @@ pub fn space_time(
             </div>
         </div>
     }
+}
+
+/// Returns the handler that moves the playhead to the time under a click.
+fn seek_handler(layout: Rc<SpaceTimeLayout>, playhead: Playhead) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        let target = event.target_dyn_into::<Element>();
+        let Some(svg) = target.and_then(|target| target.closest(".space-time").ok()?) else { return };
+
+        let area = svg.get_bounding_client_rect();
+        let share = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
+        playhead.seek(layout.time_at(share));
+    })
 }
 
 /// Renders the playhead and a veil over the future. It moves by CSS transform, so the browser does not repaint.
@@ -200,46 +207,66 @@ fn fault_band(at: usize, band: &FaultBand, layout: &SpaceTimeLayout) -> Html {
 
 /// Renders the arrows, with one path for the lines and one for the heads of each message type.
 fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLayout) -> Html {
-    let mut by_style: Vec<(MessageStyle, String, String)> = Vec::new();
+    let mut groups: Vec<ArrowGroup> = Vec::new();
     let mut crosses = String::new();
     let mut waits = String::new();
     for arrow in &layout.arrows {
-        let style = style_of(index, styles, arrow.message);
-        let known = by_style.iter().position(|(other, _, _)| *other == style).unwrap_or_else(|| {
-            by_style.push((style, String::new(), String::new()));
-            by_style.len() - 1
-        });
-        let (_, lines, heads) = &mut by_style[known];
-        lines.push_str(&line(arrow));
+        let group = group_for(&mut groups, style_of(index, styles, arrow.message));
+        group.lines.push_str(&line(arrow));
         if let Some(until) = arrow.waits_until {
-            let x = format_tenths(arrow.to.0);
-            let y = arrow.to.1;
-            waits.push_str(&format!("M{x} {y}H{}M{x} {}v10m4-10v10", format_tenths(until), y - 5));
+            waits.push_str(&wait(arrow, until));
         }
         match arrow.end {
-            ArrowEnd::Arrived => heads.push_str(&head(arrow)),
-            ArrowEnd::Lost => {
-                crosses.push_str(&format!("M{} {}l8 8m0-8l-8 8", format_tenths(arrow.to.0 - 40), arrow.to.1 - 4))
-            }
+            ArrowEnd::Arrived => group.heads.push_str(&head(arrow)),
+            ArrowEnd::Lost => crosses.push_str(&cross(arrow)),
             ArrowEnd::Open => {}
         }
     }
-    let render_style = |(style, lines, heads): (MessageStyle, String, String)| {
-        html! {
-            <g key={style.label} class={classes!("glyph", style.shape.class(), style.is_reply.then_some("hollow"))}>
-                <path class="way" d={lines} />
-                <path class="head" d={heads} />
-            </g>
-        }
-    };
+
     html! {
         <g class="arrows">
-            { for by_style.into_iter().map(render_style) }
+            { for groups.into_iter().map(arrow_group) }
             <path key="waits" class="waits" d={waits} />
             <path key="crosses" class="crosses" d={crosses} />
             <g key="labels" class="labels">{ for labels(index, layout) }</g>
         </g>
     }
+}
+
+/// The paths of the arrows of one message type.
+struct ArrowGroup {
+    style: MessageStyle,
+    lines: String,
+    heads: String,
+}
+
+/// Returns the group with this style, which is added if there is none yet.
+fn group_for(groups: &mut Vec<ArrowGroup>, style: MessageStyle) -> &mut ArrowGroup {
+    let index = groups.iter().position(|group| group.style == style).unwrap_or(groups.len());
+    if index == groups.len() {
+        groups.push(ArrowGroup { style, lines: String::new(), heads: String::new() });
+    }
+    &mut groups[index]
+}
+
+fn arrow_group(ArrowGroup { style, lines, heads }: ArrowGroup) -> Html {
+    html! {
+        <g key={style.label} class={classes!("glyph", style.shape.class(), style.is_reply.then_some("hollow"))}>
+            <path class="way" d={lines} />
+            <path class="head" d={heads} />
+        </g>
+    }
+}
+
+/// Returns a pause sign at the end of a held message's arrow, and a line from there to its release.
+fn wait(arrow: &Arrow, until: i32) -> String {
+    let x = format_tenths(arrow.to.0);
+    let y = arrow.to.1;
+    format!("M{x} {y}H{}M{x} {}v10m4-10v10", format_tenths(until), y - 5)
+}
+
+fn cross(arrow: &Arrow) -> String {
+    format!("M{} {}l8 8m0-8l-8 8", format_tenths(arrow.to.0 - 40), arrow.to.1 - 4)
 }
 
 fn line(arrow: &Arrow) -> String {
@@ -250,40 +277,50 @@ fn line(arrow: &Arrow) -> String {
 
 /// Returns the arrowhead, aligned with the arrow.
 fn head(arrow: &Arrow) -> String {
-    let (x0, y0) = arrow.from;
-    let (x1, y1) = arrow.to;
-    let x1 = arrow.waits_until.unwrap_or(x1);
-    let y1 = y1 * 10;
-    let (dx, dy) = if arrow.waits_until.is_some() { (10, 0) } else { (x1 - x0, y1 - y0 * 10) };
-    let length = i64::from(dx) * i64::from(dx) + i64::from(dy) * i64::from(dy);
-    let length = i32::try_from(length.isqrt()).unwrap_or(i32::MAX).max(1);
-    let along = |size: i32| {
-        let part = |d: i32| (i64::from(d) * i64::from(size) / i64::from(length)) as i32;
-        (part(dx), part(dy))
-    };
-    let (ax, ay) = along(80);
-    let (wx, wy) = along(32);
+    // Both coordinates are in tenths here. A held message arrives along its receiver's lane.
+    let x = arrow.waits_until.unwrap_or(arrow.to.0);
+    let y = arrow.to.1 * 10;
+    let direction = if arrow.waits_until.is_some() { (10, 0) } else { (x - arrow.from.0, y - arrow.from.1 * 10) };
+
+    let (back_x, back_y) = with_length(direction, HEAD_LENGTH);
+    let (wing_x, wing_y) = with_length(direction, HEAD_HALF_WIDTH);
     let point = |x: i32, y: i32| format!("{} {}", format_tenths(x), format_tenths(y));
-    format!("M{}L{}L{}z", point(x1, y1), point(x1 - ax - wy, y1 - ay + wx), point(x1 - ax + wy, y1 - ay - wx))
+    let one_wing = point(x - back_x - wing_y, y - back_y + wing_x);
+    let other_wing = point(x - back_x + wing_y, y - back_y - wing_x);
+    format!("M{}L{one_wing}L{other_wing}z", point(x, y))
+}
+
+/// Scales a vector to a length.
+fn with_length((dx, dy): (i32, i32), length: i32) -> (i32, i32) {
+    let squared = i64::from(dx) * i64::from(dx) + i64::from(dy) * i64::from(dy);
+    let own_length = i32::try_from(squared.isqrt()).unwrap_or(i32::MAX).max(1);
+    let scaled = |part: i32| (i64::from(part) * i64::from(length) / i64::from(own_length)) as i32;
+    (scaled(dx), scaled(dy))
 }
 
 /// Renders the label of each arrow that has room for one. The others name their message on hover.
 fn labels(index: &TraceIndex, layout: &SpaceTimeLayout) -> Vec<Html> {
-    let bar_label = |bar: &Bar| (bar.x..bar.x + bar.label_width, bar.lane);
-    let mut taken: Vec<_> = layout.bars.iter().map(bar_label).collect();
-    let label = |arrow: &Arrow| {
+    if layout.arrows.len() > LABELS_MAX {
+        return Vec::new();
+    }
+
+    let mut taken: Vec<_> = layout.bars.iter().map(|bar| (bar.x..bar.x + bar.label_width, bar.lane)).collect();
+    let mut labels = Vec::new();
+    for arrow in &layout.arrows {
         let text = Names::of(index.recording()).replace_ids(&index.recording().label(arrow.message));
+
         // Place the label before the midpoint, so that the labels of crossing arrows do not overlap.
         let x = arrow.from.0 + (arrow.to.0 - arrow.from.0) * 2 / 5 + 50;
         let y = arrow.from.1 + (arrow.to.1 - arrow.from.1) * 2 / 5;
         let end = x + text.chars().count() as i32 * CHAR_WIDTH;
         if taken.iter().any(|(span, other_y)| span.start < end && x < span.end && (y - other_y).abs() < LINE_HEIGHT) {
-            return None;
+            continue;
         }
+
         taken.push((x..end, y));
-        Some(html! { <text key={arrow.message.0} x={format_tenths(x)} y={(y + 3).to_string()}>{ text }</text> })
-    };
-    layout.arrows.iter().filter(|_| layout.arrows.len() <= LABELS_MAX).filter_map(label).collect()
+        labels.push(html! { <text key={arrow.message.0} x={format_tenths(x)} y={(y + 3).to_string()}>{ text }</text> });
+    }
+    labels
 }
 
 fn hit(arrow: &Arrow, index: &TraceIndex) -> Html {
@@ -314,16 +351,17 @@ fn operation(bar: &Bar, index: &TraceIndex) -> Html {
 }
 
 fn notes(index: &TraceIndex, layout: &SpaceTimeLayout) -> Html {
-    let all: String =
+    let diamonds: String =
         layout.notes.iter().map(|(_, (x, y))| format!("M{} {}l4 4l-4 4l-4-4z", format_tenths(*x), y - 4)).collect();
-    let note = |(line, (x, y)): &(usize, (i32, i32))| {
-        let event = index.line(*line)?;
-        let title = format!("{} ms: {}", ms(event.at), event_caption(index.recording(), event));
-        let cx = format_tenths(*x);
-        let cy = y.to_string();
-        Some(html! { <circle key={*line} class="hit" {cx} {cy} r="6"><title>{ title }</title></circle> })
-    };
-    let is_sparse = layout.notes.len() <= HITS_MAX;
-    let hits = layout.notes.iter().filter(|_| is_sparse).filter_map(note);
-    html! { <g class="notes"><path d={all} />{ for hits }</g> }
+    let hoverable = if layout.notes.len() <= HITS_MAX { &layout.notes[..] } else { &[] };
+    let hits = hoverable.iter().filter_map(|&(line, at)| note_hit(index, line, at));
+    html! { <g class="notes"><path d={diamonds} />{ for hits }</g> }
+}
+
+fn note_hit(index: &TraceIndex, line: usize, (x, y): (i32, i32)) -> Option<Html> {
+    let event = index.line(line)?;
+    let title = format!("{} ms: {}", ms(event.at), event_caption(index.recording(), event));
+    let cx = format_tenths(x);
+    let cy = y.to_string();
+    Some(html! { <circle key={line} class="hit" {cx} {cy} r="6"><title>{ title }</title></circle> })
 }

@@ -2,6 +2,7 @@
 
 use faultline_model::explain::{Anomaly, AnomalyKind, Fact};
 use faultline_model::history::Command;
+use faultline_model::ids::OpId;
 
 use super::{Wording, noun};
 use crate::viz::cluster::labels::{self, Term};
@@ -28,50 +29,60 @@ impl Wording<'_> {
     pub fn statement(&self, anomaly: &Anomaly) -> String {
         let op = anomaly.op;
         let witness = anomaly.witness.unwrap_or(op);
-        let operation = self.facts.operation(op);
-        let client = self.client(op);
         match anomaly.kind {
-            AnomalyKind::LostWrite if self.was_doomed(anomaly) => {
-                let it_is = self.agreeing_with(op, ["it is", "they are"]);
-                format!("{client} was told that the {}, but {it_is} already lost.", self.saved(op))
+            AnomalyKind::LostWrite => self.state_lost_write(anomaly),
+            AnomalyKind::TwoLeaders => self.state_two_leaders([op, witness]),
+            AnomalyKind::StaleRead => self.state_stale_read(op, witness),
+            AnomalyKind::NonMonotonicRead => self.state_non_monotonic_read(op, witness),
+            AnomalyKind::Conflict => {
+                let both = if self.values(op).len() == 2 { "both " } else { "" };
+                format!("{} got {both}{}, as siblings.", self.client(op), self.got(op))
             }
-            AnomalyKind::LostWrite => {
-                format!(
-                    "{client}’s {}, and then {} disappeared.",
-                    self.saved(op),
-                    self.agreeing_with(op, ["it", "they"])
-                )
-            }
-            AnomalyKind::TwoLeaders => {
-                let leader = |op| match self.facts.result(self.facts.operation(op))?.fact {
-                    Fact::Acknowledged(replies) => replies.coordinator,
-                    _ => None,
-                };
-                let leaders = [op, witness].into_iter().filter_map(leader).fold(0, |set, server| set | 1 << server);
-                format!("{} both acknowledged writes as leader.", self.servers(leaders))
-            }
-            AnomalyKind::StaleRead => {
-                let saw = match operation.action {
-                    Command::Read => format!("{client} got"),
-                    _ => format!("{client}’s withdrawal saw"),
-                };
-                let is_value = matches!(self.facts.operation(witness).action, Command::Write(_));
-                let owner = if is_value { String::new() } else { format!("{}’s ", self.client(witness)) };
-                let was = self.agreeing_with(witness, ["was", "were"]);
-                format!("{saw} {}, although {owner}{} {was} already saved.", self.got(op), self.written(witness))
-            }
-            AnomalyKind::NonMonotonicRead => {
-                let first = self.client(witness);
-                let second = if first == client { String::new() } else { format!("{client} got ") };
-                let older = if self.values(op).is_empty() && !self.is_live { "" } else { "the older " };
-                format!("{first} got {}, and then {second}{older}{}.", self.got(witness), self.got(op))
-            }
-            AnomalyKind::Conflict if self.values(op).len() == 2 => {
-                format!("{client} got both {}, as siblings.", self.got(op))
-            }
-            AnomalyKind::Conflict => format!("{client} got {}, as siblings.", self.got(op)),
-            _ => format!("{} {}.", self.request(op), self.failed(operation, anomaly.is_refused)),
+            _ => format!("{} {}.", self.request(op), self.failed(self.facts.operation(op), anomaly.is_refused)),
         }
+    }
+
+    fn state_lost_write(&self, loss: &Anomaly) -> String {
+        let client = self.client(loss.op);
+        let saved = self.saved(loss.op);
+        if self.was_doomed(loss) {
+            let it_is = self.agreeing_with(loss.op, ["it is", "they are"]);
+            return format!("{client} was told that the {saved}, but {it_is} already lost.");
+        }
+
+        let it = self.agreeing_with(loss.op, ["it", "they"]);
+        format!("{client}’s {saved}, and then {it} disappeared.")
+    }
+
+    fn state_two_leaders(&self, writes: [OpId; 2]) -> String {
+        let leaders =
+            writes.into_iter().filter_map(|write| match self.facts.result(self.facts.operation(write))?.fact {
+                Fact::Acknowledged(replies) => replies.coordinator,
+                _ => None,
+            });
+        let set = leaders.fold(0, |set, server| set | 1 << server);
+        format!("{} both acknowledged writes as leader.", self.servers(set))
+    }
+
+    fn state_stale_read(&self, op: OpId, missed: OpId) -> String {
+        let client = self.client(op);
+        let saw = match self.facts.operation(op).action {
+            Command::Read => format!("{client} got"),
+            _ => format!("{client}’s withdrawal saw"),
+        };
+
+        let is_value = matches!(self.facts.operation(missed).action, Command::Write(_));
+        let owner = if is_value { String::new() } else { format!("{}’s ", self.client(missed)) };
+        let was = self.agreeing_with(missed, ["was", "were"]);
+        format!("{saw} {}, although {owner}{} {was} already saved.", self.got(op), self.written(missed))
+    }
+
+    fn state_non_monotonic_read(&self, op: OpId, earlier: OpId) -> String {
+        let first = self.client(earlier);
+        let client = self.client(op);
+        let second = if first == client { String::new() } else { format!("{client} got ") };
+        let older = if self.values(op).is_empty() && !self.is_live { "" } else { "the older " };
+        format!("{first} got {}, and then {second}{older}{}.", self.got(earlier), self.got(op))
     }
 
     /// Returns whether a write was lost before its client was told that it was saved.

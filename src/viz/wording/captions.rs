@@ -1,6 +1,6 @@
 //! A result and its cause in one or two sentences, for captions, logs and reports.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Miss, Moment, Reason, Shortfall};
+use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Miss, Moment, Reason, Replies, Shortfall};
 use faultline_model::history::Command;
 use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
@@ -29,6 +29,7 @@ impl Wording<'_> {
             _ => None,
         });
         let misses = misses.unwrap_or_default();
+
         let op = anomaly.op;
         match (anomaly.kind, moments.last().map(|moment| &moment.fact)) {
             (AnomalyKind::LostWrite, _) => self.loss(anomaly, &moments, misses),
@@ -36,14 +37,7 @@ impl Wording<'_> {
                 format!("{} Neither writer had read the other’s value, so both are kept.", self.statement(anomaly))
             }
             (_, Some(Fact::Answered { replies, lacks: Some(write), .. })) => {
-                let source = self.source(replies);
-                let written = self.written(*write);
-                let is_lost = self.facts.loss_of(*write).is_some_and(|loss| loss.at <= anomaly.at);
-                match misses {
-                    _ if is_lost => format!("{source}, but the {written} had been lost."),
-                    [miss] => format!("{source}, but had missed the {written} because {}.", self.reason(miss, false)),
-                    _ => format!("{source}, but had missed the {written}."),
-                }
+                self.missed_write(anomaly, replies, *write, misses)
             }
             (_, Some(Fact::Failed { shortfall: Shortfall::NotReceived | Shortfall::AnswerMissed, .. }))
                 if !misses.is_empty() =>
@@ -58,46 +52,74 @@ impl Wording<'_> {
         }
     }
 
+    /// Explains why those who answered a read lacked a write.
+    fn missed_write(&self, anomaly: &Anomaly, replies: &Replies, write: OpId, misses: &[Miss]) -> String {
+        let source = self.source(replies);
+        let written = self.written(write);
+        if self.facts.loss_of(write).is_some_and(|loss| loss.at <= anomaly.at) {
+            return format!("{source}, but the {written} had been lost.");
+        }
+
+        match misses {
+            [miss] => format!("{source}, but had missed the {written} because {}.", self.reason(miss, false)),
+            _ => format!("{source}, but had missed the {written}."),
+        }
+    }
+
     fn loss(&self, anomaly: &Anomaly, moments: &[Moment], misses: &[Miss]) -> String {
-        let write = self.facts.operation(anomaly.op);
-        let written = self.written(write.id);
-        let client = self.client(write.id);
         let server = moments.iter().find_map(|moment| match &moment.fact {
             Fact::Acknowledged(replies) => Some(self.coordinator(replies)),
             _ => None,
         });
-        let (Some(loss), Some(server)) = (self.facts.loss_of(write.id), server) else { return self.statement(anomaly) };
+        let Some(server) = server else { return self.statement(anomaly) };
+        let Some(loss) = self.facts.loss_of(anomaly.op) else { return self.statement(anomaly) };
+
         if let Some((leader, _)) = loss.election {
-            let is_erased = misses.iter().any(|miss| miss.reason == Reason::Erased && miss.servers >> leader & 1 == 1);
-            let leader = self.names.server(leader);
-            return match (is_erased, self.was_doomed(anomaly)) {
-                (true, _) => format!(
-                    "A crash erased the {written} from the log of {leader}. {leader} took over, so the write is lost."
-                ),
-                (false, true) => format!(
-                    "{server} acknowledged the {written}, but {leader} had taken over without it, so the write is lost."
-                ),
-                (false, false) => format!(
-                    "{server} acknowledged the {written} before {leader} had it. {leader} took over, so the write is lost."
-                ),
-            };
+            return self.loss_by_election(anomaly, &server, leader, misses);
         }
-        let Some(winner) = loss.last_copy.and_then(|last| last.replaced_by).map(|op| self.facts.operation(op)) else {
-            return self.statement(anomaly);
+        match loss.last_copy.and_then(|last| last.replaced_by) {
+            Some(winner) => self.loss_by_timestamp(anomaly.op, winner, misses),
+            None => self.statement(anomaly),
+        }
+    }
+
+    /// Explains a write that `server` acknowledged, and that a new `leader` lacks.
+    fn loss_by_election(&self, anomaly: &Anomaly, server: &str, leader: u8, misses: &[Miss]) -> String {
+        let written = self.written(anomaly.op);
+        let is_erased = misses.iter().any(|miss| miss.reason == Reason::Erased && miss.servers >> leader & 1 == 1);
+        let leader = self.names.server(leader);
+
+        let cause = if is_erased {
+            format!("A crash erased the {written} from the log of {leader}. {leader} took over")
+        } else if self.was_doomed(anomaly) {
+            format!("{server} acknowledged the {written}, but {leader} had taken over without it")
+        } else {
+            format!("{server} acknowledged the {written} before {leader} had it. {leader} took over")
         };
-        let rival = self.client(winner.id);
-        let kept = self.written(winner.id);
-        let cause = match misses {
-            _ if winner.received < write.received => {
-                return format!(
-                    "{rival}’s {kept} is older than {client}’s {written}. Clock skew gave it the later timestamp, so the {written} is lost."
-                );
-            }
-            _ if winner.invoked < write.invoked => format!("{rival} sent the {kept} first, but it was delayed."),
-            [Miss { reason: Reason::Partition | Reason::Cut(_) | Reason::Down, .. }] => {
-                self.misses(write.id, misses, false)
-            }
-            _ => format!("{client} and {rival} wrote concurrently."),
+        cause + ", so the write is lost."
+    }
+
+    /// Explains a write that lost to one with a later timestamp.
+    fn loss_by_timestamp(&self, write: OpId, winner: OpId, misses: &[Miss]) -> String {
+        let client = self.client(write);
+        let written = self.written(write);
+        let rival = self.client(winner);
+        let kept = self.written(winner);
+
+        let [write, winner] = [write, winner].map(|op| self.facts.operation(op));
+        if winner.received < write.received {
+            return format!(
+                "{rival}’s {kept} is older than {client}’s {written}. Clock skew gave it the later timestamp, so the \
+                 {written} is lost."
+            );
+        }
+
+        let cause = if winner.invoked < write.invoked {
+            format!("{rival} sent the {kept} first, but it was delayed.")
+        } else if matches!(misses, [Miss { reason: Reason::Partition | Reason::Cut(_) | Reason::Down, .. }]) {
+            self.misses(write.id, misses, false)
+        } else {
+            format!("{client} and {rival} wrote concurrently.")
         };
         format!("{cause} The last write wins, so {client}’s {written} is lost.")
     }

@@ -63,31 +63,37 @@ impl Wording<'_> {
     pub(super) fn misses(&self, op: OpId, misses: &[Miss], is_addressed: bool) -> String {
         let is_read = self.facts.operation(op).action == Command::Read;
         let subject = if is_read { self.request(op) } else { format!("the {}", self.written(op)) };
-        let sentence = |(nth, miss): (usize, &Miss)| {
-            let servers = self.servers(miss.servers);
-            let subject = if nth > 0 && !misses[0].is_reply { "it" } else { &subject };
-            let reason = self.reason(miss, is_addressed);
-            match miss.reason {
-                Reason::Late if miss.is_reply => {
-                    format!("The {} from {servers} came too late.", agreeing(miss.servers, ["reply", "replies"]))
-                }
-                _ if miss.is_reply => {
-                    format!(
-                        "The {} from {servers} did not arrive, because {reason}.",
-                        agreeing(miss.servers, ["reply", "replies"])
-                    )
-                }
-                Reason::Late => format!("{servers} had not received {subject} yet."),
-                Reason::Unconfirmed => format!("{servers} received {subject}, but did not confirm it."),
-                Reason::Unapplied => format!("{servers} had received {subject}, but not applied it yet."),
-                Reason::Outranked => {
-                    format!("{servers} had received {subject}, but kept a write with a later timestamp.")
-                }
-                Reason::Erased => format!("{servers} lost {subject}, because {reason}."),
-                _ => format!("{servers} missed {subject}, because {reason}."),
+
+        let sentences = misses.iter().enumerate().map(|(nth, miss)| {
+            if miss.is_reply {
+                return self.missed_reply(miss, is_addressed);
             }
-        };
-        misses.iter().enumerate().map(sentence).collect::<Vec<_>>().join(" ")
+            let is_named_before = nth > 0 && !misses[0].is_reply;
+            self.missed_request(miss, if is_named_before { "it" } else { &subject }, is_addressed)
+        });
+        sentences.collect::<Vec<_>>().join(" ")
+    }
+
+    fn missed_reply(&self, miss: &Miss, is_addressed: bool) -> String {
+        let servers = self.servers(miss.servers);
+        let reply = agreeing(miss.servers, ["reply", "replies"]);
+        if miss.reason == Reason::Late {
+            return format!("The {reply} from {servers} came too late.");
+        }
+        format!("The {reply} from {servers} did not arrive, because {}.", self.reason(miss, is_addressed))
+    }
+
+    fn missed_request(&self, miss: &Miss, subject: &str, is_addressed: bool) -> String {
+        let servers = self.servers(miss.servers);
+        let reason = self.reason(miss, is_addressed);
+        match miss.reason {
+            Reason::Late => format!("{servers} had not received {subject} yet."),
+            Reason::Unconfirmed => format!("{servers} received {subject}, but did not confirm it."),
+            Reason::Unapplied => format!("{servers} had received {subject}, but not applied it yet."),
+            Reason::Outranked => format!("{servers} had received {subject}, but kept a write with a later timestamp."),
+            Reason::Erased => format!("{servers} lost {subject}, because {reason}."),
+            _ => format!("{servers} missed {subject}, because {reason}."),
+        }
     }
 
     /// Returns the clause that follows "because".
@@ -98,12 +104,8 @@ impl Wording<'_> {
                 format!("you cut {} to {}", agree(["its link", "their links"]), self.names.name(peer))
             }
             Reason::Cut(peer) => {
-                format!(
-                    "{} to {} {} cut",
-                    agree(["its link", "their links"]),
-                    self.names.name(peer),
-                    agree(["was", "were"])
-                )
+                let links = agree(["its link", "their links"]);
+                format!("{links} to {} {} cut", self.names.name(peer), agree(["was", "were"]))
             }
             Reason::Partition if is_addressed => "you partitioned the network".to_owned(),
             Reason::Partition => "the network was partitioned".to_owned(),
@@ -264,6 +266,7 @@ impl Wording<'_> {
         };
         let few =
             if replies.servers == 0 { "No replica".to_owned() } else { format!("Only {}", self.repliers(replies)) };
+
         match (replies.needs, self.threshold(op, replies.needs)) {
             (Needs::Level(_), Some(level)) => format!("{few} {replied}, which does not meet {level}"),
             (_, Some(threshold)) => format!("{few} {replied}, but {threshold}"),

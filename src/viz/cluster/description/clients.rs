@@ -14,8 +14,10 @@ impl SystemState<'_> {
         let mut sentences = Vec::new();
         for (client, _) in (0..).zip(&self.frame.layout.clients).filter(|(_, slot)| slot.is_some()) {
             let name = participant_name(Participant::Client(client));
-            if let ([server], 2..) = (&self.servers_of(client)[..], self.n_servers()) {
-                sentences.push(format!("{name} uses {}.", self.name(*server)));
+            if self.n_servers() > 1
+                && let [server] = self.servers_of(client)[..]
+            {
+                sentences.push(format!("{name} uses {}.", self.name(server)));
             }
             let utterance = self.frame.utterances.get(usize::from(client));
             sentences.extend(utterance.and_then(|utterance| describe_utterance(name, utterance)));
@@ -32,31 +34,39 @@ impl SystemState<'_> {
 
 /// Turns a speech bubble into a sentence about its speaker. Returns `None` if there is no bubble.
 fn describe_utterance(name: &str, Utterance { speech, values, note }: &Utterance) -> Option<String> {
-    let action = match speech.text {
-        "" => return None,
-        UNKNOWN => "has no answer yet".to_owned(),
-        "Read" if values.is_empty() => "is reading".to_owned(),
-        "Read" => "is reading the key".to_owned(),
-        "Write" => "is writing".to_owned(),
-        "Add" => "is adding".to_owned(),
-        "Withdraw" | "I want" => "is withdrawing".to_owned(),
-        "Refused" => "was refused".to_owned(),
-        "Declined" => "was declined".to_owned(),
-        "Failed" => "had a request fail".to_owned(),
-        past_tense => past_tense.to_ascii_lowercase(),
-    };
+    let action = predicate(speech.text, !values.is_empty())?;
     let counted = speech.cards.iter().flatten().map(|card| card.value.to_string());
     let values: Vec<String> = counted.chain(values.iter().map(|card| value_in_words(&card.text))).collect();
     let mut sentence = format!("{name} {action} {}", join_words(&values, "and")).trim_end().to_owned();
+
     match speech.second_line {
         SecondLine::ShouldBe(value) => sentence += &format!(" instead of {value}"),
         SecondLine::After(value) => sentence += &format!(" after {value} had been read"),
         SecondLine::None if note.is_empty() => {}
         SecondLine::None => sentence += &format!(" ({})", note.replace('=', " was ")),
     }
+
     // The verb has already named a timeout or a refusal.
     if let Some(term) = speech.term.filter(|term| ![TIMEOUT, REFUSAL].contains(term)) {
         sentence += &format!(": {}", term.text.trim_end());
     }
     Some(sentence + ".")
+}
+
+/// Turns the words of a bubble into what follows its speaker's name.
+fn predicate(words: &str, has_values: bool) -> Option<String> {
+    let predicate = match words {
+        "" => return None,
+        UNKNOWN => "has no answer yet",
+        "Read" if has_values => "is reading the key",
+        "Read" => "is reading",
+        "Write" => "is writing",
+        "Add" => "is adding",
+        "Withdraw" | "I want" => "is withdrawing",
+        "Refused" => "was refused",
+        "Declined" => "was declined",
+        "Failed" => "had a request fail",
+        past_tense => return Some(past_tense.to_ascii_lowercase()),
+    };
+    Some(predicate.to_owned())
 }

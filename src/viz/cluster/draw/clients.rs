@@ -37,27 +37,18 @@ pub fn clients(layout: &ClusterLayout, speeches: &[Speech]) -> Html {
 pub fn clients_saying(layout: &ClusterLayout, utterances: &[Utterance]) -> Html {
     let name_size_min = layout.small_font().max(14.0);
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
-    html! {
-        <g>
-            { for slots.map(|(client, slot)| {
-                let utterance = utterances.get(usize::from(client)).cloned().unwrap_or_default();
-                memo((client, slot, name_size_min, layout.size.1, utterance), |(client, slot, name_size_min, max_y, utterance)| {
-                    client_avatar(*client, *slot, *name_size_min, *max_y, utterance)
-                })
-            }) }
-        </g>
-    }
+    let avatars = slots.map(|(client, slot)| {
+        let utterance = utterances.get(usize::from(client)).cloned().unwrap_or_default();
+        let inputs = (client, slot, name_size_min, layout.size.1, utterance);
+        memo(inputs, |(client, slot, name_size_min, max_y, utterance)| {
+            client_avatar(*client, *slot, *name_size_min, *max_y, utterance)
+        })
+    });
+    html! { <g>{ for avatars }</g> }
 }
 
 fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, utterance: &Utterance) -> Html {
     let speech = utterance.speech;
-    let (x, y) = slot.at;
-    let scale = slot.scale;
-    let name_size = (16.0 * scale).max(name_size_min);
-    let below = y + 47.0 * scale + name_size;
-    // Above the head if the picture ends below it.
-    let name_y = if below + 2.0 > max_y { y - 45.0 * scale } else { below };
-    let name_at = if scale > HEAD_SCALE { (x, name_y) } else { (x + 28.0, y + 5.0) };
     let expression = match speech.expression {
         Expression::Calm => avatar::Expression::Calm,
         Expression::Good => avatar::Expression::Good,
@@ -65,12 +56,16 @@ fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, u
     };
     let client_class = ["ana", "ben", "cleo"][usize::from(client % 3)];
     let expression_class = ["calm", "good", "empty", "bad"][speech.expression as usize];
+
+    let (x, y) = slot.at;
+    let transform = format!("translate({} {}) scale({})", coord(x), coord(y), fixed(slot.scale, 2));
+    let name_size = (16.0 * slot.scale).max(name_size_min);
+    let name = participant_name(Participant::Client(client));
+
     html! {
         <g>
-            <g class={classes!("person", client_class, expression_class)} transform={format!("translate({} {}) scale({})", coord(x), coord(y), fixed(scale, 2))}>
-                { face(client, expression) }
-            </g>
-            { text("", name_at, name_size, participant_name(Participant::Client(client))) }
+            <g class={classes!("person", client_class, expression_class)} {transform}>{ face(client, expression) }</g>
+            { text("", name_position(slot, name_size, max_y), name_size, name) }
             if speech.text.is_empty() {
                 <g></g>
             } else {
@@ -80,11 +75,21 @@ fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, u
     }
 }
 
+/// Places a client's name beside a small avatar, and below a larger one.
+fn name_position(ClientSlot { at: (x, y), scale, .. }: ClientSlot, name_size: f64, max_y: f64) -> Point {
+    if scale <= HEAD_SCALE {
+        return (x + 28.0, y + 5.0);
+    }
+
+    // Above the head if the picture ends below it.
+    let below = y + 47.0 * scale + name_size;
+    (x, if below + 2.0 > max_y { y - 45.0 * scale } else { below })
+}
+
 /// Renders a speech bubble: text, value cards and a second line. Its size is fixed to avoid layout shifts, so cards
 /// that do not fit beside the text take the place of the second line.
 fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expression_class: &'static str) -> Html {
     let Bubble { corner: (left, top), size: (width, height), font_size, tail } = bubble;
-    let x = left + width / 2.0;
     let counted = speech.cards.iter().flatten().map(|card| TextCard::from(*card));
     let cards: Vec<TextCard> = counted.chain(values.iter().cloned()).collect();
     let mut second = match speech.second_line {
@@ -92,29 +97,58 @@ fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expres
         SecondLine::ShouldBe(value) => format!("should be {value}"),
         SecondLine::After(value) => format!("after {value}"),
     };
+
     let second_size = (font_size * 0.85).min((width - 8.0) / text_width(&second, 1.0)).max(LEGIBLE_FONT_SIZE);
+    let second_at = (left + width / 2.0, top + height - second_size * 0.42);
     let row_height = height - 6.0 - if second.is_empty() { 0.0 } else { second_size + 2.0 };
-    let y = top + 3.5 + row_height / 2.0;
-    let side = (font_size * if cards.len() > 1 { 1.2 } else { 1.45 }).min(row_height - 2.0);
-    let cards_width = pitch(&cards, row_height, side) * cards.len() as f64;
-    let fitting = (width - 10.0 - cards_width) / (text_width(speech.text, 1.0) * 1.08);
-    let word_size = font_size.min(fitting).max(LEGIBLE_FONT_SIZE);
-    let (word_at, area) = if cards.is_empty() {
-        ((x, y), None)
-    } else if fitting >= LEGIBLE_FONT_SIZE {
-        let cards_x = x + text_width(speech.text, word_size) * 0.54 + 3.0;
-        ((x - cards_width / 2.0 - 1.5, y), Some(Rect::new((cards_x, y), (cards_width, row_height))))
-    } else {
+    let first = FirstLine::new(bubble, speech.text, &cards, row_height);
+    if first.is_wrapped {
         second.clear();
-        ((x, top + 9.0), Some(Rect::new((x, top + height / 2.0 + 7.0), (width - 8.0, height - 19.0))))
-    };
+    }
+
     html! {
         <g class={classes!("bubble", expression_class)}>
             <path class="skin" d={bubble_path(bubble.corner, bubble.size, tail)} />
-            { centred_text("", word_at, word_size, speech.text) }
-            <g>{ for area.map(|area| card_grid(&cards, area, side)) }</g>
-            { text("second", (x, top + height - second_size * 0.42), second_size, second) }
+            { centred_text("", first.word_at, first.word_size, speech.text) }
+            <g>{ for first.card_area.map(|area| card_grid(&cards, area, first.card_side)) }</g>
+            { text("second", second_at, second_size, second) }
         </g>
+    }
+}
+
+/// Where a bubble's word and its cards go.
+struct FirstLine {
+    word_at: Point,
+    word_size: f64,
+    card_area: Option<Rect>,
+    card_side: f64,
+    /// Whether the cards are below the word, because it would be illegible beside them.
+    is_wrapped: bool,
+}
+
+impl FirstLine {
+    fn new(bubble: Bubble, word: &str, cards: &[TextCard], row_height: f64) -> FirstLine {
+        let Bubble { corner: (left, top), size: (width, height), font_size, .. } = bubble;
+        let x = left + width / 2.0;
+        let y = top + 3.5 + row_height / 2.0;
+
+        let card_side = (font_size * if cards.len() > 1 { 1.2 } else { 1.45 }).min(row_height - 2.0);
+        let cards_width = pitch(cards, row_height, card_side) * cards.len() as f64;
+        let fitting_size = (width - 10.0 - cards_width) / (text_width(word, 1.0) * 1.08);
+        let word_size = font_size.min(fitting_size).max(LEGIBLE_FONT_SIZE);
+        let word_alone = FirstLine { word_at: (x, y), word_size, card_area: None, card_side, is_wrapped: false };
+        if cards.is_empty() {
+            return word_alone;
+        }
+
+        if fitting_size >= LEGIBLE_FONT_SIZE {
+            let cards_x = x + text_width(word, word_size) * 0.54 + 3.0;
+            let beside = Rect::new((cards_x, y), (cards_width, row_height));
+            return FirstLine { word_at: (x - cards_width / 2.0 - 1.5, y), card_area: Some(beside), ..word_alone };
+        }
+
+        let below = Rect::new((x, top + height / 2.0 + 7.0), (width - 8.0, height - 19.0));
+        FirstLine { word_at: (x, top + 9.0), card_area: Some(below), is_wrapped: true, ..word_alone }
     }
 }
 
@@ -124,9 +158,7 @@ fn bubble_path((left, top): Point, (width, height): Point, tip: Point) -> String
     const HALF_TAIL: f64 = 8.0;
     let right = left + width;
     let bottom = top + height;
-    let point = |(x, y): Point, (dx, dy): Point, distance: f64| {
-        format!("{} {}", coord(x + dx * distance), coord(y + dy * distance))
-    };
+
     // Clockwise: each side's direction, its last corner, and the foot of the tail if it has it.
     let sides = [
         ((1.0, 0.0), (right, top), (tip.1 < top).then_some((tip.0, top))),
@@ -134,23 +166,24 @@ fn bubble_path((left, top): Point, (width, height): Point, tip: Point) -> String
         ((-1.0, 0.0), (left, bottom), (tip.1 > bottom).then_some((tip.0, bottom))),
         ((0.0, -1.0), (left, top), (tip.0 < left).then_some((left, tip.1))),
     ];
+
     let mut path = format!("M{} {}", coord(left + RADIUS), coord(top));
     for (along, corner, foot) in sides {
         if let Some(foot) = foot {
-            path += &format!(
-                "L{}L{}L{}",
-                point(foot, along, -HALF_TAIL),
-                point(tip, along, 0.0),
-                point(foot, along, HALF_TAIL)
-            );
+            let tail_start = moved(foot, along, -HALF_TAIL);
+            let tail_end = moved(foot, along, HALF_TAIL);
+            path += &format!("L{tail_start}L{}L{tail_end}", moved(tip, along, 0.0));
         }
+
         let next = (-along.1, along.0);
-        path += &format!(
-            "L{}Q{} {}",
-            point(corner, along, -RADIUS),
-            point(corner, along, 0.0),
-            point(corner, next, RADIUS)
-        );
+        let curve_start = moved(corner, along, -RADIUS);
+        let curve_end = moved(corner, next, RADIUS);
+        path += &format!("L{curve_start}Q{} {curve_end}", moved(corner, along, 0.0));
     }
     path + "Z"
+}
+
+/// Formats the point at a distance from another one, in a direction.
+fn moved((x, y): Point, (dx, dy): Point, distance: f64) -> String {
+    format!("{} {}", coord(x + dx * distance), coord(y + dy * distance))
 }

@@ -16,6 +16,9 @@ const FALL: Tick = Tick::from_millis(5);
 /// How long a lost message or a reply's trail stays visible.
 const LINGER: Tick = Tick::from_millis(12);
 
+/// How far a lost message falls, before scaling.
+const FALL_DEPTH: f64 = 26.0;
+
 /// Renders the messages in flight.
 pub fn messages(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {
     messages_where(panel, layout, at, &|_| true)
@@ -25,14 +28,14 @@ pub fn messages(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {
 pub fn messages_where(panel: &Panel, layout: &ClusterLayout, at: Tick, is_shown: &dyn Fn(&MessageHop) -> bool) -> Html {
     let scale = layout.symbol_scale();
     let time_scale = panel.time_scale.max(1);
-    let visible = panel.hops_near(at, Tick(VISIBLE_MAX.0 * time_scale)).filter_map(|(key, hop)| {
-        let (link, is_reversed) = layout.find_link(hop.from, hop.to).filter(|_| is_shown(hop))?;
-        let view = message(hop, (link, is_reversed), at, scale, time_scale, key)?;
-        Some(if is_too_late(panel, hop, at) {
-            html! { <g {key} class="too-late">{ view }</g> }
-        } else {
-            view
-        })
+
+    let shown = panel.hops_near(at, Tick(VISIBLE_MAX.0 * time_scale)).filter(|(_, hop)| is_shown(hop));
+    let visible = shown.filter_map(|(key, hop)| {
+        let view = message(hop, layout.find_link(hop.from, hop.to)?, at, scale, time_scale, key)?;
+        if is_too_late(panel, hop, at) {
+            return Some(html! { <g {key} class="too-late">{ view }</g> });
+        }
+        Some(view)
     });
     html! { <g class="flying">{ for visible }</g> }
 }
@@ -52,7 +55,6 @@ fn message(
     time_scale: u64,
     key: usize,
 ) -> Option<Html> {
-    let fall = Tick(FALL.0 * time_scale);
     let linger = Tick(LINGER.0 * time_scale);
     let ends = hop.lost.unwrap_or(hop.due);
     if at >= ends && hop.lost.is_none() {
@@ -63,23 +65,32 @@ fn message(
     if at > ends + linger {
         return None;
     }
+
     let span = hop.due.0.saturating_sub(hop.sent.0).max(1) as f64;
-    let progress = at.min(ends).0.saturating_sub(hop.sent.0) as f64 / span;
-    let progress = progress.min(1.0);
-    let (x, y) = bezier_point(link.curve, link.parameter(progress, is_reversed));
+    let progress = (at.min(ends).0.saturating_sub(hop.sent.0) as f64 / span).min(1.0);
+    let position = bezier_point(link.curve, link.parameter(progress, is_reversed));
     if at > ends {
-        let fallen = ((at.0 - ends.0) as f64 / fall.0 as f64).min(1.0).powi(2);
-        let fades = (at.0 - ends.0) as f64 / linger.0 as f64;
-        let opacity = coord((1.5 - 1.5 * fades).min(1.0));
-        let position = (x, y + 26.0 * fallen * scale);
-        let slash = format!("M{} {}m-14 14l28-28", coord(position.0), coord(position.1));
-        return Some(html! {
-            <g {key} class="lost" {opacity}>{ message_glyph(hop.glyph, position, scale) }<path class="slash" d={slash} /></g>
-        });
+        return Some(falling_message(hop.glyph, position, at - ends, scale, time_scale, key));
     }
+
     Some(html! {
-        <g {key}>{ trail(link, is_reversed, progress, hop.is_write) }{ message_glyph(hop.glyph, (x, y), scale) }</g>
+        <g {key}>{ trail(link, is_reversed, progress, hop.is_write) }{ message_glyph(hop.glyph, position, scale) }</g>
     })
+}
+
+/// Renders a message that was lost at a point some time `ago`. It is struck out, falls and fades.
+fn falling_message(glyph: MessageGlyph, (x, y): Point, ago: Tick, scale: f64, time_scale: u64, key: usize) -> Html {
+    let fallen = (ago.0 as f64 / (FALL.0 * time_scale) as f64).min(1.0).powi(2);
+    let position = (x, y + FALL_DEPTH * fallen * scale);
+    let slash = format!("M{} {}m-14 14l28-28", coord(position.0), coord(position.1));
+
+    // It stays opaque for the first third of its time.
+    let faded = ago.0 as f64 / (LINGER.0 * time_scale) as f64;
+    let opacity = coord((1.5 - 1.5 * faded).min(1.0));
+
+    html! {
+        <g {key} class="lost" {opacity}>{ message_glyph(glyph, position, scale) }<path class="slash" d={slash} /></g>
+    }
 }
 
 /// Inks a link as far as a message has come. `progress` runs from 0 to 1.

@@ -37,23 +37,27 @@ fn name_beside_values(
     let inset = if has_badges { width * 0.12 } else { width * 0.05 };
     let font_size = (height * 0.56).min(width * 0.19).clamp(13.0, 26.0);
     let name_end = rect.left() + inset + text_width(name, font_size) * 1.15;
+
     let note = server.notes.join(" · ");
     let is_note_inside = has_badges && height < NOTE_ABOVE_FROM && !note.is_empty();
     // A spare has no value to miss.
     let cards = if is_note_inside && cards[0].is_gap() { &[] } else { cards };
-    let left = name_end + 3.0;
-    let right = if is_note_inside { left + 22.0 } else { rect.right() - inset };
-    let area = Rect::new((left.midpoint(right), y), (right - left, height - 6.0));
+    let cards_left = name_end + 3.0;
+    let cards_right = if is_note_inside { cards_left + 22.0 } else { rect.right() - inset };
+    let card_area = Rect::new((cards_left.midpoint(cards_right), y), (cards_right - cards_left, height - 6.0));
+    let card_side = (height * 0.62).clamp(17.0, 40.0).min(width * 0.34);
+
     let note = if is_note_inside {
-        centred_text("note", (right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note)
+        centred_text("note", (cards_right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note)
     } else {
         note_pill(note, rect)
     };
+
     html! {
         <>
             <g>{ for server.is_down.then(|| crack((rect.right() - inset, y + 3.0), height / 70.0, 0.0)) }</g>
             { centred_text("name start", (rect.left() + inset, y), font_size, name) }
-            <g class="held">{ card_grid(cards, area, (height * 0.62).clamp(17.0, 40.0).min(width * 0.34)) }</g>
+            <g class="held">{ card_grid(cards, card_area, card_side) }</g>
             { note }
         </>
     }

@@ -11,11 +11,14 @@ use crate::viz::shapes::{
 
 /// Returns the part of a server's box that neither its name nor its menu button covers.
 pub fn value_area(rect: Rect, is_narrow: bool) -> Rect {
-    let (left, top) = match (rect.is_flat(), rect.size.0 < 100.0) {
-        (true, _) => (rect.size.0 * 0.36, 4.0),
-        (false, true) => (4.0, 28.0),
-        (false, false) if is_narrow => (33.0, 17.0),
-        (false, false) => (48.0, 21.0),
+    let (left, top) = if rect.is_flat() {
+        (rect.size.0 * 0.36, 4.0)
+    } else if is_small(rect) {
+        (4.0, 28.0)
+    } else if is_narrow {
+        (33.0, 17.0)
+    } else {
+        (48.0, 21.0)
     };
     let size = (rect.size.0 - left - 5.0, rect.size.1 - top - 5.0);
     Rect::new((rect.left() + left + size.0 / 2.0, rect.top() + top + size.1 / 2.0), size)
@@ -76,40 +79,66 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
 /// Renders the name, notes and values of a server in a picture that is scaled to fit.
 fn free_contents(name: &'static str, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
     let notes = if server.is_down { Vec::new() } else { notes(server, rect, layout) };
-    let Rect { centre: (x, y), size: (width, height) } = rect;
-    let is_small = width < 100.0;
-    let font_size = if is_small {
-        (height * 0.48).min(20.0)
-    } else {
-        (height * 0.37).min(if layout.is_narrow { 26.0 } else { 36.0 })
-    };
-    let name_at = if rect.is_flat() {
-        (rect.left() + width * 0.22, y + font_size * 0.35)
-    } else if is_small {
-        (rect.left() + 17.0, rect.top() + 22.0)
-    } else {
-        let inset = if layout.is_narrow { 17.0 } else { 32.0 };
-        (rect.left() + inset, y + font_size * if notes.is_empty() { 0.35 } else { 0.55 })
-    };
-    let note = |(nth, line): (usize, &String)| {
-        let (inset, size) = if layout.is_narrow || width < 130.0 { (9.0, 14.0) } else { (16.0, 17.0) };
-        let class = if server.is_leader && nth == 0 { "note leads" } else { "note" };
-        text(class, (rect.left() + inset, rect.top() + size + 4.0 + nth as f64 * (size + 2.0)), size, line.clone())
-    };
-    let clear_of_name = name_at.0 + font_size * 0.4 + height / 4.0;
-    let (crack_x, crack_height) = if height > 2.0 * width {
-        (x, width)
-    } else {
-        (clear_of_name.max(x - if is_small { 0.0 } else { width * 0.12 }), height)
-    };
+    let lines = notes.iter().enumerate().map(|(nth, line)| note_line(line, nth, server.is_leader, rect, layout));
+
+    let font_size = name_size(rect, layout);
+    let name_at = name_position(rect, font_size, !notes.is_empty(), layout);
+    let name_end = name_at.0 + font_size * 0.4;
+
     html! {
         <>
             { text("name", name_at, font_size, name) }
-            <g>{ for notes.iter().enumerate().map(note) }</g>
+            <g>{ for lines }</g>
             <g class="held">{ stored_values(server, rect) }</g>
-            <g>{ for server.is_down.then(|| crack((crack_x, y), crack_height / 50.0, 0.0)) }</g>
+            <g>{ for server.is_down.then(|| box_crack(rect, name_end)) }</g>
         </>
     }
+}
+
+fn is_small(rect: Rect) -> bool {
+    rect.size.0 < 100.0
+}
+
+fn name_size(rect: Rect, layout: &ClusterLayout) -> f64 {
+    let height = rect.size.1;
+    if is_small(rect) {
+        (height * 0.48).min(20.0)
+    } else {
+        (height * 0.37).min(if layout.is_narrow { 26.0 } else { 36.0 })
+    }
+}
+
+fn name_position(rect: Rect, font_size: f64, has_notes: bool, layout: &ClusterLayout) -> Point {
+    let y = rect.centre.1;
+    if rect.is_flat() {
+        return (rect.left() + rect.size.0 * 0.22, y + font_size * 0.35);
+    }
+    if is_small(rect) {
+        return (rect.left() + 17.0, rect.top() + 22.0);
+    }
+
+    let inset = if layout.is_narrow { 17.0 } else { 32.0 };
+    (rect.left() + inset, y + font_size * if has_notes { 0.55 } else { 0.35 })
+}
+
+fn note_line(line: &str, nth: usize, is_leader: bool, rect: Rect, layout: &ClusterLayout) -> Html {
+    let is_tight = layout.is_narrow || rect.size.0 < 130.0;
+    let inset = if is_tight { 9.0 } else { 16.0 };
+    let size = if is_tight { 14.0 } else { 17.0 };
+    let class = if is_leader && nth == 0 { "note leads" } else { "note" };
+    text(class, (rect.left() + inset, rect.top() + size + 4.0 + nth as f64 * (size + 2.0)), size, line.to_owned())
+}
+
+/// Renders the crack in a crashed server: in the middle of a tall box, and otherwise to the right of its name.
+fn box_crack(rect: Rect, name_end: f64) -> Html {
+    let Rect { centre: (x, y), size: (width, height) } = rect;
+    if height > 2.0 * width {
+        return crack((x, y), width / 50.0, 0.0);
+    }
+
+    let preferred_x = if is_small(rect) { x } else { x - width * 0.12 };
+    let clear_of_name = name_end + height / 4.0;
+    crack((clear_of_name.max(preferred_x), y), height / 50.0, 0.0)
 }
 
 /// Returns the path of diagonal lines that fill a rectangle. A pattern would need an id that is unique on the page.
@@ -128,20 +157,9 @@ pub fn hatching(rect: Rect) -> String {
 
 /// Renders a server's data: one large value card, or two siblings.
 fn stored_values(server: &ServerView, rect: Rect) -> Html {
-    let Rect { centre: (x, y), size: (width, height) } = rect;
     let cards: Vec<ValueCard> = server.cards.iter().copied().flatten().collect();
-    // Clear of the name and of the menu button.
-    let (at, space) = match (rect.is_flat(), width < 100.0) {
-        (true, _) => {
-            let space = (height - 12.0).min(width * 0.48);
-            ((rect.right() - 5.0 - space / 2.0, y), space)
-        }
-        (false, true) => ((x, y + 14.0), 40.0),
-        (false, false) => {
-            let space = (height - 18.0).min(54.0).min(width * 0.4);
-            (((x + width * 0.11).min(rect.right() - 26.0 - space / 2.0), y), space)
-        }
-    };
+    let Rect { centre: at, size: (space, _) } = card_square(rect);
+
     match cards[..] {
         [] => html! { <g></g> },
         [only] => card(at, only, space),
@@ -152,4 +170,19 @@ fn stored_values(server: &ServerView, rect: Rect) -> Html {
             </>
         },
     }
+}
+
+/// Returns the square for a server's value card, clear of the name and of the menu button.
+fn card_square(rect: Rect) -> Rect {
+    let Rect { centre: (x, y), size: (width, height) } = rect;
+    if rect.is_flat() {
+        let side = (height - 12.0).min(width * 0.48);
+        return Rect::new((rect.right() - 5.0 - side / 2.0, y), (side, side));
+    }
+    if is_small(rect) {
+        return Rect::new((x, y + 14.0), (40.0, 40.0));
+    }
+
+    let side = (height - 18.0).min(54.0).min(width * 0.4);
+    Rect::new(((x + width * 0.11).min(rect.right() - 26.0 - side / 2.0), y), (side, side))
 }

@@ -10,8 +10,7 @@ use super::servers::{quorum_tags, server_box};
 use crate::ui::memo::memo;
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve};
 use crate::viz::cluster::snapshot::ClusterSnapshot;
-use crate::viz::cluster::view_model::ServerView;
-use crate::viz::shapes::{Rect, bezier_point, centred_rect, centred_text, circle, coord, curve_path};
+use crate::viz::shapes::{Point, Rect, bezier_point, centred_rect, centred_text, circle, coord, curve_path};
 
 /// With more links than this, links are drawn faintly and their cracks are small.
 const DENSE_FROM: usize = 20;
@@ -37,52 +36,76 @@ fn separate(points: impl Iterator<Item = Option<(f64, f64)>>, distance: f64) -> 
 pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
     let is_dense = layout.links.iter().filter(|link| !link.is_quiet).count() > DENSE_FROM;
     let crack_scale = layout.symbol_scale() * if is_dense { 0.5 } else { 0.8 };
-    let crack_at = |(index, link): (usize, &LinkCurve)| {
-        let is_cut = snapshot.is_link_down[index] && snapshot.shows_link(layout, index);
-        (is_cut && !snapshot.is_across_rift(layout, link)).then(|| link.mark())
-    };
-    let cracks = separate(layout.links.iter().enumerate().map(crack_at), CRACK_ROOM * crack_scale);
-    let line = |(index, link): (usize, &LinkCurve)| {
-        let d = curve_path(link.curve);
-        if !snapshot.is_link_down[index] {
-            let grip = link.can_partition.then(|| circle("grip", link.mark(), 4.8 * layout.symbol_scale()));
-            return html! { <g key={index}><path class="cable" {d} />{ for grip }</g> };
+    let cracks = crack_positions(layout, snapshot, crack_scale);
+
+    let shown_links = layout.links.iter().enumerate().filter(|(index, _)| snapshot.shows_link(layout, *index));
+    let cables = shown_links.map(|(index, link)| {
+        if snapshot.is_link_down[index] {
+            severed_cable(index, link, cracks[index], crack_scale)
+        } else {
+            cable(index, link, layout)
         }
-        let middle = link.mark();
-        let next = bezier_point(link.curve, link.mark_at + 0.03);
-        let angle = (next.1 - middle.1).atan2(next.0 - middle.0) * 180.0 / PI - 18.0;
-        html! {
-            <g key={index}>
-                <path class="cable severed" {d} />
-                { for cracks[index].map(|at| crack(at, crack_scale, angle)) }
-            </g>
-        }
-    };
-    let server = |(index, (server, rect)): (usize, (&ServerView, &Rect))| {
-        let all = layout.clone();
-        let tags = [&snapshot.quorums.write, &snapshot.quorums.read].map(|quorum| quorum.contains(&(index as u8)));
-        let deps = (index, server.clone(), *rect, tags, (layout.is_narrow, layout.style, layout.server_names));
-        let server = memo(deps, move |(index, server, rect, tags, _)| {
-            html! {
-                <g class={classes!((*tags == [true; 2]).then_some("in-both-quorums"))}>
-                    { server_box(*index, server, *rect, &all) }{ quorum_tags(*tags, *rect, &all) }
-                </g>
-            }
-        });
-        html! { <g key={index}>{ server }</g> }
-    };
+    });
+    let ports = layout.ports.iter().enumerate().map(|(key, (x, y))| {
+        html! { <circle {key} class="port" cx={coord(*x)} cy={coord(*y)} r="4.5" /> }
+    });
+    let n_servers = snapshot.servers.len().min(layout.servers.len());
+
     html! {
         <g class={classes!(is_dense.then_some("dense"))}>
             <path class="cable" d={layout.stems.clone()} />
-            <g>{ for layout.links.iter().enumerate().filter(|(index, _)| snapshot.shows_link(layout, *index)).map(line) }</g>
+            <g>{ for cables }</g>
             <g>{ for layout.rifts.iter().zip(&snapshot.rifts).map(|(rift, state)| rift.view(*state)) }</g>
             <g>{ for layout.arms.iter().map(|rect| arm(*rect, layout)) }</g>
-            <g>{ for layout.ports.iter().enumerate().map(|(key, (x, y))| {
-                html! { <circle {key} class="port" cx={coord(*x)} cy={coord(*y)} r="4.5" /> }
-            }) }</g>
-            <g>{ for snapshot.servers.iter().zip(&layout.servers).enumerate().map(server) }</g>
+            <g>{ for ports }</g>
+            <g>{ for (0..n_servers).map(|index| tagged_server(index, layout, snapshot)) }</g>
         </g>
     }
+}
+
+/// Returns where each link has its crack, if it has one.
+fn crack_positions(layout: &ClusterLayout, snapshot: &ClusterSnapshot, crack_scale: f64) -> Vec<Option<Point>> {
+    let wanted = layout.links.iter().enumerate().map(|(index, link)| {
+        let is_cut = snapshot.is_link_down[index] && snapshot.shows_link(layout, index);
+        (is_cut && !snapshot.is_across_rift(layout, link)).then(|| link.mark())
+    });
+    separate(wanted, CRACK_ROOM * crack_scale)
+}
+
+fn cable(index: usize, link: &LinkCurve, layout: &ClusterLayout) -> Html {
+    let grip = link.can_partition.then(|| circle("grip", link.mark(), 4.8 * layout.symbol_scale()));
+    html! { <g key={index}><path class="cable" d={curve_path(link.curve)} />{ for grip }</g> }
+}
+
+/// Renders a link that is cut. Its crack turns with the link's direction at that place.
+fn severed_cable(index: usize, link: &LinkCurve, crack_at: Option<Point>, crack_scale: f64) -> Html {
+    let middle = link.mark();
+    let next = bezier_point(link.curve, link.mark_at + 0.03);
+    let degrees = (next.1 - middle.1).atan2(next.0 - middle.0) * 180.0 / PI - 18.0;
+
+    html! {
+        <g key={index}>
+            <path class="cable severed" d={curve_path(link.curve)} />
+            { for crack_at.map(|at| crack(at, crack_scale, degrees)) }
+        </g>
+    }
+}
+
+/// Renders a server with the tags of the quorums that it is in.
+fn tagged_server(index: usize, layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
+    let tags = [&snapshot.quorums.write, &snapshot.quorums.read].map(|quorum| quorum.contains(&(index as u8)));
+    let look = (layout.is_narrow, layout.style, layout.server_names);
+    let inputs = (index, snapshot.servers[index].clone(), layout.servers[index], tags, look);
+
+    let layout = layout.clone();
+    let server = memo(inputs, move |(index, server, rect, tags, _)| {
+        html! {
+            <g class={classes!((*tags == [true; 2]).then_some("in-both-quorums"))}>
+                { server_box(*index, server, *rect, &layout) }{ quorum_tags(*tags, *rect, &layout) }
+            </g>
+        }
+    });
+    html! { <g key={index}>{ server }</g> }
 }
 
 /// Renders a coordinator's arm, whose inner end lies under its server and a badge.

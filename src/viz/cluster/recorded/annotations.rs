@@ -26,43 +26,67 @@ const NOTES_MAX: usize = 4;
 /// Describes every server at `at`.
 pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterState, at: Tick) -> Vec<ServerView> {
     let recording = cluster.index.recording();
-    let ages: Vec<Vec<_>> =
+    let ages: Vec<Vec<Age>> =
         holdings.iter().map(|lines| lines.iter().map(|held| age(recording, holdings, held, at)).collect()).collect();
-    let newest = |among: &[Vec<Option<(&str, Tick)>>], key: &str| {
-        among.iter().flatten().flatten().filter(|(other, _)| *other == key).map(|(_, age)| *age).max()
-    };
+
     // A term number means nothing until there is a second one.
     let has_elections = cluster.index.leaderships().iter().any(|it| it.term > 1 && it.from <= at);
-    let describe = |(server, replica): (usize, &ReplicaState)| {
-        // A server that holds the newest value is up to date, even if it also holds an older sibling.
-        let value = |(Holding { line, is_hint, .. }, age): (&Holding, &Option<(&str, Tick)>)| {
-            let style = match age {
-                _ if *is_hint => ValueStyle::Uncommitted,
-                Some((key, _)) if newest(&ages[server..=server], key) < newest(&ages, key) => ValueStyle::Stale,
-                _ => ValueStyle::Latest,
-            };
-            TextCard::new(cluster.without_only_key(line), style)
-        };
-        let values = holdings.get(server).map(|lines| lines.iter().zip(&ages[server]).map(value).collect());
+    let views = state.replicas.iter().enumerate().map(|(server, replica)| {
         let is_spare = cluster.first_spare.is_some_and(|first| server >= usize::from(first));
-        let role = replica
-            .term
-            .map(|term| if has_elections { strings::leader(term) } else { strings::LEADER.to_owned() })
-            .or(is_spare.then(|| "spare".to_owned()));
-        let notes: Vec<String> = role.into_iter().chain(strings::fault_labels(replica)).collect();
         ServerView {
-            notes: if replica.is_up { notes } else { Vec::new() },
+            notes: notes(replica, is_spare, has_elections),
             cards: Vec::new(),
             is_down: !replica.is_up,
             is_leader: replica.term.is_some(),
-            values: values.unwrap_or_default(),
+            values: value_cards(cluster, holdings, &ages, server),
         }
+    });
+    views.collect()
+}
+
+/// A value's key, and when it was written, if that is known.
+type Age<'a> = Option<(&'a str, Tick)>;
+
+/// Returns a running server's role and faults.
+fn notes(replica: &ReplicaState, is_spare: bool, has_elections: bool) -> Vec<String> {
+    if !replica.is_up {
+        return Vec::new();
+    }
+
+    let role = match replica.term {
+        Some(term) if has_elections => Some(strings::leader(term)),
+        Some(_) => Some(strings::LEADER.to_owned()),
+        None => is_spare.then(|| "spare".to_owned()),
     };
-    state.replicas.iter().enumerate().map(describe).collect()
+    role.into_iter().chain(strings::fault_labels(replica)).collect()
+}
+
+/// Returns a card for each value that a server holds. `ages` is parallel to `holdings`.
+fn value_cards(cluster: &RecordedCluster, holdings: &Holdings, ages: &[Vec<Age>], server: usize) -> Vec<TextCard> {
+    let Some(held) = holdings.get(server) else { return Vec::new() };
+
+    // A server that holds the newest value is up to date, even if it also holds an older sibling.
+    let is_behind = |key: &str| newest(&ages[server..=server], key) < newest(ages, key);
+    let cards = held.iter().zip(&ages[server]).map(|(holding, age)| {
+        let style = if holding.is_hint {
+            ValueStyle::Uncommitted
+        } else if age.is_some_and(|(key, _)| is_behind(key)) {
+            ValueStyle::Stale
+        } else {
+            ValueStyle::Latest
+        };
+        TextCard::new(cluster.without_only_key(&holding.line), style)
+    });
+    cards.collect()
+}
+
+/// Returns when the newest value of a key on these servers was written.
+fn newest(ages: &[Vec<Age>], key: &str) -> Option<Tick> {
+    ages.iter().flatten().flatten().filter(|(other, _)| *other == key).map(|(_, age)| *age).max()
 }
 
 /// Returns a value's key, and when it was written. Equal values have the same age, however they came about.
-fn age<'a>(recording: &dyn Recording, holdings: &Holdings, held: &'a Holding, at: Tick) -> Option<(&'a str, Tick)> {
+fn age<'a>(recording: &dyn Recording, holdings: &Holdings, held: &'a Holding, at: Tick) -> Age<'a> {
     let equal = holdings.iter().flatten().filter(|other| other.line == held.line && !other.is_hint);
     let writes = equal.filter_map(|other| recording.operations().get(other.write?.0 as usize));
     let invoked = written_at(recording, &held.line, at).or_else(|| writes.map(|write| write.invoked).max())?;

@@ -23,41 +23,50 @@ const MARK_SPACING: f64 = 27.0;
 impl RecordedCluster {
     /// Returns each completed operation's mark and explanation. `row` maps a client to its row.
     pub fn results(&self, system: usize, row: &dyn Fn(u8) -> u8) -> Vec<(ClientResult, String)> {
-        let result = |operation: &Operation| {
-            let returned = operation.returned?;
-            let anomaly = self.anomalies.iter().find(|anomaly| anomaly.op == operation.id);
-            let anomaly = anomaly.filter(|_| operation.outcome.is_answer());
-            let is_plain_write =
-                matches!(operation.action, Command::Write(_) | Command::Add(_) | Command::Increment(_));
-            let loss = self.facts.as_ref().and_then(|facts| facts.loss_of(operation.id));
-            // Without facts, a loss is certain only at the end, where the checker judges it.
-            let lost_at = anomaly.filter(|_| is_plain_write).map(|_| loss.map_or(self.index.end(), |loss| loss.at));
-            let status = match anomaly {
-                _ if !operation.outcome.is_answer() => OpStatus::Failed,
-                Some(_) if !is_plain_write => OpStatus::Anomaly,
-                _ => OpStatus::Ok,
-            };
-            let caption = result_sentence(self.index.recording(), operation);
-            let account =
-                if lost_at.is_some() { format!("{caption}, and then lost.") } else { self.account(operation) };
-            let explanation = account + &self.naming(operation);
-            let result = ClientResult {
-                row: row(operation.client),
-                is_read: !operation.action.is_write(),
-                invoked: operation.invoked,
-                returned,
-                status,
-                values: if status == OpStatus::Failed { [None; 2] } else { numbers(operation) },
-                wait: None,
-                lost_at,
-                has_refusal: false,
-                goes_back: false,
-                origin: self.facts.as_ref().map(|_| (system, operation.id)),
-                caption,
-            };
-            Some((result, explanation))
+        let operations = self.index.recording().operations().iter();
+        let results = operations.filter_map(|operation| {
+            let result = self.result(operation, system, row)?;
+            let is_lost = result.lost_at.is_some();
+            let account = if is_lost { format!("{}, and then lost.", result.caption) } else { self.account(operation) };
+            Some((result, account + &self.naming(operation)))
+        });
+        results.collect()
+    }
+
+    /// Returns an operation's mark, unless it never returns.
+    fn result(&self, operation: &Operation, system: usize, row: &dyn Fn(u8) -> u8) -> Option<ClientResult> {
+        let returned = operation.returned?;
+        let is_answered = operation.outcome.is_answer();
+        let has_anomaly = is_answered && self.anomalies.iter().any(|anomaly| anomaly.op == operation.id);
+        let is_plain_write = matches!(operation.action, Command::Write(_) | Command::Add(_) | Command::Increment(_));
+        let status = if !is_answered {
+            OpStatus::Failed
+        } else if has_anomaly && !is_plain_write {
+            OpStatus::Anomaly
+        } else {
+            OpStatus::Ok
         };
-        self.index.recording().operations().iter().filter_map(result).collect()
+
+        Some(ClientResult {
+            row: row(operation.client),
+            is_read: !operation.action.is_write(),
+            invoked: operation.invoked,
+            returned,
+            status,
+            values: if is_answered { numbers(operation) } else { [None; 2] },
+            wait: None,
+            lost_at: (has_anomaly && is_plain_write).then(|| self.time_of_loss(operation)),
+            has_refusal: false,
+            goes_back: false,
+            origin: self.facts.as_ref().map(|_| (system, operation.id)),
+            caption: result_sentence(self.index.recording(), operation),
+        })
+    }
+
+    fn time_of_loss(&self, write: &Operation) -> Tick {
+        // Without facts, a loss is certain only at the end, where the checker judges it.
+        let loss = self.facts.as_ref().and_then(|facts| facts.loss_of(write.id));
+        loss.map_or(self.index.end(), |loss| loss.at)
     }
 
     /// Returns the run's faults and repairs.
@@ -106,9 +115,13 @@ impl RecordedCluster {
 
     /// If `event` sent a message that has arrived by `at`, returns the latest one that the picture still shows moving.
     fn message_that_outlasts(&self, event: &Event, at: Tick) -> Option<MessageId> {
-        let (EventKind::Sent(sent), recording) = (event.what, self.index.recording()) else { return None };
+        let EventKind::Sent(sent) = event.what else { return None };
+        let recording = self.index.recording();
         let record = recording.journey(sent);
-        record.ended.filter(|ended| *ended <= at && record.fate == DeliveryStatus::Delivered)?;
+        let has_arrived = record.fate == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= at);
+        if !has_arrived {
+            return None;
+        }
         self.index.in_flight(at).into_iter().rfind(|message| !recording.journey(*message).was_held)
     }
 

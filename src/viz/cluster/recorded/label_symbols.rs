@@ -15,15 +15,25 @@ fn is_reply(label: &str, styles: &[MessageStyle]) -> bool {
 pub fn symbol(label: &str, is_for_client: bool, styles: &[MessageStyle]) -> Symbol {
     let (kind, rest) = label.split_once(' ').unwrap_or((label, ""));
     match kind {
-        "refused:" | "failed:" | "declined:" | "Nack" | "Refused" | "Stale" => Symbol::Glyph(MessageGlyph::Nack),
-        "done" => Symbol::Glyph(MessageGlyph::Ack),
-        _ if is_for_client => Symbol::Reply(label.to_owned()),
+        "refused:" | "failed:" | "declined:" | "Nack" | "Refused" | "Stale" => {
+            return Symbol::Glyph(MessageGlyph::Nack);
+        }
+        "done" => return Symbol::Glyph(MessageGlyph::Ack),
+        _ => {}
+    }
+    if is_for_client {
+        return Symbol::Reply(label.to_owned());
+    }
+
+    let is_denied_vote = kind.contains("Vote") && rest.starts_with("no") && !rest.contains('=');
+    if is_denied_vote {
+        return Symbol::Glyph(MessageGlyph::Nack);
+    }
+
+    match kind {
         "read" | "Fetch" => Symbol::Glyph(MessageGlyph::Request),
         "withdraw" | "increment" => Symbol::Name(kind.to_owned()),
         "Heartbeat" => Symbol::Glyph(MessageGlyph::Heartbeat),
-        _ if rest.starts_with("no") && !rest.contains('=') && kind.contains("Vote") => {
-            Symbol::Glyph(MessageGlyph::Nack)
-        }
         "Fetched" => Symbol::Reply(assignment(rest).unwrap_or("nothing").to_owned()),
         _ if is_reply(label, styles) => Symbol::Glyph(MessageGlyph::Ack),
         _ => assignment(rest).map_or_else(|| Symbol::Name(kind.to_owned()), |value| Symbol::Value(value.to_owned())),

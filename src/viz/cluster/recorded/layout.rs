@@ -63,15 +63,29 @@ pub fn general_layout(
         Format::Upright(width) => place_upright(&mut layout, census, width),
     };
     layout.clients = seats.iter().map(|seat| Some(seat.slot)).collect();
-    layout.label_spots = (0..).zip(&seats).map(|(client, seat)| (Anchor::Client(client), Some(seat.label))).collect();
+
     let mut obstacles = layout.servers.clone();
     obstacles.extend(seats.iter().map(|seat| bubble_rect(seat.slot.bubble)));
-    obstacles
-        .extend(seats.iter().map(|seat| Rect::new(seat.slot.at, (70.0 * seat.slot.scale, 90.0 * seat.slot.scale))));
-    let avoided = if census.n_servers <= ROUTED_MAX { &obstacles[..] } else { &[] };
+    obstacles.extend(seats.iter().map(|seat| avatar_rect(seat.slot)));
+
+    add_links(&mut layout, census, &seats, &obstacles, is_used);
+    place_labels(&mut layout, &seats, obstacles);
+    layout
+}
+
+/// Links the participants that exchange messages, and in a small cluster every pair of servers.
+fn add_links(
+    layout: &mut ClusterLayout,
+    census: Census,
+    seats: &[Seat],
+    obstacles: &[Rect],
+    is_used: &dyn Fn(Participant, Participant) -> bool,
+) {
+    let avoided = if census.n_servers <= ROUTED_MAX { obstacles } else { &[] };
+    let is_small = census.n_servers <= FULL_MESH_MAX;
     let servers: Vec<(Participant, Rect)> = (0..).map(Participant::Server).zip(layout.servers.clone()).collect();
     let ports = (0..).map(Participant::Client).zip(seats.iter().map(|seat| Rect::new(seat.port, (0.0, 0.0))));
-    let is_small = census.n_servers <= FULL_MESH_MAX;
+
     for (from, from_rect) in ports.chain(servers.iter().copied()) {
         let is_client = matches!(from, Participant::Client(_));
         let is_linked = |to: Participant| from < to && (is_used(from, to) || !is_client && is_small);
@@ -80,10 +94,17 @@ pub fn general_layout(
             let curve = route(from_rect, to_rect, avoided, layout.size);
             layout.add_link(from, to, curve, can_partition);
         }
+
         if is_client && layout.links.last().is_some_and(|link| link.ends.0 == from) {
             layout.ports.push(from_rect.centre);
         }
     }
+}
+
+/// Finds the spot for the label of each client and each link.
+fn place_labels(layout: &mut ClusterLayout, seats: &[Seat], mut obstacles: Vec<Rect>) {
+    layout.label_spots = (0..).zip(seats).map(|(client, seat)| (Anchor::Client(client), Some(seat.label))).collect();
+
     // Labels also keep clear of the notes above the servers and of the other labels.
     obstacles.extend(layout.servers.iter().map(|rect| Rect::new(rect.centre, (rect.size.0, rect.size.1 + 36.0))));
     obstacles.extend(seats.iter().map(|seat| Rect::new(seat.label, (110.0, 24.0))));
@@ -91,7 +112,10 @@ pub fn general_layout(
         let spot = label_spot(bezier_point(link.curve, 0.5), &obstacles, layout.size);
         layout.label_spots.push((Anchor::Link(index), spot));
     }
-    layout
+}
+
+fn avatar_rect(slot: ClientSlot) -> Rect {
+    Rect::new(slot.at, (70.0 * slot.scale, 90.0 * slot.scale))
 }
 
 fn bubble_rect(Bubble { corner, size, .. }: Bubble) -> Rect {
@@ -223,25 +247,37 @@ fn ring(n: u8, area: Rect, start: f64, box_max: Point) -> Vec<Rect> {
 /// Returns `n` points around the origin, evenly spaced along an ellipse and stretched to fill `span`.
 fn ellipse_points(n: u8, span: Point, start: f64) -> Vec<Point> {
     const STEPS: u32 = 240;
+
     // A few boxes look best as a regular polygon, which equal angles give.
     let weights = if n <= FULL_MESH_MAX { (1.0, 1.0) } else { (span.0 / 1.4, span.1) };
     let angle = |step: u32| start + TAU * f64::from(step) / f64::from(STEPS);
     let pace = |step: u32| ((weights.0 * angle(step).sin()).powi(2) + (weights.1 * angle(step).cos()).powi(2)).sqrt();
     let total: f64 = (0..STEPS).map(pace).sum();
-    let mut points = Vec::<Point>::new();
+
+    let mut xs = Vec::new();
+    let mut ys = Vec::new();
     let mut walked = 0.0;
     for step in 0..STEPS {
-        if points.len() < usize::from(n) && walked + 1e-6 >= total * points.len() as f64 / f64::from(n) {
-            points.push((angle(step).cos(), angle(step).sin()));
+        let n_placed = xs.len();
+        if n_placed < usize::from(n) && walked + 1e-6 >= total * n_placed as f64 / f64::from(n) {
+            xs.push(angle(step).cos());
+            ys.push(angle(step).sin());
         }
         walked += pace(step);
     }
-    let stretch = |coordinate: fn(&Point) -> f64, point: &Point, span: f64| {
-        let (low, high) =
-            points.iter().map(coordinate).fold((1.0, -1.0), |(low, high), at| (at.min(low), at.max(high)));
-        if high - low < 0.1 { 0.0 } else { ((coordinate(point) - low) / (high - low) - 0.5) * span }
-    };
-    points.iter().map(|point| (stretch(|at| at.0, point, span.0), stretch(|at| at.1, point, span.1))).collect()
+
+    stretch(&mut xs, span.0);
+    stretch(&mut ys, span.1);
+    xs.into_iter().zip(ys).collect()
+}
+
+/// Stretches coordinates between -1 and 1 to fill `span` around zero. If they hardly differ, they all become zero.
+fn stretch(coordinates: &mut [f64], span: f64) {
+    let low = coordinates.iter().fold(1.0, |low, at| at.min(low));
+    let high = coordinates.iter().fold(-1.0, |high, at| at.max(high));
+    for at in coordinates {
+        *at = if high - low < 0.1 { 0.0 } else { ((*at - low) / (high - low) - 0.5) * span };
+    }
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::tick::Tick;
+use faultline_model::trace::MessageRecord;
 use yew::prelude::*;
 
 use super::RecordedCluster;
@@ -18,6 +19,9 @@ use crate::viz::shapes::{Point, bezier_point, coord, text};
 
 /// How far along its link a held message waits.
 const HELD_AT: f64 = 0.75;
+const HELD_AT_IN_PIXELS: f64 = 0.55;
+/// How far below its link a lost message lies.
+const LOST_DROP: f64 = 14.0;
 /// Where a request starts on a steep link, whose end may be under the client's speech bubble.
 const CLEAR_OF_BUBBLE: f64 = 0.35;
 /// In a run that has more messages in flight at once, their cards would hide each other and the servers.
@@ -76,61 +80,89 @@ fn flight<'a>(
     let record = cluster.index.recording().journey(id);
     let (link, is_reversed) = layout.find_link(to_participant(record.from), to_participant(record.to))?;
     let lost = lost_from(record).filter(|lost| *lost <= at);
-    let span = record.due.0.saturating_sub(record.sent.0).max(1) as f64;
-    let progress = lost.unwrap_or(at).0.saturating_sub(record.sent.0) as f64 / span;
     let is_link_held = state.is_held(record.from, record.to);
-    let is_held = record.was_held && (at >= record.due || is_link_held || state.is_message_held(id));
-    let held_at = if layout.is_in_pixels() { 0.55 } else { HELD_AT };
-    let progress = progress.min(if record.was_held { held_at } else { 1.0 });
-    let [from, .., to] = link.curve;
-    let leaves_bubble =
-        matches!(record.from, Endpoint::Client(_)) && (from.1 - to.1).abs() > (from.0 - to.0).abs() / 4.0;
-    let progress = if leaves_bubble && !layout.is_in_pixels() {
-        CLEAR_OF_BUBBLE + progress * (1.0 - CLEAR_OF_BUBBLE)
-    } else {
-        progress
-    };
+
+    let progress = progress(record, lost.unwrap_or(at), link, layout);
     let (x, y) = bezier_point(link.curve, link.parameter(progress, is_reversed));
-    let position = (x, y + if lost.is_some() { 14.0 } else { 0.0 });
-    let is_link_held = is_link_held && !layout.is_in_pixels();
-    Some(Flight { id, link, is_reversed, progress, position, is_lost: lost.is_some(), is_held, is_link_held })
+    Some(Flight {
+        id,
+        link,
+        is_reversed,
+        progress,
+        position: (x, y + if lost.is_some() { LOST_DROP } else { 0.0 }),
+        is_lost: lost.is_some(),
+        is_held: record.was_held && (at >= record.due || is_link_held || state.is_message_held(id)),
+        is_link_held: is_link_held && !layout.is_in_pixels(),
+    })
+}
+
+/// Returns how far along its link a message is drawn at `at`, from 0 to 1.
+fn progress(record: &MessageRecord, at: Tick, link: &LinkCurve, layout: &ClusterLayout) -> f64 {
+    let span = record.due.0.saturating_sub(record.sent.0).max(1) as f64;
+    let held_at = if layout.is_in_pixels() { HELD_AT_IN_PIXELS } else { HELD_AT };
+    let limit = if record.was_held { held_at } else { 1.0 };
+    let progress = (at.0.saturating_sub(record.sent.0) as f64 / span).min(limit);
+
+    let [from, .., to] = link.curve;
+    let is_steep = (from.1 - to.1).abs() > (from.0 - to.0).abs() / 4.0;
+    let leaves_bubble = matches!(record.from, Endpoint::Client(_)) && is_steep && !layout.is_in_pixels();
+    if leaves_bubble { CLEAR_OF_BUBBLE + progress * (1.0 - CLEAR_OF_BUBBLE) } else { progress }
 }
 
 fn message(cluster: &RecordedCluster, layout: &ClusterLayout, flight: &Flight) -> Html {
-    let &Flight { id, link, is_reversed, progress, position: (x, y), is_lost, is_held, is_link_held } = flight;
+    let &Flight { id, link, is_reversed, progress, position: (x, y), is_lost, .. } = flight;
     let recording = cluster.index.recording();
     let scale = match layout.servers.len() {
         10.. => 0.7,
         4.. => layout.symbol_scale().min(0.82),
         _ => layout.symbol_scale(),
     };
+
     let label = recording.label(id);
-    let (symbol, is_duplicate) = match Narrated::of(recording) {
-        Some(Narrated { trace, .. }) => (trace.symbol(id), trace.is_duplicate(id)),
-        None => {
-            let original = label.trim_end_matches(COPY);
-            let is_for_client = matches!(recording.journey(id).to, Endpoint::Client(_));
-            (label_symbols::symbol(original, is_for_client, cluster.styles), label.ends_with(COPY))
-        }
-    };
+    let (symbol, is_duplicate) = classify(cluster, id, &label);
     let is_write = matches!(symbol, Symbol::Value(_) | Symbol::Glyph(MessageGlyph::Ack));
-    let drawn = match symbol {
-        Symbol::Glyph(glyph) => message_glyph(glyph, (x, y), scale),
-        Symbol::Value(value) | Symbol::Reply(value) => {
-            text_card((x, y), cluster.without_only_key(&value), "value", (110.0 * scale, 29.0 * scale))
-        }
-        Symbol::Name(name) => text_card((x, y), &name, "value named", (110.0, (23.0 * scale).max(17.0))),
-    };
-    let note = [(is_lost, "lost"), (is_held && !is_link_held, "held"), (is_duplicate, "duplicate")]
-        .into_iter()
-        .find(|(holds, _)| *holds);
-    let note = note.map(|(_, note)| text("link-note", (x, y + 15.0 * scale + 13.0), layout.small_font(), note));
+    let note_at = (x, y + 15.0 * scale + 13.0);
+    let note = note(flight, is_duplicate).map(|note| text("link-note", note_at, layout.small_font(), note));
+
     html! {
         <g key={id.0} class={classes!(is_lost.then_some("lost"))}>
             <title>{ Names::of(recording).replace_ids(&label) }</title>
             <g>{ for (!is_lost).then(|| trail(link, is_reversed, progress, is_write)) }</g>
-            { drawn }
+            { draw_symbol(cluster, symbol, (x, y), scale) }
             { for note }
         </g>
+    }
+}
+
+/// Returns a message's symbol, and whether it is a duplicate. Without a narrated trace, only its label tells.
+fn classify(cluster: &RecordedCluster, id: MessageId, label: &str) -> (Symbol, bool) {
+    let recording = cluster.index.recording();
+    if let Some(Narrated { trace, .. }) = Narrated::of(recording) {
+        return (trace.symbol(id), trace.is_duplicate(id));
+    }
+
+    let original = label.trim_end_matches(COPY);
+    let is_for_client = matches!(recording.journey(id).to, Endpoint::Client(_));
+    (label_symbols::symbol(original, is_for_client, cluster.styles), label.ends_with(COPY))
+}
+
+fn draw_symbol(cluster: &RecordedCluster, symbol: Symbol, at: Point, scale: f64) -> Html {
+    match symbol {
+        Symbol::Glyph(glyph) => message_glyph(glyph, at, scale),
+        Symbol::Value(value) | Symbol::Reply(value) => {
+            text_card(at, cluster.without_only_key(&value), "value", (110.0 * scale, 29.0 * scale))
+        }
+        Symbol::Name(name) => text_card(at, &name, "value named", (110.0, (23.0 * scale).max(17.0))),
+    }
+}
+
+/// Returns the word below a message.
+fn note(flight: &Flight, is_duplicate: bool) -> Option<&'static str> {
+    if flight.is_lost {
+        Some("lost")
+    } else if flight.is_held && !flight.is_link_held {
+        Some("held")
+    } else {
+        is_duplicate.then_some("duplicate")
     }
 }

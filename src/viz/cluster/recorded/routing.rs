@@ -7,31 +7,40 @@ const BENDS: [f64; 9] = [0.0, 35.0, -35.0, 70.0, -70.0, 110.0, -110.0, 160.0, -1
 /// The size of the longest link label.
 const LABEL: Point = (156.0, 27.0);
 
+/// How far a link keeps from the picture's edges, and from other boxes.
+const EDGE_GAP: f64 = 4.0;
+const OBSTACLE_GAP: f64 = 10.0;
+
 /// Returns the curve between two boxes that crosses the fewest obstacles and stays inside a picture of `size`.
 pub fn route(from: Rect, to: Rect, obstacles: &[Rect], size: Point) -> [Point; 4] {
-    // A client's port touches its own bubble, which is no reason to bend.
-    let is_end = |rect: &Rect| *rect == to || rect.overlaps(from, (1.0, 1.0));
-    let cost = |curve: &[Point; 4]| {
-        let is_blocked = |point: &Point| {
-            let dot = Rect::new(*point, (0.0, 0.0));
-            !(4.0..size.0 - 4.0).contains(&point.0)
-                || !(4.0..size.1 - 4.0).contains(&point.1)
-                || obstacles.iter().any(|rect| !is_end(rect) && rect.overlaps(dot, (10.0, 10.0)))
-        };
-        (1..16).map(|step| bezier_point(*curve, f64::from(step) / 16.0)).filter(is_blocked).count()
-    };
-    let mut best = (usize::MAX, [from.centre; 4]);
+    let mut best = [from.centre; 4];
+    let mut best_cost = usize::MAX;
     for bend in BENDS {
         let candidate = curve(from, to, bend);
-        let cost = cost(&candidate);
-        if cost < best.0 {
-            best = (cost, candidate);
-        }
+        let samples = (1..16).map(|step| bezier_point(candidate, f64::from(step) / 16.0));
+        let cost = samples.filter(|point| !is_inside(*point, size) || is_blocked(*point, obstacles, from, to)).count();
         if cost == 0 {
-            break;
+            return candidate;
+        }
+
+        if cost < best_cost {
+            best = candidate;
+            best_cost = cost;
         }
     }
-    best.1
+    best
+}
+
+fn is_inside((x, y): Point, (width, height): Point) -> bool {
+    (EDGE_GAP..width - EDGE_GAP).contains(&x) && (EDGE_GAP..height - EDGE_GAP).contains(&y)
+}
+
+/// Returns whether a point of the link between `from` and `to` is too close to another box.
+fn is_blocked(point: Point, obstacles: &[Rect], from: Rect, to: Rect) -> bool {
+    // A client's port touches its own bubble, which is no reason to bend.
+    let is_end = |rect: &Rect| *rect == to || rect.overlaps(from, (1.0, 1.0));
+    let dot = Rect::new(point, (0.0, 0.0));
+    obstacles.iter().any(|rect| !is_end(rect) && rect.overlaps(dot, (OBSTACLE_GAP, OBSTACLE_GAP)))
 }
 
 fn curve(from: Rect, to: Rect, bend: f64) -> [Point; 4] {

@@ -27,38 +27,62 @@ pub fn utterance(
     let Some(operation) = latest.and_then(|op| cluster.index.recording().operations().get(op.0 as usize)) else {
         return Utterance::default();
     };
-    let is_answered = operation.returned.is_some_and(|returned| returned <= at);
-    let lost = lost_write(cluster, client, holdings, state, at);
+    let has_returned = operation.returned.is_some_and(|returned| returned <= at);
+
     // A read that follows a loss shows what is left instead.
-    let has_read = is_answered && operation.action == Command::Read && operation.outcome.is_answer();
-    if let Some(lost) = lost.as_ref().filter(|_| !has_read) {
+    let lost = lost_write(cluster, client, holdings, state, at);
+    if let Some(lost) = &lost
+        && !(has_returned && is_answered_read(operation))
+    {
         let values = vec![TextCard::new(cluster.without_only_key(lost), ValueStyle::Anomalous)];
         return Utterance { values, ..Speech::loss().into() };
     }
-    let (text, value) = if is_answered { response(cluster, operation) } else { request(cluster, operation) };
-    let can_be_wrong =
-        matches!(operation.action, Command::Read | Command::Withdraw(_)) && operation.outcome.is_answer();
+
+    if !has_returned {
+        let (text, value) = request(cluster, operation);
+        let values = Vec::from_iter(value.map(|value| TextCard::new(value, ValueStyle::Latest)));
+        return Utterance { values, ..Speech::from_text(text, Expression::Calm).into() };
+    }
+
+    let lost_of_key = lost.filter(|line| line.split('=').next() == Some(operation.key.as_str()));
+    result_utterance(cluster, operation, lost_of_key, at)
+}
+
+fn is_answered_read(operation: &Operation) -> bool {
+    operation.action == Command::Read && operation.outcome.is_answer()
+}
+
+/// Returns the bubble of an operation that has returned. `lost` is its client's lost write to the same key.
+fn result_utterance(cluster: &RecordedCluster, operation: &Operation, lost: Option<String>, at: Tick) -> Utterance {
+    let is_answer = operation.outcome.is_answer();
+    let has_read = is_answered_read(operation);
+    let can_be_wrong = is_answer && matches!(operation.action, Command::Read | Command::Withdraw(_));
     let anomaly =
         cluster.anomalies.iter().find(|anomaly| can_be_wrong && anomaly.op == operation.id && anomaly.at <= at);
     let siblings = if has_read { siblings(cluster, operation) } else { Vec::new() };
-    let lost = lost.filter(|line| line.split('=').next() == Some(operation.key.as_str()));
-    let (expression, term) = match (&operation.outcome, anomaly) {
-        _ if !is_answered => (Expression::Calm, None),
-        (_, Some(anomaly)) if has_read => (Expression::Bad, anomaly.term),
-        (_, Some(anomaly)) => (Expression::Bad, anomaly.term.and(Some(&labels::STALE_BALANCE))),
-        _ if lost.is_some() => (Expression::Failed, Some(&labels::LOST_WRITE)),
-        _ if has_timed_out(cluster, operation) => (Expression::Failed, Some(&labels::TIMEOUT)),
-        (outcome, _) if outcome.is_answer() => (Expression::Good, (!siblings.is_empty()).then_some(&labels::SIBLINGS)),
-        _ => (Expression::Failed, None),
+
+    let (text, value) = response(cluster, operation);
+    let saying = |expression, term| Speech { term, ..Speech::from_text(text, expression) };
+    let speech = if let Some(anomaly) = anomaly {
+        saying(Expression::Bad, if has_read { anomaly.term } else { anomaly.term.and(Some(&labels::STALE_BALANCE)) })
+    } else if lost.is_some() {
+        saying(Expression::Failed, Some(&labels::LOST_WRITE))
+    } else if has_timed_out(cluster, operation) {
+        saying(Expression::Failed, Some(&labels::TIMEOUT))
+    } else if is_answer {
+        saying(Expression::Good, (!siblings.is_empty()).then_some(&labels::SIBLINGS))
+    } else {
+        saying(Expression::Failed, None)
     };
+
     // A withdrawal's card is the cash, which is not out of date.
-    let style = if expression == Expression::Bad && has_read { ValueStyle::Anomalous } else { ValueStyle::Latest };
+    let style = if anomaly.is_some() && has_read { ValueStyle::Anomalous } else { ValueStyle::Latest };
     let values = if siblings.is_empty() { Vec::from_iter(value) } else { siblings };
+
     let loss = lost.map(|line| format!("{} is gone", cluster.without_only_key(&line)));
-    let explanation = || note(cluster, operation, anomaly).or(loss).or_else(|| forwarding(cluster, operation));
-    let note = is_answered.then(explanation).flatten();
+    let note = note(cluster, operation, anomaly).or(loss).or_else(|| forwarding(cluster, operation));
     Utterance {
-        speech: Speech { term, ..Speech::from_text(text, expression) },
+        speech,
         values: values.into_iter().map(|value| TextCard::new(value, style)).collect(),
         note: note.filter(|note| note.chars().count() <= NOTE_MAX).unwrap_or_default(),
     }

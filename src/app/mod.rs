@@ -67,10 +67,10 @@ pub fn App(props: &AppProps) -> Html {
 }
 
 /// What is being shared, with the navigation during which it was. The next one closes the dialogue.
-type Shared = Option<(u32, ShareRequest)>;
+type SharingState = Option<(u32, ShareRequest)>;
 
 #[hook]
-fn use_share_dialog(shared: &UseStateHandle<Shared>, navigation_id: u32) -> Option<Html> {
+fn use_share_dialog(shared: &UseStateHandle<SharingState>, navigation_id: u32) -> Option<Html> {
     let request = shared.as_ref().filter(|(id, _)| *id == navigation_id);
     let dialog = use_lazy_if(&SHARE, request.is_some());
     let setter = shared.setter();
@@ -118,7 +118,7 @@ impl NavigationCounters {
 }
 
 #[hook]
-fn use_router(props: &AppProps, shared: UseStateSetter<Shared>) -> Site {
+fn use_router(props: &AppProps, shared: UseStateSetter<SharingState>) -> Site {
     let state = use_state(|| RouterState {
         location: props.location.clone(),
         navigation_kind: NavigationKind::InPage,

@@ -13,7 +13,7 @@ use std::cell::Cell;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 pub use faultline_content::exercise::{
-    Answer, Exercise, LabExercises, N_LISTED_MAX, Outcome, Requirement, Scene, exercises_file,
+    Answer, Exercise, ExerciseScene, LabExercises, N_LISTED_MAX, Outcome, Requirement, exercises_file,
 };
 pub use faultline_content::lesson;
 pub use faultline_content::term_links::{split_terms, strip_terms};

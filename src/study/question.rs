@@ -4,7 +4,7 @@ use faultline_model::prng;
 use rand::seq::SliceRandom;
 
 use crate::content::{Card, CardKind, Distractor, Evidence, Inline, Topic, plain, topic_of_card};
-use crate::study::practice::{NumericQuestion, Verdict};
+use crate::study::practice::{NumberVerdict, NumericQuestion};
 use crate::study::progress::AnswerMode;
 use crate::study::shuffle::fixed_order;
 
@@ -176,7 +176,7 @@ impl Question {
     fn grade_number(numeric: &NumericQuestion, typed: Option<&str>) -> Grade {
         let checked = typed.and_then(|text| numeric.check(text).ok());
         Grade {
-            is_right: checked.is_some_and(|(_, verdict)| verdict == Verdict::Right),
+            is_right: checked.is_some_and(|(_, verdict)| verdict == NumberVerdict::Right),
             given: typed.map(|text| AnswerText::Plain(text.to_owned())),
             right: AnswerText::Plain(numeric.answer_text()),
             distractor: None,

@@ -1,7 +1,7 @@
 //! Converts the story steps, presets and challenges of the content files into each lab's [`LabExercises`].
 
 use crate::compile_story::{one_line, prose, requirements, scene, story_steps};
-use crate::exercise::{Answer, Exercise, LabExercises, Scene};
+use crate::exercise::{Answer, Exercise, ExerciseScene, LabExercises};
 use crate::load::{Content, TopicContent};
 use crate::schema::{Challenge, Preset};
 use crate::view_option::ViewOption;
@@ -35,7 +35,7 @@ fn prediction(preset: &Preset, content: &Content) -> Exercise {
     Exercise {
         id: preset.id.get_ref().clone(),
         title: one_line(&preset.title),
-        scene: Scene { from_ms: preset.ask_ms, until_ms: preset.stop_ms, ..scene(&preset.scenario) },
+        scene: ExerciseScene { from_ms: preset.ask_ms, until_ms: preset.stop_ms, ..scene(&preset.scenario) },
         prompt: prose(&format!("{} {}", preset.premise, preset.question)),
         ask: bare_question(preset),
         answer: Answer::Choice {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::exercise::{Answer, Exercise, Outcome, Requirement, Scene};
+use crate::exercise::{Answer, Exercise, ExerciseScene, Outcome, Requirement};
 use crate::outcomes::complete_outcomes;
 use crate::story::{AnswerKind, Count, NumberAnswer, StepOutcome, Story, StoryStep};
 use crate::view_option::ViewOption;
@@ -22,7 +22,7 @@ fn story_step(step: &StoryStep, query: &str) -> Exercise {
     let outcomes = complete_outcomes(step);
     Exercise {
         title: prose(&step.title),
-        scene: Scene { from_ms: step.from_ms.into(), ..scene(query) },
+        scene: ExerciseScene { from_ms: step.from_ms.into(), ..scene(query) },
         prompt: prose(&format!("{} {}", step.say, step.ask)),
         ask: prose(&step.ask),
         answer: step_answer(step, &outcomes),
@@ -71,7 +71,7 @@ fn outcome(outcome: StepOutcome) -> Outcome {
     let text = |text: Option<String>| prose(&text.unwrap_or_default());
     let shown = Exercise {
         title: text(outcome.title),
-        scene: Scene {
+        scene: ExerciseScene {
             from_ms: outcome.from_ms.unwrap_or_default().into(),
             ..scene(&outcome.scenario.unwrap_or_default())
         },
@@ -95,8 +95,8 @@ pub(crate) fn requirements(conditions: &BTreeMap<String, toml::Value>, kept: &[S
     Answer::Requirements(conditions.iter().map(requirement).collect())
 }
 
-pub(crate) fn scene(query: &str) -> Scene {
-    Scene { query: one_line(query), ..Scene::default() }
+pub(crate) fn scene(query: &str) -> ExerciseScene {
+    ExerciseScene { query: one_line(query), ..ExerciseScene::default() }
 }
 
 pub(crate) fn words(text: &str) -> Vec<String> {

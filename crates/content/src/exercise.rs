@@ -13,7 +13,7 @@ pub struct Exercise {
     /// Its name in the list of challenges. In a story, the picture's heading, or empty for the lab's own.
     pub title: String,
     /// The run that it opens.
-    pub scene: Scene,
+    pub scene: ExerciseScene,
     /// The sentence, question or task. Like the hint and the takeaway, it may link glossary terms.
     pub prompt: String,
     /// The question or task with which the prompt ends, if the prompt also has a premise.
@@ -68,7 +68,7 @@ pub struct Outcome {
 
 /// A run, and the part of it that an exercise plays.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Scene {
+pub struct ExerciseScene {
     /// The lab's query string, not percent-encoded. Empty for the lab's defaults.
     pub query: String,
     /// Where playback starts, in milliseconds. A prediction waits here for its answer.

@@ -11,7 +11,7 @@ use crate::viz::cluster::actions::UserActionKind;
 
 /// The time at which the user acts.
 #[derive(Clone, Copy)]
-pub struct Moment {
+pub struct ActionTime {
     /// The playhead.
     pub at: Tick,
     /// How far the run has advanced. It is after `at` while the run is rewound.
@@ -34,7 +34,7 @@ pub fn suggestion<C: SimConfig>(state: &PageState<C>) -> Option<UserActionKind> 
 /// pressing its main button. If the run is rewound, later actions are discarded and the run forks there.
 pub fn live_actions<C: SimConfig>(
     state: &PageState<C>,
-    moment: Moment,
+    time: ActionTime,
     kind: UserActionKind,
     is_gesture: bool,
 ) -> Vec<page_state::Action<C>> {
@@ -42,7 +42,7 @@ pub fn live_actions<C: SimConfig>(
         return vec![page_state::Action::Move(story_move)];
     }
 
-    let at = next_tenth(moment.at);
+    let at = next_tenth(time.at);
     if let UserActionKind::Set(key, value) = &kind {
         let mut changed = state.scene().clone();
         add_change(&mut changed, at, key, value, is_gesture);
@@ -52,7 +52,7 @@ pub fn live_actions<C: SimConfig>(
     }
 
     let change = move |config: &mut C| {
-        fork(config, moment, at);
+        fork(config, time, at);
         match kind {
             UserActionKind::Step(action) => add_step(config, at, action),
             UserActionKind::Set(key, value) => add_change(config, at, key, &value, is_gesture),
@@ -60,7 +60,7 @@ pub fn live_actions<C: SimConfig>(
     };
     vec![
         // Record the current time first, so that undo returns to it.
-        page_state::Action::UpdateView(Box::new(move |config| record_time(config, moment))),
+        page_state::Action::UpdateView(Box::new(move |config| record_time(config, time))),
         page_state::Action::Edit { is_gesture, change: Box::new(change) },
     ]
 }
@@ -78,18 +78,18 @@ fn story_move<C: SimConfig>(state: &PageState<C>, kind: &UserActionKind) -> Opti
 }
 
 /// Records how far the run has advanced, and forgets a pause that is not at the playhead.
-fn record_time<C: SimConfig>(config: &mut C, moment: Moment) {
+fn record_time<C: SimConfig>(config: &mut C, time: ActionTime) {
     let scenario = config.scenario_mut();
-    scenario.live.until = Some(moment.now);
-    scenario.at = scenario.at.filter(|paused| *paused == moment.at);
+    scenario.live.until = Some(time.now);
+    scenario.at = scenario.at.filter(|paused| *paused == time.at);
 }
 
 /// Makes the run go on from `at`. A rewound run loses its later actions.
-fn fork<C: SimConfig>(config: &mut C, moment: Moment, at: Tick) {
+fn fork<C: SimConfig>(config: &mut C, time: ActionTime, at: Tick) {
     let scenario = config.scenario_mut();
 
     // Otherwise they stay: a goal's solution may have actions that still lie in the future.
-    let is_rewound = moment.at < moment.now;
+    let is_rewound = time.at < time.now;
     if is_rewound {
         scenario.steps.retain(|step| step.at < at);
         scenario.live.changes.retain(|change| change.at < at);

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::dispatch::{Moment, live_actions};
+use super::dispatch::{ActionTime, live_actions};
 use super::history_strip::StripProps;
 use super::playback::Playback;
 use super::spec::ClusterRest;
@@ -77,9 +77,9 @@ impl<C: LiveLab> Page<C> {
     /// Applies a fault, a repair or a changed setting to the live run at the playhead.
     pub(super) fn act(&self, kind: UserActionKind, is_gesture: bool) {
         let at = self.playback.playhead.now();
-        let moment = Moment { at, now: self.playback.rewound_from().max(at) };
+        let time = ActionTime { at, now: self.playback.rewound_from().max(at) };
 
-        for action in live_actions(&self.session.state, moment, kind, is_gesture) {
+        for action in live_actions(&self.session.state, time, kind, is_gesture) {
             self.session.dispatch(action);
         }
     }

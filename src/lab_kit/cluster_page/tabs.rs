@@ -12,7 +12,7 @@ use crate::lab_kit::controls::lockable::lockable;
 use crate::lab_kit::frame::tabs::{RenderedSection, Section, TabSet, dynamic_section, goal_section};
 use crate::lab_kit::goals::Judge;
 use crate::lab_kit::layout::Tab;
-use crate::lab_kit::layout::run_handle::Shared;
+use crate::lab_kit::layout::run_handle::RunDescription;
 use crate::lab_kit::live::{self, GoalContext, LiveLab, live_report, unaided_counts};
 use crate::lab_kit::page_state::{FAULTS_KEY, scene};
 use crate::lab_kit::sections::history_link;
@@ -65,25 +65,26 @@ impl<C: LiveLab> SimPage<C> {
         };
 
         let report = tab_set.report;
-        self.layout.tab_bar(sections, self.shared(move || report(&props)), judge)
+        self.layout.tab_bar(sections, self.description(move || report(&props)), judge)
     }
 
     /// Returns what sharing and the story editor get of the run. `own_report` is used if no live run gives a report.
-    fn shared(&self, own_report: impl Fn() -> String + 'static) -> Shared {
+    fn description(&self, own_report: impl Fn() -> String + 'static) -> RunDescription {
         let page = Rc::new(self.clone());
         let linked = page.clone();
         let reported = page.clone();
 
         // The run on screen is simulated ahead of the playhead, so its sentences depend on what is yet to happen.
         let report = move || reported.live_config().as_ref().and_then(live_report).unwrap_or_else(&own_report);
-        let mut shared = Shared::new(move || linked.permalink_query(), report);
+        let mut description = RunDescription::new(move || linked.permalink_query(), report);
 
         if let Some(LivePart { config, run, .. }) = self.live().cloned() {
-            shared.events = Some(Rc::new(move |since| live_events(&config, &run, since)));
-            shared.replay = Some(replay::<C>);
-            shared.unaided_counts = Some(Rc::new(move || page.live_config().iter().flat_map(unaided_counts).collect()));
+            description.events = Some(Rc::new(move |since| live_events(&config, &run, since)));
+            description.replay = Some(replay::<C>);
+            description.unaided_counts =
+                Some(Rc::new(move || page.live_config().iter().flat_map(unaided_counts).collect()));
         }
-        shared
+        description
     }
 
     /// Returns the judge of a live run, which counts from the start of a goal's scene up to the playhead.

@@ -44,20 +44,20 @@ pub fn share_button(run: &RunHandle) -> Html {
         <div class="take" hidden=true>
             { for hosts.iter().map(|host| html! { <PortalTo {host}>{ button.clone() }</PortalTo> }) }
             { for_script("link", link) }
-            { for_script("report", |run| (run.shared.report)()) }
+            { for_script("report", |run| (run.description.report)()) }
         </div>
     }
 }
 
 /// Returns the query of the page's mode and its run, with the run's fingerprint.
-fn query(RunHandle { layout, shared, .. }: &RunHandle) -> String {
+fn query(RunHandle { layout, description, .. }: &RunHandle) -> String {
     let mode = &layout.mode_query;
-    let scene = (shared.permalink)();
+    let scene = (description.permalink)();
     if mode.is_empty() { scene } else { format!("{mode}&{scene}") }
 }
 
 fn request(run: &RunHandle) -> ShareRequest {
-    let RunHandle { layout, shared, .. } = run;
+    let RunHandle { layout, description, .. } = run;
     let story = if layout.mode.is_story() { layout.own_story } else { None };
     ShareRequest {
         route: Route::lab(layout.lab),
@@ -65,19 +65,19 @@ fn request(run: &RunHandle) -> ShareRequest {
         story: story.cloned().map(Rc::new),
         run: Some(SharedRun {
             question_query: question_query(run),
-            report: (shared.report)(),
+            report: (description.report)(),
             no_link: layout.no_link,
         }),
     }
 }
 
 /// Returns the query of the scene without its outcome. A live run stops before the result of its last request.
-fn question_query(RunHandle { layout, shared, .. }: &RunHandle) -> String {
-    let scene = with_value(&(shared.permalink)(), FINGERPRINT_KEY, None);
+fn question_query(RunHandle { layout, description, .. }: &RunHandle) -> String {
+    let scene = with_value(&(description.permalink)(), FINGERPRINT_KEY, None);
     if layout.is_asking() {
         return scene;
     }
-    let Some((events, playhead)) = shared.events.as_ref().zip(layout.playhead()) else { return scene };
+    let Some((events, playhead)) = description.events.as_ref().zip(layout.playhead()) else { return scene };
 
     let until = events(Tick::ZERO).question_time(Tick::ZERO, playhead.now());
     with_value(&with_value(&scene, "at", None), "live", Some(&until.compact()))

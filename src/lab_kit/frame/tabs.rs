@@ -14,7 +14,7 @@ use crate::lab_kit::guide::challenges::challenge_panel;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::layout::Tab;
 use crate::lab_kit::layout::room::Room;
-use crate::lab_kit::layout::run_handle::{RunHandle, Shared};
+use crate::lab_kit::layout::run_handle::{RunDescription, RunHandle};
 use crate::lab_kit::page_state::Mode;
 use crate::platform::embed;
 use crate::ui::lazy::RenderFn;
@@ -166,7 +166,7 @@ impl LabLayout {
         let sections = self.render_sections(&props, tab_set.sections, memo_key);
         let link_props = props.clone();
         let judge = tab_set.judge(&props, memo_key);
-        self.tab_bar(sections, Shared::new(move || permalink(&link_props), move || report(&props)), judge)
+        self.tab_bar(sections, RunDescription::new(move || permalink(&link_props), move || report(&props)), judge)
     }
 
     /// Renders the content of each section.
@@ -213,8 +213,8 @@ impl LabLayout {
     }
 
     /// Renders the tabs' sections, the Share button, and the challenges or the story editor.
-    pub fn tab_bar(&self, sections: Vec<RenderedSection>, shared: Shared, judge: Judge) -> Html {
-        let run = RunHandle { layout: self.clone(), judge: judge.clone(), shared };
+    pub fn tab_bar(&self, sections: Vec<RenderedSection>, description: RunDescription, judge: Judge) -> Html {
+        let run = RunHandle { layout: self.clone(), judge: judge.clone(), description };
         let share = self.editor.is_none().then(|| share_button(&run));
 
         let contents = |tab| self.sections_of(tab, &sections);

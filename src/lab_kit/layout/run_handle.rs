@@ -18,12 +18,12 @@ pub struct EditorView(pub Callback<RunHandle, Html>);
 pub struct RunHandle {
     pub layout: LabLayout,
     pub judge: Judge,
-    pub shared: Shared,
+    pub description: RunDescription,
 }
 
 /// What a lab can tell about its run.
 #[derive(Clone)]
-pub struct Shared {
+pub struct RunDescription {
     /// Returns the permalink's query string.
     pub permalink: Rc<dyn Fn() -> String>,
     /// Describes the run as text.
@@ -82,10 +82,10 @@ pub struct LiveRequest {
     pub explanation: String,
 }
 
-impl Shared {
+impl RunDescription {
     /// Creates the description of a run that is not live.
-    pub fn new(permalink: impl Fn() -> String + 'static, report: impl Fn() -> String + 'static) -> Shared {
-        Shared {
+    pub fn new(permalink: impl Fn() -> String + 'static, report: impl Fn() -> String + 'static) -> RunDescription {
+        RunDescription {
             permalink: Rc::new(permalink),
             report: Rc::new(report),
             events: None,

@@ -3,7 +3,7 @@
 use faultline_model::tick::Tick;
 
 use super::FAULTS_KEY;
-use crate::content::{Exercise, Scene};
+use crate::content::{Exercise, ExerciseScene};
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::{encode_query, value_of};
 use crate::platform::query_values::parse_duration_in;
@@ -28,7 +28,7 @@ pub fn playhead<C: Config>(config: &C) -> Option<Tick> {
 }
 
 /// Returns the time at which a scene's playback stops, or `None` for the end of the run.
-pub fn end_time(scene: &Scene) -> Option<Tick> {
+pub fn end_time(scene: &ExerciseScene) -> Option<Tick> {
     let time_of = |key| parse_time(value_of(&scene.query, key)?);
     scene.until_ms.map(Tick::from_millis).or_else(|| time_of("at")).or_else(|| time_of("live"))
 }

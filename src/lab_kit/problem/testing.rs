@@ -4,7 +4,7 @@ use super::{Expected, LETTERS, Problem, ProblemSource};
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::query::encode_query;
 use crate::study::problem::ProblemKind;
-use crate::study::problem::marking::{Verdict, judge};
+use crate::study::problem::marking::{PartVerdict, judge};
 use crate::study::question::Response;
 
 /// Returns the problem of an unencoded query, with its report.
@@ -18,7 +18,7 @@ pub fn report<C: Config>(source: &ProblemSource<C>, query: &str) -> String {
 pub fn mistake<C: Config>(source: &ProblemSource<C>, query: &str, part: usize, typed: &str) -> Option<String> {
     let problem = source.parse(&encode_query(query))?.problem.ok()?;
     match judge(&problem.parts[part].expected, &Response::Text(typed.to_owned())) {
-        Verdict::Wrong(mistake) => mistake,
+        PartVerdict::Wrong(mistake) => mistake,
         _ => None,
     }
 }
@@ -54,7 +54,13 @@ pub fn check_answers<C: Config>(problem: &Problem, context: &str) {
             }
             _ => Response::Text(part.answer.clone()),
         };
-        assert_eq!(judge(&part.expected, &response), Verdict::Right, "{context}: {} {}", part.question, part.answer);
+        assert_eq!(
+            judge(&part.expected, &response),
+            PartVerdict::Right,
+            "{context}: {} {}",
+            part.question,
+            part.answer
+        );
         assert!(!part.working.is_empty(), "{context}: {}", part.question);
     }
     assert_eq!(C::from_query(&(problem.run)(set)).1, [], "{context}");

@@ -19,7 +19,7 @@ use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::{Identity, MemoKey};
 use crate::viz::playback::animated;
-use crate::viz::playback::player::{Step, clip_clock, use_player};
+use crate::viz::playback::player::{StepButton, clip_clock, use_player};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,
@@ -76,7 +76,7 @@ pub fn BalancingLab() -> Html {
     page.view(QueuePageSpec {
         run: run.clone(),
         picture,
-        clock: (!is_about_limits).then(|| clip_clock(&clip, Some(Step { label: strings::NEXT_REQUEST, next }))),
+        clock: (!is_about_limits).then(|| clip_clock(&clip, Some(StepButton { label: strings::NEXT_REQUEST, next }))),
         playhead: None,
         caption,
         fingerprint: &|| run.fingerprint(),

@@ -12,7 +12,7 @@ use super::picture::slots::wording::lookup_label;
 use super::run::slots::{Score, SlotsRun};
 use super::run::{CacheRun, N_REQUESTS, outage, second_at, warm_misses};
 use super::settings::presses::{CROWD, format_press};
-use super::settings::{CacheConfig, View, format_zipf};
+use super::settings::{CacheConfig, CacheView, format_zipf};
 use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::settings::service_inputs::DerivedMetrics;
 use crate::ui::format::{
@@ -63,12 +63,12 @@ pub const STOPPED: &str = "Stopped. The picture still shows the previous setting
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
-pub fn view(view: View) -> &'static str {
+pub fn view(view: CacheView) -> &'static str {
     match view {
-        View::ColdStart => "A cache restart",
-        View::Policies => "Eviction policies",
-        View::Photos => "Four photos",
-        View::Typed => "Your own keys",
+        CacheView::ColdStart => "A cache restart",
+        CacheView::Policies => "Eviction policies",
+        CacheView::Photos => "Four photos",
+        CacheView::Typed => "Your own keys",
     }
 }
 
@@ -78,21 +78,21 @@ pub fn users(n_users: u32) -> &'static str {
 
 /// Says that the picture takes no more presses, and what to do about it.
 pub fn run_is_full(config: &CacheConfig) -> String {
-    let fix = if config.view == View::Typed { "Delete some requests" } else { "Press Undo or Start again" };
+    let fix = if config.view == CacheView::Typed { "Delete some requests" } else { "Press Undo or Start again" };
     format!("This run has reached its limit of {} steps. {fix}.", config.n_operations())
 }
 
 /// Returns what Play says in the views to which the story's prompt does not apply.
-pub fn play_prompt(view: View) -> Option<&'static str> {
+pub fn play_prompt(view: CacheView) -> Option<&'static str> {
     match view {
-        View::Photos => None,
-        View::ColdStart => Some(
+        CacheView::Photos => None,
+        CacheView::ColdStart => Some(
             "Change the cache size or the traffic. Then try [load shedding](term:load-shedding), or a remedy under Settings.",
         ),
-        View::Policies => Some(
+        CacheView::Policies => Some(
             "Change the cache size and the requests, and see which [eviction](term:eviction) policy gets the most hits.",
         ),
-        View::Typed => {
+        CacheView::Typed => {
             Some("Type your own requests, or press “get” to add one. Then play the run, or step through it.")
         }
     }

@@ -13,7 +13,7 @@ use super::picture::slots;
 use super::run::slots::SlotsMoment;
 use super::run::timeline::{Operations, trace_index};
 use super::run::{CacheRun, FinishedRun, N_REQUESTS, run_job, size_sweep_job};
-use super::settings::{CacheConfig, View, ZIPF_MAX, format_zipf};
+use super::settings::{CacheConfig, CacheView, ZIPF_MAX, format_zipf};
 use super::strings;
 use super::tabs::{self, CacheTabProps};
 use crate::lab_kit::controls::Controls;
@@ -64,10 +64,10 @@ pub fn CacheLab() -> Html {
     let config = &session.config;
     let layout = use_layout(&session);
     let rest = use_rest(&REST, &layout);
-    let has_slots = matches!(config.view, View::Photos | View::Typed);
+    let has_slots = matches!(config.view, CacheView::Photos | CacheView::Typed);
     let chart = if has_slots { rest.get() } else { rest.require() }.map(|rest| rest.chart);
 
-    let is_comparison = config.view == View::Policies;
+    let is_comparison = config.view == CacheView::Policies;
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
     let sweep =
@@ -126,9 +126,9 @@ pub fn CacheLab() -> Html {
         picture,
         caption,
         clock: match config.view {
-            View::Photos | View::Typed => Some(slots::clock::clock(&playhead)),
-            View::ColdStart => Some(finite_transport(&playhead, &indexes)),
-            View::Policies => None,
+            CacheView::Photos | CacheView::Typed => Some(slots::clock::clock(&playhead)),
+            CacheView::ColdStart => Some(finite_transport(&playhead, &indexes)),
+            CacheView::Policies => None,
         },
         controls: main_controls(&session, &finished.run),
         tabs: rest.view(|rest| (rest.tabs)(&props)),
@@ -158,7 +158,7 @@ fn animated_slots(
     let config = &session.config;
     let options = slots_options(session, layout, playhead);
     // A question about typed requests is about all of them.
-    let is_rewound = config.view == View::Typed && options.is_asking;
+    let is_rewound = config.view == CacheView::Typed && options.is_asking;
 
     let rule = config.rule;
     let is_playing = playhead.is_playing;
@@ -179,7 +179,7 @@ fn animated_slots(
 }
 
 fn slots_options(session: &CacheSession, layout: &LabLayout, playhead: &Playhead) -> slots::Options {
-    let is_typed = session.config.view == View::Typed;
+    let is_typed = session.config.view == CacheView::Typed;
     let is_locked = is_typed && session.access.locks("typed");
     slots::Options {
         is_narrow: layout.viewport.is_narrow,
@@ -193,10 +193,12 @@ fn slots_options(session: &CacheSession, layout: &LabLayout, playhead: &Playhead
 /// Returns the controls of the current view.
 fn main_controls(session: &CacheSession, run: &CacheRun) -> Controls {
     let keys: &[&str] = match session.config.view {
-        View::ColdStart if session.config.traffic.is_some() => &["room", "traffic", "queue", "show", "each", "late"],
-        View::ColdStart => &["room", "queue", "show", "each", "late"],
-        View::Policies => return Controls::default().fields(session, &["room", "rule", "show", "asks"]),
-        View::Photos => {
+        CacheView::ColdStart if session.config.traffic.is_some() => {
+            &["room", "traffic", "queue", "show", "each", "late"]
+        }
+        CacheView::ColdStart => &["room", "queue", "show", "each", "late"],
+        CacheView::Policies => return Controls::default().fields(session, &["room", "rule", "show", "asks"]),
+        CacheView::Photos => {
             // Request coalescing matters only once several users ask together.
             let keys = match session.config.n_users {
                 1 => ["rule", "users", "invalidate", "show", "each"],
@@ -204,7 +206,7 @@ fn main_controls(session: &CacheSession, run: &CacheRun) -> Controls {
             };
             return Controls::default().fields(session, &keys);
         }
-        View::Typed => return Controls::default().fields(session, &["rule", "typed", "show", "places"]),
+        CacheView::Typed => return Controls::default().fields(session, &["rule", "typed", "show", "places"]),
     };
     let mut controls = service_form::service_controls(session, keys);
     controls.result = derived_traffic(session, run);

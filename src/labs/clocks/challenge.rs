@@ -4,7 +4,7 @@ use faultline_model::logical_time::{
     DeliveryOrder, Diagram, Event, Relation, Timestamp, is_message_name, is_process_name,
 };
 
-use super::settings::{ClocksConfig, View};
+use super::settings::{ClocksConfig, ClocksView};
 use super::strings;
 use super::view_model::DiagramScene;
 use crate::lab_kit::goals::values::{challenge_start, whole};
@@ -52,7 +52,7 @@ fn add_causality_measures(table: &mut Table<ClocksConfig>) {
 
 fn add_cut_measures(table: &mut Table<ClocksConfig>) {
     table.flag("consistent_cut", "yes", |config, _| {
-        let is_met = config.view == View::Cut && DiagramScene::new(config, true).crossings.is_consistent();
+        let is_met = config.view == ClocksView::Cut && DiagramScene::new(config, true).crossings.is_consistent();
         Condition::new("The cut is consistent", is_met)
     });
     table.parsed("in_transit", "m3 m4", parse_messages, |config, _, messages| {

@@ -5,7 +5,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::edit::{self, Edited};
-use super::settings::{ClocksConfig, ORDERS, STAMPS, Stamp, VIEWS, View};
+use super::settings::{ClocksConfig, ClocksView, ORDERS, STAMPS, Stamp, VIEWS};
 use super::strings;
 use super::view_model::DiagramScene;
 use crate::lab_kit::controls::Controls;
@@ -28,7 +28,7 @@ pub fn switches(session: &Session<ClocksConfig>, config: &ClocksConfig, is_askin
         config.pick.clear();
     });
     let controls = Controls::default().with("view", view);
-    if config.view == View::Broadcast {
+    if config.view == ClocksView::Broadcast {
         let names: Vec<&str> = ORDERS.iter().map(|it| strings::order_name(it.1)).collect();
         let order = field("order", strings::ORDER_LABEL, &names, config.order as usize, |config, nth| {
             config.order = ORDERS[nth].1
@@ -47,7 +47,7 @@ pub fn results(session: &Session<ClocksConfig>, scene: &DiagramScene, can_edit: 
         Vec::new()
     } else if let Some(run) = &scene.run {
         deliveries(scene, run)
-    } else if scene.config.view == View::Cut {
+    } else if scene.config.view == ClocksView::Cut {
         let help = note("wide-words", "Drag a handle, or press its line, to move the cut.".to_owned());
         vec![help, markers_button(session, scene)]
     } else if scene.stamp == Stamp::Wall {
@@ -146,7 +146,7 @@ pub struct ToolsProps {
 pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
     let route = use_state(|| [0_usize, 1]);
     let diagram = session.config.diagram();
-    let is_broadcast = session.config.view == View::Broadcast;
+    let is_broadcast = session.config.view == ClocksView::Broadcast;
 
     let n_processes = diagram.processes().len();
     let from = route[0] % n_processes;

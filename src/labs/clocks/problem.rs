@@ -6,7 +6,7 @@ use faultline_model::logical_time::{DeliveryOrder, Diagram, EventKind, Relation,
 use faultline_model::prng::{self, SimRng, between, pick};
 use yew::prelude::*;
 
-use super::settings::{ClocksConfig, Stamp, View};
+use super::settings::{ClocksConfig, ClocksView, Stamp};
 use super::view_model::{DiagramScene, Geometry};
 use super::{strings, svg};
 use crate::lab_kit::problem::single_choice::{SingleChoice, only_numbered};
@@ -235,7 +235,7 @@ fn cut(rng: &mut SimRng, answer: usize) -> Draft {
         choices: vec!["Yes".to_owned(), "No".to_owned()],
         correct,
         why: "A message may cross the cut from inside to outside, but never the other way.".to_owned(),
-        scene: ClocksConfig { view: View::Cut, messages: diagram.into(), cut, ..ClocksConfig::default() },
+        scene: ClocksConfig { view: ClocksView::Cut, messages: diagram.into(), cut, ..ClocksConfig::default() },
         marked: Some(Vec::new()),
     })
 }
@@ -274,7 +274,7 @@ fn delivery_order(rng: &mut SimRng, answer: usize) -> Draft {
         choices: choices.map(str::to_owned).to_vec(),
         correct,
         why,
-        scene: ClocksConfig { view: View::Broadcast, broadcasts, order, ..ClocksConfig::default() },
+        scene: ClocksConfig { view: ClocksView::Broadcast, broadcasts, order, ..ClocksConfig::default() },
         marked: Some(Vec::new()),
     })
 }

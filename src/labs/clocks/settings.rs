@@ -20,7 +20,7 @@ const BROADCASTS: &str = "A: bcast(m1)@1 recv(m2)@9 ; B: recv(m1)@3 bcast(m2)@5 
 const CUT_TICK: u8 = 7;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum View {
+pub enum ClocksView {
     Causality,
     Cut,
     Broadcast,
@@ -35,7 +35,8 @@ pub enum Stamp {
     Vector,
 }
 
-pub const VIEWS: Choices<View> = &[("causality", View::Causality), ("cut", View::Cut), ("broadcast", View::Broadcast)];
+pub const VIEWS: Choices<ClocksView> =
+    &[("causality", ClocksView::Causality), ("cut", ClocksView::Cut), ("broadcast", ClocksView::Broadcast)];
 pub const STAMPS: Choices<Stamp> =
     &[("none", Stamp::None), ("wall", Stamp::Wall), ("lamport", Stamp::Lamport), ("vector", Stamp::Vector)];
 pub const ORDERS: Choices<DeliveryOrder> = &[
@@ -47,7 +48,7 @@ pub const ORDERS: Choices<DeliveryOrder> = &[
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct ClocksConfig {
-    pub view: View,
+    pub view: ClocksView,
     /// The diagram of the causality and cut views.
     pub messages: Rc<Diagram>,
     /// The diagram of the broadcast view.
@@ -70,7 +71,7 @@ pub struct ClocksConfig {
 impl Default for ClocksConfig {
     fn default() -> Self {
         ClocksConfig {
-            view: View::Causality,
+            view: ClocksView::Causality,
             messages: Rc::new(parse_builtin(MESSAGES)),
             broadcasts: Rc::new(parse_builtin(BROADCASTS)),
             stamp: Stamp::None,
@@ -88,23 +89,23 @@ impl Default for ClocksConfig {
 impl ClocksConfig {
     /// Returns the diagram of the current view.
     pub fn diagram(&self) -> &Rc<Diagram> {
-        if self.view == View::Broadcast { &self.broadcasts } else { &self.messages }
+        if self.view == ClocksView::Broadcast { &self.broadcasts } else { &self.messages }
     }
 
     /// Returns the query key of the current view's diagram.
     pub fn diagram_key(&self) -> &'static str {
-        if self.view == View::Broadcast { "b" } else { "d" }
+        if self.view == ClocksView::Broadcast { "b" } else { "d" }
     }
 
     /// Replaces a diagram and selects an event. Changes to a view that can show it.
     pub fn set_diagram(&mut self, diagram: Diagram, selected: Option<usize>) {
         if diagram.is_broadcast() {
-            self.view = View::Broadcast;
-        } else if self.view == View::Broadcast && !diagram.events().is_empty() {
-            self.view = View::Causality;
+            self.view = ClocksView::Broadcast;
+        } else if self.view == ClocksView::Broadcast && !diagram.events().is_empty() {
+            self.view = ClocksView::Causality;
         }
         self.pick = selected.map(|event| diagram.name(event)).unwrap_or_default();
-        *(if self.view == View::Broadcast { &mut self.broadcasts } else { &mut self.messages }) = diagram.into();
+        *(if self.view == ClocksView::Broadcast { &mut self.broadcasts } else { &mut self.messages }) = diagram.into();
     }
 
     /// Returns the cut with one tick for each process of the diagram.

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::edit::{self, Edited, Slot};
 use super::inspector::{Tools, results, switches};
-use super::settings::{ClocksConfig, View};
+use super::settings::{ClocksConfig, ClocksView};
 use super::strings;
 use super::svg::{self, EVENT, HANDLE, Interaction, LINE};
 use super::view_model::{DiagramScene, Geometry};
@@ -66,7 +66,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
         geometry: Geometry::new(&scene, *is_narrow),
         cut: scene.cut.clone(),
         can_edit,
-        can_cut: !is_asking && !session.access.locks("cut") && config.view == View::Cut,
+        can_cut: !is_asking && !session.access.locks("cut") && config.view == ClocksView::Cut,
         drag,
         surface,
     });
@@ -159,7 +159,7 @@ impl Editor {
     fn on_pointer(&self, Pointer { phase, at, event }: Pointer) {
         let slot = self.geometry.slot_at(at);
         let diagram = self.session.config.diagram();
-        let is_broadcast = self.session.config.view == View::Broadcast;
+        let is_broadcast = self.session.config.view == ClocksView::Broadcast;
 
         let drag = match (phase, self.drag.take()) {
             (Phase::Down, _) => {

@@ -2,7 +2,7 @@
 
 use faultline_model::logical_time::{Awaited, BroadcastRun, DeliveryOrder, EventKind, Relation, Timestamp};
 
-use super::settings::{ClocksConfig, Stamp, View};
+use super::settings::{ClocksConfig, ClocksView, Stamp};
 use super::view_model::DiagramScene;
 use crate::ui::format::join_words;
 
@@ -87,13 +87,13 @@ pub const ALL_DEFINITIONS: [Definition; 9] = [
 
 pub fn definition(config: &ClocksConfig) -> Definition {
     ALL_DEFINITIONS[match config.view {
-        View::Causality => config.stamp as usize,
-        View::Cut => 4,
-        View::Broadcast => 5 + config.order as usize,
+        ClocksView::Causality => config.stamp as usize,
+        ClocksView::Cut => 4,
+        ClocksView::Broadcast => 5 + config.order as usize,
     }]
 }
 
-pub fn view_name(view: View) -> &'static str {
+pub fn view_name(view: ClocksView) -> &'static str {
     ["Causality", "Cut", "Broadcast"][view as usize]
 }
 
@@ -191,7 +191,7 @@ pub fn caption(scene: &DiagramScene) -> Caption {
 
     match (&scene.run, scene.config.view) {
         (Some(run), _) => broadcast_caption(scene, run),
-        (None, View::Cut) => cut_caption(scene),
+        (None, ClocksView::Cut) => cut_caption(scene),
         (None, _) => causality_caption(scene),
     }
 }

@@ -3,7 +3,7 @@
 use faultline_model::logical_time::{DeliveryOrder, EventKind, LAST_TICK, Marker, Relation};
 use yew::prelude::*;
 
-use super::settings::{Stamp, View};
+use super::settings::{ClocksView, Stamp};
 use super::strings;
 use super::view_model::{DiagramScene, Geometry};
 use crate::viz::description::description;
@@ -206,7 +206,7 @@ impl Picture<'_> {
             ""
         };
 
-        let name = if scene.config.view == View::Broadcast { "" } else { scene.message(send) };
+        let name = if scene.config.view == ClocksView::Broadcast { "" } else { scene.message(send) };
         let [from, to] = ends.map(|event| scene.diagram.events()[event].process);
         // The middle of an arrow that skips a process lies on that process's line.
         let name_percent = if from.abs_diff(to) == 2 { 25 } else { 50 };
@@ -276,7 +276,7 @@ impl Picture<'_> {
         let scene = self.scene;
         let radius = self.geometry.radius;
         let [x, y] = self.at(index);
-        let is_broadcast = scene.config.view == View::Broadcast;
+        let is_broadcast = scene.config.view == ClocksView::Broadcast;
         let name = if is_broadcast { scene.message(index).to_owned() } else { scene.diagram.name(index) };
 
         let is_selected = scene.selected == Some(index);
@@ -336,16 +336,16 @@ impl Picture<'_> {
         let config = self.scene.config;
         let [width, height] = self.geometry.size;
         let key = match config.view {
-            View::Cut if !self.scene.shows_results && config.has_markers => "",
-            View::Cut => "inside the cut",
-            View::Broadcast if self.scene.run.is_none() => "A filled circle is a broadcast.",
-            View::Broadcast if self.geometry.is_narrow => "Circles: sent or arrived. Tags: delivered.",
-            View::Broadcast => {
+            ClocksView::Cut if !self.scene.shows_results && config.has_markers => "",
+            ClocksView::Cut => "inside the cut",
+            ClocksView::Broadcast if self.scene.run.is_none() => "A filled circle is a broadcast.",
+            ClocksView::Broadcast if self.geometry.is_narrow => "Circles: sent or arrived. Tags: delivered.",
+            ClocksView::Broadcast => {
                 "A circle is a broadcast (filled) or an arrival. A tag is a delivery to the application."
             }
-            View::Causality => "",
+            ClocksView::Causality => "",
         };
-        let has_sequencer = config.view == View::Broadcast && config.order == DeliveryOrder::Total;
+        let has_sequencer = config.view == ClocksView::Broadcast && config.order == DeliveryOrder::Total;
         let sequencer = has_sequencer
             .then(|| text("start soft", [8, 14], 13, format!("{} is the sequencer", self.scene.process_name(0))));
         [text("start soft", [8, height - 7], 13, key), text("end soft", [width - 8, height - 7], 13, "time →")]

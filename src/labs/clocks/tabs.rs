@@ -5,7 +5,7 @@ use faultline_model::prng;
 use yew::prelude::*;
 
 use super::challenge::measures;
-use super::settings::{ClocksConfig, Stamp, View};
+use super::settings::{ClocksConfig, ClocksView, Stamp};
 use super::theory::theory;
 use super::view_model::DiagramScene;
 use super::{fingerprint, report, strings};
@@ -83,7 +83,7 @@ fn events(config: &ClocksConfig) -> Html {
 pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
     let random = replace_diagram(session, |config| {
         let rng = &mut prng::stream(browser::new_seed().unwrap_or_default(), "clocks", "");
-        Some(random_diagram(rng, config.view == View::Broadcast))
+        Some(random_diagram(rng, config.view == ClocksView::Broadcast))
     });
     let clear = replace_diagram(session, |config| config.diagram().with_events(Vec::new()).ok());
 
@@ -118,7 +118,8 @@ pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html 
     let text = session.config.diagram().to_text("\n");
     let session = session.clone();
     let key = session.config.diagram_key();
-    let label = if session.config.view == View::Broadcast { strings::BROADCASTS_LABEL } else { strings::DIAGRAM_LABEL };
+    let label =
+        if session.config.view == ClocksView::Broadcast { strings::BROADCASTS_LABEL } else { strings::DIAGRAM_LABEL };
     let on_input = Callback::from(move |InputValue { text, is_gesture }| {
         if let Ok(diagram) = text.parse() {
             session.change(is_gesture, move |config| config.set_diagram(diagram, None));

@@ -3,13 +3,13 @@
 use faultline_model::logical_time::{Diagram, Relation};
 use yew::prelude::*;
 
-use super::settings::{ClocksConfig, Stamp, View};
+use super::settings::{ClocksConfig, ClocksView, Stamp};
 use super::strings::timestamp;
 use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::ui::table::{head, row, table};
 
 pub fn theory(config: &ClocksConfig) -> Html {
-    let is_open = config.shows_results && config.exam == 0 && config.view != View::Broadcast;
+    let is_open = config.shows_results && config.exam == 0 && config.view != ClocksView::Broadcast;
     let own_pairs = if is_open { example_pairs(config.diagram()) } else { None };
     let note = match own_pairs {
         Some(_) => "Two pairs of events in your diagram.",

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::settings::{ClocksConfig, View};
+use super::settings::{ClocksConfig, ClocksView};
 use super::sheet::{SheetProps, use_sheet};
 use super::tabs::{self, ClocksTabProps};
 use super::{fingerprint, strings};
@@ -53,9 +53,9 @@ pub fn ClocksLab() -> Html {
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&session.config)),
         play_prompt: match config.view {
-            View::Causality => None,
-            View::Cut => Some(strings::CUT_PROMPT),
-            View::Broadcast => Some(strings::BROADCAST_PROMPT),
+            ClocksView::Causality => None,
+            ClocksView::Cut => Some(strings::CUT_PROMPT),
+            ClocksView::Broadcast => Some(strings::BROADCAST_PROMPT),
         },
         play: play.unwrap_or_default(),
         tabs: rest.view(|rest| (rest.tabs)(&props)),

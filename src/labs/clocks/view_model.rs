@@ -4,7 +4,7 @@ use faultline_model::logical_time::{
     BroadcastRun, Crossings, Diagram, LAST_TICK, Marker, Overtaking, Relation, Timestamp,
 };
 
-use super::settings::{ClocksConfig, Stamp, View};
+use super::settings::{ClocksConfig, ClocksView, Stamp};
 
 /// A diagram with the results of its view. They are empty while they are hidden.
 pub struct DiagramScene<'a> {
@@ -32,7 +32,7 @@ impl<'a> DiagramScene<'a> {
         let diagram = &**config.diagram();
         let view = config.view;
 
-        let mut cut = if view == View::Cut { config.padded_cut() } else { Vec::new() };
+        let mut cut = if view == ClocksView::Cut { config.padded_cut() } else { Vec::new() };
         let mut markers = Vec::new();
         let mut overtaking = None;
         if config.has_markers
@@ -49,14 +49,18 @@ impl<'a> DiagramScene<'a> {
             }
         }
 
-        let has_stamps = shows_results && view != View::Broadcast;
+        let has_stamps = shows_results && view != ClocksView::Broadcast;
         DiagramScene {
             selected: diagram.find(&config.pick),
             marked: &[],
             stamps: if has_stamps { diagram.timestamps() } else { Vec::new() },
             stamp: if has_stamps { config.stamp } else { Stamp::None },
-            crossings: if has_stamps && view == View::Cut { diagram.crossings(&cut) } else { Crossings::default() },
-            run: (shows_results && view == View::Broadcast).then(|| diagram.deliver(config.order)),
+            crossings: if has_stamps && view == ClocksView::Cut {
+                diagram.crossings(&cut)
+            } else {
+                Crossings::default()
+            },
+            run: (shows_results && view == ClocksView::Broadcast).then(|| diagram.deliver(config.order)),
             config,
             diagram,
             shows_results,
@@ -68,7 +72,7 @@ impl<'a> DiagramScene<'a> {
 
     /// Returns the event whose past and future are shaded.
     pub fn centre(&self) -> Option<usize> {
-        let is_shaded = self.shows_results && self.config.view == View::Causality;
+        let is_shaded = self.shows_results && self.config.view == ClocksView::Causality;
         if is_shaded { self.selected } else { None }
     }
 
@@ -85,7 +89,7 @@ impl<'a> DiagramScene<'a> {
     /// Returns whether the wall clocks are shown, and say that a message arrives before it was sent.
     pub fn is_backwards(&self, [send, receive]: [usize; 2]) -> bool {
         self.stamp == Stamp::Wall
-            && self.config.view == View::Causality
+            && self.config.view == ClocksView::Causality
             && self.stamps[receive].wall_ms < self.stamps[send].wall_ms
     }
 
@@ -125,7 +129,7 @@ impl Geometry {
             (_, false) => 14 + 10 * n_chars as i32,
         };
         // Deliveries need a tick more on the right, and room for their tags at the bottom.
-        let (ticks, bottom) = if scene.config.view == View::Broadcast { (17, top + 26) } else { (16, top + 4) };
+        let (ticks, bottom) = if scene.config.view == ClocksView::Broadcast { (17, top + 26) } else { (16, top + 4) };
         let pitch = (size[1] - top - bottom) / (n_processes - 1);
         Geometry { size, is_narrow, left, unit: (size[0] - left) / ticks, radius, top, pitch, n_processes }
     }

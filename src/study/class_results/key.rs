@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::submission::ReportedAnswer;
 use crate::content::{Card, CardKind, plain};
-use crate::study::practice::{NumericQuestion, Verdict};
+use crate::study::practice::{NumberVerdict, NumericQuestion};
 use crate::study::problem::Problem;
 use crate::study::problem::marking::{self, judge};
 use crate::study::question::{AnswerText, Response, response_for};
@@ -62,10 +62,10 @@ impl Key {
                 Some(Response::Order(order)) => order.is_sorted(),
                 _ => false,
             },
-            Key::Calculation(numeric) => numeric.check(given).is_ok_and(|(_, verdict)| verdict == Verdict::Right),
+            Key::Calculation(numeric) => numeric.check(given).is_ok_and(|(_, verdict)| verdict == NumberVerdict::Right),
             Key::Part(problem, index) => {
                 let expected = &problem.parts[*index].expected;
-                expected.response_for(given).is_some_and(|it| judge(expected, &it) == marking::Verdict::Right)
+                expected.response_for(given).is_some_and(|it| judge(expected, &it) == marking::PartVerdict::Right)
             }
         }
     }

@@ -6,7 +6,7 @@ use crate::platform::file_import::delimited::BOM;
 use crate::platform::file_import::mail::{is_mail, needs_reader, read_mail};
 use crate::platform::file_import::plain_text;
 use crate::study::exam::test_support::{pose, question_set, report_text, right_response};
-use crate::study::exam::{Askable, Item, Task};
+use crate::study::exam::{Askable, ExamTask, Item};
 use crate::study::question::{QuestionKind, Response};
 
 fn parse_results(sources: &[Source]) -> (Vec<ClassResults>, Vec<String>) {
@@ -265,7 +265,7 @@ fn handed_in(query: &str, name: &str, n_answered: usize) -> String {
 fn wrong_response(item: &Item) -> Response {
     let mut candidates = vec![Response::Text("77777".to_owned()), Response::Choice(0), Response::Choice(1)];
     candidates.extend((1..8).map(Response::Set));
-    if let Task::Card(question) = &item.task
+    if let ExamTask::Card(question) = &item.task
         && let QuestionKind::Order(order) = &question.kind
     {
         candidates.push(Response::Order(order.clone()));

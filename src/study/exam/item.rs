@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::content::{Evidence, Topic, plain};
-use crate::study::problem::marking::{Verdict, judge};
+use crate::study::problem::marking::{PartVerdict, judge};
 use crate::study::problem::{Part, Problem, ProblemKind};
 use crate::study::question::{AnswerText, Grade, Question, Response, response_for};
 
@@ -12,13 +12,13 @@ use crate::study::question::{AnswerText, Grade, Question, Response, response_for
 pub struct Item {
     /// The question's number, with a letter if it has several parts: `3` or `4b`.
     pub label: String,
-    pub task: Task,
+    pub task: ExamTask,
     /// The seed of its numbers, if it has any.
     pub(super) numbers: u64,
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub enum Task {
+pub enum ExamTask {
     Card(Question),
     Part(ProblemPart),
 }
@@ -41,7 +41,7 @@ impl ProblemPart {
     fn grade(&self, response: Option<&Response>) -> Grade {
         let Part { expected, answer, .. } = self.part();
         Grade {
-            is_right: response.is_some_and(|response| judge(expected, response) == Verdict::Right),
+            is_right: response.is_some_and(|response| judge(expected, response) == PartVerdict::Right),
             given: response.and_then(|response| expected.said(response)).map(AnswerText::Plain),
             right: AnswerText::Plain(answer.clone()),
             distractor: None,
@@ -70,43 +70,43 @@ impl Item {
     /// Returns the id under which its answer is saved.
     pub fn id(&self) -> String {
         match &self.task {
-            Task::Card(question) => question.card.id.clone(),
-            Task::Part(part) => part.kind.part_id(part.index),
+            ExamTask::Card(question) => question.card.id.clone(),
+            ExamTask::Part(part) => part.kind.part_id(part.index),
         }
     }
 
     pub fn topic(&self) -> &'static Topic {
         match &self.task {
-            Task::Card(question) => question.topic,
-            Task::Part(part) => part.kind.topic(),
+            ExamTask::Card(question) => question.topic,
+            ExamTask::Part(part) => part.kind.topic(),
         }
     }
 
     pub fn card(&self) -> Option<&Question> {
-        if let Task::Card(question) = &self.task { Some(question) } else { None }
+        if let ExamTask::Card(question) = &self.task { Some(question) } else { None }
     }
 
     /// Returns whether it is a question's only or first part.
     pub fn starts_question(&self) -> bool {
-        !matches!(self.task, Task::Part(ProblemPart { index: 1.., .. }))
+        !matches!(self.task, ExamTask::Part(ProblemPart { index: 1.., .. }))
     }
 
     /// Returns the question as plain text. A part has its problem's number, and the first part the statement too.
     pub fn prompt(&self) -> String {
         match &self.task {
-            Task::Card(question) => plain(&question.text(&question.card.prompt)),
-            Task::Part(part) if part.index == 0 => {
+            ExamTask::Card(question) => plain(&question.text(&question.card.prompt)),
+            ExamTask::Part(part) if part.index == 0 => {
                 format!("Problem {}. {} {}", part.number, part.problem.statement, part.part().question)
             }
-            Task::Part(part) => format!("Problem {}. {}", part.number, part.part().question),
+            ExamTask::Part(part) => format!("Problem {}. {}", part.number, part.part().question),
         }
     }
 
     /// Returns the lab and the query that show the right answer.
     pub fn evidence(&self) -> Option<Evidence> {
         match &self.task {
-            Task::Card(question) => question.evidence(),
-            Task::Part(part) => Some(Evidence {
+            ExamTask::Card(question) => question.evidence(),
+            ExamTask::Part(part) => Some(Evidence {
                 lab: part.kind.lab.to_owned(),
                 scenario: format!("exam={}", part.number),
                 shows: Vec::new(),
@@ -118,24 +118,24 @@ impl Item {
     /// Returns whether a response fits. One loaded from corrupt storage may not.
     pub fn accepts(&self, response: &Response) -> bool {
         match &self.task {
-            Task::Card(question) => question.accepts(response),
-            Task::Part(part) => part.part().expected.said(response).is_some(),
+            ExamTask::Card(question) => question.accepts(response),
+            ExamTask::Part(part) => part.part().expected.said(response).is_some(),
         }
     }
 
     /// Returns a response in words, or `None` if it does not fit.
     pub fn said(&self, response: &Response) -> Option<String> {
         match &self.task {
-            Task::Card(question) => question.said(response),
-            Task::Part(part) => part.part().expected.said(response),
+            ExamTask::Card(question) => question.said(response),
+            ExamTask::Part(part) => part.part().expected.said(response),
         }
     }
 
     /// Reverses [`Self::said`].
     pub fn response_for(&self, said: &str) -> Option<Response> {
         match &self.task {
-            Task::Card(question) => response_for(question.card, said),
-            Task::Part(part) => part.part().expected.response_for(said),
+            ExamTask::Card(question) => response_for(question.card, said),
+            ExamTask::Part(part) => part.part().expected.response_for(said),
         }
     }
 
@@ -146,19 +146,19 @@ impl Item {
     pub fn reading(&self, response: Option<&Response>) -> Result<String, String> {
         let Some(typed) = response.and_then(Response::text) else { return Ok(String::new()) };
         match &self.task {
-            Task::Card(question) => match question.numeric() {
+            ExamTask::Card(question) => match question.numeric() {
                 Some(numeric) => numeric.interpret(typed).map(|value| format!("Read as {value}.")),
                 None => Ok(String::new()),
             },
-            Task::Part(part) => part.part().expected.readings(typed).map(|_| String::new()),
+            ExamTask::Part(part) => part.part().expected.readings(typed).map(|_| String::new()),
         }
     }
 
     /// Grades a response. A missing or invalid one is wrong.
     pub fn grade(&self, response: Option<&Response>) -> Grade {
         match &self.task {
-            Task::Card(question) => question.grade(response),
-            Task::Part(part) => part.grade(response.filter(|response| self.accepts(response))),
+            ExamTask::Card(question) => question.grade(response),
+            ExamTask::Part(part) => part.grade(response.filter(|response| self.accepts(response))),
         }
     }
 }

@@ -42,7 +42,7 @@ pub use attempt::{Attempt, AttemptId, NAME_MAX, Paper};
 pub use attempts::{Attempts, ImportOutcome, Imported};
 pub use config::{ExamConfig, KINDS, QuestionFilter, edition_param, take_edition, take_topics, topics_param};
 pub use identity::exam_id;
-pub use item::{Item, ProblemPart, Task};
+pub use item::{ExamTask, Item, ProblemPart};
 #[cfg(test)]
 pub use question_set::tests as test_support;
 pub use question_set::{PoseProblem, QuestionSet};

@@ -8,7 +8,7 @@ use super::askable::Askable;
 use super::attempt::Attempt;
 use super::balanced;
 use super::config::ExamConfig;
-use super::item::{Item, ProblemPart, Task, question_id};
+use super::item::{ExamTask, Item, ProblemPart, question_id};
 use super::received_link::cards_in_link;
 use super::sampling::{Pool, sample};
 use crate::content::{TextBundle, Topic};
@@ -159,7 +159,7 @@ fn items(questions: &[Askable], seed: u64, numbers_of: &dyn Fn(&str) -> u64, pos
             Askable::Card(topic, card) => {
                 let own = question.is_worked().then(|| QuestionKind::from_card(card, numbers)).flatten();
                 let kind = own.or_else(|| QuestionKind::from_card(card, seed));
-                let task = kind.map(|kind| Task::Card(Question { topic, card, kind }));
+                let task = kind.map(|kind| ExamTask::Card(Question { topic, card, kind }));
                 items.extend(task.map(|task| Item { label: nth.to_string(), task, numbers }));
             }
             Askable::Problem(kind) => items.extend(parts(kind, nth, numbers, pose)),
@@ -174,7 +174,7 @@ fn parts(kind: &'static ProblemKind, nth: usize, seed: u64, pose: PoseProblem) -
     let Some(problem) = pose(kind.lab, number).map(Rc::new) else { return Vec::new() };
     let item = |index: usize| Item {
         label: if kind.n_parts > 1 { format!("{nth}{}", LETTERS[index]) } else { nth.to_string() },
-        task: Task::Part(ProblemPart { kind, number, problem: problem.clone(), index }),
+        task: ExamTask::Part(ProblemPart { kind, number, problem: problem.clone(), index }),
         numbers: seed,
     };
     (0..kind.n_parts.min(problem.parts.len())).map(item).collect()
@@ -339,12 +339,12 @@ pub mod tests {
 
     pub fn right_response(item: &Item) -> Response {
         match &item.task {
-            Task::Card(question) => match &question.kind {
+            ExamTask::Card(question) => match &question.kind {
                 QuestionKind::Choice(_) => Response::Choice(0),
                 QuestionKind::Order(order) => Response::Order((0..order.len()).collect()),
                 QuestionKind::Number(numeric) => Response::Text(numeric.answer_text()),
             },
-            Task::Part(part) => match &part.part().expected {
+            ExamTask::Part(part) => match &part.part().expected {
                 Expected::Choice { right, .. } => Response::Choice(*right),
                 Expected::Set(question) => Response::Set(question.example),
                 _ => Response::Text(part.part().answer.clone()),

@@ -2,7 +2,7 @@
 
 use super::attempt::Attempt;
 use super::config::ExamConfig;
-use super::item::{Item, Task};
+use super::item::{ExamTask, Item};
 use super::question_set::QuestionSet;
 use super::sitting::{ShownAnswer, Sitting};
 use crate::content::{Distractor, Topic, feedback_for};
@@ -100,7 +100,7 @@ impl<'a> Report<'a> {
     pub fn record_problems(&self) {
         let Some(submitted_at) = self.attempt.submitted_at else { return };
         for (item, grade) in self.items().filter(|(_, grade)| grade.given.is_some()) {
-            if let Task::Part(part) = &item.task {
+            if let ExamTask::Part(part) = &item.task {
                 part.kind.record(part.index, grade.is_right, submitted_at);
             }
         }

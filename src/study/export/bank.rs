@@ -138,7 +138,7 @@ mod tests {
             let (number, _, phrase) = variant.number();
             let unit = phrase.strip_prefix("in ").unwrap_or_default().replace("per cent", "%");
             let verdict = variant.check(&format!("{number} {unit}")).map(|(_, verdict)| verdict);
-            assert_eq!(verdict, Ok(crate::study::practice::Verdict::Right), "{number} {unit}");
+            assert_eq!(verdict, Ok(crate::study::practice::NumberVerdict::Right), "{number} {unit}");
         }
     }
 

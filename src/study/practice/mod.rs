@@ -21,7 +21,7 @@ use faultline_model::tick::Tick;
 
 use crate::content::{Card, CardKind, Evidence, Inline, Numeric, Target, Unit};
 pub use formulas::{Args, FIXED_VALUE, find_formula};
-pub use value::{Value, Verdict, grade};
+pub use value::{NumberVerdict, Value, grade};
 
 /// Maximum number of attempts to generate values that the formula accepts.
 const ATTEMPTS_MAX: u32 = 200;
@@ -122,11 +122,11 @@ impl NumericQuestion {
     ///
     /// # Errors
     /// Returns a message that explains the accepted formats.
-    pub fn check(&self, input: &str) -> Result<(Value, Verdict), String> {
+    pub fn check(&self, input: &str) -> Result<(Value, NumberVerdict), String> {
         let readings = answer::readings(input, self.numeric.unit)?;
         let graded = readings.values.iter().map(|value| (*value, grade(*value, self.answer, self.numeric.tolerance)));
         match (graded.min_by_key(|(_, verdict)| *verdict as u8), readings.ambiguity) {
-            (Some((value, Verdict::Right)), _) => Ok((value, Verdict::Right)),
+            (Some((value, NumberVerdict::Right)), _) => Ok((value, NumberVerdict::Right)),
             (Some(nearest), None) => Ok(nearest),
             (_, ambiguity) => Err(ambiguity.unwrap_or_default()),
         }

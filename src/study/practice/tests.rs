@@ -157,7 +157,7 @@ fn every_template_accepts_its_own_answer_under_1000_seeds() {
             let answer_text = question.answer_text();
             let checked =
                 question.check(&answer_text).unwrap_or_else(|error| panic!("`{}`, {answer_text}: {error}", card.id));
-            assert_eq!(checked.1, Verdict::Right, "`{}` shows {answer_text} for {:?}", card.id, question.answer);
+            assert_eq!(checked.1, NumberVerdict::Right, "`{}` shows {answer_text} for {:?}", card.id, question.answer);
             for text in [&card.prompt, &card.answer, &card.why] {
                 let text = plain(&question.text(text));
                 assert!(!text.contains(['{', '}']), "`{}`: {text}", card.id);

@@ -29,7 +29,7 @@ pub enum Value {
 
 /// The grade of a numeric answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
+pub enum NumberVerdict {
     /// Within the tolerance.
     Right,
     /// Outside the tolerance, but within ten times it.
@@ -133,12 +133,12 @@ fn percent_to_fraction(percent: &str) -> String {
 }
 
 /// Grades `given` against the correct value.
-pub fn grade(given: Value, right: Value, tolerance: Tolerance) -> Verdict {
+pub fn grade(given: Value, right: Value, tolerance: Tolerance) -> NumberVerdict {
     match (given, right) {
         (Value::Time(given), Value::Time(right)) => grade_integer(given.0, right.0, tolerance),
         (Value::Count(given), Value::Count(right)) => grade_integer(given, right, tolerance),
         (Value::Share(given), Value::Share(right)) => {
-            let Tolerance::Relative(ppm) = tolerance else { return Verdict::Wrong };
+            let Tolerance::Relative(ppm) = tolerance else { return NumberVerdict::Wrong };
             // Compare on the smaller of p and 1 − p, where floating point is precise.
             let (deviation, reference) = if right.up <= right.down {
                 (given.up - right.up, right.up)
@@ -151,11 +151,11 @@ pub fn grade(given: Value, right: Value, tolerance: Tolerance) -> Verdict {
             // The extra term absorbs floating-point rounding.
             verdict(deviation.abs() <= limit + 1e-12 * reference, deviation.abs() <= near)
         }
-        _ => Verdict::Wrong,
+        _ => NumberVerdict::Wrong,
     }
 }
 
-fn grade_integer(given: u64, right: u64, tolerance: Tolerance) -> Verdict {
+fn grade_integer(given: u64, right: u64, tolerance: Tolerance) -> NumberVerdict {
     let deviation = u128::from(given.abs_diff(right));
     let (limit, near) = match tolerance {
         Tolerance::Relative(ppm) => {
@@ -169,11 +169,11 @@ fn grade_integer(given: u64, right: u64, tolerance: Tolerance) -> Verdict {
     verdict(deviation <= limit, deviation <= near)
 }
 
-fn verdict(is_right: bool, is_near: bool) -> Verdict {
+fn verdict(is_right: bool, is_near: bool) -> NumberVerdict {
     match (is_right, is_near) {
-        (true, _) => Verdict::Right,
-        (false, true) => Verdict::Near,
-        (false, false) => Verdict::Wrong,
+        (true, _) => NumberVerdict::Right,
+        (false, true) => NumberVerdict::Near,
+        (false, false) => NumberVerdict::Wrong,
     }
 }
 
@@ -220,25 +220,25 @@ mod tests {
     #[test]
     fn a_probability_is_compared_on_the_smaller_of_p_and_1_minus_p() {
         let one = Tolerance::Relative(10_000);
-        assert_eq!(grade(share(0.9999), share(0.999), one), Verdict::Wrong);
-        assert_eq!(grade(share(0.99901), share(0.999), one), Verdict::Right);
-        assert_eq!(grade(share(0.99905), share(0.999), one), Verdict::Near);
-        assert_eq!(grade(share(0.999_999_9), share(0.999_999_875), one), Verdict::Near);
-        assert_eq!(grade(share(0.0101), share(0.01), one), Verdict::Right);
+        assert_eq!(grade(share(0.9999), share(0.999), one), NumberVerdict::Wrong);
+        assert_eq!(grade(share(0.99901), share(0.999), one), NumberVerdict::Right);
+        assert_eq!(grade(share(0.99905), share(0.999), one), NumberVerdict::Near);
+        assert_eq!(grade(share(0.999_999_9), share(0.999_999_875), one), NumberVerdict::Near);
+        assert_eq!(grade(share(0.0101), share(0.01), one), NumberVerdict::Right);
     }
 
     #[test]
     fn near_means_ten_tolerances_or_off_by_one() {
         let count = |whole: u64| Value::Count(whole * MILLION);
         let table = [
-            (count(3), count(3), Tolerance::Absolute(0), Verdict::Right),
-            (count(4), count(3), Tolerance::Absolute(0), Verdict::Near),
-            (count(5), count(3), Tolerance::Absolute(0), Verdict::Wrong),
-            (count(101), count(100), Tolerance::Relative(10_000), Verdict::Right),
-            (count(109), count(100), Tolerance::Relative(10_000), Verdict::Near),
-            (count(111), count(100), Tolerance::Relative(10_000), Verdict::Wrong),
-            (Value::Time(Tick(5)), Value::Time(Tick(7)), Tolerance::Absolute(2), Verdict::Right),
-            (Value::Time(Tick(5)), count(5), Tolerance::Absolute(2), Verdict::Wrong),
+            (count(3), count(3), Tolerance::Absolute(0), NumberVerdict::Right),
+            (count(4), count(3), Tolerance::Absolute(0), NumberVerdict::Near),
+            (count(5), count(3), Tolerance::Absolute(0), NumberVerdict::Wrong),
+            (count(101), count(100), Tolerance::Relative(10_000), NumberVerdict::Right),
+            (count(109), count(100), Tolerance::Relative(10_000), NumberVerdict::Near),
+            (count(111), count(100), Tolerance::Relative(10_000), NumberVerdict::Wrong),
+            (Value::Time(Tick(5)), Value::Time(Tick(7)), Tolerance::Absolute(2), NumberVerdict::Right),
+            (Value::Time(Tick(5)), count(5), Tolerance::Absolute(2), NumberVerdict::Wrong),
         ];
         for (given, right, tolerance, expect) in table {
             assert_eq!(grade(given, right, tolerance), expect, "{given:?} for {right:?}");

@@ -38,7 +38,7 @@ pub struct Attempt {
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub enum Verdict {
+pub enum PartVerdict {
     Right,
     /// With the mistake, if it is a known one.
     Wrong(Option<String>),
@@ -114,17 +114,17 @@ impl Attempt {
             self.picked = *set;
         }
         match judge(expected, response) {
-            Verdict::Right => {
+            PartVerdict::Right => {
                 self.log.push(Some(response.clone()));
                 self.is_solved = true;
                 self.is_done = true;
             }
-            Verdict::Unmarked(notice) => self.notice = Some(notice),
+            PartVerdict::Unmarked(notice) => self.notice = Some(notice),
             // A double press must not use up both tries.
-            Verdict::Wrong(_) if self.wrong.iter().any(|(before, _)| *before == said) => {
+            PartVerdict::Wrong(_) if self.wrong.iter().any(|(before, _)| *before == said) => {
                 self.notice = Some("That is the same answer as before. Change it, or show the working.".to_owned());
             }
-            Verdict::Wrong(mistake) => {
+            PartVerdict::Wrong(mistake) => {
                 self.log.push(Some(response.clone()));
                 self.wrong.push((said, mistake));
                 if self.wrong.len() > 1 || matches!(response, Response::Choice(_)) {
@@ -150,19 +150,21 @@ impl Attempt {
 }
 
 /// Judges one response.
-pub fn judge(expected: &Expected, response: &Response) -> Verdict {
+pub fn judge(expected: &Expected, response: &Response) -> PartVerdict {
     let from_mistake = |mistake: Option<String>| match mistake {
-        None => Verdict::Right,
-        Some(mistake) => Verdict::Wrong((!mistake.is_empty()).then_some(mistake)),
+        None => PartVerdict::Right,
+        Some(mistake) => PartVerdict::Wrong((!mistake.is_empty()).then_some(mistake)),
     };
     match (expected, response) {
         (Expected::Choice { options, right }, Response::Choice(nth)) => {
             from_mistake((nth != right).then(|| options[*nth].1.clone()))
         }
         (Expected::Set(question), Response::Set(set)) => from_mistake((question.judge)(*set)),
-        (_, Response::Text(text)) if text.trim().is_empty() => Verdict::Unmarked("Enter your answer first.".to_owned()),
-        (_, Response::Text(text)) => judge_typed(expected, text).unwrap_or_else(|it| Verdict::Unmarked(it + ".")),
-        _ => Verdict::Wrong(None),
+        (_, Response::Text(text)) if text.trim().is_empty() => {
+            PartVerdict::Unmarked("Enter your answer first.".to_owned())
+        }
+        (_, Response::Text(text)) => judge_typed(expected, text).unwrap_or_else(|it| PartVerdict::Unmarked(it + ".")),
+        _ => PartVerdict::Wrong(None),
     }
 }
 
@@ -171,7 +173,7 @@ fn without_working(text: &str) -> &str {
     text.rsplit('=').next().unwrap_or(text)
 }
 
-fn judge_typed(expected: &Expected, text: &str) -> Result<Verdict, String> {
+fn judge_typed(expected: &Expected, text: &str) -> Result<PartVerdict, String> {
     let values = expected.readings(text)?;
     let text = without_working(text);
     Ok(match expected {
@@ -180,13 +182,13 @@ fn judge_typed(expected: &Expected, text: &str) -> Result<Verdict, String> {
         }
         Expected::Time { right, mistakes, .. } => compare(text, &values, *right, mistakes, |time| TOLERANCE * time),
         Expected::Count { right, mistakes, .. } => match compare(text, &values, f64::from(*right), mistakes, |_| 0.0) {
-            Verdict::Wrong(None) | Verdict::Unmarked(_) if values.iter().all(|value| value.fract() != 0.0) => {
-                Verdict::Unmarked("The answer is a whole number.".to_owned())
+            PartVerdict::Wrong(None) | PartVerdict::Unmarked(_) if values.iter().all(|value| value.fract() != 0.0) => {
+                PartVerdict::Unmarked("The answer is a whole number.".to_owned())
             }
-            Verdict::Unmarked(_) => Verdict::Wrong(None),
+            PartVerdict::Unmarked(_) => PartVerdict::Wrong(None),
             verdict => verdict,
         },
-        Expected::Choice { .. } | Expected::Set(_) => Verdict::Wrong(None),
+        Expected::Choice { .. } | Expected::Set(_) => PartVerdict::Wrong(None),
     })
 }
 
@@ -200,11 +202,11 @@ fn numbers(text: &str, unit: Unit, microseconds: f64) -> Result<Vec<f64>, String
     Ok(readings(text, unit)?.values.into_iter().map(number).collect())
 }
 
-fn compare(text: &str, values: &[f64], right: f64, mistakes: &[Mistake], tolerance: fn(f64) -> f64) -> Verdict {
+fn compare(text: &str, values: &[f64], right: f64, mistakes: &[Mistake], tolerance: fn(f64) -> f64) -> PartVerdict {
     let distance = |to: f64| values.iter().map(|value| (value - to).abs()).fold(f64::INFINITY, f64::min);
     let is_near = |to: f64| distance(to) <= tolerance(to) + ABSOLUTE_SLACK;
     if is_near(right) {
-        return Verdict::Right;
+        return PartVerdict::Right;
     }
 
     let rounding = rounding_error(text);
@@ -216,14 +218,14 @@ fn compare(text: &str, values: &[f64], right: f64, mistakes: &[Mistake], toleran
     if let Some((value, mistake)) = nearest
         && (!may_be_rounded || distance(*value) <= RELATIVE_SLACK * value)
     {
-        return Verdict::Wrong(Some(mistake.clone()));
+        return PartVerdict::Wrong(Some(mistake.clone()));
     }
 
     if may_be_rounded {
         let n_digits = n_digits(right, tolerance(right));
-        return Verdict::Unmarked(format!("{ROUNDED} Give up to {n_digits} significant digits."));
+        return PartVerdict::Unmarked(format!("{ROUNDED} Give up to {n_digits} significant digits."));
     }
-    Verdict::Wrong(None)
+    PartVerdict::Wrong(None)
 }
 
 /// Returns how many significant digits always keep a number within the tolerance.
@@ -254,11 +256,11 @@ mod tests {
 
     fn verdicts<const N: usize>(expected: &Expected, texts: [&str; N]) -> [&'static str; N] {
         texts.map(|text| match judge(expected, &Response::Text(text.to_owned())) {
-            Verdict::Right => "right",
-            Verdict::Wrong(Some(_)) => "named",
-            Verdict::Wrong(None) => "wrong",
-            Verdict::Unmarked(notice) if notice.starts_with(ROUNDED) => "rounded",
-            Verdict::Unmarked(_) => "unread",
+            PartVerdict::Right => "right",
+            PartVerdict::Wrong(Some(_)) => "named",
+            PartVerdict::Wrong(None) => "wrong",
+            PartVerdict::Unmarked(notice) if notice.starts_with(ROUNDED) => "rounded",
+            PartVerdict::Unmarked(_) => "unread",
         })
     }
 

@@ -18,7 +18,7 @@ const TIME: &str = "Time";
 
 /// A button that pauses at the next event.
 #[derive(Clone)]
-pub struct Step {
+pub struct StepButton {
     pub label: &'static str,
     /// Returns the time of the event that follows a time, if there is one.
     pub next: Callback<Tick, Option<Tick>>,
@@ -42,7 +42,7 @@ pub fn use_player(run: Option<(MemoKey, Tick)>, part: Range<Tick>, drag: &Drag) 
 }
 
 /// Renders the play button and the time slider of a clip.
-pub fn clip_clock(playhead: &Playhead, step: Option<Step>) -> Html {
+pub fn clip_clock(playhead: &Playhead, step: Option<StepButton>) -> Html {
     let time = playhead.clone();
     let onclick = Callback::from(move |_: MouseEvent| time.toggle_briefly(Tick::ZERO, time.end));
     let time = playhead.clone();
@@ -50,7 +50,7 @@ pub fn clip_clock(playhead: &Playhead, step: Option<Step>) -> Html {
         let field: HtmlInputElement = event.target_unchecked_into();
         time.seek(Tick(field.value_as_number() as u64));
     });
-    let step = step.map(|Step { label, next }| {
+    let step = step.map(|StepButton { label, next }| {
         let time = playhead.clone();
         let onclick =
             Callback::from(move |_: MouseEvent| next.emit(time.now()).into_iter().for_each(|at| time.seek(at)));

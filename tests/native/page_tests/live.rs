@@ -2,7 +2,7 @@
 
 use std::marker::PhantomData;
 
-use faultline::lab_kit::cluster_page::dispatch::{Moment, live_actions};
+use faultline::lab_kit::cluster_page::dispatch::{ActionTime, live_actions};
 use faultline::lab_kit::live::{LiveLab, user_actions};
 use faultline::lab_kit::page_state::{Action, PageState};
 use faultline::lab_kit::sim::live_params::{config_at, phases};
@@ -56,7 +56,7 @@ fn pressable<C: LiveLab>(scene: &C, at: Tick) -> Vec<Fault> {
 }
 
 fn act<C: LiveLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> PageState<C> {
-    let actions = live_actions(state, Moment { at, now: at }, kind, false);
+    let actions = live_actions(state, ActionTime { at, now: at }, kind, false);
     actions.into_iter().fold(state.clone(), |state, action| state.reduce(action))
 }
 

@@ -12,7 +12,7 @@ use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::tick::Tick;
 
 use self::slots::SlotsRun;
-use super::settings::{CacheConfig, View};
+use super::settings::{CacheConfig, CacheView};
 
 /// Enough requests to resolve the hit ratio to 0.01 % and for frequency-based policies to warm up.
 pub const N_REQUESTS: u32 = 1_000_000;
@@ -79,12 +79,12 @@ pub struct FinishedRun {
 /// Creates the job for a configuration. `n_requests` is the number of requests in the policy comparison.
 pub fn run_job(config: &CacheConfig, n_requests: u32) -> CacheJob {
     let job = match config.view {
-        View::ColdStart => JobKind::ColdStart(Box::new(cold_start::run_at(config.site(), config.rate()))),
-        View::Policies => {
+        CacheView::ColdStart => JobKind::ColdStart(Box::new(cold_start::run_at(config.site(), config.rate()))),
+        CacheView::Policies => {
             let caches = EvictionPolicy::ALL.map(|rule| (rule, config.cache_size)).to_vec();
             JobKind::Policies(Box::new(count(config.workload(), n_requests, caches)))
         }
-        View::Photos | View::Typed => JobKind::Slots,
+        CacheView::Photos | CacheView::Typed => JobKind::Slots,
     };
     CacheJob { config: config.clone(), job }
 }

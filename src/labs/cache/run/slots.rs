@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 
 use super::timeline::INTERVAL;
 use crate::labs::cache::settings::presses::PHOTOS;
-use crate::labs::cache::settings::{CacheConfig, View};
+use crate::labs::cache::settings::{CacheConfig, CacheView};
 
 /// Cache capacity for the photos: one fewer than there are.
 const N_PHOTO_SLOTS: u8 = 3;
@@ -26,7 +26,7 @@ pub struct SlotsRun {
 
 impl SlotsRun {
     pub fn new(config: &CacheConfig) -> SlotsRun {
-        let has_photos = config.view == View::Photos;
+        let has_photos = config.view == CacheView::Photos;
         let (names, operations, n_slots) = if has_photos {
             (PHOTOS.to_vec(), config.presses.clone(), N_PHOTO_SLOTS)
         } else {

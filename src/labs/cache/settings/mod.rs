@@ -28,8 +28,12 @@ pub const TYPED_MAX: usize = 40;
 const NAME_MAX: usize = 3;
 pub const END: Tick = Tick::from_secs(END_S as u64);
 
-const VIEWS: Choices<View> =
-    &[("photos", View::Photos), ("steps", View::Typed), ("morning", View::ColdStart), ("rules", View::Policies)];
+const VIEWS: Choices<CacheView> = &[
+    ("photos", CacheView::Photos),
+    ("steps", CacheView::Typed),
+    ("morning", CacheView::ColdStart),
+    ("rules", CacheView::Policies),
+];
 const USERS: Choices<u32> = &[("1", 1), ("12", CROWD)];
 pub const RULES: Choices<EvictionPolicy> = &[
     ("lru", EvictionPolicy::Lru),
@@ -56,7 +60,7 @@ const BUSY_DEFAULT: u8 = 80;
 
 /// The lab's views.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum View {
+pub enum CacheView {
     /// The cache is flushed under load.
     ColdStart,
     /// All eviction policies on the same requests.
@@ -69,7 +73,7 @@ pub enum View {
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct CacheConfig {
-    pub view: View,
+    pub view: CacheView,
     /// The eviction policy. Never Bélády's, which needs to know future requests.
     pub rule: EvictionPolicy,
     pub n_keys: u32,
@@ -112,7 +116,7 @@ pub struct CacheConfig {
 impl Default for CacheConfig {
     fn default() -> Self {
         CacheConfig {
-            view: View::ColdStart,
+            view: CacheView::ColdStart,
             rule: EvictionPolicy::Lru,
             n_keys: 10_000,
             zipf: 100,
@@ -200,7 +204,7 @@ impl CacheConfig {
         let current = self.clone();
         let default = CacheConfig { view: self.view, ..CacheConfig::default() };
         match self.view {
-            View::ColdStart => CacheConfig {
+            CacheView::ColdStart => CacheConfig {
                 presses: default.presses,
                 invalidates: default.invalidates,
                 n_users: default.n_users,
@@ -212,7 +216,7 @@ impl CacheConfig {
                 trace: None,
                 ..current
             },
-            View::Policies => CacheConfig {
+            CacheView::Policies => CacheConfig {
                 n_keys: current.n_keys,
                 zipf: current.zipf,
                 access_pattern: current.access_pattern,
@@ -221,13 +225,13 @@ impl CacheConfig {
                 seed: current.seed,
                 ..default
             },
-            View::Photos => CacheConfig {
+            CacheView::Photos => CacheConfig {
                 presses: current.presses,
                 invalidates: current.invalidates,
                 mitigations: Mitigations { asks_once: current.mitigations.asks_once, ..default.mitigations },
                 ..default
             },
-            View::Typed => CacheConfig { typed: current.typed, n_slots: current.n_slots, ..default },
+            CacheView::Typed => CacheConfig { typed: current.typed, n_slots: current.n_slots, ..default },
         }
     }
 }
@@ -277,7 +281,7 @@ const SERVICE_INPUTS: ServiceInputs<CacheConfig> = ServiceInputs {
         }),
         SentencePart::Noun(" query a second.", " queries a second."),
     ],
-    is_active: |config| config.view == View::ColdStart && config.per_s.is_some(),
+    is_active: |config| config.view == CacheView::ColdStart && config.per_s.is_some(),
     activate: |config| {
         let hits = config.hits_percent();
         let load = config.traffic.unwrap_or(u32::from(config.busy) * config.capacity / u32::from(100 - hits));

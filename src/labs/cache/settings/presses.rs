@@ -5,7 +5,7 @@ use std::ops::Range;
 use faultline_model::caching::cache_aside::Operation;
 use faultline_model::tick::Tick;
 
-use super::{CacheConfig, TYPED_MAX, View};
+use super::{CacheConfig, CacheView, TYPED_MAX};
 use crate::lab_kit::page_state::PressableConfig;
 use crate::lab_kit::settings::setting::{Control, SettingValue};
 use crate::labs::cache::run::timeline::start_of;
@@ -21,12 +21,12 @@ pub const PRESSES_MAX: usize = 100;
 impl CacheConfig {
     /// Returns the number of requests and edits in the picture of the slots.
     pub fn n_operations(&self) -> usize {
-        if self.view == View::Typed { self.requests().1.len() } else { self.presses.len() }
+        if self.view == CacheView::Typed { self.requests().1.len() } else { self.presses.len() }
     }
 
     /// Returns whether the run has no room for another press.
     pub fn is_full(&self) -> bool {
-        self.n_operations() >= if self.view == View::Typed { TYPED_MAX } else { PRESSES_MAX }
+        self.n_operations() >= if self.view == CacheView::Typed { TYPED_MAX } else { PRESSES_MAX }
     }
 }
 
@@ -38,13 +38,13 @@ impl PressableConfig for CacheConfig {
         let n_before = self.n_operations();
         match self.view {
             _ if self.is_full() => {}
-            View::Photos => self.presses.push(*press),
-            View::Typed => {
+            CacheView::Photos => self.presses.push(*press),
+            CacheView::Typed => {
                 if let Some(name) = self.requests().0.get(press.key() as usize) {
                     self.typed = format!("{} {name}", self.typed);
                 }
             }
-            View::ColdStart | View::Policies => {}
+            CacheView::ColdStart | CacheView::Policies => {}
         }
         start_of(n_before)..start_of(self.n_operations())
     }

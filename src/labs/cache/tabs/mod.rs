@@ -11,7 +11,7 @@ use self::panels::{by_size, expiry, guarantees, metrics, more};
 use self::theory::theory;
 use super::run::challenge::measures;
 use super::run::{CacheRun, FinishedRun};
-use super::settings::{CacheConfig, View};
+use super::settings::{CacheConfig, CacheView};
 use super::strings;
 use super::view::zipf_slider;
 use crate::lab_kit::controls::advanced::{ADVANCED, advanced_with};
@@ -52,8 +52,8 @@ static TABS: TabSet<CacheTabProps> = TabSet {
         section(Tab::Theory, strings::EXPIRY, expiry),
         section(Tab::Settings, strings::MORE, |props| client_only(|| more(&props.session))),
         section(Tab::Settings, service_form::SUMMARY, |props| match props.session.config.view {
-            View::ColdStart => service_form::own_numbers(&props.session),
-            View::Policies | View::Photos | View::Typed => placeholder(),
+            CacheView::ColdStart => service_form::own_numbers(&props.session),
+            CacheView::Policies | CacheView::Photos | CacheView::Typed => placeholder(),
         }),
         section(Tab::Settings, ADVANCED, |props| advanced_with(&props.session, || zipf_slider(&props.session))),
     ],

@@ -153,13 +153,13 @@ pub fn expiry(props: &CacheTabProps) -> Html {
 
 /// Renders the less common settings, omitting those shown beside the visualisation.
 pub fn more(session: &Session<CacheConfig>) -> Html {
-    use crate::labs::cache::settings::View;
+    use crate::labs::cache::settings::CacheView;
     let keys: &[&str] = match session.config.view {
-        View::ColdStart if session.config.per_s.is_some() => &["rule", "asks", "keys"],
-        View::ColdStart if session.config.traffic.is_some() => &["rule", "asks", "db", "keys"],
-        View::ColdStart => &["rule", "asks", "db", "busy", "keys"],
-        View::Policies => &["keys"],
-        View::Photos | View::Typed => return placeholder(),
+        CacheView::ColdStart if session.config.per_s.is_some() => &["rule", "asks", "keys"],
+        CacheView::ColdStart if session.config.traffic.is_some() => &["rule", "asks", "db", "keys"],
+        CacheView::ColdStart => &["rule", "asks", "db", "busy", "keys"],
+        CacheView::Policies => &["keys"],
+        CacheView::Photos | CacheView::Typed => return placeholder(),
     };
     let fields = fields(session, "", keys);
     panel("more", strings::MORE, vec![fields])

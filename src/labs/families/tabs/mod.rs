@@ -19,7 +19,7 @@ use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
 use crate::lab_kit::frame::tabs::{RenderedSection, TabSet, section};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::layout::Tab;
-use crate::lab_kit::layout::run_handle::Shared;
+use crate::lab_kit::layout::run_handle::RunDescription;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::history_link;
 use crate::lab_kit::sections::last_result::LastResult;
@@ -110,8 +110,8 @@ pub fn render_tabs(props: &FamiliesTabProps) -> Html {
         let config = linked.at_playhead();
         config.to_permalink_query(&fingerprint(&config))
     };
-    let shared = Shared::new(permalink, move || (TABS.report)(&props));
-    layout.tab_bar(sections, shared, judge)
+    let description = RunDescription::new(permalink, move || (TABS.report)(&props));
+    layout.tab_bar(sections, description, judge)
 }
 
 fn named_stats(run: &FamiliesRun) -> Vec<NamedStats<'_>> {

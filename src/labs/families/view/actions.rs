@@ -5,7 +5,7 @@ use faultline_model::scenario::{Action, Links, STEPS_MAX, Step};
 use faultline_model::tick::Tick;
 use yew::Callback;
 
-use crate::lab_kit::cluster_page::dispatch::{Moment, live_actions};
+use crate::lab_kit::cluster_page::dispatch::{ActionTime, live_actions};
 use crate::lab_kit::live::UserActionKind;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sim::live_params::config_at;
@@ -54,8 +54,8 @@ impl Actions {
 
     fn act_live(&self, kind: UserActionKind, is_gesture: bool) {
         let at = self.playhead.now();
-        let moment = Moment { at, now: self.session.config.scenario.live.until.unwrap_or_default().max(at) };
-        for action in live_actions(&self.session.state, moment, kind, is_gesture) {
+        let time = ActionTime { at, now: self.session.config.scenario.live.until.unwrap_or_default().max(at) };
+        for action in live_actions(&self.session.state, time, kind, is_gesture) {
             self.session.dispatch(action);
         }
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::ordering::ordering_result;
 use super::{displayed, explanation, letter};
 use crate::content::{Card, Distractor, Unit, feedback_for, plain};
-use crate::study::practice::{NumericQuestion, Verdict};
+use crate::study::practice::{NumberVerdict, NumericQuestion};
 use crate::study::question::{Question, QuestionKind, Response};
 use crate::ui::evidence_link::run_link;
 use crate::ui::rich_text::{definition, rich_text};
@@ -98,10 +98,10 @@ fn number_rows(card: &Card, numeric: &NumericQuestion, typed: Option<&str>) -> H
 fn given_number_row(numeric: &NumericQuestion, typed: &str) -> Html {
     let checked = numeric.check(typed).ok();
     let (class, mark) = match checked.map(|(_, verdict)| verdict) {
-        Some(Verdict::Right) => ("right", "✓ Correct"),
+        Some(NumberVerdict::Right) => ("right", "✓ Correct"),
         // A count that is off by one is another answer, not a rounded one.
-        Some(Verdict::Near) if numeric.unit() != Unit::Count => ("wrong", "✗ Not close enough"),
-        Some(Verdict::Near | Verdict::Wrong) => ("wrong", "✗ Not correct"),
+        Some(NumberVerdict::Near) if numeric.unit() != Unit::Count => ("wrong", "✗ Not close enough"),
+        Some(NumberVerdict::Near | NumberVerdict::Wrong) => ("wrong", "✗ Not correct"),
         None => ("wrong", "✗ Not readable"),
     };
 

@@ -8,7 +8,7 @@ use super::recall::{self, Ratings};
 use super::{AnswerControls, CardFrame, CardPhase, answer_controls, marked, marked_answer, use_glossary};
 use crate::content::{Card, CardKind, Distractor, Unit, plain};
 use crate::platform::{browser, embed};
-use crate::study::practice::Verdict;
+use crate::study::practice::NumberVerdict;
 use crate::study::progress::{AnswerMode, Progress, Rating, Review, use_progress};
 use crate::study::question::{AnswerText, Question, QuestionKind, Response};
 use crate::study::round::Answer;
@@ -229,7 +229,7 @@ fn checker(
         let typed = draft.as_ref().and_then(Response::text).unwrap_or_default();
         let message = match numeric.check(typed) {
             // A count that is off by one is another answer, not a rounded one.
-            Ok((_, Verdict::Near)) if *has_second_try && numeric.unit() != Unit::Count => {
+            Ok((_, NumberVerdict::Near)) if *has_second_try && numeric.unit() != Unit::Count => {
                 has_second_try.set(false);
                 "Close, but not close enough. Check your rounding, and try once more.".to_owned()
             }

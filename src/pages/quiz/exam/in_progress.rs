@@ -8,7 +8,7 @@ use super::part_view::{PartFrame, part_controls};
 use super::storage::AttemptHandle;
 use crate::pages::quiz::card_view::{AnswerControls, CardFrame, CardPhase, answer_controls, key_hint};
 use crate::platform::browser;
-use crate::study::exam::{Change, Item, ProblemPart, ShownAnswer, Sitting, Task, format_duration};
+use crate::study::exam::{Change, ExamTask, Item, ProblemPart, ShownAnswer, Sitting, format_duration};
 use crate::study::problem::LETTERS;
 use crate::study::question::{Question, QuestionKind, Response};
 use crate::ui::dialog::Dialog;
@@ -119,14 +119,14 @@ fn question(sitting: &Sitting, handle: &AttemptHandle, name: String, actions: Ht
     let reading = item.reading(response);
 
     match &item.task {
-        Task::Card(question) => html! {
+        ExamTask::Card(question) => html! {
             <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}
                 phase={CardPhase::Exam} {name} {actions}>
                 { note }
                 { card_controls(question, response, reading, on_change) }
             </CardFrame>
         },
-        Task::Part(part) => html! {
+        ExamTask::Part(part) => html! {
             <PartFrame key={item.id()} part={part.clone()} response={response.cloned()}
                 on_change={Some(on_change.clone())} {name} {actions}>
                 { note }

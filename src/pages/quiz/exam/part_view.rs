@@ -8,7 +8,7 @@ use crate::pages::quiz::card_view::{NumberField, choice_button};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::exam::ProblemPart;
-use crate::study::problem::marking::{Verdict, judge};
+use crate::study::problem::marking::{PartVerdict, judge};
 use crate::study::problem::{Expected, Figure, LETTERS, Part, SetQuestion};
 use crate::study::question::Response;
 use crate::ui::viewport::use_viewport;
@@ -143,7 +143,7 @@ fn toggle_button(name: &str, is_pressed: bool, next: Option<Response>, on_change
 
 /// Renders what the student said beside the correct answer.
 pub fn part_rows(part: &Part, response: Option<&Response>) -> Html {
-    let is_right = response.is_some_and(|response| judge(&part.expected, response) == Verdict::Right);
+    let is_right = response.is_some_and(|response| judge(&part.expected, response) == PartVerdict::Right);
     let row = |class: &'static str, text: String, mark: &'static str| {
         html! { <p class={classes!("choice", class)}><span>{ text }</span><span class="mark">{ mark }</span></p> }
     };
@@ -162,7 +162,9 @@ pub fn part_rows(part: &Part, response: Option<&Response>) -> Html {
 pub fn marked_part(posed: &ProblemPart, response: Option<&Response>) -> Html {
     let part = posed.part();
     let note = match response.map(|response| judge(&part.expected, response)) {
-        Some(Verdict::Wrong(Some(note)) | Verdict::Unmarked(note)) => Some(hint(format!("About your answer: {note}"))),
+        Some(PartVerdict::Wrong(Some(note)) | PartVerdict::Unmarked(note)) => {
+            Some(hint(format!("About your answer: {note}")))
+        }
         _ => None,
     };
     let run = (posed.problem.run)(valid_set(part, response));

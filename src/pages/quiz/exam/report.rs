@@ -15,7 +15,7 @@ use crate::pages::teach::share::copy::CopyButton;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Location, Site};
 use crate::platform::route::Route;
-use crate::study::exam::{ExamConfig, Report, Task};
+use crate::study::exam::{ExamConfig, ExamTask, Report};
 use crate::ui::rich_text::definition;
 use crate::ui::widgets::{dynamic_text, message};
 
@@ -140,8 +140,8 @@ fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> 
     let (class, sign) = if is_right { ("right", "✓") } else { ("wrong", "✗") };
 
     let answers = match &item.task {
-        Task::Card(question) => answer_rows(question, response),
-        Task::Part(part) => part_rows(part.part(), response),
+        ExamTask::Card(question) => answer_rows(question, response),
+        ExamTask::Part(part) => part_rows(part.part(), response),
     };
 
     html! {
@@ -157,18 +157,18 @@ fn question_row(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> 
     }
 }
 
-fn subject(task: &Task) -> &'static str {
+fn subject(task: &ExamTask) -> &'static str {
     match task {
-        Task::Card(question) => content::term(&question.card.term).map_or(question.topic.title, |term| &term.title),
-        Task::Part(part) => part.kind.title,
+        ExamTask::Card(question) => content::term(&question.card.term).map_or(question.topic.title, |term| &term.title),
+        ExamTask::Part(part) => part.kind.title,
     }
 }
 
 /// Renders what was asked. Only a problem's first part has its statement.
-fn prompt(task: &Task) -> Html {
+fn prompt(task: &ExamTask) -> Html {
     match task {
-        Task::Card(question) => prompt_view(&question.text(&question.card.prompt), definition),
-        Task::Part(part) => {
+        ExamTask::Card(question) => prompt_view(&question.text(&question.card.prompt), definition),
+        ExamTask::Part(part) => {
             let statement = (part.index == 0)
                 .then(|| html! { <span class="setup">{ message(&part.problem.statement) }{ " " }</span> });
             html! { <>{ for statement }<b>{ &part.part().question }</b></> }

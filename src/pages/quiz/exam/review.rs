@@ -8,7 +8,7 @@ use crate::pages::quiz::card_view::{CardFrame, CardPhase, marked_answer};
 use crate::platform::navigation::{Link, Location, Site};
 use crate::platform::query;
 use crate::platform::route::{CHOSEN_KEY, Route};
-use crate::study::exam::{Item, Report, Task};
+use crate::study::exam::{ExamTask, Item, Report};
 use crate::study::question::Grade;
 use crate::ui::widgets::dynamic_text;
 
@@ -67,13 +67,13 @@ fn marked_question(report: &Report, at: usize, name: String, actions: Html) -> H
     let item = &report.questions.items[at];
     let response = report.answers[at].response.as_ref();
     match &item.task {
-        Task::Card(question) => html! {
+        ExamTask::Card(question) => html! {
             <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}
                 phase={CardPhase::Answered} {name} {actions}>
                 { marked_answer(question, response) }
             </CardFrame>
         },
-        Task::Part(part) => html! {
+        ExamTask::Part(part) => html! {
             <PartFrame key={item.id()} part={part.clone()} response={response.cloned()} on_change={None}
                 {name} {actions}>
                 { marked_part(part, response) }

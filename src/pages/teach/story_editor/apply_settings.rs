@@ -47,7 +47,7 @@ fn edits(Desk { editor, run, .. }: &Desk, index: usize) -> Vec<SettingEdit> {
 
 fn apply(desk: &Desk, index: usize) {
     let editor = &desk.editor;
-    let steps = match with_settings(&editor.story.steps, index, &edits(desk, index), desk.run.shared.replay) {
+    let steps = match with_settings(&editor.story.steps, index, &edits(desk, index), desk.run.description.replay) {
         Ok(steps) => steps,
         Err(error) => return editor.say(error),
     };

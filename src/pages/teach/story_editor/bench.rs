@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::capture::{end_of, events_since, pause_time, stopped_at};
 use super::state::{Editor, Place};
 use super::{film, form, happened};
-use crate::content::{Answer, Exercise, Scene};
+use crate::content::{Answer, Exercise, ExerciseScene};
 use crate::lab_kit::layout::run_handle::RunHandle;
 use crate::lab_kit::page_state::{Cause, Move};
 use crate::platform::query::{is_live, with_value};
@@ -57,7 +57,7 @@ impl Desk {
         // A live run with a playhead opens paused.
         let query =
             if is_live(scene) { with_value(scene, "at", Some(&end_of(scene).compact())) } else { scene.to_owned() };
-        let scene = Scene { query, from_ms: question_ms.unwrap_or_default().into(), until_ms: None };
+        let scene = ExerciseScene { query, from_ms: question_ms.unwrap_or_default().into(), until_ms: None };
         let answer = if question_ms.is_some() { Answer::Spoken } else { Answer::None };
         let view = Vec::from_iter(question_ms.map(|_| QUESTION_VIEW));
         self.play_requests.emit(NO_REQUESTS);
@@ -163,7 +163,7 @@ fn use_pause(run: &RunHandle) -> Callback<(Tick, usize)> {
     let setter = wanted.setter();
     let (since, n) = *wanted;
 
-    let is_playing_requests = n > 0 && run.shared.events.is_some();
+    let is_playing_requests = n > 0 && run.description.events.is_some();
     let playhead = if is_playing_requests { run.layout.playhead() } else { None };
     let until = if n > 0 { pause_time(&events_since(run, since).requests, since, n) } else { None };
     let has_arrived = playhead.as_ref().zip(until).is_some_and(|(playhead, until)| playhead.at >= until);

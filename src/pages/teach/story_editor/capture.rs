@@ -5,7 +5,7 @@ use percent_encoding::percent_decode_str;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use crate::content::Scene;
+use crate::content::ExerciseScene;
 use crate::lab_kit::layout::run_handle::{LiveEvents, LiveRequest, RunHandle};
 use crate::lab_kit::page_state::scene::end_time;
 use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
@@ -27,7 +27,7 @@ const ACTION_ROOM: Tick = Tick::from_micros(200);
 
 /// Returns the time at which a scene stops, or zero.
 pub fn end_of(scene: &str) -> Tick {
-    end_time(&Scene { query: scene.to_owned(), ..Scene::default() }).unwrap_or_default()
+    end_time(&ExerciseScene { query: scene.to_owned(), ..ExerciseScene::default() }).unwrap_or_default()
 }
 
 /// Returns a scene that stops at another time.
@@ -68,7 +68,7 @@ pub fn scene_on_screen(run: &RunHandle) -> Result<String, String> {
     if let Some(reason) = run.layout.no_link {
         return Err(reason.to_owned());
     }
-    let scene = decoded(&(run.shared.permalink)())?;
+    let scene = decoded(&(run.description.permalink)())?;
     Ok(match run.layout.playhead().map(|playhead| (playhead.now(), playhead.end)) {
         Some(_) if is_live(&scene) && value_of(&scene, "at").is_none() => scene,
         Some((Tick::ZERO, end)) if !is_live(&scene) => stopped_at(&scene, end),
@@ -85,12 +85,12 @@ pub fn continues(scene: &str, before: &str) -> bool {
 }
 
 pub fn events_since(run: &RunHandle, from: Tick) -> LiveEvents {
-    run.shared.events.as_ref().map(|events| events(from)).unwrap_or_default()
+    run.description.events.as_ref().map(|events| events(from)).unwrap_or_default()
 }
 
 /// Returns the run of a step that plays `scene` from a time on. That scene must be the one on screen.
 pub fn step_run(run: &RunHandle, scene: String, from: Tick) -> StepRun {
-    let asked_at = match run.shared.events {
+    let asked_at = match run.description.events {
         Some(_) => events_since(run, from).question_time(from, end_of(&scene)),
         None => from,
     };

@@ -37,7 +37,7 @@ struct JudgedCondition {
 
 /// Returns the limits that can be judged on this run, in words. They are those of the lab's challenges. A count is met
 /// if the run reaches it by itself.
-fn offered(RunHandle { layout, judge, shared }: &RunHandle) -> Vec<OfferedLimit> {
+fn offered(RunHandle { layout, judge, description }: &RunHandle) -> Vec<OfferedLimit> {
     let mut limits: Vec<OfferedLimit> = Vec::new();
     for Requirement { name, value, .. } in layout.exercises.goals().flat_map(|goal| goal.requirements()) {
         // The author types a number, so one example of it is enough.
@@ -52,7 +52,7 @@ fn offered(RunHandle { layout, judge, shared }: &RunHandle) -> Vec<OfferedLimit>
         }
     }
 
-    let Some(unaided) = shared.unaided_counts.as_ref().map(|count| count()) else { return limits };
+    let Some(unaided) = description.unaided_counts.as_ref().map(|count| count()) else { return limits };
     for goal in layout.exercises.goals() {
         if let Answer::Count { of, needed } = goal.answer.clone() {
             let is_met = unaided.iter().any(|(name, n)| *name == of && *n >= needed);

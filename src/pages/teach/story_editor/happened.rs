@@ -47,7 +47,7 @@ pub fn happened(desk: &Desk) -> Html {
         radio_group("What students see", &["Before the answer", "After"], selected, on_select)
     });
 
-    let stretch = if desk.run.shared.events.is_some() { stretch(desk) } else { None };
+    let stretch = if desk.run.description.events.is_some() { stretch(desk) } else { None };
     let events = stretch.map(|(from, until)| events(desk, from, until));
     html! { <div class="happened"><>{ for events }</><>{ for when }</></div> }
 }

@@ -64,7 +64,7 @@ pub fn new_step(desk: &Desk, index: usize, has_origin: bool) -> Html {
 fn how_to_add(run: &RunHandle) -> &'static str {
     if run.layout.playhead().is_none() {
         "Change the picture or a setting. Then add it as a step."
-    } else if run.shared.events.is_some() {
+    } else if run.description.events.is_some() {
         "Make something happen: crash a server, cut a link or change a setting. Then add it as a step."
     } else {
         "Change the picture or a setting, and pause the run where this step should end."

@@ -28,12 +28,12 @@ pub enum Place {
 #[derive(PartialEq)]
 pub struct EditorState {
     tab: DraftTab<Story>,
-    view: View,
+    view: EditorViewState,
 }
 
 /// The part of the state that is not saved.
 #[derive(Clone, PartialEq)]
-pub struct View {
+pub struct EditorViewState {
     pub place: Place,
     /// Whether a question's picture stops before its answer.
     pub is_before_answer: bool,
@@ -46,7 +46,8 @@ pub struct View {
 impl EditorState {
     pub fn new(tab: DraftTab<Story>, has_scene: bool) -> EditorState {
         let place = Place::New { index: tab.value.steps.len(), has_origin: false };
-        let view = View { place, is_before_answer: true, n_cues: u32::from(!has_scene), message: String::new() };
+        let view =
+            EditorViewState { place, is_before_answer: true, n_cues: u32::from(!has_scene), message: String::new() };
         EditorState { tab, view }
     }
 
@@ -68,7 +69,7 @@ impl EditorState {
 pub struct Editor {
     pub id: String,
     pub story: Rc<Story>,
-    pub view: View,
+    pub view: EditorViewState,
     pub status: SaveStatus,
     pub can_undo: bool,
     state: Rc<RefCell<EditorState>>,
@@ -96,7 +97,7 @@ impl Editor {
         Some((index, self.story.steps.get(index)?))
     }
 
-    /// Returns [`View::n_cues`] as it is now, which may be after this render.
+    /// Returns [`EditorViewState::n_cues`] as it is now, which may be after this render.
     pub fn latest_cue(&self) -> u32 {
         self.state.borrow().view.n_cues
     }
@@ -133,7 +134,12 @@ impl Editor {
     /// Opens a place, and shows its picture.
     pub fn open(&self, place: Place) {
         self.update(|state| {
-            state.view = View { place, is_before_answer: true, n_cues: state.view.n_cues + 1, message: String::new() };
+            state.view = EditorViewState {
+                place,
+                is_before_answer: true,
+                n_cues: state.view.n_cues + 1,
+                message: String::new(),
+            };
         });
     }
 

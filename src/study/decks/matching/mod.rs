@@ -16,7 +16,7 @@ use super::{UserDeck, answer_position};
 
 /// Whether a card continues the old card with which it is compared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
+pub enum MatchVerdict {
     Same,
     New,
     InDoubt,
@@ -27,13 +27,13 @@ pub enum Verdict {
 pub struct CardMatch {
     /// The index of the old card with which it is compared. Only a new card may have none.
     pub old: Option<usize>,
-    pub verdict: Verdict,
+    pub verdict: MatchVerdict,
 }
 
 impl CardMatch {
     /// Returns the index of the old card whose id it takes.
     pub fn continued(self) -> Option<usize> {
-        if self.verdict == Verdict::Same { self.old } else { None }
+        if self.verdict == MatchVerdict::Same { self.old } else { None }
     }
 }
 
@@ -66,7 +66,7 @@ impl DeckMatching {
 
     /// Compares the card with index `new` with another old card, which reopens the question.
     pub fn compare(&mut self, new: usize, old: Option<usize>) {
-        let verdict = if old.is_some() { Verdict::InDoubt } else { Verdict::New };
+        let verdict = if old.is_some() { MatchVerdict::InDoubt } else { MatchVerdict::New };
         self.matches[new] = CardMatch { old, verdict };
     }
 
@@ -76,9 +76,9 @@ impl DeckMatching {
         let Some(old) = self.matches[new].old else { return };
 
         if let Some(rival) = self.matches.iter_mut().find(|other| other.continued() == Some(old)) {
-            rival.verdict = Verdict::InDoubt;
+            rival.verdict = MatchVerdict::InDoubt;
         }
-        self.matches[new].verdict = Verdict::Same;
+        self.matches[new].verdict = MatchVerdict::Same;
     }
 
     /// Like [`confirm`](Self::confirm), but never overrules another answer.
@@ -91,12 +91,12 @@ impl DeckMatching {
 
     /// Records that the card with index `new` is a new card.
     pub fn reject(&mut self, new: usize) {
-        self.matches[new].verdict = Verdict::New;
+        self.matches[new].verdict = MatchVerdict::New;
     }
 
     /// Returns the indices of the cards that are in doubt.
     pub fn in_doubt(&self) -> Vec<usize> {
-        (0..self.matches.len()).filter(|&new| self.matches[new].verdict == Verdict::InDoubt).collect()
+        (0..self.matches.len()).filter(|&new| self.matches[new].verdict == MatchVerdict::InDoubt).collect()
     }
 
     /// Returns the indices of the old cards that no card continues so far.
@@ -107,7 +107,7 @@ impl DeckMatching {
 
     /// Returns the indices of the old cards that go, however the open questions are answered.
     pub fn removed(&self) -> Vec<usize> {
-        let wanted = self.matches.iter().filter(|card| card.verdict != Verdict::New);
+        let wanted = self.matches.iter().filter(|card| card.verdict != MatchVerdict::New);
         let wanted: BTreeSet<usize> = wanted.filter_map(|card| card.old).collect();
         (0..self.n_old).filter(|old| !wanted.contains(old)).collect()
     }
@@ -115,10 +115,10 @@ impl DeckMatching {
     pub fn tally(&self) -> Tally {
         let count = |verdict| self.matches.iter().filter(|card| card.verdict == verdict).count();
         Tally {
-            n_kept: count(Verdict::Same),
-            n_new: count(Verdict::New),
+            n_kept: count(MatchVerdict::Same),
+            n_new: count(MatchVerdict::New),
             n_removed: self.removed().len(),
-            n_in_doubt: count(Verdict::InDoubt),
+            n_in_doubt: count(MatchVerdict::InDoubt),
         }
     }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::similarity::{self, Candidate};
 use super::wording::{self, CardText};
-use super::{CardMatch, Verdict};
+use super::{CardMatch, MatchVerdict};
 use crate::study::decks::CardDraft;
 
 /// Returns the match of each new card.
@@ -54,13 +54,13 @@ impl<'a> Pairing<'a> {
         Pairing {
             old: wording::read_all(old),
             new: wording::read_all(new),
-            matches: vec![CardMatch { old: None, verdict: Verdict::New }; new.len()],
+            matches: vec![CardMatch { old: None, verdict: MatchVerdict::New }; new.len()],
             is_old_paired: vec![false; old.len()],
         }
     }
 
     /// Pairs two cards, unless stronger evidence has paired one of them.
-    fn link(&mut self, old: usize, new: usize, verdict: Verdict) {
+    fn link(&mut self, old: usize, new: usize, verdict: MatchVerdict) {
         if self.is_old_paired[old] || self.matches[new].old.is_some() {
             return;
         }
@@ -77,7 +77,7 @@ impl<'a> Pairing<'a> {
 
     fn pair_by_text(&mut self, key_of: KeyOf) {
         for (old, new) in self.unique_pairs(key_of) {
-            self.link(old, new, Verdict::Same);
+            self.link(old, new, MatchVerdict::Same);
         }
     }
 
@@ -85,7 +85,7 @@ impl<'a> Pairing<'a> {
         for (old, new) in self.unique_pairs(|text| vec![&text.question]) {
             // "Which statement is true?" asks something else once all its statements are replaced.
             if !self.old[old].has_only_other_choices(&self.new[new]) {
-                self.link(old, new, Verdict::Same);
+                self.link(old, new, MatchVerdict::Same);
             }
         }
     }
@@ -104,7 +104,7 @@ impl<'a> Pairing<'a> {
             // Among cards with one question, a generated id only tells which of them comes first.
             let was_edited = text.has_unique_question && text.question != self.old[old].question;
             if was_edited || !text.card.has_generated_id() {
-                self.link(old, new, Verdict::Same);
+                self.link(old, new, MatchVerdict::Same);
             }
         }
     }
@@ -139,14 +139,14 @@ impl<'a> Pairing<'a> {
 
         for pair in rewordings {
             if n_partners_of_old[pair.old] == 1 && n_partners_of_new[pair.new] == 1 {
-                self.link(pair.old, pair.new, Verdict::Same);
+                self.link(pair.old, pair.new, MatchVerdict::Same);
             }
         }
     }
 
     fn suggest_similar(&mut self, candidates: &[Candidate]) {
         for pair in candidates {
-            self.link(pair.old, pair.new, Verdict::InDoubt);
+            self.link(pair.old, pair.new, MatchVerdict::InDoubt);
         }
     }
 
@@ -155,7 +155,7 @@ impl<'a> Pairing<'a> {
         let mut next_old = Some(0);
         for new in 0..self.new.len() {
             if let Some(old) = next_old.filter(|&old| old < self.old.len()) {
-                self.link(old, new, Verdict::InDoubt);
+                self.link(old, new, MatchVerdict::InDoubt);
             }
             next_old = self.matches[new].old.map(|old| old + 1);
         }

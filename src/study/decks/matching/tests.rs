@@ -19,8 +19,8 @@ fn rows(rows: &str) -> UserDeck {
 /// Lists each card's old index, with `?` if it is in doubt, or `new`.
 fn describe(matching: &DeckMatching) -> String {
     let word = |found: &CardMatch| match (found.verdict, found.old) {
-        (Verdict::Same, Some(old)) => old.to_string(),
-        (Verdict::InDoubt, Some(old)) => format!("{old}?"),
+        (MatchVerdict::Same, Some(old)) => old.to_string(),
+        (MatchVerdict::InDoubt, Some(old)) => format!("{old}?"),
         _ => "new".to_owned(),
     };
     matching.matches().iter().map(word).collect::<Vec<_>>().join(" ")

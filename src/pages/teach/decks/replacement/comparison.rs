@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::ReviewContext;
 use crate::platform::browser;
 use crate::study::decks::CardDraft;
-use crate::study::decks::matching::{DeckMatching, Verdict};
+use crate::study::decks::matching::{DeckMatching, MatchVerdict};
 use crate::ui::widgets::{button, hint, paragraph, placeholder, select};
 
 /// Maximum length of a question in the drop-down, in characters.
@@ -58,7 +58,7 @@ fn radio_name(index: usize) -> String {
 
 fn verdict_radios(context: &ReviewContext, index: usize) -> Html {
     let current = context.review.matching.matches()[index].verdict;
-    let radio = |label: &'static str, verdict: Verdict, answer: fn(&mut DeckMatching, usize)| {
+    let radio = |label: &'static str, verdict: MatchVerdict, answer: fn(&mut DeckMatching, usize)| {
         let onchange = context.on(move |review, _| answer(&mut review.matching, index));
         html! {
             <label class="check">
@@ -69,8 +69,8 @@ fn verdict_radios(context: &ReviewContext, index: usize) -> Html {
 
     html! {
         <div class="actions">
-            { radio("The same card", Verdict::Same, DeckMatching::confirm) }
-            { radio("A new card", Verdict::New, DeckMatching::reject) }
+            { radio("The same card", MatchVerdict::Same, DeckMatching::confirm) }
+            { radio("A new card", MatchVerdict::New, DeckMatching::reject) }
         </div>
     }
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::study::decks::matching::{DeckMatching, Tally, Verdict};
+use crate::study::decks::matching::{DeckMatching, MatchVerdict, Tally};
 use crate::study::decks::{CardDraft, UserDeck};
 use crate::ui::format::{counted, format_thousands};
 use crate::ui::widgets::{button, dynamic_text, error_message, hint, placeholder, status};
@@ -80,9 +80,9 @@ impl ReviewContext {
         let new = &self.new.cards[index];
         let is_changed = |old: &CardDraft| old.prompt != new.prompt || old.full_answer() != new.full_answer();
         match found.verdict {
-            Verdict::InDoubt => Some(CardGroup::InDoubt),
-            Verdict::New => Some(CardGroup::New),
-            Verdict::Same => {
+            MatchVerdict::InDoubt => Some(CardGroup::InDoubt),
+            MatchVerdict::New => Some(CardGroup::New),
+            MatchVerdict::Same => {
                 found.old.is_some_and(|old| is_changed(&self.old.cards[old])).then_some(CardGroup::Changed)
             }
         }

@@ -122,7 +122,7 @@ pub fn proposed_sentence(last: Option<&LiveRequest>) -> String {
     let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     // Drop sentences from the end until the rest fits.
     while text.chars().count() > TEXT_MAX {
-        text.truncate(text[..text.len() - 1].rfind(". ").map_or(0, |end| end + 1));
+        text.truncate(text.rfind(". ").map_or(0, |end| end + 1));
     }
     text
 }
@@ -246,6 +246,21 @@ mod tests {
         let events = LiveEvents { actions: Vec::new(), requests: requests.into() };
         let described = |until| request_on_screen(&events, Tick(until)).map(|request| request.returned.0);
         assert_eq!([1_500, 2_200, 3_100, 3_500].map(described), [Some(1_000), None, Some(3_000), None]);
+    }
+
+    #[test]
+    fn a_long_proposal_loses_its_last_sentence_whatever_that_ends_in() {
+        let request = LiveRequest {
+            invoked: Tick::ZERO,
+            returned: Tick::ZERO,
+            client: None,
+            is_read: true,
+            status: OpStatus::Ok,
+            value: None,
+            caption: "Ben got 1".to_owned(),
+            explanation: format!("{}“stale”", "Far too long, ".repeat(TEXT_MAX)),
+        };
+        assert_eq!(proposed_sentence(Some(&request)), "Ben got 1.");
     }
 
     #[test]

@@ -47,8 +47,8 @@ impl KeyAxis {
     }
 
     /// Returns the x that lies `offset` positions after the start of the ring.
-    fn x(&self, offset: u32) -> f64 {
-        self.left + (self.right - self.left) * f64::from(offset) / f64::from(self.n_positions)
+    fn x(&self, offset: f64) -> f64 {
+        self.left + (self.right - self.left) * offset / f64::from(self.n_positions)
     }
 
     fn whole_bar(&self, y: f64) -> Rect {
@@ -87,7 +87,9 @@ pub fn view(epoch: &Epoch, layout: &StoreLayout, is_asking: bool) -> Html {
     let bars = Client::BOTH.map(|client| client_bar(epoch, layout, &axis, client, is_asking));
 
     let ring = epoch.cluster.topology().positions();
-    let key_x = axis.x(ring.distance(ring.first(), epoch.key.position)) + 0.5;
+    let key_offset = ring.distance(ring.first(), epoch.key.position);
+    // The pin stands in the middle of the key's position.
+    let key_x = axis.x(f64::from(key_offset) + 0.5);
     let pin = Rect::new((key_x, axis.middle), (6.0, layout.metrics.font * 2.4));
 
     html! {
@@ -128,8 +130,8 @@ fn client_bar(epoch: &Epoch, layout: &StoreLayout, axis: &KeyAxis, client: Clien
 }
 
 fn stretch_mark(axis: &KeyAxis, y: f64, stretch: &Stretch) -> Html {
-    let left = axis.x(stretch.offsets.start);
-    let right = axis.x(stretch.offsets.end);
+    let left = axis.x(stretch.offsets.start.into());
+    let right = axis.x(stretch.offsets.end.into());
     let centre = (f64::midpoint(left, right), y);
     let width = (right - left - GAP).max(MIN_VISIBLE_WIDTH);
 

@@ -195,8 +195,10 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
         "all-to-all" => multi_leader_fingerprint(Topology::AllToAll, Conflicts::LastWriteWins, setup),
         "ring" => multi_leader_fingerprint(Topology::Ring, Conflicts::Siblings, setup),
         "star" => multi_leader_fingerprint(Topology::Star, Conflicts::Merge, setup),
-        "single-leader" => run(&single_leader(true), &setup).trace.fingerprint(),
-        "split-brain" => run(&single_leader(false), &setup).trace.fingerprint(),
+        "single-leader" | "split-brain" => {
+            let is_safe = protocol == "single-leader";
+            run(&single_leader(is_safe), &setup).trace.fingerprint()
+        }
         _ => return Err(format!("no protocol `{protocol}`")),
     })
 }

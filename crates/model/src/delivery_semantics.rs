@@ -259,6 +259,7 @@ impl Simulation<'_> {
         }
     }
 
+    /// Completes a unit: commits its steps and begins the next unit, unless it fails or is rolled back.
     fn finish(&mut self, &Task { at, server, unit, is_duplicate }: &Task) {
         if is_duplicate {
             self.is_dequeued = true;
@@ -273,10 +274,11 @@ impl Simulation<'_> {
             }
         }
 
-        let is_known = steps.contains(&Step::Note) && self.look_up_key(at, server).is_some();
+        let is_key_recorded = steps.contains(&Step::Note) && self.look_up_key(at, server).is_some();
         let is_transaction = steps.len() > 1;
         let confirms_too_late = steps.contains(&Step::Confirm) && self.is_dequeued;
-        if is_known || is_transaction && confirms_too_late {
+        let is_rolled_back = is_key_recorded || (is_transaction && confirms_too_late);
+        if is_rolled_back {
             self.record(at, server, DeliveryEventKind::Undone);
             if !self.is_dequeued {
                 self.ack_duplicate(at, server);

@@ -391,14 +391,16 @@ impl<P: Explorable> State<P> {
         replies
     }
 
-    fn invoke(&mut self, protocol: &P, scope: &Scope, number: usize) {
-        let queued = scope.scripts[number][self.n_issued[number]].clone();
-        self.n_issued[number] += 1;
+    /// Issues the next request in a client's script, which reaches its replica at once.
+    fn invoke(&mut self, protocol: &P, scope: &Scope, client_index: usize) {
+        let queued = scope.scripts[client_index][self.n_issued[client_index]].clone();
+        self.n_issued[client_index] += 1;
 
         let op = OpId(self.history().len() as u32);
-        let client = number as u8;
+        let client = client_index as u8;
         let replica = queued.replica.unwrap_or(client) % scope.n_replicas;
         let key = queued.key;
+        // A write without a value gets a unique one.
         let action = queued.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
         let has_written = self
             .history()
@@ -421,7 +423,7 @@ impl<P: Explorable> State<P> {
         self.history.change(|history| history.push(operation));
         self.record(Transition::Invoked(op));
 
-        let request = Request { op, client, key, action, context: self.contexts.0[number], has_written };
+        let request = Request { op, client, key, action, context: self.contexts.0[client_index], has_written };
         self.handle(replica, |replica, out| protocol.on_request(replica, &request, out));
     }
 

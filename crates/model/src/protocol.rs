@@ -278,7 +278,8 @@ impl<P: Protocol> Outbox<'_, P> {
 
     /// Samples a delay from `latency` with this replica's RNG.
     pub fn delay(&mut self, latency: Latency) -> Tick {
-        latency.draw(Leg::Write, true, self.rng)
+        let is_remote = true;
+        latency.draw(Leg::Write, is_remote, self.rng)
     }
 
     /// Returns the ids of all other replicas.

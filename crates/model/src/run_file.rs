@@ -163,7 +163,7 @@ impl RecordedRun {
         self.stored[..until].iter().rev().find(|(_, id, _)| *id == replica).map_or(&[], |(.., values)| values)
     }
 
-    /// Serialises the run.
+    /// Serialises the run as a header and then one line for each record, whose first letter gives its kind.
     pub fn to_text(&self) -> String {
         let RecordedRun { n_replicas, n_clients, end, is_truncated, .. } = self;
         let mut text = format!("{FORMAT} {VERSION} {n_replicas} {n_clients} {} {is_truncated}\n", end.0);

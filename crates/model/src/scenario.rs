@@ -377,6 +377,7 @@ fn parse_request(name: &str, text: &str) -> Result<ClientRequest, StepError> {
     let amount = |text: &str| text.parse().map_err(|_| StepError::Shape(example));
     let action = match (name, value) {
         ("read", None) => Some(Command::Read),
+        // The simulator assigns the value.
         ("write", None) => None,
         ("write", Some(value)) => Some(Command::Write(parse_value(value)?)),
         ("add", Some(value)) => Some(Command::Add(word(value)?)),

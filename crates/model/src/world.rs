@@ -499,6 +499,7 @@ impl<P: Protocol> World<'_, P> {
         });
     }
 
+    /// Delivers a message that has arrived, unless it was dropped, is held, or meets a partition or a crash.
     fn on_arrival(&mut self, message: MessageId) {
         let MessageRecord { from, to, fate: status, .. } = *nth(&mut self.trace.journeys, message.0);
         if status != DeliveryStatus::Underway {
@@ -596,6 +597,7 @@ fn push_message(
 
 // Clients.
 impl<P: Protocol> World<'_, P> {
+    /// Sends a client's request, or queues it if the client is still waiting for an answer.
     fn invoke(&mut self, client_request: ClientRequest) {
         let ClientRequest { client, key, .. } = client_request;
         for new_client in self.sessions.len() as u8..client + 1 {
@@ -608,11 +610,12 @@ impl<P: Protocol> World<'_, P> {
 
         let op = OpId(self.trace.operations.len() as u32);
         session.pending = Some(op);
+        // A write without a value gets a unique one.
         let action = client_request.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
         let key_context = session.key_context(key);
         let KeyContext { context, has_written, .. } = *key_context;
         let request = Request { op, client, key, action: action.clone(), context, has_written };
-        let after = if action.is_write() { key_context.writes.clone() } else { Vec::new() };
+        let dependencies = if action.is_write() { key_context.writes.clone() } else { Vec::new() };
         key_context.has_written |= action.is_write();
 
         let replica = client_request.replica.unwrap_or_else(|| self.route(client));
@@ -626,7 +629,7 @@ impl<P: Protocol> World<'_, P> {
             received: None,
             returned: None,
             outcome: Outcome::Pending,
-            after,
+            after: dependencies,
         });
         self.queue.n_alive += 1;
         self.n_pending += 1;
@@ -808,6 +811,7 @@ impl Session {
 
 // Steps.
 impl<P: Protocol> World<'_, P> {
+    /// Performs the scenario's step with this index, and schedules its next occurrence if it repeats.
     fn on_step(&mut self, number: u16) {
         let step = &self.setup.steps[usize::from(number)];
         if let Some(next) = step.next(self.now) {

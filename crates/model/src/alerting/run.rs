@@ -169,12 +169,15 @@ impl AlertJob {
         let counts = &self.outcome.counts;
         let [long, short] = self.windows[rule];
         let now = counts.failed.len() - 1;
-        let limit = u64::from(RULES[rule].rate_tenths * settings.allowed_ppm);
-        let is_burning = |window: usize, failed: u64| failed * 10_000_000 > limit * counts.requests_within(now, window);
-        let [in_long, in_short] = [long, short].map(|window| counts.failed_within(now, window));
-        in_long >= u64::from(settings.n_failed_min.max(1))
-            && is_burning(long, in_long)
-            && (!settings.has_short || in_short > 0 && is_burning(short, in_short))
+        // Tenths times parts per million give an error rate in parts per ten million.
+        let error_rate_max = u64::from(RULES[rule].rate_tenths * settings.allowed_ppm);
+        let is_burning =
+            |window: usize, failed: u64| failed * 10_000_000 > error_rate_max * counts.requests_within(now, window);
+        let [failed_in_long, failed_in_short] = [long, short].map(|window| counts.failed_within(now, window));
+
+        let has_enough_failures = failed_in_long >= u64::from(settings.n_failed_min.max(1));
+        let is_still_burning = || failed_in_short > 0 && is_burning(short, failed_in_short);
+        has_enough_failures && is_burning(long, failed_in_long) && (!settings.has_short || is_still_burning())
     }
 }
 

@@ -202,15 +202,17 @@ pub(super) fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, EditError>
     apply_boxed(diagram, &edit).map_err(|error| *error)
 }
 
+/// Adds a cold spare to the component or standby group at `path`, if it can take one.
 pub(super) fn add_cold_spare(diagram: &Diagram, path: &BlockPath) -> Option<Edited> {
     let block = diagram.block(path)?;
     if diagram.enclosing_bridge(path).is_some() {
         return None;
     }
 
-    let (name, n) = match block {
+    let (name, n_units) = match block {
         Block::Component(name) if diagram.standby_units(name).is_some() => {
-            return add_cold_spare(diagram, &path.parent()?.0);
+            let (group_path, _) = path.parent()?;
+            return add_cold_spare(diagram, &group_path);
         }
         Block::Component(name) => (name, 1),
         _ => diagram.as_standby(block).filter(|(_, n)| *n < STANDBY_UNITS_MAX)?,
@@ -218,7 +220,8 @@ pub(super) fn add_cold_spare(diagram: &Diagram, path: &BlockPath) -> Option<Edit
 
     let mut root = Node::from_block(diagram.root().clone());
     let mut specs = diagram.specs().clone();
-    replicate(root.at(path).ok()?, 1, n + 1).ok()?;
+    let n_needed = 1;
+    replicate(root.at(path).ok()?, n_needed, n_units + 1).ok()?;
     specs.set_standby(name, true);
     finish(root, specs).ok()
 }
@@ -243,6 +246,7 @@ pub(super) fn make_bridge(diagram: &Diagram, path: &BlockPath) -> Option<Edited>
 /// Result of an edit step. The error is boxed because it is propagated through every step.
 type EditResult<T> = Result<T, Box<EditError>>;
 
+/// Applies an edit to a copy of the diagram, and checks the result.
 fn apply_boxed(diagram: &Diagram, edit: &Edit) -> EditResult<Edited> {
     let mut root = Node::from_block(diagram.root().clone());
     let mut specs = diagram.specs().clone();

@@ -154,7 +154,8 @@ impl Diagram {
         let names = structure::names(&root);
         specs.retain(&names);
         for name in names {
-            if specs.is_standby(&name) && standby::units_in(&root, &name).is_none() {
+            let has_left_standby_group = specs.is_standby(&name) && standby::units_in(&root, &name).is_none();
+            if has_left_standby_group {
                 specs.set_standby(&name, false);
             }
             match specs.get(&name) {

@@ -219,6 +219,7 @@ impl Parser {
         if self.eat(')') { Ok(members) } else { Err(self.expected_here("`>`, `|` or the closing `)`")) }
     }
 
+    /// Parses replicas such as `2 of 3 app`, or a list such as `2 of (a | b | c)`.
     fn k_of(&mut self, depth: usize) -> ParseResult<Block> {
         let start = self.pos;
         let k = self.whole_number("a whole number such as the 2 in `2 of 3 app`")?;
@@ -259,6 +260,7 @@ impl Parser {
         self.is_digit_at(number) && self.chars.get(unit).is_some_and(|&c| c == '(' || is_name_start(c)) && !is_value
     }
 
+    /// Parses a standby group such as `standby 3 unit`.
     fn standby(&mut self) -> ParseResult<Block> {
         const UNITS: &str = "2 to 9 units, including the active one, such as `standby 3 unit mttf 1000h`";
         self.eat_word("standby");
@@ -357,7 +359,7 @@ impl Parser {
         self.after_word(at, "in").or_else(|| self.after_word(at, "within"))
     }
 
-    /// Parses a log whose outages are at `list`.
+    /// Parses a log such as `down 1h, 2h in 200h`. `list` is the range of characters that holds its outages.
     fn outage_log(&mut self, list: Range<usize>) -> ParseResult<OutageLog> {
         const COMMAS: &str = "commas between the outages, such as `down 1h, 2h, 5h in 200h`";
         const OBSERVED: &str = "an observed time that is longer than all the outages together";
@@ -384,9 +386,10 @@ impl Parser {
         }
 
         self.pos = self.after_in(list.end).unwrap_or(list.end);
-        let (at, observed) = self.duration_text()?;
-        let span = observed.parse().map_err(|error| error_at(at.clone(), NotationErrorKind::Duration(error)))?;
-        OutageLog::new(outages, span).ok_or_else(|| expected_instead_of(&observed, at, OBSERVED))
+        let (observed_at, observed) = self.duration_text()?;
+        let observed_time =
+            observed.parse().map_err(|error| error_at(observed_at.clone(), NotationErrorKind::Duration(error)))?;
+        OutageLog::new(outages, observed_time).ok_or_else(|| expected_instead_of(&observed, observed_at, OBSERVED))
     }
 
     /// Parses what follows `rate`.

@@ -365,11 +365,12 @@ impl<'a> RegisterSearch<'a> {
             return Some((Reason::OldAfterNew, vec![read.id, other.id]));
         }
 
-        if !changes(&read) {
+        // What remains is a lost update: two operations that both replaced the same value.
+        if !replaces_value(&read) {
             return None;
         }
         let earlier_reads = others().take_while(|other| other.id < read.id);
-        let other = earlier_reads.filter(|other| other.outcome.seen() == read.outcome.seen()).find(changes)?;
+        let other = earlier_reads.filter(|other| other.outcome.seen() == read.outcome.seen()).find(replaces_value)?;
         Some((Reason::SameBefore, vec![read.id, other.id]))
     }
 
@@ -406,7 +407,7 @@ fn fits(operation: &Operation, state: &Option<Value>) -> bool {
 }
 
 /// Returns whether the operation read a single value and replaced it with a different one.
-fn changes(operation: &&Operation) -> bool {
+fn replaces_value(operation: &&Operation) -> bool {
     let before = match operation.outcome.seen() {
         [] => None,
         [seen] => Some(&seen.value),

@@ -218,18 +218,24 @@ impl ViolationKind {
         second: Option<&Operation>,
         third: Option<&Operation>,
     ) -> fmt::Result {
-        let seen_text = first.map(|first| format_seen(first.outcome.seen())).unwrap_or_default();
-        let missed = second.map(|write| format!("{write} was done at {}", return_time(write))).unwrap_or_default();
-        let earlier = second.map(|read| format!("{read} at {} saw", ms(read.invoked))).unwrap_or_default();
-        let other = second.map(|read| format_seen(read.outcome.seen())).unwrap_or_default();
+        let seen = first.map(|read| format_seen(read.outcome.seen())).unwrap_or_default();
+        // The second witness. Each kind of violation documents what it is.
+        let other = second.map(Operation::to_string).unwrap_or_default();
+        let other_seen = second.map(|read| format_seen(read.outcome.seen())).unwrap_or_default();
+        let other_end = second.map(return_time).unwrap_or_default();
+        let timed_other = second.map(|other| format!("{other} at {}", ms(other.invoked))).unwrap_or_default();
 
         match self {
             ViolationKind::AckedWriteLost { held } => {
                 write!(text, " was done, and is lost: the replicas that are up hold {}", join_and(held.iter()))
             }
-            ViolationKind::StaleRead => write!(text, " saw {seen_text}, though {missed}"),
-            ViolationKind::ReadYourWrites => write!(text, " saw {seen_text}, though its own {missed}"),
-            ViolationKind::MonotonicReads => write!(text, " saw {seen_text}, though {earlier} {other}, which is newer"),
+            ViolationKind::StaleRead => write!(text, " saw {seen}, though {other} was done at {other_end}"),
+            ViolationKind::ReadYourWrites => {
+                write!(text, " saw {seen}, though its own {other} was done at {other_end}")
+            }
+            ViolationKind::MonotonicReads => {
+                write!(text, " saw {seen}, though {timed_other} saw {other_seen}, which is newer")
+            }
             ViolationKind::Diverged { key, left, right } => {
                 let left_values = join_and(left.values.iter());
                 let right_values = join_and(right.values.iter());
@@ -241,25 +247,24 @@ impl ViolationKind {
             }
             ViolationKind::ConsistentPrefix => {
                 let cause = third.map(Operation::to_string).unwrap_or_default();
-                write!(text, " saw {seen_text}, though {earlier} {other}, which came after {cause}")
+                write!(text, " saw {seen}, though {timed_other} saw {other_seen}, which came after {cause}")
             }
             ViolationKind::TwoLeaders { left, right } => {
-                let other = second.map(|write| format!("{write} at {}", ms(write.invoked))).unwrap_or_default();
-                write!(text, " was acknowledged by r{left}, and {other} by r{right}, while both led")
+                write!(text, " was acknowledged by r{left}, and {timed_other} by r{right}, while both led")
             }
             ViolationKind::NotLinearizable(explanation) => match explanation.reason {
                 Reason::Siblings if first.is_some_and(|first| is_merged(first.outcome.seen())) => {
-                    write!(text, " saw {seen_text}, merged from several writes, where one copy has the last one")
+                    write!(text, " saw {seen}, merged from several writes, where one copy has the last one")
                 }
-                Reason::Siblings => write!(text, " saw {seen_text}, and one copy has one value"),
-                Reason::OldAfterWrite => write!(text, " saw {seen_text}, though {missed}"),
+                Reason::Siblings => write!(text, " saw {seen}, and one copy has one value"),
+                Reason::OldAfterWrite => write!(text, " saw {seen}, though {other} was done at {other_end}"),
                 Reason::OldAfterNew => {
-                    write!(text, " saw {seen_text}, though {earlier} {other} before, which is newer")
+                    write!(text, " saw {seen}, though {timed_other} saw {other_seen} before, which is newer")
                 }
-                Reason::SameBefore => write!(text, " saw {seen_text}, which {earlier} too, and both changed it"),
+                Reason::SameBefore => write!(text, " saw {seen}, which {timed_other} saw too, and both changed it"),
                 Reason::NoPlace => {
                     let holds = explanation.could_hold.iter().map(|value| value.as_ref());
-                    write!(text, " saw {seen_text}, where one copy would hold {}", join_or(holds))
+                    write!(text, " saw {seen}, where one copy would hold {}", join_or(holds))
                 }
             },
         }

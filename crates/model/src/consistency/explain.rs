@@ -136,10 +136,10 @@ impl<'a> Explainer<'a> {
         let op = &self.history.ops[read];
         let finds = self.finds(read);
         if op.completion == Completion::Failed {
-            let whose = self.history.describe(read);
+            let name = self.history.describe(read);
             let key = &op.key;
             let expected = &op.expected;
-            format!("{whose} fails, although {key} cannot hold anything but {expected} at that point.")
+            format!("{name} fails, although {key} cannot hold anything but {expected} at that point.")
         } else if self.suppliers(read).next().is_none() {
             let advice = self
                 .near_match(read)
@@ -166,47 +166,57 @@ impl<'a> Explainer<'a> {
     fn pair(&self, a: usize, b: usize) -> Option<String> {
         let first = &self.history.ops[a];
         let second = &self.history.ops[b];
-        let [whose_a, whose_b] = [a, b].map(|op| self.history.describe(op));
+        let [first_name, second_name] = [a, b].map(|op| self.history.describe(op));
         let key = &first.key;
 
         let both_swap = [first, second].iter().all(|op| (op.kind, op.completion) == (OpKind::Cas, Completion::Ok));
         if both_swap && first.expected == second.expected {
             let equation = self.equation(a, &first.expected);
             return Some(format!(
-                "{whose_a} and {whose_b} both succeed, but whichever comes second can no longer find {equation}."
+                "{first_name} and {second_name} both succeed, but whichever comes second can no longer find {equation}."
             ));
         }
         if !self.precedes(a, b) || !second.reads() {
             return None;
         }
 
-        let older = self.seen(b);
-        let is_cas = second.kind == OpKind::Cas;
+        let seen = self.seen(b);
         Some(match (first.completion, second.completion) {
-            (Completion::Failed, Completion::Ok) if older == first.expected => format!(
-                "{whose_a} fails, so {key} is not {older}, yet {} afterwards and nothing can restore it in between.",
+            (Completion::Failed, Completion::Ok) if seen == first.expected => format!(
+                "{first_name} fails, so {key} is not {seen}, yet {} afterwards and nothing can restore it in between.",
                 self.finds(b)
             ),
-            (Completion::Ok, Completion::Failed) if older == first.value => {
-                format!(
-                    "{whose_b} fails, although {key} holds {older} after {whose_a} and nothing can change it in between."
-                )
-            }
-            (Completion::Ok, Completion::Ok) if older != first.value && first.client == second.client => {
-                let did = if first.writes() { "writes" } else { "reads" };
-                let then = if is_cas { "finds" } else { "reads" };
-                let equation = self.equation(a, &first.value);
-                format!("{} {did} {equation} and then {then} the older value {older}.", self.client(a))
-            }
-            (Completion::Ok, Completion::Ok) if older != first.value => {
-                let client = self.client(b);
-                let kind = if is_cas { "CAS" } else { "read" };
-                format!(
-                    "{whose_a} finishes before {client}’s {kind} starts, yet {client} gets the older value {older}."
-                )
-            }
+            (Completion::Ok, Completion::Failed) if seen == first.value => format!(
+                "{second_name} fails, although {key} holds {seen} after {first_name} and nothing can change it in \
+                 between."
+            ),
+            (Completion::Ok, Completion::Ok) if seen != first.value => self.stale_read(a, b),
             _ => return None,
         })
+    }
+
+    /// Describes a read or CAS that sees an older value than the one that an `earlier` operation wrote or read.
+    fn stale_read(&self, earlier: usize, read: usize) -> String {
+        let ops = &self.history.ops;
+        let client = self.client(read);
+        let older = self.seen(read);
+        let is_cas = ops[read].kind == OpKind::Cas;
+
+        if ops[earlier].client != ops[read].client {
+            let earlier_name = self.history.describe(earlier);
+            let kind = if is_cas { "CAS" } else { "read" };
+            return format!(
+                "{earlier_name} finishes before {client}’s {kind} starts, yet {client} gets the older value {older}."
+            );
+        }
+
+        let equation = self.equation(earlier, &ops[earlier].value);
+        match (ops[earlier].writes(), is_cas) {
+            (true, true) => format!("{client} writes {equation} and then finds the older value {older}."),
+            (true, false) => format!("{client} writes {equation} and then reads the older value {older}."),
+            (false, true) => format!("{client} reads {equation} and then finds the older value {older}."),
+            (false, false) => format!("{client} reads {equation} and then reads the older value {older}."),
+        }
     }
 
     /// Describes a client that reads a value again after it has been replaced.
@@ -246,6 +256,7 @@ impl<'a> Explainer<'a> {
         let history = self.history;
         let write = &history.ops[missed];
         let source = self.source(read);
+        // Whether `missed` is newer than the value that the read returned.
         let is_overwritten = match source {
             ReadSource::Initial => true,
             ReadSource::Write(source) => source != missed && order.causes(source, missed),
@@ -256,24 +267,27 @@ impl<'a> Explainer<'a> {
         }
 
         let earlier_reads = self.ops.iter().filter(|other| history.in_program_order(**other, read));
-        let mut seen = earlier_reads.filter_map(|other| self.source(*other).write());
-        let via = seen.find(|via| *via == missed || order.causes(missed, *via))?;
-        let sees = format!("{} sees {}", self.client(read), history.describe(via));
+        let mut seen_writes = earlier_reads.filter_map(|other| self.source(*other).write());
+        let seen = seen_writes.find(|seen| *seen == missed || order.causes(missed, *seen))?;
+        let reader = self.client(read);
+        let seen_name = history.describe(seen);
 
         let is_one_writer = source.write().is_none_or(|source| history.in_program_order(source, missed));
-        if is_one_writer && history.in_program_order(missed, via) {
-            return Some(format!("{sees} but then misses {write}, which {} wrote first.", self.client(missed)));
+        if is_one_writer && history.in_program_order(missed, seen) {
+            let writer = self.client(missed);
+            return Some(format!("{reader} sees {seen_name} but then misses {write}, which {writer} wrote first."));
         }
+        // The remaining sentences appeal to causal order, but PRAM respects only each writer's own order.
         if self.model == Model::Pram {
             return None;
         }
 
-        let then = if via == missed {
-            format!("and only then {}", history.describe(source.write()?))
-        } else {
-            format!("but then misses {}", history.describe(missed))
-        };
-        Some(format!("{sees} {then}, which causally precedes it."))
+        if seen == missed {
+            let source_name = history.describe(source.write()?);
+            return Some(format!("{reader} sees {seen_name} and only then {source_name}, which causally precedes it."));
+        }
+        let missed_name = history.describe(missed);
+        Some(format!("{reader} sees {seen_name} but then misses {missed_name}, which causally precedes it."))
     }
 
     /// Returns the causal order among at most 32 operations, using only the sources that are certain.
@@ -300,19 +314,23 @@ impl<'a> Explainer<'a> {
         if !matches!(self.model, Model::Linearizable | Model::Sequential) {
             return None;
         }
-        let [a, b, c, d] = self.two_pairs()?;
-        let [p0, p1, q0, q1] = [a, b, c, d].map(|op| &self.history.ops[op]);
-        if p0.client != p1.client || q0.client != q1.client || p0.client == q0.client {
+        // Client `p` performs `p0` and then `p1`, and client `q` performs `q0` and then `q1`.
+        let [p0, p1, q0, q1] = self.two_pairs()?;
+        let ops = &self.history.ops;
+        let is_two_clients =
+            ops[p0].client == ops[p1].client && ops[q0].client == ops[q1].client && ops[p0].client != ops[q0].client;
+        if !is_two_clients {
             return None;
         }
-        let p = self.client(a);
-        let q = self.client(c);
+        let p = self.client(p0);
+        let q = self.client(q0);
 
-        let is_one_key = [p1, q0, q1].iter().all(|op| op.key == p0.key);
+        let is_one_key = [p1, q0, q1].iter().all(|op| ops[*op].key == ops[p0].key);
         if is_one_key {
-            let first = &p0.value;
-            let second = &p1.value;
-            if *first != q1.value || *second != q0.value {
+            let first = &ops[p0].value;
+            let second = &ops[p1].value;
+            let sees_opposite_order = ops[q0].value == *second && ops[q1].value == *first;
+            if !sees_opposite_order {
                 return None;
             }
             return Some(format!(
@@ -321,19 +339,19 @@ impl<'a> Explainer<'a> {
             ));
         }
 
-        let both_miss =
-            p0.key == q1.key && p1.key == q0.key && [b, d].iter().all(|op| self.source(*op) == ReadSource::Initial);
+        let uses_opposite_keys = ops[p0].key == ops[q1].key && ops[p1].key == ops[q0].key;
+        let both_miss = uses_opposite_keys && [p1, q1].iter().all(|op| self.source(*op) == ReadSource::Initial);
         if !both_miss {
             return None;
         }
-        match (p0.kind, q0.kind) {
+        match (ops[p0].kind, ops[q0].kind) {
             (OpKind::Write, OpKind::Write) => Some(format!(
                 "{p} and {q} each write and then miss the other’s write, but in a single order one of the writes comes \
                  first."
             )),
             (OpKind::Read, OpKind::Read) => Some(format!(
                 "{p} sees the write to {} first, and {q} sees the write to {} first. No single order explains both.",
-                p0.key, q0.key
+                ops[p0].key, ops[q0].key
             )),
             _ => None,
         }

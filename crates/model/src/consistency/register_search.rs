@@ -157,25 +157,30 @@ impl RegisterSearch {
         search
     }
 
+    /// Lists the responses up to time `until` in order, each with the lanes that are open just before it.
     fn list_responses(&mut self, until: u64) {
         let Lanes { accesses, by_start, .. } = &self.lanes;
+        // An operation that timed out ends at `u64::MAX`, and has no response.
         let ends: Vec<u64> =
             accesses.iter().map(|access| access.to).filter(|to| *to <= until.min(u64::MAX - 1)).collect();
         let mut in_progress = Vec::<OpenLane>::new();
-        let mut taken = 0_u64;
+        let mut taken_bits = 0_u64;
         let mut n_started = 0;
 
         for at in sorted_by(ends.len(), &|nth| (0, ends[nth])).into_iter().map(|nth| ends[nth]) {
             while let Some(&started) = by_start.get(n_started).filter(|started| accesses[**started].from <= at) {
                 n_started += 1;
-                if accesses[started].to == u64::MAX {
+                let is_timed_out = accesses[started].to == u64::MAX;
+                if is_timed_out {
                     continue;
                 }
+                // A follower joins its leader's lane. Any other operation opens a lane, which needs free bits.
                 if self.lanes.leader(started).is_some() {
-                    let is_own = |lane: &&mut OpenLane| lane.first as usize + usize::from(lane.len) == started;
-                    in_progress.iter_mut().find(is_own).expect("a leader is open until its followers start").len += 1;
-                } else if let Some(lane) = self.lanes.open(started, taken) {
-                    taken |= lane.mask();
+                    let is_its_lane = |lane: &&mut OpenLane| lane.first as usize + usize::from(lane.len) == started;
+                    let lane = in_progress.iter_mut().find(is_its_lane);
+                    lane.expect("a leader is open until its followers start").len += 1;
+                } else if let Some(lane) = self.lanes.open(started, taken_bits) {
+                    taken_bits |= lane.mask();
                     insert_by_response(&mut in_progress, lane, accesses);
                 } else {
                     self.is_truncated = true;
@@ -190,7 +195,7 @@ impl RegisterSearch {
 
             let responder = in_progress.remove(0);
             if responder.len == 1 {
-                taken &= !responder.mask();
+                taken_bits &= !responder.mask();
             } else {
                 let rest = OpenLane { first: responder.first + 1, len: responder.len - 1, ..responder };
                 insert_by_response(&mut in_progress, rest, accesses);
@@ -306,8 +311,9 @@ impl RegisterSearch {
     /// Passes over the `nth` lane's next operation, if it is optional and responds now or holds up another.
     fn skip(&self, state: SearchState, nth: usize) -> Option<SearchState> {
         let (access, done) = self.next_in_lane(state, nth)?;
-        (access.is_optional && (access.has_follower || nth == 0 && !state.is_unread))
-            .then_some(SearchState { done, ..state })
+        let responds_now = nth == 0;
+        let is_useful = access.has_follower || (responds_now && !state.is_unread);
+        (access.is_optional && is_useful).then_some(SearchState { done, ..state })
     }
 
     /// Lets the `nth` lane's next operation take effect, if it is a write that fits.
@@ -319,9 +325,11 @@ impl RegisterSearch {
         }
         let op = access.op;
 
-        // The operation that responds may be read by one that starts later.
-        let is_unread = access.is_optional && nth > 0;
-        if is_unread && (value == state.value || !self.is_wanted(state, value) && !is_marked(&self.is_awaited, value)) {
+        // An optional write needs a reader. The one that responds is exempt, because its reader may start later.
+        let responds_now = nth == 0;
+        let is_unread = access.is_optional && !responds_now;
+        let has_reader = || self.is_wanted(state, value) || is_marked(&self.is_awaited, value);
+        if is_unread && (value == state.value || !has_reader()) {
             return None;
         }
         self.order.push(op);

@@ -33,13 +33,16 @@ pub fn assess_short(history: &History, model: Model, budget: u64) -> Assessment 
     let mut evidence = Evidence::None;
 
     // The first model, linearizability, needs times.
-    for each in Model::ALL.into_iter().skip(usize::from(!history.is_timed)) {
-        let is_implied = Model::ALL.iter().any(|it| it.implies(each) && verdicts[*it as usize] == Verdict::Allowed);
+    for candidate in Model::ALL.into_iter().skip(usize::from(!history.is_timed)) {
+        let is_implied =
+            Model::ALL.iter().any(|it| it.implies(candidate) && verdicts[*it as usize] == Verdict::Allowed);
         checker.steps_left = budget;
-        let found = if is_implied && each != model { Err(GaveUp) } else { checker.witness(each, EVERYTHING) };
-        verdicts[each as usize] = match found {
+        // A stronger model has settled an implied verdict, so only `model` is still searched, for its witness.
+        let skips_search = is_implied && candidate != model;
+        let found = if skips_search { Err(GaveUp) } else { checker.witness(candidate, EVERYTHING) };
+        verdicts[candidate as usize] = match found {
             Ok(Some(witness)) => {
-                if each == model {
+                if candidate == model {
                     evidence = witness;
                 }
                 Verdict::Allowed
@@ -52,9 +55,9 @@ pub fn assess_short(history: &History, model: Model, budget: u64) -> Assessment 
 
     // A model that is undecided by itself forbids whatever a weaker one forbids.
     let searched = verdicts;
-    for each in Model::ALL {
-        if forbidder(each, &searched).is_some() {
-            verdicts[each as usize] = Verdict::Forbidden;
+    for candidate in Model::ALL {
+        if forbidder(candidate, &searched).is_some() {
+            verdicts[candidate as usize] = Verdict::Forbidden;
         }
     }
 
@@ -184,7 +187,8 @@ impl<'a> Checker<'a> {
         Ok(self.extend(&mut search, ops, 0)?.then_some(search.order))
     }
 
-    /// Extends the order by the operations in `left`. `latest` has the last write so far to each key.
+    /// Extends the order by the operations in `left`, and returns whether that is possible. `latest` has the last write
+    /// so far to each key.
     fn extend(&mut self, search: &mut OrderSearch, left: Set, latest: Set) -> Result<bool, GaveUp> {
         if left == 0 {
             return Ok(true);
@@ -205,14 +209,15 @@ impl<'a> Checker<'a> {
                 return Ok(true);
             }
 
-            let current = latest & self.same_key[op];
-            let source = if current == 0 { INITIAL } else { current };
-            if search.latest_allowed[op] & source == 0 {
+            let latest_to_key = latest & self.same_key[op];
+            let source = if latest_to_key == 0 { INITIAL } else { latest_to_key };
+            let fits_now = search.latest_allowed[op] & source != 0;
+            if !fits_now {
                 continue;
             }
 
             let is_write = has(self.writes, op);
-            let latest_after = if is_write { latest & !current | 1 << op } else { latest };
+            let latest_after = if is_write { (latest & !latest_to_key) | (1 << op) } else { latest };
             search.order.push(op);
             if self.extend(search, rest, latest_after)? {
                 return Ok(true);

@@ -101,9 +101,10 @@ impl History {
         let (clients, client_of) = number_clients(first, records);
         let mut history = History { clients, ops: Vec::new(), initial: initial.to_owned(), is_timed: true };
         let mut spans = Vec::<[Time; 2]>::new();
-        let mut are_ticks = true;
+        let mut are_times_drawable = true;
 
-        for index in sorted_by(records.len(), &|index| (0, client_of[index] as u64)) {
+        let by_client = sorted_by(records.len(), &|index| (0, client_of[index] as u64));
+        for index in by_client {
             let Record { client: name, op, start, end } = &records[index];
             let client = client_of[index];
             if let (Some(last), Some([_, last_end])) = (history.ops.last(), spans.last())
@@ -114,16 +115,17 @@ impl History {
             }
 
             let ticks = start.tick().zip(end.tick()).filter(|(start, end)| start <= end);
-            are_ticks &= ticks.is_some();
+            are_times_drawable &= ticks.is_some();
             let (start_tick, end_tick) = ticks.unwrap_or_default();
             history.ops.push(Op { client, start: start_tick, end: end_tick, ..op.clone() });
             spans.push([*start, *end]);
         }
 
-        if !are_ticks || history.has_instantaneous_ops() {
+        if !are_times_drawable || history.has_instantaneous_ops() {
             let mut respaced = history.clone();
             respaced.respace(&spans, Ties::Keep);
-            if !are_ticks || !respaced.has_instantaneous_ops() {
+            // Times that can be drawn are given up only if that gives every operation a length.
+            if !are_times_drawable || !respaced.has_instantaneous_ops() {
                 history = respaced;
             }
         }

@@ -185,8 +185,8 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         } else {
             schedule.has_enough_requests(spec.property)
         };
-        let mut next = Successors { spec, schedule, schedules: Vec::new() };
-        next.add_delays(world.trace());
+        let mut successors = Successors { spec, schedule, schedules: Vec::new() };
+        successors.add_delays(world.trace());
 
         // After the last step, only delaying a message can change a property that is checked on prefixes.
         let is_last_step = is_prefix_checkable && schedule.n_steps == spec.scope.n_steps;
@@ -205,8 +205,8 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
             }
         }
 
-        next.add_phases(&points);
-        next.schedules.into_iter().for_each(|schedule| self.push(schedule));
+        successors.add_phases(&points);
+        successors.schedules.into_iter().for_each(|schedule| self.push(schedule));
         None
     }
 

@@ -131,15 +131,18 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
     /// Returns the moves that are enabled in a state.
     pub fn moves(&self, QuiescentState { env, .. }: &QuiescentState<P>) -> Vec<Move> {
         let SearchSpec { setup, n_homes, property, .. } = self.spec;
+        // Each request comes from a new client.
         let client = env.operations.len() as u8;
+        let is_first_request = client == 0;
         // Reads cannot affect durability, and are pointless before the first write.
-        let has_reads = *property != Property::NoAckedWriteLost && client > 0;
+        let has_reads = *property != Property::NoAckedWriteLost && !is_first_request;
         let can_crash = env.down.count_ones() < u32::from(n_down_max(setup.n_replicas));
 
         let mut moves = Vec::with_capacity(5 * usize::from(setup.n_replicas));
         let candidates = representatives(env.touched, *n_homes, setup.n_replicas);
         for replica in (0..setup.n_replicas).filter(|it| candidates >> it & 1 == 1) {
-            if env.down >> replica & 1 == 1 {
+            let is_down = env.down >> replica & 1 == 1;
+            if is_down {
                 moves.push(Move::Restart(replica));
                 continue;
             }
@@ -152,14 +155,17 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
             if can_crash {
                 moves.push(Move::Crash(replica));
             }
-            if env.leaders >> replica & 1 == 0 {
+            let is_leader = env.leaders >> replica & 1 == 1;
+            if !is_leader {
                 moves.push(Move::ElectionTimeout(replica));
             }
         }
 
-        match env.partition {
-            0 => moves.extend(partition_sides(setup, env.touched).into_iter().map(Move::Partition)),
-            _ => moves.push(Move::Heal),
+        let is_partitioned = env.partition != 0;
+        if is_partitioned {
+            moves.push(Move::Heal);
+        } else {
+            moves.extend(partition_sides(setup, env.touched).into_iter().map(Move::Partition));
         }
         moves
     }
@@ -181,6 +187,7 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
         self.scratch.spare.borrow_mut().push(state);
     }
 
+    /// Makes a move, and runs the cluster until it is quiescent again.
     fn step(&self, state: &mut QuiescentState<P>, next_move: Move) {
         let QuiescentState { servers, env, .. } = state;
         env.now = env.now + PAUSE;
@@ -189,16 +196,20 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
 
         match next_move {
             Move::Write { client, replica, key } | Move::Read { client, replica, key } => {
-                let request = env.invoke(client, replica, key_name(key), matches!(next_move, Move::Write { .. }));
-                if env.down >> replica & 1 == 0 {
-                    self.handle(servers, env, replica, |it, server, out| it.on_request(server, &request, out));
+                let is_write = matches!(next_move, Move::Write { .. });
+                let request = env.invoke(client, replica, key_name(key), is_write);
+                let is_up = env.down >> replica & 1 == 0;
+                if is_up {
+                    self.handle(servers, env, replica, |protocol, server, out| {
+                        protocol.on_request(server, &request, out)
+                    });
                 }
             }
             Move::Crash(id) => {
                 env.down |= 1 << id;
                 env.leaders &= !(1 << id);
                 env.timers.retain(|(owner, _)| *owner != id);
-                self.handle(servers, env, id, |it, server, _| it.on_crash(server));
+                self.handle(servers, env, id, |protocol, server, _| protocol.on_crash(server));
             }
             Move::Restart(id) => {
                 env.down &= !(1 << id);

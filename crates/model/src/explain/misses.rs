@@ -156,24 +156,28 @@ impl MissContext<'_> {
     /// Explains why nobody had sent the write to a replica by `at`. Returns `None` if it was not yet accepted.
     fn unsent(&self, replica: u8, at: Tick) -> Option<TimedMiss> {
         let rules = &self.exchange.rules;
-        let (origin, accepted) = self.exchange.coordinator.filter(|(_, accepted)| *accepted <= at)?;
-        if rules.servers >> replica & 1 == 0 {
+        let (coordinator, accepted) = self.exchange.coordinator.filter(|(_, accepted)| *accepted <= at)?;
+        let is_server = rules.servers >> replica & 1 == 1;
+        if !is_server {
             return Some(self.miss(replica, Reason::NotAReplica, None, accepted));
         }
 
-        let peer = Some(self.endpoint(Endpoint::Replica(origin)));
-        let server = self.facts.source.server(origin);
+        let peer = Some(self.endpoint(Endpoint::Replica(coordinator)));
+        let server = self.facts.source.server(coordinator);
+        let has_passed_it_on = || self.is_ever_sent_by(coordinator) && !self.exchange.asked.is_empty();
         if let Some(server) = server
-            && let Some(crashed) = self.facts.crash_between(origin, accepted, at)
-            && (!self.is_ever_sent_by(origin) || self.exchange.asked.is_empty())
+            && let Some(crashed) = self.facts.crash_between(coordinator, accepted, at)
+            && !has_passed_it_on()
         {
             return Some(self.miss(replica, Reason::Unsent(server), peer, crashed));
         }
 
-        if let Some(miss) = self.unreachable(replica, origin, accepted) {
+        if let Some(miss) = self.unreachable(replica, coordinator, accepted) {
             return Some(miss);
         }
-        if rules.quorum.is_some() {
+        // A leaderless coordinator sends to all of a write's replicas together, so this server was not one of them.
+        let is_leaderless = rules.quorum.is_some();
+        if is_leaderless {
             return Some(self.miss(replica, Reason::NotAReplica, None, accepted));
         }
         Some(self.miss(replica, server.map_or(Reason::Late, Reason::Pending), peer, at))

@@ -235,10 +235,10 @@ impl<'a> Cluster<'a> {
     /// Advances containers whose start-up or backoff has finished.
     fn start(&mut self) {
         let second = self.second;
-        let started_s = self.second + u32::from(self.settings.start_s);
+        let restart_ends_s = self.second + u32::from(self.settings.start_s);
         let has_bug = self.is_active(Incident::Bug);
 
-        let mut n_working = 0;
+        let mut n_started = 0;
         let mut crashed = Vec::new();
         for at in 0..self.pods.len() {
             if self.is_unreachable(&self.pods[at]) {
@@ -249,19 +249,20 @@ impl<'a> Cluster<'a> {
                 ContainerState::Starting(Some(until)) if until <= second && has_bug => crashed.push(at),
                 ContainerState::Starting(Some(until)) if until <= second => {
                     pod.state = ContainerState::Working(second);
-                    n_working += 1;
+                    n_started += 1;
                 }
                 ContainerState::BackingOff(until) if until <= second => {
                     let last_pause_s = pod.backoff.map_or(BACKOFF_S, |(pause_s, _)| pause_s);
                     pod.backoff = Some(((2 * last_pause_s).min(BACKOFF_MAX_S), second));
-                    pod.restart(started_s);
+                    pod.restart(restart_ends_s);
                 }
                 _ => {}
             }
         }
 
-        self.record_if_any(n_working, |n| EventKind::Started { n });
-        if n_working > 0 && self.last_progress_s.is_some() {
+        self.record_if_any(n_started, |n| EventKind::Started { n });
+        let is_updating = self.last_progress_s.is_some();
+        if n_started > 0 && is_updating {
             self.last_progress_s = Some(second);
         }
         self.end_containers(crashed, |n| EventKind::Crashed { n });
@@ -511,17 +512,23 @@ impl<'a> Cluster<'a> {
         let n_new = self.pods.iter().filter(|pod| pod.is_new).count() as u32;
         let headroom = (self.n_wanted + surge).saturating_sub(self.pods.len() as u32);
         let n_created = headroom.min(self.n_wanted.saturating_sub(n_new));
-        self.create_pods(n_created, true);
+        let is_new = true;
+        self.create_pods(n_created, is_new);
+
         let n_ready = self.pods.iter().filter(|pod| self.is_ready(pod)).count() as u32;
-        let n_deleted = self.delete_old(n_ready.saturating_sub(self.n_wanted - unavailable));
+        let n_ready_min = self.n_wanted - unavailable;
+        let n_deleted = self.delete_old(n_ready.saturating_sub(n_ready_min));
         if n_created + n_deleted > 0 {
             self.last_progress_s = Some(self.second);
         }
+
         let n_waiting = self.pods.iter().filter(|pod| pod.is_new && !self.is_ready(pod)).count();
-        if self.pods.iter().all(|pod| pod.is_new) && n_waiting == 0 && n_new >= self.n_wanted {
+        let is_complete = self.pods.iter().all(|pod| pod.is_new) && n_waiting == 0 && n_new >= self.n_wanted;
+        let reaches_deadline = self.last_progress_s == self.second.checked_sub(DEADLINE_S);
+        if is_complete {
             self.last_progress_s = None;
             self.record(EventKind::Updated);
-        } else if self.last_progress_s == self.second.checked_sub(DEADLINE_S) {
+        } else if reaches_deadline {
             self.record(EventKind::Stuck { n: n_waiting as u8 });
         }
     }

@@ -12,11 +12,13 @@ pub fn random_diagram(rng: &mut SimRng, is_broadcast: bool) -> Diagram {
     }
 }
 
+/// Draws one diagram, which may be illegible. Returns `None` if its events do not form a valid diagram.
 fn attempt(rng: &mut SimRng, is_broadcast: bool) -> Option<Diagram> {
     let mut draw = |low: u8, high: u8| between(rng, low.into(), high.into()) as u8;
     let processes = ['A', 'B', 'C'].map(|name| {
-        let is_exact = is_broadcast || name == 'A';
-        Process { name, skew_ms: if is_exact { 0 } else { i32::from(draw(0, 8)) * 10 - 40 } }
+        let has_exact_clock = is_broadcast || name == 'A';
+        // Otherwise the skew is from -40 to 40 ms, in steps of 10.
+        Process { name, skew_ms: if has_exact_clock { 0 } else { i32::from(draw(0, 8)) * 10 - 40 } }
     });
     let kind = if is_broadcast { EventKind::Broadcast } else { EventKind::Send };
     let n_messages = if is_broadcast { 3 } else { 4 };
@@ -28,10 +30,11 @@ fn attempt(rng: &mut SimRng, is_broadcast: bool) -> Option<Diagram> {
         let sender = usize::from(draw(0, 2));
         let message = format!("m{nth}");
         let receiver_offset = usize::from(draw(1, 2));
+        // A broadcast reaches both other processes, and any other message one of them.
         for offset in (1..=2).filter(|offset| is_broadcast || *offset == receiver_offset) {
             let process = (sender + offset) % 3;
-            let tick = tick + draw(2, delay_max);
-            events.push(Event { process, tick, kind: EventKind::Receive, message: message.clone() });
+            let arrival = tick + draw(2, delay_max);
+            events.push(Event { process, tick: arrival, kind: EventKind::Receive, message: message.clone() });
         }
         events.push(Event { process: sender, tick, kind, message });
         tick += draw(2, 4);

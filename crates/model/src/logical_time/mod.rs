@@ -109,11 +109,12 @@ impl Diagram {
         Diagram::from_named(processes, self.names.clone(), self.events.clone(), &self.labels)
     }
 
+    /// Validates a diagram and sorts its events by process and time. `unsorted_labels` are in the order of `unsorted`.
     fn from_named(
         processes: Vec<Process>,
         names: Vec<String>,
         unsorted: Vec<Event>,
-        given: &[String],
+        unsorted_labels: &[String],
     ) -> Result<Diagram, String> {
         if !(2..=4).contains(&processes.len()) || unsorted.iter().any(|event| event.process >= processes.len()) {
             return Err("a diagram needs two to four processes, as in `A: local@1 ; B: local@2`".to_owned());
@@ -135,7 +136,7 @@ impl Diagram {
                 ));
             };
             events.insert(at, event);
-            labels.insert(at, given.get(nth).cloned().unwrap_or_default());
+            labels.insert(at, unsorted_labels.get(nth).cloned().unwrap_or_default());
         }
 
         let diagram = Diagram { processes, names, events, labels };

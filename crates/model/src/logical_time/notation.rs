@@ -52,14 +52,16 @@ impl FromStr for Diagram {
                 return Err(format!("{name} has two lines; join them"));
             }
 
+            let process_index = names.len();
+            // Keeps `b = send(m1)` together as one word.
             let rest = rest.replace(" = ", "=");
             for word in rest.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty()) {
-                let (label, unnamed) = split_label(word);
+                let (label, without_label) = split_label(word);
                 if !label.is_empty() && labels.contains(&label) {
                     return Err(format!("two events are called {label}; rename one"));
                 }
                 labels.push(label);
-                events.push(event(&unnamed, names.len()).ok_or_else(|| not_an_event(word))?);
+                events.push(event(&without_label, process_index).ok_or_else(|| not_an_event(word))?);
                 if is_timed && !word.contains('@') {
                     return Err(missing_tick(word));
                 }

@@ -85,8 +85,8 @@ impl Processes {
                 for &member in group {
                     processes.shared[member] = Some(processes.all.len());
                 }
-                let (members, mttrs): (Vec<Probability>, _) = group.iter().map(|&i| parameters(i)).unzip();
-                let probability = common_cause.shared_part(&members);
+                let (availabilities, mttrs): (Vec<Probability>, _) = group.iter().map(|&i| parameters(i)).unzip();
+                let probability = common_cause.shared_part(&availabilities);
                 processes.all.push(Process { is_shared: true, probability, mttrs, ..process.clone() });
             }
 

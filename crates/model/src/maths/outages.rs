@@ -487,7 +487,9 @@ impl OutageRecorder {
     }
 
     fn year_end(mut self) -> OutageTimeline {
-        self.observe(Tick::YEAR.0, true);
+        // Ends any outage that is still going on.
+        let is_up = true;
+        self.observe(Tick::YEAR.0, is_up);
         self.timeline
     }
 }
@@ -512,10 +514,14 @@ impl OutageTotals {
     /// Processes one year's events.
     fn add_year(&mut self, network: &CounterNetwork, year: &Year) {
         let mut counters = network.nodes.clone();
-        let downs = year.starts_up.iter().enumerate().filter(|(_, up)| !**up);
-        downs.for_each(|(process, _)| network.set_process(&mut counters, process, false));
-        let starts_up = counters[network.root].is_up();
-        let mut recorder = OutageRecorder::new("", starts_up);
+        for (process, &starts_up) in year.starts_up.iter().enumerate() {
+            if !starts_up {
+                network.set_process(&mut counters, process, starts_up);
+            }
+        }
+
+        let system_starts_up = counters[network.root].is_up();
+        let mut recorder = OutageRecorder::new("", system_starts_up);
         for (i, event) in year.events.iter().enumerate() {
             let process = event.process();
             let goes_up = !counters[process].is_up();
@@ -525,12 +531,15 @@ impl OutageTotals {
                 recorder.observe(event.tick(), counters[network.root].is_up());
             }
         }
+
         let timeline = recorder.year_end();
         self.hash.word(timeline.down_total.0);
         self.downtimes.push(timeline.down_total);
         self.n_outages += timeline.n_outages;
-        self.n_outages_begun += timeline.n_outages - u64::from(!starts_up);
-        if self.downtimes.len() == 1 {
+        // An outage at the start of the year began before it.
+        self.n_outages_begun += timeline.n_outages - u64::from(!system_starts_up);
+        let is_first_year = self.downtimes.len() == 1;
+        if is_first_year {
             self.system = timeline;
         }
     }

@@ -186,6 +186,7 @@ impl Samples {
         let mut reads = Vec::with_capacity(n_trials);
         for trial in 0..n_trials {
             let (threshold, write, read) = evaluate_trial(replicas, trial, r, w);
+            // Any other trial is consistent from the start, and counts only towards `n_trials`.
             if threshold > 0.0 {
                 thresholds.push(OrderedF32::new(threshold));
             }

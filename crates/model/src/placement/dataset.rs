@@ -227,12 +227,13 @@ impl NameGenerator {
         NameGenerator { rng: prng::stream(seed, "dataset", "names"), n_each: vec![0; n_surnames] }
     }
 
+    /// Draws a surname, and appends a unique key such as `baller.anna` or `baller.anna.2`.
     fn push(&mut self, keys: &mut Keys) {
-        let first = self.weighted(FIRST.into_iter());
+        let initial = self.weighted(FIRST.into_iter());
         let vowel = self.weighted(VOWELS.into_iter().map(|(_, weight)| weight));
         let middle = self.skewed(MIDDLES.len());
         let ending = self.skewed(ENDINGS.len());
-        let surname = ((first * VOWELS.len() + vowel) * MIDDLES.len() + middle) * ENDINGS.len() + ending;
+        let surname = ((initial * VOWELS.len() + vowel) * MIDDLES.len() + middle) * ENDINGS.len() + ending;
         let n_before = self.n_each[surname];
         self.n_each[surname] += 1;
 
@@ -242,7 +243,7 @@ impl NameGenerator {
             key[length..length + bytes.len()].copy_from_slice(bytes);
             length += bytes.len();
         };
-        add(&[b'a' + first as u8, VOWELS[vowel].0]);
+        add(&[b'a' + initial as u8, VOWELS[vowel].0]);
         add(MIDDLES[middle].as_bytes());
         add(ENDINGS[ending].as_bytes());
         add(b".");

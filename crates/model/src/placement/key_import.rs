@@ -409,7 +409,8 @@ impl Reader {
         first_error.map_or(Ok(numbers), Err)
     }
 
-    /// Inserts the current key, or merges its numbers into those of an earlier row with the same key.
+    /// Inserts the current key with its reads, writes and bytes. If an earlier row has the same key, the reads and
+    /// writes are added up, and the larger size is kept.
     fn upsert(&mut self, numbers: [u32; 3]) -> Result<(), RowError> {
         let key = &self.key;
         if key.is_empty() {
@@ -422,12 +423,12 @@ impl Reader {
 
         let imported = &mut self.imported;
         let columns = [&mut imported.reads, &mut imported.writes, &mut imported.bytes];
-        if let Some(at) = self.index.find_or_insert(key, &imported.keys)? {
+        if let Some(earlier_row) = self.index.find_or_insert(key, &imported.keys)? {
             imported.n_duplicates += 1;
             for (column_index, (column, number)) in columns.into_iter().zip(numbers).enumerate() {
                 if let Some(column) = column {
-                    let before = column[at];
-                    column[at] =
+                    let before = column[earlier_row];
+                    column[earlier_row] =
                         if column_index == BYTES_COLUMN { before.max(number) } else { before.saturating_add(number) };
                 }
             }

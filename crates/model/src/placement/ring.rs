@@ -288,30 +288,32 @@ fn simplify(pieces: Vec<LabelledArc>, n_max: usize) -> Vec<Segment> {
 
 /// Divides the ring into `n` equal sectors, omitting those with nothing to draw.
 fn sectors(pieces: &[LabelledArc], n: u64) -> Vec<Segment> {
-    let bound = |i: u64| ((u128::from(i) << 64) / u128::from(n)) as u64;
+    // The end of the last sector wraps round to zero.
+    let sector_start = |i: u64| ((u128::from(i) << 64) / u128::from(n)) as u64;
     let mut segments = Vec::new();
-    let mut at = 0;
+    let mut piece_index = 0;
     let mut widths = LabelWidths { all: Vec::new(), index_cache: vec![0; 1 << 16] };
     for i in 0..n {
-        let start = bound(i);
-        let end = bound(i + 1).wrapping_sub(1);
+        let start = sector_start(i);
+        let end = sector_start(i + 1).wrapping_sub(1);
 
         widths.all.clear();
         let mut from = start;
         loop {
             // Hashes after the last token belong to the first.
-            let piece = pieces.get(at).copied().unwrap_or(LabelledArc { end: u64::MAX, ..pieces[0] });
+            let piece = pieces.get(piece_index).copied().unwrap_or(LabelledArc { end: u64::MAX, ..pieces[0] });
             let until = piece.end.min(end);
             widths.add(piece.label, until.saturating_sub(from));
             from = until;
             if piece.end >= end {
                 break;
             }
-            at += 1;
+            piece_index += 1;
         }
 
         if let Some((label, width)) = widths.widest() {
             let permille = u128::from(width) * 1_000 / u128::from((end - start).max(1));
+            // A segment starts where the previous one ends.
             segments.push((start.wrapping_sub(1), end, label, permille as u16));
         }
     }

@@ -32,6 +32,8 @@ use crate::job::Job;
 pub const N_HOT_MAX: u8 = 100;
 /// Maximum number of sub-names per name: the usual two digits.
 pub const M_MAX: u16 = 100;
+/// The units of work that placing one sub-name counts as.
+const UNITS_PER_SUB_NAME: u32 = 5;
 
 /// Salting configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -284,6 +286,7 @@ impl SaltJob {
             loads.shards[shard as usize] -= load;
         }
         for number in 0..m {
+            // A mutable record is split. An append-only one goes whole to one sub-name, but reads must query them all.
             let part = if matches!(self.grouping, Grouping::Keys) {
                 split_load(load, m, number)
             } else if number == turn {
@@ -299,7 +302,7 @@ impl SaltJob {
                 loads.shards[shard as usize] += part;
             }
         }
-        1 + 5 * u32::from(m)
+        1 + UNITS_PER_SUB_NAME * u32::from(m)
     }
 }
 

@@ -216,7 +216,7 @@ impl Protocol for CasPaxos {
                 out.send(from, vote);
             }
             Message::Promise { key, ballot, accepted, register } => {
-                let Some(at) = replica.find_proposal(*key, *ballot, false) else { return };
+                let Some(at) = replica.find_proposal(*key, *ballot, AwaitedReply::Promise) else { return };
                 let proposal = &mut replica.proposals[at];
                 if *accepted > proposal.highest_accepted {
                     proposal.highest_accepted = *accepted;
@@ -227,7 +227,7 @@ impl Protocol for CasPaxos {
                 }
             }
             Message::Accepted { key, ballot } => {
-                let Some(at) = replica.find_proposal(*key, *ballot, true) else { return };
+                let Some(at) = replica.find_proposal(*key, *ballot, AwaitedReply::Accepted) else { return };
                 if replica.proposals[at].add_vote(from) == majority(out) {
                     self.on_chosen(replica, at, out);
                 }
@@ -392,6 +392,13 @@ impl CasPaxos {
     }
 }
 
+/// The kind of reply that a proposal collects.
+#[derive(Clone, Copy, PartialEq)]
+enum AwaitedReply {
+    Promise,
+    Accepted,
+}
+
 impl Replica {
     /// Handles `Prepare` or `Accept` as an acceptor, and returns `Promise`, `Accepted` or `Nack`.
     fn vote(&mut self, message: &Message) -> Message {
@@ -424,12 +431,12 @@ impl Replica {
     }
 
     /// Returns the index of the proposal that is waiting for this reply.
-    fn find_proposal(&self, key: ShortStr, ballot: Ballot, is_accepting: bool) -> Option<usize> {
+    fn find_proposal(&self, key: ShortStr, ballot: Ballot, reply: AwaitedReply) -> Option<usize> {
         self.proposals.iter().position(|proposal| {
             let is_phase = match proposal.phase {
                 Phase::Queued => false,
-                Phase::Preparing => !is_accepting,
-                Phase::Accepting(_) => is_accepting,
+                Phase::Preparing => reply == AwaitedReply::Promise,
+                Phase::Accepting(_) => reply == AwaitedReply::Accepted,
             };
             is_phase && proposal.ballot == ballot && proposal.request.key == key
         })

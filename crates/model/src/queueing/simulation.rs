@@ -92,14 +92,15 @@ impl Simulation {
         Simulation::under(&Workload::from(*setup))
     }
 
-    /// Creates a run with an optional explicit arrival rate.
+    /// Creates a run in which requests arrive at the workload's rate or, if it has none, at the rate that gives the
+    /// setup's utilisation. The first tenth of the requests is a warm-up, which the statistics leave out.
     pub fn under(workload: &Workload) -> Simulation {
         let setup = &workload.setup;
-        let servers = || (0..setup.n_servers).map(|server| Reverse((Tick::ZERO, server))).collect();
+        let idle_servers = || (0..setup.n_servers).map(|server| Reverse((Tick::ZERO, server))).collect();
         let rng = |purpose| stream(setup.seed, "queueing", purpose);
         Simulation {
             setup: *setup,
-            free: (0..setup.n_queues).map(|_| servers()).collect(),
+            free: (0..setup.n_queues).map(|_| idle_servers()).collect(),
             in_flight: BinaryHeap::new(),
             queues: vec![QueueStats::default(); setup.n_queues.into()],
             observed: vec![QueueStats::default(); setup.n_queues.into()],
@@ -306,14 +307,15 @@ impl Simulation {
 
         let n_present = self.in_flight.len() as u32;
         let outcome = &mut self.outcome;
-        let is_moment_due = u64::from(self.n_begun) * N_MOMENTS as u64
+        // The `N_MOMENTS` samples are spread evenly over the run's requests.
+        let is_sample_due = u64::from(self.n_begun) * N_MOMENTS as u64
             >= outcome.moments.len() as u64 * u64::from(self.setup.n_requests);
-        if is_moment_due {
+        if is_sample_due {
             outcome.moments.push((request.arrived, n_present));
         }
 
         // Requests still in progress at the end of the warm-up are drawn too. Drop completed ones periodically.
-        let Some(nth) = self.n_begun.checked_sub(self.n_warm) else {
+        let Some(nth_after_warm_up) = self.n_begun.checked_sub(self.n_warm) else {
             if outcome.window.len() > 2 * self.in_flight.len() + 1_000 {
                 outcome.window.retain(|earlier| earlier.done > request.arrived);
             }
@@ -324,10 +326,11 @@ impl Simulation {
         if request.arrived - outcome.counted_from <= self.setup.window_length() {
             outcome.window.push(*request);
         }
-        if self.setup.is_failing && request.queue == 0 || self.health.has_failed(request, outcome.counted_from) {
+        let fails_fast = self.setup.is_failing && request.queue == 0;
+        if fails_fast || self.health.has_failed(request, outcome.counted_from) {
             self.n_failed += 1;
         } else {
-            self.record_success(request, nth, n_present);
+            self.record_success(request, nth_after_warm_up, n_present);
         }
     }
 

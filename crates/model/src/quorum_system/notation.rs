@@ -123,8 +123,8 @@ impl Parser {
         let mut all = Vec::new();
         // The first comma after a lone replica, and whether another operator suggests that it lists a set.
         let mut listing_comma = None;
-        let mut is_mixed = false;
-        let mut has_word = false;
+        let mut is_comma_ambiguous = false;
+        let mut has_seen_or = false;
 
         loop {
             let start = self.at;
@@ -134,22 +134,22 @@ impl Parser {
                 self.reject_tuple(start)?;
             }
 
-            is_mixed |= listing_comma.is_some() && text.to_ascii_lowercase().contains(" and ");
+            is_comma_ambiguous |= listing_comma.is_some() && text.to_ascii_lowercase().contains(" and ");
             match self.separator() {
                 Some(Separator::Comma) if is_lone_replica(&text) => {
                     listing_comma.get_or_insert(self.at - 1);
-                    is_mixed |= has_word;
+                    is_comma_ambiguous |= has_seen_or;
                 }
                 Some(Separator::Comma) => {}
-                Some(Separator::Sign) => is_mixed = true,
+                Some(Separator::Sign) => is_comma_ambiguous = true,
                 // `A, B or C` is plain English, but `A, B or B, C` lists two sets.
-                Some(Separator::Word) => has_word = true,
+                Some(Separator::Word) => has_seen_or = true,
                 None => break,
             }
         }
 
         match listing_comma {
-            Some(at) if is_mixed => Err(ambiguous_comma(at)),
+            Some(at) if is_comma_ambiguous => Err(ambiguous_comma(at)),
             _ => Ok(all),
         }
     }

@@ -16,6 +16,9 @@ use crate::maths::latency::{Latency, Leg};
 use crate::prng::{SimRng, stream};
 use crate::tick::Tick;
 
+/// What one retry takes from the retry budget, which counts in hundredths.
+const RETRY_COST: u32 = 100;
+
 /// An attempt whose timeout has not expired.
 #[derive(Clone, Copy)]
 struct Attempt {
@@ -85,6 +88,12 @@ fn distribution(is_random: bool, mean: Tick) -> Latency {
     if is_random { Latency::Exponential { mean } } else { Latency::Constant(mean) }
 }
 
+/// Draws a time from a [`distribution`]. Neither kind depends on the leg or on remoteness.
+fn sample((distribution, rng): &mut (Latency, SimRng)) -> Tick {
+    let is_remote = false;
+    distribution.draw(Leg::Read, is_remote, rng)
+}
+
 impl ServiceJob {
     pub fn new(settings: &Settings) -> ServiceJob {
         ServiceJob::with_options(settings, &Options::default())
@@ -124,8 +133,7 @@ impl ServiceJob {
     }
 
     fn sample_next_arrival(&mut self) -> Tick {
-        let (gap, rng) = &mut self.arrivals;
-        self.now + gap.draw(Leg::Read, false, rng)
+        self.now + sample(&mut self.arrivals)
     }
 
     /// Processes the next event. Returns false once the run is over.
@@ -273,23 +281,24 @@ impl ServiceJob {
     /// Handles a failed attempt: the client retries or gives up.
     fn fail(&mut self, Attempt { sent, client, nth, generation, .. }: Attempt) {
         let now = self.now;
-        self.with_breaker(|breaker| breaker.record(now, generation, true));
-        let is_allowed = match self.settings.budget_percent {
-            None => true,
-            Some(_) => self.budget >= 100,
-        };
-        if nth >= self.settings.n_tries || !is_allowed {
+        let has_failed = true;
+        self.with_breaker(|breaker| breaker.record(now, generation, has_failed));
+
+        let has_budget = self.settings.budget_percent.is_some();
+        let is_budget_spent = has_budget && self.budget < RETRY_COST;
+        if nth >= self.settings.n_tries || is_budget_spent {
             return self.record_failure(client, sent);
         }
-        if self.settings.budget_percent.is_some() {
-            self.budget -= 100;
+        if has_budget {
+            self.budget -= RETRY_COST;
         }
-        let longest = BASE_BACKOFF.0 << (nth - 1);
+
+        let backoff = BASE_BACKOFF.0 << (nth - 1);
         match self.settings.pause {
             RetryBackoff::None => self.send(client, nth + 1),
-            RetryBackoff::Doubling => self.retries.push(Reverse((now + Tick(longest), nth + 1, client))),
+            RetryBackoff::Doubling => self.retries.push(Reverse((now + Tick(backoff), nth + 1, client))),
             RetryBackoff::Jitter => {
-                let delay = self.rng.next_u64() % longest;
+                let delay = self.rng.next_u64() % backoff;
                 self.retries.push(Reverse((now + Tick(delay), nth + 1, client)));
             }
         }
@@ -329,12 +338,14 @@ impl ServiceJob {
         let Task { number, .. } = self.working.swap_remove(at);
         self.done_at = self.working.iter().map(|work| work.until).min().unwrap_or(Tick(u64::MAX));
         let now = self.now;
+        // If the attempt has timed out, no client waits for the answer.
         let Some(answered) = self.live_attempt(number) else { return };
         answered.state = AttemptState::Done;
         let Attempt { client, generation, .. } = *answered;
         self.record.answer(client, now);
         self.slot().n_answered += 1;
-        self.with_breaker(|breaker| breaker.record(now, generation, false));
+        let has_failed = false;
+        self.with_breaker(|breaker| breaker.record(now, generation, has_failed));
     }
 
     fn has_idle(&self) -> bool {
@@ -366,8 +377,7 @@ impl ServiceJob {
 
     /// Starts serving an attempt. `deadline` is when its client gives up, or `None` if that has already happened.
     fn start_work(&mut self, number: u32, deadline: Option<Tick>) {
-        let (work, rng) = &mut self.service_times;
-        let mut work = work.draw(Leg::Read, false, rng);
+        let mut work = sample(&mut self.service_times);
         if self.active_incident() == Some(Incident::Slow) {
             work = work + work;
         }

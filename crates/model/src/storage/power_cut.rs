@@ -246,11 +246,12 @@ pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
     let mut will_fail = plan.force == FsyncMode::FailsOnce;
     let crash_point = |step: &Step| {
         let pages = (0..PAGES_MAX).map(|page| 1 << page).filter(|bit| page_mask(plan) & bit != 0);
-        let write = |is_log, is_set| move |bit| Write { is_log, bit, is_set, state: SyncState::Dirty };
+        let log_write = |bit| Write { is_log: true, bit, is_set: true, state: SyncState::Dirty };
+        let page_write = |bit| Write { is_log: false, bit, is_set: true, state: SyncState::Dirty };
         match step {
-            Step::Log => writes.extend(pages.chain([END]).map(write(true, true))),
-            Step::Pages => writes.extend(pages.map(write(false, true))),
-            Step::Clear => writes.push(write(true, false)(END)),
+            Step::Log => writes.extend(pages.chain([END]).map(log_write)),
+            Step::Pages => writes.extend(pages.map(page_write)),
+            Step::Clear => writes.push(Write { is_set: false, ..log_write(END) }),
             Step::Tell => is_acked = true,
             Step::ForceLog | Step::ForcePages if plan.force == FsyncMode::Lies => {}
             Step::ForceLog | Step::ForcePages => {
@@ -259,6 +260,7 @@ pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
                 for write in writes.iter_mut().filter(|write| write.is_log == is_log && write.state == SyncState::Dirty)
                 {
                     write.state = state;
+                    // Only an fsync that had something to write uses up the one failure.
                     will_fail = false;
                 }
             }

@@ -240,6 +240,7 @@ impl Protocol for Store {
         }
     }
 
+    /// Coordinates a request: refuses it if too few replicas are reachable, and otherwise contacts those of its plan.
     fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
         let &Request { op, key, .. } = request;
         let addresses = self.addresses();
@@ -265,7 +266,9 @@ impl Protocol for Store {
         {
             self.keep_hint(replica, Hint { key, value: value.clone(), owed: plan.quotas[0].among }, reachable, out);
             let topology = self.cluster.topology();
-            if plan.contacts & topology.in_region(client.home(topology.n_regions())) == 0 {
+            let local_contacts = plan.contacts & topology.in_region(client.home(topology.n_regions()));
+            // The hint is enough for this level, so the coordinator does not wait for another region.
+            if local_contacts == 0 {
                 wait = LOCAL_ROUND_TRIP;
             }
         }

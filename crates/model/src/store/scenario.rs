@@ -186,11 +186,12 @@ impl Scenario {
         self.schedule().0
     }
 
-    /// Merges the events with the arrivals of a joining node's batches.
+    /// Returns the epochs, and the error of the first event that cannot happen. A new epoch begins with each event, and
+    /// with each batch of data that reaches a joining node.
     ///
-    /// One batch is due every half round, so a join lasts about six requests. It arrives if both ends were up for its
-    /// whole journey. The last one leaves after every write that began before the join has ended, so that it misses
-    /// none of them.
+    /// A round is one write and one read. A batch is due every half round, and arrives if both ends were up for its
+    /// whole journey. A join therefore lasts about six requests. That is long enough for the writes that were under way
+    /// at its start to finish before the last batch leaves, so the new node misses none of them.
     fn schedule(&self) -> (Vec<Epoch>, Option<StoreError>) {
         let cluster = Rc::new(self.cluster());
         let round =
@@ -198,23 +199,27 @@ impl Scenario {
         let interval = Tick(round.0 / 2);
 
         let key = self.selected_key();
-        let mut now = Epoch { from: Tick::ZERO, cluster, faults: self.faults.clone(), key, n_batches: 0, change: None };
+        let mut epoch =
+            Epoch { from: Tick::ZERO, cluster, faults: self.faults.clone(), key, n_batches: 0, change: None };
         let mut epochs = Vec::new();
         let mut first_error = None;
         let mut events = self.events.iter().peekable();
         let mut batch = NextBatch::due(interval + LOCAL_DELAY);
         loop {
-            let is_joining = now.cluster.topology().joiner().is_some();
-            let is_blocked = now.stream_blocker().is_some();
+            let is_joining = epoch.cluster.topology().joiner().is_some();
+            let is_blocked = epoch.stream_blocker().is_some();
 
-            if let Some((at, change)) = events.next_if(|(at, change)| !is_joining || batch.comes_after(*at, change)) {
+            // Without a joining node there are no batches, so the next event always comes first.
+            let precedes_batch = |at: Tick, change: &Change| !is_joining || batch.comes_after(at, change);
+            if let Some((at, change)) = events.next_if(|(at, change)| precedes_batch(*at, change)) {
                 if !is_joining {
+                    // In case this event starts a join.
                     batch = NextBatch::due(*at + interval + LOCAL_DELAY);
                 } else if is_blocked && batch.has_left_before(*at) {
                     batch.is_lost = true;
                 }
-                match now.changed(*at, change, &self.keys) {
-                    Ok(next) => epochs.push(std::mem::replace(&mut now, next)),
+                match epoch.changed(*at, change, &self.keys) {
+                    Ok(next) => epochs.push(std::mem::replace(&mut epoch, next)),
                     Err(error) => first_error = first_error.or(Some(error)),
                 }
                 continue;
@@ -225,13 +230,13 @@ impl Scenario {
                 break;
             }
             if !is_blocked && !batch.is_lost {
-                let next = now.after_batch(batch.arrival);
-                epochs.push(std::mem::replace(&mut now, next));
+                let next = epoch.after_batch(batch.arrival);
+                epochs.push(std::mem::replace(&mut epoch, next));
             }
             batch = NextBatch::due(batch.arrival + interval);
         }
 
-        epochs.push(now);
+        epochs.push(epoch);
         (epochs, first_error)
     }
 }

@@ -136,6 +136,10 @@ impl<'a> Cursor<'a> {
         parse_kind(split_number(name).0).is_some() && self.skip(&["("]) || Call::parse_compact(name).is_some()
     }
 
+    fn is_at_reply(mut self) -> bool {
+        self.reply().is_some()
+    }
+
     /// Consumes an operation without its times, and returns it with the number of its client if it has one. An error
     /// continues a sentence that quotes the operation.
     pub fn op(&mut self) -> Result<(Op, Option<u32>), &'static str> {
@@ -179,17 +183,30 @@ impl<'a> Cursor<'a> {
         let (name, number) = split_number(name);
         let kind = parse_kind(name)?;
         let key = self.atom()?;
-        let is_inside = self.skip(&[",", ":=", "=", "←"]);
-        if !is_inside {
+
+        let has_values_in_parentheses = self.skip(&[",", ":=", "=", "←"]);
+        if !has_values_in_parentheses {
             self.skip(&[")"]).then_some(())?;
+            // The sign before the value is optional.
             let _ = self.skip(&ARROWS[1..]) || self.skip(&[":=", "=", ":", "←"]);
         }
         let first = self.atom()?;
+
         let mut ahead = *self;
-        let has_second = ahead.skip(if is_inside { &[","] } else { ARROWS })
-            && (is_inside || kind == OpKind::Cas || !ahead.is_at_op() && { *self }.reply().is_none());
-        let second = if has_second { Some(ahead.atom().inspect(|_| *self = ahead)?) } else { None };
-        (!is_inside || self.skip(&[")"])).then_some(Call { kind, number, key, first, second })
+        let has_second = if has_values_in_parentheses {
+            ahead.skip(&[","])
+        } else {
+            // Except in a CAS, an arrow may instead lead to the next operation, or be part of a reply such as `=> ok`.
+            ahead.skip(ARROWS) && (kind == OpKind::Cas || !(ahead.is_at_op() || self.is_at_reply()))
+        };
+        let mut second = None;
+        if has_second {
+            second = Some(ahead.atom()?);
+            *self = ahead;
+        }
+
+        let is_closed = !has_values_in_parentheses || self.skip(&[")"]);
+        is_closed.then_some(Call { kind, number, key, first, second })
     }
 
     /// Consumes the times of `op`, if it has any.

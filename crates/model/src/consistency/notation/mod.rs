@@ -70,7 +70,8 @@ impl History {
         let mut parser = Parser::default();
         for (line, content) in (1..).zip(text.lines()) {
             parser.client = None;
-            for part in content.split('#').next().unwrap_or_default().split(';') {
+            let without_comment = content.split('#').next().unwrap_or_default();
+            for part in without_comment.split(';') {
                 parser.part(part.trim(), line).map_err(|message| ParseError { line, message })?;
             }
         }
@@ -80,6 +81,7 @@ impl History {
             None => parser.initial()?,
         };
         let initial = if is_nil(initial) { "nil" } else { initial };
+        // In an operation, nil stands for the initial value.
         for Record { op, .. } in &mut parser.records {
             for value in [&mut op.value, &mut op.expected].into_iter().filter(|value| is_nil(value)) {
                 initial.clone_into(value);
@@ -164,11 +166,12 @@ impl<'a> Parser<'a> {
         let needs_client = || format!("`{}` needs a client in front, as in `P1: W(x)1`", quote(part));
         let complain = |problem: &str| format!("`{}` {problem}", quote(rest.split(' ').next().unwrap_or(rest)));
 
-        let (op, number) = match cursor.op() {
-            Err(_) if self.client.is_none() && rest == part => return Err(needs_client()),
+        let is_first_in_part = rest == part;
+        let (op, client_number) = match cursor.op() {
+            Err(_) if self.client.is_none() && is_first_in_part => return Err(needs_client()),
             op => op.map_err(complain)?,
         };
-        let client = match (self.client, number) {
+        let client = match (self.client, client_number) {
             (Some(client), Some(number)) if has_other_number(client, number) => {
                 return Err(complain(&format!("has the number of another client than {client}; correct one of them")));
             }
@@ -178,6 +181,7 @@ impl<'a> Parser<'a> {
         };
 
         let span = cursor.span(&op).map_err(complain)?;
+        // The first operation decides whether the history has times.
         let is_timed = *self.is_timed.get_or_insert(span.is_some());
         if is_timed != span.is_some() {
             return Err(complain("differs from the first operation; give times such as `@2..5` to all or to none"));

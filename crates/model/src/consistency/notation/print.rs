@@ -64,6 +64,7 @@ impl History {
 
     fn can_print_value(&self, text: &str) -> bool {
         // The parser replaces nil by the initial value.
-        can_quote(text) && (!is_nil(text) || text == "nil" && self.initial == text)
+        let is_read_back_unchanged = !is_nil(text) || (text == "nil" && self.initial == text);
+        can_quote(text) && is_read_back_unchanged
     }
 }

@@ -67,6 +67,7 @@ pub fn least_connections(servers: u32, workers: u32, offered: f64) -> Waiting {
     let mut rng = stream(1, "capacity", "least connections");
     // Requests at each server, in descending order.
     let mut lengths = vec![per_server as u32; n as usize];
+    // How often a new request would have had to wait, and for how many departures in total.
     let mut n_waiting = 0_u32;
     let mut departures_awaited = 0_u64;
     for event in 0..N_EVENTS {
@@ -79,9 +80,11 @@ pub fn least_connections(servers: u32, workers: u32, offered: f64) -> Waiting {
         // Uniformisation: the event is an arrival, or a random worker finishes its request if it has one.
         let uniform = (uniform_53(&mut rng) - 1) as f64 / (1_u64 << 53) as f64;
         let draw = uniform * event_rate - arrival_rate;
-        if draw < 0.0 {
-            let first = lengths.partition_point(|length| *length > shortest);
-            lengths[first] += 1;
+        let is_arrival = draw < 0.0;
+        if is_arrival {
+            // Joining the first of the shortest queues keeps the lengths in order.
+            let first_shortest = lengths.partition_point(|length| *length > shortest);
+            lengths[first_shortest] += 1;
         } else {
             finish_request(&mut lengths, draw as u32, workers);
         }

@@ -49,9 +49,17 @@ struct Shard {
 struct Transfer {
     shard: usize,
     to: usize,
-    /// Whether the receiver becomes the owner; otherwise it gets the copy.
-    is_handing_over: bool,
+    purpose: Purpose,
     left_s: u32,
+}
+
+/// What a transfer is for.
+#[derive(Clone, Copy)]
+enum Purpose {
+    /// The receiver gets the shard's copy.
+    Copy,
+    /// The receiver becomes the shard's owner.
+    HandOver,
 }
 
 struct Operator {
@@ -247,7 +255,9 @@ impl<'a> Cluster<'a> {
         self.transfers.retain(|transfer| {
             let shard = &self.shards[transfer.shard];
             let is_only_holder = shard.copy.is_none_or(|copy| copy == node);
-            transfer.to != node && (shard.owner != node || is_only_holder && !is_down)
+            let is_sender = shard.owner == node;
+            let keeps_sending = is_only_holder && !is_down;
+            transfer.to != node && (!is_sender || keeps_sending)
         });
     }
 
@@ -286,7 +296,7 @@ impl<'a> Cluster<'a> {
             if self.is_free(owner)
                 && let Some(to) = others.min_by_key(|node| self.n_held(*node))
             {
-                self.start_transfer(at, to, false);
+                self.start_transfer(at, to, Purpose::Copy);
             }
         }
         is_fully_replicated
@@ -322,15 +332,17 @@ impl<'a> Cluster<'a> {
         let first = owned().next();
         match (with_copy, first) {
             (Some(at), _) => (self.shards[at].owner, self.shards[at].copy) = (to, Some(from)),
-            (None, Some(at)) if self.is_free(from) && self.is_free(to) => self.start_transfer(at, to, true),
+            (None, Some(at)) if self.is_free(from) && self.is_free(to) => {
+                self.start_transfer(at, to, Purpose::HandOver)
+            }
             _ => {}
         }
     }
 
-    fn start_transfer(&mut self, shard: usize, to: usize, is_handing_over: bool) {
+    fn start_transfer(&mut self, shard: usize, to: usize, purpose: Purpose) {
         let mb_times_100 = u32::from(self.settings.shard_mb) * 100;
         let left_s = mb_times_100.div_ceil(BANDWIDTH_MB * u32::from(self.settings.throttle_percent));
-        self.transfers.push(Transfer { shard, to, is_handing_over, left_s });
+        self.transfers.push(Transfer { shard, to, purpose, left_s });
     }
 
     /// Advances transfers by one second. Completed ones take effect from the next second.
@@ -341,7 +353,10 @@ impl<'a> Cluster<'a> {
             transfer.left_s -= 1;
             if transfer.left_s == 0 {
                 let shard = &mut shards[transfer.shard];
-                if transfer.is_handing_over { shard.owner = transfer.to } else { shard.copy = Some(transfer.to) }
+                match transfer.purpose {
+                    Purpose::Copy => shard.copy = Some(transfer.to),
+                    Purpose::HandOver => shard.owner = transfer.to,
+                }
             }
             transfer.left_s > 0
         });

@@ -184,6 +184,7 @@ impl Handlers<'_> {
         let previous = replica.versions(key);
         replica.absorb(key, &[version], self, out);
         let versions = replica.versions(key);
+        // A plain write builds on the versions that it has replaced.
         let replaced = || previous.iter().filter(|old| !versions.contains(old)).map(|old| old.op).collect();
         replica.origins.push(Origin::new(op, built_on.unwrap_or_else(replaced)));
         if versions.len() > 1 {
@@ -269,14 +270,14 @@ impl Handlers<'_> {
         let key = task.request.key;
         task.outcome = match task.written() {
             Some(value) => {
-                let (n_answers, n_needed) = self.shortfall(task.acks, true);
+                let (n_answers, n_needed) = self.write_shortfall(task.acks);
                 self.note_size(out, Note::WriteFails { key, value, n_answers, w: n_needed });
                 Outcome::Failed { n_answers, n_needed }
             }
             None => {
                 let (n_answers, n_needed) = match task.phase {
-                    Phase::Storing => self.shortfall(task.acks, true),
-                    _ => self.shortfall(task.repliers(), false),
+                    Phase::Storing => self.write_shortfall(task.acks),
+                    _ => self.read_shortfall(task.repliers()),
                 };
                 self.note_size(out, Note::ReadFails { key, n_answers, r: n_needed });
                 Outcome::Refused { n_answers, n_needed }

@@ -5,7 +5,7 @@ use std::ops::Deref;
 use super::{Conflicts, Leaderless, Message, Note, Replica, Timer, Version};
 use crate::protocol::{Outbox, Protocol, StoredValue};
 use crate::protocols::versions::{self, Versions};
-use crate::quorum_system::QuorumSystem;
+use crate::quorum_system::{Quorum, QuorumSystem};
 use crate::version::COUNTED_MAX;
 
 /// A function like [`versions::absorb`].
@@ -50,12 +50,14 @@ impl<'a> Handlers<'a> {
         self.quorums.map_or(replicas.count_ones() >= self.w.into(), |quorums| quorums.write.is_met(replicas))
     }
 
-    /// Returns the number of replicas in a bitmask, and the size of the smallest quorum that includes them.
-    pub fn shortfall(&self, replicas: u32, is_write: bool) -> (u8, u8) {
-        let n_answers = replicas.count_ones() as u8;
-        let Some(quorums) = self.quorums else { return (n_answers, if is_write { self.w } else { self.r }) };
-        let quorum = if is_write { &quorums.write } else { &quorums.read };
-        (n_answers, n_answers + quorum.n_missing(replicas).unwrap_or(1))
+    /// Returns the number of replicas in a bitmask, and the size of the smallest read quorum that includes them.
+    pub fn read_shortfall(&self, replicas: u32) -> (u8, u8) {
+        shortfall(replicas, self.r, self.quorums.map(|quorums| &quorums.read))
+    }
+
+    /// Returns the number of replicas in a bitmask, and the size of the smallest write quorum that includes them.
+    pub fn write_shortfall(&self, replicas: u32) -> (u8, u8) {
+        shortfall(replicas, self.w, self.quorums.map(|quorums| &quorums.write))
     }
 
     /// Logs a note that states R or W, unless other quorums replace them.
@@ -144,4 +146,11 @@ impl<'a> Handlers<'a> {
         }
         self.holdings(&all)
     }
+}
+
+/// Returns how many replicas have answered and how many are needed: `size`, unless a `quorum` replaces it.
+fn shortfall(replicas: u32, size: u8, quorum: Option<&Quorum>) -> (u8, u8) {
+    let n_answers = replicas.count_ones() as u8;
+    let n_needed = quorum.map_or(size, |quorum| n_answers + quorum.n_missing(replicas).unwrap_or(1));
+    (n_answers, n_needed)
 }

@@ -89,9 +89,9 @@ impl WithOptions {
         let writers = if has_hints { homes | covered_by_fallbacks(&handlers, out) } else { homes };
         let needs_read = !matches!(action, Command::Write(_));
         let (n_answers, n_needed) = if needs_read && !handlers.can_read(readers) {
-            handlers.shortfall(readers, false)
+            handlers.read_shortfall(readers)
         } else if action.is_write() && !handlers.can_write(writers) {
-            handlers.shortfall(writers, true)
+            handlers.write_shortfall(writers)
         } else {
             return None;
         };

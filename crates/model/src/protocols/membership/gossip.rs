@@ -45,6 +45,7 @@ impl Membership {
         if state == State::Suspected && known.state == State::Suspected {
             return self.confirm(replica, swim, update, out);
         }
+        // Only a newer incarnation makes a member alive again. Otherwise `Alive` < `Suspected` < `Dead`.
         let is_new = if state == State::Alive { incarnation > known.incarnation } else { state > known.state };
         if !is_new {
             return;

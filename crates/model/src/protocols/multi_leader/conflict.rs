@@ -32,7 +32,8 @@ struct WriteBase {
 impl MultiLeader {
     /// Accepts a client's write: applies it, replicates it and responds.
     pub(super) fn accept_write(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
-        if replica.accepted.contains(&request.op) {
+        let is_duplicate = replica.accepted.contains(&request.op);
+        if is_duplicate {
             return;
         }
         replica.accepted.push(request.op);
@@ -41,14 +42,14 @@ impl MultiLeader {
         let item = replica.item(request.key);
         let stored = item.versions.clone();
         let base = self.write_base(item, me, request);
-        let found: Versions = stored.iter().filter(|version| base.past.contains(version.dot)).cloned().collect();
-        let is_all = found.len() == stored.len();
-        let seen = versions::read_values(&found, if is_all { self.merged_value(&stored) } else { None });
+        let built_on: Versions = stored.iter().filter(|version| base.past.contains(version.dot)).cloned().collect();
+        let builds_on_all = built_on.len() == stored.len();
+        let seen = versions::read_values(&built_on, if builds_on_all { self.merged_value(&stored) } else { None });
 
         let mut context = request.context;
         let outcome = match request.action.apply(base.value.as_ref()) {
             Some(value) => {
-                replica.origins.push(Origin::new(request.op, found.iter().map(|version| version.op)));
+                replica.origins.push(Origin::new(request.op, built_on.iter().map(|version| version.op)));
                 replica.n_writes += 1;
                 let dot = Dot { replica: me, counter: replica.n_writes };
                 let version = self.new_version(request, &base, value, dot, out.clock);
@@ -57,7 +58,7 @@ impl MultiLeader {
                 Outcome::Done(seen)
             }
             None => {
-                context.join(&versions::context(&found));
+                context.join(&versions::context(&built_on));
                 Outcome::Declined(seen)
             }
         };

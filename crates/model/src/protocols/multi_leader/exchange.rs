@@ -39,20 +39,26 @@ pub(super) struct Inbound {
 impl MultiLeader {
     /// Returns whether there is a channel from one replica to another.
     pub(super) fn has_channel(&self, from: u8, to: u8) -> bool {
-        let mine = self.site_of(from);
-        let theirs = self.site_of(to);
+        let from_site = self.site_of(from);
+        let to_site = self.site_of(to);
         let is_linked = match self.topology {
             Topology::AllToAll => true,
-            Topology::Ring => theirs == (mine + 1) % self.sites,
-            Topology::Star => mine == 0 || theirs == 0,
+            Topology::Ring => to_site == (from_site + 1) % self.sites,
+            Topology::Star => from_site == 0 || to_site == 0,
         };
-        from != to && self.is_leader(from) && (mine == theirs || self.is_leader(to) && is_linked)
+        // Only leaders send: to their own followers, and to the leaders of linked sites.
+        let is_same_site = from_site == to_site;
+        from != to && self.is_leader(from) && (is_same_site || (self.is_leader(to) && is_linked))
     }
 
     /// Returns whether `replica` forwards to `to` an update that it received from `from` or accepted itself.
     fn should_forward(&self, replica: u8, entry: &Entry, from: u8, to: u8) -> bool {
-        let is_own = entry.origin() == replica;
-        !self.is_leader(to) || to != entry.origin() && to != from && (is_own || self.topology != Topology::AllToAll)
+        if !self.is_leader(to) {
+            return true;
+        }
+        let has_it_already = to == entry.origin() || to == from;
+        let gets_it_from_origin = self.topology == Topology::AllToAll && entry.origin() != replica;
+        !has_it_already && !gets_it_from_origin
     }
 
     fn hop_kind(&self, replica: u8, entry: &Entry, to: u8) -> HopKind {

@@ -372,7 +372,7 @@ impl Protocol for Raft {
             last_leader_contact,
             queued,
         } = replica;
-        let server = |id: Option<u8>| id.map_or(0, |id| u32::from(id) + 1);
+        let encode_id = |id: Option<u8>| id.map_or(0, |id| u32::from(id) + 1);
         let flags = u32::from(*has_started)
             | u32::from(*election_timer != 0) << 1
             | u32::from(last_leader_contact.is_some()) << 2;
@@ -385,14 +385,15 @@ impl Protocol for Raft {
             hash.word(second.into());
         };
 
-        hash_pair(u32::from(*term) << 16 | u32::from(*id) << 8 | server(*voted_for), *commit_index);
+        hash_pair(u32::from(*term) << 16 | u32::from(*id) << 8 | encode_id(*voted_for), *commit_index);
         hash_pair(log.len(), (queued.len() as u32) << 3 | flags);
         for entry in log.entries() {
             hash_pair(u32::from(entry.term) << 8 | u32::from(entry.taken_by), entry.op.0);
         }
         queued.iter().for_each(|request| hash_pair(0, request.op.0));
+        // The numbers 0 to 3 tell the roles apart.
         match role {
-            Role::Follower { leader } => hash_pair(0, server(*leader)),
+            Role::Follower { leader } => hash_pair(0, encode_id(*leader)),
             Role::Wondering { sure } => hash_pair(1, *sure),
             Role::Candidate { votes } => hash_pair(2, *votes),
             Role::Leader { followers } => followers.iter().for_each(|it| {

@@ -99,6 +99,8 @@ impl Raft {
         }
     }
 
+    /// Updates a follower's progress, and sends it what it lacks. The logs match up to index `upto` or, if the follower
+    /// has refused, at most up to there.
     pub(super) fn on_append_entries_reply(
         &self,
         replica: &mut Replica,
@@ -108,7 +110,7 @@ impl Raft {
         out: &mut Outbox<Self>,
     ) {
         self.observe_term(replica, term, out);
-        let len = replica.log.len();
+        let last_index = replica.log.len();
         let Role::Leader { followers } = &mut replica.role else { return };
         if term < replica.term {
             return;
@@ -122,9 +124,9 @@ impl Raft {
         }
 
         progress.held = progress.held.max(upto);
-        progress.next = progress.held.min(len) + 1;
+        progress.next = progress.held.min(last_index) + 1;
         // Entries in flight are not resent before the next heartbeat.
-        if progress.next <= len && progress.sent < len {
+        if progress.next <= last_index && progress.sent < last_index {
             self.send_append_entries(replica, from, out);
         }
         self.advance_commit_index(replica, out);

@@ -37,7 +37,8 @@ impl SingleLeader {
             return out.timer(delay, Timer::Apply(index, term));
         }
         replica.log.mark_applicable(index);
-        self.apply_ready(replica, false, out);
+        let was_delayed = false;
+        self.apply_ready(replica, was_delayed, out);
     }
 
     /// Handles the end of an entry's lag.
@@ -45,16 +46,17 @@ impl SingleLeader {
         // The entry may have been truncated in the meantime and its index reused.
         if replica.log.get(index).is_some_and(|entry| entry.term == term) {
             replica.log.mark_applicable(index);
-            self.apply_ready(replica, true, out);
+            let was_delayed = true;
+            self.apply_ready(replica, was_delayed, out);
         }
     }
 
-    /// Applies every entry that is ready.
-    fn apply_ready(&self, replica: &mut Replica, should_log: bool, out: &mut Outbox<Self>) {
+    /// Applies every entry that is ready. The trace notes this only after a delay, or if the entry overtakes another.
+    fn apply_ready(&self, replica: &mut Replica, was_delayed: bool, out: &mut Outbox<Self>) {
         while let Some(index) = replica.log.applicable(self.apply == Apply::PerKey) {
             let is_early = !replica.log.is_all_applied(index - 1);
             replica.log.apply(index);
-            if (should_log || is_early)
+            if (was_delayed || is_early)
                 && let Some(entry) = replica.log.get(index)
             {
                 out.note(Note::Applies { entry: entry.clone(), index, is_early });

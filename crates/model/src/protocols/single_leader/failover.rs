@@ -28,6 +28,7 @@
 //!
 //! Not modelled: leases, which would stop an old leader in time as far as clocks can be trusted.
 
+use std::cmp::Ordering;
 use std::rc::Rc;
 
 use super::log::TermEnds;
@@ -159,12 +160,15 @@ impl SingleLeader {
         self.elect_if_all_answered(replica, out);
     }
 
-    fn on_canvass(&self, replica: &mut Replica, from: u8, number: u16, out: &mut Outbox<Self>) {
+    /// Replies to an election for term `proposed` with this replica's log position, unless a rule forbids taking part.
+    fn on_canvass(&self, replica: &mut Replica, from: u8, proposed: u16, out: &mut Outbox<Self>) {
         let Some(Failover { majority, fencing, .. }) = self.failover else { return };
         let promised = replica.highest_term().number;
 
-        let is_old = fencing && (number < promised || number <= replica.term.number);
-        if is_old || majority && number <= promised {
+        let is_fenced_off = fencing && (proposed < promised || proposed <= replica.term.number);
+        // With a majority, each replica replies to one election per term.
+        let is_vote_spent = majority && proposed <= promised;
+        if is_fenced_off || is_vote_spent {
             return out.send(from, Message::Stale { term: replica.highest_term() });
         }
         if majority && replica.hears_leader(self) {
@@ -172,22 +176,27 @@ impl SingleLeader {
             return out.note(Note::HearsLeader { leader, from });
         }
         // Of two concurrent elections, the one run by the lower id continues.
-        if majority && replica.election.is_some_and(|election| election.term >= number && replica.id < from) {
+        if majority && replica.election.is_some_and(|own| own.term >= proposed && replica.id < from) {
             return;
         }
 
-        replica.promised = promised.max(number);
+        replica.promised = promised.max(proposed);
         // The initiator will either find a leader or suspect the next one itself.
         replica.detector.reset();
         if fencing && replica.leader_state.is_some() {
-            out.note(Note::StepsDown { number, leader: None });
+            out.note(Note::StepsDown { number: proposed, leader: None });
             self.step_down(replica, out);
         }
-        let continues =
-            |election: &Election| election.term > number || !majority && (!fencing || election.term == number);
-        replica.election = replica.election.filter(continues);
+        let keeps_own_election = |own: &Election| match own.term.cmp(&proposed) {
+            Ordering::Greater => true,
+            // With a majority, its one vote in this term has just gone to the other election.
+            Ordering::Equal => !majority,
+            // Either rule forbids a term older than the one that it has just promised.
+            Ordering::Less => !majority && !fencing,
+        };
+        replica.election = replica.election.filter(keeps_own_election);
 
-        out.send(from, Message::Position { number, last: replica.log.last_term(), len: replica.log.len() });
+        out.send(from, Message::Position { number: proposed, last: replica.log.last_term(), len: replica.log.len() });
     }
 
     pub(super) fn on_position(
@@ -311,8 +320,9 @@ impl SingleLeader {
     pub(super) fn on_promote(&self, replica: &mut Replica, number: u16, out: &mut Outbox<Self>) {
         let Some(Failover { majority, fencing, startup, .. }) = self.failover else { return };
         let term = Term { number, leader: replica.id };
-        let is_outdated = (majority || fencing) && number < replica.promised || fencing && term <= replica.term;
-        if replica.leader_state.is_some() || is_outdated {
+        let breaks_promise = (majority || fencing) && number < replica.promised;
+        let is_fenced_off = fencing && term <= replica.term;
+        if replica.leader_state.is_some() || breaks_promise || is_fenced_off {
             return;
         }
         out.note(Note::IsChosen { n_entries: replica.log.len() });
@@ -335,20 +345,22 @@ impl SingleLeader {
         out.send(peer, Message::NewLeader { term: replica.term, shape: term_ends, is_new });
     }
 
+    /// Handles a leader's announcement. With fencing, a replica follows any term that is not stale. Without it, a
+    /// leader goes on leading, and a follower follows only a leader that was just elected rather than restarted.
     pub(super) fn on_new_leader(
         &self,
         replica: &mut Replica,
         term: Term,
         term_ends: &TermEnds,
-        is_new: bool,
+        is_just_elected: bool,
         out: &mut Outbox<Self>,
     ) {
         if self.reject_if_stale(replica, term.leader, term, out) {
             return;
         }
 
-        let is_other = replica.term != term;
-        if self.has_fencing() && is_other {
+        let is_other_term = replica.term != term;
+        if self.has_fencing() && is_other_term {
             if replica.leader_state.is_some() {
                 out.note(Note::StepsDown { number: term.number, leader: Some(term.leader) });
                 self.step_down(replica, out);
@@ -356,9 +368,9 @@ impl SingleLeader {
             replica.enter_term(term);
             out.note(Note::Follows { term });
             self.reconcile_log(replica, term_ends, out);
-        } else if is_other && replica.leader_state.is_some() {
+        } else if is_other_term && replica.leader_state.is_some() {
             out.note(Note::GoesOn { leader: term.leader });
-        } else if is_other && is_new {
+        } else if is_other_term && is_just_elected {
             replica.enter_term(term);
             out.note(Note::Follows { term });
         }
@@ -400,9 +412,12 @@ impl Replica {
     /// follower suspects the leader, the others have therefore stopped hearing from it too.
     fn hears_leader(&self, config: &SingleLeader) -> bool {
         let Some(Failover { ping, timeout, .. }) = config.failover else { return true };
-        let n_open = u64::from(self.detector.n_pings - self.detector.answered);
-        self.leader_state.is_some()
-            || self.election.is_none() && !self.detector.is_backing_off && 2 * n_open * ping.0 <= timeout.0
+        if self.leader_state.is_some() {
+            return true;
+        }
+        let n_unanswered = u64::from(self.detector.n_pings - self.detector.answered);
+        let suspects_leader = self.election.is_some() || self.detector.is_backing_off;
+        !suspects_leader && 2 * n_unanswered * ping.0 <= timeout.0
     }
 
     /// Returns whether it is neither the leader nor running an election.

@@ -217,8 +217,11 @@ impl fmt::Display for Note {
             }
             Note::Writes { entry, index } => write!(f, "writes {entry} as entry {index}"),
             Note::IsHeld { key, value, n_followers } => {
-                let subject = if *n_followers == 1 { "follower holds" } else { "followers hold" };
-                write!(f, "hears that {n_followers} {subject} {}", KeyValue(*key, value.as_ref()))
+                let write = KeyValue(*key, value.as_ref());
+                match n_followers {
+                    1 => write!(f, "hears that 1 follower holds {write}"),
+                    n => write!(f, "hears that {n} followers hold {write}"),
+                }
             }
             Note::Applies { entry, is_early: false, .. } => write!(f, "applies {entry}"),
             Note::Applies { entry, index, .. } => write!(f, "applies {entry}, entry {index}, before an earlier one"),

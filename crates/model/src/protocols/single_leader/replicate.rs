@@ -85,7 +85,8 @@ impl SingleLeader {
         entries: &[Entry],
         out: &mut Outbox<Self>,
     ) {
-        let is_ignored = self.has_fencing() && term != replica.term || replica.is_isolated_from(term);
+        let is_fenced_off = self.has_fencing() && term != replica.term;
+        let is_ignored = is_fenced_off || replica.is_isolated_from(term);
         if self.reject_if_stale(replica, from, term, out) || is_ignored {
             return;
         }
@@ -93,11 +94,13 @@ impl SingleLeader {
         let has_gap = first > replica.log.len() + 1;
         for (index, entry) in (first..).zip(entries) {
             match replica.log.get(index) {
+                // Two leaders have used the same index, and the first entry stays.
                 Some(stored) if stored.op != entry.op => {
                     out.note(Note::Keeps { index, held: stored.clone(), refused: entry.clone(), from });
                 }
                 Some(_) => {}
                 None if index == replica.log.len() + 1 => self.store(replica, entry.clone(), out),
+                // An entry beyond a gap is buffered, once.
                 None if replica.out_of_order.iter().any(|(known, _)| *known == index) => {}
                 None => replica.out_of_order.push((index, entry.clone())),
             }

@@ -413,9 +413,9 @@ impl<'a> Checker<'a, '_> {
 
     /// Checks the fields that are specific to a card's kind.
     fn kind(&mut self, at: &SourceSpan, card: &Card) {
-        let kinds =
+        let has_kind =
             [!card.distractors.is_empty(), card.numeric.is_some(), card.order.is_some(), card.predict.is_some()];
-        if kinds.iter().filter(|is_set| **is_set).count() > 1 {
+        if has_kind.iter().filter(|is_set| **is_set).count() > 1 {
             self.error(
                 at,
                 "combines several card kinds: use only one of `distractors`, `numeric`, `order` or `predict`",
@@ -431,7 +431,8 @@ impl<'a> Checker<'a, '_> {
 
         let mut errors = Vec::new();
         if let Some(numeric) = &card.numeric {
-            errors.extend(card_kinds::numeric(numeric).1);
+            let (_, conversion_errors) = card_kinds::numeric(numeric);
+            errors.extend(conversion_errors);
             errors.extend(card_kinds::check_placeholders(card, numeric));
         }
         if let Some(steps) = &card.order {

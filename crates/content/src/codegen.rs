@@ -19,8 +19,8 @@ const HEADER: &str =
 /// Generates the index. Each table is a separate static, so that a chunk links in only those that it uses.
 pub fn generate_index(content: &Content) -> String {
     let mut out = HEADER.to_owned();
-    let mut table = |name: &str, kind: &str, rows: String| {
-        writeln!(out, "pub static {name}: &[{kind}] = {rows};").expect("writing to a string");
+    let mut table = |name: &str, row_type: &str, rows: String| {
+        writeln!(out, "pub static {name}: &[{row_type}] = {rows};").expect("writing to a string");
     };
 
     let topics = &content.topics;

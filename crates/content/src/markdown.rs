@@ -158,6 +158,7 @@ impl<'a> Reader<'a> {
         matches!(self.events.get(self.position), Some((Event::End(TagEnd::Paragraph), _)))
     }
 
+    /// Parses a heading that starts at byte `at`, with its anchor and its `covers` attribute.
     fn heading(
         &mut self,
         level: HeadingLevel,

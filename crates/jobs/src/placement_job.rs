@@ -117,6 +117,7 @@ enum PlacementPhase {
 impl Job for PlacementJob {
     type Output = PlacementResult;
 
+    /// Advances the current phase, and starts the next one if it has finished.
     fn advance(&mut self, units: u32) -> Option<PlacementResult> {
         match self.phase.as_mut()? {
             PlacementPhase::Generate(generation) => {
@@ -149,7 +150,9 @@ impl Job for PlacementJob {
                 let Some(PlacementPhase::FanOut(_, keys, mut result)) = self.phase.take() else {
                     unreachable!("matched above")
                 };
-                result.fan_outs.push((QueryKind::ALL[result.fan_outs.len()], touched));
+                // This phase runs once for each kind of query, in order.
+                let query_kind = QueryKind::ALL[result.fan_outs.len()];
+                result.fan_outs.push((query_kind, touched));
                 if result.fan_outs.len() == QueryKind::ALL.len() {
                     return Some(result);
                 }

@@ -128,11 +128,13 @@ impl RunBuilder<'_> {
         let server = self.server();
         let coordinator = self.coordinator();
         let client = self.draw(N_CLIENTS.into()) as u8;
+        let first_client = 0;
+        let server_a = 0;
         let interval = |start: Action, end: Action| vec![step(at, start), step(until, end)];
 
         match action {
             RandomAction::WriteAtA if self.challenge.writers == Writers::OnceAtA && self.n_writes > 0 => Vec::new(),
-            RandomAction::WriteAtA => vec![step(at, self.write(0, 0))],
+            RandomAction::WriteAtA => vec![step(at, self.write(first_client, server_a))],
             RandomAction::Write => vec![step(at, self.write(client, coordinator))],
             RandomAction::WriteEverywhere => (0..N_CLIENTS).map(|id| step(at, self.write(id, id))).collect(),
             RandomAction::Read => vec![step(at, request(client, coordinator, "x", Command::Read))],
@@ -151,10 +153,11 @@ impl RunBuilder<'_> {
             }
             RandomAction::Restart | RandomAction::RestartA => {
                 self.next_crash_ms = until + 1;
-                let server = if action == RandomAction::RestartA { 0 } else { server };
+                let server = if action == RandomAction::RestartA { server_a } else { server };
                 interval(Action::Crash(server), Action::Restart(server))
             }
             RandomAction::Burn => {
+                // This server never restarts, so no other may crash after it.
                 self.next_crash_ms = u64::MAX;
                 vec![step(at, Action::Crash(server))]
             }

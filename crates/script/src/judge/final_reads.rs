@@ -29,6 +29,7 @@ pub struct FinalPhase {
 }
 
 impl FinalPhase {
+    /// Replays the steps to find the keys that they use and the faults that they leave in place.
     pub fn new(challenge: &Challenge, steps: &[Step]) -> FinalPhase {
         let mut in_order: Vec<&Step> = steps.iter().collect();
         in_order.sort_by_key(|step| last_time(step));
@@ -44,17 +45,18 @@ impl FinalPhase {
                 Action::Partition(_) => insert(&mut repairs, Action::Heal(None)),
                 Action::Hold(_) => insert(&mut repairs, Action::Release(None)),
                 Action::Slow(server, by) if *by > Tick::ZERO => insert(&mut repairs, Action::Slow(*server, Tick::ZERO)),
+                // The scenario may make a repair itself.
                 action => repairs.retain(|repair| repair != action),
             }
         }
 
-        let n_read = match challenge.final_reads {
+        let n_servers_read = match challenge.final_reads {
             FinalReads::None => 0,
             FinalReads::AtA => 1,
             FinalReads::Everywhere | FinalReads::AfterElections => challenge.n_servers,
         };
         FinalPhase {
-            servers: (0..n_read).filter(|server| !crashed.contains(server)).collect(),
+            servers: (0..n_servers_read).filter(|server| !crashed.contains(server)).collect(),
             crashed,
             keys,
             repairs,

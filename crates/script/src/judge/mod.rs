@@ -144,16 +144,20 @@ impl Challenge {
 
     /// Finds a violation in the last round of final reads.
     fn final_violation(&self, operations: &[Operation], scenario: &Scenario, phase: &FinalPhase) -> Option<Violation> {
-        let n_crashed_max = if self.must_answer.is_empty() { 0 } else { usize::from(self.n_servers / 2) };
+        let must_tolerate_faults = !self.must_answer.is_empty();
+        let n_crashed_max = if must_tolerate_faults { usize::from(self.n_servers / 2) } else { 0 };
         // On a random network, lost or slow messages can make any read time out.
-        let must_answer = scenario.seed == 0 && phase.crashed.len() <= n_crashed_max;
+        let is_network_random = scenario.seed != 0;
+        let must_answer = !is_network_random && phase.crashed.len() <= n_crashed_max;
+        let is_one_answer_enough = self.final_reads == FinalReads::AfterElections;
+
         phase.keys.iter().find_map(|key| {
             let history = KeyHistory::new(operations, *key, self.has_likes());
             let reads = phase.reads(operations, *key);
             let has_answer = reads.iter().any(|read| read.outcome.is_done());
-            let needs_all = self.final_reads != FinalReads::AfterElections;
-            let silent = reads.iter().find(|read| must_answer && !read.outcome.is_done() && (needs_all || !has_answer));
-            silent.map(|read| timeout(read, phase)).or_else(|| match self.promise {
+            let may_time_out = !must_answer || (is_one_answer_enough && has_answer);
+            let unanswered = reads.iter().find(|read| !may_time_out && !read.outcome.is_done());
+            unanswered.map(|read| timeout(read, phase)).or_else(|| match self.promise {
                 Property::Converged => history.divergence(&reads, &phase.crashed),
                 Property::NoAckedWriteLost => history.lost_write(&reads),
                 _ => None,

@@ -82,7 +82,7 @@ impl DevSite {
         let staging = self.work.staging();
         files::copy_dir(text_dir, &staging.join(TEXT_DIR))?;
         files::write(&staging.join(APP_SHELL), app_shell(&site.template))?;
-        precache::write(&staging, "/", false)?;
+        precache::disable(&staging)?;
         self.work.publish(&self.dir)
     }
 }

@@ -29,7 +29,7 @@ struct Indices {
 /// Returns the instrumented module.
 ///
 /// # Errors
-/// Fails if the module is malformed, imports globals, or lacks the import or globals of its own.
+/// Fails if the module is malformed, imports globals, does not import the poll function, or defines no globals.
 pub fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
     let mut module = Module::new();
     let mut indices = Indices::default();
@@ -51,7 +51,8 @@ pub fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
             Payload::CodeSectionStart { count, .. } => function_count = *count,
             Payload::CodeSectionEntry(body) => {
                 code.raw(&instrument_body(wasm, body, &indices)?);
-                if code.len() == function_count {
+                let is_last_function = code.len() == function_count;
+                if is_last_function {
                     module.section(&code);
                 }
             }

@@ -51,6 +51,12 @@ pub fn write(site: &Path, base_path: &str, enabled: bool) -> Result<()> {
     files::write(&path, manifest + &script)
 }
 
+/// Prepends a null manifest to the service worker in `site`, which turns the offline cache off.
+pub fn disable(site: &Path) -> Result<()> {
+    let enabled = false;
+    write(site, "/", enabled)
+}
+
 /// Returns the hash of every cacheable file, by path.
 fn content_hashes(site: &Path) -> Result<BTreeMap<String, String>> {
     let mut hashes = BTreeMap::new();
@@ -77,15 +83,19 @@ fn is_page(path: &str) -> bool {
 /// Returns whether the service worker fetches a file on the first visit.
 pub fn is_precached(path: &str) -> bool {
     let name = file_name(path);
+    let is_in_worker =
+        [wasm::SCRIPT_WORKER_DIR, wasm::JOBS_WORKER_DIR].iter().any(|dir| path.contains(&format!("/{dir}")));
+    let is_in_bundle = path.contains("/program-");
     let is_deferred = name.starts_with(DEFERRED_PREFIX)
         // Browsers read the app icons only while they install the app.
         || path.starts_with(ICONS_DIR)
         || name.starts_with(THUMBNAIL_PREFIX)
         || belongs_to_deferred_lab(name)
-        || [wasm::SCRIPT_WORKER_DIR, wasm::JOBS_WORKER_DIR].iter().any(|dir| path.contains(&format!("/{dir}")))
+        || is_in_worker
         || DEFERRED_SCRIPTS.iter().any(|prefix| name.starts_with(prefix))
-        || name.strip_suffix(".bin").is_some_and(|chunk| path.contains("/program-") && is_deferred_chunk(chunk));
-    is_cacheable(path) && (path == APP_SHELL || !is_page(path)) && !is_deferred
+        || (is_in_bundle && name.strip_suffix(".bin").is_some_and(is_deferred_chunk));
+    let is_other_page = path != APP_SHELL && is_page(path);
+    is_cacheable(path) && !is_other_page && !is_deferred
 }
 
 /// Returns whether the wasm bundle's file with this stem is left out of the first visit's precache.

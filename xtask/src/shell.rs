@@ -73,17 +73,26 @@ pub fn run(command: &mut Command, step: &str) -> Result<()> {
 
 /// Runs a command with its output in `.tools/log/<log_name>.log`.
 pub fn run_logged(command: &mut Command, step: &str, log_name: &str) -> Result<()> {
-    run_with_log(command, step, log_name, true)
+    run_with_log(command, step, log_name, OnCancel::Kill)
 }
 
 /// Like [`run_logged`], but never kills the command. An interrupted package manager could leave the system broken.
 pub fn run_uninterrupted(command: &mut Command, step: &str, log_name: &str) -> Result<()> {
-    run_with_log(command, step, log_name, false)
+    run_with_log(command, step, log_name, OnCancel::Wait)
 }
 
-fn run_with_log(command: &mut Command, step: &str, log_name: &str, may_kill: bool) -> Result<()> {
+/// What becomes of a running command when its task is cancelled.
+#[derive(Clone, Copy, PartialEq)]
+enum OnCancel {
+    Kill,
+    Wait,
+}
+
+/// Runs a command with its output in a log. If it fails, the error quotes the end of the log.
+fn run_with_log(command: &mut Command, step: &str, log_name: &str, on_cancel: OnCancel) -> Result<()> {
     ensure!(!background::is_cancelled(), "{step} was cancelled");
     let log = log_path(log_name);
+    // Unlike `File::create`, this also creates the log's directory.
     files::write(&log, "")?;
     let file = fs::File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
     command.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file);
@@ -95,7 +104,7 @@ fn run_with_log(command: &mut Command, step: &str, log_name: &str, may_kill: boo
             break status;
         }
         thread::sleep(background::POLL_INTERVAL);
-        if may_kill && background::is_cancelled() {
+        if on_cancel == OnCancel::Kill && background::is_cancelled() {
             child.kill()?;
         }
         heartbeat.print_if_due();

@@ -30,7 +30,7 @@ pub fn complete_site() -> Result<()> {
     // Any Trunk build may be published, so it gets the full licence notices of a release.
     build::copy_static_files(&site, Mode::Unsplit)?;
     files::copy_dir(&site.join("static/root"), &site)?;
-    precache::write(&site, "/", false)?;
+    precache::disable(&site)?;
     add_routes_and_content(&site, &work)
 }
 

@@ -62,7 +62,8 @@ fn page_errors(page: &str, text: &str, base_path: &str, exists: &dyn Fn(&str) ->
 fn csp_violations(tag: &Element) -> Vec<String> {
     let mut errors = Vec::new();
     let is_data = matches!(tag.get("type"), Some("application/json" | "application/ld+json"));
-    if tag.name == "script" && !is_data && (tag.get("src").is_none() || !tag.text.trim().is_empty()) {
+    let is_inline = tag.get("src").is_none() || !tag.text.trim().is_empty();
+    if tag.name == "script" && !is_data && is_inline {
         errors.push("the CSP blocks this inline script: move it to a file in static/".to_string());
     }
     if tag.name == "style" {

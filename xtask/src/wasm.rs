@@ -76,8 +76,9 @@ pub fn build(work: &WorkDir, mode: Mode, lab: Option<&str>) -> Result<()> {
 
 /// Builds only the two workers and the code editor, for development, and writes them below `dir`.
 pub fn build_dev_workers(dir: &Path) -> Result<()> {
-    let module = compile(SCRIPT_WORKER_PACKAGE, &crate::root(), true, &["--package", JOBS_WORKER_PACKAGE])?;
-    build_workers(&module, dir, true)
+    let dev = true;
+    let module = compile(SCRIPT_WORKER_PACKAGE, &crate::root(), dev, &["--package", JOBS_WORKER_PACKAGE])?;
+    build_workers(&module, dir, dev)
 }
 
 /// Builds the workers from their compiled modules, which are in the same directory as `sibling`.
@@ -89,7 +90,8 @@ fn build_workers(sibling: &Path, dir: &Path, dev: bool) -> Result<()> {
 
 /// Writes a worker's module, glue and message handler to `dir`.
 pub fn build_worker(module: &Path, dir: &Path) -> Result<()> {
-    bind(module, dir, false)?;
+    let split = false;
+    bind(module, dir, split)?;
     copy_tool(MESSAGE_HANDLER, dir)
 }
 

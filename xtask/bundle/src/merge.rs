@@ -81,6 +81,7 @@ pub fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>> {
 }
 
 impl<'a> MergedModule<'a> {
+    /// Appends a module's sections, and renumbers its indices to those of the merged module.
     fn add(&mut self, module: &'a [u8]) -> Result<()> {
         let mut indices = IndexMap { first_function: self.functions.len(), ..IndexMap::default() };
         let reencode_error = |error: Error| anyhow!("cannot re-encode the module: {error}");

@@ -55,7 +55,10 @@ fn build_empty_app() -> Result<PathBuf> {
         files::copy(&source.join(name), &out_dir.join(name))?;
     }
     let bundle_dir = out_dir.join(wasm::BUNDLE_DIR);
-    wasm::bind(&wasm::compile("empty-app", &source, false, &[])?, &bundle_dir, false)?;
+    let is_dev = false;
+    let is_split = false;
+    let module = wasm::compile("empty-app", &source, is_dev, &[])?;
+    wasm::bind(&module, &bundle_dir, is_split)?;
     crate::optimiser::optimise(&bundle_dir, &crate::build::WorkDir::new("bench").join("optimised"))?;
     Ok(out_dir)
 }

@@ -5,7 +5,9 @@ use faultline_model::consistency::{FULL_BUDGET, Model, assess};
 
 fn main() {
     model_bench::measure(|| {
-        let history = long_history(1, 5_000, true);
+        let seed = 1;
+        let has_bad_read = true;
+        let history = long_history(seed, 5_000, has_bad_read);
         assert!(assess(&history, Model::Linearizable, FULL_BUDGET).conflict().is_some());
         history.ops.len()
     });

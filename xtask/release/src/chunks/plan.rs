@@ -134,8 +134,10 @@ fn fit_to_allowances<'a>(
 ) -> Vec<ModuleGroup<'a>> {
     let (eager, deferred): (Vec<_>, Vec<_>) =
         modules.iter().cloned().partition(|module| !module.chunks.is_disjoint(precached));
-    let mut weights: Vec<u64> =
-        allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| BLOCKING_WEIGHT)).collect();
+    // Only a chunk that blocks a first load has an allowance.
+    let initial_weight =
+        |allowance: &Option<u64>| if allowance.is_some() { BLOCKING_WEIGHT } else { NON_BLOCKING_WEIGHT };
+    let mut weights: Vec<u64> = allowances.iter().map(initial_weight).collect();
     for chunk in core_rests.ones() {
         weights[chunk] = BLOCKING_WEIGHT;
     }
@@ -155,14 +157,14 @@ fn fit_to_allowances<'a>(
             file.size = compressed_size(&file.group);
         }
         let excesses = loads.excesses();
-        let excess = excesses.iter().copied().max().unwrap_or_default();
-        raise_worst(&mut weights, &excesses, excess);
+        let largest_excess = excesses.iter().copied().max().unwrap_or_default();
+        raise_worst(&mut weights, &excesses, largest_excess);
 
-        if excess < least_excess {
-            least_excess = excess;
+        if largest_excess < least_excess {
+            least_excess = largest_excess;
             best = loads.files.into_iter().map(|file| file.group).collect();
         }
-        if excess == 0 {
+        if largest_excess == 0 {
             break;
         }
     }

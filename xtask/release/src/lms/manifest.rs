@@ -64,7 +64,8 @@ const SCORM_2004: ScormDialect = ScormDialect {
                    <imsss:controlMode choice=\"true\" flow=\"true\"/>\n      </imsss:sequencing>\n",
 };
 
-fn scorm(scorm: &ScormDialect, package: &Package, shared: &BTreeSet<String>) -> String {
+/// Returns a SCORM manifest with a resource for each item, each of which depends on the `shared` files.
+fn scorm(dialect: &ScormDialect, package: &Package, shared: &BTreeSet<String>) -> String {
     let ScormDialect {
         namespaces,
         version,
@@ -72,7 +73,7 @@ fn scorm(scorm: &ScormDialect, package: &Package, shared: &BTreeSet<String>) -> 
         scorm_type_attribute,
         item_sequencing,
         organization_sequencing,
-    } = scorm;
+    } = dialect;
 
     let mut items = String::new();
     let mut resources = String::new();

@@ -29,6 +29,7 @@ pub struct FigureProps {
     pub nth: usize,
 }
 
+/// A lab's picture in a lesson, with its caption, its player and at most one setting.
 #[component]
 pub fn LessonFigure(props: &FigureProps) -> Html {
     let FigureProps { figure, nth } = *props;
@@ -38,31 +39,33 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     let viewport = use_viewport();
 
     let prerendered = use_state(|| browser::take_prerendered_figure(nth));
-    let selected = use_state(|| control_value(&figure.query, figure.control.as_ref()));
+    let setting_value = use_state(|| control_value(&figure.query, figure.control.as_ref()));
     let end = end_time(&figure.query);
-    let time = use_clip(end, end);
+    // The figure starts paused at the end of its run.
+    let playhead = use_clip(end, end);
 
-    let query = with_value(&figure.query, figure.control.as_ref(), &selected);
+    let query = with_value(&figure.query, figure.control.as_ref(), &setting_value);
     let visualisation = match (render, &*prerendered) {
         (Some(render), _) => {
             let query = query.clone();
-            animated(&time, move |at| {
+            animated(&playhead, move |at| {
                 let query = if figure.from_ms.is_some() { at_time(&query, at) } else { query.clone() };
                 render(&StaticViewProps { query: query::encode_query(&query), viewport })
             })
         }
+        // The lab's code has not loaded yet, so the prerendered picture stays.
         (None, Some(node)) => Html::VRef(node.clone()),
         (None, None) => html! { <p class="waiting" data-announce="">{ "Loading the picture …" }</p> },
     };
 
-    let from = figure.from_ms.map(|ms| Tick::from_millis(u64::from(ms)));
+    let play_from = figure.from_ms.map(|ms| Tick::from_millis(u64::from(ms)));
     let on_choose = {
-        let selected = selected.clone();
-        let time = time.clone();
+        let setting_value = setting_value.clone();
+        let playhead = playhead.clone();
         Callback::from(move |value: String| {
-            selected.set(value);
-            if let Some(from) = from {
-                time.play_briefly(from, end);
+            setting_value.set(value);
+            if let Some(play_from) = play_from {
+                playhead.play_briefly(play_from, end);
             }
         })
     };
@@ -75,8 +78,8 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
                 <ContextProvider<InLesson> context={InLesson}>{ visualisation }</ContextProvider<InLesson>>
             </div>
             <div class="controls">
-                { from.map_or_else(placeholder, |from| player(&time, from, end)) }
-                { setting(&id, figure, &selected, &on_choose) }
+                { play_from.map_or_else(placeholder, |play_from| player(&playhead, play_from, end)) }
+                { setting(&id, figure, &setting_value, &on_choose) }
                 <Link to={lab} query={query::encode_scene(&query)}>{ "Open in the lab" }</Link>
             </div>
             <figcaption id={format!("{id}-caption")}>

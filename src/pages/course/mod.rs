@@ -32,13 +32,14 @@ use crate::ui::lazy::lazy_view;
 
 lazy_view! { static CARDS: () = catalogue_cards::load_card_progress(card_progress::render); }
 
+/// The course's topics in order, with the student's progress and next step.
 #[component]
 pub fn CoursePage() -> Html {
     let site = use_site();
     let is_at_pillars = site.location.query == PILLARS_QUERY;
     let is_at_cards = site.location.route == Route::Progress;
     let title = site.location.route.title();
-    let cards = use_lazy_fold("Your cards and reviews", is_at_cards, &CARDS, ());
+    let cards_fold = use_lazy_fold("Your cards and reviews", is_at_cards, &CARDS, ());
 
     // A student who has opened a lecturer's course gets that one.
     use_effect_with(site.navigation_id, move |_| {
@@ -49,8 +50,8 @@ pub fn CoursePage() -> Html {
     });
 
     let activity = use_activity();
-    let handle = use_progress();
-    let progress = handle.progress;
+    let progress_handle = use_progress();
+    let progress = progress_handle.progress;
 
     let next = NextStep::new(activity.resume_point(&progress));
     let path = Path { activity: &activity, progress: &progress, current_topic: next.topic, current_step: &next.route };
@@ -67,9 +68,9 @@ pub fn CoursePage() -> Html {
                     { next.label }{ icon(icon::ARROW) }
                 </Link>
             </header>
-            { activity_warning(*handle.status) }
-            <div class="course-standing">{ course_totals(&activity) }{ cards }</div>
-            <div id="labs">{ for (0..PARTS.len()).map(|at| path.part(at)) }</div>
+            { activity_warning(*progress_handle.status) }
+            <div class="course-standing">{ course_totals(&activity) }{ cards_fold }</div>
+            <div id="labs">{ for (0..PARTS.len()).map(|index| path.part(index)) }</div>
             { pillars(is_at_pillars) }
         </div>
     }

@@ -18,11 +18,15 @@ use crate::ui::rich_text::definitions;
 
 const SECTION_KEY: &str = "section";
 
+/// Renders a topic's lesson with its contents, myths and cards.
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
     let Texts { concept: lesson, myths, .. } = texts;
-    let texts = lesson.iter().flat_map(Block::texts).chain(myths.iter().map(|myth| myth.correction.as_slice()));
-    let definitions = definitions(texts);
-    let myth_list = myths.iter().map(|myth| myth_view(myth, false)).collect();
+    let paragraphs = lesson.iter().flat_map(Block::texts).chain(myths.iter().map(|myth| myth.correction.as_slice()));
+    let definitions = definitions(paragraphs);
+    let has_myths = !myths.is_empty();
+    let is_fold_open = false;
+    let is_requested = false;
+    let myth_list = myths.iter().map(|myth| myth_view(myth, is_requested)).collect();
 
     html! {
         <div class="page">
@@ -33,15 +37,15 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
             { lab_links(topic) }
             <details class="folded-contents">
                 <summary>{ "On this page" }</summary>
-                { contents(lesson, !myths.is_empty()) }
+                { contents(lesson, has_myths) }
             </details>
             <div class="lesson">
-                <nav class="contents" aria-label="On this page">{ contents(lesson, !myths.is_empty()) }</nav>
+                <nav class="contents" aria-label="On this page">{ contents(lesson, has_myths) }</nav>
                 <div class="prose">
                     <Lesson lesson={lesson.as_slice()} />
                     <LessonEnd {topic} />
-                    if !myths.is_empty() {
-                        { fold(html! { <h2 id="doubts">{ "Common myths" }</h2> }, false, myth_list) }
+                    if has_myths {
+                        { fold(html! { <h2 id="doubts">{ "Common myths" }</h2> }, is_fold_open, myth_list) }
                     }
                     { cards_section(topic) }
                     <p class="onward">{ next_link(&Route::Topic(topic)) }</p>

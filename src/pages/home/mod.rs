@@ -26,8 +26,9 @@ const MORE_LABS: [&Lab; 6] = [&rows::STORE, &rows::RAFT, &rows::REBALANCING, &ro
 pub fn Home() -> Html {
     let progress = use_progress().progress;
     let activity = use_activity();
-    let cards =
+    let card_counts =
         progress.count(content::TOPICS.iter().flat_map(|topic| content::essential_cards(topic).iter().copied()));
+    let is_current = false;
     html! {
         <div class="page home">
             { continue_bar(&activity, &progress, thumbnail) }
@@ -38,8 +39,8 @@ pub fn Home() -> Html {
                 <Link to={Route::Course}>{ "Or take the whole course" }</Link>
             </header>
             <div class="tiles start">
-                { for CORE_LABS.map(|(lab, _)| lab_tile(lab, &activity, false)) }
-                { quiz_tile(cards) }
+                { for CORE_LABS.map(|(lab, _)| lab_tile(lab, &activity, is_current)) }
+                { quiz_tile(card_counts) }
             </div>
             <header class="shelf-head">
                 <h2>{ "More to break" }</h2>
@@ -67,6 +68,7 @@ fn small_tile(lab: &'static Lab) -> Html {
     html! { <Link to={Route::Lab(lab)} class="tile">{ thumbnail(lab) }<h3>{ lab.title }</h3></Link> }
 }
 
+/// Renders the three ways in for visitors with an exam, an interview or a class.
 fn doors() -> Html {
     let link = |to: Route, query: &'static str, text: &'static str| html! { <Link {to} {query}>{ text }</Link> };
     let revision = html! {

@@ -20,17 +20,18 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
     let message = use_state(String::new);
     let is_confirming = use_state(|| false);
 
-    let export = {
+    let on_export = {
         let handle = handle.clone();
         let message = message.clone();
         Callback::from(move |_| message.set(export_backup(&handle)))
     };
-    let import = importer(handle, decks, &message, on_import);
-    let delete_all = {
+    let on_file = importer(handle, decks, &message, on_import);
+    let on_delete_all = {
         let handle = handle.clone();
         let message = message.clone();
         let is_confirming = is_confirming.clone();
         Callback::from(move |()| {
+            // The first press only asks for confirmation.
             if *is_confirming {
                 handle.delete_all();
                 message.set("All progress has been deleted.".to_owned());
@@ -38,7 +39,7 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
             is_confirming.set(!*is_confirming);
         })
     };
-    let cancel = {
+    let on_cancel = {
         let is_confirming = is_confirming.setter();
         Callback::from(move |_| is_confirming.set(false))
     };
@@ -52,13 +53,13 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
                    programs, exams and homework. Importing it adds to your work. If you have continued a homework on both devices, the later answer to each question counts." }
             </p>
             <div class="transfer">
-                <button type="button" onclick={export}>{ "Export" }</button>
+                <button type="button" onclick={on_export}>{ "Export" }</button>
                 <label class="button file">
                     <span>{ "Import" }</span>
-                    <input type="file" accept=".csv,.xlsx,text/csv" onchange={import} />
+                    <input type="file" accept=".csv,.xlsx,text/csv" onchange={on_file} />
                 </label>
-                { confirming_button(["Delete all progress", "Yes, delete all progress"], *is_confirming, delete_all) }
-                <button type="button" onclick={cancel} hidden={!*is_confirming}>{ "Cancel" }</button>
+                { confirming_button(["Delete all progress", "Yes, delete all progress"], *is_confirming, on_delete_all) }
+                <button type="button" onclick={on_cancel} hidden={!*is_confirming}>{ "Cancel" }</button>
             </div>
             { hint("Deleting all progress also resets “How to study”. It keeps your decks, stories, courses, programs, exams and homework.") }
             <p class="message" data-announce="">{ &*message }</p>
@@ -103,6 +104,7 @@ fn importer(
             });
             on_import.emit(());
         });
+        // Otherwise, choosing the same file again would fire no event.
         field.set_value("");
     })
 }

@@ -55,21 +55,24 @@ pub fn QuizPage() -> Html {
     }
 }
 
+/// The Quiz page above its settings: today's plan, the ways to practise and the topic picker.
 #[component]
 fn Overview() -> Html {
     let handle = use_progress();
     let scope = use_study_scope();
+    // The progress is in the key so that the clock is read again whenever it changes.
     let now =
         *use_memo((scope.is_loaded, handle.progress.clone()), |(is_loaded, _)| is_loaded.then(browser::local_time));
     let (selected, on_change) = use_ticked_topics(&handle, &scope);
 
     let exam = handle.progress.settings.exam;
     let query = use_site().location.query;
-    let from_teacher = if scope.is_loaded { teacher_note(&query, exam) } else { None };
+    let note_from_teacher = if scope.is_loaded { teacher_note(&query, exam) } else { None };
 
-    let upcoming = exam.zip(now).filter(|(exam, now)| *exam > now.day());
-    let today = use_lazy_if(&TODAY, upcoming.is_some());
-    let today = upcoming.map(|(exam, now)| today.render(&TodayProps { scope: scope.clone(), now, exam }));
+    let upcoming_exam = exam.zip(now).filter(|(exam, now)| *exam > now.day());
+    let today_view = use_lazy_if(&TODAY, upcoming_exam.is_some());
+    let today_panel =
+        upcoming_exam.map(|(exam, now)| today_view.render(&TodayProps { scope: scope.clone(), now, exam }));
 
     let picker = TopicPicker {
         topics: &scope.all_topics,
@@ -78,18 +81,21 @@ fn Overview() -> Html {
         detail: &|topic| cards_link(&handle.progress, topic),
         on_change,
     };
-    let mut ticked = scope.clone();
-    ticked.active.clone_from(&selected);
+    // It differs from `scope` only while no topic is ticked, because an empty selection is not saved.
+    let mut ticked_scope = scope.clone();
+    ticked_scope.active.clone_from(&selected);
 
     html! {
         <div class="quiz">
             { header(selected.len()) }
-            <p data-announce="" hidden={from_teacher.is_none()}>{ dynamic_text(from_teacher.unwrap_or_default()) }</p>
-            <>{ for today }</>
+            <p data-announce="" hidden={note_from_teacher.is_none()}>
+                { dynamic_text(note_from_teacher.unwrap_or_default()) }
+            </p>
+            <>{ for today_panel }</>
             <Ways scope={scope.clone()} {now} has_topics={!selected.is_empty()} />
             <section id="topics">{ picker.view() }</section>
             <div class="quiz-more">
-                <RevisionPlan scope={ticked} {now} />
+                <RevisionPlan scope={ticked_scope} {now} />
                 <Link to={Route::Progress}>{ "Your progress" }</Link>
                 <Link to={Route::Deck}>{ "Your own decks" }</Link>
             </div>

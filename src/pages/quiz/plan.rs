@@ -84,24 +84,26 @@ struct PlanFormProps {
     n_started: usize,
 }
 
+/// The form for the exam's date, with the daily workload that follows from it.
 #[component]
 fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
     let handle = use_progress();
     let today = now.day();
-    let typed = use_state(|| {
+    let typed_date = use_state(|| {
         handle.progress.settings.exam.filter(|exam| *exam > today).map_or_else(String::new, |exam| exam.to_string())
     });
 
     let selected = &scope.active;
-    let mut workload = workload(&handle.progress, selected, &typed, today, *n_started);
-    if today != now.calendar_day() && !typed.is_empty() {
+    let mut workload = workload(&handle.progress, selected, &typed_date, today, *n_started);
+    let is_after_midnight = today != now.calendar_day();
+    if is_after_midnight && !typed_date.is_empty() {
         workload += " Tonight, until 04:00, counts as a study day.";
     }
     let coverage =
         format!("The plan covers the {} ticked on this page. {BESIDES_CARDS}", pluralise(selected.len(), "topic"));
 
     let onsubmit = {
-        let exam = Day::parse(&typed);
+        let exam = Day::parse(&typed_date);
         let selected = selected.clone();
         Callback::from(move |_: SubmitEvent| {
             update_settings(&handle, |settings| settings.exam = exam);
@@ -109,8 +111,10 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
         })
     };
     let oninput = {
-        let typed = typed.setter();
-        Callback::from(move |event: InputEvent| typed.set(event.target_unchecked_into::<HtmlInputElement>().value()))
+        let typed_date = typed_date.setter();
+        Callback::from(move |event: InputEvent| {
+            typed_date.set(event.target_unchecked_into::<HtmlInputElement>().value())
+        })
     };
 
     html! {
@@ -118,7 +122,7 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
             <form id="plan" method="dialog" {onsubmit}>
                 <label class="field">
                     <span>{ "Date of the exam" }</span>
-                    <input type="date" min={today.plus(1).to_string()} value={(*typed).clone()} {oninput} />
+                    <input type="date" min={today.plus(1).to_string()} value={(*typed_date).clone()} {oninput} />
                 </label>
                 <p data-announce="">{ dynamic_text(workload) }</p>
                 <div hidden={selected.is_empty()}>{ hint(coverage) }</div>

@@ -123,6 +123,7 @@ impl PracticeParams {
     }
 }
 
+/// A round of calculations, whose numbers follow from the seed in the query.
 #[component]
 pub fn PracticePage() -> Html {
     let site = use_site();
@@ -131,9 +132,11 @@ pub fn PracticePage() -> Html {
     // The cards of all topics are too many to prerender.
     let is_ready = scope.is_loaded && !content::is_prerendering();
 
-    let drawn = *use_memo((has_seed, site.navigation_id), |_| browser::IS_BROWSER.then(browser::new_seed).flatten());
+    // The key makes each navigation draw a new seed.
+    let random_seed =
+        *use_memo((has_seed, site.navigation_id), |_| browser::IS_BROWSER.then(browser::new_seed).flatten());
     if !has_seed {
-        params.from = drawn.unwrap_or(params.from);
+        params.from = random_seed.unwrap_or(params.from);
         if params.topic.is_none() && params.template.is_none() && params.topics.is_empty() {
             params.topics = scope.active;
         }
@@ -150,8 +153,11 @@ pub fn PracticePage() -> Html {
 
     let sources = if is_ready { params.sources() } else { Vec::new() };
     let loading = use_text_bundles(sources.into_iter().map(TextBundle::Cards).collect());
-    let key = format!("practice/?{}", PracticeParams { at: Some(0), ..params.clone() }.query());
-    let handle = use_round(key, true, || {
+    // All positions in a round share its key.
+    let round_key = format!("practice/?{}", PracticeParams { at: Some(0), ..params.clone() }.query());
+    // The parameters always hold a position, so a finished round is shown again.
+    let names_position = true;
+    let handle = use_round(round_key, names_position, || {
         let cards = if is_ready { params.cards() } else { None };
         Some(cards?.iter().map(|card| card.id.clone()).collect())
     });

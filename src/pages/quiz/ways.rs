@@ -92,6 +92,7 @@ pub struct WaysProps {
     pub has_topics: bool,
 }
 
+/// The three ways to practise: cards, problems and an exam.
 #[component]
 pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let progress = use_progress().progress;
@@ -99,23 +100,26 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
     let chosen_cards = use_state(String::new);
     let chosen_problems = use_state(String::new);
     let chosen_exam = use_state(String::new);
-    let saved = use_state(saved_exams);
-    let custom = use_mut_ref(ExamConfig::default);
+    let saved_exams = use_state(saved_exams);
+    let custom_exam = use_mut_ref(ExamConfig::default);
     let rerender = use_force_update();
     let seed = *use_state(|| browser::IS_BROWSER.then(browser::new_seed).flatten());
 
     let cards = Menu { label: "Which cards", offers: card_offers(scope, &progress, *now), chosen: chosen_cards };
     let problems =
         Menu { label: "Which problems", offers: problem_offers(scope, &activity, seed), chosen: chosen_problems };
-    let exams =
-        Menu { label: "Which exam", offers: exam_offers(scope, seed, &saved, &custom.borrow()), chosen: chosen_exam };
+    let exams = Menu {
+        label: "Which exam",
+        offers: exam_offers(scope, seed, &saved_exams, &custom_exam.borrow()),
+        chosen: chosen_exam,
+    };
 
-    let edited = custom.clone();
+    let edited_exam = custom_exam.clone();
     let on_edit = move |change: &dyn Fn(&mut ExamConfig)| {
-        change(&mut edited.borrow_mut());
+        change(&mut edited_exam.borrow_mut());
         rerender.force_update();
     };
-    let exam_form = exams.offer().is_custom.then(|| size_fields(&custom.borrow(), on_edit));
+    let exam_form = exams.offer().is_custom.then(|| size_fields(&custom_exam.borrow(), on_edit));
 
     html! {
         <div class="ways">
@@ -133,7 +137,7 @@ fn way(art: Html, title: &'static str, menu: &Menu, form: Option<Html>, has_topi
     let about = if is_possible { offer.about.clone() } else { "Tick at least one topic below.".to_owned() };
 
     let class = if title == "Cards" { "button primary" } else { "button" };
-    let name = html! {
+    let button_label = html! {
         <>
             { dynamic_text(offer.verb) }
             <span class="hidden-name">{ format!(" {}", title.to_ascii_lowercase()) }</span>
@@ -149,9 +153,9 @@ fn way(art: Html, title: &'static str, menu: &Menu, form: Option<Html>, has_topi
                 { menu.view() }
                 <div class="way-form" hidden={form.is_none()}>{ for form }</div>
                 if is_possible && offer.is_available {
-                    <Link to={offer.route.clone()} query={offer.query.clone()} {class}>{ name }</Link>
+                    <Link to={offer.route.clone()} query={offer.query.clone()} {class}>{ button_label }</Link>
                 } else {
-                    <button type="button" disabled=true>{ name }</button>
+                    <button type="button" disabled=true>{ button_label }</button>
                 }
             </div>
         </section>

@@ -28,6 +28,7 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 const QUERY_KEY: &str = "q";
 const INDEX_BUNDLES: [TextBundle; 2] = [TextBundle::Lists, TextBundle::Search];
 
+/// The search field with its results, or with the glossary while it is empty.
 #[component]
 pub fn Search() -> Html {
     let site = use_site();
@@ -38,6 +39,7 @@ pub fn Search() -> Html {
     let needs_index = is_searching || *route == Route::Search;
     let loading = use_text_bundles(if needs_index { INDEX_BUNDLES.to_vec() } else { Vec::new() });
     let is_loaded = INDEX_BUNDLES.iter().all(|bundle| bundle.is_loaded());
+    // The index is built at the first search. The key discards one that was built before the bundles had loaded.
     let index = use_memo(is_loaded, |_| OnceCell::new());
     let results =
         if is_searching { index.get_or_init(Index::new).find(&search_text) } else { SearchResults::default() };

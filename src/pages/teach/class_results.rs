@@ -46,15 +46,17 @@ fn decode(file: &str, bytes: &Bytes, read_mail: Option<fn(&Bytes) -> Vec<MailTex
     }
 }
 
+/// The page that turns students' reports into the results of the class.
 #[component]
 pub fn ClassResultsPage() -> Html {
+    // The input is kept in memory, so that it is still there after a visit to another page.
     let pasted = use_state(|| LAST_INPUT.with_borrow(|(pasted, _)| pasted.clone()));
     let files = use_state(|| LAST_INPUT.with_borrow(|(_, files)| files.clone()));
     let input = ((*pasted).clone(), (*files).clone());
     use_effect(move || LAST_INPUT.set(input));
 
     let results = use_results(&pasted, &files);
-    let too_large = files.iter().filter(|(_, bytes)| bytes.len() > FILE_MAX).map(|(file, _)| {
+    let truncation_errors = files.iter().filter(|(_, bytes)| bytes.len() > FILE_MAX).map(|(file, _)| {
         error_message(format!("Only the first 50 MB of {file} were read. Save its emails as separate files."))
     });
 
@@ -70,7 +72,7 @@ pub fn ClassResultsPage() -> Html {
                    the reports here." }
             </p>
             { client_only(|| input_form(&pasted, &files)) }
-            <div>{ for too_large }</div>
+            <div>{ for truncation_errors }</div>
             <div>{ results }</div>
             <h2>{ "How it counts" }</h2>
             { counting_rules() }
@@ -99,6 +101,7 @@ fn use_results(pasted: &str, files: &[NamedFile]) -> Html {
     if has_input { tables.render(&ClassTablesProps { sources }) } else { placeholder() }
 }
 
+/// Renders the text area for pasted reports and the field that opens files.
 fn input_form(pasted: &UseStateHandle<String>, files: &UseStateHandle<Vec<NamedFile>>) -> Html {
     let oninput = {
         let pasted = pasted.setter();

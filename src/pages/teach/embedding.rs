@@ -15,6 +15,7 @@ const EXAMPLE: &str = "lab=quorum&n=5&locked=n&hidden=challenges";
 /// Placeholder site URL, used when the page does not know its own.
 const ROOT: &str = "https://example.org/faultline/";
 
+/// The guide to embedding a lab, with a section for each platform.
 #[component]
 pub fn EmbeddingPage() -> Html {
     let site = use_site();

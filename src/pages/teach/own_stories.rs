@@ -61,14 +61,14 @@ fn SavedStories() -> Html {
         let list = list.clone();
         Callback::from(move |text| list.open_file(text, &site, &decks))
     };
-    let opened = list.n_opened.map(|n| hint(format!("The file’s {n} stories are now in this list.")));
+    let opened_note = list.n_opened.map(|n| hint(format!("The file’s {n} stories are now in this list.")));
 
     html! {
         <>
             { file_button("Open a story or course file", on_file) }
             <div class="own-stories">
                 <div>{ for (*list.error).clone().map(error_message) }</div>
-                <div data-announce="">{ for opened }</div>
+                <div data-announce="">{ for opened_note }</div>
                 <ul aria-label="Your stories">{ for list.drafts.iter().filter_map(|draft| list.row(draft)) }</ul>
                 <div data-announce="">{ for list.deletion_notice() }</div>
             </div>

@@ -108,11 +108,11 @@ impl Tool {
 /// Renders the tools in two rows. `root` is the site root relative to the page.
 pub fn tools(root: &str) -> Html {
     let link = |to: Route, class: &'static str, text: &'static str| html! { <Link {to} {class}>{ text }</Link> };
-    let single_file = html! {
+    let download_link = html! {
         <a class="button" href={format!("{root}{SINGLE_FILE}")} download={SINGLE_FILE}>{ "Download the file" }</a>
     };
     // `static/offline.js` handles the button and writes the result into the status element.
-    let store = html! {
+    let store_button = html! {
         <span class="take">
             <button type="button" class="plain" name="offline">{ "Store in this browser" }</button>
             { " " }
@@ -132,7 +132,7 @@ pub fn tools(root: &str) -> Html {
             ]) }
             <h2>{ "In class and afterwards" }</h2>
             { CLASS_RESULTS.view(vec![link(Route::ClassResults, "button", "Open class results")]) }
-            { OFFLINE.view(vec![single_file, store]) }
+            { OFFLINE.view(vec![download_link, store_button]) }
         </div>
     }
 }

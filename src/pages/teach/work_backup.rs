@@ -21,8 +21,8 @@ const EXPLANATION: &str = "Your stories, courses and decks are stored only in th
 pub fn WorkBackupReminder() -> Html {
     let progress = use_progress();
     let decks = use_decks();
-    let is_shown = use_state_eq(|| false);
-    let setter = is_shown.setter();
+    let needs_reminder = use_state_eq(|| false);
+    let setter = needs_reminder.setter();
     // The reminder about answers saves the same file, so one of the two is enough.
     use_effect_with(decks.status.is_persisted() && !progress.is_backup_due, move |should_check| {
         if *should_check && is_due(decks.collection.decks()) {
@@ -34,13 +34,13 @@ pub fn WorkBackupReminder() -> Html {
 
     let on_save = {
         let progress = progress.clone();
-        let setter = is_shown.setter();
+        let setter = needs_reminder.setter();
         Callback::from(move |_| setter.set(backup::download(&progress).is_err()))
     };
-    let is_visible = *is_shown && !progress.is_backup_due;
+    let is_visible = *needs_reminder && !progress.is_backup_due;
     let on_postpone = Callback::from(move |_| {
         progress.postpone_backup();
-        is_shown.set(false);
+        needs_reminder.set(false);
     });
 
     let body = html! {

@@ -56,13 +56,14 @@ use crate::viz::fault_menu::ControlsState;
 /// Debounce delay after typing, in milliseconds, before the program is run and the URL is updated.
 const DEBOUNCE_MS: u32 = 300;
 
+/// The page on which a student writes a protocol and watches it run.
 #[component]
 pub fn ProtocolEditorPage() -> Html {
     let site = use_site();
     let is_narrow = use_viewport().is_narrow;
     let state = use_editor_state(&site);
     let worker_state = use_worker_state(&state.initial.params);
-    let selection = use_state_eq(ControlsState::default);
+    let controls = use_state_eq(ControlsState::default);
     let copy_status = use_state(|| "");
 
     use_effect_with((), |()| drop(loader::load_stylesheet(EDITOR_STYLES)));
@@ -81,12 +82,12 @@ pub fn ProtocolEditorPage() -> Html {
         steps: &state.params.scenario.steps,
         run: &worker_state.run,
         playhead: &playhead,
-        selection: &selection,
+        selection: &controls,
         on_steps: edits::on_steps(&state),
     };
-    let code = code_column::view(&state, worker_state.error_to_mark(), &results, &playhead);
-    let run = run_column::view(&state, &run_view, &site, &copy_status);
-    page(&state, *worker_state.is_available, code, run)
+    let code_html = code_column::view(&state, worker_state.error_to_mark(), &results, &playhead);
+    let run_html = run_column::view(&state, &run_view, &site, &copy_status);
+    page(&state, *worker_state.is_available, code_html, run_html)
 }
 
 /// Renders the task above the two columns.

@@ -87,11 +87,11 @@ pub fn use_run_playhead(worker_state: &WorkerState) -> Playhead {
 /// Runs the program in the worker, debounced while the user is typing.
 #[hook]
 pub fn use_run(state: &EditorState, worker_state: &WorkerState) {
-    let last = use_mut_ref(|| None::<EditorParams>);
+    let last_params = use_mut_ref(|| None::<EditorParams>);
     let worker = state.worker.clone();
     let worker_state = worker_state.clone();
     use_effect_with((*state.params).clone(), move |params| {
-        let before = last.replace(Some(params.clone()));
+        let before = last_params.replace(Some(params.clone()));
         // A scenario change comes from a click, so it runs immediately.
         let is_typing = before.as_ref().is_some_and(|before| before.scenario == params.scenario);
         let is_new_task = before.is_none_or(|before| before.task != params.task);
@@ -99,7 +99,9 @@ pub fn use_run(state: &EditorState, worker_state: &WorkerState) {
         let request = encode_request(&params.task.challenge, &params.program, &Request::Play(params.scenario.clone()));
         let on_response = Callback::from(move |response| worker_state.receive(response, is_new_task));
         let delay_ms = if is_typing { DEBOUNCE_MS } else { 0 };
-        let timer = Timeout::new(delay_ms, move || worker.request(&request, false, on_response));
+        let is_long = false;
+        let timer = Timeout::new(delay_ms, move || worker.request(&request, is_long, on_response));
+        // Dropping the timer cancels it, so a further edit postpones the run.
         move || drop(timer)
     });
 }

@@ -18,7 +18,8 @@ pub fn on_toggle(state: &EditorState, on_found: Callback<()>) -> Callback<MouseE
         state.search.set(SearchState::Running(0));
         let EditorParams { task, program, .. } = &*state.params;
         let request = encode_request(&task.challenge, program, &Request::Search(task.run.clone()));
-        state.worker.request(&request, true, on_response(&state, on_found.clone()));
+        let is_long = true;
+        state.worker.request(&request, is_long, on_response(&state, on_found.clone()));
     })
 }
 

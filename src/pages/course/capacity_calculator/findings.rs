@@ -90,6 +90,7 @@ fn list_problems(lead_in: &str, problems: &[&Finding]) -> String {
     format!("{lead_in} {}", headlines.join(" "))
 }
 
+/// Reports whether the servers keep up with the load, and when to add more.
 fn capacity(assessment: &Assessment) -> Finding {
     let fleet = &assessment.described;
     let servers = fleet.service.servers;
@@ -101,11 +102,12 @@ fn capacity(assessment: &Assessment) -> Finding {
     let severity = if risk.is_some() { Severity::AtRisk } else { Severity::Fine };
     let headline = risk.unwrap_or("The servers keep up with the load.").to_owned();
 
-    let per_second = f64::from(fleet.pooled().servers) * 1e6 / fleet.service.work.0 as f64;
+    let work_us = fleet.service.work.0 as f64;
+    let capacity_per_second = f64::from(fleet.pooled().servers) * 1e6 / work_us;
     let mut explanation = format!(
         "Utilisation is {}, and the capacity is {} requests a second.",
         utilisation_percent(fleet),
-        rounding::load(per_second)
+        rounding::load(capacity_per_second)
     );
     if spares > 0 && needed_for_slo.is_some() {
         explanation += &format!(" You can lose {} and still meet the SLO.", servers_text(spares));
@@ -203,14 +205,14 @@ fn outage(assessment: &Assessment) -> Finding {
         Method::Simulation => "Simulation, with one shared queue",
         _ => "Formula (fluid model), because the simulator cannot run these numbers",
     };
-    let mut links: Vec<LabLink> = lab_links::outage(fleet, false).into_iter().collect();
+    let mut links: Vec<LabLink> = lab_links::unmitigated_outage(fleet).into_iter().collect();
 
     if unmitigated == OutageResult::Recovers(Tick::ZERO) {
         let explanation = "The servers clear the backlog in time.".to_owned();
         return Finding { severity: Severity::Fine, headline, explanation, method, links };
     }
 
-    links.extend(lab_links::outage(fleet, true));
+    links.extend(lab_links::mitigated_outage(fleet));
     Finding { severity: Severity::AtRisk, headline, explanation: slow_recovery(assessment), method, links }
 }
 

@@ -58,8 +58,18 @@ pub fn response_times(fleet: &Fleet) -> Vec<LabLink> {
     links
 }
 
+/// Links to the simulated outage of the fleet as it is.
+pub fn unmitigated_outage(fleet: &Fleet) -> Option<LabLink> {
+    outage(fleet, false)
+}
+
+/// Links to the simulated outage with the recommended limits.
+pub fn mitigated_outage(fleet: &Fleet) -> Option<LabLink> {
+    outage(fleet, true)
+}
+
 /// Links to the simulated outage. The lab offers only round queue limits, so the link names the one that it uses.
-pub fn outage(fleet: &Fleet, is_mitigated: bool) -> Option<LabLink> {
+fn outage(fleet: &Fleet, is_mitigated: bool) -> Option<LabLink> {
     let service = fleet.pooled();
     let common = common_query(&service)?;
     if fleet.outage_method() != Method::Simulation {

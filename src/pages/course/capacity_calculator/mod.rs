@@ -38,26 +38,28 @@ const ROWS_HEIGHT: u32 = 64;
 const ROW_GAP: u32 = 6;
 const TOP_MARGIN: u32 = 4;
 
+/// The page that assesses a service from the numbers in its query.
 #[component]
 pub fn CapacityCalculator() -> Html {
     let site = use_site();
     let (fleet, warnings) = form::from_query(&site.location.query);
-    let latest = use_query_state(&fleet);
+    let edited_fleet = use_query_state(&fleet);
     let on_edit = {
         let write_query = site.replace_query.clone();
         Callback::from(move |edit: Edit| {
-            edit.apply(&mut latest.borrow_mut());
-            write_query.emit(form::to_query(&latest.borrow()));
+            edit.apply(&mut edited_fleet.borrow_mut());
+            write_query.emit(form::to_query(&edited_fleet.borrow()));
         })
     };
 
     let assessment = use_memo(fleet, Assessment::new);
     let findings = findings::findings(&assessment);
-    let described = servers_text(assessment.described.service.servers);
+    // The findings describe the recommended fleet if the user's is overloaded.
+    let servers = servers_text(assessment.described.service.servers);
     let heading = if fleet.is_stable() {
-        format!("With your {described}")
+        format!("With your {servers}")
     } else {
-        format!("With {described}, because {} cannot keep up", format_thousands(fleet.service.servers.into()))
+        format!("With {servers}, because {} cannot keep up", format_thousands(fleet.service.servers.into()))
     };
 
     html! {
@@ -129,11 +131,14 @@ fn utilisation_view(fleet: &Fleet, recommended: u32, severity: Severity) -> Html
         Severity::AtRisk => Expression::Calm,
         Severity::Failing => Expression::Bad,
     };
+    let position = [596, 36];
+    let scale = "0.8";
+    let client_avatar = avatar(0, position, scale, expression);
     html! {
         <>
             <svg viewBox="-2 -2 640 76" aria-hidden="true">
                 { for cups }
-                { avatar(0, [596, 36], "0.8", expression) }
+                { client_avatar }
             </svg>
             <p class="soft">{ dynamic_text(caption) }</p>
         </>

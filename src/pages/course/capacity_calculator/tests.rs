@@ -135,7 +135,7 @@ fn storm_lab_link_reproduces_the_simulated_outage() {
         let fleet = from_query(query).0;
         let report = labs::descriptor("storm").expect("the lab exists").report;
         let outcome = job::run(ServiceJob::new(&fleet.pooled().outage(true)));
-        let link = lab_links::outage(&fleet, true).expect("the lab can run it");
+        let link = lab_links::mitigated_outage(&fleet).expect("the lab can run it");
         assert!(report(&link.query).fingerprint.contains(&outcome.fingerprint()), "{query}");
     }
 }

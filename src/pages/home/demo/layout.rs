@@ -8,13 +8,14 @@ use crate::viz::shapes::Rect;
 /// Returns the demo's layout. In the narrow one, Ana is above and Ben below.
 pub fn demo_layout(is_narrow: bool) -> ClusterLayout {
     let mut layout = if is_narrow { narrow_clients() } else { wide_clients() };
+    let can_partition = false;
     for server in 0..SERVERS {
         let rect = server_rect(server, is_narrow);
         layout.servers.push(rect);
 
         for (client, port) in (0..).zip(layout.ports.clone()) {
             let curve = if is_narrow { vertical_link(client, port, rect) } else { horizontal_link(client, port, rect) };
-            layout.add_link(Participant::Client(client), Participant::Server(server), curve, false);
+            layout.add_link(Participant::Client(client), Participant::Server(server), curve, can_partition);
         }
     }
     layout

@@ -56,27 +56,29 @@ impl DemoStep {
 pub fn HomeDemo() -> Html {
     let step = use_state(|| DemoStep::Connected);
     let run = use_memo(*step, |step| DemoRun::simulate(step.scenario()));
-    let time = use_clip(DemoSettings::PARTITION_AT, run.end);
+    let playhead = use_clip(DemoSettings::PARTITION_AT, run.end);
 
     let on_step = {
         let step = step.clone();
-        let time = time.clone();
+        let playhead = playhead.clone();
         Callback::from(move |to: DemoStep| {
             step.set(to);
-            play_step(&time, to);
+            play_step(&playhead, to);
         })
     };
     let on_restart = on_step.reform(|_: MouseEvent| DemoStep::Connected);
     let on_cut = (*step == DemoStep::Connected).then(|| on_step.reform(|()| DemoStep::Partitioned));
 
-    let has_answer = *step != DemoStep::Connected && run.read_result.is_some_and(|(at, _)| at <= time.at);
-    let caption = step.captions()[usize::from(has_answer)];
+    let has_answer =
+        *step != DemoStep::Connected && run.read_result.is_some_and(|(answered_at, _)| answered_at <= playhead.at);
+    let [before_answer, after_answer] = step.captions();
+    let caption = if has_answer { after_answer } else { before_answer };
 
     html! {
         <section class="first-break">
             <h1 tabindex="-1"><span>{ "Ana writes 2." }</span>{ " What will Ben read?" }</h1>
             <div class="squared">
-                { animated(&time, move |at| demo_view(&run, at, on_cut.as_ref())) }
+                { animated(&playhead, move |at| demo_view(&run, at, on_cut.as_ref())) }
             </div>
             <div class="act">
                 <p class="say" data-announce="guide">{ caption }</p>

@@ -94,23 +94,25 @@ struct PlayerProps {
     run: RunProps,
 }
 
+/// A card's picture, which is paused until the card is answered and then plays on.
 #[component]
 fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
     let RunProps { picture, is_answered, .. } = *run;
     let is_unstyled = use_lab_stylesheet(run.run.lab.clone());
 
+    // `pause` and `until` are simulated times. The playhead has its own scale, with the stops evenly spaced.
     let pause = picture.pause_ms.map_or(Tick::ZERO, pause_time);
     let until = picture.until_ms.map(|ms| Tick::from_millis(u64::from(ms)));
     let stops = stops(&clip.stops, pause, until);
-    let paused_at = position_of_stop(stops.partition_point(|stop| *stop < pause));
-    let end = position_of_stop(stops.len() - 1);
+    let pause_position = position_of_stop(stops.partition_point(|stop| *stop < pause));
+    let end_position = position_of_stop(stops.len() - 1);
 
-    let playhead = use_clip(paused_at, end);
+    let playhead = use_clip(pause_position, end_position);
     use_effect_with(is_answered, {
         let playhead = playhead.clone();
         move |is_answered| {
             if *is_answered {
-                play(&playhead, paused_at, end);
+                play(&playhead, pause_position, end_position);
             }
         }
     });
@@ -118,22 +120,22 @@ fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
     // Until the card is answered, no other time can be drawn, wherever the playhead is.
     let time_at = move |position: Tick| if is_answered { interpolate(&stops, position) } else { pause };
     let now = time_at(playhead.at);
-    let has_played = is_answered && playhead.at == end;
+    let has_played = is_answered && playhead.at == end_position;
     let caption = match (clip.result)(now) {
-        Some((at, result)) if has_played && at > pause => result,
+        Some((result_at, result)) if has_played && result_at > pause => result,
         _ => (clip.caption)(now),
     };
 
-    let can_play = is_answered && end > Tick::ZERO;
+    let can_play = is_answered && end_position > Tick::ZERO;
     let frame = clip.frame.clone();
     html! {
         <>
             <div class="card-scene squared" data-unstyled={is_unstyled.then_some("")}>
                 { animated(&playhead, move |position| frame(time_at(position))) }
             </div>
-            <div class="card-caption" hidden={caption.is_empty() && end == Tick::ZERO}>
+            <div class="card-caption" hidden={caption.is_empty() && end_position == Tick::ZERO}>
                 <p>{ dynamic_text(caption) }</p>
-                { skip_or_replay_button(&playhead, end, can_play) }
+                { skip_or_replay_button(&playhead, end_position, can_play) }
             </div>
         </>
     }

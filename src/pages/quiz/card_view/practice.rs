@@ -31,6 +31,7 @@ pub struct PracticeCardProps {
     pub aside: Html,
 }
 
+/// A card that is marked as soon as it is answered, or that the student rates after revealing it.
 #[component]
 pub fn PracticeCard(props: &PracticeCardProps) -> Html {
     let PracticeCardProps { card, seed, ref answer, .. } = *props;
@@ -40,6 +41,7 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
     let is_answered = answer.is_some() || *input.is_revealed;
     use_focus_after_answer(card, is_answered);
 
+    // A recall card has no question that the page can mark.
     let question = Question::new(card, seed);
     let CardContent { body, buttons } = match (&question, answer) {
         (Some(question), Some(answer)) => marked_question(question, answer, &progress),
@@ -48,9 +50,12 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
         (None, _) => open_recall(&input),
     };
 
-    let verdict = match question.as_ref().zip(answer.as_ref()) {
+    let spoken_verdict = match question.as_ref().zip(answer.as_ref()) {
         Some((_, answer)) if answer.review.is_right() => "Correct.".to_owned(),
-        Some((question, _)) => format!("Not correct. The answer is: {}", question.grade(None).right.plain()),
+        Some((question, _)) => {
+            let right_answer = question.grade(None).right.plain();
+            format!("Not correct. The answer is: {right_answer}")
+        }
         None => String::new(),
     };
     let actions = html! {
@@ -64,7 +69,7 @@ pub fn PracticeCard(props: &PracticeCardProps) -> Html {
 
     html! {
         <CardFrame {card} {numeric} {phase} name={&props.name} {actions}>
-            <p class="hidden-name" data-announce="guide">{ dynamic_text(verdict) }</p>
+            <p class="hidden-name" data-announce="guide">{ dynamic_text(spoken_verdict) }</p>
             <div>{ body }</div>
             <div hidden={!is_answered}>{ props.aside.clone() }</div>
         </CardFrame>

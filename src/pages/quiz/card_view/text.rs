@@ -87,7 +87,8 @@ fn bind_operators(words: &str) -> String {
     let mut is_after_operator = false;
     for (index, word) in words.split(' ').enumerate() {
         let is_operator = word.strip_prefix(OPERATORS) == Some("");
-        let is_bound = is_after_operator || (is_operator && unbroken_len < FORMULA_CHARS_MAX) || word.starts_with('%');
+        let extends_short_formula = is_operator && unbroken_len < FORMULA_CHARS_MAX;
+        let is_bound = is_after_operator || extends_short_formula || word.starts_with('%');
 
         if index > 0 {
             bound.push(if is_bound { '\u{a0}' } else { ' ' });

@@ -97,6 +97,7 @@ impl DailyParams {
     }
 }
 
+/// A round of today's cards, or of another set that the query names.
 #[component]
 pub fn DailyCards() -> Html {
     let site = use_site();
@@ -107,12 +108,14 @@ pub fn DailyCards() -> Html {
     let scope = scope.limited_to(topic);
 
     // A round belongs to the day on which the page was opened, even if the next one begins meanwhile.
-    let opened = *use_state(|| browser::IS_BROWSER.then(browser::local_time));
-    let now = (opened.is_some() && scope.is_loaded).then(browser::local_time);
-    let topics: Vec<&str> = scope.active.iter().map(|topic| topic.id).collect();
-    let key = format!("study/?{} {:?} {}", set.query(topic), opened.map(LocalTime::day), topics.join(","));
-    let draw = || Some(set.cards(&scope, &progress, now?).into_iter().take(ROUND_LENGTH).map(str::to_owned).collect());
-    let handle = use_round(key, params.card.is_some() || params.is_summary, draw);
+    let opened_at = *use_state(|| browser::IS_BROWSER.then(browser::local_time));
+    let now = (opened_at.is_some() && scope.is_loaded).then(browser::local_time);
+    let topic_ids: Vec<&str> = scope.active.iter().map(|topic| topic.id).collect();
+    let round_key = format!("study/?{} {:?} {}", set.query(topic), opened_at.map(LocalTime::day), topic_ids.join(","));
+    let draw_cards =
+        || Some(set.cards(&scope, &progress, now?).into_iter().take(ROUND_LENGTH).map(str::to_owned).collect());
+    let names_position = params.card.is_some() || params.is_summary;
+    let handle = use_round(round_key, names_position, draw_cards);
 
     let title = set.title(topic);
     let notices = query_warnings(if scope.is_loaded { &warnings } else { &[] });
@@ -128,9 +131,11 @@ pub fn DailyCards() -> Html {
     }
 
     // A bookmark may name a place in a round that is long gone.
-    let is_summary = params.is_summary && (round.is_finished || round.latest().is_some() || site.navigation_id > 0);
-    let named_card = round.cards.iter().position(|id| Some(id) == params.card.as_ref());
-    let at = if is_summary { None } else { Some(named_card.unwrap_or(handle.start)) };
+    let has_navigated = site.navigation_id > 0;
+    let can_show_summary = || round.is_finished || round.latest().is_some() || has_navigated;
+    let is_summary = params.is_summary && can_show_summary();
+    let named_position = round.cards.iter().position(|id| Some(id) == params.card.as_ref());
+    let at = if is_summary { None } else { Some(named_position.unwrap_or(handle.start)) };
 
     let cards = round.cards.clone();
     let on_move = site.push_in_page.reform(move |to: Option<usize>| set.location(topic, to.map(|at| &*cards[at])));

@@ -30,21 +30,22 @@ pub struct CardListProps {
     pub texts: Option<&'static Texts>,
 }
 
+/// The cards of a topic, a deck, the interview or all topics, asked in rounds.
 #[component]
 pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
     let site = use_site();
-    let saved = use_progress();
+    let progress = use_progress();
     let decks = use_deck_topics();
 
     let mut params = QueryParams::parse(&site.location.query);
     let deck_id = if *route == Route::Cards { params.take_text("deck") } else { None };
     let deck = deck_id.as_deref().and_then(|id| find_deck(decks.as_deref()?, id));
-    let is_everything = texts.is_none() && deck_id.is_none();
+    let is_all_topics = texts.is_none() && deck_id.is_none();
 
-    let listing = use_text_bundles(if is_everything { vec![TextBundle::Lists] } else { Vec::new() });
+    let lists_loading = use_text_bundles(if is_all_topics { vec![TextBundle::Lists] } else { Vec::new() });
     let available = match texts.or_else(|| TextBundle::Cards(deck?).texts()) {
         Some(texts) => entries(texts),
-        None if is_everything => all_entries(),
+        None if is_all_topics => all_entries(),
         None => Vec::new(),
     };
     let (list, warnings) = CardSelection::parse(route, deck_id.clone(), available, params);
@@ -52,41 +53,45 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
 
     let round = list.round();
     let ids: Vec<String> = list.entries[round.clone()].iter().map(|entry| entry.id.clone()).collect();
-    let key = format!("{} {}", route.path(), ids.join(","));
-    let handle = use_round(key, list.names_position, || (!ids.is_empty()).then(|| ids.clone()));
+    let round_key = format!("{} {}", route.path(), ids.join(","));
+    let handle = use_round(round_key, list.names_position, || (!ids.is_empty()).then(|| ids.clone()));
 
     use_effect_with(site.location.query.clone(), |_| {
         close_card_list();
     });
     use_former_interview_question(&site.location, &site.push_in_page, warnings.is_empty());
-    let is_whole = list.story.is_none() && !list.is_chosen && !is_everything && !embed::is_embedded();
-    use_resume(&list, &saved, &site.replace_query, is_whole && warnings.is_empty());
+    let is_whole_topic_or_deck = list.story.is_none() && !list.is_chosen && !is_all_topics && !embed::is_embedded();
+    use_resume(&list, &progress, &site.replace_query, is_whole_topic_or_deck && warnings.is_empty());
 
-    let Some(handle) = handle else { return no_cards(deck_id.is_some(), decks.is_none()) };
-    let interview = if *route == Route::InterviewPrep { *texts } else { None };
-    if let Some(texts) = interview
+    let is_deck = deck_id.is_some();
+    let are_decks_loading = decks.is_none();
+    let Some(handle) = handle else { return no_cards(is_deck, are_decks_loading) };
+    let interview_texts = if *route == Route::InterviewPrep { *texts } else { None };
+    if let Some(texts) = interview_texts
         && list.page == Some(ANSWERS)
     {
         return html! { <AnswerSheet questions={texts.interview_questions.as_slice()} /> };
     }
 
-    let tools = if interview.is_some() {
+    let tools = if interview_texts.is_some() {
         interview::sheet_link("")
-    } else if !is_everything {
-        list.view(&saved.progress)
+    } else if !is_all_topics {
+        list.view(&progress.progress)
     } else if content::prompts().is_empty() {
-        listing.view()
+        lists_loading.view()
     } else {
         // The list of all topics' cards is too long to prerender. Each topic's page prerenders its own.
-        client_only(|| list.view(&saved.progress))
+        client_only(|| list.view(&progress.progress))
     };
     let title = match deck {
         Some(deck) => deck.title.to_owned(),
-        None if is_everything && list.is_chosen => "Cards".to_owned(),
+        None if is_all_topics && list.is_chosen => "Cards".to_owned(),
         None => list.title(),
     };
-    let at = (list.page != Some(SUMMARY)).then_some(list.at - round.start);
-    let aside = interview.map(|texts| interview::spoken_answer(texts, &list.entries[list.at].id)).unwrap_or_default();
+    let is_at_summary = list.page == Some(SUMMARY);
+    let at = (!is_at_summary).then_some(list.at - round.start);
+    let aside =
+        interview_texts.map(|texts| interview::spoken_answer(texts, &list.entries[list.at].id)).unwrap_or_default();
 
     html! {
         <RoundPlayer
@@ -119,10 +124,10 @@ fn use_resume(list: &CardSelection, saved: &ProgressHandle, replace_query: &Call
 
     use_effect_with((can_resume, list.entries.len()), move |&(can_resume, n_cards)| {
         if can_resume
-            && let Some(at) = list.masteries(&progress).iter().position(|mastery| *mastery == Mastery::New)
-            && round_around(at, n_cards).start > 0
+            && let Some(first_new) = list.masteries(&progress).iter().position(|mastery| *mastery == Mastery::New)
+            && round_around(first_new, n_cards).start > 0
         {
-            replace_query.emit(list.location(Some(at), false).query);
+            replace_query.emit(list.card_location(first_new).query);
         }
     });
 }

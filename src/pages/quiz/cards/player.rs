@@ -46,19 +46,22 @@ pub struct RoundPlayerProps {
     pub ending: Ending,
 }
 
+/// The card on screen, or the summary, under the header of its round.
 #[component]
 pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
     let round = &props.handle.round;
     let at = props.at;
-    let id = at.and_then(|at| round.cards.get(at));
+    let is_at_summary = at.is_none();
+    let card_id = at.and_then(|at| round.cards.get(at));
 
     let actions = RoundActions { props: props.clone(), progress: use_progress() };
-    let loading = use_text_bundles(missing_bundles(round, id));
+    let loading = use_text_bundles(missing_bundles(round, card_id));
     use_card_keys();
-    use_glossary(at.is_none());
-    let card = id.and_then(|id| content::card(id));
-    use_focus((round.key.clone(), round.seed, at), card.is_some() || at.is_none());
-    use_finish_at_summary(&props.handle, at.is_none());
+    use_glossary(is_at_summary);
+    let card = card_id.and_then(|id| content::card(id));
+    let is_loaded = card.is_some() || is_at_summary;
+    use_focus((round.key.clone(), round.seed, at), is_loaded);
+    use_finish_at_summary(&props.handle, is_at_summary);
 
     let position = position_text(round, at);
     let body = match (at, card) {
@@ -195,8 +198,9 @@ impl RoundActions {
 
     /// Takes the latest answer back on Ctrl+Z.
     fn undo_by_key(&self, event: KeyboardEvent) {
-        let is_undo = event.key() == "z" && (event.ctrl_key() || event.meta_key()) && !browser::is_in_field(&event);
-        if is_undo
+        let is_shortcut = event.key() == "z" && (event.ctrl_key() || event.meta_key());
+        if is_shortcut
+            && !browser::is_in_field(&event)
             && self.can_undo()
             && let Some(latest) = self.props.handle.round.latest()
         {

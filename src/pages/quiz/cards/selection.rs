@@ -27,16 +27,21 @@ pub struct CardSelection {
     selection: Vec<(&'static str, String)>,
     /// The lab whose story these cards follow.
     pub story: Option<&'static Lab>,
+    /// Whether the URL picks the cards by their ids.
     pub is_chosen: bool,
     /// Which of a topic's cards these are.
     pub tier: Option<TopicList>,
     pub entries: Vec<ListEntry>,
+    /// The position of the current card in `entries`.
     pub at: usize,
+    /// The page that is shown in place of a card: the summary or the answer sheet.
     pub page: Option<&'static str>,
+    /// Whether the URL names a card or a page.
     pub names_position: bool,
 }
 
 impl CardSelection {
+    /// Selects among the `available` cards by the query, and returns the warnings about it.
     pub fn parse(
         route: &Route,
         deck: Option<String>,
@@ -52,6 +57,7 @@ impl CardSelection {
         let is_tiered = story.is_none() && chosen_ids.is_none() && !embed::is_embedded();
         if is_tiered && let Route::TopicCards(topic) = route {
             tier = TopicList::with_card(topic, card_id.as_deref().unwrap_or_default());
+            // A card that is in neither tier is asked by itself.
             if tier.is_none() {
                 chosen_ids = card_id.clone();
             }
@@ -68,9 +74,10 @@ impl CardSelection {
         };
 
         let page = take_page(&mut params, route);
-        let card = card_id.and_then(|id| card_position(&id, &entries, &mut params));
-        let at = card.unwrap_or(if page.is_some() { entries.len().saturating_sub(1) } else { 0 });
-        let names_position = card.is_some() || page.is_some();
+        let named_position = card_id.and_then(|id| card_position(&id, &entries, &mut params));
+        // Without a card, a page belongs to the last round.
+        let at = named_position.unwrap_or(if page.is_some() { entries.len().saturating_sub(1) } else { 0 });
+        let names_position = named_position.is_some() || page.is_some();
 
         let selection = [("deck", deck), (ROUND_KEY, story.map(|lab| lab.id.to_owned())), (CHOSEN_KEY, chosen_ids)];
         let selection = selection.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
@@ -116,16 +123,26 @@ impl CardSelection {
         let list = self.clone();
         let round = self.round();
         navigate.reform(move |to: Option<usize>| match to {
-            Some(at) => list.location(Some(round.start + at), false),
+            Some(at) => list.card_location(round.start + at),
             None => {
                 // Without a card, the URL would open the last round, and never a topic's extra practice.
                 let needs_card = round.end < list.entries.len() || matches!(list.tier, Some(TopicList::Extra(_)));
-                list.location(needs_card.then_some(round.start), true)
+                list.summary_location(needs_card.then_some(round.start))
             }
         })
     }
 
-    pub fn location(&self, card: Option<usize>, is_summary: bool) -> Location {
+    /// Returns the location of the card at position `at` in the list.
+    pub fn card_location(&self, at: usize) -> Location {
+        self.location(Some(at), false)
+    }
+
+    /// Returns the location of the summary of the round that has `card`, or else of the last round.
+    fn summary_location(&self, card: Option<usize>) -> Location {
+        self.location(card, true)
+    }
+
+    fn location(&self, card: Option<usize>, is_summary: bool) -> Location {
         let mut pairs = self.selection.clone();
         pairs.extend(card.map(|at| ("card", self.entries[at].id.clone())));
         pairs.extend(is_summary.then(|| ("page", SUMMARY.to_owned())));
@@ -137,7 +154,7 @@ impl CardSelection {
         let note = if embed::is_embedded() { "" } else { "The daily quiz brings back each card that you answer. " };
         if end < self.entries.len() {
             let note = format!("{note}This list has {} more.", self.entries.len() - end);
-            let to = self.location(Some(end), false);
+            let to = self.card_location(end);
             let onclick = navigate.reform(move |_: MouseEvent| to.clone());
             let next = html! { <button type="button" class="primary" {onclick}>{ "Next round" }</button> };
             return Ending { note, next: Some(next), ..Ending::default() };
@@ -194,7 +211,7 @@ impl CardSelection {
     fn row(&self, at: usize, mastery: Mastery) -> Html {
         let entry = &self.entries[at];
         let is_current = self.page.is_none() && at == self.at;
-        let to = self.location(Some(at), false);
+        let to = self.card_location(at);
         html! {
             <li key={entry.id.clone()} class={classes!(is_current.then_some("current"))}>
                 <span class="mark">{ mastery_icon(mastery) }</span>

@@ -57,8 +57,10 @@ pub fn use_round(key: String, names_position: bool, draw: impl FnOnce() -> Optio
     let latest = use_mut_ref(|| None::<(Round, usize)>);
     let render = use_force_update();
 
-    let is_wanted = |round: &Round| round.key == key && (!round.is_finished || names_position || is_revisit);
+    let may_show_finished = names_position || is_revisit;
+    let is_wanted = |round: &Round| round.key == key && (!round.is_finished || may_show_finished);
     let current = latest.take().filter(|(round, _)| is_wanted(round)).or_else(|| {
+        // A kept round that was never begun is drawn afresh, unless the student has gone back to it.
         let round = match kept_round(&key) {
             Some(round) if is_wanted(&round) && (is_revisit || is_begun(&round)) => round,
             _ => Round::new(key.clone(), new_seed(), draw()?),

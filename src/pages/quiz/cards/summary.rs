@@ -30,16 +30,17 @@ pub fn summary(round: &Round, ending: &Ending, on_retry: Option<Callback<Vec<usi
     let n = round.cards.len();
     let n_skipped = n - results.len();
 
-    let is_open = |at: &usize| round.answers[*at].as_ref().is_none_or(|answer| !answer.review.is_right());
-    let open: Vec<usize> = (0..n).filter(is_open).collect();
-    let n_right = n - open.len();
+    let is_missed_or_skipped = |at: &usize| round.answers[*at].as_ref().is_none_or(|answer| !answer.review.is_right());
+    let to_retry: Vec<usize> = (0..n).filter(is_missed_or_skipped).collect();
+    let n_right = n - to_retry.len();
+    let is_retry_primary = ending.next.is_none();
     let retry = match on_retry {
-        Some(on_retry) if !open.is_empty() => Some(retry_button(open, n_skipped, ending.next.is_none(), &on_retry)),
+        Some(on_retry) if !to_retry.is_empty() => Some(retry_button(to_retry, n_skipped, is_retry_primary, &on_retry)),
         _ => None,
     };
 
-    let retried = if round.has_retry() { "That includes your retry. " } else { "" };
-    let skipped = if n_skipped > 0 { format!("You skipped {n_skipped}. ") } else { String::new() };
+    let retry_note = if round.has_retry() { "That includes your retry. " } else { "" };
+    let skipped_note = if n_skipped > 0 { format!("You skipped {n_skipped}. ") } else { String::new() };
     html! {
         <div class="set-summary">
             <div>
@@ -47,7 +48,7 @@ pub fn summary(round: &Round, ending: &Ending, on_retry: Option<Callback<Vec<usi
                     { format!("{n_right} of {n} ") }
                     <small>{ "correct" }</small>
                 </h2>
-                <p class="lead">{ format!("{retried}{skipped}{}", ending.note) }</p>
+                <p class="lead">{ format!("{retry_note}{skipped_note}{}", ending.note) }</p>
                 <p class="actions">{ for ending.next.clone() }{ for retry }{ ending.others.clone() }</p>
                 <p class="to-quiz"><Link to={Route::Quiz}>{ "Back to Quiz" }</Link></p>
             </div>

@@ -24,11 +24,13 @@ pub struct ExamPaperProps {
     pub handle: AttemptHandle,
 }
 
+/// An exam in progress: the current question, the numbers of all questions, and the timer.
 #[component]
 pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
     let is_confirming = use_state(|| false);
     // The first change saves the corrected version, but the student should have time to read about it.
-    let corrected_at = *use_state(|| handle.sitting.as_deref().filter(|it| it.version.is_corrected).map(Sitting::at));
+    let correction_position =
+        *use_state(|| handle.sitting.as_deref().filter(|it| it.version.is_corrected).map(Sitting::at));
 
     let Some(sitting) = handle.sitting.as_deref() else { return placeholder() };
     let config = &sitting.version.config;
@@ -50,11 +52,12 @@ pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
 
     let place = format!("{} of {}", item.label, sitting.version.questions.n_questions());
     let actions = actions(sitting, handle, &on_move, &on_hand_in);
-    let note = correction_note(sitting.answers[at].change.as_ref(), corrected_at == Some(at));
+    let note = correction_note(sitting.answers[at].change.as_ref(), correction_position == Some(at));
     let question = question(sitting, handle, format!("Question {place}"), actions, note);
 
     let left_ms = sitting.attempt.clock.left_ms(config.limit_ms());
-    let timer = config.minutes.map(|_| {
+    let has_time_limit = config.minutes.is_some();
+    let timer = has_time_limit.then(|| {
         let text = format!("{} left", format_countdown(left_ms));
         html! { <p class="time-left" role="timer" aria-live="off">{ text }</p> }
     });

@@ -42,13 +42,14 @@ use crate::study::progress::{self, use_progress};
 use crate::study::question::AnswerText;
 use crate::ui::widgets::dynamic_text;
 
+/// An exam's landing page, its questions or its report, depending on how far the attempt is.
 #[component]
 pub fn ExamPage() -> Html {
     let site = use_site();
     let decks = use_decks();
     let scope = use_study_scope_with(&decks);
 
-    let (query, reviewed) = review::split_query(&site.location.query);
+    let (query, reviewed_position) = review::split_query(&site.location.query);
     let (mut config, warnings) = ExamConfig::from_query(query, &scope.all_topics);
     if query.is_empty() {
         config.topics = scope.exam_topics();
@@ -60,10 +61,11 @@ pub fn ExamPage() -> Html {
     let (questions, loading) = use_questions(&config, &decks, scope.is_loaded);
     let attempt = use_attempt(&config, questions.clone());
     use_record_reviews(&attempt);
-    use_focus(&attempt, reviewed);
+    use_focus(&attempt, reviewed_position);
     use_decks_in_address(&site);
     use_card_keys();
-    use_glossary(attempt.submitted_at().is_some());
+    let is_submitted = attempt.submitted_at().is_some();
+    use_glossary(is_submitted);
 
     match attempt.sitting.as_deref() {
         None => {
@@ -75,7 +77,7 @@ pub fn ExamPage() -> Html {
         }
         Some(sitting) if sitting.attempt.submitted_at.is_some() => {
             let report = Report::new(sitting);
-            match reviewed.filter(|at| *at < sitting.answers.len()) {
+            match reviewed_position.filter(|at| *at < sitting.answers.len()) {
                 Some(at) => review::review(&site, &report, at),
                 None => report::report(&site, &report, &attempt),
             }

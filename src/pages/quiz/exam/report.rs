@@ -27,6 +27,7 @@ pub fn heading(config: &ExamConfig) -> String {
 /// Renders the result of a submitted attempt.
 pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let (n_right, n) = report.score();
+    let is_perfect = n_right == n;
     let unit = if report.questions.has_parts() { "marks" } else { "correct" };
     let is_homework = report.config.is_homework();
     let go_to = navigator(site, report);
@@ -44,7 +45,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                     { for is_homework.then(|| last_step(site, report, handle)) }
                     <p class="actions">
                         { for review_mistakes_button(report, &go_to) }
-                        { for (!is_homework).then(|| another_exam(site, report.config, n_right == n)) }
+                        { for (!is_homework).then(|| another_exam(site, report.config, is_perfect)) }
                         { for retry_link(report) }
                         <Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
                     </p>
@@ -55,8 +56,8 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                     { attempts_at_this_exam(site, handle) }
                 </div>
                 <div class="key-terms">
-                    { question_list(report, "To revise", false, &go_to) }
-                    { question_list(report, "Correct", true, &go_to) }
+                    { question_list(report, Listed::Missed, &go_to) }
+                    { question_list(report, Listed::Correct, &go_to) }
                 </div>
             </div>
         </div>
@@ -88,8 +89,17 @@ fn review_mistakes_button(report: &Report, go_to: &Callback<Option<usize>>) -> O
     Some(html! { <button type="button" {class} {onclick}>{ "Review my mistakes" }</button> })
 }
 
+/// The questions that a list holds.
+#[derive(Clone, Copy, PartialEq)]
+enum Listed {
+    Missed,
+    Correct,
+}
+
 /// Lists either the correct or the missed questions.
-fn question_list(report: &Report, title: &'static str, is_right: bool, go_to: &Callback<Option<usize>>) -> Html {
+fn question_list(report: &Report, listed: Listed, go_to: &Callback<Option<usize>>) -> Html {
+    let is_right = listed == Listed::Correct;
+    let title = if is_right { "Correct" } else { "To revise" };
     let (_, n) = report.score();
     let positions: Vec<usize> = (0..n).filter(|at| report.grades[*at].is_right == is_right).collect();
     html! {

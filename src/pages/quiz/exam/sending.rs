@@ -24,20 +24,21 @@ pub struct SendReportProps {
     pub is_primary: bool,
 }
 
+/// The field for the student's name, and the buttons that copy or save the report.
 #[component]
 pub fn SendReport(SendReportProps { text, name, on_name, title, is_primary }: &SendReportProps) -> Html {
     // The report that was saved last, and what to say about it.
     let saved = use_state(<(String, String)>::default);
-    let (saved_text, said) = &*saved;
-    let said = if saved_text == text { said.clone() } else { String::new() };
+    let (saved_text, saved_message) = &*saved;
+    let save_status = if saved_text == text { saved_message.clone() } else { String::new() };
 
     let has_name = !name.trim().is_empty();
     let oninput = on_name.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let on_save = {
         let text = text.clone();
         let saved = saved.setter();
-        let file = format!("{}.txt", file_stem(&format!("{title} {name}")));
-        Callback::from(move |_: MouseEvent| saved.set((text.clone(), save(&file, &text, has_name))))
+        let file_name = format!("{}.txt", file_stem(&format!("{title} {name}")));
+        Callback::from(move |_: MouseEvent| saved.set((text.clone(), save(&file_name, &text, has_name))))
     };
 
     html! {
@@ -51,7 +52,7 @@ pub fn SendReport(SendReportProps { text, name, on_name, title, is_primary }: &S
                     class={if *is_primary { "primary" } else { "" }} />
                 <button type="button" onclick={on_save}>{ "Save as a file" }</button>
             </div>
-            { status(said) }
+            { status(save_status) }
         </div>
     }
 }

@@ -29,16 +29,16 @@ pub fn size_fields(config: &ExamConfig, change: impl Fn(&dyn Fn(&mut ExamConfig)
         }
     });
 
-    let time = number_select("Time", &MINUTES, config.minutes.unwrap_or(NO_LIMIT), time_name, on_minutes);
-    let size = number_select("Questions", &N_QUESTIONS, config.n, |n| n.to_string(), on_size);
-    let kind = select("Kind", kind_options(), choice_name(config.kinds, KINDS), on_kind);
+    let time_field = number_select("Time", &MINUTES, config.minutes.unwrap_or(NO_LIMIT), time_name, on_minutes);
+    let size_field = number_select("Questions", &N_QUESTIONS, config.n, |n| n.to_string(), on_size);
+    let kind_field = select("Kind", kind_options(), choice_name(config.kinds, KINDS), on_kind);
 
-    let is_drawn = config.chosen.is_empty();
+    let is_drawn_at_random = config.chosen.is_empty();
     html! {
         <div class="fields">
-            <>{ for is_drawn.then_some(size) }</>
-            { time }
-            <>{ for is_drawn.then_some(kind) }</>
+            <>{ for is_drawn_at_random.then_some(size_field) }</>
+            { time_field }
+            <>{ for is_drawn_at_random.then_some(kind_field) }</>
         </div>
     }
 }

@@ -161,8 +161,12 @@ fn store_deck(source: &ImportSource, parsed: ParsedDeck, decks: &DecksHandle) ->
         return put(deck_sentence(&deck, REPLACED), deck, decks, &report);
     }
 
-    let reason = if has_same_name { "of this name" } else { "with many of these cards" };
-    let message = format!("You already have a deck {reason}. {}", deck_sentence(earlier, "is unchanged"));
+    let unchanged = deck_sentence(earlier, "is unchanged");
+    let message = if has_same_name {
+        format!("You already have a deck of this name. {unchanged}")
+    } else {
+        format!("You already have a deck with many of these cards. {unchanged}")
+    };
     let conflict = Conflict { earlier: Rc::new(earlier.clone()), imported: Rc::new(deck), title };
     ImportOutcome { message, conflict: Some(conflict), ..report }
 }
@@ -244,6 +248,7 @@ fn file_picker(on_source: Callback<ImportSource>) -> Html {
     }
 }
 
+/// Renders the fields for pasted cards and their deck's name.
 fn paste_form(fields: &PasteFields, on_source: Callback<ImportSource>) -> Html {
     let onclick = {
         let fields = fields.clone();
@@ -346,9 +351,9 @@ fn conflict_prompt(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseSta
         (deck_sentence(&deck, "opened"), deck)
     });
 
-    // The editor or another tab may have changed the deck since the import. Its cards are then matched afresh,
-    // as they are for each import, which its address identifies.
+    // The editor or another tab may have changed the deck since the import.
     let old = decks.collection.deck(&conflict.earlier.id).unwrap_or(&conflict.earlier);
+    // A new key makes `Replacement` match the cards afresh. The pointer (`:p`) tells one import from another.
     let key = format!("{} {} {:p}", old.id, old.at, conflict.imported);
 
     html! {

@@ -41,26 +41,33 @@ enum DeckAction {
     Editing(String),
 }
 
+/// The page that imports, lists and edits the user's own decks.
 #[component]
 pub fn DecksPage() -> Html {
     let decks = use_decks();
-    let outcome = use_state(ImportOutcome::default);
+    let import_outcome = use_state(ImportOutcome::default);
     let paste_fields = PasteFields { text: use_node_ref(), name: use_node_ref() };
     let action = use_state(DeckAction::default);
-    let selected_topic = use_state(|| content::published_topics().next());
-    let loading = use_text_bundles(selected_topic.iter().map(|topic| TextBundle::Cards(topic)).collect());
+    let template_topic = use_state(|| content::published_topics().next());
+    let loading = use_text_bundles(template_topic.iter().map(|topic| TextBundle::Cards(topic)).collect());
     file_import::use_prefetch_importers();
 
     let on_drop = {
         let decks = decks.clone();
-        let outcome = outcome.setter();
+        let import_outcome = import_outcome.setter();
         Callback::from(move |event: DragEvent| {
             if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
                 event.prevent_default();
-                import_deck(ImportSource::from_file(file), ImportOptions::default(), decks.clone(), outcome.clone());
+                import_deck(
+                    ImportSource::from_file(file),
+                    ImportOptions::default(),
+                    decks.clone(),
+                    import_outcome.clone(),
+                );
             }
         })
     };
+    // A browser allows a drop only where `dragover` is cancelled.
     let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
 
     html! {
@@ -73,14 +80,14 @@ pub fn DecksPage() -> Html {
             { client_only(|| html! {
                 <div>
                     { status_notice(&decks.status) }
-                    { import_form(&decks, &outcome.setter(), &paste_fields) }
-                    { import_report(&outcome, &decks, &outcome.setter()) }
+                    { import_form(&decks, &import_outcome.setter(), &paste_fields) }
+                    { import_report(&import_outcome, &decks, &import_outcome.setter()) }
                     { deck_list(&decks, &action) }
                 </div>
             }) }
             <h2>{ "Write a deck" }</h2>
             { how_to() }
-            { client_only(|| templates(*selected_topic, &selected_topic.setter(), &loading)) }
+            { client_only(|| templates(*template_topic, &template_topic.setter(), &loading)) }
         </div>
     }
 }
@@ -188,6 +195,7 @@ fn remove_button(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<D
     confirming_button(["Remove", "Yes, remove it"], is_confirming, on_press)
 }
 
+/// Renders the guide to writing a deck, with the table of its columns.
 fn how_to() -> Html {
     let column = |name: &'static str, meaning: &'static str| row(name, vec![meaning.to_owned()]);
     html! {

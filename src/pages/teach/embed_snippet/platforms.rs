@@ -133,40 +133,46 @@ impl HostPlatform {
 
     /// Generates the platform's snippets. `root` is the absolute URL of the site root.
     pub fn snippets(self, config: &EmbedConfig, root: &str) -> Vec<Snippet> {
-        let text = |name, text: String| Snippet { name, text };
+        let snippet = |name, text: String| Snippet { name, text };
         let frame = || iframe(config, root);
         let url = || format!("{}\n", iframe_url(config, root));
 
         match self {
-            HostPlatform::Html => vec![text("element", element(config, root)), text("iframe", frame())],
-            HostPlatform::Moodle => vec![text("iframe", frame()), text("address", url())],
-            HostPlatform::Canvas | HostPlatform::VitePress => vec![text("iframe", frame())],
+            HostPlatform::Html => vec![snippet("element", element(config, root)), snippet("iframe", frame())],
+            HostPlatform::Moodle => vec![snippet("iframe", frame()), snippet("address", url())],
+            HostPlatform::Canvas | HostPlatform::VitePress => vec![snippet("iframe", frame())],
             HostPlatform::MkDocs => vec![
-                text("lines for mkdocs.yml", format!("extra_javascript:\n  - {root}embed.js\n")),
-                text("element", without_script(config, root)),
+                snippet("lines for mkdocs.yml", format!("extra_javascript:\n  - {root}embed.js\n")),
+                snippet("element", without_script(config, root)),
             ],
             HostPlatform::Slides => {
                 let slide = self.sized(config);
-                vec![text("iframe", iframe(&slide, root)), text("address", format!("{}\n", iframe_url(&slide, root)))]
+                vec![
+                    snippet("iframe", iframe(&slide, root)),
+                    snippet("address", format!("{}\n", iframe_url(&slide, root))),
+                ]
             }
-            HostPlatform::MdBook => vec![text("element", element(config, root))],
+            HostPlatform::MdBook => vec![snippet("element", element(config, root))],
             HostPlatform::JupyterBook => vec![
-                text("directive", myst_directive(config, root)),
-                text("raw block", format!("```{{raw}} html\n{}```\n", frame())),
-                text("notebook cell", notebook_cell(config, root)),
+                snippet("directive", myst_directive(config, root)),
+                snippet("raw block", format!("```{{raw}} html\n{}```\n", frame())),
+                snippet("notebook cell", notebook_cell(config, root)),
             ],
             HostPlatform::Docusaurus => vec![
-                text("line for docusaurus.config.js", format!("scripts: [{{src: '{root}embed.js', async: true}}],\n")),
-                text("element", without_script(config, root)),
-                text("iframe", frame()),
+                snippet(
+                    "line for docusaurus.config.js",
+                    format!("scripts: [{{src: '{root}embed.js', async: true}}],\n"),
+                ),
+                snippet("element", without_script(config, root)),
+                snippet("iframe", frame()),
             ],
             HostPlatform::Hugo => {
-                vec![text("shortcode", SHORTCODE.to_owned()), text("line for the page", shortcode(config, root))]
+                vec![snippet("shortcode", SHORTCODE.to_owned()), snippet("line for the page", shortcode(config, root))]
             }
             HostPlatform::Elsewhere => vec![
-                text("link", format!("{}\n", link_url(config, root))),
-                text("link as Markdown", markdown(config, root)),
-                text("address of the iframe", url()),
+                snippet("link", format!("{}\n", link_url(config, root))),
+                snippet("link as Markdown", markdown(config, root)),
+                snippet("address of the iframe", url()),
             ],
         }
     }

@@ -20,6 +20,7 @@ use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{ProgressHandle, StorageStatus, use_progress};
 use crate::study::scheduler::Day;
 
+/// Takes in what a teacher's link holds once storage has loaded, and shows its course or a waiting message.
 #[component]
 pub fn Receive() -> Html {
     let site = use_site();
@@ -31,6 +32,7 @@ pub fn Receive() -> Html {
     let texts = use_attachments(attachments.clone());
     let [page_query, _] = attachment::split(&site.location.query);
     let parse = |texts: Vec<String>| LinkContents::parse(&attachments, &texts, &page_query);
+    // `None` while the attachments are loading, and then their contents or an error.
     let received = use_memo(texts, |texts| Some(texts.clone()?.and_then(parse)));
 
     let joined = use_state(|| None::<JoinedCourse>);
@@ -135,7 +137,7 @@ fn carry_over_stories(contents: &Contents, activity: &Activity) {
 /// Makes the course the student's, unless it `is_outdated`. A quiz link may limit the topics, and date the exam.
 fn join(progress: &ProgressHandle, contents: &Contents, link: &str, query: &str, is_outdated: bool) {
     let mut params = QueryParams::parse(query);
-    let n_entries: Option<usize> = params.take_text(attachment::UP_TO).and_then(|text| text.parse().ok());
+    let entry_limit: Option<usize> = params.take_text(attachment::UP_TO).and_then(|text| text.parse().ok());
 
     // Returning to the course's page must not undo the student's later choice of topics.
     let is_new = !is_outdated && Joined::load(&LocalStorage).is_none_or(|joined| joined.link != link);
@@ -145,14 +147,16 @@ fn join(progress: &ProgressHandle, contents: &Contents, link: &str, query: &str,
 
     let all_topics: Vec<String> = contents.distinct().filter_map(Entry::topic_id).collect();
     let has_changed = is_hosted(link) && Joined::note_topics(&LocalStorage, &all_topics);
-    let entries = contents.entries.iter().take(n_entries.unwrap_or(usize::MAX));
+    let entries = contents.entries.iter().take(entry_limit.unwrap_or(usize::MAX));
     let topics: Vec<String> = entries.filter_map(Entry::topic_id).collect();
-    if (is_new || has_changed || n_entries.is_some()) && !topics.is_empty() {
+    let sets_topics = is_new || has_changed || entry_limit.is_some();
+    if sets_topics && !topics.is_empty() {
         progress.set_selected_topics(topics);
     }
 
     let is_upcoming = |day: &Day| *day > browser::local_time().day();
     let date = params.take_text(EXAM_DATE).and_then(|text| Day::parse(&text)).filter(is_upcoming);
+    // The student's own upcoming exam keeps its date.
     if date.is_some() && progress.progress.settings.exam.filter(is_upcoming).is_none() {
         update_settings(progress, |settings| settings.exam = date);
     }

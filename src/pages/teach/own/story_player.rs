@@ -27,23 +27,26 @@ pub struct StoryPlayerProps {
     pub link: String,
 }
 
+/// Plays the story that a link holds, in its lab's page.
 #[component]
 pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> Html {
     let site = use_site();
     let texts = use_attachments(vec![(attachment::STORY, link.clone())]);
     let glossary = use_text_bundles(vec![TextBundle::Glossary]);
-    let is_ready = TextBundle::Glossary.is_loaded() || glossary.has_failed();
+    let is_glossary_settled = TextBundle::Glossary.is_loaded() || glossary.has_failed();
+    // `None` while the attachment is loading, and then the story or an error.
     let parsed = use_memo(texts, |texts| Some(texts.clone()?.and_then(|texts| parse(&texts[0], lab))));
     let story = (*parsed).as_ref().and_then(|parsed| parsed.as_ref().ok());
 
     // A story that was pasted behind another lab's address opens in its own lab.
     let other_lab = story.map(|story| Route::lab(story.lab.get_ref())).filter(|route| *route != Route::Lab(lab));
-    let story = if is_ready && other_lab.is_none() { story } else { None };
+    let story = if is_glossary_settled && other_lab.is_none() { story } else { None };
     use_redirect(&site, other_lab, link);
 
+    // Compiling leaks the story, so it is not repeated on every render.
     let opened = use_memo(story.is_some(), |_| story.map(|story| (leaked(lab, story, link), draft_of(story))));
     let opened = (*opened).as_ref();
-    use_effect_with(opened.map(|(own, _)| own.title.clone()), |title| {
+    use_effect_with(opened.map(|(compiled, _)| compiled.title.clone()), |title| {
         if let Some(title) = title {
             browser::set_title(&format!("{title} · Faultline"));
         }
@@ -52,20 +55,20 @@ pub fn StoryPlayer(StoryPlayerProps { lab, view, link }: &StoryPlayerProps) -> H
     if let Some(Err(error)) = &*parsed {
         return failure(&Route::Lab(lab), error);
     }
-    let Some((story, (own, draft))) = story.zip(opened) else { return waiting() };
-    let heading = heading(lab, own, edit_button(&site, lab, story, draft.clone()));
+    let Some((story, (compiled, draft_id))) = story.zip(opened) else { return waiting() };
+    let heading = heading(lab, compiled, edit_button(&site, lab, story, draft_id.clone()));
 
     html! {
         <div class="page lab own-story">
             if embed::is_in_package() {
-                { credit(&own.by) }
+                { credit(&compiled.by) }
             } else {
                 // The style sheet shows the second in place of the first on slides and on paper.
-                { byline("Written", &own.by) }
-                { credit(&own.by) }
+                { byline("Written", &compiled.by) }
+                { credit(&compiled.by) }
             }
             <ContextProvider<Heading> context={heading}>
-                <ContextProvider<Guest> context={Guest::Story(own)}>{ view.0() }</ContextProvider<Guest>>
+                <ContextProvider<Guest> context={Guest::Story(compiled)}>{ view.0() }</ContextProvider<Guest>>
             </ContextProvider<Heading>>
             <Definitions />
         </div>

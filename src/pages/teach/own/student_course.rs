@@ -21,6 +21,7 @@ use crate::study::progress::storage::LocalStorage;
 use crate::ui::format::pluralise;
 use crate::ui::widgets::dynamic_text;
 
+/// Renders a teacher's course as a student sees it: its items in order, with the progress in each.
 pub fn student_course(
     site: &Site,
     progress: &ProgressHandle,
@@ -29,22 +30,24 @@ pub fn student_course(
     is_outdated: bool,
 ) -> Html {
     let done: Vec<_> = contents.entries.iter().map(|entry| parts_done(entry, progress, activity)).collect();
-    let next = done.iter().position(|parts| parts.n_done < parts.n_all);
+    let first_unfinished = done.iter().position(|parts| parts.n_done < parts.n_all);
     let entries = contents.entries.iter().enumerate();
-    let items = entries.map(|(index, entry)| item(index, entry, activity, done[index], next == Some(index)));
+    let items =
+        entries.map(|(index, entry)| item(index, entry, activity, done[index], first_unfinished == Some(index)));
 
-    let quiz = (contents.n_cards() > 0).then(|| {
+    let quiz_link = (contents.n_cards() > 0).then(|| {
         let label = quiz_label(contents, &progress.selected_topics);
         html! { <Link to={Route::Quiz} class="button">{ dynamic_text(label) }</Link> }
     });
+    let unknown_author = "";
 
     html! {
         <div class="page student-course">
             <header class="page-intro">
                 <h1 tabindex="-1" dir="auto">{ contents.title.clone() }</h1>
-                { for quiz }
+                { for quiz_link }
             </header>
-            { byline("Put together", "") }
+            { byline("Put together", unknown_author) }
             if is_outdated {
                 <p class="notice">
                     { "This link has an older version of your course. Your cards keep their corrections. " }

@@ -76,43 +76,46 @@ pub struct CardExportProps {
     pub decks: DecksHandle,
 }
 
+/// The form that exports the chosen cards to a file, or prints them as a worksheet.
 #[component]
 pub fn CardExport(CardExportProps { contents, decks }: &CardExportProps) -> Html {
     let site = use_site();
     let query = &site.location.query;
     let mut all_topics = decks.all_topics();
-    let of_course = contents.topics_among(&all_topics);
-    all_topics.sort_by_key(|topic| of_course.iter().position(|own| own == topic).unwrap_or(usize::MAX));
+    let course_topics = contents.topics_among(&all_topics);
+    // The course's topics come first, in its order.
+    all_topics.sort_by_key(|topic| course_topics.iter().position(|own| own == topic).unwrap_or(usize::MAX));
 
     let (mut selection, mut warnings) = Selection::from_query(query, &all_topics);
-    let has_topics = !of_course.is_empty();
-    let follows_course = has_topics && !QueryParams::parse(query).has("topics");
+    let course_has_topics = !course_topics.is_empty();
+    let follows_course = course_has_topics && !QueryParams::parse(query).has("topics");
     if follows_course {
-        selection.topics.clone_from(&of_course);
+        selection.topics.clone_from(&course_topics);
     }
-    let is_own_query = query.starts_with(super::ADD);
-    if is_own_query || decks.status == StorageStatus::NotLoaded {
+    // A query that adds a story is meant for the course builder, and is not a selection.
+    let is_builder_query = query.starts_with(super::ADD);
+    if is_builder_query || decks.status == StorageStatus::NotLoaded {
         warnings.clear();
     }
 
     let sources = selection.sources(&all_topics);
     let loading = use_text_bundles(sources.iter().copied().map(TextBundle::Cards).collect());
     let message = use_state(String::new);
-    let nth_output = use_state(|| 0);
+    let output_index = use_state(|| 0);
     let latest = use_query_state(&selection);
-    let change = selection_changer(latest, of_course, site.replace_query.clone(), message.setter());
+    let change = selection_changer(latest, course_topics, site.replace_query.clone(), message.setter());
 
     let cards = selection.entries(&all_topics);
     let is_loaded = sources.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
-    let output = &OUTPUTS[*nth_output];
+    let output = &OUTPUTS[*output_index];
     let is_for_paper = output.format.is_none();
     let sheet = (is_loaded && is_for_paper).then(|| worksheet(&cards, &sources, selection.has_answers));
 
     html! {
         <div class="card-export">
             { query_warnings(&warnings) }
-            { sources_note(&site, &sources, has_topics, follows_course) }
-            { format_select(&nth_output) }
+            { sources_note(&site, &sources, course_has_topics, follows_course) }
+            { format_select(&output_index) }
             { hint(output.help) }
             { selection_form(&selection, &all_topics, is_for_paper, change) }
             <div class="actions">
@@ -176,7 +179,7 @@ fn selection_form(
     is_for_paper: bool,
     change: impl Fn(&dyn Fn(&mut Selection)) + Clone + 'static,
 ) -> Html {
-    let kinds = {
+    let kind_select = {
         let change = change.clone();
         let options = [("all", "All"), ("choices", "With choices"), ("recall", "Without choices")];
         let options = options.map(|(word, name)| (word.to_owned(), name.to_owned())).to_vec();
@@ -193,13 +196,13 @@ fn selection_form(
             change(&|selection| selection.set_picked(&picked, is_on, &all));
         })
     };
-    let answers = checkbox("answers", "Print the answers".to_owned(), selection.has_answers, move |is_on| {
+    let answers_checkbox = checkbox("answers", "Print the answers".to_owned(), selection.has_answers, move |is_on| {
         change(&|selection| selection.has_answers = is_on);
     });
 
     html! {
         <div class="choosing">
-            <div class="fields">{ kinds }<div hidden={!is_for_paper}>{ answers }</div></div>
+            <div class="fields">{ kind_select }<div hidden={!is_for_paper}>{ answers_checkbox }</div></div>
             <CardPicker offers={Offers::AllCards} all_topics={all_topics.to_vec()} listed_topics={selection.sources(all_topics)}
                 chosen={selection.ids(all_topics)} {on_toggle} />
         </div>

@@ -72,25 +72,25 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
     let search_text = use_state(String::new);
     let n_visible = use_state(|| PAGE_SIZE);
     // What is ticked when a dialogue opens comes first. Later ticks do not move a row.
-    let first = use_state(|| if props.is_open { props.chosen.clone() } else { Vec::new() });
-    let needed = if *is_open { props.all_topics.as_slice() } else { &[] };
-    let loading = use_text_bundles(needed.iter().copied().map(TextBundle::Cards).collect());
+    let ticked_at_opening = use_state(|| if props.is_open { props.chosen.clone() } else { Vec::new() });
+    let topics_to_load = if *is_open { props.all_topics.as_slice() } else { &[] };
+    let loading = use_text_bundles(topics_to_load.iter().copied().map(TextBundle::Cards).collect());
 
-    let toggle = {
+    let on_fold = {
         let is_open = is_open.clone();
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     let list = if *is_open {
         let found = matching(props.offers, &search_text, props.seed, &props.listed_topics, &props.all_topics);
         let on_search = on_search_input(&search_text.setter(), &n_visible.setter());
-        result_list(props, &with_first(found, &first), &n_visible, on_search, &loading)
+        result_list(props, &with_first(found, &ticked_at_opening), &n_visible, on_search, &loading)
     } else {
         placeholder()
     };
 
     html! {
         <div class="picking">
-            <button type="button" hidden={props.is_open} onclick={toggle} aria-expanded={is_open.to_string()}>
+            <button type="button" hidden={props.is_open} onclick={on_fold} aria-expanded={is_open.to_string()}>
                 { "Choose individual cards" }
             </button>
             { list }
@@ -128,8 +128,8 @@ fn result_list(
             </label>
             <p data-announce="">{ format!("{} found.", pluralise(n, noun)) }</p>
             <p class="transfer" hidden={n < 2}>
-                { toggle_all_button(results, true, on_toggle) }
-                { toggle_all_button(results, false, on_toggle) }
+                { toggle_all_button(results, Toggle::Tick, on_toggle) }
+                { toggle_all_button(results, Toggle::Untick, on_toggle) }
             </p>
             <ul>{ for rows }</ul>
             { if n > **n_visible { more_button(n_visible) } else { placeholder() } }
@@ -138,7 +138,15 @@ fn result_list(
     }
 }
 
-fn toggle_all_button(results: &[Askable], is_on: bool, on_toggle: &Callback<(Vec<Askable>, bool)>) -> Html {
+/// What a button does to all results.
+#[derive(Clone, Copy, PartialEq)]
+enum Toggle {
+    Tick,
+    Untick,
+}
+
+fn toggle_all_button(results: &[Askable], toggle: Toggle, on_toggle: &Callback<(Vec<Askable>, bool)>) -> Html {
+    let is_on = toggle == Toggle::Tick;
     let name = format!("{} all {}", if is_on { "Tick" } else { "Untick" }, results.len());
     let results = results.to_vec();
     let onclick = on_toggle.reform(move |_: MouseEvent| (results.clone(), is_on));

@@ -51,6 +51,7 @@ pub fn EmbeddedCards(EmbeddedCardsProps { topics }: &EmbeddedCardsProps) -> Html
     }
 }
 
+/// Renders the dialogue in which the teacher picks the cards to embed.
 fn choosing_dialog(
     topics: &[&'static Topic],
     selection: &UseStateHandle<Selection>,
@@ -58,7 +59,7 @@ fn choosing_dialog(
 ) -> Html {
     let chosen = selection.ids(topics);
     let n = chosen.len();
-    let limit = if n > N_CARDS_MAX { format!(" Choose at most {N_CARDS_MAX}.") } else { String::new() };
+    let limit_note = if n > N_CARDS_MAX { format!(" Choose at most {N_CARDS_MAX}.") } else { String::new() };
 
     let on_toggle = {
         let selection = selection.clone();
@@ -76,7 +77,7 @@ fn choosing_dialog(
         <Dialog key="choosing" title={TITLE} class="course-dialog" {on_close}>
             <CardPicker offers={Offers::AllCards} all_topics={topics.to_vec()} {chosen} {on_toggle} is_open=true />
             <form method="dialog" class="actions">
-                { status(format!("{} chosen.{limit}", pluralise(n, "card"))) }
+                { status(format!("{} chosen.{limit_note}", pluralise(n, "card"))) }
                 <button class="plain">{ "Cancel" }</button>
                 <button type="button" class="primary" disabled={!(1..=N_CARDS_MAX).contains(&n)} onclick={on_share}>
                     { "Continue to Share" }

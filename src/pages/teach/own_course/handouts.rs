@@ -38,6 +38,7 @@ pub struct HandoutsProps {
     pub decks: DecksHandle,
 }
 
+/// The ways to hand the course out, each in a fold.
 #[component]
 pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }: &HandoutsProps) -> Html {
     let site = use_site();
@@ -51,20 +52,20 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
     let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));
     let no_cards = (contents.n_cards() == 0).then(|| "This needs cards. Add a topic or a deck.".to_owned());
 
-    let link = unless_blocked(blocker.as_ref(), course_link(&site, query));
-    let quiz = unless_blocked(
+    let link_form = unless_blocked(blocker.as_ref(), course_link(&site, query));
+    let quiz_form = unless_blocked(
         blocker.as_ref().or(no_cards.as_ref()),
         html! { <QuizForm course={course.clone()} contents={contents.clone()} query={query.clone()} /> },
     );
-    let homework = unless_blocked(
+    let homework_form = unless_blocked(
         card_problem.as_ref().or(no_cards.as_ref()),
         html! {
             <HomeworkList course={course.clone()} contents={contents.clone()} edited_at={*edited_at}
                 decks={decks.clone()} />
         },
     );
-    let export = html! { <CardExport contents={contents.clone()} decks={decks.clone()} /> };
-    let package =
+    let export_form = html! { <CardExport contents={contents.clone()} decks={decks.clone()} /> };
+    let package_form =
         html! { <PackageForm course={course.clone()} contents={contents.clone()} decks={decks.clone()} {blocker} /> };
 
     let is_export = site.location.route == Route::CardExport;
@@ -72,11 +73,11 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
         <section class="handouts" aria-labelledby="handouts">
             <header><h2 id="handouts">{ "Hand it out" }</h2></header>
             <div>
-                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, link) }
-                { handout("Quiz", "Daily practice with these cards", false, quiz) }
-                { handout("Homework or practice exam", "One for each week, with questions that you choose", false, homework) }
-                { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, export) }
-                { handout("LMS package", "Tracks practice in Moodle or Canvas", false, package) }
+                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, link_form) }
+                { handout("Quiz", "Daily practice with these cards", CLOSED, quiz_form) }
+                { handout("Homework or practice exam", "One for each week, with questions that you choose", CLOSED, homework_form) }
+                { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, export_form) }
+                { handout("LMS package", "Tracks practice in Moodle or Canvas", CLOSED, package_form) }
             </div>
         </section>
     }
@@ -86,6 +87,9 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
 fn unless_blocked(reason: Option<&String>, form: Html) -> Html {
     reason.map_or(form, |reason| hint(reason.clone()))
 }
+
+/// The value of `open` for a handout that starts folded.
+const CLOSED: bool = false;
 
 fn handout(name: &'static str, about: &'static str, open: bool, form: Html) -> Html {
     html! {
@@ -129,27 +133,29 @@ struct QuizFormProps {
     query: String,
 }
 
+/// The quiz link, with the last topic that it covers and an optional exam date.
 #[component]
 fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
     let site = use_site();
-    let HandoutSettings { quiz_up_to: last, quiz_date: date, .. } = &course.value.handouts;
-    let last_index = contents.entries.iter().position(|entry| entry.topic_id().as_ref() == Some(last));
+    let HandoutSettings { quiz_up_to: last_topic, quiz_date: date, .. } = &course.value.handouts;
+    let last_index = contents.entries.iter().position(|entry| entry.topic_id().as_ref() == Some(last_topic));
     let n_items = last_index.map_or(contents.entries.len(), |index| index + 1);
 
     let mut options = vec![(String::new(), "The last topic".to_owned())];
     options.extend(contents.entries.iter().filter_map(|entry| Some((entry.topic_id()?, entry.title().to_owned()))));
-    let on_last = course.callback(|course, id| course.edit("", |course| course.handouts.quiz_up_to = id));
+    let on_last = course.callback(|course, id| course.change(|course| course.handouts.quiz_up_to = id));
 
     let on_date = course.callback(|course, date| course.edit("date", |course| course.handouts.quiz_date = date));
     let oninput = on_date.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let tomorrow = browser::local_time().day().plus(1).to_string();
+    // Dates in the form YYYY-MM-DD compare correctly as text.
     let is_past = !date.is_empty() && *date < tomorrow;
     let warning = if is_past { "Choose a date after today. Students’ plans ignore an earlier one." } else { "" };
 
     html! {
         <>
             <div class="fields">
-                { select("Up to and including", options, last, on_last) }
+                { select("Up to and including", options, last_topic, on_last) }
                 <label class="field">
                     <span>{ "Exam date (optional)" }</span>
                     <input type="date" min={tomorrow} value={date.clone()} {oninput} />

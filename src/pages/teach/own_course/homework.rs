@@ -44,6 +44,11 @@ impl HomeworkFormProps {
         });
     }
 
+    /// Changes the homework, as one undo step.
+    fn change(&self, change: impl FnOnce(&mut Homework)) {
+        self.edit("", change);
+    }
+
     fn callback<T>(&self, handle: impl Fn(&HomeworkFormProps, T) + 'static) -> Callback<T> {
         let form = self.clone();
         Callback::from(move |value| handle(&form, value))
@@ -51,7 +56,7 @@ impl HomeworkFormProps {
 
     /// Changes a setting, and draws the questions again if their number or kind has changed.
     fn change_setting(&self, change: &dyn Fn(&mut ExamConfig)) {
-        self.edit("", |homework| {
+        self.change(|homework| {
             let before = homework.config();
             homework.edit(change);
 
@@ -67,7 +72,7 @@ impl HomeworkFormProps {
     }
 
     fn draw_again(&self) {
-        self.edit("", |homework| {
+        self.change(|homework| {
             homework.edit(|config| {
                 config.seed = browser::new_seed().unwrap_or(config.seed.wrapping_add(1));
                 config.edition = CARD_EDITION;
@@ -77,7 +82,7 @@ impl HomeworkFormProps {
     }
 
     fn set_questions(&self, questions: &[Askable], is_drawn: bool) {
-        self.edit("", |homework| {
+        self.change(|homework| {
             homework.edit(|config| config.chosen = self.contents.ids_in_links(questions));
             homework.is_drawn = is_drawn;
         });
@@ -142,8 +147,11 @@ fn choosing(form: &HomeworkFormProps, questions: &[Askable]) -> Html {
     let HomeworkFormProps { contents, homework, topics, .. } = form;
     let seed = homework.config().seed;
     let on_order = form.callback(|form, ordered: Vec<Askable>| form.set_questions(&ordered, form.homework.is_drawn));
-    let on_choose = form.callback(|form, chosen: Vec<Askable>| form.set_questions(&chosen, false));
-    let draw = if homework.is_drawn { "Draw other questions" } else { "Draw them at random instead" };
+    let on_choose = form.callback(|form, chosen: Vec<Askable>| {
+        let is_drawn = false;
+        form.set_questions(&chosen, is_drawn);
+    });
+    let draw_label = if homework.is_drawn { "Draw other questions" } else { "Draw them at random instead" };
 
     html! {
         <div class="choosing">
@@ -151,7 +159,9 @@ fn choosing(form: &HomeworkFormProps, questions: &[Askable]) -> Html {
             { question_list(questions, seed, Some(&on_order)) }
             <div class="actions">
                 <ChooseQuestions topics={topics.clone()} ticked={questions.to_vec()} {seed} {on_choose} />
-                <button type="button" class="plain" onclick={form.callback(|form, _| form.draw_again())}>{ dynamic_text(draw) }</button>
+                <button type="button" class="plain" onclick={form.callback(|form, _| form.draw_again())}>
+                    { dynamic_text(draw_label) }
+                </button>
             </div>
         </div>
     }

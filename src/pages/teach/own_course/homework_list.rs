@@ -52,6 +52,7 @@ struct Rows<'a> {
     deleted: UseStateSetter<Option<Deleted>>,
 }
 
+/// The course's homeworks, of which at most one is unfolded.
 #[component]
 pub fn HomeworkList(props: &HomeworkListProps) -> Html {
     let HomeworkListProps { course, contents, decks, .. } = props;
@@ -71,9 +72,11 @@ pub fn HomeworkList(props: &HomeworkListProps) -> Html {
         Unfolded::Id(id) if is_known(id) => Some(id),
         Unfolded::Id(_) | Unfolded::Last => homeworks.last().map(|homework| &homework.id),
     };
-    let shared = Rows { props, topics: &topics, unfolded_id, unfolded: unfolded.setter(), deleted: deleted.setter() };
-    let identified = homeworks.iter().enumerate().filter(|(_, homework)| !homework.id.is_empty());
-    let rows = identified.map(|(index, homework)| shared.row(index, homework));
+    let row_context =
+        Rows { props, topics: &topics, unfolded_id, unfolded: unfolded.setter(), deleted: deleted.setter() };
+    let with_ids = homeworks.iter().enumerate().filter(|(_, homework)| !homework.id.is_empty());
+    let rows = with_ids.map(|(index, homework)| row_context.row(index, homework));
+    // The notice goes once the homework is back, or another course is open.
     let deleted = deleted.as_ref().filter(|it| it.course_id == course.id && !is_known(&it.homework.id));
 
     html! {
@@ -82,7 +85,7 @@ pub fn HomeworkList(props: &HomeworkListProps) -> Html {
             <div data-announce="" hidden={deleted.is_none()}>
                 { for deleted.map(|it| deletion_notice(course, contents, it)) }
             </div>
-            { shared.add_button() }
+            { row_context.add_button() }
             { hint("Each homework has its own questions and link. Students keep their answers to all of them.") }
             <p class="hint">
                 { "Students send you their reports, and " }
@@ -116,7 +119,7 @@ fn add_homework(course: &CourseHandle, contents: &Contents, topics: &[&'static T
     let mut homework = Homework::new(id, browser::new_seed().unwrap_or_else(now), others);
     contents.draw(&mut homework, others, topics);
 
-    course.edit("", |course| course.handouts.homeworks.push(homework));
+    course.change(|course| course.handouts.homeworks.push(homework));
     browser::focus_after_render(".homework-form input".to_owned(), browser::focus);
 }
 
@@ -127,7 +130,7 @@ fn deletion_notice(course: &CourseHandle, contents: &Contents, deleted: &Deleted
 
     let Deleted { index, homework, .. } = deleted.clone();
     let onclick = course.callback(move |course, _| {
-        course.edit("", |course| {
+        course.change(|course| {
             let homeworks = &mut course.handouts.homeworks;
             homeworks.insert(index.min(homeworks.len()), homework.clone());
         });
@@ -183,7 +186,7 @@ impl Rows<'_> {
         let unfolded = self.unfolded.clone();
         let deleted = self.deleted.clone();
         self.props.course.callback(move |course, _| {
-            course.edit("", |course| course.handouts.homeworks.retain(|it| it.id != homework.id));
+            course.change(|course| course.handouts.homeworks.retain(|it| it.id != homework.id));
             deleted.set(Some(Deleted { course_id: course.id.clone(), index, homework: homework.clone() }));
 
             // Otherwise a double click would delete the next homework too.

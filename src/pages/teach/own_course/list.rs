@@ -35,7 +35,7 @@ fn item(course: &CourseHandle, found: &[Result<Entry, String>], index: usize, de
     let on_up = (index > 0).then(|| on_move(course, index, index - 1));
     let on_down = (index + 1 < found.len()).then(|| on_move(course, index, index + 1));
     let on_remove = course.callback(move |course, _| {
-        course.edit("", |course| drop(course.items.remove(index)));
+        course.change(|course| drop(course.items.remove(index)));
         focus_later(".course-adding button".to_owned());
     });
 
@@ -55,7 +55,7 @@ fn on_move(course: &CourseHandle, from: usize, to: usize) -> Callback<MouseEvent
     // The focus stays on the pressed button: Move up is an item's first, and Move down its second.
     let nth_button = if to < from { 1 } else { 2 };
     course.callback(move |course, _| {
-        course.edit("", |course| course.items.swap(from, to));
+        course.change(|course| course.items.swap(from, to));
         focus_later(format!(".course-list > :nth-child({}) > button:nth-of-type({nth_button})", to + 1));
     })
 }

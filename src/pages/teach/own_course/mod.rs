@@ -79,6 +79,7 @@ fn render_builder((): &()) -> Html {
     html! { <Builder /> }
 }
 
+/// The course's list of items beside the ways to hand it out.
 #[component]
 fn Builder() -> Html {
     let site = use_site();
@@ -90,15 +91,16 @@ fn Builder() -> Html {
     });
 
     let items = &course.value.items;
+    // The revision is in the key because a saved story can change while `items` stays the same.
     let found = use_memo((items.clone(), decks.collection.clone(), course.revision), |(items, decks, _)| {
         items.iter().map(|item| Entry::find(item, &DraftStorage, decks)).collect::<Vec<_>>()
     });
     let contents = Contents::new(&course.value, found.iter().flatten().cloned().collect());
 
     let problem_at = |index: usize| item_problem(index, &found[index]);
-    let has_cards = |index: &usize| !matches!(items[*index], Item::SavedStory(_) | Item::Story { .. });
+    let is_topic_or_deck = |index: &usize| !matches!(items[*index], Item::SavedStory(_) | Item::Story { .. });
     let problem = (0..found.len()).find_map(problem_at);
-    let card_problem = (0..found.len()).filter(has_cards).find_map(problem_at);
+    let card_problem = (0..found.len()).filter(is_topic_or_deck).find_map(problem_at);
 
     let message = (!course.message.is_empty()).then(|| dynamic_text(course.message.clone()));
     html! {

@@ -42,8 +42,8 @@ impl OpenedFile {
 }
 
 impl CourseFile {
-    /// Stores the course with its stories and decks, and returns the id of its draft. Whatever has to become a copy
-    /// still has the file's ids in handouts.
+    /// Stores the course with its stories and decks, and returns the id of its draft. Anything that has to be stored
+    /// as a copy keeps the file's ids in what is handed out.
     pub fn store(self, drafts: &dyn Storage, decks: &mut DeckCollection, now: u64) -> String {
         let Contents { id, title, entries, mut deck_ids } = self.contents;
         let mut course = self.course;
@@ -67,7 +67,9 @@ impl CourseFile {
                     }
 
                     let ids = DeckIds::assign(&mut deck_ids, &deck).clone();
-                    let stored_id = store_deck(deck, decks, |id| course.deck_ids.get(id).is_none_or(|it| *it == ids));
+                    // Two of the file's decks share a stored one only if they have the same ids in handouts.
+                    let may_use = |id: &str| course.deck_ids.get(id).is_none_or(|known| *known == ids);
+                    let stored_id = store_deck(deck, decks, may_use);
                     course.deck_ids.insert(stored_id.clone(), ids);
                     *item = Item::SavedDeck(stored_id);
                 }

@@ -36,28 +36,29 @@ pub struct PackageFormProps {
     pub blocker: Option<String>,
 }
 
+/// The settings of an LMS package, and the button that downloads it.
 #[component]
 pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &PackageFormProps) -> Html {
     let handouts = &course.value.handouts;
     let exam = course.value.package_exam();
     let topics = use_course_topics(contents, decks);
 
-    let uses_chosen = !exam.chosen.is_empty() && !handouts.package_has_all_cards;
+    let uses_chosen_questions = !exam.chosen.is_empty() && !handouts.package_has_all_cards;
     let questions = match &topics {
-        Ok(topics) if uses_chosen => contents.questions(&exam, topics),
+        Ok(topics) if uses_chosen_questions => contents.questions(&exam, topics),
         _ => Vec::new(),
     };
-    let is_ready = blocker.is_none() && (!uses_chosen || !questions.is_empty());
-    let choosing = match topics {
+    let is_ready = blocker.is_none() && (!uses_chosen_questions || !questions.is_empty());
+    let question_picker = match topics {
         Ok(topics) => choosing(course, contents, topics, &questions),
         Err(loading) => loading,
     };
 
     let settings = saved_settings(handouts, questions, exam.seed);
     let score = chosen(&SCORES, &handouts.package_score);
-    let on_standard = course.callback(|course, value| course.edit("", |course| course.handouts.package_format = value));
-    let on_score = course.callback(|course, value| course.edit("", |course| course.handouts.package_score = value));
-    let on_pass = course.callback(|course, value| course.edit("", |course| course.handouts.package_pass = value));
+    let on_standard = course.callback(|course, value| course.change(|course| course.handouts.package_format = value));
+    let on_score = course.callback(|course, value| course.change(|course| course.handouts.package_score = value));
+    let on_pass = course.callback(|course, value| course.change(|course| course.handouts.package_pass = value));
     let has_repeats = contents.distinct().count() < contents.entries.len();
 
     html! {
@@ -68,7 +69,7 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
                     { choice("Score", &SCORES, score, on_score) }
                 </div>
                 { hint("Once students have begun, keep both settings. Changing either can reset their progress.") }
-                <div class="choosing" hidden={contents.n_cards() == 0 && !uses_chosen}>{ choosing }</div>
+                <div class="choosing" hidden={contents.n_cards() == 0 && !uses_chosen_questions}>{ question_picker }</div>
                 { choice("Pass mark", &PASS_MARKS, settings.pass, on_pass) }
                 <div hidden={!has_repeats}>{ hint("An item that your list repeats is in the package once.") }</div>
                 { hint(blocker.clone().unwrap_or_else(|| platform_note(&settings).to_owned())) }
@@ -107,10 +108,10 @@ fn choosing(course: &CourseHandle, contents: &Contents, topics: Vec<&'static Top
 
     let contents = contents.clone();
     let on_choose = course.callback(move |course, chosen: Vec<Askable>| {
-        course.edit("", |course| course.choose_package_questions(contents.ids_in_links(&chosen)));
+        course.change(|course| course.choose_package_questions(contents.ids_in_links(&chosen)));
     });
     let on_switch = course.callback(move |course, _| {
-        course.edit("", |course| course.handouts.package_has_all_cards = !has_all_cards);
+        course.change(|course| course.handouts.package_has_all_cards = !has_all_cards);
     });
     let switch = if has_all_cards { "Use the chosen questions" } else { "Use all cards" };
 

@@ -84,17 +84,17 @@ impl PackageChange {
     /// Says what has changed, and what follows for students who have begun the earlier package.
     pub fn sentences(&self) -> Vec<String> {
         let PackageChange { n_kept, n_added, n_removed, .. } = *self;
-        let n = n_kept + n_added;
+        let n_marks = n_kept + n_added;
         let mut sentences = Vec::new();
 
         if n_added + n_removed > 0 {
             sentences.push(format!(
                 "The score will be out of {}: {n_kept} kept, {n_added} added and {n_removed} removed.",
-                pluralise(n, "mark")
+                pluralise(n_marks, "mark")
             ));
         }
         if n_added > 0 {
-            let share = percent_of(n_kept as u64, n as u64);
+            let share = percent_of(n_kept as u64, n_marks as u64);
             sentences.push(format!(
                 "If you upload this over an earlier package, a student who had full marks falls to {share} until they \
                  answer what is new. A pass is not taken back."

@@ -25,6 +25,7 @@ pub struct PackageDownloadProps {
     pub is_ready: bool,
 }
 
+/// The download button, with a warning about what has changed since the last package.
 #[component]
 pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
     let PackageDownloadProps { course, contents, settings, is_ready } = props;
@@ -37,33 +38,33 @@ pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
     });
     use_first_record(course, &scored);
 
-    let said = use_state_eq(String::new);
+    let save_status = use_state_eq(String::new);
     let is_busy = use_state_eq(|| false);
     use_effect_with((contents.clone(), settings.clone()), {
-        let said = said.setter();
-        move |_| said.set(String::new())
+        let save_status = save_status.setter();
+        move |_| save_status.set(String::new())
     });
 
-    let last = course.value.handouts.last_package.as_deref().unwrap_or_default();
+    let last_record = course.value.handouts.last_package.as_deref().unwrap_or_default();
     let onclick = {
         let props = props.clone();
-        let record = next_record(last, &scored);
-        let said = said.setter();
+        let record = next_record(last_record, &scored);
+        let save_status = save_status.setter();
         let is_busy = is_busy.setter();
         Callback::from(move |_| {
-            spawn_local(download(props.clone(), root.clone(), record.clone(), said.clone(), is_busy.clone()));
+            spawn_local(download(props.clone(), root.clone(), record.clone(), save_status.clone(), is_busy.clone()));
         })
     };
 
-    let change = if *is_ready { PackageChange::new(last, &scored) } else { None };
-    let total = format!("The package has {}, including those of any stories.", pluralise(scored.len(), "mark"));
+    let change = if *is_ready { PackageChange::new(last_record, &scored) } else { None };
+    let total_note = format!("The package has {}, including those of any stories.", pluralise(scored.len(), "mark"));
     html! {
         <>
-            <div hidden={!is_ready}>{ hint(total) }</div>
+            <div hidden={!is_ready}>{ hint(total_note) }</div>
             <div hidden={change.is_none()}>{ for change.map(|change| warning(course, &change)) }</div>
             <button type="button" class="primary download-package" disabled={!is_ready} aria-disabled={is_busy.to_string()}
                 onclick={(!*is_busy).then_some(onclick)}>{ "Download package" }</button>
-            { status((*said).clone()) }
+            { status((*save_status).clone()) }
         </>
     }
 }
@@ -98,7 +99,7 @@ fn rekeyed_row(course: &CourseHandle, question: &ScoredQuestion) -> Html {
     let decide = |change: fn(&mut HandoutSettings, &ScoredQuestion)| {
         let question = question.clone();
         course.callback(move |course, _| {
-            course.edit("", |course| change(&mut course.handouts, &question));
+            course.change(|course| change(&mut course.handouts, &question));
             browser::focus_after_render(".download-package".to_owned(), browser::focus_if_lost);
         })
     };
@@ -121,18 +122,18 @@ async fn download(
     PackageDownloadProps { course, contents, settings, .. }: PackageDownloadProps,
     root: String,
     record: String,
-    said: UseStateSetter<String>,
+    save_status: UseStateSetter<String>,
     is_busy: UseStateSetter<bool>,
 ) {
-    said.set("Making the package …".to_owned());
+    save_status.set("Making the package …".to_owned());
     is_busy.set(true);
 
     match browser::ask_script("faultline-package", &request(&root, &contents, &settings).to_string()).await {
         Ok(name) => {
             course.amend(|course| course.handouts.last_package = Some(record.clone()));
-            said.set(format!("Saved as {name}."));
+            save_status.set(format!("Saved as {name}."));
         }
-        Err(error) => said.set(format!("The package could not be made: {error}.")),
+        Err(error) => save_status.set(format!("The package could not be made: {error}.")),
     }
     is_busy.set(false);
 }

@@ -95,6 +95,7 @@ pub fn ChooseQuestions(props: &ChooseQuestionsProps) -> Html {
     }
 }
 
+/// Renders the dialogue that picks questions. `draft` holds them until they are used, and `None` closes it.
 fn dialog(props: &ChooseQuestionsProps, questions: &[Askable], draft: UseStateSetter<Option<Vec<Askable>>>) -> Html {
     let on_toggle = {
         let questions = questions.to_vec();
@@ -111,14 +112,14 @@ fn dialog(props: &ChooseQuestionsProps, questions: &[Askable], draft: UseStateSe
 
     let chosen: Vec<&str> = questions.iter().map(|it| it.id()).collect();
     let n_max = usize::from(ExamConfig::N_MAX);
-    let limit = if questions.len() > n_max { format!(" Choose at most {n_max}.") } else { String::new() };
+    let limit_note = if questions.len() > n_max { format!(" Choose at most {n_max}.") } else { String::new() };
 
     html! {
         <Dialog title={TITLE} class="course-dialog" {on_close}>
             <CardPicker offers={Offers::ExamQuestions} all_topics={props.topics.clone()} {chosen} seed={props.seed}
                 {on_toggle} is_open=true />
             <form method="dialog" class="actions">
-                { status(format!("{}.{limit}", size(questions))) }
+                { status(format!("{}.{limit_note}", size(questions))) }
                 <button class="plain">{ "Cancel" }</button>
                 <button class="primary" disabled={!(1..=n_max).contains(&questions.len())} onclick={on_save}>
                     { "Use these questions" }

@@ -102,13 +102,14 @@ impl Selection {
 
     /// Returns whether a card is selected.
     pub fn contains(&self, (topic, card): &Entry) -> bool {
-        let is_wanted = match self.kinds {
+        let is_wanted_kind = match self.kinds {
             KindFilter::All => true,
             KindFilter::Choices => !card.distractors.is_empty(),
             KindFilter::Recall => card.distractors.is_empty(),
         };
         let id = card.id.as_str();
-        self.cards.contains(&id) || is_wanted && self.topics.contains(topic) && !self.excluded.contains(&id)
+        let comes_with_topic = || is_wanted_kind && self.topics.contains(topic) && !self.excluded.contains(&id);
+        self.cards.contains(&id) || comes_with_topic()
     }
 
     /// Selects or deselects a whole topic.

@@ -50,6 +50,7 @@ fn latest() -> DraftTab<Course> {
     ids.filter_map(|id| DraftTab::open(&DraftStorage, &id, Course::default()).ok()).next().expect("a new id is free")
 }
 
+/// Opens the latest course, and keeps it up to date with changes from other tabs.
 #[hook]
 pub fn use_course() -> CourseHandle {
     let state = use_mut_ref(|| CourseState { tab: latest(), message: String::new(), revision: 0 });
@@ -68,9 +69,9 @@ pub fn use_course() -> CourseHandle {
         }
     };
 
-    let follower = handle.clone();
+    let listener_handle = handle.clone();
     use_storage_listener(move || {
-        follower.update(|state| {
+        listener_handle.update(|state| {
             // A tab that has nothing of its own yet takes up the course that another has begun.
             if state.tab.status == SaveStatus::Blank && !state.tab.can_undo() {
                 state.tab = latest();
@@ -88,7 +89,13 @@ impl CourseHandle {
         Callback::from(move |value| handle(&course, value))
     }
 
-    /// Changes the course. `field` names the field that is being typed in, or is empty.
+    /// Changes the course, as one undo step.
+    pub fn change(&self, change: impl FnOnce(&mut Course)) {
+        self.edit("", change);
+    }
+
+    /// Changes the course while `field` is typed in. Consecutive edits of a field are one undo step, unless its name
+    /// is empty.
     pub fn edit(&self, field: &str, change: impl FnOnce(&mut Course)) {
         self.update(|state| {
             state.tab.change(&DraftStorage, now(), field, change);
@@ -99,11 +106,11 @@ impl CourseHandle {
     /// Adds an item at the end, or removes it.
     pub fn set_item(&self, item: Item, is_on: bool) {
         if !is_on {
-            return self.edit("", |course| course.items.retain(|other| *other != item));
+            return self.change(|course| course.items.retain(|other| *other != item));
         }
 
         let mut is_full = false;
-        self.edit("", |course| {
+        self.change(|course| {
             if course.items.contains(&item) {
                 return;
             }

@@ -41,6 +41,7 @@ pub struct Builder {
 /// Applies an edit to the embed's options.
 type ChangeConfig = Rc<dyn Fn(&dyn Fn(&mut EmbedConfig))>;
 
+/// Renders the embed code for the chosen platform, beside a preview.
 pub fn embed(
     site: &Site,
     request: &ShareRequest,
@@ -70,8 +71,10 @@ pub fn embed(
         </>
     };
 
-    let sized = platform.sized(&config);
-    let preview = html! { <EmbedPreview src={iframe_url(&sized, &root)} size={(platform.width(), sized.height)} /> };
+    let sized_config = platform.sized(&config);
+    let preview = html! {
+        <EmbedPreview src={iframe_url(&sized_config, &root)} size={(platform.width(), sized_config.height)} />
+    };
     halves(form, preview)
 }
 
@@ -206,7 +209,9 @@ fn switches(config: &EmbedConfig, change: &ChangeConfig) -> Html {
     };
     let goal = (!config.goal.is_empty()).then(|| {
         let name = format!("Mark the goal {}", truncate(&config.goal));
-        switch("goal", &name, true, |config, _| config.goal.clear())
+        // The switch is there only while there is a goal, so it can only be turned off.
+        let is_on = true;
+        switch("goal", &name, is_on, |config, _| config.goal.clear())
     });
 
     html! {

@@ -26,18 +26,19 @@ pub fn is_too_long(site: &Site, ShareRequest { route, query, story, .. }: &Share
     story.is_some() && browser::absolute_url(&site.href(route, query)).len() > LINK_MAX
 }
 
+/// Renders the link with its copy button beside a preview, or says why there is no link.
 pub fn link(site: &Site, request: &ShareRequest, extras: Html) -> Html {
     let ShareRequest { route, query, story, run } = request;
-    let copy_result = match (run, story) {
+    let copy_result_button = match (run, story) {
         (Some(run), None) => {
             Some(html! { <CopyButton name="Copy result" text={run.report.clone()} done="Result copied" class="" /> })
         }
         _ => None,
     };
 
-    let no_link = run.as_ref().and_then(|run| run.no_link).or(is_too_long(site, request).then_some(TOO_LONG));
-    if let Some(reason) = no_link {
-        return halves(html! { <><p class="lead">{ reason }</p>{ for copy_result }</> }, Html::default());
+    let why_no_link = run.as_ref().and_then(|run| run.no_link).or(is_too_long(site, request).then_some(TOO_LONG));
+    if let Some(reason) = why_no_link {
+        return halves(html! { <><p class="lead">{ reason }</p>{ for copy_result_button }</> }, Html::default());
     }
 
     let href = site.href(route, query);
@@ -51,7 +52,7 @@ pub fn link(site: &Site, request: &ShareRequest, extras: Html) -> Html {
             { local_warning(site) }
             { link_field("Link", &url) }
             <CopyButton name="Copy link" text={url.clone()} done="Link copied" />
-            { for copy_result }
+            { for copy_result_button }
             { for note }
             { extras }
             { for own_story_link(site, request) }

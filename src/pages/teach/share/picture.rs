@@ -97,25 +97,26 @@ pub struct PictureOutputProps {
     pub request: ShareRequest,
 }
 
+/// The options and save buttons for the page's pictures, beside a preview.
 #[component]
 pub fn PictureOutput(PictureOutputProps { request }: &PictureOutputProps) -> Html {
-    let url = question_url(&use_site(), request);
-    let can_hide_results = url.is_some();
+    let question_url = question_url(&use_site(), request);
+    let can_hide_results = question_url.is_some();
     let options = use_state_eq(|| PictureOptions { hides_results: false, is_white: true, has_caption: true });
-    let chosen = use_state_eq(|| 0);
-    let said = use_state_eq(String::new);
-    let drawn = use_drawing(url, *options);
+    let chosen_index = use_state_eq(|| 0);
+    let save_status = use_state_eq(String::new);
+    let drawn = use_drawing(question_url, *options);
 
     let pictures = match &drawn {
         Some(Ok(drawn)) => drawn.pictures.as_slice(),
         _ => &[],
     };
-    let picture = pictures.get(*chosen).or(pictures.first());
+    let picture = pictures.get(*chosen_index).or(pictures.first());
 
     let form = html! {
         <>
             <p class="lead">{ "For your slides, your notes or an exam paper." }</p>
-            <div hidden={pictures.len() < 2}>{ picture_select(pictures, &chosen) }</div>
+            <div hidden={pictures.len() < 2}>{ picture_select(pictures, &chosen_index) }</div>
             <div hidden={!can_hide_results}>
                 { switch(&options, "results", "Without the results", |it| &mut it.hides_results) }
             </div>
@@ -124,11 +125,11 @@ pub fn PictureOutput(PictureOutputProps { request }: &PictureOutputProps) -> Htm
                 { switch(&options, "caption", "With a caption and the link", |it| &mut it.has_caption) }
             </div>
             <p class="actions">
-                { save_button("Save as SVG", "primary", "svg", picture, said.setter()) }
-                { save_button("Save as PNG", "", "png", picture, said.setter()) }
-                { save_button("Copy", "", "copy", picture, said.setter()) }
+                { save_button(SAVE_SVG, picture, save_status.setter()) }
+                { save_button(SAVE_PNG, picture, save_status.setter()) }
+                { save_button(COPY, picture, save_status.setter()) }
             </p>
-            { status((*said).clone()) }
+            { status((*save_status).clone()) }
         </>
     };
     let preview = match (picture, &drawn) {
@@ -191,20 +192,29 @@ fn switch(
     })
 }
 
-/// Renders the button for one `action` of [`save`].
-fn save_button(
+/// A button that saves or copies the picture.
+struct SaveButton {
     name: &'static str,
     class: &'static str,
+    /// The `action` of [`save`].
     action: &'static str,
+}
+
+const SAVE_SVG: SaveButton = SaveButton { name: "Save as SVG", class: "primary", action: "svg" };
+const SAVE_PNG: SaveButton = SaveButton { name: "Save as PNG", class: "", action: "png" };
+const COPY: SaveButton = SaveButton { name: "Copy", class: "", action: "copy" };
+
+fn save_button(
+    SaveButton { name, class, action }: SaveButton,
     picture: Option<&Picture>,
-    said: UseStateSetter<String>,
+    save_status: UseStateSetter<String>,
 ) -> Html {
     let disabled = picture.is_none();
     let picture = picture.cloned();
     let onclick = Callback::from(move |_| {
         let Some(picture) = picture.clone() else { return };
-        let said = said.clone();
-        spawn_local(async move { said.set(save(action, &picture).await) });
+        let save_status = save_status.clone();
+        spawn_local(async move { save_status.set(save(action, &picture).await) });
     });
     html! { <button type="button" {class} {disabled} {onclick}>{ name }</button> }
 }

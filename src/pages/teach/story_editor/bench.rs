@@ -161,22 +161,27 @@ fn follow_edit(Desk { editor, run, play_requests }: &Desk) {
 fn use_pause(run: &RunHandle) -> Callback<(Tick, usize)> {
     let wanted = use_state_eq(|| NO_REQUESTS);
     let setter = wanted.setter();
-    let (since, n) = *wanted;
+    let (since, n_requests) = *wanted;
 
-    let is_playing_requests = n > 0 && run.description.events.is_some();
+    let is_playing_requests = n_requests > 0 && run.description.events.is_some();
     let playhead = if is_playing_requests { run.layout.playhead() } else { None };
-    let until = if n > 0 { pause_time(&events_since(run, since).requests, since, n) } else { None };
-    let has_arrived = playhead.as_ref().zip(until).is_some_and(|(playhead, until)| playhead.at >= until);
+    let pause_at =
+        if n_requests > 0 { pause_time(&events_since(run, since).requests, since, n_requests) } else { None };
+    let has_arrived = playhead.as_ref().zip(pause_at).is_some_and(|(playhead, pause_at)| playhead.at >= pause_at);
 
-    use_effect_with((since, n, until, has_arrived), move |_| {
+    use_effect_with((since, n_requests, pause_at, has_arrived), move |_| {
         let Some(playhead) = playhead else { return };
-        match until {
-            Some(until) if has_arrived => {
-                playhead.seek(until);
+        match pause_at {
+            Some(pause_at) if has_arrived => {
+                playhead.seek(pause_at);
                 wanted.set(NO_REQUESTS);
             }
-            Some(_) => playhead.request_segment(PlaySegment { from: None, until, lasts_ms: None }),
-            None => playhead.jump(playhead.now(), true),
+            Some(_) => playhead.request_segment(PlaySegment { from: None, until: pause_at, lasts_ms: None }),
+            // The time of the pause is not known yet.
+            None => {
+                let plays = true;
+                playhead.jump(playhead.now(), plays);
+            }
         }
     });
     Callback::from(move |value| setter.set(value))

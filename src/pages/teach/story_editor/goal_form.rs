@@ -118,31 +118,33 @@ impl PartialEq for GoalFormProps {
     }
 }
 
+/// The conditions of a step's goal, the menus that change them, and the settings to lock.
 #[component]
 pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFormProps) -> Html {
-    let of_run = if let Judge::Finished { memo_key, .. } = &run.judge { Some(memo_key.clone()) } else { None };
-    // Some conditions run the simulation again.
-    let offered = use_memo((run.layout.state_key.clone(), of_run.clone()), |_| offered(run));
-    let judged = use_memo((run.layout.state_key.clone(), of_run, step.goal.clone()), |(.., goal)| {
+    let finished_run_key =
+        if let Judge::Finished { memo_key, .. } = &run.judge { Some(memo_key.clone()) } else { None };
+    // Memoised until the state or the run changes, because some conditions run the simulation again.
+    let offered = use_memo((run.layout.state_key.clone(), finished_run_key.clone()), |_| offered(run));
+    let judged = use_memo((run.layout.state_key.clone(), finished_run_key, step.goal.clone()), |(.., goal)| {
         goal.iter().map(|(name, value)| judge_condition(&run.judge, name, value)).collect::<Vec<_>>()
     });
 
-    let change = goal_changer(offered.clone());
+    let change_goal = goal_changer(offered.clone());
     let can_remove = judged.len() > 1;
-    let conditions = judged.iter().map(|judged| condition_row(editor, &run.judge, &change, judged, can_remove));
+    let conditions = judged.iter().map(|judged| condition_row(editor, &run.judge, &change_goal, judged, can_remove));
 
     let count = count_condition(&offered, step);
     let count_row = count.map(|it| html! { <li key="count"><span>{ dynamic_text(it.text.to_string()) }</span></li> });
-    let reaches_itself = count.is_some_and(|count| count.is_met);
-    let warning = warning(&judged, reaches_itself);
+    let is_reached_by_waiting = count.is_some_and(|count| count.is_met);
+    let warning = warning(&judged, is_reached_by_waiting);
 
     let LimitMenus { additions, replacements } = limit_menus(&offered, &judged, step);
     let on_add = {
         let offered = offered.clone();
-        let change = change.clone();
+        let change_goal = change_goal.clone();
         editor.callback(move |editor, nth: String| {
             if let Some(offer) = nth.parse().ok().and_then(|nth: usize| offered.get(nth)) {
-                editor.change_step(|step| change(step, &|step| add_limit(step, &offer.limit)));
+                editor.change_step(|step| change_goal(step, &|step| add_limit(step, &offer.limit)));
             }
         })
     };
@@ -153,7 +155,7 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
                 <b>{ "The goal" }</b>
                 <ul>{ for conditions.chain(count_row) }</ul>
                 <p class="step-message" data-announce="" hidden={warning.is_empty()}>{ dynamic_text(warning) }</p>
-                <div hidden={step.count.is_none() || reaches_itself}>
+                <div hidden={step.count.is_none() || is_reached_by_waiting}>
                     { hint("Only what students do after this picture counts. Try the goal with Preview.") }
                 </div>
                 { menu("Add a condition", additions, on_add.clone()) }
@@ -195,11 +197,11 @@ fn condition_row(
 }
 
 /// Warns of a goal that asks nothing of students.
-fn warning(judged: &[JudgedCondition], reaches_itself: bool) -> &'static str {
+fn warning(judged: &[JudgedCondition], is_reached_by_waiting: bool) -> &'static str {
     let are_all_met = judged.iter().all(|judged| judged.condition.as_ref().is_some_and(|it| it.is_met));
     if are_all_met && !judged.is_empty() {
         "The picture meets this goal already, so students would have nothing to do."
-    } else if reaches_itself {
+    } else if is_reached_by_waiting {
         "The run reaches this goal by itself, so students would only have to wait. Change the picture, or choose \
          another goal."
     } else {

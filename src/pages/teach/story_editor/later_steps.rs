@@ -51,15 +51,17 @@ pub fn with_settings(
     replay: Option<Replay>,
 ) -> Result<Vec<StoryStep>, String> {
     let origin = scene(&steps[first]);
-    let continued =
+    let continued_step =
         steps[..first].last().filter(|before| is_live(scene(before)) && !starts_new_run(before, &steps[first]));
-    let mut from = continued.map_or(Tick::ZERO, |before| end_of(scene(before)));
+    // In a live scene, an edit takes effect at `from` and replaces that setting's changes up to `until`.
+    let mut from = continued_step.map_or(Tick::ZERO, |before| end_of(scene(before)));
     let mut until = end_of(origin);
 
     let mut edited = steps.to_vec();
     for (index, step) in edited.iter_mut().enumerate().skip(first) {
         let can_take_edits = kind(step) != StepKind::Scripted && is_live(scene(step)) == is_live(origin);
         if !can_take_edits {
+            // The author is asked to check this step.
             step.changed = true;
             continue;
         }

@@ -18,12 +18,15 @@ use crate::study::own::story_step::{self, StepKind, kind, rearrange, scene, set_
 use crate::ui::icon::{self, icon};
 use crate::ui::widgets::dynamic_text;
 
+/// Renders the form that adds the picture as a step at `index`. It `has_origin` if the author got it by changing the
+/// picture of the step before.
 pub fn new_step(desk: &Desk, index: usize, has_origin: bool) -> Html {
     let steps = &desk.editor.story.steps;
     let is_full = steps.len() >= N_STEPS_MAX;
     let text = if is_full {
         format!("A story has at most {N_STEPS_MAX} steps. Delete one to add another.")
     } else if has_origin {
+        // Steps are numbered from 1, so `index` is the number of the step before.
         format!("You have changed the picture of step {index}. It is not part of the story yet.")
     } else {
         how_to_add(&desk.run).to_owned()
@@ -33,7 +36,8 @@ pub fn new_step(desk: &Desk, index: usize, has_origin: bool) -> Html {
         let is_origin = has_origin && nth + 1 == index;
         // The picture can also replace the next step, if that needs a check.
         let is_next = nth == index;
-        let is_offered = (is_origin || is_next && step.changed) && kind(step) != StepKind::Scripted;
+        let is_replaceable = is_origin || (is_next && step.changed);
+        let is_offered = is_replaceable && kind(step) != StepKind::Scripted;
         is_offered.then(|| replace_button(desk, nth, is_next))
     });
     let on_copy = desk.callback(|Desk { editor, run, .. }, _| {

@@ -43,6 +43,7 @@ fn on_move(editor: &Editor, from: usize, to: usize) -> Callback<MouseEvent> {
     })
 }
 
+/// Renders the form for the step at `index`, whose fields depend on its kind.
 pub fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
     let editor = &desk.editor;
     let kind = kind(step);
@@ -52,7 +53,7 @@ pub fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
         StepKind::Goal => goal_fields(desk, step),
         StepKind::Scripted => scripted_fields(editor, step),
     };
-    let kinds = StepKind::EDITABLE.iter().position(|known| *known == kind).map(|nth| {
+    let kind_selector = StepKind::EDITABLE.iter().position(|known| *known == kind).map(|nth| {
         let on_select = desk.callback(|desk, nth: usize| set_kind(desk, StepKind::EDITABLE[nth]));
         radio_group("Kind of step", &StepKind::EDITABLE.map(StepKind::name), nth, on_select)
     });
@@ -72,7 +73,7 @@ pub fn step_form(desk: &Desk, index: usize, step: &StoryStep) -> Html {
                 { dynamic_text(changed_note(&editor.story.steps, index)) }{ " " }
                 <button type="button" class="plain" onclick={on_accept}>{ "It still fits" }</button>
             </p>
-            <>{ for kinds }</>
+            <>{ for kind_selector }</>
             <><div key={kind.name()}>{ fields }</div></>
             <>{ for button_field(editor, index) }</>
             <div class="step-buttons">

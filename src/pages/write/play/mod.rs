@@ -91,31 +91,34 @@ async fn fetch_run(url: String) -> Result<OpenedRun, String> {
     run.map(|run| OpenedRun::new("your run", run)).map_err(|error| format!("Your run was not opened: {error}."))
 }
 
+/// The page that plays a recorded run, from a file or from `faultline play`.
 #[component]
 pub fn PlayPage() -> Html {
     let site = use_site();
+    let [served_key, served_file] = CLI_RUN;
     let parsed_query = use_memo(site.navigation_id, |_| {
         let mut params = QueryParams::parse(&site.location.query);
-        let is_served = params.take_text(CLI_RUN[0]).is_some();
-        (is_served, params.finish(&CLI_RUN[..1]))
+        let is_served = params.take_text(served_key).is_some();
+        (is_served, params.finish(&[served_key]))
     });
     let (is_served, warnings) = &*parsed_query;
     let challenge_progress = use_state(load_all);
     use_effect_with((), |()| drop(load_stylesheet(EDITOR_STYLES)));
 
     let run = use_state(OpenedRun::example);
-    let at = use_state(|| run.last_answer());
+    let paused_at = use_state(|| run.last_answer());
     let error_text = use_state(String::new);
     let on_pause = {
-        let at = at.setter();
-        Callback::from(move |paused_at| at.set(paused_at))
+        let paused_at = paused_at.setter();
+        Callback::from(move |time| paused_at.set(time))
     };
-    let playhead = use_playhead(std::slice::from_ref(&run.trace_index), *at, &on_pause);
+    let playhead = use_playhead(std::slice::from_ref(&run.trace_index), *paused_at, &on_pause);
 
-    let on_loaded = on_loaded(run.setter(), at.setter(), error_text.setter());
-    use_served_run(*is_served, site.href(&Route::Play, "") + CLI_RUN[1], on_loaded.clone());
+    let on_loaded = on_loaded(run.setter(), paused_at.setter(), error_text.setter());
+    use_served_run(*is_served, site.href(&Route::Play, "") + served_file, on_loaded.clone());
     let on_file = on_file(on_loaded.clone());
     let on_drop = on_drop(on_loaded);
+    // A browser allows a drop only where `dragover` is cancelled.
     let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
 
     html! {

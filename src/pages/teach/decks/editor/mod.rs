@@ -30,6 +30,7 @@ pub struct DeckEditorProps {
     pub on_close: Callback<()>,
 }
 
+/// The editor for a deck's cards. It saves a change when the focus leaves its field.
 #[component]
 pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     let status = use_state(EditStatus::default);
@@ -49,7 +50,8 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     let on_blur = {
         let context = context.clone();
         Callback::from(move |_: FocusEvent| {
-            context.flush(false);
+            let is_closing = false;
+            context.flush(is_closing);
         })
     };
 
@@ -86,7 +88,8 @@ fn status_bar(context: &EditorContext, status: &EditStatus, on_close: &Callback<
         let context = context.clone();
         let on_close = on_close.clone();
         Callback::from(move |_: MouseEvent| {
-            if context.flush(true) {
+            let is_closing = true;
+            if context.flush(is_closing) {
                 on_close.emit(());
             }
         })
@@ -109,7 +112,8 @@ fn use_save_on_leave(context: &EditorContext) {
     use_effect_with((), move |()| {
         let flush = move || {
             let context = latest.borrow().clone();
-            context.flush(true);
+            let is_closing = true;
+            context.flush(is_closing);
             context.decks.refresh();
         };
         let window = web_sys::window().expect("effects run in a browser");

@@ -77,21 +77,22 @@ pub fn use_fetch<K: Clone + PartialEq + 'static>(
     let failure = use_state(|| None::<(K, Rc<str>)>);
     let error = failure.as_ref().filter(|(failed_key, _)| *failed_key == key).map(|(_, error)| error.clone());
 
-    let failure = failure.setter();
+    let set_failure = failure.setter();
+    // The attempt is in the key so that a retry fetches again.
     use_effect_with((key, *attempt), move |(key, _)| {
         if is_loaded {
             return;
         }
 
         let key = key.clone();
-        let fetched = fetch();
+        let request = fetch();
         spawn_local(async move {
-            let fetched = fetched.await;
-            if fetched.is_err() && is_release_outdated().await {
+            let result = request.await;
+            if result.is_err() && is_release_outdated().await {
                 return browser::reload();
             }
             // Setting the state triggers a re-render, which is all that success needs.
-            failure.set(fetched.err().map(|error| (key, Rc::from(error))));
+            set_failure.set(result.err().map(|error| (key, Rc::from(error))));
         });
     });
 

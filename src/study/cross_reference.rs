@@ -33,13 +33,15 @@ impl CrossReference {
         let n_labels = words.iter().filter(|word| is_label(word)).count();
         // `1.5` and `2 of 3` are numbers.
         let is_number = lower.contains(|c: char| c.is_ascii_digit()) && (!has(FILLERS) || has("of"));
-        let names_choices = n_labels > 1 && !is_number || n_labels > 0 && has(CHOICE_NOUNS);
+        let lists_labels = n_labels > 1 && !is_number;
+        let names_choices = lists_labels || (n_labels > 0 && has(CHOICE_NOUNS));
         if names_choices && words.iter().all(|word| is_label(word) || is_filler(word)) {
             return Some(CrossReference::Position);
         }
         // In "All values above 5", the word points to no choice.
         let ends_in_pointer = words.iter().rfind(|word| !is_filler(word)).is_some_and(|word| is_in(POINTERS, word));
-        let is_group = ends_in_pointer && (has(QUANTIFIERS) || has(CHOICE_NOUNS)) || lower.contains("the above");
+        let points_to_choices = ends_in_pointer && (has(QUANTIFIERS) || has(CHOICE_NOUNS));
+        let is_group = points_to_choices || lower.contains("the above");
         is_group.then_some(CrossReference::Group)
     }
 

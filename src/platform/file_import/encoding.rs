@@ -54,7 +54,7 @@ pub fn decode(bytes: &[u8], options: ImportOptions) -> Result<String, ImportBloc
 pub fn decode_as(bytes: &[u8], label: &str) -> String {
     let text = match label {
         "utf-8" => String::from_utf8_lossy(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)).into_owned(),
-        label => Decoder::new(label).decode(bytes, true),
+        label => Decoder::decode_all(label, bytes),
     };
     text.replace('\0', "").replace("\r\n", "\n").replace('\r', "\n")
 }
@@ -147,7 +147,7 @@ struct Decoding {
 fn ranked_decodings(bytes: &[u8]) -> Vec<Decoding> {
     let mut decodings: Vec<Decoding> = Vec::new();
     for label in CODE_PAGES {
-        let text = Decoder::new(label).decode(bytes, true);
+        let text = Decoder::decode_all(label, bytes);
         if decodings.iter().any(|known| known.text == text) {
             continue;
         }
@@ -198,6 +198,7 @@ enum Script {
     EastAsian,
 }
 
+/// Returns a character's case and script, or whether it is a symbol.
 fn classify(ch: char) -> CharClass {
     match ch {
         'a'..='z' | 'ß'..='ö' | 'ø'..='ÿ' => CharClass::Lower(Script::Latin),
@@ -205,11 +206,9 @@ fn classify(ch: char) -> CharClass {
         // Upper and lower case alternate here, starting with upper except in two ranges.
         '\u{100}'..='\u{17f}' => {
             let is_shifted = matches!(ch, '\u{139}'..='\u{148}' | '\u{179}'..='\u{17e}');
-            if u32::from(ch).is_multiple_of(2) != is_shifted {
-                CharClass::Upper(Script::Latin)
-            } else {
-                CharClass::Lower(Script::Latin)
-            }
+            let is_even = u32::from(ch).is_multiple_of(2);
+            let is_upper = if is_shifted { !is_even } else { is_even };
+            if is_upper { CharClass::Upper(Script::Latin) } else { CharClass::Lower(Script::Latin) }
         }
         'Ά'..='Ώ' | 'Α'..='Ϋ' => CharClass::Upper(Script::Greek),
         'ΐ' | 'ά'..='ώ' => CharClass::Lower(Script::Greek),
@@ -278,6 +277,14 @@ fn is_implausible_pair(before: CharClass, class: CharClass, ch: char) -> bool {
         }
         (CharClass::Symbol, CharClass::Lower(_)) => true,
         _ => matches!(ch, '\u{80}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}' | '\u{fffd}'),
+    }
+}
+
+impl Decoder {
+    /// Decodes a complete text.
+    pub fn decode_all(label: &str, bytes: &[u8]) -> String {
+        let is_last = true;
+        Decoder::new(label).decode(bytes, is_last)
     }
 }
 

@@ -26,14 +26,16 @@ pub struct MailText {
     pub text: String,
 }
 
-/// Returns whether the bytes start with the header of an email, and a MIME field says how its body is encoded. Text
-/// that was copied from a mail program, with only `From:` and `Subject:` above it, needs no decoding.
+/// Returns whether the bytes are an mbox file, or start with the header of an email that has a MIME field. Text that
+/// was copied from a mail program, with only `From:` and `Subject:` above it, needs no decoding.
 pub fn is_mail(bytes: &[u8]) -> bool {
     let starts_with =
         |line: &[u8], name: &[u8]| line.get(..name.len()).is_some_and(|start| start.eq_ignore_ascii_case(name));
     let mut header = without_bom(bytes).split(|byte| *byte == b'\n').take_while(|line| !line.trim_ascii().is_empty());
-    bytes.starts_with(MBOX_SEPARATOR) && header.clone().any(|line| starts_with(line, b"from:"))
-        || header.any(|line| starts_with(line, b"content-type:") || starts_with(line, b"content-transfer-encoding:"))
+    let is_mbox = bytes.starts_with(MBOX_SEPARATOR) && header.clone().any(|line| starts_with(line, b"from:"));
+    let is_mime_field =
+        |line: &[u8]| starts_with(line, b"content-type:") || starts_with(line, b"content-transfer-encoding:");
+    is_mbox || header.any(is_mime_field)
 }
 
 /// Returns whether the bytes are an email or HTML, which [`read_mail`] turns into text.
@@ -128,43 +130,44 @@ fn decode_part(part: &MessagePart, message: &Message) -> Option<String> {
     let charset = part.content_type().and_then(|content_type| content_type.attribute("charset"));
     // These two are defaults, which mail programs also declare for files in other encodings.
     let charset = charset.filter(|label| !["utf-8", "us-ascii"].contains(&label.to_ascii_lowercase().as_str()));
-    let text = charset.map(|label| Decoder::new(label).decode(&bytes, true)).filter(|text| !text.is_empty());
+    let text = charset.map(|label| Decoder::decode_all(label, &bytes)).filter(|text| !text.is_empty());
     Some(text.unwrap_or_else(|| plain_text(&bytes)))
 }
 
 /// Converts HTML to text, keeping the line breaks that a reader sees.
 fn html_lines(html: &str) -> String {
+    // Every piece but the first is a tag without its `<`, followed by the text up to the next tag.
     let mut pieces = html.split('<');
-    let mut marked = pieces.next().unwrap_or_default().to_owned();
+    let mut with_breaks = pieces.next().unwrap_or_default().to_owned();
     let mut is_preformatted = false;
 
     for piece in pieces {
-        let name = piece.trim_start_matches('/').split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
-        let name = name.to_ascii_lowercase();
-        if name == "pre" {
+        let tag = piece.trim_start_matches('/').split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
+        let tag = tag.to_ascii_lowercase();
+        if tag == "pre" {
             is_preformatted = !piece.starts_with('/');
         }
 
-        let text = if LINE_TAGS.contains(&name.as_str())
+        let text = if LINE_TAGS.contains(&tag.as_str())
             && let Some((_, after_tag)) = piece.split_once('>')
         {
             // Adjacent blocks are one line break apart, and a wrapped answer must not be split by a blank line.
-            if name == "br" || !marked.trim_end().ends_with("<br>") {
-                marked += "<br>";
+            if tag == "br" || !with_breaks.trim_end().ends_with("<br>") {
+                with_breaks += "<br>";
             }
             after_tag
         } else {
-            marked.push('<');
+            with_breaks.push('<');
             piece
         };
 
         if is_preformatted {
-            marked += &text.replace('\n', "<br>");
+            with_breaks += &text.replace('\n', "<br>");
         } else {
-            marked += text;
+            with_breaks += text;
         }
     }
-    html_to_text(&marked)
+    html_to_text(&with_breaks)
 }
 
 #[cfg(test)]

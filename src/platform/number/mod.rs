@@ -155,6 +155,7 @@ fn is_unit_of(label: &str, unit: &str) -> bool {
     unit.split(SEPARATORS).all(is_known)
 }
 
+/// Rewrites the numbers and time units in a text in their plain form, and keeps everything else.
 fn durations(text: &str) -> Result<String, NumberError> {
     let mut plain = String::new();
     let mut rest = text;
@@ -162,7 +163,7 @@ fn durations(text: &str) -> Result<String, NumberError> {
         // `.5s` is a number, but the second point of `2ms..8ms` does not start one.
         let starts_word = first != ' ' && (plain.is_empty() || plain.ends_with(' '));
         let numeral = if first.is_ascii_digit() || starts_word { Numeral::take(rest) } else { None };
-        let Some((numeral, after)) = numeral else {
+        let Some((numeral, after_numeral)) = numeral else {
             if first.is_ascii_digit() {
                 return Err(NumberError::Invalid);
             }
@@ -171,12 +172,12 @@ fn durations(text: &str) -> Result<String, NumberError> {
             continue;
         };
 
-        if !after.starts_with('%') {
+        if !after_numeral.starts_with('%') {
             check_unambiguous(numeral)?;
         }
         plain += &numeral.value.to_decimal().ok_or(NumberError::Invalid)?.to_string();
 
-        let (word, after_word) = split_word(after);
+        let (word, after_word) = split_word(after_numeral);
         if let Some(unit) = time_unit(word) {
             plain += unit;
             rest = after_word;

@@ -51,37 +51,37 @@ pub fn to_lines(texts: &StoredTexts) -> String {
 pub fn split(backup: &str) -> (String, Work) {
     let mut progress = String::new();
     let mut texts = StoredTexts::new();
-    let mut n_lines = 0;
-    let mut n_used = 0;
-    let mut open = PartialText::default();
+    let mut n_part_lines = 0;
+    let mut n_used_lines = 0;
+    let mut partial = PartialText::default();
 
     for line in backup.split_inclusive('\n') {
         let Some(cells) = line.strip_prefix(PREFIX) else {
             progress += line;
             continue;
         };
-        n_lines += 1;
+        n_part_lines += 1;
 
         let Some(part) = parse_cells(cells) else { continue };
         if part.number == 1 {
-            open = PartialText { key: part.key, ..PartialText::default() };
+            partial = PartialText { key: part.key, ..PartialText::default() };
         }
-        let is_next = part.key == open.key && part.number == open.n_read + 1;
+        let is_next = part.key == partial.key && part.number == partial.n_read + 1;
         if !is_next {
             continue;
         }
 
-        open.n_read = part.number;
-        open.bytes.extend(percent_decode_str(part.encoded));
+        partial.n_read = part.number;
+        partial.bytes.extend(percent_decode_str(part.encoded));
         if part.number == part.n_parts
-            && let Ok(text) = String::from_utf8(std::mem::take(&mut open).bytes)
+            && let Ok(text) = String::from_utf8(std::mem::take(&mut partial).bytes)
         {
             texts.push((part.key.to_owned(), text));
-            n_used += part.n_parts;
+            n_used_lines += part.n_parts;
         }
     }
 
-    (progress, Work { texts, is_damaged: n_used < n_lines })
+    (progress, Work { texts, is_damaged: n_used_lines < n_part_lines })
 }
 
 /// A stored text whose parts are still being read.

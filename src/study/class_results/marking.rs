@@ -116,12 +116,13 @@ impl Marker {
     fn correct(&self, answer: &mut ReportedAnswer, deck: DeckVersion) -> Option<Correction> {
         let asked = deck.card(&answer.question_id)?;
         let latest = self.decks.later_card(&answer.question_id, deck.edited_at)?;
-        if Key::of_card(asked, 0).right_answer() == Key::of_card(latest, 0).right_answer() {
+        let seed = 0;
+        if Key::of_card(asked, seed).right_answer() == Key::of_card(latest, seed).right_answer() {
             return None;
         }
 
         // "Is it safe?" may have become "Is it unsafe?", which is another question, and gets a column of its own.
-        let Some(key) = key_of(latest, 0, answer) else {
+        let Some(key) = key_of(latest, seed, answer) else {
             answer.question_id.clear();
             return None;
         };
@@ -129,7 +130,8 @@ impl Marker {
             return Some(Correction::NotApplied);
         }
 
-        let Mark { is_right, right_answer } = key.mark(answer, false);
+        let is_last = false;
+        let Mark { is_right, right_answer } = key.mark(answer, is_last);
         answer.is_right = is_right;
         answer.right = right_answer;
         answer.misconception.clear();

@@ -51,11 +51,14 @@ pub struct DraftDistractor {
 pub struct Field {
     /// One of [`FIELD_NAMES`], such as `wrong #`.
     pub name: &'static str,
-    /// 1-based index of a repeated field, or 0 for a single one.
+    /// 1-based index of a repeated field, or [`UNNUMBERED`].
     pub n: usize,
     pub text: String,
     pub position: Position,
 }
+
+/// The [`Field::n`] of a field that does not repeat.
+pub const UNNUMBERED: usize = 0;
 
 /// The card fields, as CSV column names. Those ending in `#` are numbered and can repeat.
 pub const FIELD_NAMES: [&str; 15] = [
@@ -159,10 +162,10 @@ impl CardDraft {
         let mut fields = Vec::new();
         let mut add = |name: &'static str, n: usize, text: &str| push_unless_empty(&mut fields, name, n, text);
 
-        add("id", 0, &self.id);
-        add("question", 0, &self.prompt);
-        add("answer", 0, &self.answer);
-        add("why", 0, &self.why);
+        add("id", UNNUMBERED, &self.id);
+        add("question", UNNUMBERED, &self.prompt);
+        add("answer", UNNUMBERED, &self.answer);
+        add("why", UNNUMBERED, &self.why);
 
         match &self.kind {
             DraftKind::Recall => {}
@@ -174,8 +177,8 @@ impl CardDraft {
                 }
             }
             DraftKind::Number { unit, tolerance } => {
-                add("unit", 0, unit);
-                add("tolerance", 0, tolerance);
+                add("unit", UNNUMBERED, unit);
+                add("tolerance", UNNUMBERED, tolerance);
             }
             DraftKind::Order(steps) => {
                 for (n, step) in (1..).zip(steps) {
@@ -185,11 +188,11 @@ impl CardDraft {
         }
 
         if let Some(index) = self.answer_index {
-            add(ANSWER_POSITION, 0, &(index + 1).to_string());
+            add(ANSWER_POSITION, UNNUMBERED, &(index + 1).to_string());
         }
         if let Some((lab, scenario)) = &self.lab {
-            add("lab", 0, lab);
-            add("scenario", 0, scenario);
+            add("lab", UNNUMBERED, lab);
+            add("scenario", UNNUMBERED, scenario);
         }
         fields
     }
@@ -271,6 +274,7 @@ impl<'a> CardFields<'a> {
         }
     }
 
+    /// Collects the wrong choices. Fails if one repeats another answer, or if an explanation has no choice.
     fn distractors(&self) -> Result<Vec<DraftDistractor>, ImportError> {
         let text_of = |field: Option<&Field>| field.map_or_else(String::new, |field| field.text.clone());
 

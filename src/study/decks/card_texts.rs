@@ -60,22 +60,25 @@ impl CardTexts {
 
         let mut choices: Vec<Option<DraftDistractor>> = current.iter().cloned().map(Some).collect();
         for (before, typed) in base.distractors().iter().zip(&self.wrong_choices) {
-            let stored = current.iter().position(|wrong| wrong.text == before.text);
-            match (typed, stored) {
+            let stored_index = current.iter().position(|wrong| wrong.text == before.text);
+            match (typed, stored_index) {
+                // Not edited here.
                 (Some(text), _) if *text == before.text => {}
                 (Some(text), _) if text.trim().is_empty() => return Err(MergeError::Invalid(EMPTY_CHOICE.to_owned())),
                 (Some(text), Some(index)) => {
                     choices[index] = Some(DraftDistractor { text: text.clone(), ..current[index].clone() });
                 }
+                // Another tab has changed or removed the choice, which is a conflict unless it has the same new text.
                 (Some(text), None) if is_from_other_tab(text) => {}
                 (Some(_), None) => return Err(MergeError::Conflict),
+                // Removed here.
                 (None, Some(index)) => choices[index] = None,
                 (None, None) => {}
             }
         }
 
-        let further = self.wrong_choices.iter().skip(base.distractors().len()).flatten();
-        let added = further.filter(|text| !text.trim().is_empty() && !is_from_other_tab(text));
+        let appended = self.wrong_choices.iter().skip(base.distractors().len()).flatten();
+        let added = appended.filter(|text| !text.trim().is_empty() && !is_from_other_tab(text));
         choices.extend(added.map(|text| Some(DraftDistractor { text: text.clone(), ..DraftDistractor::default() })));
 
         // The answer stays behind the same choices.

@@ -203,9 +203,9 @@ impl DecksState {
     /// Reloads from storage, applies `change` if there is one, and tries to save the result.
     fn sync(&self, storage: &dyn Storage, change: Option<&mut dyn FnMut(&mut DeckCollection)>) -> DecksState {
         let texts = DECKS.read_all(storage);
-        let is_change = change.is_some();
+        let has_change = change.is_some();
         let is_persisted = self.status.is_persisted();
-        if is_persisted && texts.as_ref() == Ok(&self.texts) && !is_change {
+        if is_persisted && texts.as_ref() == Ok(&self.texts) && !has_change {
             return self.clone().with_current_topics();
         }
 
@@ -222,7 +222,7 @@ impl DecksState {
             change(&mut collection);
         }
 
-        let stays_cleared = is_cleared && !is_change;
+        let stays_cleared = is_cleared && !has_change;
         let is_up_to_date = collection == stored && !report.needs_cleanup();
         let written = match texts {
             Err(error) => Err(error),
@@ -237,7 +237,7 @@ impl DecksState {
             topics_source: self.topics_source.clone(),
             texts: DECKS.read_all(storage).unwrap_or_default(),
         };
-        if is_change { next } else { next.with_current_topics() }
+        if has_change { next } else { next.with_current_topics() }
     }
 
     /// Merges this tab's decks into the stored ones. If both tabs have changed a deck, both versions are kept.

@@ -63,8 +63,11 @@ fn lacks_worked_marks(worked: &[Askable], n: usize) -> bool {
 fn take_worked(pools: &mut [Pool], may_repeat: bool) -> Option<Askable> {
     take_first(pools, |pool, question| {
         let priority = priority(question);
-        let is_wanted = question.is_worked() && priority != Priority::Elsewhere && (may_repeat || pool.n_drawn == 0);
-        is_wanted.then_some((usize::from(question.n_marks() == 1), pool.n_drawn, priority))
+        let is_topic_available = may_repeat || pool.n_drawn == 0;
+        let is_wanted = question.is_worked() && priority != Priority::Elsewhere && is_topic_available;
+        // The lowest rank is taken, so a calculation, which has one mark, comes after every problem.
+        let is_calculation = question.n_marks() == 1;
+        is_wanted.then_some((usize::from(is_calculation), pool.n_drawn, priority))
     })
 }
 

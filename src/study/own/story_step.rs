@@ -134,6 +134,7 @@ pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit:
     }
 
     step.ask = if former.ask.is_empty() { proposal.question.clone() } else { former.ask.clone() };
+    // The sentence and the full picture follow the answer. Until then, the picture hides its working.
     step.common.then = sentence;
     step.common.view = Some(step.view.clone());
     step.view = format!("{} {}", step.view, ViewOption::write_all(&[QUESTION_VIEW])).trim().to_owned();

@@ -55,13 +55,14 @@ impl SavedProgram {
     pub(super) fn write(&self, storage: &dyn Storage, id: &str) -> Result<(), StorageError> {
         let key = format!("{KEY_PREFIX}{id}");
         for (index, other) in self.others.iter().enumerate() {
-            write(storage, &other_key(&key, index + 1), Some(other), false)?;
+            write_version(storage, &other_key(&key, index + 1), Some(other))?;
         }
+        // Remove the versions that are left over from a longer list.
         let unused = (self.others.len() + 1..).map(|n| other_key(&key, n));
         for key in unused.take_while(|key| read(storage, key).0.is_some()) {
-            write(storage, &key, None, false)?;
+            write_version(storage, &key, None)?;
         }
-        write(storage, &format!("{key}{PREVIOUS_SUFFIX}"), self.previous.as_ref(), false)?;
+        write_version(storage, &format!("{key}{PREVIOUS_SUFFIX}"), self.previous.as_ref())?;
         write(storage, &key, self.program.as_ref(), self.is_solved)
     }
 
@@ -148,6 +149,12 @@ fn write(storage: &dyn Storage, key: &str, program: Option<&Program>, is_solved:
             storage.write(&target_key, &format!("{HEADER}{version}{flag}\n{source}"))
         }
     }
+}
+
+/// Writes an earlier or other version, or removes it if it is `None`. Only the current one has the solved flag.
+fn write_version(storage: &dyn Storage, key: &str, program: Option<&Program>) -> Result<(), StorageError> {
+    let is_solved = false;
+    write(storage, key, program, is_solved)
 }
 
 /// Returns whether a newer release wrote this value.

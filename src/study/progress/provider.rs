@@ -182,9 +182,9 @@ impl Reducible for ProviderState {
                     next.selected_topics = Rc::new(selected_ids);
                 }
             }
-            Action::Join(progress, lines) => {
+            Action::Join(progress, corrupt_lines) => {
                 added = progress;
-                corrupt = lines;
+                corrupt = corrupt_lines;
             }
             Action::Discard(document) => drop(storage::remove(&document.quarantine_key())),
             Action::DeleteAll => {

@@ -83,8 +83,9 @@ impl Progress {
             return Err(ProgressError::TooLong(text.len()));
         }
 
-        let first = text.lines().next().unwrap_or_default();
-        let version = first.strip_prefix(FORMAT).and_then(|rest| rest.strip_prefix(',')?.trim().parse::<u32>().ok());
+        let first_line = text.lines().next().unwrap_or_default();
+        let version =
+            first_line.strip_prefix(FORMAT).and_then(|rest| rest.strip_prefix(',')?.trim().parse::<u32>().ok());
         if let Some(version) = version.filter(|version| *version > VERSION) {
             return Err(ProgressError::TooNew(version));
         }
@@ -105,8 +106,9 @@ impl Progress {
             }
         }
 
+        // Without a header or a single readable line, the text is not ours.
         if version.is_none() && progress == Progress::default() {
-            return Err(ProgressError::OtherFormat(truncate(first)));
+            return Err(ProgressError::OtherFormat(truncate(first_line)));
         }
         progress.drop_oldest();
         Ok((progress, corrupt))

@@ -71,8 +71,9 @@ impl TabState {
         progress.join(&stored);
 
         // If storage is empty, the user may have cleared site data on purpose. Write back only after a new answer.
-        let is_missing = progress != stored && (has_new || !is_persisted || !texts.is_empty());
-        let must_write = is_missing || report.needs_cleanup();
+        let may_write_back = has_new || !is_persisted || !texts.is_empty();
+        let is_storage_behind = progress != stored && may_write_back;
+        let must_write = is_storage_behind || report.needs_cleanup();
         let written = if must_write { PROGRESS.save(storage, &report, &progress.to_text()) } else { Ok(()) };
 
         TabState {

@@ -80,9 +80,11 @@ impl<'a> Schedule<'a> {
         {
             schedule.catch_up(returned_on, overdue);
         }
+        // No new cards are introduced while a backlog remains.
         if schedule.returned_on.is_none() {
             let (n_seen, n_cards) = schedule.n_seen();
-            schedule.new_today = new_card_quota(settings, today, n_cards - n_seen + schedule.n_started());
+            let n_unseen_before_today = n_cards - n_seen + schedule.n_started();
+            schedule.new_today = new_card_quota(settings, today, n_unseen_before_today);
         }
         schedule
     }
@@ -126,6 +128,7 @@ impl<'a> Schedule<'a> {
                 None if new.len() < n_new_max => new.push(*id),
                 None => plan.n_unseen += 1,
                 Some(_) if postponed.contains(id) => plan.n_postponed += 1,
+                // Missed today, so it is asked again at the end of the queue.
                 Some(memory) if memory.is_again && memory.last >= self.today => {
                     insert_ranked(&mut again, memory.last_at, id)
                 }

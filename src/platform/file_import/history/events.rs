@@ -118,15 +118,16 @@ impl Pairing {
         Ok(())
     }
 
+    /// Builds the recording, with notes about what was ignored or looks wrong.
     pub fn finish(mut self, format: &'static str) -> Result<Recording, ParseError> {
         let mut recording = Recording::new(format);
-        let mut first_altered = None;
+        let mut first_altered_line = None;
         for call in &self.calls {
             let (op, is_altered) = call.op()?;
             let start = &call.invoked;
             let end = call.completed.as_ref().unwrap_or(&call.invoked);
             if is_altered {
-                first_altered.get_or_insert(end.line);
+                first_altered_line.get_or_insert(end.line);
             }
 
             let times = start.event.time.zip(end.event.time).map(<[Time; 2]>::from);
@@ -138,13 +139,14 @@ impl Pairing {
 
         let disorder = self.first_disorder();
         if disorder.is_some() && self.has_usable_times() {
+            // A file that joins one log per client is not in the order of time, so its times are the more credible.
             recording.prefers_times = Some(self.is_grouped_by_client());
         } else if self.sequence.iter().any(|stamp| stamp.time.is_some()) {
             self.unused.insert("time".to_owned());
         }
 
         recording.note_unused("Fields", self.unused.iter().map(|name| format!("`{}`", truncate(name))).collect());
-        if let Some(line) = first_altered {
+        if let Some(line) = first_altered_line {
             recording.notes.push(format!(
             "Warning: the completion on line {line} has another key or value than its invocation, whose own were used."
         ));
@@ -192,7 +194,7 @@ impl Call {
         let (late_key, late_value) = answer.map(|answer| split_key(*kind, &answer.event)).unwrap_or_default();
 
         let differs = |early: &Datum, late: &Datum| *early != Datum::Nil && *late != Datum::Nil && early != late;
-        let is_altered = differs(&key, &late_key) || !is_read && differs(&value, &late_value);
+        let is_altered = differs(&key, &late_key) || (!is_read && differs(&value, &late_value));
 
         let key = if key == Datum::Nil { late_key } else { key };
         let takes_late_value = is_read || value == Datum::Nil;

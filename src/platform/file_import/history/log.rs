@@ -48,8 +48,9 @@ fn split_entry(text: &str) -> Option<(&str, &str)> {
     // The notation's `1 :r(x)1` looks similar.
     let is_keyword = stage.strip_prefix(':')?.bytes().all(|byte| byte.is_ascii_lowercase()) && stage.len() > 1;
     let is_name = process.chars().all(|c| c.is_alphanumeric() || ":-_".contains(c));
-    let is_entry =
-        process.bytes().all(|byte| byte.is_ascii_digit()) && is_keyword || is_name && STAGES.contains(&stage);
+    let is_number = process.bytes().all(|byte| byte.is_ascii_digit());
+    // A numbered process may have any keyword as its stage, and a named one only a known stage.
+    let is_entry = (is_number && is_keyword) || (is_name && STAGES.contains(&stage));
     is_entry.then_some((process.trim_start_matches(':'), rest))
 }
 

@@ -48,9 +48,10 @@ impl Entry {
 
     /// Returns the operation as it is read under some assumptions, or `None` if they leave it out.
     fn record_under(&self, assumptions: &Assumptions) -> Option<Record> {
-        let is_ignored = self.is_nil_read() && assumptions.ignores_nil_reads
-            || self.is_unexplained_failure() && !assumptions.compares_failed_cas;
-        if is_ignored {
+        if self.is_nil_read() && assumptions.ignores_nil_reads {
+            return None;
+        }
+        if self.is_unexplained_failure() && !assumptions.compares_failed_cas {
             return None;
         }
 

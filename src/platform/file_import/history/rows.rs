@@ -157,14 +157,15 @@ impl<'a> Cells<'a> {
         let output = self.get(Column::Output)?;
         let mut value = self.get(Column::Value)?;
         if kind == OpKind::Read {
+            // A read takes its output. An empty output counts only if there is no value either.
             value = output.filter(|output| !output.is_empty()).or(value).or(output);
         }
 
-        let needs_no_value = kind == OpKind::Read && completion != Completion::Ok
-            || kind == OpKind::Write && completion == Completion::Failed;
+        let is_unanswered_read = kind == OpKind::Read && completion != Completion::Ok;
+        let is_failed_write = kind == OpKind::Write && completion == Completion::Failed;
         match value {
             Some(value) => Ok(value),
-            None if needs_no_value => Ok(""),
+            None if is_unanswered_read || is_failed_write => Ok(""),
             None => Err("the `value` is missing; write `null` for nil".into()),
         }
     }

@@ -11,7 +11,7 @@
 use super::anki::CellCleaner;
 use super::spreadsheet::{build_cards, escape_backslashes};
 use crate::study::decks::answer_position::{self, ANSWER_POSITION};
-use crate::study::decks::card_draft::{Field, N_STEPS};
+use crate::study::decks::card_draft::{Field, N_STEPS, UNNUMBERED};
 use crate::study::decks::numeric_card::numeric;
 use crate::study::decks::{ID_MAX, ImportError, ParsedDeck, Position, slug};
 
@@ -41,7 +41,8 @@ pub fn parse(text: &str) -> Option<ParsedDeck> {
 
     let mut parsed = ParsedDeck::default();
     // As in comma-separated files, numbers have a decimal point.
-    build_cards(rows, ',', &mut parsed);
+    let separator = ',';
+    build_cards(rows, separator, &mut parsed);
 
     parsed.notes.extend(cleaner.note());
     if !descriptions.is_empty() {
@@ -128,7 +129,7 @@ impl<'a> GiftQuestion<'a> {
     fn plain_text(&self, text: &str, cleaner: &CellCleaner) -> String {
         let (format, text) = split_format(text).unwrap_or((self.format, text));
         let text = unescape(text.trim());
-        escape_backslashes(if format == "html" { cleaner.clean(&text).trim().to_owned() } else { text }, false)
+        escape_backslashes(if format == "html" { cleaner.clean(&text).trim().to_owned() } else { text })
     }
 
     /// Converts the question to card fields. Its name becomes the card id, unless already taken.
@@ -138,30 +139,32 @@ impl<'a> GiftQuestion<'a> {
         if !self.name.is_empty() {
             let id = slug(&unescape(self.name), ID_MAX);
             if !used_ids.contains(&id) {
-                card.add("id", 0, id.clone());
+                card.add("id", UNNUMBERED, id.clone());
                 used_ids.push(id);
             }
         }
 
         let (answers, general_feedback) = split_unescaped(self.answers, "####");
         let answers = answers.trim();
+        // An essay question has no answers, so its general feedback is the answer.
         if answers.is_empty() {
-            card.add("question", 0, card.prompt());
-            card.add_plain("answer", 0, general_feedback);
+            card.add("question", UNNUMBERED, card.prompt());
+            card.add_plain("answer", UNNUMBERED, general_feedback);
             return card.fields;
         }
 
         let block = AnswerBlock::parse(answers);
         card.add_question(&block);
         if let Some((is_true, feedback)) = true_false(answers) {
-            card.add_plain("why", 0, general_feedback);
+            card.add_plain("why", UNNUMBERED, general_feedback);
             card.add_true_false(is_true, feedback);
             return card.fields;
         }
 
         let first_correct = block.correct().next();
-        let praise = first_correct.map_or("", |option| option.feedback);
-        card.add_plain("why", 0, if general_feedback.trim().is_empty() { praise } else { general_feedback });
+        let correct_feedback = first_correct.map_or("", |option| option.feedback);
+        let why = if general_feedback.trim().is_empty() { correct_feedback } else { general_feedback };
+        card.add_plain("why", UNNUMBERED, why);
 
         if block.is_numeric {
             card.add_number(first_correct.map_or("", |option| option.text.trim()));
@@ -212,13 +215,13 @@ impl CardBuilder<'_> {
                 prompt += &format!("\n• {}", self.plain(option.text));
             }
         }
-        self.add("question", 0, prompt);
+        self.add("question", UNNUMBERED, prompt);
     }
 
     fn add_true_false(&mut self, is_true: bool, feedback: &str) {
         let [answer, wrong] = if is_true { ["True", "False"] } else { ["False", "True"] };
         let (why_wrong, _) = split_unescaped(feedback, "#");
-        self.add("answer", 0, answer.to_owned());
+        self.add("answer", UNNUMBERED, answer.to_owned());
         self.add("wrong #", 1, wrong.to_owned());
         self.add_plain("why wrong #", 1, why_wrong);
     }
@@ -226,19 +229,19 @@ impl CardBuilder<'_> {
     /// Adds an answer of the form `number` or `number:tolerance`.
     fn add_number(&mut self, answer: &str) {
         let (number, tolerance) = answer.split_once(':').unwrap_or((answer, ""));
-        self.add("answer", 0, number.to_owned());
+        self.add("answer", UNNUMBERED, number.to_owned());
 
         // Negative numbers and ranges become recall cards.
         if numeric(number, "count", tolerance).is_ok() {
-            self.add("unit", 0, "count".to_owned());
-            self.add("tolerance", 0, tolerance.to_owned());
+            self.add("unit", UNNUMBERED, "count".to_owned());
+            self.add("tolerance", UNNUMBERED, tolerance.to_owned());
         }
     }
 
     /// Adds the correct options as the answer and, if the card is multiple choice, the others as its distractors.
     fn add_options(&mut self, block: &AnswerBlock) {
         let lines: Vec<String> = block.correct().filter_map(|option| self.answer_line(option, block)).collect();
-        self.add("answer", 0, lines.join("\n"));
+        self.add("answer", UNNUMBERED, lines.join("\n"));
 
         let texts: Vec<String> = block.options.iter().map(|option| self.plain(option.text)).collect();
         let correct_index = block.options.iter().position(|option| block.is_correct(option));

@@ -103,7 +103,7 @@ impl HeaderlessTable {
         let cleaner = CellCleaner { is_html: header.is_html, ..CellCleaner::default() };
         let decode = |cell| {
             let cell = unescape_formula(cell);
-            escape_backslashes(if header.is_anki { cleaner.clean(&cell) } else { cell }, false)
+            escape_backslashes(if header.is_anki { cleaner.clean(&cell) } else { cell })
         };
         parse_rows(&mut self.rows.into_iter().skip(start), &columns, self.separator, &decode, &mut parsed);
         parsed.notes.extend(cleaner.note());

@@ -12,7 +12,7 @@
 
 use super::column_names::{self, OPTION};
 use super::spreadsheet::{build_cards, escape_backslashes};
-use crate::study::decks::card_draft::Field;
+use crate::study::decks::card_draft::{Field, UNNUMBERED};
 use crate::study::decks::csv::Column;
 use crate::study::decks::{ImportError, ParsedDeck, Position};
 
@@ -45,7 +45,8 @@ fn split_cards(text: &str, format: QuizFormat) -> Vec<Vec<Field>> {
         let starts_card = match column {
             Some((name, _)) => name == "question" || card.is_empty(),
             // Aiken questions have no label: one starts after an answer key or a blank line.
-            None => format == QuizFormat::Aiken && (has(card, "answer") || has(card, OPTION) && is_after_blank),
+            None if format == QuizFormat::Aiken => has(card, "answer") || (has(card, OPTION) && is_after_blank),
+            None => false,
         };
         if starts_card || cards.is_empty() {
             cards.push(Vec::new());
@@ -61,11 +62,11 @@ fn split_cards(text: &str, format: QuizFormat) -> Vec<Vec<Field>> {
 
 /// Adds a line to a card. One without a label continues the last field, or is the question if there is none.
 fn add_line(card: &mut Vec<Field>, column: Column, content: &str, position: Position) {
-    let text = escape_backslashes(content.to_owned(), false);
+    let text = escape_backslashes(content.to_owned());
     match (column, card.last_mut()) {
         (Some((name, n)), _) => card.push(Field { name, n, text, position }),
         (None, Some(field)) => field.text.extend(["\n", &text]),
-        (None, None) => card.push(Field { name: "question", n: 0, text, position }),
+        (None, None) => card.push(Field { name: "question", n: UNNUMBERED, text, position }),
     }
 }
 
@@ -103,14 +104,16 @@ impl QuizFormat {
     fn detect(text: &str) -> Option<QuizFormat> {
         let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
 
-        let is_key = |line: &str| line.split_once(':').is_some_and(|(label, _)| label.eq_ignore_ascii_case("answer"));
-        if lines().any(is_key) && lines().filter_map(option_line).count() > 1 {
+        let is_answer_key =
+            |line: &str| line.split_once(':').is_some_and(|(label, _)| label.eq_ignore_ascii_case("answer"));
+        if lines().any(is_answer_key) && lines().filter_map(option_line).count() > 1 {
             return Some(QuizFormat::Aiken);
         }
 
         let starts_with_label = lines().next().and_then(field_name).is_some();
         let has_field = |name: &str| lines().any(|line| field_name(line) == Some(name));
-        let is_labelled = starts_with_label && has_field("question") && (has_field("answer") || has_field(OPTION));
+        let has_answers = || has_field("answer") || has_field(OPTION);
+        let is_labelled = starts_with_label && has_field("question") && has_answers();
         is_labelled.then_some(QuizFormat::Labelled)
     }
 

@@ -129,7 +129,9 @@ impl Table<'_> {
         let cleaner = CellCleaner { is_html: self.file_header.is_html, ..CellCleaner::default() };
         let decode = |cell| {
             let cell = unescape_formula(cell);
-            escape_backslashes(if self.file_header.is_anki { cleaner.clean(&cell) } else { cell }, is_own_export)
+            let text = if self.file_header.is_anki { cleaner.clean(&cell) } else { cell };
+            // In our own exports a backslash is an escape. In other files it is literal.
+            if is_own_export && has_markdown_escapes(&text) { text } else { escape_backslashes(text) }
         };
         parse_rows(&mut skip_delimiter_row(self.rows), &self.columns, self.separator, &decode, parsed);
         parsed.notes.extend(self.ignored_note.into_iter().chain(cleaner.note()));
@@ -186,10 +188,14 @@ pub fn build_cards(rows: Vec<(Position, Result<Vec<Field>, ImportError>)>, separ
     }
 }
 
+/// Returns whether the text has backslashes, and is exactly what our Markdown writer would produce.
+fn has_markdown_escapes(text: &str) -> bool {
+    text.contains('\\') && inline_markdown::write(&inline_markdown::parse(text)) == text
+}
+
 /// Escapes backslashes so that imported text is not altered by Markdown parsing.
-pub fn escape_backslashes(text: String, is_own_export: bool) -> String {
-    // In our own exports a backslash is an escape. In other files it is literal.
-    if !text.contains('\\') || is_own_export && inline_markdown::write(&inline_markdown::parse(&text)) == text {
+pub fn escape_backslashes(text: String) -> String {
+    if !text.contains('\\') {
         return text;
     }
     let mut literal = String::new();

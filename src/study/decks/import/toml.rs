@@ -21,7 +21,7 @@ use toml::de::{DeTable, DeValue};
 
 use crate::platform::query::truncate;
 use crate::study::decks::answer_position::ANSWER_POSITION;
-use crate::study::decks::card_draft::{self, CardDraft, DraftDistractor, DraftKind, Field};
+use crate::study::decks::card_draft::{self, CardDraft, DraftDistractor, DraftKind, Field, UNNUMBERED};
 use crate::study::decks::{DECK_ID_MAX, ImportError, ParsedDeck, Position, SAVED_BYTES_MAX, UserDeck, slug};
 
 pub const CARDS_HEADER: &str = "[[cards]]";
@@ -135,6 +135,7 @@ impl Section<'_> {
         CardDraft::from_fields(&fields, position)
     }
 
+    /// Converts one key of a card's table to fields, and appends them to `fields`.
     fn key(
         &self,
         key: &Spanned<KeyName>,
@@ -143,7 +144,7 @@ impl Section<'_> {
     ) -> Result<(), ImportError> {
         let name = key.get_ref().as_ref();
         if let Some((_, column)) = TEXT_KEYS.iter().find(|(known, _)| *known == name) {
-            return self.text(column, 0, value, fields);
+            return self.text(column, UNNUMBERED, value, fields);
         }
         match name {
             "distractors" => {
@@ -158,8 +159,9 @@ impl Section<'_> {
                 }
                 Ok(())
             }
-            "numeric" => self.nested(&NUMERIC_SCHEMA, 0, value, fields),
-            "evidence" => self.nested(&EVIDENCE_SCHEMA, 0, value, fields),
+            "numeric" => self.nested(&NUMERIC_SCHEMA, UNNUMBERED, value, fields),
+            "evidence" => self.nested(&EVIDENCE_SCHEMA, UNNUMBERED, value, fields),
+            // Accepted, but not imported.
             "syllabus" => Ok(()),
             "predict" => {
                 let message = "a prediction needs tests that run it; ask it as a choice instead".to_owned();

@@ -59,15 +59,16 @@ pub struct Readings {
 pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
     let input = normalise(text)?;
     let likeliest = parse(&input, unit);
-    let is_bare = !input.contains(|c: char| c.is_ascii_alphabetic() || c == '%' || c == '/');
+    let is_bare_number = !input.contains(|c: char| c.is_ascii_alphabetic() || c == '%' || c == '/');
 
-    let mut spellings = separator_spellings(&input, matches!(unit, Unit::Percent | Unit::Share));
+    let is_share = matches!(unit, Unit::Percent | Unit::Share);
+    let mut spellings = separator_spellings(&input, is_share);
     match unit {
-        Unit::Percent if is_bare => spellings.push(format!("{input} %")),
+        Unit::Percent if is_bare_number => spellings.push(format!("{input} %")),
         Unit::Duration if input.matches(':').count() == 1 => spellings.extend(clock_spelling(&input)),
-        Unit::Duration if is_bare && likeliest.is_err() => {
+        Unit::Duration if is_bare_number && likeliest.is_err() => {
             let number = strip_thousands_separators(&input);
-            spellings.extend(["min", "s", "h", "d"].map(|unit| format!("{number} {unit}")));
+            spellings.extend(["min", "s", "h", "d"].map(|time_unit| format!("{number} {time_unit}")));
         }
         _ => {}
     }
@@ -79,7 +80,7 @@ pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
         }
     }
 
-    let lacks_time_unit = is_bare && unit == Unit::Duration && !input.contains(':');
+    let lacks_time_unit = is_bare_number && unit == Unit::Duration && !input.contains(':');
     match likeliest {
         Err(error) if values.is_empty() => Err(error),
         Err(error) if lacks_time_unit => Ok(Readings { values, ambiguity: Some(error) }),

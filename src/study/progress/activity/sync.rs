@@ -43,6 +43,7 @@ impl ActivityState {
         let _ = activity.merge_text(&recorded.lines);
 
         let deleted_at = storage.read(DELETED_AT_KEY).ok().flatten().and_then(|at| at.parse::<u64>().ok());
+        // Progress has been deleted since the last sync, so only later entries stay.
         if deleted_at != self.deleted_at {
             activity.entries.retain(|entry| Some(entry.at) > deleted_at);
         }
@@ -67,10 +68,10 @@ impl ActivityState {
         // If storage is empty, the user may have cleared site data on purpose. Write back only after new activity.
         let has_new =
             recorded.has_unsaved || !imported.is_empty() || matches!(self.status, StorageStatus::MemoryOnly(_));
-        let is_missing = activity != stored && (has_new || !texts.is_empty());
+        let is_storage_behind = activity != stored && (has_new || !texts.is_empty());
         let cleans_up = report.needs_cleanup() && trigger != Trigger::OtherTab;
         let written =
-            if is_missing || cleans_up { ACTIVITY.save(storage, &report, &activity.to_text()) } else { Ok(()) };
+            if is_storage_behind || cleans_up { ACTIVITY.save(storage, &report, &activity.to_text()) } else { Ok(()) };
         ActivityState { activity: Rc::new(activity), status: report.status(written), deleted_at }
     }
 }

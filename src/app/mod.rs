@@ -117,8 +117,9 @@ impl NavigationCounters {
     }
 }
 
+/// Holds the current location, and returns it with the callbacks that navigate.
 #[hook]
-fn use_router(props: &AppProps, shared: UseStateSetter<SharingState>) -> Site {
+fn use_router(props: &AppProps, set_sharing: UseStateSetter<SharingState>) -> Site {
     let state = use_state(|| RouterState {
         location: props.location.clone(),
         navigation_kind: NavigationKind::InPage,
@@ -127,11 +128,12 @@ fn use_router(props: &AppProps, shared: UseStateSetter<SharingState>) -> Site {
     let counters = use_memo((), |()| NavigationCounters::default());
     let router = Router { root: props.root.clone(), state: state.setter(), counters: counters.clone() };
 
+    // Memoised, because a new callback would make `Site` unequal to that of the last render.
     let push = use_memo((), |()| router.push_callback(NavigationKind::Link));
     let push_in_page = use_memo((), |()| router.push_callback(NavigationKind::InPage));
     let share = use_memo((), |()| {
         let counters = counters.clone();
-        Callback::from(move |request| shared.set(Some((counters.committed.get(), request))))
+        Callback::from(move |request| set_sharing.set(Some((counters.committed.get(), request))))
     });
     let replace_query = use_memo((state.location.route.clone(), state.navigation_id), |(route, navigation_id)| {
         router.replace_query_callback(route.clone(), *navigation_id)

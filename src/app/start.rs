@@ -67,16 +67,17 @@ fn show_panic(info: &panic::PanicHookInfo<'_>) {
     let _ = write_panic(&info.to_string());
 }
 
+/// Puts the panic report at the top of the page, unless one is there already.
 fn write_panic(message: &str) -> Option<()> {
     let document = browser::document()?;
     if document.get_element_by_id("panic").is_some() {
         return None;
     }
 
-    let (page, query) = browser::path_and_query()?;
+    let (path, url_query) = browser::path_and_query()?;
     // The URL lags behind edits, and the latest edit is the one that panicked.
-    let query = latest_query().map_or(query, |query| format!("?{query}"));
-    let url = browser::absolute_url(&format!("{page}{query}"));
+    let query = latest_query().map_or(url_query, |latest| format!("?{latest}"));
+    let url = browser::absolute_url(&format!("{path}{query}"));
 
     let panel = document.create_element("section").ok()?;
     panel.set_id("panic");
@@ -93,7 +94,7 @@ fn write_panic(message: &str) -> Option<()> {
 
     // A link, because a button's handler would need the wasm app that has just panicked.
     append_link(&panel, "Reload this page", &url)?.set_class_name("button primary");
-    append_link(&panel, "Start this page afresh", &page)?.set_class_name("button");
+    append_link(&panel, "Start this page afresh", &path)?.set_class_name("button");
 
     document.body()?.prepend_with_node_1(&panel).ok()
 }

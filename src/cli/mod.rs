@@ -34,6 +34,7 @@ pub fn main() -> ExitCode {
     })
 }
 
+/// Runs a subcommand, prints its output and returns its exit code.
 fn run(command: Command) -> Result<ExitCode, String> {
     match command {
         Command::Serve(ServeArgs { port, no_open }) => serve::serve(port, !no_open, StartPage::default())?,
@@ -45,7 +46,10 @@ fn run(command: Command) -> Result<ExitCode, String> {
             let script = Script::read(&file, &challenge, js)?;
             match steps {
                 Some(steps) => print(script.run(steps, seed)?),
-                None => serve::serve(ANY_PORT, true, script.start_page(&file)?)?,
+                None => {
+                    let open_browser = true;
+                    serve::serve(ANY_PORT, open_browser, script.start_page(&file)?)?;
+                }
             }
         }
         Command::Hunt { file, challenge, js } => {

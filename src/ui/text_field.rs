@@ -176,12 +176,13 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     // Hidden rather than left out, because Yew would rebuild the input if its siblings changed, and it would lose focus.
     let restore_button = props.quantity.is_some().then(|| field.restore_button(is_rejected));
 
+    // A message about a valid text says how its number was read.
     let status_class = if is_invalid || message.is_none() { "fault" } else { "fault read-as" };
     let status = message.unwrap_or_default();
-    let rejected = is_rejected.then_some("rejected");
+    let rejected_class = is_rejected.then_some("rejected");
     if props.is_inline {
         return html! {
-            <span class={classes!("blank", rejected)}>
+            <span class={classes!("blank", rejected_class)}>
                 { control }
                 <span class="remark">
                     <span id={status_id} class={status_class} data-announce="">{ status }</span>{ for restore_button }
@@ -191,7 +192,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     }
 
     html! {
-        <div class={classes!("field", rejected)}>
+        <div class={classes!("field", rejected_class)}>
             <label for={props.id.clone()}>{ &props.label }</label>
             { control }
             <div id={status_id} class={status_class} data-announce="">{ status }</div>

@@ -68,7 +68,7 @@ pub fn speech_bubble(
     [width, height]: [i32; 2],
     speaker: SpeakerSide,
     expression: Expression,
-    size: i32,
+    font_size: i32,
     [first, second]: [AttrValue; 2],
 ) -> Html {
     let left = x - width / 2;
@@ -81,15 +81,15 @@ pub fn speech_bubble(
 
     let class = classes!("bubble", expression.class());
     let line_class = if expression == Expression::Bad { "second" } else { "" };
-    let baseline = y + size * 7 / 20;
-    let line_offset = if second.is_empty() { 0 } else { size * 5 / 8 };
+    let centred_baseline = y + font_size * 7 / 20;
+    let half_line_spacing = if second.is_empty() { 0 } else { font_size * 5 / 8 };
 
     html! {
         <g {class}>
             { rounded_rect("", [left, top], [width, height], 7) }
             <path d={tail} />
-            { text(line_class, [x, baseline - line_offset], size, first) }
-            { text(line_class, [x, baseline + line_offset], size, second) }
+            { text(line_class, [x, centred_baseline - half_line_spacing], font_size, first) }
+            { text(line_class, [x, centred_baseline + half_line_spacing], font_size, second) }
         </g>
     }
 }

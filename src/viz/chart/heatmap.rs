@@ -31,12 +31,13 @@ pub fn days_of_weeks(n_weeks: usize, today: Day) -> usize {
 /// Renders the heatmap. `counts` has [`days_of_weeks`] entries, oldest first, ending today.
 pub fn heatmap(title: &'static str, counts: &[usize], today: Day) -> Html {
     let day = |at: usize| Day(today.0 - (counts.len() - 1 - at) as i64);
+    // Each week is a column, and each weekday a row.
     let width = LEFT + counts.len().div_ceil(7) * STEP;
     let height = TOP + 7 * STEP;
 
     let months = (0..counts.len()).step_by(7).filter_map(|at| month_label(at, day(at)));
     let weekdays = [(0, "Mon"), (2, "Wed"), (4, "Fri")].map(|(at, name)| weekday_label(at, name));
-    let levels = squares(counts).into_iter().enumerate().map(|(level, d)| {
+    let square_paths = squares(counts).into_iter().enumerate().map(|(level, d)| {
         html! { <path key={level} class={format!("level-{level}")} {d} /> }
     });
 
@@ -50,7 +51,7 @@ pub fn heatmap(title: &'static str, counts: &[usize], today: Day) -> Html {
                 <g aria-hidden="true">
                     <g>{ for months }</g>
                     <g>{ for weekdays }</g>
-                    <g>{ for levels }</g>
+                    <g>{ for square_paths }</g>
                 </g>
             </svg>
             <details>

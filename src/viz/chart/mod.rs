@@ -202,6 +202,7 @@ pub fn chart_image(chart: &Chart) -> Html {
     }
 }
 
+/// Renders the grid, the two axes and their labels.
 fn axes(plot: &Plot) -> Html {
     let Plot { chart, width, height } = *plot;
     let bottom = height - BOTTOM;
@@ -209,6 +210,7 @@ fn axes(plot: &Plot) -> Html {
     let x_ticks = chart.x.ticks(if chart.is_narrow { 4 } else { 8 });
     let y_ticks = chart.y.ticks(if chart.is_narrow { 4 } else { 5 });
 
+    // Ticks are in millionths of a value, and `plot` returns coordinates in tenths of a unit.
     let mut grid = String::new();
     let mut labels = Vec::new();
     for tick in x_ticks {

@@ -15,28 +15,30 @@ const BOTTOM: usize = TOP + HEIGHT;
 
 /// Renders the forecast from `[due, new]` counts that start today, and marks the exam day.
 pub fn review_forecast(counts: &[[usize; 2]], today: Day, exam: Option<Day>) -> Html {
-    let most = counts.iter().map(|[due, new]| due + new).max().unwrap_or_default().max(1);
-    let step = (WIDTH - LEFT) / counts.len().max(1);
-    let [due_bars, new_bars] = bars(counts, most, step);
-    let dates = (0..counts.len().saturating_sub(3)).step_by(7).map(|at| date_label(at, today, step));
+    let highest_count = counts.iter().map(|[due, new]| due + new).max().unwrap_or_default().max(1);
+    let day_width = (WIDTH - LEFT) / counts.len().max(1);
+    let [due_bars, new_bars] = bars(counts, highest_count, day_width);
+    // One date a week, but none in the last three days, where it would run off the right edge.
+    let dates = (0..counts.len().saturating_sub(3)).step_by(7).map(|at| date_label(at, today, day_width));
 
     let days_to_exam = exam.map(|exam| exam.since(today) as usize).filter(|days| (1..counts.len()).contains(days));
-    let mark = days_to_exam.map(|days| exam_mark(LEFT + days * step));
+    let exam_line = days_to_exam.map(|days| exam_mark(LEFT + days * day_width));
     let rows = (0..)
         .zip(counts)
         .map(|(at, counts)| row(date_name(today.plus(at)), counts.iter().map(usize::to_string).collect()));
 
     html! {
         <div class="calendar">
-            <svg viewBox={format!("0 0 {WIDTH} {}", BOTTOM + 20)} role="img" aria-label={description(counts, most)}>
+            <svg viewBox={format!("0 0 {WIDTH} {}", BOTTOM + 20)} role="img"
+                aria-label={description(counts, highest_count)}>
                 <g aria-hidden="true">
-                    <text x="0" y={(TOP + 8).to_string()}>{ most }</text>
+                    <text x="0" y={(TOP + 8).to_string()}>{ highest_count }</text>
                     <text x="0" y={BOTTOM.to_string()}>{ "0" }</text>
                     <path class="level-4" d={due_bars} />
                     <path class="new" d={new_bars} />
                     <path class="base" d={format!("M{LEFT} {BOTTOM}H{WIDTH}")} />
                     <g>{ for dates }</g>
-                    { mark }
+                    { exam_line }
                 </g>
             </svg>
             <details>

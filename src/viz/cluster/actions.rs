@@ -112,8 +112,8 @@ pub fn describe_action_among(server_names: &[&'static str], action: &Action) -> 
         Action::Slow(replica, _) => format!("{} is back to normal speed.", server(replica)),
         Action::Skew(replica, 0) => format!("The clock of {} is correct again.", server(replica)),
         Action::Skew(replica, by) => {
-            let side = if *by > 0 { "ahead" } else { "behind" };
-            format!("The clock of {} is now {} {side}.", server(replica), format_skew(*by))
+            let direction = if *by > 0 { "ahead" } else { "behind" };
+            format!("The clock of {} is now {} {direction}.", server(replica), format_skew(*by))
         }
         Action::Partition(links) => match single_link(links) {
             Some((a, b)) => format!("The link between {a} and {b} is cut."),

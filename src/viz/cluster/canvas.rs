@@ -179,9 +179,8 @@ impl Canvas {
 
     /// Returns whether the systems stand one above the other.
     fn is_stacked(&self) -> bool {
-        self.layouts
-            .first()
-            .is_some_and(|layout| layout.is_lane || layout.is_narrow && (380.0..400.0).contains(&layout.size.0))
+        let fills_phone = |layout: &ClusterLayout| layout.is_narrow && (380.0..400.0).contains(&layout.size.0);
+        self.layouts.first().is_some_and(|layout| layout.is_lane || fills_phone(layout))
     }
 
     /// Renders one system at `at`.
@@ -197,7 +196,8 @@ impl Canvas {
     }
 
     fn svg_as(&self, role: &'static str, name: String, index: usize, at: Tick) -> Html {
-        let (layers, is_divided) = self.layers(index, at, true);
+        let has_pressable_labels = true;
+        let (layers, is_divided) = self.layers(index, at, has_pressable_labels);
         html! {
             <svg class={classes!(self.layouts[index].style.class(), is_divided.then_some("divided"))} {role}
                 aria-label={name} viewBox={view_box(self.layouts[index].size)}>
@@ -208,18 +208,25 @@ impl Canvas {
 
     /// Renders all systems at `at` as one image, for lesson figures and previews.
     pub fn static_view(&self, at: Tick, description: String) -> Html {
-        let above = if self.layouts.len() > 1 && !self.layouts[0].is_lane { TITLE_HEIGHT } else { 0.0 };
+        // A lane draws its own title.
+        let has_titles = self.layouts.len() > 1 && !self.layouts[0].is_lane;
+        let title_height = if has_titles { TITLE_HEIGHT } else { 0.0 };
+        let has_pressable_labels = false;
+
         let mut width = 0.0;
         let mut height = 0.0_f64;
         let mut scenes = Vec::new();
         for (index, (layout, panel)) in self.layouts.iter().zip(&self.run.model.panels).enumerate() {
             let (x, y) = if self.is_stacked() { (0.0, height) } else { (width, 0.0) };
             width = x + layout.size.0;
-            height = height.max(y + above + layout.size.1);
+            height = height.max(y + title_height + layout.size.1);
+
+            let title = if has_titles { panel.title } else { "" };
+            let (layers, _) = self.layers(index, at, has_pressable_labels);
             scenes.push(html! {
-                <g key={index} transform={translate((x, y + above))}>
-                    <text x={coord(layout.size.0 / 2.0)} y="-6" font-size="19">{ if above > 0.0 { panel.title } else { "" } }</text>
-                    { self.layers(index, at, false).0 }
+                <g key={index} transform={translate((x, y + title_height))}>
+                    <text x={coord(layout.size.0 / 2.0)} y="-6" font-size="19">{ title }</text>
+                    { layers }
                 </g>
             });
         }
@@ -255,17 +262,18 @@ impl Canvas {
     }
 
     /// Returns the layers of one system, and whether its partition line is in force.
-    fn layers(&self, index: usize, at: Tick, is_interactive: bool) -> (Html, bool) {
+    fn layers(&self, index: usize, at: Tick, has_pressable_labels: bool) -> (Html, bool) {
         let panel = &self.run.model.panels[index];
-        let is_finite = panel.replay.is_some();
+        let is_finished_run = panel.replay.is_some();
         let SystemFrame { layout, mut snapshot, mut utterances, annotations, messages } = self.frame(index, at);
-        if is_finite && !layout.is_in_pixels() {
+        // In a finished run, the links of a scaled picture may begin at a bubble, which must then stay visible.
+        if is_finished_run && !layout.is_in_pixels() {
             keep_side_bubbles(&mut utterances, layout);
         }
 
         let labels = self.labels(index, at, layout, &snapshot, &utterances);
         clear_notes_under_labels(&mut snapshot, &labels, layout);
-        let is_interactive = is_interactive && self.spotlight.is_none();
+        let is_interactive = has_pressable_labels && self.spotlight.is_none();
         let label_layer = memo((layout.clone(), labels, is_interactive), |(layout, labels, is_interactive)| {
             render_labels(labels, layout, *is_interactive)
         });
@@ -275,16 +283,19 @@ impl Canvas {
         let snapshot = Rc::new(snapshot);
         let partition = layout.partition_links.as_ref();
         let is_divided = partition.is_some_and(|links| is_partitioned(&self.run.actions, at, links));
-        let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, is_finite));
+        let has_client_menus = is_finished_run;
+        let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, has_client_menus));
 
-        let own = self.own_parts(index, at, layout, &snapshot, annotations);
+        let own_parts = self.own_parts(index, at, layout, &snapshot, annotations);
         let messages = messages.unwrap_or_else(|| draw::messages(panel, layout, at));
-        let drawing_with = |own| drawing(layout, snapshot, own, messages, utterances);
-        let drawing = match self.lighting(index) {
+        let drawing_with = |own_parts| drawing(layout, snapshot, own_parts, messages, utterances);
+        let lighting = self.lighting(index);
+        let is_spotlight_elsewhere = lighting.is_none() && self.spotlight.is_some();
+        let drawing = match lighting {
             // A lab's own parts, such as its logs, are evidence, so a spotlight leaves them lit.
-            Some(lighting) => html! { <g>{ lighting.apply(layout, drawing_with(Html::default())) }{ own }</g> },
-            None if self.spotlight.is_some() => html! { <g class="unlit">{ drawing_with(own) }</g> },
-            None => drawing_with(own),
+            Some(lighting) => html! { <g>{ lighting.apply(layout, drawing_with(Html::default())) }{ own_parts }</g> },
+            None if is_spotlight_elsewhere => html! { <g class="unlit">{ drawing_with(own_parts) }</g> },
+            None => drawing_with(own_parts),
         };
 
         (html! { <>{ drawing }<g>{ for hit_layer }</g>{ label_layer }</> }, is_divided)
@@ -397,17 +408,20 @@ fn hit_layer(
     layout: &Rc<ClusterLayout>,
     snapshot: &Rc<ClusterSnapshot>,
     is_divided: bool,
-    is_finite: bool,
+    has_client_menus: bool,
 ) -> Html {
     let on_press = input.on_press.clone();
     let snapshot = snapshot.clone();
     // Of the snapshot, the targets depend only on its faults.
     let servers_down = snapshot.servers.iter().map(|server| server.is_down);
     let faults: Vec<bool> = servers_down.chain(snapshot.is_link_down.iter().copied()).collect();
-    memo((layout.clone(), input.suggested.clone(), faults, is_divided, is_finite), move |(layout, suggested, ..)| {
-        let targets = hit_targets(layout, &snapshot, is_divided, is_finite);
-        let is_suggested =
-            |hit: &HitTarget| matches!(&hit.press, Press::Act(action) if Some(action) == suggested.as_ref());
-        hit_targets::buttons(&targets, layout, targets.iter().position(is_suggested), &on_press)
-    })
+    memo(
+        (layout.clone(), input.suggested.clone(), faults, is_divided, has_client_menus),
+        move |(layout, suggested, ..)| {
+            let targets = hit_targets(layout, &snapshot, is_divided, has_client_menus);
+            let is_suggested =
+                |hit: &HitTarget| matches!(&hit.press, Press::Act(action) if Some(action) == suggested.as_ref());
+            hit_targets::buttons(&targets, layout, targets.iter().position(is_suggested), &on_press)
+        },
+    )
 }

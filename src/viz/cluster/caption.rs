@@ -104,7 +104,7 @@ fn subject<'a>(instant: &Instant<'a>, options: &CaptionOptions) -> Subject<'a> {
 
     // A sentence that comes with a result goes with it.
     let is_retired = narration.is_some() && have_results_gone(instant, since);
-    let has_moved_on = is_retired || follows_results && recent(instant, Some(since)).next().is_some();
+    let has_moved_on = is_retired || (follows_results && recent(instant, Some(since)).next().is_some());
     match (instant.latest_pending(), narration) {
         (Some(request), _) if has_moved_on => Subject::Request(request),
         (_, Some((_, text))) if !is_retired => Subject::Narration(text),
@@ -128,7 +128,7 @@ fn notable_result(instant: &Instant, since: Tick, prefers_latest: bool, follows_
 
     let gravest = current.min_by_key(|nth| Gravity::of(&results[*nth]))?;
     let is_latest = gravest + 1 == results.len();
-    (is_problem(&results[gravest]) || follows_results && is_latest).then_some(gravest)
+    (is_problem(&results[gravest]) || (follows_results && is_latest)).then_some(gravest)
 }
 
 fn has_recent_problem(instant: &Instant, since: Tick) -> bool {

@@ -116,7 +116,7 @@ pub fn client_history(
     let newest = newest_acknowledged(operations);
 
     let mut bubbles = SpeechBuilder::default();
-    let mut all: Vec<(CompletedOp, ClientResult)> = Vec::new();
+    let mut ops_and_results: Vec<(CompletedOp, ClientResult)> = Vec::new();
     for ((op, operation), Problems { anomaly, lost_at }) in operations.iter().enumerate().zip(problems_by_op(facts)) {
         let client = operation.client;
         bubbles.say(client, operation.invoked, request_speech(operation));
@@ -144,11 +144,11 @@ pub fn client_history(
             origin: Some((system, operation.id)),
             caption,
         };
-        all.push((completed, result));
+        ops_and_results.push((completed, result));
     }
 
-    sort_by_time(&mut all, |(_, result)| result.returned);
-    let (ops, results) = all.into_iter().unzip();
+    sort_by_time(&mut ops_and_results, |(_, result)| result.returned);
+    let (ops, results) = ops_and_results.into_iter().unzip();
     let requests = Requests::from_operations(operations);
     ClientHistory { ops, results, requests, speech: bubbles.build(n_clients), newest }
 }
@@ -254,12 +254,9 @@ fn describe_response(facts: &RunFacts, op: &CompletedOp) -> (Speech, String) {
 
     if op.status == OpStatus::Failed {
         let speech = Speech { term: Some(&labels::TIMEOUT), ..Speech::from_text("Timed out", Expression::Failed) };
-        let failed = if op.anomaly.is_some_and(|anomaly| anomaly.is_refused) { "was refused" } else { "timed out" };
-        let caption = if op.is_read {
-            format!("{who}’s read {failed}")
-        } else {
-            format!("{who}’s write of {value} {failed}")
-        };
+        let request = if op.is_read { format!("{who}’s read") } else { format!("{who}’s write of {value}") };
+        let is_refused = op.anomaly.is_some_and(|anomaly| anomaly.is_refused);
+        let caption = if is_refused { format!("{request} was refused") } else { format!("{request} timed out") };
         return (speech, caption);
     }
 

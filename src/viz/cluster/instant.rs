@@ -159,10 +159,11 @@ impl<'a> Instant<'a> {
             return !is_incidental && self.pending(panel, client).is_some();
         }
         // A question that pauses on a client's result starts from that result, as it does from a scenario's writes.
-        let is_premise = panel
-            .requests
-            .latest_of(client, self.at)
-            .is_some_and(|it| it.returned == Some(self.at) || self.run.kind == RunKind::Finite && !it.is_read());
+        let is_premise = panel.requests.latest_of(client, self.at).is_some_and(|request| {
+            let has_just_returned = request.returned == Some(self.at);
+            let is_scenario_write = self.run.kind == RunKind::Finite && !request.is_read();
+            has_just_returned || is_scenario_write
+        });
         !follows_fault
             && !is_premise
             && panel.requests.next_after(self.at).is_some_and(|next| next.is_read() && next.client == client)

@@ -139,7 +139,8 @@ pub(super) fn position(anchor: Anchor, layout: &ClusterLayout) -> Option<Point> 
 
 /// Renders a label centred at `(x, y)`, moved sideways if it would leave a picture of width `max_x`.
 pub fn term_label(term: &Term, at: Point, font_size: f64, max_x: f64) -> Html {
-    pill(term, at, font_size, max_x, true)
+    let is_interactive = true;
+    pill(term, at, font_size, max_x, is_interactive)
 }
 
 /// Like [`term_label`]. Unless `is_interactive`, it is plain text.

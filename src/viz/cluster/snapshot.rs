@@ -54,8 +54,13 @@ impl ClusterSnapshot {
     /// Returns whether the link with this index is drawn.
     pub fn shows_link(&self, layout: &ClusterLayout, index: usize) -> bool {
         let link = &layout.links[index];
+        if !link.is_quiet {
+            return true;
+        }
+
+        // A quiet link between servers appears when it is cut, unless a rift already shows that.
         let joins_servers = matches!(link.ends.0, Participant::Server(_));
-        !link.is_quiet || joins_servers && self.is_link_down[index] && !self.is_across_rift(layout, link)
+        joins_servers && self.is_link_down[index] && !self.is_across_rift(layout, link)
     }
 
     pub fn is_down(&self, server: u8) -> bool {

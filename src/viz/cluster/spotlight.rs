@@ -90,7 +90,8 @@ impl Spotlight {
     }
 
     fn lights_link(&self, (one, other): (Participant, Participant)) -> bool {
-        self.lights(one) && self.lights(other) && (self.peers.contains(&one) || self.peers.contains(&other))
+        let leads_to_peer = || self.peers.contains(&one) || self.peers.contains(&other);
+        self.lights(one) && self.lights(other) && leads_to_peer()
     }
 }
 
@@ -153,5 +154,6 @@ pub fn dimmed(drawing: Html, boxes: &[Rect], path: String) -> Html {
 
 /// Renders a tag below a box, in a picture of this width.
 pub fn tag_below(spotlight: &Spotlight, rect: Rect, font_size: f64, width: f64) -> Html {
-    labels::pill(spotlight.tag, (rect.centre.0, rect.bottom() + 5.0), font_size, width, false)
+    let is_interactive = false;
+    labels::pill(spotlight.tag, (rect.centre.0, rect.bottom() + 5.0), font_size, width, is_interactive)
 }

@@ -59,7 +59,10 @@ pub fn action_controls(
         Some(Selection::Replica(replica)) => {
             replica_choices(replica, &state, (recording.n_replicas(), recording.n_clients()), menu_options)
         }
-        Some(Selection::Client(client)) => request_choices(client, None, menu_options),
+        Some(Selection::Client(client)) => {
+            let any_replica = None;
+            request_choices(client, any_replica, menu_options)
+        }
         Some(Selection::Link(from, to)) => link_choices(from, to, &state, Names::of(recording)),
         Some(Selection::Message(message)) => message_choices(index, message, &state, playhead.at),
     };

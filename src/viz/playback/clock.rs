@@ -315,6 +315,7 @@ impl PlaybackClock {
         }
     }
 
+    /// Advances the playhead by one animation frame, and pauses at the end or at a breakpoint.
     fn on_frame(&self, now_ms: f64) {
         self.frame.set(None);
         if !self.is_playing.get() {
@@ -327,9 +328,11 @@ impl PlaybackClock {
             return self.request_frame();
         }
 
-        let before_ms = self.framed_ms.replace(now_ms);
-        let is_waiting = before_ms.is_nan() || term::is_being_read(now_ms);
-        let passed_ms = if is_waiting { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };
+        let previous_frame_ms = self.framed_ms.replace(now_ms);
+        // NaN stands for no previous frame, so that no time passes across a gap in playback.
+        let is_first_frame = previous_frame_ms.is_nan();
+        let is_waiting = is_first_frame || term::is_being_read(now_ms);
+        let passed_ms = if is_waiting { 0.0 } else { (now_ms - previous_frame_ms).clamp(0.0, FRAME_MS_MAX) };
 
         let at = self.at.get();
         let end = self.segment.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end()));

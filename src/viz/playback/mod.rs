@@ -210,10 +210,16 @@ impl Playhead {
         Playhead::from_clock(&self.clock)
     }
 
+    /// Moves to `at` and pauses there. For use during a render.
+    pub fn paused_at(self, at: Tick) -> Playhead {
+        let plays = false;
+        self.jumped(at, plays)
+    }
+
     /// Pauses at the position that the caller last gave. For use during a render.
     pub fn returned(self) -> Playhead {
         let at = self.clock.synced_at.get().unwrap_or(self.at);
-        self.jumped(at, false)
+        self.paused_at(at)
     }
 
     /// Like [`Self::jumped`], for use in event handlers.

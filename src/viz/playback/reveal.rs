@@ -37,10 +37,11 @@ pub fn reveal(
     let x = x_of(at, end, [left, right]);
     let width = (x - left).max(1);
     let height = bottom - top + 3 * MARGIN;
-    let view = format!("{left} {} {} {height}", top - MARGIN, right - left);
+    let view_box = format!("{left} {} {} {height}", top - MARGIN, right - left);
+    // A nested `<svg>` clips its content, and `slice` keeps the scale as its width changes.
     let clipped = html! {
         <svg ref={clip} x={left.to_string()} y={(top - MARGIN).to_string()} width={width.to_string()}
-            height={height.to_string()} viewBox={view} preserveAspectRatio="xMinYMin slice">
+            height={height.to_string()} viewBox={view_box} preserveAspectRatio="xMinYMin slice">
             { drawing }
         </svg>
     };

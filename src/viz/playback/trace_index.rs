@@ -24,7 +24,9 @@ pub struct TraceIndex {
     leaderships: Vec<LeadershipInterval>,
     /// Running maximum of the time until which each message is visible.
     visible_until: Vec<Tick>,
+    /// The distinct times of the events that are shown.
     stops: Vec<Tick>,
+    /// Indices of the events that have a line in the log.
     lines: Vec<u32>,
     slots: Vec<Vec<MessageId>>,
     /// Whether routine messages such as pings are shown.
@@ -37,12 +39,14 @@ pub struct TraceIndex {
 impl TraceIndex {
     /// Indexes a trace, hiding routine messages, which would bury the important ones.
     pub fn new(recording: Rc<dyn Recording>) -> Rc<TraceIndex> {
-        TraceIndex::build(recording, false)
+        let shows_routine = false;
+        TraceIndex::build(recording, shows_routine)
     }
 
     /// Returns an index of the same trace that includes routine messages.
     pub fn with_routine(&self) -> Rc<TraceIndex> {
-        TraceIndex::build(self.recording.clone(), true)
+        let shows_routine = true;
+        TraceIndex::build(self.recording.clone(), shows_routine)
     }
 
     /// Returns whether any message is hidden.
@@ -61,7 +65,7 @@ impl TraceIndex {
         let mut lines = Vec::new();
         let mut steps = Vec::new();
         let is_shown = |message: MessageId| shows_routine || !recording.is_routine(message);
-        for (at, event) in (0..).zip(recording.events()) {
+        for (event_index, event) in (0..).zip(recording.events()) {
             if event.what.message().is_some_and(|message| !is_shown(message)) {
                 continue;
             }
@@ -69,10 +73,10 @@ impl TraceIndex {
                 stops.push(event.at);
             }
             if recording.is_told(event) {
-                lines.push(at);
+                lines.push(event_index);
             }
             if matches!(event.what, EventKind::Step(_)) {
-                steps.push(at);
+                steps.push(event_index);
             }
         }
 

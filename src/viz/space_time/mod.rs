@@ -51,7 +51,7 @@ pub fn space_time(
     let layout = playhead.cached(memo_key.clone(), || SpaceTimeLayout::new(index, window, width));
 
     let onclick = seek_handler(layout.clone(), playhead.clone());
-    let now = playhead_overlay(&layout, playhead);
+    let playhead_layer = playhead_overlay(&layout, playhead);
     let deferred = Deferred { selector: ".space-time-box", is_playing: playhead.is_playing };
     let view = {
         let index = index.clone();
@@ -64,7 +64,7 @@ pub fn space_time(
             { zoom(index, controls) }
             <div class="stack" {onclick}>
                 <Memo {memo_key} {view} {deferred} />
-                { now }
+                { playhead_layer }
             </div>
         </div>
     }

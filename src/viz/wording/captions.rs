@@ -6,6 +6,7 @@ use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
 
 use super::Wording;
+use super::facts::Voice;
 
 /// The type of [`narrate`], which a page loads lazily.
 pub type Narrate = fn(&Wording, OpId) -> String;
@@ -42,10 +43,11 @@ impl Wording<'_> {
             (_, Some(Fact::Failed { shortfall: Shortfall::NotReceived | Shortfall::AnswerMissed, .. }))
                 if !misses.is_empty() =>
             {
-                format!("{} {}", self.statement(anomaly), self.misses(op, misses, false))
+                format!("{} {}", self.statement(anomaly), self.misses(op, misses, Voice::Impersonal))
             }
             (_, Some(Fact::Failed { replies, shortfall, is_refused, kept_by })) => {
-                let doubt = if *kept_by == 0 { "" } else { " It may still take effect." };
+                let is_stored = *kept_by != 0;
+                let doubt = if is_stored { " It may still take effect." } else { "" };
                 self.failure(op, replies, *shortfall, *is_refused) + doubt
             }
             _ => self.statement(anomaly),
@@ -54,15 +56,18 @@ impl Wording<'_> {
 
     /// Explains why those who answered a read lacked a write.
     fn missed_write(&self, anomaly: &Anomaly, replies: &Replies, write: OpId, misses: &[Miss]) -> String {
-        let source = self.source(replies);
+        let answer_clause = self.source(replies);
         let written = self.written(write);
         if self.facts.loss_of(write).is_some_and(|loss| loss.at <= anomaly.at) {
-            return format!("{source}, but the {written} had been lost.");
+            return format!("{answer_clause}, but the {written} had been lost.");
         }
 
         match misses {
-            [miss] => format!("{source}, but had missed the {written} because {}.", self.reason(miss, false)),
-            _ => format!("{source}, but had missed the {written}."),
+            [miss] => format!(
+                "{answer_clause}, but had missed the {written} because {}.",
+                self.reason(miss, Voice::Impersonal)
+            ),
+            _ => format!("{answer_clause}, but had missed the {written}."),
         }
     }
 
@@ -107,7 +112,8 @@ impl Wording<'_> {
         let kept = self.written(winner);
 
         let [write, winner] = [write, winner].map(|op| self.facts.operation(op));
-        if winner.received < write.received {
+        let was_winner_received_first = winner.received < write.received;
+        if was_winner_received_first {
             return format!(
                 "{rival}’s {kept} is older than {client}’s {written}. Clock skew gave it the later timestamp, so the \
                  {written} is lost."
@@ -117,7 +123,7 @@ impl Wording<'_> {
         let cause = if winner.invoked < write.invoked {
             format!("{rival} sent the {kept} first, but it was delayed.")
         } else if matches!(misses, [Miss { reason: Reason::Partition | Reason::Cut(_) | Reason::Down, .. }]) {
-            self.misses(write.id, misses, false)
+            self.misses(write.id, misses, Voice::Impersonal)
         } else {
             format!("{client} and {rival} wrote concurrently.")
         };

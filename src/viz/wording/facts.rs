@@ -8,6 +8,15 @@ use faultline_model::quorum_system::members;
 use super::{Wording, agreeing, noun};
 use crate::ui::format::{join_words, pluralise};
 
+/// How a sentence tells of a fault.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Voice {
+    /// As the reader's own doing: `you crashed it`.
+    SecondPerson,
+    /// As something that happened: `it was down`.
+    Impersonal,
+}
+
 /// More servers than this are counted rather than named.
 const NAMED_MAX: u32 = 5;
 
@@ -17,13 +26,18 @@ impl Wording<'_> {
         let op = moment.op;
         let written = self.written(op);
         match &moment.fact {
-            Fact::Missed(misses) => self.misses(op, misses, self.is_live),
+            Fact::Missed(misses) => {
+                let voice = if self.is_live { Voice::SecondPerson } else { Voice::Impersonal };
+                self.misses(op, misses, voice)
+            }
             Fact::Acknowledged(replies) => self.acknowledgement(op, replies),
             Fact::Failed { replies, shortfall, is_refused, kept_by } => {
                 let failure = self.failure(op, replies, *shortfall, *is_refused);
-                match kept_by {
-                    0 => failure,
-                    _ => format!("{failure} The {written} stays on {}.", self.servers(*kept_by)),
+                let is_stored = *kept_by != 0;
+                if is_stored {
+                    format!("{failure} The {written} stays on {}.", self.servers(*kept_by))
+                } else {
+                    failure
                 }
             }
             Fact::Answered { replies, lacks, differ } => self.answer(op, replies, *lacks, *differ),
@@ -59,33 +73,33 @@ impl Wording<'_> {
         }
     }
 
-    /// Says who missed a request and why. `is_addressed` says whether the faults are the reader's own.
-    pub(super) fn misses(&self, op: OpId, misses: &[Miss], is_addressed: bool) -> String {
+    /// Says who missed a request and why.
+    pub(super) fn misses(&self, op: OpId, misses: &[Miss], voice: Voice) -> String {
         let is_read = self.facts.operation(op).action == Command::Read;
         let subject = if is_read { self.request(op) } else { format!("the {}", self.written(op)) };
 
         let sentences = misses.iter().enumerate().map(|(nth, miss)| {
             if miss.is_reply {
-                return self.missed_reply(miss, is_addressed);
+                return self.missed_reply(miss, voice);
             }
             let is_named_before = nth > 0 && !misses[0].is_reply;
-            self.missed_request(miss, if is_named_before { "it" } else { &subject }, is_addressed)
+            self.missed_request(miss, if is_named_before { "it" } else { &subject }, voice)
         });
         sentences.collect::<Vec<_>>().join(" ")
     }
 
-    fn missed_reply(&self, miss: &Miss, is_addressed: bool) -> String {
+    fn missed_reply(&self, miss: &Miss, voice: Voice) -> String {
         let servers = self.servers(miss.servers);
         let reply = agreeing(miss.servers, ["reply", "replies"]);
         if miss.reason == Reason::Late {
             return format!("The {reply} from {servers} came too late.");
         }
-        format!("The {reply} from {servers} did not arrive, because {}.", self.reason(miss, is_addressed))
+        format!("The {reply} from {servers} did not arrive, because {}.", self.reason(miss, voice))
     }
 
-    fn missed_request(&self, miss: &Miss, subject: &str, is_addressed: bool) -> String {
+    fn missed_request(&self, miss: &Miss, subject: &str, voice: Voice) -> String {
         let servers = self.servers(miss.servers);
-        let reason = self.reason(miss, is_addressed);
+        let reason = self.reason(miss, voice);
         match miss.reason {
             Reason::Late => format!("{servers} had not received {subject} yet."),
             Reason::Unconfirmed => format!("{servers} received {subject}, but did not confirm it."),
@@ -97,7 +111,8 @@ impl Wording<'_> {
     }
 
     /// Returns the clause that follows "because".
-    pub(super) fn reason(&self, miss: &Miss, is_addressed: bool) -> String {
+    pub(super) fn reason(&self, miss: &Miss, voice: Voice) -> String {
+        let is_addressed = voice == Voice::SecondPerson;
         let agree = |forms| agreeing(miss.servers, forms);
         match miss.reason {
             Reason::Cut(peer) if is_addressed => {
@@ -253,10 +268,18 @@ impl Wording<'_> {
             Shortfall::AnswerMissed => format!("{server} answered, but the answer did not arrive in time"),
             _ => self.too_few(op, replies),
         };
-        let verb = if is_refused { "was [refused](term:refused-request)" } else { self.failed(operation, false) };
-        format!("{cause}, so {}’s {} {verb}.", self.client(op), noun(operation))
+
+        let request = format!("{}’s {}", self.client(op), noun(operation));
+        if is_refused {
+            format!("{cause}, so {request} was [refused](term:refused-request).")
+        } else if self.is_error(operation) {
+            format!("{cause}, so {request} failed.")
+        } else {
+            format!("{cause}, so {request} timed out.")
+        }
     }
 
+    /// Says how the replies fell short of what the request needed, without a full stop.
     fn too_few(&self, op: OpId, replies: &Replies) -> String {
         let operation = self.facts.operation(op);
         let server = self.coordinator(replies);
@@ -264,26 +287,32 @@ impl Wording<'_> {
             Command::Write(_) => format!("confirmed the {}", self.written(op)),
             _ => "replied".to_owned(),
         };
-        let few =
+        let few_replicas =
             if replies.servers == 0 { "No replica".to_owned() } else { format!("Only {}", self.repliers(replies)) };
 
         match (replies.needs, self.threshold(op, replies.needs)) {
-            (Needs::Level(_), Some(level)) => format!("{few} {replied}, which does not meet {level}"),
-            (_, Some(threshold)) => format!("{few} {replied}, but {threshold}"),
-            (Needs::Sets, _) => format!("{few} {replied}, which is not a {} quorum", noun(operation)),
+            (Needs::Level(_), Some(level)) => {
+                format!("{few_replicas} {replied}, which does not meet {level}")
+            }
+            (_, Some(threshold)) => format!("{few_replicas} {replied}, but {threshold}"),
+            (Needs::Sets, _) => {
+                format!("{few_replicas} {replied}, which is not a {} quorum", noun(operation))
+            }
             (Needs::InSync(min), _) => {
-                format!("{few} {replied}, but {server} waits for every in-sync replica, with a minimum of {min}")
+                format!(
+                    "{few_replicas} {replied}, but {server} waits for every in-sync replica, with a minimum of {min}"
+                )
             }
             // A follower's reply may have told the leader that it was deposed.
             (Needs::Followers(n), _) if followers(replies).count_ones() >= n.into() => {
                 format!("{server} could not commit the {} in time", self.written(op))
             }
             (Needs::Followers(n), _) => {
-                let few = match followers(replies) {
+                let few_followers = match followers(replies) {
                     0 => "none".to_owned(),
                     set => format!("only {}", self.servers(set)),
                 };
-                format!("{server} waits for {}, and {few} {replied}", pluralise(n.into(), "follower"))
+                format!("{server} waits for {}, and {few_followers} {replied}", pluralise(n.into(), "follower"))
             }
             _ => format!("{server} could not reach a [majority](term:majority) in time"),
         }

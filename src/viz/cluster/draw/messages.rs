@@ -47,6 +47,7 @@ fn is_too_late(panel: &Panel, hop: &MessageHop, at: Tick) -> bool {
     !hop.is_write && hop.lost.is_none() && returned.is_some_and(|returned| returned <= at && returned < hop.due)
 }
 
+/// Renders a message at `at`: on its way, falling after its loss, or as the trail of a reply that has arrived.
 fn message(
     hop: &MessageHop,
     (link, is_reversed): (&LinkCurve, bool),
@@ -56,21 +57,23 @@ fn message(
     key: usize,
 ) -> Option<Html> {
     let linger = Tick(LINGER.0 * time_scale);
-    let ends = hop.lost.unwrap_or(hop.due);
-    if at >= ends && hop.lost.is_none() {
+    let flight_end = hop.lost.unwrap_or(hop.due);
+    let has_arrived = at >= flight_end && hop.lost.is_none();
+    if has_arrived {
         // Replies that contributed to the client's result leave a trail for a while.
-        let leaves_trail = hop.is_used && at < ends + linger;
+        let leaves_trail = hop.is_used && at < flight_end + linger;
         return leaves_trail.then(|| html! { <path {key} class="trail done" d={curve_path(link.curve)} /> });
     }
-    if at > ends + linger {
+    if at > flight_end + linger {
         return None;
     }
 
-    let span = hop.due.0.saturating_sub(hop.sent.0).max(1) as f64;
-    let progress = (at.min(ends).0.saturating_sub(hop.sent.0) as f64 / span).min(1.0);
+    let flight_time = hop.due.0.saturating_sub(hop.sent.0).max(1) as f64;
+    let progress = (at.min(flight_end).0.saturating_sub(hop.sent.0) as f64 / flight_time).min(1.0);
     let position = bezier_point(link.curve, link.parameter(progress, is_reversed));
-    if at > ends {
-        return Some(falling_message(hop.glyph, position, at - ends, scale, time_scale, key));
+    let is_falling = at > flight_end;
+    if is_falling {
+        return Some(falling_message(hop.glyph, position, at - flight_end, scale, time_scale, key));
     }
 
     Some(html! {

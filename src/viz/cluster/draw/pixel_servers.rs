@@ -25,6 +25,7 @@ pub fn contents(name: &'static str, server: &ServerView, rect: Rect, layout: &Cl
     }
 }
 
+/// Renders a server's name with its values to the right. `has_badges` leaves room for quorum badges at both ends.
 fn name_beside_values(
     name: &'static str,
     server: &ServerView,

@@ -59,13 +59,14 @@ impl Marks {
         let tab_stop = [focused_mark(), self.selected].into_iter().flatten().find(|index| visible.contains(index));
         let tab_stop = tab_stop.or(visible.last().copied());
 
-        // An early mark would be cut off by the row's label.
+        // The x coordinate from which each row is free. An early mark would be cut off by the row's label.
         let mut free_from_by_row = [self.geometry.left + 1.0; 256];
         let marks = visible.iter().enumerate().map(|(nth, &index)| {
             let result = &results[index];
-            let next = visible[nth + 1..].iter().map(|next| &results[*next]).find(|next| next.row == result.row);
+            let mut later = visible[nth + 1..].iter().map(|later| &results[*later]);
+            let next_in_row = later.find(|later| later.row == result.row);
             let free_from = &mut free_from_by_row[usize::from(result.row)];
-            let span = self.span(result, next, *free_from);
+            let span = self.span(result, next_in_row, *free_from);
             *free_from = span.centre + span.width / 2.0 + 1.0;
 
             let state = MarkState {

@@ -56,7 +56,9 @@ pub struct HistoryChart<'a> {
     pub has_wide_marks: bool,
     /// Simulated milliseconds per SVG unit, roughly.
     pub time_scale: f64,
+    /// How far the run has got.
     pub now: Tick,
+    /// The playhead.
     pub at: Tick,
     pub is_past: bool,
     /// Index of the selected result.
@@ -179,7 +181,9 @@ impl HistoryChart<'_> {
         let geometry = geometry.zoomed(self.actions, self.now);
         let height = geometry.row_height * self.rows.len() as f64 + 8.0;
 
-        let n_actions = self.actions.iter().take_while(|entry| entry.at <= self.now && self.aside.is_none()).count();
+        // An aside takes the place of the row of actions.
+        let shows_actions = self.aside.is_none();
+        let n_actions = self.actions.iter().take_while(|action| action.at <= self.now && shows_actions).count();
         let scroll = geometry.scroll_offset(self, &self.actions[..n_actions]);
         let playhead_x = geometry.x(self.at) - scroll;
 
@@ -215,6 +219,7 @@ impl HistoryChart<'_> {
         scroll: f64,
         on_select: &Callback<usize>,
     ) -> Html {
+        // Scrolling is rounded down to whole steps, so that the memo lasts for many frames.
         let bucket = (scroll / SCROLL_STEP) as u32;
         let left = f64::from(bucket) * SCROLL_STEP;
         let visible = (left - OVERSCAN)..(left + geometry.width + OVERSCAN);

@@ -88,14 +88,17 @@ fn add_links(
 
     for (from, from_rect) in ports.chain(servers.iter().copied()) {
         let is_client = matches!(from, Participant::Client(_));
-        let is_linked = |to: Participant| from < to && (is_used(from, to) || !is_client && is_small);
+        let is_in_full_mesh = !is_client && is_small;
+        // `from < to` links each pair only once.
+        let is_linked = |to: Participant| from < to && (is_used(from, to) || is_in_full_mesh);
         for (to, to_rect) in servers.iter().copied().filter(|(to, _)| is_linked(*to)) {
             let can_partition = is_small || is_client;
             let curve = route(from_rect, to_rect, avoided, layout.size);
             layout.add_link(from, to, curve, can_partition);
         }
 
-        if is_client && layout.links.last().is_some_and(|link| link.ends.0 == from) {
+        let has_links = layout.links.last().is_some_and(|link| link.ends.0 == from);
+        if is_client && has_links {
             layout.ports.push(from_rect.centre);
         }
     }
@@ -181,21 +184,26 @@ fn place_wide(layout: &mut ClusterLayout, census: Census) -> Vec<Seat> {
 /// Seats the even clients along the left edge, and the odd ones along the right.
 fn seat_left_and_right(census: Census, (width, height): Point) -> Vec<Seat> {
     let seat = |client: u8| {
-        let n = n_on_side(census, client) as f64;
+        let n_on_this_side = n_on_side(census, client) as f64;
         let is_left = client.is_multiple_of(2);
-        let y = height * (f64::from(client / 2) + 0.5) / n;
+        let y = height * (f64::from(client / 2) + 0.5) / n_on_this_side;
         if census.n_clients > 4 {
-            let seat = compact_seat(if is_left { 0.0 } else { width - 190.0 }, y + 10.0, 186.0, true);
+            let left = if is_left { 0.0 } else { width - 190.0 };
+            let cell_width = 186.0;
+            let faces_down = true;
+            let seat = compact_seat(left, y + 10.0, cell_width, faces_down);
             let port = if is_left { bubble_rect(seat.slot.bubble).right() } else { width - 194.0 };
             return Seat { port: (port, y + 10.0), ..seat };
         }
+
+        let shares_side = n_on_this_side > 1.0;
         let x = if is_left { 92.0 } else { width - 92.0 };
-        let scale = if n > 1.0 { 0.72 } else { 1.0 };
-        let y = y + if n > 1.0 { 36.0 } else { 10.0 };
-        let top = y - 42.0 * scale - 64.0;
-        let bubble = Bubble::new((x - 86.0, top), (172.0, 54.0), 20.0, (x, top + 64.0));
+        let scale = if shares_side { 0.72 } else { 1.0 };
+        let y = y + if shares_side { 36.0 } else { 10.0 };
+        let bubble_top = y - 42.0 * scale - 64.0;
+        let bubble = Bubble::new((x - 86.0, bubble_top), (172.0, 54.0), 20.0, (x, bubble_top + 64.0));
         let port = (x + if is_left { 46.0 } else { -46.0 } * scale, y);
-        Seat { slot: ClientSlot { at: (x, y), scale, bubble }, port, label: (x, top - 16.0) }
+        Seat { slot: ClientSlot { at: (x, y), scale, bubble }, port, label: (x, bubble_top - 16.0) }
     };
     (0..census.n_clients).map(seat).collect()
 }

@@ -70,6 +70,7 @@ struct Flight<'a> {
     is_link_held: bool,
 }
 
+/// Returns where a message is at `at`, or `None` if the layout has no link for it.
 fn flight<'a>(
     cluster: &RecordedCluster,
     layout: &'a ClusterLayout,
@@ -79,19 +80,21 @@ fn flight<'a>(
 ) -> Option<Flight<'a>> {
     let record = cluster.index.recording().journey(id);
     let (link, is_reversed) = layout.find_link(to_participant(record.from), to_participant(record.to))?;
-    let lost = lost_from(record).filter(|lost| *lost <= at);
+    let lost_at = lost_from(record).filter(|lost| *lost <= at);
     let is_link_held = state.is_held(record.from, record.to);
+    let is_overdue = at >= record.due;
 
-    let progress = progress(record, lost.unwrap_or(at), link, layout);
+    let progress = progress(record, lost_at.unwrap_or(at), link, layout);
     let (x, y) = bezier_point(link.curve, link.parameter(progress, is_reversed));
     Some(Flight {
         id,
         link,
         is_reversed,
         progress,
-        position: (x, y + if lost.is_some() { LOST_DROP } else { 0.0 }),
-        is_lost: lost.is_some(),
-        is_held: record.was_held && (at >= record.due || is_link_held || state.is_message_held(id)),
+        position: (x, y + if lost_at.is_some() { LOST_DROP } else { 0.0 }),
+        is_lost: lost_at.is_some(),
+        is_held: record.was_held && (is_overdue || is_link_held || state.is_message_held(id)),
+        // A picture in pixels has no note on a held link.
         is_link_held: is_link_held && !layout.is_in_pixels(),
     })
 }

@@ -31,8 +31,9 @@ pub fn utterance(
 
     // A read that follows a loss shows what is left instead.
     let lost = lost_write(cluster, client, holdings, state, at);
+    let shows_read_result = has_returned && is_answered_read(operation);
     if let Some(lost) = &lost
-        && !(has_returned && is_answered_read(operation))
+        && !shows_read_result
     {
         let values = vec![TextCard::new(cluster.without_only_key(lost), ValueStyle::Anomalous)];
         return Utterance { values, ..Speech::loss().into() };
@@ -44,6 +45,7 @@ pub fn utterance(
         return Utterance { values, ..Speech::from_text(text, Expression::Calm).into() };
     }
 
+    // A lost write has the form `x=2`.
     let lost_of_key = lost.filter(|line| line.split('=').next() == Some(operation.key.as_str()));
     result_utterance(cluster, operation, lost_of_key, at)
 }
@@ -64,7 +66,9 @@ fn result_utterance(cluster: &RecordedCluster, operation: &Operation, lost: Opti
     let (text, value) = response(cluster, operation);
     let saying = |expression, term| Speech { term, ..Speech::from_text(text, expression) };
     let speech = if let Some(anomaly) = anomaly {
-        saying(Expression::Bad, if has_read { anomaly.term } else { anomaly.term.and(Some(&labels::STALE_BALANCE)) })
+        // If it is not a read, it is a withdrawal, whose anomaly is named after the balance.
+        let term = if has_read { anomaly.term } else { anomaly.term.and(Some(&labels::STALE_BALANCE)) };
+        saying(Expression::Bad, term)
     } else if lost.is_some() {
         saying(Expression::Failed, Some(&labels::LOST_WRITE))
     } else if has_timed_out(cluster, operation) {

@@ -43,6 +43,7 @@ pub fn live_actions<C: SimConfig>(
     }
 
     let at = next_tenth(time.at);
+    // Try a change on a copy first, because the open goal may have locked the setting.
     if let UserActionKind::Set(key, value) = &kind {
         let mut changed = state.scene().clone();
         add_change(&mut changed, at, key, value, is_gesture);
@@ -102,10 +103,12 @@ fn fork<C: SimConfig>(config: &mut C, time: ActionTime, at: Tick) {
 /// Records where the playhead rests, so that a reload returns there. A live run grows to that time only if `may_grow`.
 pub fn record_pause<C: SimConfig>(config: &mut C, at: Tick, may_grow: bool) {
     let scenario = config.scenario_mut();
-    match scenario.live.until {
-        None => scenario.at = Some(at),
-        Some(_) if may_grow => record_progress(config, at, false),
-        Some(_) => {}
+    let is_live = scenario.live.until.is_some();
+    if !is_live {
+        scenario.at = Some(at);
+    } else if may_grow {
+        let is_playing = false;
+        record_progress(config, at, is_playing);
     }
 }
 

@@ -57,10 +57,11 @@ impl<'a> LiveDiagram<'a> {
         }
     }
 
+    /// Renders the outages, messages and remarks of the latest window of time, with a lane for each participant.
     pub fn view(&self) -> Html {
         let LiveDiagram { system, width, from, window, playhead, .. } = *self;
         let height = LANE * self.lanes.len() as f64 + FOOTER_HEIGHT;
-        let times_y = height - 3.0;
+        let time_labels_y = height - 3.0;
 
         let lanes = self.lanes.iter().map(|participant| self.lane(*participant));
         let outages = (0..).zip(&system.servers).flat_map(|(server, views)| {
@@ -80,10 +81,10 @@ impl<'a> LiveDiagram<'a> {
                     <g>{ for outages }</g>
                     <g>{ for arrows }</g>
                     <g>{ for remarks }</g>
-                    <text class="start soft" x={coord(LEFT)} y={coord(times_y)} font-size="14">
+                    <text class="start soft" x={coord(LEFT)} y={coord(time_labels_y)} font-size="14">
                         { format_time_rounded(from) }
                     </text>
-                    <text class="end soft" x={coord(width)} y={coord(times_y)} font-size="14">
+                    <text class="end soft" x={coord(width)} y={coord(time_labels_y)} font-size="14">
                         { format_time_rounded(from + window) }
                     </text>
                 </svg>

@@ -69,16 +69,16 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     // Memoised controls and parts of the picture keep their handlers.
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
-    let current = staged.session_at_playhead(&page, on_set, &on_press);
+    let session_at_playhead = staged.session_at_playhead(&page, on_set, &on_press);
 
-    let stage = staged.stage(&page, &current.config, &on_press);
-    let mut controls = use_controls(spec, &page, &current);
+    let stage = staged.stage(&page, &session_at_playhead.config, &on_press);
+    let mut controls = use_controls(spec, &page, &session_at_playhead);
     if let (Some(stage), Some(rule)) = (&stage, C::RULE) {
         controls.result = Some(stage.rule(rule));
     }
-    let stage_slots = stage.map_or_else(|| page.loading_slots(), |stage| stage.slots(&current.config));
+    let stage_slots = stage.map_or_else(|| page.loading_slots(), |stage| stage.slots(&session_at_playhead.config));
 
-    let sim_page = page.for_tabs(current);
+    let sim_page = page.for_tabs(session_at_playhead);
     let menu = staged.menu(&page, sim_page.as_ref(), on_press);
     let tabs = sim_page.map_or_else(placeholder, |sim_page| page.rest.view(|rest| (rest.tabs)(&sim_page)));
     let fingerprint = staged::use_fingerprint(&page);

@@ -38,30 +38,34 @@ impl Playback {
 #[hook]
 pub fn use_playback<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rest: &Rest<ClusterRest<C>>) -> Playback {
     let config = &session.config;
-    let until = config.scenario().live.until;
-    let paused_at = until.and(config.scenario().at);
+    let live_until = config.scenario().live.until;
+    let is_live = live_until.is_some();
+    let paused_at = if is_live { config.scenario().at } else { None };
 
     // Undo, navigation and every user action move a live run to the time in its configuration.
     let can_simulate = config.first_simulate().is_some() || rest.get().is_some();
-    let has_moved = use_has_moved(session, (until, paused_at, n_user_actions(config), can_simulate));
+    let has_moved = use_has_moved(session, (live_until, paused_at, n_user_actions(config), can_simulate));
     let rewind = use_memo((), |()| Cell::new(Rewind::default()));
     if has_moved {
-        rewind.set(Rewind { from: paused_at.and(until).unwrap_or_default(), selected: None });
+        // A paused run may have got further than its playhead.
+        let rewound_from = if paused_at.is_some() { live_until } else { None };
+        rewind.set(Rewind { from: rewound_from.unwrap_or_default(), selected: None });
     }
 
-    let previous = use_mut_ref(|| None::<Playhead>);
-    let played = if has_moved { None } else { previous.borrow().as_ref().map(Playhead::now) };
-    let staged = use_staged(session, layout, rest, played.max(until).unwrap_or_default());
+    let previous_playhead = use_mut_ref(|| None::<Playhead>);
+    let played_until = if has_moved { None } else { previous_playhead.borrow().as_ref().map(Playhead::now) };
+    let staged = use_staged(session, layout, rest, played_until.max(live_until).unwrap_or_default());
 
     let timeline = staged.timeline(config);
-    let at = paused_at.or(until).unwrap_or_else(|| config.initial_playhead(timeline.end()));
+    let at = paused_at.or(live_until).unwrap_or_else(|| config.initial_playhead(timeline.end()));
     let mut playhead = use_timeline(timeline, at, &pause_handler(session, layout, &rewind));
     if has_moved && playhead.is_open_ended() {
-        playhead = playhead.jumped(at, paused_at.is_none() && layout.mode.runs_on());
+        let plays = paused_at.is_none() && layout.mode.runs_on();
+        playhead = playhead.jumped(at, plays);
     }
 
     let playhead = use_autoplay(session, playhead);
-    previous.replace(Some(playhead.clone()));
+    previous_playhead.replace(Some(playhead.clone()));
     use_pause_at_goal(session, &playhead);
 
     Playback { staged, playhead, rewind }
@@ -100,7 +104,8 @@ fn use_pause_at_goal<C: LiveLab>(session: &Session<C>, playhead: &Playhead) {
     use_effect_with(session.mode().is_goal_reached() && playhead.is_open_ended(), move |is_reached| {
         if *is_reached {
             session.update_view_state(move |config| {
-                record_progress(config, at, false);
+                let is_playing = false;
+                record_progress(config, at, is_playing);
                 config.scenario_mut().at = Some(at);
             });
         }

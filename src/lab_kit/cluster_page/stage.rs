@@ -118,20 +118,25 @@ impl Stage {
         animated(&self.playhead, move |at| rule(&canvas, at))
     }
 
+    /// Renders the caption at `at`, and the button that leads back from a rewound run.
     fn caption(&self, at: Tick) -> Html {
-        let Rewind { from, selected } = self.rewind.get();
+        let Rewind { from: rewound_from, selected } = self.rewind.get();
+        let is_past = at < rewound_from;
         let model = &self.canvas.run.model;
-        let text = match selected.filter(|selected| at < from && *selected < model.results.len()) {
-            Some(selected) => model.explain_with(selected, from, self.why.narrate),
+        let replayed_result = selected.filter(|selected| is_past && *selected < model.results.len());
+        let text = match replayed_result {
+            Some(result) => model.explain_with(result, rewound_from, self.why.narrate),
             None => (self.caption)(&self.canvas.instant(at)),
         };
+
         let playhead = self.playhead.clone();
         let rewind = self.rewind.clone();
-        memo((text, at < from), move |(text, is_past)| {
+        memo((text, is_past), move |(text, is_past)| {
             let playhead = playhead.clone();
             let rewind = rewind.clone();
             let onclick = Callback::from(move |_: MouseEvent| {
-                playhead.jump(rewind.take().from, false);
+                let plays = false;
+                playhead.jump(rewind.take().from, plays);
                 // The pressed button is about to be hidden.
                 browser::focus(".player .play, .player .restart");
             });

@@ -60,6 +60,7 @@ pub fn use_staged<C: LiveLab>(
     let live = use_live_run(simulate, config, reached, session.is_user_edit);
 
     let run_finite = if is_live { None } else { rest.require().map(|rest| rest.finite) };
+    // The key is `None` until the code has loaded, so that its arrival runs the memo again.
     let inputs = run_finite.map(|_| (config.without_playhead(), layout.viewport.is_narrow));
     let finite = use_memo(inputs, |inputs| {
         let (config, is_narrow) = inputs.as_ref()?;
@@ -77,14 +78,17 @@ pub fn use_staged<C: LiveLab>(
 #[hook]
 pub fn use_fingerprint<C: LiveLab>(page: &Page<C>) -> Option<Rc<dyn Fn() -> String>> {
     // A live run has to be simulated again for it, so that is done only for a link that has one.
-    let is_linked = matches!(page.playback.staged, Staged::Live(_)) && page.config().scenario().trace.is_some();
-    let hash = if is_linked { page.rest.require().map(|rest| rest.shared.fingerprint) } else { None };
-    let of_live = use_memo(hash.map(|_| page.config().clone()), |config| Some(hash?(config.as_ref()?)));
+    let link_has_fingerprint =
+        matches!(page.playback.staged, Staged::Live(_)) && page.config().scenario().trace.is_some();
+    let hash = if link_has_fingerprint { page.rest.require().map(|rest| rest.shared.fingerprint) } else { None };
+    // The key is `None` until the code has loaded, so that its arrival runs the memo again.
+    let hashed_config = hash.map(|_| page.config().clone());
+    let live_fingerprint = use_memo(hashed_config, |config| Some(hash?(config.as_ref()?)));
 
     if let Staged::Finite(finite) = &page.playback.staged {
         return Some(finite.fingerprint.clone());
     }
-    let fingerprint = Rc::unwrap_or_clone(of_live)?;
+    let fingerprint = Rc::unwrap_or_clone(live_fingerprint)?;
     Some(Rc::new(move || fingerprint.clone()))
 }
 
@@ -135,7 +139,10 @@ impl Staged {
     /// Adds a fault, a repair or a request at the playhead.
     pub fn inject<C: LiveLab>(&self, page: &Page<C>, action: Action) {
         match self {
-            Staged::Live(_) => page.act(UserActionKind::Step(action), false),
+            Staged::Live(_) => {
+                let is_gesture = false;
+                page.act(UserActionKind::Step(action), is_gesture);
+            }
             Staged::Finite(_) => fork_at_playhead(&page.session, &page.playback.playhead, action),
             Staged::Loading => {}
         }
@@ -258,7 +265,8 @@ fn hold_handler<C: LiveLab>(session: &Session<C>, playback: &Playback) -> Callba
 
     Callback::from(move |reached| {
         rewind.set(Rewind { from: reached, selected: None });
-        session.update_view_state(move |config| record_progress(config, reached, false));
+        let is_playing = false;
+        session.update_view_state(move |config| record_progress(config, reached, is_playing));
     })
 }
 

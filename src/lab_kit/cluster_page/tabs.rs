@@ -143,8 +143,10 @@ impl<C: LiveLab> SimPage<C> {
         }
         let run = &live.run;
         let at = self.playhead.at;
+        // The sections read only who takes part, so the wide layout serves on any screen.
+        let is_narrow = false;
         let layouts =
-            (0..run.model.panels.len()).map(|panel| self.config().layout(&run.model, panel, at, false)).collect();
+            (0..run.model.panels.len()).map(|panel| self.config().layout(&run.model, panel, at, is_narrow)).collect();
         view(&live_sections::LiveRunView {
             run,
             layouts,

@@ -82,9 +82,11 @@ fn trim(key: &[u8]) -> &[u8] {
 fn summary_rows(imported: &ImportedKeys) -> Vec<usize> {
     let n_keys = imported.keys.len();
     let may_be_sum = |at: usize| at + 1 == n_keys && n_keys >= KEYS_MIN_FOR_SUM;
+    let is_sum = |at: usize| may_be_sum(at) && is_sum_of_rows_above(imported, at);
+    let is_first_or_footer = |at: usize| at == 0 || at + FOOTER_ROWS >= n_keys;
     let rows: Vec<usize> = (0..n_keys)
-        .filter(|at| n_keys > 1 && (*at == 0 || at + FOOTER_ROWS >= n_keys))
-        .filter(|at| is_summary_label(imported.keys.get(*at)) || may_be_sum(*at) && is_sum_of_rows_above(imported, *at))
+        .filter(|at| n_keys > 1 && is_first_or_footer(*at))
+        .filter(|at| is_summary_label(imported.keys.get(*at)) || is_sum(*at))
         .collect();
 
     let leaves_a_key = rows.len() < n_keys;

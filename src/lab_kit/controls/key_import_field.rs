@@ -81,6 +81,7 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
     let generation = use_memo((), |()| Cell::new(0_u32));
     {
         let generation = generation.clone();
+        // Unmounting the field stops the import in progress.
         use_effect_with((), move |()| move || generation.set(u32::MAX));
     }
 
@@ -89,6 +90,7 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
     let on_paste = paste_handler(importer.clone(), field.clone());
     let on_open = open_handler(importer.clone());
     let on_drop = drop_handler(importer.clone());
+    // A browser allows a drop only where `dragover` is cancelled.
     let on_over = Callback::from(|event: DragEvent| event.prevent_default());
 
     html! {
@@ -254,7 +256,7 @@ impl Importer {
         let n_bytes = (blob.size() as usize).min(BYTES_MAX + 1);
         let keeps_text = n_bytes <= self.text_max;
 
-        let mut whole = Vec::new();
+        let mut source_bytes = Vec::new();
         let mut parser = PieceParser::plain(n_bytes);
         let mut n_read = 0;
         let mut reported_ms = browser::clock_ms();
@@ -266,7 +268,9 @@ impl Importer {
                 break;
             }
 
-            if n_read == 0 {
+            let is_first_piece = n_read == 0;
+            let is_last_piece = end == n_bytes;
+            if is_first_piece {
                 parser = PieceParser::detect(&importers, &piece, n_bytes, options)?;
             } else if parser.decoder.is_none()
                 && let Some(encoding) = late_encoding(&importers, &piece, options)?
@@ -278,9 +282,9 @@ impl Importer {
                 continue;
             }
 
-            parser.feed(&piece, n_read == 0, end == n_bytes);
+            parser.feed(&piece, is_first_piece, is_last_piece);
             if keeps_text {
-                whole.extend_from_slice(&piece);
+                source_bytes.extend_from_slice(&piece);
             }
             n_read = end;
 
@@ -292,7 +296,7 @@ impl Importer {
 
         let imported = parser.reader.finish();
         // Keys in a URL are parsed without prompting the user, so convert the text to an unambiguous form.
-        let text = if parser.is_plain { String::from_utf8(whole).ok() } else { Some(to_csv(&imported)) };
+        let text = if parser.is_plain { String::from_utf8(source_bytes).ok() } else { Some(to_csv(&imported)) };
         Ok(KeyImport { imported, text: text.filter(|text| keeps_text && text.len() <= self.text_max) })
     }
 }

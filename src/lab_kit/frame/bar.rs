@@ -117,11 +117,12 @@ pub(super) fn mode_switch(layout: &LabLayout) -> Html {
     let has_predictions = !embed::hides("predictions") && layout.access.can_replace_scene;
     let has_goals = !embed::hides("challenges");
     let has_challenges = !embed::hides("panels") && (has_goals || has_predictions);
+    let has_play = true;
 
     html! {
         <div class="modes" role="group" aria-label="Mode">
             { mode_button(layout, "Story", Move::ResumeStory, mode.is_story(), layout.offers_story) }
-            { mode_button(layout, "Play", Move::Play, *mode == Mode::Play, true) }
+            { mode_button(layout, "Play", Move::Play, *mode == Mode::Play, has_play) }
             { mode_button(layout, "Challenges", Move::ListChallenges, mode.is_challenges(), has_challenges) }
         </div>
     }

@@ -125,7 +125,7 @@ impl LabLayout {
 
         // The style sheets cannot ask with `:has()`, which would search the picture after each of its changes.
         let has_choices = self.mode.exercise().is_some_and(|(exercise, _)| !exercise.choices().is_empty());
-        let has_input = placed.has_controls || has_choices && self.mode.awaits_answer();
+        let has_input = placed.has_controls || (has_choices && self.mode.awaits_answer());
 
         html! {
             <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}

@@ -39,21 +39,24 @@ pub(super) struct PlacedControls {
 impl PlacedControls {
     pub fn new(layout: &LabLayout, page: &PageSlots, shown: Shown) -> PlacedControls {
         // Theory is drawn from the settings, so it has the main controls even where the guide has none.
-        let has_main = shown.controls || layout.is_open(Tab::Theory) && !layout.is_asking();
+        let has_main = shown.controls || (layout.is_open(Tab::Theory) && !layout.is_asking());
         let [main, others] = page.controls.split(layout, has_main);
-        let has_controls = !main.is_empty() || layout.mode.is_challenges() && has_main;
+        let has_controls = !main.is_empty() || (layout.mode.is_challenges() && has_main);
         PlacedControls { main, others, has_controls }
     }
 }
 
+/// Renders the guide, the contents of the tabs, the main controls and the result.
 pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: PlacedControls) -> Html {
     let room = &layout.room;
     let PlacedControls { main, others, has_controls } = placed;
 
+    // Where the stage has no room for the strip, the Run tab shows it.
     let has_strip = !room.has_strip() && layout.is_open(Tab::Run) && shown.picture;
     let strip = if has_strip { page.strip.clone() } else { None };
-    let is_playing = page.playhead.as_ref().is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
-    let status = RunStatus { is_stale: page.is_stale, is_playing, is_estimating: false };
+    let plays_finished_run =
+        page.playhead.as_ref().is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
+    let status = RunStatus { is_stale: page.is_stale, is_playing: plays_finished_run, is_estimating: false };
 
     html! {
         <section class={classes!("beside", tab_id(room.tab()))} aria-label={page.aria_labels[1]}>
@@ -136,10 +139,13 @@ fn play_guide(layout: &LabLayout, page: &PageSlots) -> Html {
     }
 }
 
+/// Renders the lab's result and its figure, unless they are withheld or the panel has no place for them.
 fn result(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
     let controls = &page.controls;
-    let has_place = shown.controls || layout.mode.is_prediction() && shown.picture || layout.is_open(Tab::Working);
-    if !shown.results || !has_place || controls.result.is_none() && controls.figure.is_none() {
+    let is_pictured_prediction = layout.mode.is_prediction() && shown.picture;
+    let has_place = shown.controls || is_pictured_prediction || layout.is_open(Tab::Working);
+    let is_empty = controls.result.is_none() && controls.figure.is_none();
+    if !shown.results || !has_place || is_empty {
         return placeholder();
     }
     html! {

@@ -20,7 +20,8 @@ pub(super) fn player(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html
     let steps = (layout.mode.is_story() && !layout.is_presented).then(|| step_numbers(layout));
 
     // A clip that the text does not play keeps its clock beside the steps.
-    let has_clock = shown.clock || shown.results && layout.mode.is_story() && page.playhead.is_none();
+    let is_clip_in_story = layout.mode.is_story() && page.playhead.is_none();
+    let has_clock = shown.clock || (shown.results && is_clip_in_story);
     let clock = if has_clock && page.controls.editor.is_none() { page.clock.clone() } else { None };
     let steps_class = classes!("player-steps", (shown.clock && clock.is_some()).then_some("if-roomy"));
 

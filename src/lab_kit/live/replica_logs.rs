@@ -108,17 +108,17 @@ fn aligned_logs(
 
     let mut servers = vec![TimeSeries::default(); logs.len()];
     for at in times {
-        let now: Vec<Option<&LogState>> = logs.iter().map(|log| log.at(at)).collect();
-        let visible = greatest_entries(&now, n_cards);
+        let current_logs: Vec<Option<&LogState>> = logs.iter().map(|log| log.at(at)).collect();
+        let visible_entries = greatest_entries(&current_logs, n_cards);
 
-        for (index, (log, server)) in (0..).zip(now.into_iter().zip(&mut servers)) {
+        for (index, (log, server)) in (0..).zip(current_logs.into_iter().zip(&mut servers)) {
             let Some(log) = log else { continue };
             let is_stale = log.is_leader && leader.at(at) != Some(&index);
             let view = ServerView {
                 is_down: log.is_down,
                 is_leader: log.is_leader && !is_stale,
                 notes: if is_stale { vec!["stale leader".to_owned()] } else { log.notes.clone() },
-                cards: log_cards(log, &visible, committed_at, at),
+                cards: log_cards(log, &visible_entries, committed_at, at),
                 values: Vec::new(),
             };
             server.push(at, view);

@@ -63,12 +63,15 @@ impl Shown {
             Mode::Story { .. } => !is_asking && !mode.has_view(ViewOption::NoControls),
             Mode::Play => true,
         };
+        // A prediction is scripted, but has a clock once it is answered.
+        let student_may_play = mode.is_prediction() || !mode.is_scripted();
+
         Shown {
             picture,
             controls: host.is_editing || invites_changes,
             results: !is_asking,
             theory: !mode.awaits_answer(),
-            clock: picture && !is_asking && (mode.is_prediction() || !mode.is_scripted()),
+            clock: picture && !is_asking && student_may_play,
         }
     }
 }

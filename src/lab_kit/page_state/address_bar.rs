@@ -39,13 +39,13 @@ pub(crate) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Call
     let site = use_site();
 
     // The query that the state has come from, or has just been pushed as.
-    let known = use_mut_ref(|| Some(site.location.query.clone()));
+    let known_query = use_mut_ref(|| Some(site.location.query.clone()));
     {
         // Re-read the URL only on navigation. Our own debounced writes may be older than the latest edit.
-        let known = known.clone();
+        let known_query = known_query.clone();
         let query = site.location.query.clone();
         use_effect_with(site.navigation_id, move |_| {
-            if known.take().as_ref() != Some(&query) {
+            if known_query.take().as_ref() != Some(&query) {
                 on_open.emit(query);
             }
         });
@@ -57,19 +57,25 @@ pub(crate) fn use_address_bar<C: Config>(state: &Rc<PageState<C>>, on_open: Call
         let before = previous.replace(state.clone());
         remember_latest(&state);
 
-        let has_moved = before.mode() != state.mode() || before.is_presented != state.is_presented;
-        let mut timer = None;
-        if state.cause == Cause::Move && has_moved {
-            write_move(&site, &before, &state, &known);
+        let has_mode_changed = before.mode() != state.mode() || before.is_presented != state.is_presented;
+        let mut debounce_timer = None;
+        if state.cause == Cause::Move && has_mode_changed {
+            write_move(&site, &before, &state, &known_query);
         } else {
-            timer = Some(replace_later(site, state));
+            debounce_timer = Some(replace_later(site, state));
         }
-        move || drop(timer)
+        // The next change cancels a write that is still waiting.
+        move || drop(debounce_timer)
     });
 }
 
-/// Writes the state after a move at once. If that adds an entry to the history, `known` gets its query.
-fn write_move<C: Config>(site: &Site, before: &PageState<C>, state: &PageState<C>, known: &RefCell<Option<String>>) {
+/// Writes the state after a move at once. If that adds an entry to the history, `known_query` gets its query.
+fn write_move<C: Config>(
+    site: &Site,
+    before: &PageState<C>,
+    state: &PageState<C>,
+    known_query: &RefCell<Option<String>>,
+) {
     let query = carried_over(&site.location.query, state.to_query());
     if before.is_presented || before.mode().is_same_place(state.mode()) {
         site.replace_query.emit(query);
@@ -77,7 +83,7 @@ fn write_move<C: Config>(site: &Site, before: &PageState<C>, state: &PageState<C
     }
 
     replace_entry(site, before);
-    known.replace(Some(query.clone()));
+    known_query.replace(Some(query.clone()));
     site.push_in_page.emit(Location { route: site.location.route.clone(), query });
 }
 

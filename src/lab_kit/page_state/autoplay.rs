@@ -32,7 +32,7 @@ pub fn use_autoplay<C: Config>(session: &Session<C>, playhead: Playhead) -> Play
     if let Mode::Challenge { exercise, phase: Phase::Open } = mode
         && (!playhead.is_open_ended() || mode.is_prediction())
     {
-        return playhead.jumped(start_time(exercise), false);
+        return playhead.paused_at(start_time(exercise));
     }
 
     if !is_cued {
@@ -49,7 +49,7 @@ fn start_playback(story: &[Exercise], mode: &Mode, cause: Cause, playhead: Playh
     // The end of Play's run would answer the predictions about it.
     let hides_end = *mode == Mode::ChallengeList && !playhead.is_open_ended();
     if mode.is_text_only() || hides_end {
-        return playhead.jumped(Tick::ZERO, false);
+        return playhead.paused_at(Tick::ZERO);
     }
     if let Some(segment) = segment(story, mode) {
         return playhead.playing(segment);

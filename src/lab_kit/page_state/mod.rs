@@ -242,8 +242,10 @@ impl<C: Config> PageState<C> {
             }
             Action::Press { at, change } => self.press(at, change),
             Action::Restart(scene) => {
+                // A restart is exactly one cue, whether or not `edit` counts one.
                 let n_cues = self.n_cues + 1;
-                self.edit(scene, false);
+                let is_gesture = false;
+                self.edit(scene, is_gesture);
                 self.cause = Cause::Move;
                 self.n_cues = n_cues;
             }
@@ -273,18 +275,24 @@ impl<C: Config> PageState<C> {
         self.host.own_story
     }
 
-    /// Applies a change of view. A text that is about one run does not let it turn into another unnoticed.
+    /// Applies a change of view, such as a moved playhead, without adding an undo step.
+    ///
+    /// While a text describes one run, a change that alters the run counts as an edit, and is ignored if it would move
+    /// the end of a live run.
     fn update_view(&mut self, change: Change<C>) {
         let mut scene = self.scene().clone();
         change(&mut scene);
-        if self.mode().runs_on() && !self.mode().is_prediction() || scene::is_same(&scene, self.scene()) {
+
+        let may_run_change = self.mode().runs_on() && !self.mode().is_prediction();
+        if may_run_change || scene::is_same(&scene, self.scene()) {
             self.history.present.scene = scene;
         } else if scene::live_until(&scene) == scene::live_until(self.scene()) {
-            self.edit(scene, true);
+            let is_gesture = true;
+            self.edit(scene, is_gesture);
         }
     }
 
-    /// Shows a scene that the user has made by hand.
+    /// Shows a scene that the user has made by hand. A gesture replaces the current screen, and adds no undo step.
     fn edit(&mut self, scene: C, is_gesture: bool) {
         if scene == *self.scene() || self.mode().forbids(self.scene(), &scene) {
             return;
@@ -336,31 +344,33 @@ impl<C: Config> PageState<C> {
         Some(mode)
     }
 
-    /// Doing by hand what a step's button says counts as pressing it. A scene that fits neither step is taken over.
-    /// Making the scene of one of a task's outcomes counts as that attempt.
+    /// Returns the mode in which the story goes on after the user has edited a step's scene into `scene`.
+    ///
+    /// Doing by hand what a step's button says counts as pressing it. Making the scene of one of a task's outcomes
+    /// counts as that attempt. A scene that fits neither this step nor the next is taken over.
     fn story_after_edit(&self, index: usize, step: &'static Exercise, phase: Phase, scene: &C) -> Mode {
         let in_phase = |phase| Mode::Story { index, step, phase };
         let advance = |step| Mode::Story { index: index + 1, step, phase: Phase::start(step) };
-        let stay = in_phase(if phase == Phase::TakenOver { Phase::start(step) } else { phase });
-        let shown = stay.outcome().map_or(step, |outcome| &outcome.shown);
+        let on_this_step = in_phase(if phase == Phase::TakenOver { Phase::start(step) } else { phase });
+        let shown_step = on_this_step.outcome().map_or(step, |outcome| &outcome.shown);
 
         // A lecturer's goal may be scored, so it must be judged even if its solution is the next step's scene.
-        let awaits_verdict = self.own_story().is_some() && step.is_goal() && !stay.is_goal_reached();
-        let may_advance = !stay.awaits_answer() && !awaits_verdict;
-        let next = if may_advance { self.exercises().story.get(index + 1) } else { None };
+        let awaits_verdict = self.own_story().is_some() && step.is_goal() && !on_this_step.is_goal_reached();
+        let may_advance = !on_this_step.awaits_answer() && !awaits_verdict;
+        let next_step = if may_advance { self.exercises().story.get(index + 1) } else { None };
 
         // A step's very scene takes precedence over one that only fits its text.
-        if is_scene_of(scene, shown) {
-            return stay;
+        if is_scene_of(scene, shown_step) {
+            return on_this_step;
         }
-        if let Some(next) = next
-            && is_scene_of(scene, next)
+        if let Some(next_step) = next_step
+            && is_scene_of(scene, next_step)
         {
-            return advance(next);
+            return advance(next_step);
         }
 
-        if scene::fits(scene, shown) {
-            return stay;
+        if scene::fits(scene, shown_step) {
+            return on_this_step;
         }
         if scene::fits(scene, step) || scene::is_part_way(scene, step) {
             return in_phase(Phase::start(step));
@@ -371,8 +381,8 @@ impl<C: Config> PageState<C> {
             return in_phase(Phase::Answered(Some(attempt)));
         }
 
-        match next {
-            Some(next) if !next.is_goal() && scene::fits(scene, next) => advance(next),
+        match next_step {
+            Some(next_step) if !next_step.is_goal() && scene::fits(scene, next_step) => advance(next_step),
             _ => in_phase(Phase::TakenOver),
         }
     }

@@ -152,14 +152,18 @@ impl Mode {
 
     /// Returns whether the story waits for an answer, or for a better attempt at its task.
     pub fn awaits_answer(&self) -> bool {
-        self.is_asking() || self.task().is_some() && !self.outcome().is_some_and(|outcome| outcome.is_right)
+        let is_solved = || self.outcome().is_some_and(|outcome| outcome.is_right);
+        self.is_asking() || (self.task().is_some() && !is_solved())
     }
 
     /// Returns whether the text decides what is played, so that the user needs no player.
     pub fn is_scripted(&self) -> bool {
-        matches!(self, Mode::Summary | Mode::ChallengeList)
-            || self.is_prediction()
-            || self.is_story() && self.exercise().is_some() && self.free_goal().is_none()
+        match self {
+            Mode::Summary | Mode::ChallengeList => true,
+            Mode::Play | Mode::Story { phase: Phase::TakenOver, .. } => false,
+            Mode::Story { .. } => self.free_goal().is_none(),
+            Mode::Challenge { .. } => self.is_prediction(),
+        }
     }
 
     pub(super) fn phase_mut(&mut self) -> Option<&mut Phase> {
@@ -260,7 +264,7 @@ impl Mode {
     pub fn is_same_place(&self, other: &Mode) -> bool {
         match (self, other) {
             (Mode::Challenge { exercise, .. }, Mode::Challenge { exercise: other, .. }) => exercise.id == other.id,
-            _ => self == other || self.is_story() && other.is_story(),
+            _ => self == other || (self.is_story() && other.is_story()),
         }
     }
 }

@@ -160,7 +160,8 @@ impl<C: Config> PageState<C> {
 
     fn show_solution(&mut self) {
         if let Mode::Story { step: Exercise { solution: Some(solution), .. }, .. } = *self.mode() {
-            return self.edit(scene::parse(solution), false);
+            let is_gesture = false;
+            return self.edit(scene::parse(solution), is_gesture);
         }
         let Mode::Challenge { exercise, .. } = self.mode() else { return };
         let Some(solution) = &exercise.solution else { return };

@@ -60,7 +60,8 @@ impl<C: Config> PageState<C> {
 
         // Undo returns to the moment of the press.
         self.history.present.scene = scene::with_playhead(self.scene().clone(), at);
-        self.edit(scene::with_playhead(pressed, effect.end), false);
+        let is_gesture = false;
+        self.edit(scene::with_playhead(pressed, effect.end), is_gesture);
         self.n_cues += 1;
 
         // A press that completes a task opens its outcome, which has its own playhead and part of the run.

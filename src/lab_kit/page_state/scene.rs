@@ -84,8 +84,8 @@ pub fn fits<C: Config>(config: &C, step: &Exercise) -> bool {
         return true;
     }
     let values: Vec<String> = step.controls.iter().map(|key| value(config, key)).collect();
-    let allows_any =
-        step.is_goal() || step.takeaway.is_empty() && step.other_values.is_empty() && step.outcomes.is_empty();
+    let states_no_outcome = step.takeaway.is_empty() && step.other_values.is_empty() && step.outcomes.is_empty();
+    let allows_any = step.is_goal() || states_no_outcome;
     let is_allowed = allows_any || step.other_values.contains(&values.join(" "));
     let free_keys = if is_allowed { step.controls.join(" ") } else { String::new() };
     differs_only_in(config, &parse(&step.scene.query), &free_keys)

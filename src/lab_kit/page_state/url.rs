@@ -106,26 +106,28 @@ impl<C: Config> PageState<C> {
         let mut params = QueryParams::parse(&mode_query);
         let exercises = host.exercises(C::LAB);
 
-        let is_default = params.take_known("scene", |name| (name == "default").then_some(()), unknown("default"));
+        let names_default_scene =
+            params.take_known("scene", |name| (name == "default").then_some(()), unknown("default")).is_some();
         let (parsed, mut warnings) = C::from_query(&scene_query);
-        let mut given = (!scene_query.is_empty() || is_default.is_some()).then_some(parsed);
+        let mut linked_scene = (!scene_query.is_empty() || names_default_scene).then_some(parsed);
         let slide = params.take_text(presenter_link::KEY);
-        let named = target(exercises, &mut params, slide.as_deref(), &host);
+        let named_target = target(exercises, &mut params, slide.as_deref(), &host);
 
         // A lock or a goal sets a task, so its run waits at the start unless the link says otherwise.
         let has_time = query::value_of(&scene_query, "at").is_some() || query::is_live(&scene_query);
-        if host.replaces_story && named.is_none() && !has_time {
-            given = given.map(|given| scene::with_playhead(given, Tick::ZERO));
+        if host.replaces_story && named_target.is_none() && !has_time {
+            linked_scene = linked_scene.map(|linked| scene::with_playhead(linked, Tick::ZERO));
         }
 
-        let offers_story = offers_story(&host, named.as_ref(), given.is_some());
-        let play_start = match &given {
-            Some(given) if host.is_embedded && named.is_none() => given.clone(),
+        let offers_story = offers_story(&host, named_target.as_ref(), linked_scene.is_some());
+        let play_start = match &linked_scene {
+            Some(linked_scene) if host.is_embedded && named_target.is_none() => linked_scene.clone(),
             _ if host.replaces_story => scene::with_playhead(C::default(), Tick::ZERO),
             _ => scene::parse(&exercises.play.scene.query),
         };
-        let target = named.unwrap_or(if given.is_none() && offers_story { Target::Step(0) } else { Target::Play });
-        let mut screen = Self::screen_of(&exercises.story, target, given, &play_start, &mut params);
+        let target =
+            named_target.unwrap_or(if linked_scene.is_none() && offers_story { Target::Step(0) } else { Target::Play });
+        let mut screen = Self::screen_of(&exercises.story, target, linked_scene, &play_start, &mut params);
         if screen.mode.is_story() && !offers_story {
             screen.mode = Mode::Play;
         }

@@ -90,38 +90,40 @@ impl PartialEq for SheetProps {
     }
 }
 
+/// Renders a problem one part at a time, and then its summary. It opens at the first part that is not done.
 #[component]
 fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     let attempts = use_state(|| answers::replay(&problem.parts, answers));
-    // The number of parts stands for the summary.
-    let current = use_state(|| attempts.iter().take_while(|attempt| attempt.is_done).count());
+    // The index of the part on screen. One past the last part stands for the summary.
+    let open_part = use_state(|| attempts.iter().take_while(|attempt| attempt.is_done).count());
     let site = use_site();
     let field = use_node_ref();
     let is_narrow = use_viewport().is_narrow;
-    let copied = use_state(|| "");
+    let copy_status = use_state(|| "");
 
-    let at = *current;
-    let is_done = attempts.get(at).is_none_or(|attempt| attempt.is_done);
-    use_part_focus(at, is_done);
+    let part_index = *open_part;
+    let is_done = attempts.get(part_index).is_none_or(|attempt| attempt.is_done);
+    use_part_focus(part_index, is_done);
 
-    let on_press = press_handler(problem.clone(), attempts.clone(), at, links, &site);
-    let setter = current.setter();
+    let on_press = press_handler(problem.clone(), attempts.clone(), part_index, links, &site);
+    let setter = open_part.setter();
     let on_go = Callback::from(move |to| setter.set(to));
 
-    let part = problem.parts.get(at);
+    let part = problem.parts.get(part_index);
+    let is_at_summary = part.is_none();
     let is_picking = !is_done && part.is_some_and(|part| matches!(part.expected, Expected::Set(_)));
     let figure = Figure {
-        part: part.map(|_| at),
+        part: (!is_at_summary).then_some(part_index),
         is_done,
         is_after_marking: true,
-        picked: attempts.get(at).map_or(0, |attempt| attempt.picked),
+        picked: attempts.get(part_index).map_or(0, |attempt| attempt.picked),
         on_press: is_picking.then(|| on_press.reform(Press::Toggle)),
         is_narrow,
     };
 
-    let question = part.map(|part| Question { part, attempt: &attempts[at], field: &field, on_press });
+    let question = part.map(|part| Question { part, attempt: &attempts[part_index], field: &field, on_press });
     let GuideContent { words, feedback, moves } = match &question {
-        Some(question) => part_view(question, at, problem.parts.len(), &on_go),
+        Some(question) => part_view(question, part_index, problem.parts.len(), &on_go),
         None => summary(problem, &attempts, links),
     };
 
@@ -132,24 +134,24 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
                 <section id={STAGE_ID} class="stage" aria-label="The problem">
                     { statement(problem, links.number) }
                     <div class="canvas"><div class="squared">{ (problem.picture)(&figure) }</div></div>
-                    { solution(&problem.parts, &attempts, at) }
+                    { solution(&problem.parts, &attempts, part_index) }
                 </section>
                 <section class="beside" aria-label="Your answers">
                     <div class="panel-body">
                         <form class="guide" onsubmit={question.as_ref().map(Question::on_submit)}>
-                            { so_far(&problem.parts[..at], question.is_some()) }
-                            <div key={format!("words {at}")}>{ words }</div>
+                            { so_far(&problem.parts[..part_index], !is_at_summary) }
+                            <div key={format!("words {part_index}")}>{ words }</div>
                             <div class="feedback" data-announce="guide">{ feedback }</div>
-                            <div key={format!("moves {at} {is_done}")} class="moves">{ moves }</div>
+                            <div key={format!("moves {part_index} {is_done}")} class="moves">{ moves }</div>
                         </form>
-                        { for (!embed::is_embedded()).then(|| for_a_class(&site, links, &copied)) }
+                        { for (!embed::is_embedded()).then(|| for_a_class(&site, links, &copy_status)) }
                     </div>
                 </section>
-                <div class="player">{ progress(&attempts, at, &on_go) }</div>
+                <div class="player">{ progress(&attempts, part_index, &on_go) }</div>
                 // The lab's Working tab would solve a problem that a package scores.
                 if !embed::is_in_package() {
                     <nav class="elsewhere" aria-label="Problems">
-                        { for part.map(|_| links.another("")) }
+                        { for (!is_at_summary).then(|| links.another("")) }
                         { links.link("", "Back to the lab", links.back.as_deref().unwrap_or("mode=play")) }
                     </nav>
                 }
@@ -179,13 +181,13 @@ fn press_handler(
     links: &Links,
     site: &Site,
 ) -> Callback<Press> {
-    let own = if links.number.is_some() { links.keeping_back(links.own.clone()) } else { links.own.clone() };
+    let own_query = if links.number.is_some() { links.keeping_back(links.own.clone()) } else { links.own.clone() };
     let replace_query = site.replace_query.clone();
     let kind = links.number.and_then(|number| ProblemKind::of_number(links.lab, number));
 
     Callback::from(move |press| {
-        let mut next = (*attempts).clone();
-        let Some((attempt, part)) = next.get_mut(at).zip(problem.parts.get(at)) else { return };
+        let mut updated = (*attempts).clone();
+        let Some((attempt, part)) = updated.get_mut(at).zip(problem.parts.get(at)) else { return };
         if attempt.is_done {
             return;
         }
@@ -201,11 +203,11 @@ fn press_handler(
             save_result(kind, at, part, attempt);
         }
 
-        let written = answers::write(&next);
-        if !written.is_empty() {
-            replace_query.emit(format!("{own}&{}", query::write(&[(ANSWERS_KEY, written)])));
+        let answers_text = answers::write(&updated);
+        if !answers_text.is_empty() {
+            replace_query.emit(format!("{own_query}&{}", query::write(&[(ANSWERS_KEY, answers_text)])));
         }
-        attempts.set(next);
+        attempts.set(updated);
     })
 }
 

@@ -74,6 +74,7 @@ struct PlayerProps {
     real: RealRun<'static>,
 }
 
+/// Plays the recording of an exhibit, beside the list of its steps.
 #[component]
 fn Player(PlayerProps { gallery, index, real }: &PlayerProps) -> Html {
     let exhibit = &EXHIBITS[*index];
@@ -81,14 +82,14 @@ fn Player(PlayerProps { gallery, index, real }: &PlayerProps) -> Html {
     let replay = use_memo(viewport.is_narrow, |is_narrow| {
         Replay::new(real, *is_narrow, &|cast| (gallery.picture)(cast, *is_narrow))
     });
-    let opening = replay.time_of(exhibit.opens_at).unwrap_or(replay.end());
-    let playhead = use_timeline(replay.clone(), opening, &Callback::noop());
+    let opens_at = replay.time_of(exhibit.opens_at).unwrap_or(replay.end());
+    let playhead = use_timeline(replay.clone(), opens_at, &Callback::noop());
 
-    let current = replay.step_at(playhead.at);
-    let rows = replay.steps.iter().enumerate().map(|(index, step)| step_row(step, index == current));
+    let current_step = replay.step_at(playhead.at);
+    let rows = replay.steps.iter().enumerate().map(|(index, step)| step_row(step, index == current_step));
     let method = real.settings.map_or_else(|| METHOD.to_owned(), |settings| format!("{METHOD} Settings: {settings}."));
     let operations = replay.run.systems[0].experiment.recording.operations();
-    let history = history_link::links(gallery.lab, &[(real.system, operations)], replay.end());
+    let history_links = history_link::links(gallery.lab, &[(real.system, operations)], replay.end());
 
     html! {
         <>
@@ -97,12 +98,14 @@ fn Player(PlayerProps { gallery, index, real }: &PlayerProps) -> Html {
                 <div>
                     <p class="real-product"><b>{ format!("Recorded on {} {}", real.system, real.version) }</b></p>
                     <div class="squared">{ picture(&replay, &playhead) }</div>
-                    { controls(&replay, &playhead, opening) }
-                    <p class="real-caption" data-announce="caption">{ caption(&replay.steps[current], playhead.at) }</p>
+                    { controls(&replay, &playhead, opens_at) }
+                    <p class="real-caption" data-announce="caption">
+                        { caption(&replay.steps[current_step], playhead.at) }
+                    </p>
                 </div>
                 <ol aria-label="Recorded steps">{ for rows }</ol>
             </div>
-            { comparison(exhibit, history) }
+            { comparison(exhibit, history_links) }
             { hint(method) }
         </>
     }

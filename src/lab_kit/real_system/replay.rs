@@ -195,18 +195,20 @@ impl RealTrace {
             RealMoment::Event(event) => event,
         };
 
-        let joins_last = steps.last().is_some_and(|last| last.real_time == real_time);
-        let index = steps.len() - usize::from(joins_last);
+        let joins_last_step = steps.last().is_some_and(|last| last.real_time == real_time);
+        let index = steps.len() - usize::from(joins_last_step);
         let at = start(index);
         let caption = match *event {
             RealEvent::Fact(..) => return,
             RealEvent::Operation(ref real) => {
+                // A request always has a step of its own.
                 let at = start(steps.len());
                 return steps.push(ReplayStep::new(real_time, at, self.add_request(at, real)));
             }
             RealEvent::Value { server, value } => {
                 let caption = self.add_value(at, server, value);
-                if joins_last {
+                // The step keeps the caption that it has.
+                if joins_last_step {
                     return;
                 }
                 caption
@@ -219,6 +221,7 @@ impl RealTrace {
             RealEvent::Note(sentence) => format!("{sentence}."),
         };
 
+        // A moment that joins the last step replaces its caption.
         steps.truncate(index);
         steps.push(ReplayStep::new(real_time, at, with_display_names(&caption)));
     }
@@ -286,8 +289,8 @@ impl RealTrace {
     /// Adds a response. It shares its request's step if nothing has happened in between.
     fn add_response(&mut self, steps: &mut Vec<ReplayStep>, op: OpId, real: &RealOperation<'static>) {
         let invoked = self.operations[op.0 as usize].invoked;
-        let request = steps.pop_if(|last| last.settled == invoked);
-        let sent = if request.is_some() { invoked + HOP } else { start(steps.len()) };
+        let request_step = steps.pop_if(|last| last.settled == invoked);
+        let sent = if request_step.is_some() { invoked + HOP } else { start(steps.len()) };
         let returned = sent + HOP;
 
         let client = Endpoint::Client(real.client);
@@ -305,8 +308,8 @@ impl RealTrace {
         self.add_event(returned, EventKind::Returned(op));
 
         let [client_name, server_name] = [client, server].map(display_name);
-        let interim = match request {
-            Some(request) => request.caption,
+        let interim = match request_step {
+            Some(request_step) => request_step.caption,
             None if is_answered => format!("{server_name} answers {client_name}."),
             None => format!("{client_name} is still waiting."),
         };

@@ -57,7 +57,8 @@ impl Sequence {
                 { for self.messages.iter().map(|sent| message(sent, width)) }
             </>
         };
-        picture([width, bottom], self.description, false, content)
+        let has_controls = false;
+        picture([width, bottom], self.description, has_controls, content)
     }
 }
 

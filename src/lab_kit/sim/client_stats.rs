@@ -101,7 +101,7 @@ fn find_conflicts(experiment: &Experiment, causality: &Causality, is_ordered_on_
         // Without a response, a write's causal past is known only if the protocol fixes it at request time. In
         // other protocols the write must show through its effects.
         let is_observable = is_ordered_on_request || lost.iter().any(|other| key_of(*other) == write.key);
-        write.outcome.is_done() || is_observable && is_served(experiment, write)
+        write.outcome.is_done() || (is_observable && is_served(experiment, write))
     });
 
     let conflicts = pairs.into_iter().map(|pair @ (first, second)| {

@@ -164,29 +164,30 @@ impl Causality {
         lost: &[OpId],
         merges: bool,
     ) -> Resolution {
-        let mut up = replicas.iter().filter(|(_, is_up)| *is_up).map(|(stored, _)| served(stored, key));
-        let all = up.next().unwrap_or_default();
-        if all.is_empty() || up.any(|other| other != all) {
+        let mut served_by_replica = replicas.iter().filter(|(_, is_up)| *is_up).map(|(stored, _)| served(stored, key));
+        let values = served_by_replica.next().unwrap_or_default();
+        if values.is_empty() || served_by_replica.any(|other| other != values) {
             return Resolution::Diverged;
         }
         if let Some(lost_write) = [first, second].into_iter().find(|write| lost.contains(write)) {
             return Resolution::Lost(lost_write);
         }
 
-        let is_set = all.iter().all(|(_, value)| matches!(value, Value::Set(_)));
-        if all.len() > 1 {
-            let all_equal = all.iter().all(|(_, value)| *value == all[0].1);
+        let is_set = values.iter().all(|(_, value)| matches!(value, Value::Set(_)));
+        if values.len() > 1 {
+            let all_equal = values.iter().all(|(_, value)| *value == values[0].1);
             return if merges && (is_set || all_equal) { Resolution::Merged } else { Resolution::Siblings };
         }
         if is_set {
             return Resolution::Merged;
         }
 
-        let has = |write: OpId| all.iter().any(|(stored, _)| *stored == write || self.depends_on(*stored, write));
-        if has(first) && has(second) {
+        let survives =
+            |write: OpId| values.iter().any(|(stored, _)| *stored == write || self.depends_on(*stored, write));
+        if survives(first) && survives(second) {
             Resolution::Replaced
         } else {
-            Resolution::Overwritten(if has(second) { first } else { second })
+            Resolution::Overwritten(if survives(second) { first } else { second })
         }
     }
 }
@@ -198,21 +199,25 @@ fn served(stored: &[StoredValue], key: ShortStr) -> Vec<(OpId, &Value)> {
 }
 
 /// Computes the causal past of each write.
+///
+/// It replays the trace, and tracks the writes that each replica knows of and that each message carries. A write's past
+/// is what its coordinator knows when it receives the request or when it responds, depending on the protocol.
 fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> Vec<WriteSet> {
     let index_of = |op: OpId| writes.iter().position(|write| write.id == op);
-    let mut at_replica: Vec<WriteSet> = vec![0; trace.n_replicas.into()];
-    let mut in_message: Vec<WriteSet> = vec![0; trace.journeys.len()];
+    let mut replica_pasts: Vec<WriteSet> = vec![0; trace.n_replicas.into()];
+    let mut message_pasts: Vec<WriteSet> = vec![0; trace.journeys.len()];
     let mut pasts: Vec<WriteSet> = vec![0; writes.len()];
 
     for event in &trace.events {
         let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { continue };
         let is_sent = matches!(event.what, EventKind::Sent(_));
-        let at = message.0 as usize;
-        let record = &trace.journeys[at];
+        let message_index = message.0 as usize;
+        let record = &trace.journeys[message_index];
         let Endpoint::Replica(replica) = (if is_sent { record.from } else { record.to }) else { continue };
-        let replica_past = &mut at_replica[usize::from(replica)];
+        let replica_past = &mut replica_pasts[usize::from(replica)];
 
-        let original = original(trace, at);
+        let original = original(trace, message_index);
+        let is_duplicate = message_index != original;
         match &trace.parcels[original] {
             Payload::Request(request) if !is_sent => {
                 let Some(index) = index_of(request.op) else { continue };
@@ -224,11 +229,11 @@ fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> V
                 let Some(index) = index_of(answer.op) else { continue };
                 pasts[index] = *replica_past;
             }
-            Payload::Peer(content) if is_sent && at == original => {
-                let carried = &mut in_message[at];
+            Payload::Peer(content) if is_sent && !is_duplicate => {
+                let carried = &mut message_pasts[message_index];
                 P::carried_keys(content, &mut |key| *carried |= *replica_past & writes_to(key, writes));
             }
-            Payload::Peer(_) if !is_sent => *replica_past |= in_message[original],
+            Payload::Peer(_) if !is_sent => *replica_past |= message_pasts[original],
             _ => {}
         }
     }

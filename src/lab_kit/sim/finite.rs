@@ -158,10 +158,11 @@ impl FiniteRun {
         let captioned = run.run.clone();
         let drawn = run.canvas(overlay);
         let result = move |at| run.latest_results(at);
+        let is_asking = false;
         RunClip {
             stops,
             frame: Rc::new(move |at| drawn.static_view(at, describe(&drawn, at, describe_system))),
-            caption: Rc::new(move |at| strip_terms(&caption(&Instant::at(&captioned, at, false)))),
+            caption: Rc::new(move |at| strip_terms(&caption(&Instant::at(&captioned, at, is_asking)))),
             result: Rc::new(result),
         }
     }
@@ -256,14 +257,15 @@ fn is_item_lost(facts: &RunFacts, write: OpId, at: Tick) -> bool {
     matches!(facts.operation(write).action, Command::Add(_)) && facts.loss_of(write).is_some_and(|loss| loss.at <= at)
 }
 
+/// Prepares a system's finished run for the picture: what its servers hold at each time, and its anomalies.
 fn recorded_cluster(system: &System) -> RecordedCluster {
     let System { experiment, index, styles, stored_at, explanations, facts, .. } = system.clone();
-    let has_values = !experiment.recording.operations().is_empty();
+    let has_requests = !experiment.recording.operations().is_empty();
     let is_merging = experiment.merges;
     let names = Names::of(index.recording());
     let holdings_at = Rc::new(move |at| {
         // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
-        let mut replicas = if has_values { stored_at(at) } else { Vec::new() };
+        let mut replicas = if has_requests { stored_at(at) } else { Vec::new() };
         if !is_merging {
             return holdings(&replicas, names);
         }
@@ -286,6 +288,7 @@ fn recorded_cluster(system: &System) -> RecordedCluster {
     }
 
     let n_replicas = experiment.recording.n_replicas();
+    // The replicas after the home replicas are spares, if there are any.
     let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
     RecordedCluster { styles, explanations, facts, first_spare, ..cluster }
 }

@@ -28,7 +28,7 @@ pub type OnSteps = Callback<(Vec<Step>, bool)>;
 pub fn fork(steps: &[Step], at: Tick, action: Action) -> Result<Vec<Step>, StepError> {
     let is_request = |action: &Action| matches!(action, Action::Ask(_));
     let adds_fault = !is_request(&action);
-    let stays = |step: &&Step| is_request(&step.deed) || !adds_fault && !names_message(&step.deed);
+    let stays = |step: &&Step| is_request(&step.deed) || (!adds_fault && !names_message(&step.deed));
     if at > AT_MAX {
         return Err(StepError::Limit(ms(at)));
     }

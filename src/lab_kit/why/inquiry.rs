@@ -114,10 +114,10 @@ pub fn inquire<C: Explained>(Question { config, subject, locked }: &Question<C>)
 
     let moments = facts.moments(anomaly);
     let case = Case { facts, anomaly, moments: &moments };
-    let in_force = config.in_force(case.operation().invoked);
+    let config_in_force = config.in_force(case.operation().invoked);
 
     let mut steps: Vec<InquiryStep> = moments.iter().map(|moment| step(&wording, subject.system, moment)).collect();
-    if let Some(extra) = in_force.extra_moment(&case) {
+    if let Some(extra) = config_in_force.extra_moment(&case) {
         // The anomaly itself stays last.
         let index = moments.partition_point(|moment| moment.at <= extra.at).min(moments.len().saturating_sub(1));
         steps.insert(index, step(&wording, subject.system, &extra));
@@ -132,8 +132,8 @@ pub fn inquire<C: Explained>(Question { config, subject, locked }: &Question<C>)
         question: wording.question(anomaly),
         statement: wording.statement(anomaly),
         steps,
-        remark: in_force.remark(&case),
-        rule: in_force.rule(&case),
+        remark: config_in_force.remark(&case),
+        rule: config_in_force.rule(&case),
         reruns: Some(reruns(config, &case, subject.system, locked)),
     }
 }
@@ -167,6 +167,7 @@ fn step(wording: &Wording, system: usize, moment: &Moment) -> InquiryStep {
     }
 }
 
+/// Lists the changes that might have prevented an anomaly: the lab's remedies, and the removal of each recent fault.
 fn reruns<C: Explained>(config: &C, case: &Case, system: usize, locked: &[&str]) -> Reruns {
     let anomaly = *case.anomaly;
     let are_moves_fixed = locked.contains(&FAULTS_KEY);
@@ -176,9 +177,11 @@ fn reruns<C: Explained>(config: &C, case: &Case, system: usize, locked: &[&str])
     let mut tried = settings(&base, case, locked);
     let mut faults: Vec<(usize, Fault)> = base.faults(base.names()).into_iter().enumerate().collect();
     faults.retain(|(_, fault)| fault.at <= anomaly.at);
+    // Only the latest faults are tried.
     let n_untested = faults.len().saturating_sub(REMOVALS_MAX);
     for (index, fault) in faults.into_iter().skip(n_untested) {
-        tried.push((removal(fault, !are_moves_fixed), base.without_fault(index)));
+        let is_offered = !are_moves_fixed;
+        tried.push((removal(fault, is_offered), base.without_fault(index)));
     }
     let (changes, changed) = tried.into_iter().unzip();
 

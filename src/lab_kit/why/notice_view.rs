@@ -46,6 +46,7 @@ pub fn show_notice<C: Config>(context: &WhyContext<C>, state: &WhyState, on_ask:
     notice_parts(standing, is_paused, run, layout, playhead, on_ask)
 }
 
+/// Renders the notice of an anomaly, with its "Why?" button. `is_paused` says whether the playhead rests there.
 fn notice_parts(
     Notice { system, anomaly, pauses }: Notice,
     is_paused: bool,
@@ -59,35 +60,36 @@ fn notice_parts(
     let term = wording.term(&anomaly);
     let statement = wording.statement(&anomaly);
 
-    let place = run.titles.get(system).map(|title| format!(" ({title})")).unwrap_or_default();
-    let name = if is_paused {
-        format!("[{}](term:{}){place}:", capitalised(term.text.to_owned()), term.id)
+    let in_system = run.titles.get(system).map(|title| format!(" ({title})")).unwrap_or_default();
+    let lead_in = if is_paused {
+        format!("[{}](term:{}){in_system}:", capitalised(term.text.to_owned()), term.id)
     } else if anomaly.kind.is_failure() {
         // The statement of a failure already names it.
-        format!("Earlier{place}:")
+        format!("Earlier{in_system}:")
     } else {
-        format!("Earlier, a [{}](term:{}){place}:", term.text, term.id)
+        format!("Earlier, a [{}](term:{}){in_system}:", term.text, term.id)
     };
 
     let onclick =
         on_ask.reform(move |_| Subject { system, facts: facts.clone(), op: anomaly.op, anomaly: Some(anomaly) });
-    let ask = html! { <button type="button" class="primary" {onclick}>{ "Why?" }</button> };
-    let has_stopped = is_paused && pauses && playhead.at < playhead.end;
+    let ask_button = html! { <button type="button" class="primary" {onclick}>{ "Why?" }</button> };
+    // Only the first notice of a kind pauses, and at the end of a run there is nothing to resume.
+    let is_paused_by_notice = is_paused && pauses && playhead.at < playhead.end;
     let notice = html! {
         <div class="why-notice">
-            <p class="say"><b>{ with_terms(&name) }</b>{ " " }{ with_terms(&statement) }</p>
-            <p class="hidden-name" hidden={!has_stopped}>{ "The run is paused." }</p>
+            <p class="say"><b>{ with_terms(&lead_in) }</b>{ " " }{ with_terms(&statement) }</p>
+            <p class="hidden-name" hidden={!is_paused_by_notice}>{ "The run is paused." }</p>
             <div class="why-offer">
-                { ask.clone() }
-                { resume_button(playhead, has_stopped) }
+                { ask_button.clone() }
+                { resume_button(playhead, is_paused_by_notice) }
                 <div class="if-roomy">{ pause_switch(playhead) }</div>
             </div>
         </div>
     };
 
     Why {
-        caption: has_stopped.then(|| format!("Paused at the first {}.", term.text)),
-        offer: (has_stopped && layout.room.tab().is_some()).then_some(ask),
+        caption: is_paused_by_notice.then(|| format!("Paused at the first {}.", term.text)),
+        offer: (is_paused_by_notice && layout.room.tab().is_some()).then_some(ask_button),
         notice: Some(notice),
         ..Why::default()
     }

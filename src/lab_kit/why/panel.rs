@@ -149,8 +149,8 @@ fn badge(verdict: Option<Verdict>) -> Html {
 }
 
 fn changes(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>) -> Html {
-    let settings = change_list(props, reruns, findings, false);
-    let removals = change_list(props, reruns, findings, true);
+    let settings = change_list(props, reruns, findings, ChangeKind::Setting);
+    let removals = change_list(props, reruns, findings, ChangeKind::Removal);
     let no_remedy = findings.and_then(|findings| words::no_remedy(reruns, &findings.outcomes));
     let cause = findings.and_then(|findings| words::cause(reruns, &findings.cause));
 
@@ -166,12 +166,19 @@ fn changes(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>) -> 
     }
 }
 
-/// Renders the changes on offer that remove a fault, or the others.
-fn change_list(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>, are_removals: bool) -> Html {
+/// What a change does: it alters settings, or removes a fault.
+#[derive(Clone, Copy, PartialEq)]
+enum ChangeKind {
+    Setting,
+    Removal,
+}
+
+/// Renders the changes of one kind that are on offer.
+fn change_list(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>, listed: ChangeKind) -> Html {
     let mut rows = Vec::new();
     for (index, change) in reruns.changes.iter().enumerate() {
-        let is_removal = change.candidate == Candidate::Removal;
-        if change.is_offered && is_removal == are_removals {
+        let kind = if change.candidate == Candidate::Removal { ChangeKind::Removal } else { ChangeKind::Setting };
+        if change.is_offered && kind == listed {
             rows.push(change_row(props, reruns, index, findings.map(|findings| &findings.outcomes[index])));
         }
     }

@@ -44,6 +44,7 @@ pub fn render_why<C: Explained>(context: &WhyContext<C>) -> Why {
     let mut reached = run.reached;
     let mut why = match state.inquiry_about(identity) {
         Some((open, view)) => {
+            // An inquiry remembers how far its run had got. A rerun that is being watched is another run.
             if !matches!(view, InquiryView::Watch(_)) {
                 reached = open.reached;
             }
@@ -69,7 +70,8 @@ pub fn render_why<C: Explained>(context: &WhyContext<C>) -> Why {
 fn resume_handler(playhead: Playhead) -> Callback<()> {
     Callback::from(move |()| {
         if !playhead.latest().is_playing {
-            playhead.jump(playhead.now(), true);
+            let plays = true;
+            playhead.jump(playhead.now(), plays);
         }
     })
 }

@@ -51,15 +51,17 @@ impl PartialEq for PanelProps {
     }
 }
 
+/// Judges the open goal, and renders the challenge, its controls and its banner into their hosts on the page.
 #[component]
 fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let status = use_context::<RunStatus>().unwrap_or_default();
-    let goal = if layout.own_goal.is_none() { layout.mode.goal() } else { None };
-    let judgement = use_judgement(judge, goal, status);
+    // An `own_goal` brings its verdict with it.
+    let goal_to_judge = if layout.own_goal.is_none() { layout.mode.goal() } else { None };
+    let judgement = use_judgement(judge, goal_to_judge, status);
 
     // New settings with the old run could meet a goal that neither meets alone, and the picture must show it first.
-    let is_met = layout.own_goal.as_ref().map_or(judgement.is_met(), |own| own.is_met);
-    let is_met = is_met && !status.is_stale && !status.is_playing;
+    let is_judged_met = layout.own_goal.as_ref().map_or(judgement.is_met(), |own| own.is_met);
+    let is_met = is_judged_met && !status.is_stale && !status.is_playing;
     use_report_goal_reached(layout, is_met);
     let banner = use_host_banner(layout, judge, status);
 
@@ -68,12 +70,12 @@ fn Panel(PanelProps { layout, judge, sections }: &PanelProps) -> Html {
     let is_pending = status.is_stale || status.is_estimating || status.is_playing;
     let step_extras = use_step_extras(layout, &judgement, is_pending);
     use_challenge_focus(layout);
-    let saved = use_activity();
+    let saved_activity = use_activity();
 
     let has_goal = layout.mode.is_challenges() && layout.mode.goal().is_some();
     let controls = if has_goal { goal_controls(layout, sections.clone()) } else { placeholder() };
     let content = match (&layout.mode, &layout.own_goal) {
-        (Mode::ChallengeList, _) => ChallengeList::new(layout, &saved).view(),
+        (Mode::ChallengeList, _) => ChallengeList::new(layout, &saved_activity).view(),
         (_, Some(own)) => own.view.clone(),
         (Mode::Challenge { exercise, phase }, _) if exercise.is_question() && !layout.is_presented => {
             prediction_panel(layout, exercise, *phase, layout.playhead().as_ref())

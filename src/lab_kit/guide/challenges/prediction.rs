@@ -50,8 +50,9 @@ fn feedback_and_buttons(
         && !question.is_text_only
         && !has_played(question, Some(playhead))
     {
-        let said = choice.map(|choice| verdict(question, choice, false));
-        return (said, vec![skip_button(question, playhead)]);
+        let reveals_answer = false;
+        let own_choice = choice.map(|choice| verdict(question, choice, reveals_answer));
+        return (own_choice, vec![skip_button(question, playhead)]);
     }
 
     let mut buttons: Vec<Html> = onward(layout, question).into_iter().collect();
@@ -61,15 +62,18 @@ fn feedback_and_buttons(
     (Some(feedback(question, choice)), buttons)
 }
 
+/// Renders whether the choice was right, the takeaway, and the mistake behind a wrong choice.
 fn feedback(question: &Exercise, choice: Option<usize>) -> Html {
     let is_wrong = choice.is_some() && choice != question.correct();
     let mistake = match (&question.answer, choice) {
         (Answer::Choice { mistakes, .. }, Some(choice)) => mistakes.get(choice).map_or("", String::as_str),
         _ => "",
     };
+    let reveals_answer = true;
+
     html! {
         <div class={classes!("takeaway", is_wrong.then_some("wrong"))}>
-            <div>{ for choice.map(|choice| verdict(question, choice, true)) }</div>
+            <div>{ for choice.map(|choice| verdict(question, choice, reveals_answer)) }</div>
             <p>{ with_terms(&question.takeaway) }</p>
             <p class="belief" hidden={mistake.is_empty()}>{ dynamic_text(mistake.to_owned()) }</p>
         </div>

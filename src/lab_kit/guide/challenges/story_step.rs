@@ -43,11 +43,11 @@ pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending
             number_form(index, answer, &field, error, onsubmit)
         }
         (Answer::Number { answer, .. }, Phase::Answered(choice)) => {
-            let said = (is_typed_here && !typed.text.is_empty()).then_some(typed.text.as_str());
+            let typed_answer = (is_typed_here && !typed.text.is_empty()).then_some(typed.text.as_str());
             html! {
                 <div class="answered">
                     <p class="asked" dir="auto">{ dynamic_text(step.ask.clone()) }</p>
-                    { number_verdict(layout, answer, choice, said) }
+                    { number_verdict(layout, answer, choice, typed_answer) }
                 </div>
             }
         }

@@ -57,7 +57,7 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 3]> {
     Some([clicks, popups, keys])
 }
 
-/// Acts on a key press. Returns whether the key was handled.
+/// Acts on a key press, and returns whether it was handled. `had_popup` says whether a definition or a menu was open.
 fn handle_key(event: &KeyboardEvent, had_popup: bool, on_end: &Callback<()>) -> bool {
     // The picture and the history strip handle the arrow keys themselves.
     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {

@@ -395,14 +395,15 @@ impl Presentation {
 
     // --- Rendering
 
+    /// Renders a slide: its headline and sidebar, above the buttons that move through the presentation.
     fn view(&self, content: SlideContent) -> Html {
         let mode = &self.layout.mode;
         let has_control =
             mode.is_story() && mode.exercise().is_some_and(|(step, _)| !step.controls.is_empty() || step.is_goal());
         // While the run is paused, "next" resumes it, and only the P key presses this button.
         let shows_pause = content.pause.is_some() && self.run_state() == RunState::Playing;
-        let (label, on_next) = content.next.unwrap_or_default();
-        let is_last = label.is_empty();
+        let (next_label, on_next) = content.next.unwrap_or_default();
+        let is_last = next_label.is_empty();
 
         html! {
             <section class={classes!("story", content.class, has_control.then_some("has-control"))} aria-label="Story">
@@ -411,7 +412,7 @@ impl Presentation {
                 <div class="hall-bar">
                     <p class="story-moves">
                         <button type="button" class="primary" data-hall="next" hidden={is_last} onclick={on_next}>
-                            { dynamic_text(label) }
+                            { dynamic_text(next_label) }
                         </button>
                         <button type="button" data-hall="pause" hidden={!shows_pause} disabled={content.pause.is_none()}
                             onclick={content.pause}>

@@ -28,11 +28,11 @@ fn Tools(ToolsProps { on_move }: &ToolsProps) -> Html {
         browser::set_fullscreen(false);
         Move::EndPresentation
     });
-    let on_end = on_exit.reform(|_: MouseEvent| ());
+    let on_exit_click = on_exit.reform(|_: MouseEvent| ());
     use_effect_with((), move |()| {
-        let keys = remote::listen(on_exit);
+        let key_listener = remote::listen(on_exit);
         move || {
-            drop(keys);
+            drop(key_listener);
             remote::unblank_screen();
         }
     });
@@ -43,11 +43,11 @@ fn Tools(ToolsProps { on_move }: &ToolsProps) -> Html {
 
     html! {
         <p class="hall-tools">
-            { tool("end", "End (Escape)", "M6 6 18 18M18 6 6 18", on_end) }
+            { tool("end", "End (Escape)", END_ICON, on_exit_click) }
             if browser::can_fullscreen() {
-                { tool("fill", "Full screen (F)", "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15", on_fullscreen) }
+                { tool("fill", "Full screen (F)", FULLSCREEN_ICON, on_fullscreen) }
             }
-            { tool("dark", "Black screen (.)", "M4 5H20V16H4ZM9 20H15", on_blank) }
+            { tool("dark", "Black screen (.)", BLANK_ICON, on_blank) }
             { tool("link", "Copy the link to this screen (L)", LINK_ICON, on_copy) }
             <span data-announce="">{ dynamic_text(*copy_status) }</span>
         </p>
@@ -66,6 +66,9 @@ fn copy_handler(site: Site, status: UseStateSetter<&'static str>) -> Callback<Mo
     })
 }
 
+const END_ICON: &str = "M6 6 18 18M18 6 6 18";
+const FULLSCREEN_ICON: &str = "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15";
+const BLANK_ICON: &str = "M4 5H20V16H4ZM9 20H15";
 const LINK_ICON: &str =
     "M10 14 14 10M11 7.5 13.5 5A3.9 3.9 0 0 1 19 10.5L16.5 13M13 16.5 10.5 19A3.9 3.9 0 0 1 5 13.5L7.5 11";
 

@@ -70,6 +70,7 @@ struct SearchViewProps<P: Protocol + PartialEq + 'static> {
     on_found: Callback<Rc<Counterexample>>,
 }
 
+/// Runs the search with ever more steps, and renders its progress and its result.
 #[component]
 fn SearchView<P>(SearchViewProps { spec, names, user_run, other_systems, on_found }: &SearchViewProps<P>) -> Html
 where
@@ -77,7 +78,8 @@ where
 {
     let n_steps = use_state(|| spec.scope.n_steps);
     // A user who has already violated the property may want to find a shorter run unaided, so hide the result.
-    let is_revealed = use_state(|| user_run.is_none());
+    let has_user_violated = user_run.is_some();
+    let is_revealed = use_state(|| !has_user_violated);
 
     let property = spec.property;
     let spec = SearchSpec { scope: Scope { n_steps: *n_steps, ..spec.scope }, ..spec.clone() };
@@ -91,20 +93,21 @@ where
     use_play_when_found(found.clone(), *is_revealed, on_found.clone());
     use_automatic_lengthening(n_steps.clone(), found_none);
 
-    let is_past_automatic = found_none && *n_steps == AUTO_STEPS_MAX || *n_steps > AUTO_STEPS_MAX;
-    let more = match found {
+    let has_automatic_search_failed = found_none && *n_steps == AUTO_STEPS_MAX;
+    let is_past_automatic = has_automatic_search_failed || *n_steps > AUTO_STEPS_MAX;
+    let run_or_longer_button = match found {
         Some(found) => found_run(found, *names, is_revealed.clone(), on_found.clone()),
         None if is_past_automatic => longer_button(n_steps, found_none),
         None => html! {},
     };
     let conclusion =
         answer.map(|answer| answer_sentence(property, &answer, *user_run, *is_revealed)).unwrap_or_default();
-    let other_systems = if *is_revealed && user_run.is_some() { other_systems.clone() } else { String::new() };
+    let other_systems = if *is_revealed && has_user_violated { other_systems.clone() } else { String::new() };
 
     html! {
         <section class="found-run" aria-label={strings::SHORTEST}>
             <div data-announce="">{ paragraph(conclusion) }{ paragraph(other_systems) }</div>
-            { more }
+            { run_or_longer_button }
             { jobs::progress_bar(&search_job.progress, &strings::PROGRESS) }
         </section>
     }

@@ -14,13 +14,16 @@ pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, name
     let witnesses = Witnesses { violation, operations: recording.operations() };
     let first = witnesses.describe(0, with_start);
     let second = witnesses.describe(1, with_start);
+    let value_seen = |nth| witnesses.describe(nth, seen);
 
     match &violation.kind {
         ViolationKind::AckedWriteLost { held } => {
             format!("{first} was done, and is lost to the replicas that are up: they hold {}", all_of(held))
         }
         ViolationKind::StaleRead | ViolationKind::ReadYourWrites => witnesses.missed_write(),
-        ViolationKind::MonotonicReads => format!("{}, though {}, which is newer", witnesses.saw(0), witnesses.saw(1)),
+        ViolationKind::MonotonicReads => {
+            format!("{first} saw {}, though {second} saw {}, which is newer", value_seen(0), value_seen(1))
+        }
         ViolationKind::Diverged { key, left, right } => {
             let one = names.server(left.replica);
             let other = names.server(right.replica);
@@ -32,7 +35,7 @@ pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, name
         }
         ViolationKind::ConsistentPrefix => {
             let cause = witnesses.describe(2, request_name);
-            format!("{}, though {}, which came after {cause}", witnesses.saw(0), witnesses.saw(1))
+            format!("{first} saw {}, though {second} saw {}, which came after {cause}", value_seen(0), value_seen(1))
         }
         ViolationKind::TwoLeaders { left, right } => {
             let one = names.server(*left);
@@ -40,18 +43,20 @@ pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, name
             format!("{first} was acknowledged by {one}, and {second} by {other}, while both led")
         }
         ViolationKind::NotLinearizable(explanation) => {
-            let first_saw = witnesses.saw(0);
+            let value = value_seen(0);
             match explanation.reason {
                 Reason::Siblings if witnesses.get(0).is_some_and(saw_one_value) => {
-                    format!("{first_saw}, merged from several writes, where one copy has the last one")
+                    format!("{first} saw {value}, merged from several writes, where one copy has the last one")
                 }
-                Reason::Siblings => format!("{first_saw}, and one copy has one value"),
+                Reason::Siblings => format!("{first} saw {value}, and one copy has one value"),
                 Reason::OldAfterWrite => witnesses.missed_write(),
-                Reason::OldAfterNew => format!("{first_saw}, though {} before, which is newer", witnesses.saw(1)),
-                Reason::SameBefore => format!("{first_saw}, which {second} saw too, and both changed it"),
+                Reason::OldAfterNew => {
+                    format!("{first} saw {value}, though {second} saw {} before, which is newer", value_seen(1))
+                }
+                Reason::SameBefore => format!("{first} saw {value}, which {second} saw too, and both changed it"),
                 Reason::NoPlace => {
                     let possible: Vec<String> = explanation.could_hold.iter().map(all_of).collect();
-                    format!("{first_saw}, where one copy would hold {}", possible.join(" or "))
+                    format!("{first} saw {value}, where one copy would hold {}", possible.join(" or "))
                 }
             }
         }
@@ -75,14 +80,13 @@ impl Witnesses<'_> {
         self.get(nth).map(describe).unwrap_or_default()
     }
 
-    /// Formats `Ben’s read of x at 41 ms saw 1`.
-    fn saw(&self, nth: usize) -> String {
-        format!("{} saw {}", self.describe(nth, with_start), self.describe(nth, seen))
-    }
-
+    /// Says that the first witness, a read, missed the second, a write.
     fn missed_write(&self) -> String {
-        let done = self.describe(1, |write| write.returned.map(ms).unwrap_or_default());
-        format!("{}, though {} was done at {done} ms", self.saw(0), self.describe(1, request_name))
+        let read = self.describe(0, with_start);
+        let value = self.describe(0, seen);
+        let write = self.describe(1, request_name);
+        let done_ms = self.describe(1, |write| write.returned.map(ms).unwrap_or_default());
+        format!("{read} saw {value}, though {write} was done at {done_ms} ms")
     }
 }
 

@@ -205,6 +205,11 @@ pub fn hidden_shortfall(system: Probability, target: Probability) -> Option<Stri
     (!system.reaches(target) && system.percent() == target.percent()).then(|| shortfall(system, target))
 }
 
+/// Returns the target as a probability if the user has entered one. [`target`] falls back on a default instead.
+pub fn entered_target(config: &AvailabilityConfig) -> Option<Probability> {
+    config.target.is_some().then(|| target(config))
+}
+
 /// Returns the target as a probability.
 pub fn target(config: &AvailabilityConfig) -> Probability {
     Spec::percent(config.target_or_default()).map_or(Probability::UP, |spec| Probability::from_spec(&spec))

@@ -85,6 +85,7 @@ fn draw_votes(number: u32, rng: &mut SimRng) -> Vec<u32> {
     votes
 }
 
+/// Poses a problem about the quorums at the playhead, or explains why they do not suit one.
 fn ask(config: &QuorumConfig) -> Posed {
     // In a live run, the sliders' moves are timed changes.
     let now = config.scenario.at.or(config.scenario.live.until).unwrap_or_default();
@@ -99,15 +100,15 @@ fn ask(config: &QuorumConfig) -> Posed {
     let config = Rc::new(config.clone());
     let analysis = Analysis::of(&config);
     let writes = &analysis.writes;
-    let blocking = writes.smallest_blocking().unwrap_or(0);
+    let blocking_set = writes.smallest_blocking().unwrap_or(0);
 
     let mut parts: Vec<Part> = smallest_read_quorum(&config).into_iter().collect();
     parts.push(minimal_write_quorum(&config, writes));
-    let crashes_part = parts.len();
-    parts.push(crashes_survived(&config, writes, blocking));
-    let (_, available) = ClosedForm::new(&config).availability;
-    if problem::is_markable(available) {
-        parts.push(write_availability(&config, writes, available));
+    let crashes_part_index = parts.len();
+    parts.push(crashes_survived(&config, writes, blocking_set));
+    let (_, writes_available) = ClosedForm::new(&config).availability;
+    if problem::is_markable(writes_available) {
+        parts.push(write_availability(&config, writes, writes_available));
     }
 
     let has_faults =
@@ -118,8 +119,9 @@ fn ask(config: &QuorumConfig) -> Posed {
         remark: if has_faults { "The faults of the run are left out." } else { "" },
         parts,
         picture: Box::new(move |figure| {
-            let shows_worst_case = figure.is_done && figure.part == Some(crashes_part);
-            picture(&drawn, figure, if shows_worst_case { blocking } else { 0 })
+            let shows_worst_case = figure.is_done && figure.part == Some(crashes_part_index);
+            let crashed_set = if shows_worst_case { blocking_set } else { 0 };
+            picture(&drawn, figure, crashed_set)
         }),
         run: Box::new(move |quorum| query_with_only(&config, quorum)),
     })

@@ -38,28 +38,28 @@ impl<'a> Calculation<'a> {
         self.steps.iter().filter(|step| self.dependence.is_none() && step.path.depth() > 0)
     }
 
-    /// Renders the `listed` steps, and the formula with its reason. A highlighted step takes the place of those two,
-    /// and the downtime `so_far` that of the formula.
+    /// Renders the `listed` steps, and the formula with its result and its reason. A highlighted step replaces the
+    /// formula and the reason. `downtime_so_far`, if given, replaces the formula and the result.
     pub fn view(
         &self,
         context: &EditorContext,
         system: Option<Probability>,
-        so_far: Option<String>,
+        downtime_so_far: Option<String>,
         listed: Vec<Html>,
     ) -> Html {
-        let equation = context.highlights.current().and_then(|highlight| highlight.equation.as_ref());
-        let formula = match (&so_far, equation) {
+        let highlighted = context.highlights.current().and_then(|highlight| highlight.equation.as_ref());
+        let formula = match (&downtime_so_far, highlighted) {
             (Some(_), _) => strings::DOWN_SO_FAR.to_owned(),
-            (None, Some(equation)) => equation.left_side(),
+            (None, Some(highlighted)) => highlighted.left_side(),
             (None, None) => format!("{} = ", self.formula()),
         };
-        let result = match (so_far, equation) {
+        let result = match (downtime_so_far, highlighted) {
             (Some(downtime), _) => downtime,
-            (None, Some(equation)) => equation.result.clone(),
+            (None, Some(highlighted)) => highlighted.result.clone(),
             (None, None) => system.map_or_else(|| "?".to_owned(), digits(self.config)),
         };
-        let reason = match equation {
-            Some(equation) => math(&equation.title),
+        let reason = match highlighted {
+            Some(highlighted) => math(&highlighted.title),
             None => with_terms(&self.reason(system)),
         };
 

@@ -23,18 +23,20 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = availability_static::
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = AvailabilityConfig::from_query(&props.query).0;
     let lines = working_lines(&config);
-    let end = lines.len().max(1) as u64;
+    let end_s = lines.len().max(1) as u64;
     let result = result_lines(&config);
 
     // The blocks of a common cause are the first step of the working.
-    let as_asked = AvailabilityConfig { beta: Decimal::ZERO, ..config.clone() };
+    let without_common_cause = AvailabilityConfig { beta: Decimal::ZERO, ..config.clone() };
     let frame = move |at| {
-        let shown = if second(at) < end { ["?".to_owned(), String::new()] } else { result.clone() };
-        diagram_with_result(if second(at) == 0 { &as_asked } else { &config }, true, shown)
+        let shown = if second(at) < end_s { ["?".to_owned(), String::new()] } else { result.clone() };
+        let drawn = if second(at) == 0 { &without_common_cause } else { &config };
+        let is_narrow = true;
+        diagram_with_result(drawn, is_narrow, shown)
     };
 
     RunClip {
-        stops: (0..=end).map(Tick::from_secs).collect(),
+        stops: (0..=end_s).map(Tick::from_secs).collect(),
         frame: Rc::new(frame),
         caption: Rc::new(move |at| lines[..lines.len().min(second(at) as usize)].join("\n")),
         result: Rc::new(|_| None),

@@ -164,19 +164,22 @@ fn line_sample(class: &'static str) -> Html {
     html! { <svg viewBox="0 0 24 8" aria-hidden="true">{ path(class, "M0 4H24".to_owned()) }</svg> }
 }
 
+/// Plots the reliability over time of the system and of one component. Dragging moves the end of the mission.
 fn chart(props: &PlayProps, mission: &MissionRun) -> Html {
     let context = &props.context;
     let config = &context.session.config;
     let plot = Plot::new(axis_end(props), context.is_narrow);
-    let floor = plot.y(0.0);
+    let zero_y = plot.y(0.0);
 
     let name = compared_component(context);
-    let one = config.life(&name);
-    let system = plot.line(|t| mission.model.reliability(t));
-    let crossover = mission.model.crossover(one).filter(|at| *at < plot.end);
+    let component_life = config.life(&name);
+    let system_line = plot.line(|t| mission.model.reliability(t));
+    let crossover = mission.model.crossover(component_life).filter(|at| *at < plot.end);
 
-    let t = mission.hours;
-    let reading = format!("R({}) = {}", in_hours(t), precise(mission.reliability));
+    let target_line = strings::entered_target(config).map(|target| plot.level(target.up)).unwrap_or_default();
+    let n_ticks = if context.is_narrow { 2 } else { 4 };
+    let end_h = mission.hours;
+    let reading = format!("R({}) = {}", in_hours(end_h), precise(mission.reliability));
     let label =
         format!("Reliability over time of the system and of one {}. {reading}", strings::component_label(&name));
 
@@ -194,16 +197,16 @@ fn chart(props: &PlayProps, mission: &MissionRun) -> Html {
             onpointerup={on_release.clone()}
             onpointercancel={on_release}
         >
-            { path("area", format!("{system}V{}H{}z", coord(floor), coord(LEFT))) }
-            { plot.axes(if context.is_narrow { 2 } else { 4 }) }
-            { path("goal", config.target.map(|_| plot.level(strings::target(config).up)).unwrap_or_default()) }
-            { path("one", plot.line(|t| one.reliability(t))) }
-            { path("system", system) }
-            { path("cursor", format!("M{} {}V{}", coord(plot.x(t)), coord(TOP - 5.0), coord(floor))) }
+            { path("area", format!("{system_line}V{}H{}z", coord(zero_y), coord(LEFT))) }
+            { plot.axes(n_ticks) }
+            { path("goal", target_line) }
+            { path("one", plot.line(|t| component_life.reliability(t))) }
+            { path("system", system_line) }
+            { path("cursor", format!("M{} {}V{}", coord(plot.x(end_h)), coord(TOP - 5.0), coord(zero_y))) }
             <g>{ for mission.mttf.map(|mttf| plot.mttf_marker(mttf)) }</g>
-            <g>{ for crossover.map(|at| plot.crossover_marker(at, one.reliability(at).up)) }</g>
-            { plot.dot("mission-end", t, mission.reliability.up) }
-            { plot.label("reading", (plot.x(t), TOP - 9.0), reading) }
+            <g>{ for crossover.map(|at| plot.crossover_marker(at, component_life.reliability(at).up)) }</g>
+            { plot.dot("mission-end", end_h, mission.reliability.up) }
+            { plot.label("reading", (plot.x(end_h), TOP - 9.0), reading) }
         </svg>
     }
 }

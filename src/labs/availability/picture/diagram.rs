@@ -194,9 +194,11 @@ fn crash_button(block: &BlockBox, vm: &ViewModel, context: &EditorContext) -> Op
         }
     });
 
-    let is_invited = session.mode().awaits_answer() && n_crashed(config, name).0 == 0;
+    let is_intact = || matches!(n_crashed(config, name), (0, _));
+    let is_invited = session.mode().awaits_answer() && is_intact();
     let class = classes!("block", is_invited.then_some("invited"));
-    let label = block_name(config, component, false) + if is_invited { ": crash it" } else { "" };
+    let is_root = false;
+    let label = block_name(config, component, is_root) + if is_invited { ": crash it" } else { "" };
     Some(html! {
         <g key={key(&block.path)} role="button" tabindex="0" {class} aria-label={label} {onclick} {onkeydown}>
             { block_shape(block, vm, config) }

@@ -38,7 +38,7 @@ pub fn result_lines(config: &AvailabilityConfig) -> [String; 2] {
     lines.unwrap_or_default()
 }
 
-/// Renders a configuration's diagram, with `lines` in the place of the result.
+/// Renders a configuration's diagram, with the two given lines in the place of the result.
 pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, [result, detail]: [String; 2]) -> Html {
     let vm = view_model(&config.diagram, if is_narrow { NARROW } else { WIDE }, Replicas::Chained, &causes(config));
     let mut label = describe_diagram(config);
@@ -65,7 +65,7 @@ pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, [result
             { ana(vm.ends[0]) }
             <g>{ for vm.blocks.iter().chain(&vm.copies).map(|block| block_with_header(block, &vm, config)) }</g>
             { cause_boxes(&vm) }
-            <g>{ for vm.folds.iter().map(|(middle, n)| fold(*middle, *n)) }</g>
+            <g>{ for vm.folds.iter().map(|(centre, n)| fold(*centre, *n)) }</g>
             <g class="outcome">
                 { spaced_text("up", (middle, height - 2 * font_size), font_size * 3 / 2, result) }
                 { spaced_text("down", (middle, height - font_size / 2), font_size, detail) }

@@ -111,7 +111,7 @@ struct Extent {
 
 /// Lays out a diagram. Replicas are always stacked if any are replicated again.
 pub fn view_model(diagram: &Diagram, metrics: Metrics, replicas: Replicas, causes: &[Cause]) -> ViewModel {
-    let is_nested = diagram.instances().iter().any(|it| it.id[it.name.as_str().len()..].contains('.'));
+    let has_nested_replicas = diagram.instances().iter().any(|it| it.id[it.name.as_str().len()..].contains('.'));
     let mut vm = ViewModel {
         metrics,
         width: 0,
@@ -123,7 +123,7 @@ pub fn view_model(diagram: &Diagram, metrics: Metrics, replicas: Replicas, cause
         causes: causes.to_vec(),
         cause_boxes: Vec::new(),
         folds: Vec::new(),
-        replicas: if is_nested { Replicas::Stacked } else { replicas },
+        replicas: if has_nested_replicas { Replicas::Stacked } else { replicas },
     };
 
     let root = diagram.root();
@@ -133,7 +133,8 @@ pub fn view_model(diagram: &Diagram, metrics: Metrics, replicas: Replicas, cause
     let end = MARGIN + 2 * metrics.lead + extent.main;
     vm.wire(&path, &[(MARGIN, axis), (MARGIN + metrics.lead, axis)]);
     vm.wire(&path, &[(end - metrics.lead, axis), (end, axis)]);
-    vm.place(root, path, (MARGIN + metrics.lead, axis), (1, 1));
+    let first_of_one = (1, 1);
+    vm.place(root, path, (MARGIN + metrics.lead, axis), first_of_one);
 
     vm.width = end + MARGIN;
     vm.height = axis + extent.after + MARGIN;
@@ -245,6 +246,7 @@ impl ViewModel {
         (position, n_siblings): (usize, usize),
     ) {
         let extent = self.own_extent(block, path.depth());
+        // A common cause is a box in series, after the block.
         if let Some(availability) = self.cause_of(block) {
             let left = start + extent.main + FORK;
             self.wire(&path, &[(left - FORK, axis), (left, axis)]);
@@ -263,15 +265,15 @@ impl ViewModel {
             replica_wires: None,
         });
 
-        let join = start + extent.main;
+        let end = start + extent.main;
         if block.kind() == BlockKind::Series {
             self.place_series(block.children(), &path, (start, axis));
         } else if let Some(n) = self.n_chained(block) {
             self.place_chain(&block.children()[0], &path, n, (start, axis));
         } else if let Some(names) = block.as_bridge() {
-            self.place_bridge(names.map(Block::Component), &path, [start, join], axis);
+            self.place_bridge(names.map(Block::Component), &path, [start, end], axis);
         } else {
-            self.place_branches(block, &path, [start, join], axis);
+            self.place_branches(block, &path, [start, end], axis);
         }
     }
 

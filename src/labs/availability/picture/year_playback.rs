@@ -103,11 +103,12 @@ pub fn use_year_playback(session: &Session<AvailabilityConfig>, run: &Availabili
         _ => YearPlayback::default(),
     });
     let playhead = use_timeline(playback.clone(), playback.end(), &Callback::noop());
-    let is_new = use_is_cued(session);
+    let is_cued = use_is_cued(session);
 
     let playhead = if session.mode().is_asking() {
-        playhead.jumped(Tick::ZERO, false)
-    } else if is_new {
+        let plays = false;
+        playhead.jumped(Tick::ZERO, plays)
+    } else if is_cued {
         playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
     } else {
         playhead

@@ -78,6 +78,7 @@ struct FirstStep {
     is_assumed: bool,
 }
 
+/// Poses a problem about the diagram, or explains why it cannot be worked out by hand.
 fn ask(config: &AvailabilityConfig) -> Posed {
     if has_common_cause(config) {
         return Err("A common cause cannot be worked out by hand. Set β to 0 under Settings.".to_owned());
@@ -94,12 +95,12 @@ fn ask(config: &AvailabilityConfig) -> Posed {
         return Err("Its result has more digits than a calculator. Make the components less reliable.".to_owned());
     }
 
-    let at = match &run.mission {
+    let after_mission = match &run.mission {
         Some(mission) if config.depends_on_time() => format!(" after {}", in_hours(mission.hours)),
         _ => String::new(),
     };
-    let first = first_step(&config, &steps, &at).filter(|first| problem::is_markable(first.value));
-    let mut parts = probability_parts(&config, &steps, system, first.as_ref(), &at);
+    let first = first_step(&config, &steps, &after_mission).filter(|first| problem::is_markable(first.value));
+    let mut parts = probability_parts(&config, &steps, system, first.as_ref(), &after_mission);
     if !is_time_given(&config) {
         parts.extend(time_part(&config, &run, system));
     }
@@ -110,13 +111,14 @@ fn ask(config: &AvailabilityConfig) -> Posed {
     parts.extend(cut_set_part(&structure));
 
     let drawn = config.clone();
-    let marked = first.map(|first| first.path);
+    let first_step_path = first.map(|first| first.path);
     Ok(Problem {
         statement: statement(&config, &run),
         remark,
         parts,
         picture: Box::new(move |figure| {
-            let lit = if figure.part == Some(0) { marked.as_ref() } else { None };
+            let is_first_part = figure.part == Some(0);
+            let lit = if is_first_part { first_step_path.as_ref() } else { None };
             picture(&drawn, lit, figure)
         }),
         run: Box::new(move |cut| query_with_crashes(&config, &structure, cut)),

@@ -116,6 +116,8 @@ impl FleetFailures {
         self.fleet().mean_time_between_failures()
     }
 
+    /// Returns the steps to the fleet's failures per year, its mean time between failures and, with repairs, its
+    /// units down.
     pub fn working(&self) -> Vec<Equation> {
         let size = self.size;
         let year = six_digits(self.year);
@@ -124,24 +126,24 @@ impl FleetFailures {
 
         let is_repaired = self.unit.mttr > 0.0;
         let assumption = if is_repaired { "repaired" } else { "replaced at once" };
-        let symbols = if is_repaired { "(MTTF + MTTR)" } else { "MTTF" };
+        let cycle_name = if is_repaired { "(MTTF + MTTR)" } else { "MTTF" };
         let cycle = if is_repaired { format!("({mttf} + {mttr})") } else { mttf };
 
         let mut steps = vec![
             Equation::new(
-                format!("Failures per year, if each unit is {assumption}: units × year / {symbols}"),
+                format!("Failures per year, if each unit is {assumption}: units × year / {cycle_name}"),
                 format!("{size} × {year} / {cycle}"),
                 count(self.per_year()),
             ),
             Equation::new(
-                format!("Mean time between failures in the fleet: {symbols} / units"),
+                format!("Mean time between failures in the fleet: {cycle_name} / units"),
                 format!("{cycle} / {size}"),
                 in_hours(self.mean_time_between()),
             ),
         ];
         if is_repaired {
             steps.push(Equation::new(
-                format!("Units down on average: units × MTTR / {symbols}"),
+                format!("Units down on average: units × MTTR / {cycle_name}"),
                 format!("{size} × {mttr} / {cycle}"),
                 count(self.fleet().mean_units_down()),
             ));

@@ -25,7 +25,7 @@ pub struct Solution {
 impl Solution {
     /// Solves for a component. Returns `None` without a target, or if the diagram cannot be evaluated.
     pub fn new(config: &AvailabilityConfig, run: &AvailabilityRun, name: &Name) -> Option<Solution> {
-        let target = config.target.map(|_| strings::target(config))?;
+        let target = strings::entered_target(config)?;
         let Some(mission) = &run.mission else {
             let requirement = requirement(&config.diagram, common_cause(config), name, target).ok()?;
             let times = requirement.needed.and_then(|needed| NeededTimes::new(config, name, needed));
@@ -70,7 +70,7 @@ pub struct ErrorBudget {
 impl ErrorBudget {
     /// Returns the budget, or `None` without a target.
     pub fn new(config: &AvailabilityConfig, system: Probability) -> Option<ErrorBudget> {
-        let target = config.target.map(|_| strings::target(config))?;
+        let target = strings::entered_target(config)?;
         let minutes = hours(config.calendar.length(Period::Month)) * 60.0;
         let is_used_exactly = system.reaches(target) && target.reaches(system);
         let left = if is_used_exactly { 0.0 } else { (target.down - system.down) * minutes };

@@ -93,8 +93,10 @@ fn expression(formula: &Formula, lists_factors: bool, digits: Digits) -> String 
 
 /// Writes the probability that a member is up, in brackets unless it is a product.
 fn factor(member: &Formula, digits: Digits) -> String {
-    let written = expression(member, true, digits);
-    if member.k == member.members.len() { written } else { format!("({written})") }
+    let lists_factors = true;
+    let written = expression(member, lists_factors, digits);
+    let is_product = member.k == member.members.len();
+    if is_product { written } else { format!("({written})") }
 }
 
 /// Writes the probability that a member is down, as a factor.

@@ -81,13 +81,14 @@ impl InputMode {
 
     /// Adds the keyword and the unit that a typed value leaves out.
     fn complete(self, value: &str) -> Result<String, String> {
-        if ["/30", " in 30"].iter().any(|month| value.contains(month)) {
+        let is_per_30_days = ["/30", " in 30"].iter().any(|month| value.contains(month));
+        if is_per_30_days {
             return Err("write it as in `261s/month`, and set “A month is” to 30 days".to_owned());
         }
 
-        let is_named = value.starts_with(char::is_alphabetic)
+        let names_its_form = value.starts_with(char::is_alphabetic)
             || ["%", "percent", "nine", "FIT", "fit"].iter().any(|it| value.contains(it));
-        if is_named || value.is_empty() {
+        if names_its_form || value.is_empty() {
             return Ok(value.to_owned());
         }
         if let Some((amount, _)) = value.split_once('/') {
@@ -103,6 +104,7 @@ impl InputMode {
             InputMode::Percent => Ok(value.to_owned()),
             InputMode::Nines => Ok(format!("{value} nines")),
             InputMode::Rate => Ok(format!("rate {value}/h")),
+            // Such a small number may just as well be a failure rate or a probability.
             InputMode::Mtbf | InputMode::Mttf if value.starts_with(['0', '.']) => Err(format!(
                 "add a unit: `{value}/h` for a failure rate or `{value}h` for an MTTF; a probability needs `%`"
             )),

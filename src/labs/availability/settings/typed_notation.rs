@@ -39,6 +39,7 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
     let mut start = 0;
 
     while start < text.len() {
+        // A list of outages is rewritten as a whole.
         if previous == "down"
             && let Some(length) = outage_list_length(&lower[start..])
         {
@@ -52,18 +53,18 @@ fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
         let end = start + word_length(&text[start..], &previous);
         let word =
             Word { text: &text[start..end], previous: &previous, follows_amount, next: lower[end..].trim_start() };
-        let plain = match word.rewritten() {
-            Ok(plain) => plain,
+        let rewritten = match word.rewritten() {
+            Ok(rewritten) => rewritten,
             Err(NumberError::Invalid) => word.text.to_owned(),
             Err(NumberError::Ambiguous(question)) => return Err(question),
         };
 
-        if plain != " " {
+        if rewritten != " " {
             // In `2 of 3 days`, the last word is a name.
             follows_amount = word.numeral().is_some() && !matches!(word.previous, "of" | "standby");
-            previous = plain.to_ascii_lowercase();
+            previous = rewritten.to_ascii_lowercase();
         }
-        pieces.push((text[start..end].to_owned(), plain));
+        pieces.push((text[start..end].to_owned(), rewritten));
         start = end;
     }
     Ok(pieces)

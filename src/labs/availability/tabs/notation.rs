@@ -42,6 +42,7 @@ pub fn notation_panel(context: &EditorContext) -> Html {
     panel("notation", strings::NOTATION, parts)
 }
 
+/// Renders the field in which the whole diagram is typed as text.
 fn notation_field(context: &EditorContext) -> Html {
     let config = context.session.config.clone();
     let value = config.diagram.to_string();

@@ -23,6 +23,9 @@ use crate::ui::widgets::{hint, panel, paragraph, placeholder, select, status};
 /// The last row of the table of nines.
 const NINES_MAX: u32 = 6;
 
+/// Stands for the number of nines in a row that is added for this system.
+const ADDED_ROW: u32 = 0;
+
 /// Renders the components ranked by potential gain.
 pub fn improve(run: &AvailabilityRun, calendar: Calendar) -> Html {
     let Ok(exact) = &run.exact else {
@@ -157,14 +160,16 @@ pub fn reliability_panel(run: &AvailabilityRun, calendar: Calendar) -> Html {
 /// Renders the table of nines, with a row for this system. The cell that is often misprinted is marked.
 pub fn nines(run: &AvailabilityRun, calendar: Calendar) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
-    let whole = |n: u32| Probability::from_down(strings::ten_to_the_minus(n));
-    let is_here = |availability: Probability| system.is_some_and(|system| system.percent() == availability.percent());
+    let with_nines = |n: u32| Probability::from_down(strings::ten_to_the_minus(n));
+    let is_system = |availability: Probability| system.is_some_and(|system| system.percent() == availability.percent());
 
-    let mut rows: Vec<Row> = (1..=NINES_MAX).map(|n| nines_row(whole(n), n, is_here(whole(n)), calendar)).collect();
-    let has_own_row = rows.iter().any(|row| !row.class.is_empty());
-    if !has_own_row && let Some(system) = system {
-        let n_worse = (1..=NINES_MAX).filter(|n| whole(*n).down > system.down).count();
-        rows.insert(n_worse, nines_row(system, 0, true, calendar));
+    let mut rows: Vec<Row> =
+        (1..=NINES_MAX).map(|n| nines_row(with_nines(n), n, is_system(with_nines(n)), calendar)).collect();
+    let is_system_listed = rows.iter().any(|row| row.class == "here");
+    if !is_system_listed && let Some(system) = system {
+        let n_worse = (1..=NINES_MAX).filter(|n| with_nines(*n).down > system.down).count();
+        let is_here = true;
+        rows.insert(n_worse, nines_row(system, ADDED_ROW, is_here, calendar));
     }
 
     let periods = Period::ALL.map(|period| text(strings::per(period)));
@@ -179,7 +184,7 @@ pub fn nines(run: &AvailabilityRun, calendar: Calendar) -> Html {
     )
 }
 
-/// Returns a row of the table of nines. `n_nines` is 0 for a row that is added for this system.
+/// Returns a row of the table of nines. `n_nines` is [`ADDED_ROW`] for a row that is added for this system.
 fn nines_row(availability: Probability, n_nines: u32, is_here: bool, calendar: Calendar) -> Row {
     Row {
         class: if is_here { "here" } else { "" },

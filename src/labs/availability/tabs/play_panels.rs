@@ -85,14 +85,21 @@ fn minimal_sets(props: &PlayProps) -> Html {
     };
     html! {
         <div class="both-sets">
-            { set_list(props, &structure.instances, &sets.cuts, true) }
-            { set_list(props, &structure.instances, &sets.paths, false) }
+            { set_list(props, &structure.instances, &sets.cuts, SetKind::Cut) }
+            { set_list(props, &structure.instances, &sets.paths, SetKind::Path) }
         </div>
     }
 }
 
-/// Renders the minimal cut sets, or else the minimal path sets.
-fn set_list(props: &PlayProps, instances: &[Instance], sets: &[Vec<usize>], is_cut: bool) -> Html {
+#[derive(Clone, Copy, PartialEq)]
+enum SetKind {
+    Cut,
+    Path,
+}
+
+/// Renders the minimal cut sets or the minimal path sets.
+fn set_list(props: &PlayProps, instances: &[Instance], sets: &[Vec<usize>], kind: SetKind) -> Html {
+    let is_cut = kind == SetKind::Cut;
     let name = if is_cut { "minimal cut set" } else { "minimal path set" };
     let term = if is_cut { "cut-set" } else { "path-set" };
     let action = if is_cut { "Press a set to crash its components." } else { "Press a set to crash everything else." };

@@ -22,7 +22,7 @@ use crate::ui::term::with_terms;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{dynamic_text, hint, select, tool_button};
 
-/// Renders the panel.
+/// Renders the panel that works out how good one component must be for the system to meet its target.
 pub fn solve_panel(props: &PlayProps) -> Html {
     let session = &props.context.session;
     let run = &props.run;
@@ -32,11 +32,17 @@ pub fn solve_panel(props: &PlayProps) -> Html {
         Some(solution) => answer(props, &name, &solution),
         None => hint("Enter a target for the system, such as 99.9, to see how good this component must be."),
     };
-    let more = match (&run.mission, run.system()) {
+    // How the system fares as it is: when its reliability falls to the target, or else its error budget.
+    let against_target = match (&run.mission, run.system()) {
         (Some(mission), _) => {
-            let target = config.target.map(|_| strings::target(config));
-            let falls = target.and_then(|target| Some((precise_percent(target), mission.model.time_to(target)?)));
-            html! { for (target, t) in falls { { hint(format!("As it is, R falls to {target} at {}.", in_hours(t))) } } }
+            let target = strings::entered_target(config);
+            let time_to_target =
+                target.and_then(|target| Some((precise_percent(target), mission.model.time_to(target)?)));
+            html! {
+                for (target, t) in time_to_target {
+                    { hint(format!("As it is, R falls to {target} at {}.", in_hours(t))) }
+                }
+            }
         }
         (None, system) => {
             let budget = system.and_then(|system| ErrorBudget::new(config, system));
@@ -48,7 +54,7 @@ pub fn solve_panel(props: &PlayProps) -> Html {
         <div class="solve">
             { question(props, &name) }
             <div>{ answer }</div>
-            <div>{ more }</div>
+            <div>{ against_target }</div>
             { fleet(props) }
         </div>
     }

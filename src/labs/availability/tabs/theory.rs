@@ -275,6 +275,7 @@ fn within_stages(config: &AvailabilityConfig) -> &'static str {
     }
 }
 
+/// Explains the system's availability as the product of its stages, or why that product does not apply.
 fn formula(config: &AvailabilityConfig, system: Probability, stages: &[SeriesStage]) -> Chapter {
     let steps = steps(config);
     let factors = stages.iter().enumerate().map(|(nth, stage)| stage_factor(config, stage, &steps, nth == 0));

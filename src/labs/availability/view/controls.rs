@@ -69,18 +69,19 @@ pub fn availability_fields(context: &EditorContext) -> Html {
     let names = selected_names(context);
     let specs: Vec<&Spec> = names.iter().filter_map(|name| config.diagram.spec(name)).collect();
     let value = shared_percent(&specs);
+    let is_mixed = value.is_empty();
     let stops = Slider {
         id: "availability",
         label,
         min: 0,
         max: STOPS.len() as i32 - 1,
         value: slider_position(Probability::from_spec(specs[0])).to_string(),
-        value_text: if value.is_empty() { strings::MIXED.to_owned() } else { format!("{value} %") },
+        value_text: if is_mixed { strings::MIXED.to_owned() } else { format!("{value} %") },
     };
 
     let on_input = on_percent(context, names);
-    let on_slide = on_input.reform(|(at, is_gesture): (i32, bool)| InputValue {
-        text: STOPS.get(at as usize).copied().unwrap_or_default().to_owned(),
+    let on_slide = on_input.reform(|(stop, is_gesture): (i32, bool)| InputValue {
+        text: STOPS.get(stop as usize).copied().unwrap_or_default().to_owned(),
         is_gesture,
     });
     // The field is empty while the components differ.

@@ -98,6 +98,7 @@ pub fn use_editing(
         highlights,
     };
 
+    // A refusal is shown only until the scene changes.
     let refusal = editor.refusal.as_ref().filter(|refusal| refusal.scene == *config);
     Editing { context, refusal: refusal.map(|refusal| refusal.reason.clone()), summary: editor.summary() }
 }

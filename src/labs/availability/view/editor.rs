@@ -59,9 +59,9 @@ fn block_fields(context: &EditorContext, path: &BlockPath, block: &Block) -> Htm
         }
         Block::Component(name) => component_fields(context, path, name),
         Block::Series(_) => html! { <p key="series">{ strings::SERIES_HINT }</p> },
-        Block::Parallel(members) => k_of_n_fields(context, path, 1, members.len(), false),
-        Block::KOfN { k, members } => k_of_n_fields(context, path, *k, members.len(), false),
-        Block::Replicas { k, n, .. } => k_of_n_fields(context, path, *k, usize::from(*n), true),
+        Block::Parallel(members) => k_of_n_fields(context, path, 1, members.len(), GroupOf::Members),
+        Block::KOfN { k, members } => k_of_n_fields(context, path, *k, members.len(), GroupOf::Members),
+        Block::Replicas { k, n, .. } => k_of_n_fields(context, path, *k, usize::from(*n), GroupOf::Replicas),
     }
 }
 
@@ -174,8 +174,16 @@ fn prompt_item(context: &EditorContext, nth: usize, prompt: RedundancyPrompt) ->
     }
 }
 
+/// What a k-of-n group consists of. Only the number of replicas can be typed in.
+#[derive(Clone, Copy, PartialEq)]
+enum GroupOf {
+    Members,
+    Replicas,
+}
+
 /// Renders the k and n fields of a k-of-n group.
-fn k_of_n_fields(context: &EditorContext, path: &BlockPath, k: u8, n: usize, has_replicas: bool) -> Html {
+fn k_of_n_fields(context: &EditorContext, path: &BlockPath, k: u8, n: usize, group_of: GroupOf) -> Html {
+    let has_replicas = group_of == GroupOf::Replicas;
     let path = path.clone();
     let n = u8::try_from(n).unwrap_or(u8::MAX);
     let edit = move |k: u8, n: u8| {

@@ -146,14 +146,15 @@ fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
         (true, 1) => "Its MTTF or failure rate",
         (true, _) => "MTTF or failure rate of each",
     };
+    // The last stop that is not above the MTTF, allowing for a rounding error.
     let position = LIVES.iter().rposition(|stop| *stop as f64 <= mttf.unwrap_or_default() + 1e-6).unwrap_or_default();
     let value_text = mttf.map_or_else(|| strings::MIXED.to_owned(), in_hours);
     let stops =
         Slider { id: "life", label, min: 0, max: LIVES.len() as i32 - 1, value: position.to_string(), value_text };
 
     let on_input = on_life(context, names);
-    let on_slide = on_input.reform(|(at, is_gesture): (i32, bool)| InputValue {
-        text: LIVES.get(at as usize).map(u64::to_string).unwrap_or_default(),
+    let on_slide = on_input.reform(|(stop, is_gesture): (i32, bool)| InputValue {
+        text: LIVES.get(stop as usize).map(u64::to_string).unwrap_or_default(),
         is_gesture,
     });
     // The field is empty while the components differ.

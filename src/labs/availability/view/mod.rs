@@ -56,7 +56,8 @@ pub fn AvailabilityLab() -> Html {
     let scene = DiagramScene::new(&session.config, context.is_narrow, offers_editing);
     let sheet = Rc::new(Sheet { context: context.clone(), run: run.clone(), scene, refusal, edit: summary });
 
-    let props = PlayProps { context: context.clone(), run: run.clone(), axis: use_memo((), |()| Cell::new(0.0)) };
+    let axis_end_h = use_memo((), |()| Cell::new(0.0));
+    let props = PlayProps { context: context.clone(), run: run.clone(), axis: axis_end_h };
     let tab_props = AvailabilityTabProps { context, run: run.clone(), layout: layout.clone() };
     let page = Page { layout: &layout, rest: &rest, props, sheet, year, playhead };
 

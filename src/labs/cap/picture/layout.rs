@@ -119,6 +119,7 @@ impl ClusterArea {
     fn new(needs: PictureNeeds, n_servers: u8, n_rows: usize, n_seats: usize) -> ClusterArea {
         let is_compared = needs.is_compared();
         let is_crowded = needs.is_narrow && (n_rows > 2 || n_seats > 1 || needs.has_meter);
+        // A lane has no full triangle. If it has one at all, that is folded into its title band.
         let is_lane = is_compared || is_crowded || !needs.has_triangle;
         let geometry = match (needs.is_narrow, is_lane) {
             (true, _) => &NARROW,
@@ -128,15 +129,16 @@ impl ClusterArea {
 
         let triangle_beside = if !is_lane && !needs.is_narrow { TRIANGLE.0 } else { 0.0 };
         let triangle_below = if !is_lane && needs.is_narrow { TRIANGLE.1 } else { 0.0 };
-        let has_band = is_compared || is_crowded && needs.has_triangle;
+        let folds_triangle = is_crowded && needs.has_triangle;
+        let has_band = is_compared || folds_triangle;
         let top = if has_band { BAND_HEIGHT } else { 0.0 };
         let has_counts = usize::from(n_servers) > MESH_MAX && !is_compared;
         let footer = FOOTER_HEIGHT * f64::from(u8::from(needs.has_meter) + u8::from(has_counts)) + triangle_below;
 
         let (width, shared_height) = needs.size();
         let rift_label = if is_compared { 0.0 } else { RIFT_LABEL_HEIGHT };
-        let needed = (geometry.seat_height_min * n_seats as f64).max(rift_label + ROW_HEIGHT_MIN * n_rows as f64);
-        let height = (shared_height / needs.n_systems as f64 - top - footer).max(needed).floor();
+        let min_height = (geometry.seat_height_min * n_seats as f64).max(rift_label + ROW_HEIGHT_MIN * n_rows as f64);
+        let height = (shared_height / needs.n_systems as f64 - top - footer).max(min_height).floor();
         let middle = (width - triangle_beside) / 2.0;
         ClusterArea { geometry, is_lane, width, middle, top, height, footer, rift_label }
     }

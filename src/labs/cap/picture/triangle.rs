@@ -22,13 +22,16 @@ const LINE_HEIGHT: f64 = 15.0;
 /// Draws the diagram, and the line along which the scissors would cut.
 pub fn overlay(&OverlayContext { run, index, layout, snapshot, at, is_asking, .. }: &OverlayContext) -> Html {
     let Some(rift) = layout.rifts.first() else { return Html::default() };
-    let verdict = CapVerdict::at(&Instant::at(run, at, false), &run.model.panels[index], layout.servers.len() as u8);
+    // The verdict is reached as if no question were open, and then adapted to one that is.
+    let hides_answer = false;
+    let instant = Instant::at(run, at, hides_answer);
+    let verdict = CapVerdict::at(&instant, &run.model.panels[index], layout.servers.len() as u8);
     let verdict = if is_asking { verdict.map(beside_question) } else { verdict };
 
     let can_cut = layout.partition_knob.is_some() && snapshot.rifts[0] == RiftState::Closed;
-    memo((verdict, layout.clone(), can_cut.then_some(rift.ends)), |(verdict, layout, line)| {
+    memo((verdict, layout.clone(), can_cut.then_some(rift.ends)), |(verdict, layout, cut_line)| {
         let view = if layout.is_lane { folded } else { triangle };
-        let d = line.map(|[from, to]| curve_path(straight(from, to)));
+        let d = cut_line.map(|[from, to]| curve_path(straight(from, to)));
         html! { <g><path class="dashed" {d} />{ for verdict.map(|verdict| view(verdict, layout)) }</g> }
     })
 }

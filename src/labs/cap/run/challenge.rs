@@ -31,11 +31,11 @@ pub fn measures() -> Table<CapConfig, AllRuns> {
     table.count("cp_paid_out_*", "100", strings::GOAL_CP_PAID_OUT, |_, runs| runs.cp.paid_out() as usize);
     table.bound("cp_slowest_max", "22", millis, |_, runs, max| {
         let slowest = runs.cp.stats.latency.map(|latency| latency.slowest);
-        let now = match slowest {
+        let actual = match slowest {
             Some(slowest) => duration_against(slowest, max.value, labels::duration),
             None => labels::slowest(&runs.cp.stats),
         };
-        Condition::new(max.describe(strings::GOAL_SLOWEST, now), slowest.is_some_and(|slowest| max.admits(slowest)))
+        Condition::new(max.describe(strings::GOAL_SLOWEST, actual), slowest.is_some_and(|slowest| max.admits(slowest)))
     });
 
     table.count("ap_refused_*", "0", strings::GOAL_AP_REFUSED, |_, runs| runs.ap.stats.n_refused());

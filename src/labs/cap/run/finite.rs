@@ -23,7 +23,8 @@ use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
 pub fn finite_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
-    let mut finite = draw(config, is_narrow, true);
+    let has_triangle = true;
+    let mut finite = draw(config, is_narrow, has_triangle);
     for (index, side) in config.show.sides().iter().enumerate() {
         finite.panel_mut(index).title = match side {
             Side::Cp | Side::Ap => strings::heading(*side),
@@ -35,7 +36,9 @@ pub fn finite_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
 
 /// Runs a scenario for a card. It has neither the triangle nor the systems' descriptions, which would answer some questions.
 pub fn card_run(config: &CapConfig) -> FiniteRun {
-    draw(config, true, false)
+    let is_narrow = true;
+    let has_triangle = false;
+    draw(config, is_narrow, has_triangle)
 }
 
 fn draw(config: &CapConfig, is_narrow: bool, has_triangle: bool) -> FiniteRun {

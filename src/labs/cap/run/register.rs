@@ -108,6 +108,7 @@ fn explain(mark: &Mark, systems: &[(Side, Rc<RunFacts>)], narrate: Option<Narrat
     Some(if systems.len() > 1 { format!("{}: {problem}", strings::side(*side)) } else { problem })
 }
 
+/// Plays the live workload on one system up to `until`. `index` is the system's place among those on screen.
 fn run_system<P: Explainable<Message: Essential>>(
     config: &CapConfig,
     index: usize,
@@ -117,7 +118,10 @@ fn run_system<P: Explainable<Message: Essential>>(
 ) -> SystemRun {
     // A refusal must arrive before its client gives up.
     let client_timeout = config.timeout + CLIENT_DELAY + CLIENT_DELAY + Tick::MILLISECOND;
-    let setup = Setup { n_replicas: LIVE_NODES, ..with_clients(config.setup(), 2, CLIENT_DELAY, client_timeout) };
+    let n_clients = 2;
+    let setup =
+        Setup { n_replicas: LIVE_NODES, ..with_clients(config.setup(), n_clients, CLIENT_DELAY, client_timeout) };
+    // Each request has a slot of its own, which outlasts the client's timeout.
     let slot = client_timeout + Tick::from_millis(3);
     let phases = [Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(slot) }];
 
@@ -130,7 +134,7 @@ fn run_system<P: Explainable<Message: Essential>>(
     let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
 
     let refusal = Speech { term: Some(&UNAVAILABLE), ..Speech::from_text("Refused", Expression::Bad) };
-    let history = client_history(&facts, index, 2, |client| client, refusal);
+    let history = client_history(&facts, index, n_clients, |client| client, refusal);
     let ops: Vec<_> = history.ops.into_iter().zip(history.results).collect();
 
     let panel = Panel {

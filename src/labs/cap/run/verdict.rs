@@ -154,19 +154,18 @@ impl CapVerdict {
         };
 
         let answers_alone = responses.answers_alone();
-        let is_split = network == Network::Partitioned;
+        let is_partitioned = network == Network::Partitioned;
         let so_far = responses.until(instant.at);
+        let was_inconsistent = so_far.iter().any(|it| matches!(it.reply, Reply::Stale | Reply::SpentTwice));
+        let was_unavailable = so_far.iter().any(|it| it.reply == Reply::Refused);
         Some(CapVerdict {
             network: if findings.is_healed { Network::Healed } else { network },
-            consistency: Corner::new(findings.inconsistent, findings.is_read, is_split && answers_alone),
-            availability: Corner::new(findings.unanswered, findings.is_served, is_split && !answers_alone),
+            consistency: Corner::new(findings.inconsistent, findings.is_read, is_partitioned && answers_alone),
+            availability: Corner::new(findings.unanswered, findings.is_served, is_partitioned && !answers_alone),
             early_client: findings.early_client,
             unserved_client: findings.unserved_client,
             has_changed: responses.all.first().is_some_and(|first| instant.has_changed_since(first.returned)),
-            was_lost: [
-                so_far.iter().any(|it| matches!(it.reply, Reply::Stale | Reply::SpentTwice)),
-                so_far.iter().any(|it| it.reply == Reply::Refused),
-            ],
+            was_lost: [was_inconsistent, was_unavailable],
             answers_alone,
             is_lost_after_healing: findings.is_healed
                 && findings.inconsistent.is_some_and(|it| !evidence.began_in_partition(&it)),
@@ -224,22 +223,23 @@ impl Evidence<'_> {
 
     /// Judges every response so far.
     fn judge_finite(&self) -> Findings {
-        let judged: Vec<Response> = self.responses.until(self.instant.at).iter().rev().copied().collect();
-        let is_split = self.network == Network::Partitioned;
-        let tested = if is_split { self.begun_since_change(&judged) } else { judged.clone() };
+        let newest_first: Vec<Response> = self.responses.until(self.instant.at).iter().rev().copied().collect();
+        let is_partitioned = self.network == Network::Partitioned;
+        // During a partition, only requests that began since the last fault or repair put the system to the test.
+        let tested = if is_partitioned { self.begun_since_change(&newest_first) } else { newest_first.clone() };
         let answered = without_timeouts(&tested);
-        let inconsistent = gravest_inconsistency(&judged);
-        let unanswered = self.unanswered(&judged, &tested);
+        let inconsistent = gravest_inconsistency(&newest_first);
+        let unanswered = self.unanswered(&newest_first, &tested);
 
         // Reads from before a partition say nothing about what the sides of an AP system have stored since.
-        let last_in_partition = judged.iter().find(|it| self.began_in_partition(it));
+        let last_in_partition = newest_first.iter().find(|it| self.began_in_partition(it));
         let reads_count_from = match last_in_partition {
-            Some(response) if self.responses.answers_alone() && !is_split => response.invoked,
+            Some(response) if self.responses.answers_alone() && !is_partitioned => response.invoked,
             _ => Tick::ZERO,
         };
 
         // Earlier successes say nothing about a request that meets a fault and is still waiting.
-        let last_returned = judged.first().map_or(Tick::ZERO, |it| it.returned);
+        let last_returned = newest_first.first().map_or(Tick::ZERO, |it| it.returned);
         let is_waiting = self.instant.has_changed_since(last_returned) && self.instant.latest_pending().is_some();
 
         let has_other_cause = inconsistent.is_none() && unanswered.is_some_and(|it| !self.met_partition(&it));

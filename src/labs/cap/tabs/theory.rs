@@ -40,6 +40,7 @@ pub fn theory(page: &SimPage<CapConfig>) -> Html {
     chapters([meanings(is_ap), proof(is_ap), classes(is_ap)])
 }
 
+/// Defines C, A and P, and marks the one that an AP or a CP system gives up.
 fn meanings(is_ap: bool) -> Chapter {
     let meanings = [
         meaning(
@@ -167,7 +168,8 @@ fn pair_layout() -> ClusterLayout {
         layout.clients.push(Some(ClientSlot { at: (x, 86.0), scale: 0.5, bubble }));
         layout.servers.push(Rect::new((x, 174.0), (76.0, 44.0)));
         let curve = [(x, 130.0), (x, 138.0), (x, 144.0), (x, 152.0)];
-        layout.add_link(Participant::Client(nth), Participant::Server(nth), curve, false);
+        let can_partition = false;
+        layout.add_link(Participant::Client(nth), Participant::Server(nth), curve, can_partition);
     }
     layout
 }

@@ -224,7 +224,8 @@ impl Column<'_> {
                 let has_arm = latest.is_some_and(|route| route.client == client);
                 let end = self.link_end(server, edge, nth, has_arm);
                 let curve = elbow(port, self.x(edge, self.geometry.lane), end);
-                self.layout.add_link(Client(client), Server(server), curve, true);
+                let can_partition = true;
+                self.layout.add_link(Client(client), Server(server), curve, can_partition);
                 self.link_other_routes(client, port, edge);
             }
         }

@@ -6,8 +6,8 @@ use faultline_model::checks::Property;
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::wars::Evaluated;
 
-use super::ClosedForm;
 use super::report;
+use super::{ClosedForm, P99_PER_MILLE};
 use crate::lab_kit::goals::values::{decimal, percent, whole};
 use crate::lab_kit::goals::{Condition, Table};
 use crate::lab_kit::sim::Experiment;
@@ -47,21 +47,23 @@ pub fn measures() -> Table<QuorumConfig, QuorumResults> {
     });
     replicas.also_live();
     let reads = table.bound("reads_survive", "2", whole, |_, results, min| {
-        Condition::new(report::goal_reads_survive(&min.text), min.admits(results.exact.crashes.0))
+        let (survived_by_reads, _) = results.exact.crashes;
+        Condition::new(report::goal_reads_survive(&min.text), min.admits(survived_by_reads))
     });
     reads.also_live();
     let writes = table.bound("writes_survive", "1", whole, |_, results, min| {
-        Condition::new(report::goal_writes_survive(&min.text), min.admits(results.exact.crashes.1))
+        let (_, survived_by_writes) = results.exact.crashes;
+        Condition::new(report::goal_writes_survive(&min.text), min.admits(survived_by_writes))
     });
     writes.also_live();
 
     table.bound("read_p99_ms_max", "0.6", float_ms, |_, results, max| {
-        let ms = results.sampled.as_ref().map(|sampled| sampled.read_ms(990).value_ms);
+        let ms = results.sampled.as_ref().map(|sampled| sampled.read_ms(P99_PER_MILLE).value_ms);
         let is_met = ms.is_some_and(|ms| max.admits(report::displayed_ms(ms)));
         Condition::new(report::goal_read_ms(&max.text, ms), is_met)
     });
     table.bound("write_p99_ms_max", "7", float_ms, |_, results, max| {
-        let ms = results.sampled.as_ref().map(|sampled| sampled.write_ms(990).value_ms);
+        let ms = results.sampled.as_ref().map(|sampled| sampled.write_ms(P99_PER_MILLE).value_ms);
         let is_met = ms.is_some_and(|ms| max.admits(report::displayed_ms(ms)));
         Condition::new(report::goal_write_ms(&max.text, ms), is_met)
     });

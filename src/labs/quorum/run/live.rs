@@ -151,8 +151,9 @@ impl LiveWords for QuorumConfig {
 /// Returns a series for every server that a run can have, each starting up and empty.
 fn initial_servers(coordinators: Coordinators) -> Vec<TimeSeries<ServerView>> {
     let mut servers = vec![TimeSeries::default(); SERVERS_MAX.into()];
+    let is_up = true;
     for server in &mut servers {
-        server.push(Tick::ZERO, server_view(&[], true, coordinators));
+        server.push(Tick::ZERO, server_view(&[], is_up, coordinators));
     }
     servers
 }
@@ -299,11 +300,14 @@ fn view_model(
     phases: &[(Tick, &WithOptions)],
     coordinators: Coordinators,
 ) -> LiveViewModel {
+    let system_index = 0;
+    let n_clients = 2;
     let ClientHistory { ops, results, requests, speech, newest } =
-        client_history(&facts, 0, 2, |client| client, REFUSED);
+        client_history(&facts, system_index, n_clients, |client| client, REFUSED);
     let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, facts: &facts }.rounds();
     let (quorums, overlaps) = marks(&rounds);
-    let tells_times = !phases[0].1.options.round_trips.is_empty();
+    let (_, initial_protocol) = phases[0];
+    let tells_times = !initial_protocol.options.round_trips.is_empty();
 
     LiveViewModel {
         panels: vec![Panel {

@@ -41,6 +41,9 @@ pub const N_AVAILABILITY_SAMPLES: u32 = 20_000;
 /// Number of WARS trials.
 pub const N_TRIALS: u32 = 100_000;
 
+/// The 99th percentile, as the sampled latencies take it.
+pub const P99_PER_MILLE: u16 = 990;
+
 /// The closed-form results for the quorums.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ClosedForm {

@@ -129,10 +129,10 @@ impl SettingValue<QuorumConfig> for LiveSetting {
 
     fn write(&self, config: &QuorumConfig) -> String {
         let scenario = &config.scenario;
-        if (!config.counts_replicas() || config.has_round_trips())
-            && scenario.live.until.is_none()
-            && steps_param(&scenario.steps, STEPS).is_none()
-        {
+        let has_votes_sets_or_round_trips = !config.counts_replicas() || config.has_round_trips();
+        let is_finite = scenario.live.until.is_none();
+        let has_default_steps = || steps_param(&scenario.steps, STEPS).is_none();
+        if has_votes_sets_or_round_trips && is_finite && has_default_steps() {
             "no".to_owned()
         } else {
             live_setting::<QuorumConfig>().value.write(config)

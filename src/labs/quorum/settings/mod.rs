@@ -403,7 +403,8 @@ impl Config for QuorumConfig {
 
     /// Raises a timeout that the new latency would nearly always exceed.
     fn follow_edit(&mut self, key: &str) {
-        let round_trip_ms = self.latency.mean_ms(Leg::Write, true) + self.latency.mean_ms(Leg::Ack, true);
+        let is_remote = true;
+        let round_trip_ms = self.latency.mean_ms(Leg::Write, is_remote) + self.latency.mean_ms(Leg::Ack, is_remote);
         let round_trip = Tick::from_millis(round_trip_ms.ceil() as u64);
         if key == "lat" && round_trip >= self.timeout {
             self.timeout = (round_trip + round_trip).min(TIMEOUT_MAX);

@@ -9,7 +9,7 @@ use crate::lab_kit::layout::Tab;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::lab_kit::sections::theory::{Chapter, bar, chapters, figure_width, main_idea};
 use crate::lab_kit::sim::page::SimPage;
-use crate::labs::quorum::run::report;
+use crate::labs::quorum::run::{P99_PER_MILLE, report};
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::labs::quorum::{run, strings};
 use crate::ui::format::{format_thousands, latency};
@@ -198,12 +198,14 @@ fn sometimes_stale(config: &QuorumConfig, own: &Evaluated) -> Vec<String> {
     ]
 }
 
+/// Explains what larger quorums cost. `equal_quorums` holds the trials for quorums of 1, 2 and so on.
 fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
     let QuorumConfig { n, w, r, .. } = *config;
-    let writes: Vec<f64> = equal_quorums.iter().map(|trials| trials.write_ms(990).value_ms).collect();
-    let reads: Vec<f64> = equal_quorums.iter().map(|trials| trials.read_ms(990).value_ms).collect();
-    let longest = writes.iter().chain(&reads).copied().fold(0.0, f64::max);
+    let write_p99s: Vec<f64> = equal_quorums.iter().map(|trials| trials.write_ms(P99_PER_MILLE).value_ms).collect();
+    let read_p99s: Vec<f64> = equal_quorums.iter().map(|trials| trials.read_ms(P99_PER_MILLE).value_ms).collect();
+    let longest = write_p99s.iter().chain(&read_p99s).copied().fold(0.0, f64::max);
 
+    let reads_wait_for_write_back = config.replicas_per_read() > r;
     Chapter {
         part: "latencies",
         title: "What a larger quorum costs",
@@ -211,20 +213,20 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
             format!(
                 "A request waits for the slowest member of its quorum. 99\u{a0}% of your writes finish within *{}*, \
                  and 99\u{a0}% of your reads within *{}*.",
-                latency(writes[usize::from(w - 1)]),
-                latency(reads[usize::from(r - 1)])
+                latency(write_p99s[usize::from(w - 1)]),
+                latency(read_p99s[usize::from(r - 1)])
             ),
             format!(
                 "Writes survive {} (N\u{a0}−\u{a0}W), and reads survive {} ({}).",
                 report::crashes(n - w),
                 report::crashes(n - config.replicas_per_read()),
-                if config.replicas_per_read() > r { "a write-back needs W too" } else { "N\u{a0}−\u{a0}R" }
+                if reads_wait_for_write_back { "a write-back needs W too" } else { "N\u{a0}−\u{a0}R" }
             ),
         ],
         figure: html! {
             <div class="pair">
-                { latency_bars("Write latency, 99th percentile", "W", &writes, w, longest) }
-                { latency_bars("Read latency, 99th percentile", "R", &reads, r, longest) }
+                { latency_bars("Write latency, 99th percentile", "W", &write_p99s, w, longest) }
+                { latency_bars("Read latency, 99th percentile", "R", &read_p99s, r, longest) }
             </div>
         },
         note: dynamic_text(if config.has_round_trips() {

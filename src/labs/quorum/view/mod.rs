@@ -36,5 +36,6 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = quorum_static::quorum
 /// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = QuorumConfig::from_query(&props.query).0;
-    finite_run(&config, true).clip(overlay, description::system)
+    let is_narrow = true;
+    finite_run(&config, is_narrow).clip(overlay, description::system)
 }

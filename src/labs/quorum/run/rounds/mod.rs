@@ -108,35 +108,41 @@ impl QuorumTrace<'_> {
         Some((op, Reply { server, owner, arrived, value }))
     }
 
+    /// Builds an operation's round, keeping only the `replies` that decided it.
     fn round(&self, operation: &Operation, mut replies: Vec<Reply>, anomaly: Option<&Anomaly>) -> Round {
         // A change in the instant of a request comes after it.
         let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from < operation.invoked).unwrap_or(&self.phases[0]);
         let is_write = operation.action.is_write();
         let size = if is_write { protocol.inner.w } else { protocol.inner.r };
-        let quorum = protocol.options.quorums.as_ref().map(|both| if is_write { &both.write } else { &both.read });
-        let is_server = protocol.options.first_client.is_none_or(|first| operation.replica < first);
+        // Votes or listed sets. Without them, any `size` replicas are a quorum.
+        let custom_quorum =
+            protocol.options.quorums.as_ref().map(|both| if is_write { &both.write } else { &both.read });
+        let is_coordinated_by_server = protocol.options.first_client.is_none_or(|first| operation.replica < first);
 
-        let n_needed = match quorum {
-            Some(quorum) => {
+        let n_needed = match custom_quorum {
+            Some(custom_quorum) => {
                 sort_by_time(&mut replies, |reply| reply.arrived);
-                replies::n_until_met(&replies, quorum)
+                replies::n_until_met(&replies, custom_quorum)
             }
             None => size.into(),
         };
 
         // More replies may reach a coordinating server while its response is on the way.
         let n_counted = match operation.outcome {
-            Outcome::Failed { n_answers, .. } | Outcome::Refused { n_answers, .. } if is_server => n_answers.into(),
+            Outcome::Failed { n_answers, .. } | Outcome::Refused { n_answers, .. } if is_coordinated_by_server => {
+                n_answers.into()
+            }
             _ => n_needed,
         };
         replies::keep_earliest(&mut replies, n_counted);
 
-        let votes = quorum.and_then(|quorum| quorum.votes_of(owners(&replies)));
-        let has_size = quorum.is_none() || votes.is_some();
+        let votes = custom_quorum.and_then(|custom_quorum| custom_quorum.votes_of(owners(&replies)));
+        // Listed sets have no R or W.
+        let has_size = custom_quorum.is_none() || votes.is_some();
         let value = self.value_of(operation);
         Round {
             operation: operation.clone(),
-            coordinator: is_server.then_some(operation.replica),
+            coordinator: is_coordinated_by_server.then_some(operation.replica),
             n_needed,
             size: has_size.then_some(size),
             votes,

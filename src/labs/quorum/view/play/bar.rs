@@ -103,7 +103,8 @@ fn counting_switch(session: &QuorumSession) -> Html {
     let session = session.clone();
     let on_choose = Callback::from(move |chosen: usize| {
         if chosen != current {
-            change_quorums(&session, false, [count_replicas, count_votes, list_sets][chosen]);
+            let is_gesture = false;
+            change_quorums(&session, is_gesture, [count_replicas, count_votes, list_sets][chosen]);
         }
     });
     switch_field("What makes a quorum", &["Count replicas", "Count votes", "List the sets"], Some(current), on_choose)

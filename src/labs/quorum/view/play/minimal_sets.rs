@@ -39,21 +39,23 @@ struct QuorumsProps {
     is_write: bool,
 }
 
+/// Lists the minimal write or read quorums. Pressing one crashes all the other replicas.
 #[component]
 fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
     let analysis = Analysis::of(&session.config);
     let family = if *is_write { &analysis.writes } else { &analysis.reads };
-    let completed = if *is_write { &analysis.writes } else { &analysis.completed_reads };
+    let completing = if *is_write { &analysis.writes } else { &analysis.completed_reads };
     let kind = if *is_write { "write" } else { "read" };
 
-    // Asking for all holds only for this number of quorums, so that a drag never renders hundreds of buttons.
-    let expanded = use_state(|| 0);
+    // “Show all” lapses when the number of quorums changes, so that a drag never renders hundreds of buttons.
+    let n_when_expanded = use_state(|| 0);
     let n = family.minimal().len();
-    let n_shown = if *expanded == n { n } else { SHOWN_MAX };
-    let onclick = Callback::from(move |_| expanded.set(if n_shown == n { 0 } else { n }));
+    let n_shown = if *n_when_expanded == n { n } else { SHOWN_MAX };
+    let shows_all = n_shown == n;
+    let onclick = Callback::from(move |_| n_when_expanded.set(if shows_all { 0 } else { n }));
 
-    let all = first(session.config.n);
-    let chip = |set: &u32| crash_button(session, letters(*set), *set, all & !set);
+    let all_replicas = first(session.config.n);
+    let chip = |set: &u32| crash_button(session, letters(*set), *set, all_replicas & !set);
     let title = pluralise(n, &format!("minimal {kind} quorum"));
 
     html! {
@@ -62,10 +64,10 @@ fn Quorums(QuorumsProps { session, is_write }: &QuorumsProps) -> Html {
             <div class="quorum-chips">
                 { family.minimal().iter().take(n_shown).map(chip).collect::<Html>() }
                 <button type="button" class="plain" hidden={n <= SHOWN_MAX} {onclick}>
-                    { dynamic_text(if n_shown == n { "Show fewer" } else { "Show all" }) }
+                    { dynamic_text(if shows_all { "Show fewer" } else { "Show all" }) }
                 </button>
             </div>
-            { crashes_survived(session, completed, *is_write) }
+            { crashes_survived(session, completing, *is_write) }
             { size_and_load(family) }
         </div>
     }

@@ -31,7 +31,8 @@ pub fn panel(session: &QuorumSession) -> Html {
 }
 
 fn choose(session: &QuorumSession, (r, w): (u8, u8)) {
-    change_quorums(session, false, move |config| {
+    let is_gesture = false;
+    change_quorums(session, is_gesture, move |config| {
         (config.r, config.w, config.preferred) = (r, w, PreferredQuorums::default())
     });
 }

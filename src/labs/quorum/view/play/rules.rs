@@ -12,12 +12,22 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::cluster::actions::UserActionKind;
 use crate::viz::description::{headline, overlap_sentence};
 
-/// Renders the rule for reads and writes and, if `has_second`, the one for two writes.
-pub fn rules(session: &QuorumSession, has_second: bool) -> Html {
-    html! { <>{ rule(session, false) }{ if has_second { rule(session, true) } else { placeholder() } }</> }
+/// Renders the rule for a read and a write and, if `has_write_rule`, the one for two writes.
+pub fn rules(session: &QuorumSession, has_write_rule: bool) -> Html {
+    let read_write_rule = rule(session, Overlap::ReadWrite);
+    let write_write_rule = if has_write_rule { rule(session, Overlap::WriteWrite) } else { placeholder() };
+    html! { <>{ read_write_rule }{ write_write_rule }</> }
 }
 
-fn rule(session: &QuorumSession, is_for_writes: bool) -> Html {
+/// The two quorums that a rule requires to overlap.
+#[derive(Clone, Copy, PartialEq)]
+enum Overlap {
+    ReadWrite,
+    WriteWrite,
+}
+
+fn rule(session: &QuorumSession, overlap: Overlap) -> Html {
+    let is_for_writes = overlap == Overlap::WriteWrite;
     let config = &session.config;
     let disjoint = disjoint_quorums(config, is_for_writes);
     let formula = config.total().map(|total| formula(config, total, is_for_writes));

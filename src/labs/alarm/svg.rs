@@ -189,18 +189,20 @@ impl AlertRenderer {
         }
     }
 
+    /// Renders the error rate over time, with the bars for pages and tickets below it. The lines stop at `at`.
     fn chart(&self, at: Tick, playhead: Option<&Playhead>, charted: Option<&AlertRule>) -> Html {
         let [left, right, top, bottom] = self.layout.chart;
         let Curves { errors, levels, times, allowed_y, .. } = &self.curves;
         // Extend the revealed area to include the bars below the chart.
         let bounds = [left, right, top, bottom + BAR_OFFSETS[1] - MARGIN];
-        let [lines, now] = reveal(playhead, [at, self.settings.end], bounds, self.lines());
+        let [lines, playhead_line] = reveal(playhead, [at, self.settings.end], bounds, self.lines());
 
         let levels = levels.iter().map(|(label, y)| {
             html! { <key={*y}>{ text("end soft", [left - 8, y + 4], SMALL, label.clone()) }</> }
         });
         let times = times.iter().map(|(label, x)| {
-            let class = if *x + 30 > right { "end soft" } else { "soft" };
+            let is_at_right_edge = *x + 30 > right;
+            let class = if is_at_right_edge { "end soft" } else { "soft" };
             html! { <key={*x}>{ text(class, [*x, bottom + 39], SMALL, label.clone()) }</> }
         });
         let slo_limit = strings::slo_limit(self.settings.allowed_ppm);
@@ -219,7 +221,7 @@ impl AlertRenderer {
                 { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 4], SMALL, strings::PAGE) }
                 { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 4], SMALL, ticket) }
                 { for times }
-                { now }
+                { playhead_line }
                 { self.page_label(at, SMALL) }
             </g>
         }

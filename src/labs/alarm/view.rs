@@ -74,10 +74,9 @@ pub fn AlarmLab() -> Html {
 pub fn static_view(config: &AlarmConfig, viewport: Viewport) -> Html {
     let outcome = outcome(&config.run);
     let metrics = metrics(&config.run, &outcome);
-    AlertRenderer::new(&config.run, &outcome, &metrics, viewport.is_narrow).render(
-        config.initial_time(),
-        None,
-        false,
-        |_| Html::default(),
-    )
+    let renderer = AlertRenderer::new(&config.run, &outcome, &metrics, viewport.is_narrow);
+    let playhead = None;
+    let is_predicting = false;
+    let no_overlay = |_| Html::default();
+    renderer.render(config.initial_time(), playhead, is_predicting, no_overlay)
 }

@@ -66,23 +66,29 @@ fn cause(workload: &Workload) -> &'static str {
     policy_cause(workload)
 }
 
+/// Says what about the balancing algorithm explains the queues under this workload.
 fn policy_cause(workload: &Workload) -> &'static str {
     let setup = &workload.setup;
-    let is_herding = setup.news.0 * 1_000 >= HERD_MIN * workload.gap_ns();
-    let is_slow = setup.slowness > 1;
+    let refresh_interval_ns = setup.news.0 * 1_000;
+    let is_herding = refresh_interval_ns >= HERD_MIN * workload.gap_ns();
+    let has_slow_server = setup.slowness > 1;
     let is_stale = setup.news > Tick::ZERO;
 
     match setup.rule {
-        Random | Turns if is_slow => "This algorithm ignores load, so the slow server gets as much as the others.",
+        Random | Turns if has_slow_server => {
+            "This algorithm ignores load, so the slow server gets as much as the others."
+        }
         Random if workload.busy_permille() < LIGHT_LOAD_PERMILLE => {
             "Random assignment ignores load, but most servers are idle, so few requests wait."
         }
         Random => "Random assignment ignores load, so a request can join a long queue while another is short.",
         Turns => "[Round robin](term:round-robin) spaces the requests evenly, but it ignores how long each queue is.",
-        Weighted if is_slow && setup.n_servers > 1 => {
+        Weighted if has_slow_server && setup.n_servers > 1 => {
             "Only one of server 1’s slots is slow, so its low weight wastes capacity."
         }
-        Weighted if is_slow => "Weighted round robin gives the slow server fewer turns, in line with its speed.",
+        Weighted if has_slow_server => {
+            "Weighted round robin gives the slow server fewer turns, in line with its speed."
+        }
         Weighted => "All servers have the same weight here, so this is plain [round robin](term:round-robin).",
         Client => "Sticky sessions keep each client on one server, however busy that server is.",
         TwoChoices if is_stale && setup.n_queues == 2 => {

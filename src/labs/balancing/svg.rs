@@ -63,7 +63,7 @@ const WIDE: Geometry = Geometry {
 const NARROW: Geometry =
     Geometry { balancer: [16, 67, 120, 297], port: [16, 200], reason: [16, 44], legend: None, server_count: [354, 20] };
 
-/// Renders the picture.
+/// Renders the balancer, the queues and the servers. An open question hides the requests and the decision.
 pub fn render(scene: &BalancingScene) -> Html {
     let &BalancingScene { result, at, timeout, is_narrow, .. } = scene;
     let geometry = if is_narrow { &NARROW } else { &WIDE };

@@ -37,7 +37,7 @@ pub fn BalancingLab() -> Html {
     let config = &page.session.config;
     let BalancingConfig { at, rule, timeout, limit, .. } = *config;
     let job = use_job(config.run_key(), || Some(ComparisonJob::new(config)));
-    let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
+    let progress_bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
 
     // Each policy has a separate run, so it needs a separate identity.
     let played = job.output.as_ref().map(|run| {
@@ -45,7 +45,7 @@ pub fn BalancingLab() -> Html {
         (identity, run.result(rule).setup.window_length())
     });
     let clip = use_player(played, config.playback_start()..at, &page.session.drag);
-    let Some(run) = job.output.clone() else { return page.pending(bar) };
+    let Some(run) = job.output.clone() else { return page.pending(progress_bar) };
 
     let is_narrow = page.layout.viewport.is_narrow;
     let is_asking = page.layout.is_asking();
@@ -81,7 +81,7 @@ pub fn BalancingLab() -> Html {
         caption,
         fingerprint: &|| run.fingerprint(),
         is_settled: job.is_settled,
-        progress_bar: bar,
+        progress_bar,
         controls,
         play_prompt: None,
     })

@@ -54,14 +54,16 @@ impl LabSpec for CacheConfig {
         // Cache the run, because a lesson re-renders its figures whenever the page changes.
         let run = LAST_STATIC_RUN.with(|cache| cache.get_or_compute(&self.scenario(), CacheRun::compute));
         let is_narrow = props.viewport.is_narrow;
+        let is_playing = false;
+        let is_asking = false;
         match &*run {
-            CacheRun::ColdStart(run) => picture::cold_start::render(self, run, self.at, is_narrow, false),
-            CacheRun::Policies(counts) => picture::policies::render(counts, self.rule, is_narrow, false),
+            CacheRun::ColdStart(run) => picture::cold_start::render(self, run, self.at, is_narrow, is_playing),
+            CacheRun::Policies(counts) => picture::policies::render(counts, self.rule, is_narrow, is_asking),
             CacheRun::Slots(run) => {
                 let compares = !run.has_photos;
                 let presses = Presses::default();
-                let options = picture::slots::Options { is_narrow, compares, is_asking: false, n_users: 1, presses };
-                picture::slots::picture(SlotsMoment::new(run, self.rule, self.at, false), &options)
+                let options = picture::slots::Options { is_narrow, compares, is_asking, n_users: 1, presses };
+                picture::slots::picture(SlotsMoment::new(run, self.rule, self.at, is_playing), &options)
             }
         }
     }

@@ -65,19 +65,21 @@ pub fn CacheLab() -> Html {
     let layout = use_layout(&session);
     let rest = use_rest(&REST, &layout);
     let has_slots = matches!(config.view, CacheView::Photos | CacheView::Typed);
+    // The slots are drawn without the lab's rest. Every other view is a chart from the rest, and needs it at once.
     let chart = if has_slots { rest.get() } else { rest.require() }.map(|rest| rest.chart);
 
     let is_comparison = config.view == CacheView::Policies;
+    // The comparison of policies first shows a shorter run, until the full one has finished.
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
-    let sweep =
+    let size_sweep =
         use_job_if(layout.is_open(Tab::Theory), (config.workload(), config.rule), || Some(size_sweep_job(config)));
     let shows_preview = !job.is_settled && preview.is_settled && is_comparison;
     let output = if shows_preview { preview.output } else { job.output.clone() };
 
-    let indexes = use_memo((), |()| vec![trace_index()]);
+    let cold_start_timeline = use_memo((), |()| vec![trace_index()]);
     let timeline: Rc<dyn Timeline> =
-        if has_slots { Rc::new(Operations(config.n_operations())) } else { indexes.clone() };
+        if has_slots { Rc::new(Operations(config.n_operations())) } else { cold_start_timeline.clone() };
     let playhead = use_playhead(&session, timeline);
     let prerendered = use_prerendered_view();
 
@@ -115,8 +117,8 @@ pub fn CacheLab() -> Html {
         run_config,
         finished: finished.clone(),
         is_settled: job.is_settled,
-        sweep: sweep.output,
-        sweep_progress: sweep.progress,
+        sweep: size_sweep.output,
+        sweep_progress: size_sweep.progress,
         layout: layout.clone(),
         playhead: playhead.clone(),
     };
@@ -127,7 +129,7 @@ pub fn CacheLab() -> Html {
         caption,
         clock: match config.view {
             CacheView::Photos | CacheView::Typed => Some(slots::clock::clock(&playhead)),
-            CacheView::ColdStart => Some(finite_transport(&playhead, &indexes)),
+            CacheView::ColdStart => Some(finite_transport(&playhead, &cold_start_timeline)),
             CacheView::Policies => None,
         },
         controls: main_controls(&session, &finished.run),

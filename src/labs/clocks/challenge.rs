@@ -23,40 +23,40 @@ pub fn measures() -> Table<ClocksConfig> {
 
 fn add_causality_measures(table: &mut Table<ClocksConfig>) {
     table.parsed("happens_before", "A C", parse_processes, |config, _, [a, b]| {
-        let scene = DiagramScene::new(config, true);
+        let scene = DiagramScene::with_results(config);
         let stamps = first_stamp(&scene, &a).zip(last_stamp(&scene, &b));
         let is_met = stamps.is_some_and(|(a, b)| a.relation_to(b) == Relation::Before);
         Condition::new(format!("{a}’s first event happens before {b}’s last"), is_met)
     });
     table.parsed("no_message", "A C", parse_processes, |config, _, [a, b]| {
-        let is_met = !has_message_between(DiagramScene::new(config, true).diagram, &a, &b);
+        let is_met = !has_message_between(DiagramScene::with_results(config).diagram, &a, &b);
         Condition::new(format!("No message goes between {a} and {b}"), is_met)
     });
     table.parsed("concurrent", "A C", parse_processes, |config, _, [a, b]| {
-        let scene = DiagramScene::new(config, true);
+        let scene = DiagramScene::with_results(config);
         let stamps = last_stamp(&scene, &a).zip(last_stamp(&scene, &b));
         let is_met = stamps.is_some_and(|(a, b)| a.relation_to(b) == Relation::Concurrent);
         Condition::new(format!("The last events of {a} and {b} are concurrent"), is_met)
     });
     table.parsed("lamport_gap", "A C 4", parse_gap, |config, _, ([a, b], gap)| {
-        let scene = DiagramScene::new(config, true);
+        let scene = DiagramScene::with_results(config);
         let stamps = last_stamp(&scene, &a).zip(last_stamp(&scene, &b));
         let is_met = stamps.is_some_and(|(a, b)| b.lamport.checked_sub(a.lamport) == Some(gap));
         Condition::new(format!("{a}’s last Lamport timestamp is {gap} less than {b}’s"), is_met)
     });
     table.parsed("vector", "2 3 2", parse_vector, |config, _, vector| {
-        let is_met = DiagramScene::new(config, true).stamps.iter().any(|stamp| stamp.vector == vector);
+        let is_met = DiagramScene::with_results(config).stamps.iter().any(|stamp| stamp.vector == vector);
         Condition::new(format!("An event has the timestamp {}", strings::vector(&vector)), is_met)
     });
 }
 
 fn add_cut_measures(table: &mut Table<ClocksConfig>) {
     table.flag("consistent_cut", "yes", |config, _| {
-        let is_met = config.view == ClocksView::Cut && DiagramScene::new(config, true).crossings.is_consistent();
+        let is_met = config.view == ClocksView::Cut && DiagramScene::with_results(config).crossings.is_consistent();
         Condition::new("The cut is consistent", is_met)
     });
     table.parsed("in_transit", "m3 m4", parse_messages, |config, _, messages| {
-        let scene = DiagramScene::new(config, true);
+        let scene = DiagramScene::with_results(config);
         let in_transit = &scene.crossings.in_transit;
         let is_met = messages.iter().all(|name| in_transit.iter().any(|event| scene.message(*event) == name.as_str()));
         Condition::new(format!("{} are in transit", join_words(&messages, "and")), is_met)
@@ -68,7 +68,7 @@ fn add_broadcast_measures(table: &mut Table<ClocksConfig>) {
         Condition::new("Messages are delivered in FIFO order", config.order == DeliveryOrder::Fifo)
     });
     table.flag("causal_but_not_total", "yes", |config, _| {
-        let differs = DiagramScene::new(config, true).run.as_ref().is_some_and(|run| run.against_total.is_some());
+        let differs = DiagramScene::with_results(config).run.as_ref().is_some_and(|run| run.against_total.is_some());
         let is_met = config.order == DeliveryOrder::Causal && differs;
         Condition::new("Under causal order, two processes deliver in different orders", is_met)
     });
@@ -77,11 +77,11 @@ fn add_broadcast_measures(table: &mut Table<ClocksConfig>) {
 /// Adds the measures that limit how the diagram may differ from a challenge's start.
 fn add_edit_limits(table: &mut Table<ClocksConfig>) {
     table.parsed("only_times", "far-apart-yet-concurrent", challenge_start::<ClocksConfig>, |config, _, start| {
-        let is_met = is_reordering(start.diagram(), DiagramScene::new(config, true).diagram);
+        let is_met = is_reordering(start.diagram(), DiagramScene::with_results(config).diagram);
         Condition::new("Events have only moved along their lines", is_met)
     });
     table.parsed("only_cut", "two-in-transit", challenge_start::<ClocksConfig>, |config, _, start| {
-        Condition::new("Only the cut has changed", DiagramScene::new(config, true).diagram == &**start.diagram())
+        Condition::new("Only the cut has changed", DiagramScene::with_results(config).diagram == &**start.diagram())
     });
 }
 

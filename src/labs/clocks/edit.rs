@@ -6,6 +6,12 @@ use faultline_model::logical_time::{Diagram, Event, EventKind, LAST_TICK};
 const EVENTS_MAX: usize = 24;
 const BROADCASTS_MAX: usize = 4;
 
+/// The directions for [`nudged`].
+pub const EARLIER: [i8; 2] = [0, -1];
+pub const LATER: [i8; 2] = [0, 1];
+pub const UP: [i8; 2] = [-1, 0];
+pub const DOWN: [i8; 2] = [1, 0];
+
 /// A process and a tick.
 pub type Slot = (usize, u8);
 /// A diagram, and the event to select in it.

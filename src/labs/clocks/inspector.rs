@@ -141,30 +141,36 @@ pub struct ToolsProps {
     pub on_edit: Option<Callback<Edited>>,
 }
 
-/// The buttons that do without dragging what the picture does with it.
+/// Renders buttons that add, move and delete events, as an alternative to dragging in the picture.
 #[component]
 pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
-    let route = use_state(|| [0_usize, 1]);
+    let chosen = use_state(|| Route { from: 0, to: 1 });
     let diagram = session.config.diagram();
     let is_broadcast = session.config.view == ClocksView::Broadcast;
 
     let n_processes = diagram.processes().len();
-    let from = route[0] % n_processes;
-    let is_valid_receiver = route[1] != from && route[1] < n_processes;
-    let to = if is_valid_receiver { route[1] } else { (from + 1) % n_processes };
-    let sender_menu = process_menu("Process", diagram, [from, to], 0, route.setter());
-    let receiver_menu = process_menu("Receiver", diagram, [from, to], 1, route.setter());
+    // The diagram may have lost processes since the route was chosen.
+    let from = chosen.from % n_processes;
+    let is_valid_receiver = chosen.to != from && chosen.to < n_processes;
+    let to = if is_valid_receiver { chosen.to } else { (from + 1) % n_processes };
+    let sender_menu = process_menu("Process", diagram, Route { from, to }, RouteEnd::Sender, chosen.setter());
+    let receiver_menu = process_menu("Receiver", diagram, Route { from, to }, RouteEnd::Receiver, chosen.setter());
 
     let action = |edited| edit_action(on_edit.as_ref(), edited);
     let add_event = action(edit::appended(diagram, from, |slot| edit::with_event(diagram, slot, is_broadcast)));
-    let add_message = action(edit::appended(diagram, from, |slot| edit::with_message(diagram, slot, (to, slot.1 + 1))));
+    let with_message = |send @ (_, tick): edit::Slot| {
+        let receive = (to, tick + 1);
+        edit::with_message(diagram, send, receive)
+    };
+    let add_message = action(edit::appended(diagram, from, with_message));
 
     let selected = diagram.find(&session.config.pick);
     let nudge = |by| action(selected.and_then(|event| edit::nudged(diagram, event, by)));
     let delete = action(selected.and_then(|event| edit::removed(diagram, event)));
+    let is_problem_open = session.config.exam > 0;
 
     html! {
-        <div class="sheet-row sheet-tools whole-row" hidden={session.config.exam > 0}>
+        <div class="sheet-row sheet-tools whole-row" hidden={is_problem_open}>
             { sender_menu }
             { action_button("", if is_broadcast { "+ Broadcast" } else { "+ Event" }, add_event) }
             <span class="sheet-group" hidden={is_broadcast}>
@@ -172,31 +178,47 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
                 { action_button("", "+ Message", add_message) }
             </span>
             <span class="sheet-group nudges">
-                { labelled_button("", "←", Some("Move the selected event earlier"), nudge([0, -1])) }
-                { labelled_button("", "→", Some("Move the selected event later"), nudge([0, 1])) }
+                { labelled_button("", "←", Some("Move the selected event earlier"), nudge(edit::EARLIER)) }
+                { labelled_button("", "→", Some("Move the selected event later"), nudge(edit::LATER)) }
                 { action_button("", "Delete", delete) }
             </span>
         </div>
     }
 }
 
-/// Renders the menu for one `end` of a new message's route: 0 for the sender, and 1 for the receiver.
+/// The processes that a new message goes between.
+#[derive(Clone, Copy)]
+struct Route {
+    from: usize,
+    to: usize,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum RouteEnd {
+    Sender,
+    Receiver,
+}
+
+/// Renders the menu for one `end` of a new message's route. The sender is not offered as the receiver.
 fn process_menu(
     label: &'static str,
     diagram: &Diagram,
-    route: [usize; 2],
-    end: usize,
-    setter: UseStateSetter<[usize; 2]>,
+    route: Route,
+    end: RouteEnd,
+    setter: UseStateSetter<Route>,
 ) -> Html {
     let on_select = Callback::from(move |process: String| {
-        let mut route = route;
-        route[end] = process.parse().unwrap_or_default();
-        setter.set(route);
+        let process = process.parse().unwrap_or_default();
+        setter.set(match end {
+            RouteEnd::Sender => Route { from: process, ..route },
+            RouteEnd::Receiver => Route { to: process, ..route },
+        });
     });
 
-    let processes = (0..diagram.processes().len()).filter(|process| end == 0 || *process != route[0]);
+    let processes = (0..diagram.processes().len()).filter(|process| end == RouteEnd::Sender || *process != route.from);
     let options = processes.map(|nth| (nth.to_string(), diagram.process_name(nth).to_owned())).collect();
-    select(label, options, &route[end].to_string(), on_select)
+    let current = if end == RouteEnd::Sender { route.from } else { route.to };
+    select(label, options, &current.to_string(), on_select)
 }
 
 /// Returns the handler of a button that makes an edit, or `None` if it cannot be made.

@@ -67,7 +67,7 @@ impl LabSpec for ClocksConfig {
 
 /// Returns a short hash of the diagram and of what the model computes for it.
 fn fingerprint(config: &ClocksConfig) -> String {
-    let scene = DiagramScene::new(config, true);
+    let scene = DiagramScene::with_results(config);
     let mut hash = Fnv1a::default();
     hash.bytes(scene.diagram.to_text(";").as_bytes());
     hash.word(config.exam.into());

@@ -69,7 +69,8 @@ struct Pair {
 
 impl Pair {
     fn draw(rng: &mut SimRng) -> Option<Pair> {
-        let diagram = random_diagram(rng, false);
+        let is_broadcast = false;
+        let diagram = random_diagram(rng, is_broadcast);
         let all: Vec<usize> = (0..diagram.events().len()).collect();
         let stamps = diagram.timestamps();
         let events = [pick(rng, &all), pick(rng, &all)];
@@ -221,15 +222,14 @@ fn inference(rng: &mut SimRng, answer: usize) -> Draft {
 }
 
 fn cut(rng: &mut SimRng, answer: usize) -> Draft {
-    let diagram = random_diagram(rng, false);
+    let is_broadcast = false;
+    let diagram = random_diagram(rng, is_broadcast);
     let correct = answer % 2;
     let cut: Vec<u8> = (0..3).map(|_| between(rng, 3, 12) as u8).collect();
     let crossings = diagram.crossings(&cut);
-    let fits = if correct == 0 {
-        crossings.is_consistent() && !crossings.in_transit.is_empty()
-    } else {
-        !crossings.is_consistent()
-    };
+    let is_yes = correct == 0;
+    let fits =
+        if is_yes { crossings.is_consistent() && !crossings.in_transit.is_empty() } else { !crossings.is_consistent() };
     fits.then(|| SingleChoice {
         text: "Is this cut consistent?".to_owned(),
         choices: vec!["Yes".to_owned(), "No".to_owned()],
@@ -240,10 +240,13 @@ fn cut(rng: &mut SimRng, answer: usize) -> Draft {
     })
 }
 
+/// Drafts a question about one process's delivery order. Returns `None` if the random diagram does not give the
+/// choice that `answer` selects.
 fn delivery_order(rng: &mut SimRng, answer: usize) -> Draft {
-    let diagram = random_diagram(rng, true);
+    let is_broadcast = true;
+    let diagram = random_diagram(rng, is_broadcast);
     let process = between(rng, 0, 2) as usize;
-    let (order, name) = pick(
+    let (order, order_name) = pick(
         rng,
         &[(DeliveryOrder::Fifo, "FIFO"), (DeliveryOrder::Causal, "causal"), (DeliveryOrder::Causal, "causal")],
     );
@@ -268,8 +271,8 @@ fn delivery_order(rng: &mut SimRng, answer: usize) -> Draft {
     let broadcasts = diagram.clone().into();
     Some(SingleChoice {
         text: format!(
-            "The arrows show when messages arrive. In which order does {who} deliver them under {name} broadcast, if \
-             it never waits longer than it must?"
+            "The arrows show when messages arrive. In which order does {who} deliver them under {order_name} \
+             broadcast, if it never waits longer than it must?"
         ),
         choices: choices.map(str::to_owned).to_vec(),
         correct,

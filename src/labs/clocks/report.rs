@@ -17,7 +17,7 @@ pub fn report(config: &ClocksConfig) -> String {
 
 /// Formats the timestamps, the selected event's relations, the cut or the deliveries, and then the caption.
 fn results(config: &ClocksConfig) -> String {
-    let scene = DiagramScene::new(config, true);
+    let scene = DiagramScene::with_results(config);
     let mut lines = vec![format!("Diagram: {}", scene.diagram.to_text(" ; "))];
 
     for (event, stamp) in scene.stamps.iter().enumerate() {

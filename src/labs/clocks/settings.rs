@@ -133,15 +133,11 @@ fn parse_cut(text: &str) -> Result<Vec<u8>, String> {
 }
 
 fn parse_pick(text: &str) -> Result<String, String> {
+    let is_suffix =
+        |bytes: &[u8]| bytes.len() <= 3 && bytes.iter().all(|it| it.is_ascii_alphanumeric() || *it == b'\'');
     match text.as_bytes() {
         [] => Ok(String::new()),
-        [first, rest @ ..]
-            if first.is_ascii_alphabetic()
-                && rest.len() <= 3
-                && rest.iter().all(|it| it.is_ascii_alphanumeric() || *it == b'\'') =>
-        {
-            Ok(text.to_owned())
-        }
+        [letter, suffix @ ..] if letter.is_ascii_alphabetic() && is_suffix(suffix) => Ok(text.to_owned()),
         _ => Err(format!("expected the name of an event, such as b3, not `{}`", truncate(text))),
     }
 }

@@ -78,7 +78,8 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
         </div>
     };
 
-    let on_edit = can_edit.then(|| Callback::from(move |edited| editor.apply(edited, false)));
+    let is_gesture = false;
+    let on_edit = can_edit.then(|| Callback::from(move |edited| editor.apply(edited, is_gesture)));
     let tools = html! { <Tools session={session.clone()} {on_edit} /> };
     let controls = switches(session, config, *is_asking).with("tools", tools);
 
@@ -156,6 +157,7 @@ impl Editor {
         true
     }
 
+    /// Starts, continues or ends a drag. A click on a process's line adds an event.
     fn on_pointer(&self, Pointer { phase, at, event }: Pointer) {
         let slot = self.geometry.slot_at(at);
         let diagram = self.session.config.diagram();
@@ -166,8 +168,8 @@ impl Editor {
                 self.press(&event, slot).map(|held| Drag { held, diagram: diagram.clone(), has_moved: false })
             }
             (Phase::Move | Phase::Up, Some(drag @ Drag { held: Held::Handle(process), .. })) => {
-                let is_moved = self.move_cut(process, self.geometry.tick_before(at[0]), drag.has_moved);
-                (phase == Phase::Move).then_some(Drag { has_moved: is_moved || drag.has_moved, ..drag })
+                let moves_now = self.move_cut(process, self.geometry.tick_before(at[0]), drag.has_moved);
+                (phase == Phase::Move).then_some(Drag { has_moved: moves_now || drag.has_moved, ..drag })
             }
             (Phase::Move, Some(drag)) => {
                 let edited = dragged(&drag, slot, is_broadcast).filter(|(edited, _)| *edited != **diagram);
@@ -179,7 +181,8 @@ impl Editor {
             }
             (Phase::Up, Some(Drag { held: Held::Line(from), has_moved: false, .. })) => {
                 if let Some(edited) = edit::with_event(diagram, from, is_broadcast) {
-                    self.edit(edited, false);
+                    let is_gesture = false;
+                    self.edit(edited, is_gesture);
                 }
                 None
             }
@@ -231,7 +234,8 @@ impl Editor {
             "End" => LAST_TICK,
             _ => return,
         };
-        self.move_cut(process, tick, false);
+        let is_gesture = false;
+        self.move_cut(process, tick, is_gesture);
         event.prevent_default();
     }
 
@@ -241,17 +245,19 @@ impl Editor {
             "Escape" => return self.select(None),
             "Enter" | " " => None,
             _ if !self.can_edit => return,
-            "ArrowLeft" => edit::nudged(diagram, index, [0, -1]),
-            "ArrowRight" => edit::nudged(diagram, index, [0, 1]),
-            "ArrowUp" => edit::nudged(diagram, index, [-1, 0]),
-            "ArrowDown" => edit::nudged(diagram, index, [1, 0]),
+            "ArrowLeft" => edit::nudged(diagram, index, edit::EARLIER),
+            "ArrowRight" => edit::nudged(diagram, index, edit::LATER),
+            "ArrowUp" => edit::nudged(diagram, index, edit::UP),
+            "ArrowDown" => edit::nudged(diagram, index, edit::DOWN),
             "Delete" | "Backspace" => edit::removed(diagram, index),
             _ => return,
         };
 
         event.prevent_default();
+        let is_gesture = false;
         match edited {
-            Some(edited) => self.edit(edited, false),
+            Some(edited) => self.edit(edited, is_gesture),
+            // Enter, Space and an impossible edit only select the event.
             None => self.select(Some(index)),
         }
     }

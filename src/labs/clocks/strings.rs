@@ -251,6 +251,7 @@ fn total_order_sentence(scene: &DiagramScene, run: &BroadcastRun) -> String {
     }
 }
 
+/// Says whether the cut is consistent and why, or why the Chandy–Lamport algorithm finds none.
 fn cut_caption(scene: &DiagramScene) -> Caption {
     let diagram = scene.diagram;
     if let Some(overtaking) = scene.overtaking {
@@ -261,9 +262,10 @@ fn cut_caption(scene: &DiagramScene) -> Caption {
     let orphan = diagram.arrows().into_iter().find(|[_, receive]| scene.crossings.orphans.contains(receive));
     if let Some([send, receive]) = orphan {
         let message = scene.message(send);
-        let [send, receive] = [send, receive].map(|event| diagram.name(event));
         let reason = format!(
-            "{message} is received inside the cut ({receive}) but sent outside it ({send}): an effect without its cause."
+            "{message} is received inside the cut ({}) but sent outside it ({}): an effect without its cause.",
+            diagram.name(receive),
+            diagram.name(send)
         );
         return violation("Inconsistent.", reason);
     }
@@ -276,11 +278,12 @@ fn cut_caption(scene: &DiagramScene) -> Caption {
             scene.process_name(0)
         )
     };
-    let moving: Vec<String> = scene.crossings.in_transit.iter().map(|event| scene.message(*event).to_owned()).collect();
-    let reason = match &moving[..] {
+    let in_transit: Vec<String> =
+        scene.crossings.in_transit.iter().map(|event| scene.message(*event).to_owned()).collect();
+    let reason = match &in_transit[..] {
         [] => format!("{why} No message is in transit."),
         [only] => format!("{why} {only} is in transit, and belongs to the snapshot too."),
-        _ => format!("{why} {} are in transit, and belong to the snapshot too.", join_words(&moving, "and")),
+        _ => format!("{why} {} are in transit, and belong to the snapshot too.", join_words(&in_transit, "and")),
     };
     Caption { verdict: "Consistent.", is_violation: false, reason }
 }

@@ -28,6 +28,8 @@ pub struct DiagramScene<'a> {
 }
 
 impl<'a> DiagramScene<'a> {
+    /// Computes what the view shows. Without `shows_results`, it leaves out the timestamps, the deliveries and the cut
+    /// that the markers find.
     pub fn new(config: &'a ClocksConfig, shows_results: bool) -> DiagramScene<'a> {
         let diagram = &**config.diagram();
         let view = config.view;
@@ -38,7 +40,8 @@ impl<'a> DiagramScene<'a> {
         if config.has_markers
             && let Some(&start) = cut.first()
         {
-            match diagram.snapshot(0, start) {
+            let initiator = 0;
+            match diagram.snapshot(initiator, start) {
                 // The cut that the markers find is a result.
                 Ok(_) if !shows_results => cut.clear(),
                 Ok(snapshot) => {
@@ -68,6 +71,12 @@ impl<'a> DiagramScene<'a> {
             markers,
             overtaking,
         }
+    }
+
+    /// Computes the scene with its results, even if the page hides them.
+    pub fn with_results(config: &'a ClocksConfig) -> DiagramScene<'a> {
+        let shows_results = true;
+        DiagramScene::new(config, shows_results)
     }
 
     /// Returns the event whose past and future are shaded.

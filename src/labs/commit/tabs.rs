@@ -58,15 +58,20 @@ pub fn render_tabs(props: &CommitTabProps) -> Html {
 /// Renders two runs that look the same to bank B until the coordinator restarts, and have opposite outcomes.
 fn main_idea_tab() -> Html {
     let config = CommitConfig { restarts: true, ..CommitConfig::default() };
+    // Indices into the steps, as in `CRASH_POINTS`.
+    let before_deciding = 2;
+    let before_telling_b = 4;
     let draw = |crash| {
         let run = config.execute(Some(crash));
         let diagram = Diagram { frame: Frame::UPRIGHT, run: &run, reveal: Reveal::Everything, is_view_of_b: false };
+        let is_crash = true;
         let content =
-            html! { <>{ diagram.render(None) }{ crash_mark(diagram.frame.crash_point(run.crash()), true) }</> };
+            html! { <>{ diagram.render(None) }{ crash_mark(diagram.frame.crash_point(run.crash()), is_crash) }</> };
+        let has_controls = false;
         html! {
             <div>
                 <p>{ dynamic_text(strings::crash_point(run.crash())) }</p>
-                { shapes::picture(Frame::UPRIGHT_SIZE, strings::line(&run), false, content) }
+                { shapes::picture(Frame::UPRIGHT_SIZE, strings::line(&run), has_controls, content) }
             </div>
         }
     };
@@ -74,7 +79,7 @@ fn main_idea_tab() -> Html {
         part: "",
         title: strings::MAIN_IDEA,
         paragraphs: strings::MAIN_IDEA_TEXT.map(str::to_owned).into(),
-        figure: html! { <div class="look-alikes">{ draw(2) }{ draw(4) }</div> },
+        figure: html! { <div class="look-alikes">{ draw(before_deciding) }{ draw(before_telling_b) }</div> },
         note: dynamic_text(strings::MAIN_IDEA_SOURCE),
     })
 }

@@ -211,7 +211,8 @@ pub fn reads(config: &FamiliesConfig) -> String {
 
 /// Describes how a request ended, as far as is known at `at`.
 pub fn result_sentence(request: &Request, at: Tick) -> String {
-    let client = Client::at(request, at, false);
+    let is_asking = false;
+    let client = Client::at(request, at, is_asking);
     let operation = &request.operation;
     let who = client_name(operation.client);
     let what = written(operation);

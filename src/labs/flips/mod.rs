@@ -45,10 +45,11 @@ impl LabSpec for FlipsConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
+        let is_asking = false;
         if self.is_long() {
-            crc_view::render(self.length, props.viewport.is_narrow, false)
+            crc_view::render(self.length, props.viewport.is_narrow, is_asking)
         } else {
-            svg::render(self, &run::decode_all(self), props.viewport.is_narrow, false)
+            svg::render(self, &run::decode_all(self), props.viewport.is_narrow, is_asking)
         }
     }
 

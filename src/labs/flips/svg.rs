@@ -82,7 +82,8 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_
         </g>
     };
     let description = strings::describe(config, if is_asking { &[] } else { results });
-    shapes::picture(picture_size(is_narrow), description, false, content)
+    let has_controls = false;
+    shapes::picture(picture_size(is_narrow), description, has_controls, content)
 }
 
 impl Geometry {
@@ -208,9 +209,9 @@ impl Geometry {
 
     /// Renders a code's check bits as sent and as recomputed, and what the bank concludes.
     fn code_row(&self, result: &CodeResult, row: i32, is_asking: bool) -> Html {
-        let [left, right, first] = self.table;
+        let [left, right, table_top] = self.table;
         let [sent_x, recomputed_x, verdict_x] = self.columns;
-        let top = first + self.row_height * row;
+        let top = table_top + self.row_height * row;
         let y = top + self.row_height / 2;
 
         let code = result.code;

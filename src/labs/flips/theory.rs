@@ -27,6 +27,7 @@ pub fn main_idea(is_narrow: bool) -> Html {
     theory::main_idea(Chapter { part: "", title: TITLE, paragraphs, figure: figure(is_narrow), note: html! { NOTE } })
 }
 
+/// Draws how the bank detects a flipped bit by recomputing Ana's checksum.
 fn figure(is_narrow: bool) -> Html {
     let config = FlipsConfig { flips: mask(FLIPPED_BIT), ..FlipsConfig::default() };
     let [sent, arrived] = [config.message, config.arriving()].map(strings::message);
@@ -34,25 +35,25 @@ fn figure(is_narrow: bool) -> Html {
 
     let width = if is_narrow { 320 } else { 520 };
     let font_size = if is_narrow { SMALL } else { 14 };
-    let ana = 50;
-    let bank = width - 66;
+    let ana_x = 50;
+    let bank_x = width - 66;
     let content = html! {
         <>
-            { text("", [ana, 18], 15, "Ana") }
-            { text("", [bank, 18], 15, "The bank") }
-            { chip([ana, 46], [88, 34], Tone::Ink, 15, &sent) }
-            { arrow("", straight([ana + 48, 46], [bank - 48, 46]), Tone::Bad) }
-            { text("red", [(ana + bank) / 2, 38], font_size, "one bit flips") }
-            { chip([bank, 46], [88, 34], Tone::Bad, 15, &arrived) }
-            { computation(ana, font_size) }
-            { computation(bank, font_size) }
-            { chip([ana, 140], [48, 30], Tone::Wash, 15, &sent_check) }
-            { arrow("", straight([ana + 28, 140], [bank - 98, 140]), Tone::Pen) }
-            { text("pen", [(ana + bank - 70) / 2, 132], font_size, "sent too") }
-            { chip([bank - 70, 140], [48, 30], Tone::Wash, 15, &sent_check) }
-            { text("", [bank - 35, 146], 17, "≠") }
-            { chip([bank, 140], [48, 30], Tone::Lit, 15, &recomputed) }
-            { text("", [bank - 35, 176], font_size, "They differ: error detected") }
+            { text("", [ana_x, 18], 15, "Ana") }
+            { text("", [bank_x, 18], 15, "The bank") }
+            { chip([ana_x, 46], [88, 34], Tone::Ink, 15, &sent) }
+            { arrow("", straight([ana_x + 48, 46], [bank_x - 48, 46]), Tone::Bad) }
+            { text("red", [(ana_x + bank_x) / 2, 38], font_size, "one bit flips") }
+            { chip([bank_x, 46], [88, 34], Tone::Bad, 15, &arrived) }
+            { computation(ana_x, font_size) }
+            { computation(bank_x, font_size) }
+            { chip([ana_x, 140], [48, 30], Tone::Wash, 15, &sent_check) }
+            { arrow("", straight([ana_x + 28, 140], [bank_x - 98, 140]), Tone::Pen) }
+            { text("pen", [(ana_x + bank_x - 70) / 2, 132], font_size, "sent too") }
+            { chip([bank_x - 70, 140], [48, 30], Tone::Wash, 15, &sent_check) }
+            { text("", [bank_x - 35, 146], 17, "≠") }
+            { chip([bank_x, 140], [48, 30], Tone::Lit, 15, &recomputed) }
+            { text("", [bank_x - 35, 176], font_size, "They differ: error detected") }
         </>
     };
 
@@ -60,7 +61,8 @@ fn figure(is_narrow: bool) -> Html {
         "Ana sends “{sent}” with its checksum, {sent_check}. One bit flips, and “{arrived}” arrives. The bank computes \
          {recomputed}, which differs, so it detects the error."
     );
-    shapes::picture([width, 186], description, false, content)
+    let has_controls = false;
+    shapes::picture([width, 186], description, has_controls, content)
 }
 
 /// Renders the arrow from a message down to its checksum.

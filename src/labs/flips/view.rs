@@ -102,9 +102,11 @@ fn back_button(session: &Session<FlipsConfig>) -> Html {
     let is_hidden = session.mode().is_scripted() || session.access.locks("length");
     let session = session.clone();
     let shorten = Callback::from(move |_| {
-        session.change(false, |config| config.length = N_BITS);
+        let is_gesture = false;
+        session.change(is_gesture, |config| config.length = N_BITS);
         // The button disappears, so the one in its place takes the focus.
         browser::focus_after_render(".undo-flips button".to_owned(), browser::focus);
     });
-    html! { <p class="tools" hidden={is_hidden}>{ tool_button(strings::BACK_TO_CODES, true, shorten) }</p> }
+    let is_enabled = true;
+    html! { <p class="tools" hidden={is_hidden}>{ tool_button(strings::BACK_TO_CODES, is_enabled, shorten) }</p> }
 }

@@ -151,6 +151,8 @@ pub fn no_recovery_reason(run: &Run) -> &'static str {
     let settings = &run.settings;
     let Some(incident) = run.sole_incident() else { return UNFINISHED };
 
+    // The slow version doubles the work per request, which can exceed a pod's CPU limit.
+    let is_too_slow = || 2 * settings.busy_permille > 1_000 * u16::from(settings.limit);
     match (incident, settings.version) {
         (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
         (Incident::Silent, _) => {
@@ -168,7 +170,7 @@ pub fn no_recovery_reason(run: &Run) -> &'static str {
         (Incident::Update, Version::Broken) => {
             "The new pods never become ready, so the update stalls. Kubernetes does not roll back by itself."
         }
-        (Incident::Update, Version::Slow) if 2 * settings.busy_permille > 1_000 * u16::from(settings.limit) => {
+        (Incident::Update, Version::Slow) if is_too_slow() => {
             "The new pods are too slow, but they pass their probes, so Kubernetes keeps them."
         }
         (Incident::Update, _) => {

@@ -51,8 +51,9 @@ pub fn HealingLab() -> Html {
     let session = use_session::<HealingConfig>();
     let layout = use_layout(&session);
     let config = &session.config;
-    let inputs = (config.run, config.script.clone(), layout.viewport.is_narrow);
-    let prepared = use_memo(inputs, |(.., is_narrow)| PreparedRun::new(config, *is_narrow));
+    // The parts of the configuration that the run depends on, and the layout.
+    let memo_key = (config.run, config.script.clone(), layout.viewport.is_narrow);
+    let prepared = use_memo(memo_key, |(.., is_narrow)| PreparedRun::new(config, *is_narrow));
     let rest = use_rest(&REST, &layout);
     let page = use_paced_timeline_page(&session, layout, &prepared.trace_index, prepared.pace.clone(), &PAGE_SPEC);
     let playhead = &page.playhead;

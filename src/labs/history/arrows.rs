@@ -48,8 +48,10 @@ fn arrow(scene: &HistoryScene, write: usize, read: usize, class: &'static str) -
     let geometry = &scene.geometry;
     let from_y = scene.y(write)?;
     let to_y = scene.y(read)?;
-    let down = (to_y - from_y).signum();
-    if down == 0 {
+    // 1 for downwards, and -1 for upwards.
+    let direction = (to_y - from_y).signum();
+    let is_same_lane = direction == 0;
+    if is_same_lane {
         return None;
     }
 
@@ -58,28 +60,28 @@ fn arrow(scene: &HistoryScene, write: usize, read: usize, class: &'static str) -
     // Arrows from neighbouring writes take different tracks.
     let track = write as i32 % 2;
     let is_clear = |x: &i32| passes_bars_between(scene, *x, [from_y, to_y]);
-    let direct = (read_start + ENTRY_INSET..read_end - 8).step_by(4).find(is_clear);
-    let sides = [read_start - 12 - track * 6, read_start - 12];
-    let side = sides.into_iter().find(|x| is_clear(x) && misses_bars_at(scene, *x, to_y));
-    let to_x = direct.or(side).unwrap_or((read_start + ENTRY_INSET).min(read_end));
+    let direct_x = (read_start + ENTRY_INSET..read_end - 8).step_by(4).find(is_clear);
+    let side_xs = [read_start - 12 - track * 6, read_start - 12];
+    let side_x = side_xs.into_iter().find(|x| is_clear(x) && misses_bars_at(scene, *x, to_y));
+    let to_x = direct_x.or(side_x).unwrap_or((read_start + ENTRY_INSET).min(read_end));
 
     let from_x = to_x.min(write_end - 10).max(write_start + 3);
-    let start = from_y + down * geometry.bar / 2;
-    let gutter = start + down * (geometry.pitch - geometry.bar) * (3 + track * 2) / 14;
+    let start_y = from_y + direction * geometry.bar / 2;
+    let gutter_y = start_y + direction * (geometry.pitch - geometry.bar) * (3 + track * 2) / 14;
 
-    let enters_from_side = direct.is_none() && side.is_some();
-    let tip = to_y - down * (geometry.bar / 2 + 2);
+    let enters_from_side = direct_x.is_none() && side_x.is_some();
+    let tip_y = to_y - direction * (geometry.bar / 2 + 2);
     let last_leg =
-        if enters_from_side { format!("V{to_y}H{}", read_start - 7) } else { format!("V{}", tip - down * 7) };
+        if enters_from_side { format!("V{to_y}H{}", read_start - 7) } else { format!("V{}", tip_y - direction * 7) };
     let head = if enters_from_side {
         format!("M{} {to_y}l-8-4.5v9z", read_start - 1)
     } else {
-        format!("M{to_x} {tip}l-4.5 {}h9z", -down * 9)
+        format!("M{to_x} {tip_y}l-4.5 {}h9z", -direction * 9)
     };
 
     Some(html! {
         <g {class}>
-            { path("", format!("M{from_x} {start}V{gutter}H{to_x}{last_leg}")) }
+            { path("", format!("M{from_x} {start_y}V{gutter_y}H{to_x}{last_leg}")) }
             { path("arrow-head", head) }
         </g>
     })

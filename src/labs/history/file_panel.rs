@@ -47,17 +47,18 @@ pub async fn interpret(name: String, bytes: Rc<[u8]>, choices: Choices) -> Resul
     }
 }
 
+/// Summarises the opened file, with controls that read it again under other assumptions.
 #[component]
 fn FilePanel(FilePanelProps { session, file }: &FilePanelProps) -> Html {
     let error = use_state(String::new);
     // The file that is shown. A slow search must not bring back one that has been replaced since.
-    let current = use_mut_ref(|| None::<Rc<OpenedFile>>);
+    let shown_file = use_mut_ref(|| None::<Rc<OpenedFile>>);
     use_effect_with(Identity::of(file), {
-        let current = current.clone();
+        let shown_file = shown_file.clone();
         let file = file.clone();
         move |_| {
-            current.replace(Some(file));
-            move || drop(current.take())
+            shown_file.replace(Some(file));
+            move || drop(shown_file.take())
         }
     });
 
@@ -66,7 +67,7 @@ fn FilePanel(FilePanelProps { session, file }: &FilePanelProps) -> Html {
         let file = file.clone();
         let error = error.setter();
         Callback::from(move |change: Change| {
-            spawn_local(reread(file.clone(), change, session.clone(), current.clone(), error.clone()));
+            spawn_local(reread(file.clone(), change, session.clone(), shown_file.clone(), error.clone()));
         })
     };
     let validate: Validator = Rc::new(|text| match text.trim() {

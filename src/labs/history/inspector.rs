@@ -49,7 +49,8 @@ fn controls(history: &Rc<History>, index: usize, on_edit: &OnEdit) -> Vec<Html> 
     let mut parts = vec![controls.text_switch("Key", &keys, &op.key, |op| &mut op.key)];
 
     if op.kind == OpKind::Cas {
-        let values = edit::values(history, op, &op.expected, true);
+        let is_seen = true;
+        let values = edit::values(history, op, &op.expected, is_seen);
         parts.push(controls.text_switch("From", &values, &op.expected, |op| &mut op.expected));
     }
 

@@ -68,7 +68,9 @@ impl LabSpec for HistoryConfig {
         let assessment = assessment.as_ref();
         let is_narrow = props.viewport.is_narrow;
         let window = Window::initial(&history, assessment, is_narrow);
-        svg::render(&HistoryScene::new(&history, assessment, window, is_narrow, false), &svg::Interaction::default())
+        let is_interactive = false;
+        let scene = HistoryScene::new(&history, assessment, window, is_narrow, is_interactive);
+        svg::render(&scene, &svg::Interaction::default())
     }
 
     fn summary(&self) -> RunSummary {

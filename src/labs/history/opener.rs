@@ -81,6 +81,7 @@ async fn open(file: &File) -> Result<HistoryConfig, String> {
     Ok(config)
 }
 
+/// Offers a file picker and the samples. A file that was `dropped` on the page is opened at once.
 #[component]
 fn Opener(OpenerProps { dropped, on_close }: &OpenerProps) -> Html {
     let error = use_state(String::new);

@@ -43,7 +43,8 @@ fn picture(question: &SingleChoice<HistoryConfig>, figure: &Figure) -> Html {
     let HistoryConfig { history, model, .. } = &question.scene;
     let drawn = view_model::drawn(history);
     let assessment = figure.is_done.then(|| assess_short(view_model::judged(history, &drawn), *model, QUICK_BUDGET));
-    let scene = HistoryScene::new(&drawn, assessment.as_ref(), Window::whole(&drawn), figure.is_narrow, false);
+    let is_interactive = false;
+    let scene = HistoryScene::new(&drawn, assessment.as_ref(), Window::whole(&drawn), figure.is_narrow, is_interactive);
     let blank = if figure.is_done { None } else { question.marked.iter().flatten().copied().next() };
     svg::render(&scene, &svg::Interaction { blank, ..svg::Interaction::default() })
 }

@@ -123,7 +123,9 @@ fn conflict_rows(history: &History, conflict: &Conflict) -> Vec<Html> {
 }
 
 fn single_order_rows(history: &History, order: &[usize]) -> Vec<Html> {
-    let mut rows = vec![hint("One order that explains every result"), order_row(history, String::new(), order, false)];
+    let is_of_versions = false;
+    let mut rows =
+        vec![hint("One order that explains every result"), order_row(history, String::new(), order, is_of_versions)];
 
     let unused: Vec<usize> = (0..history.ops.len()).filter(|op| !order.contains(op)).collect();
     let reason = ". A timed-out operation may or may not take effect.";
@@ -160,16 +162,17 @@ pub fn overview(
     window: Window,
     on_window: &Callback<Option<Window>>,
 ) -> Html {
-    let total = last_tick(history);
+    let end_tick = last_tick(history);
     let n_ops = pluralise_large(history.ops.len() as u64, "operation");
     let summary = format!("{n_ops}, {}", pluralise(history.clients.len(), "client"));
 
     let conflict = assessment.and_then(Assessment::conflict);
-    let violation_x = conflict.map(|conflict| overview_x(history.ops[conflict.culprit].end, total));
+    let violation_x = conflict.map(|conflict| overview_x(history.ops[conflict.culprit].end, end_tick));
     let violation = violation_x.map(|x| format!("M{x} 2v40")).unwrap_or_default();
 
     let zoom = |text, label, span: u32| {
-        let zoomed = Window::around(window.from + window.span / 2, span.max(SPAN_RANGE[0]).min(SPAN_RANGE[1]), total);
+        let zoomed =
+            Window::around(window.from + window.span / 2, span.max(SPAN_RANGE[0]).min(SPAN_RANGE[1]), end_tick);
         labelled_button("", text, Some(label), (zoomed != window).then(|| on_window.reform(move |()| Some(zoomed))))
     };
     let oninput = on_window.reform(move |event: InputEvent| {
@@ -188,11 +191,11 @@ pub fn overview(
             </div>
             <div class="overview-track">
                 <input type="range" aria-label="Position in the history" min="0"
-                    max={total.saturating_sub(window.span).to_string()} value={window.from.to_string()} {oninput} />
+                    max={end_tick.saturating_sub(window.span).to_string()} value={window.from.to_string()} {oninput} />
                 <svg class="above" viewBox="0 0 600 44" preserveAspectRatio="none" aria-hidden="true">
-                    <path class="activity" d={activity_path(history, total)} />
+                    <path class="activity" d={activity_path(history, end_tick)} />
                     <path class="violation" d={violation} />
-                    <path d={frame_path(window, total)} />
+                    <path d={frame_path(window, end_tick)} />
                 </svg>
             </div>
         </div>

@@ -30,6 +30,9 @@ const MODELS: Choices<Model> = &{
     choices
 };
 
+/// The key of the setting that holds the history.
+pub const HISTORY_KEY: &str = "h";
+
 /// A file, and what was read from it.
 #[derive(Debug, PartialEq, Eq)]
 pub struct OpenedFile {
@@ -90,7 +93,7 @@ pub fn notation(history: &History, separator: &str) -> Option<String> {
     let text = (history.ops.len() <= LINK_OPS_MAX && history.has_notation()).then(|| history.to_text(separator))?;
     // Leaves room for the other settings. No byte is encoded as more than three.
     let limit = QUERY_MAX - 1_000;
-    (text.len() * 3 < limit || query::write(&[("h", history.to_text(";"))]).len() < limit).then_some(text)
+    (text.len() * 3 < limit || query::write(&[(HISTORY_KEY, history.to_text(";"))]).len() < limit).then_some(text)
 }
 
 /// Parses the notation of a link or the text area.
@@ -124,7 +127,7 @@ impl Config for HistoryConfig {
             },
         ),
         row(
-            "h",
+            HISTORY_KEY,
             strings::HISTORY_LABEL,
             &TextSetting {
                 lens: lens!(history),

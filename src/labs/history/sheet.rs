@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::edit::{self, Edited};
 use super::inspector::{OnEdit, add_buttons, inspector};
-use super::settings::HistoryConfig;
+use super::settings::{HISTORY_KEY, HistoryConfig};
 use super::svg::{self, GRIP, Interaction, OP};
 use super::view_model::{Geometry, HistoryScene, Window, last_tick};
 use super::{results, strings};
@@ -41,7 +41,8 @@ pub struct SheetProps {
 /// The selection and the window. They lapse when something other than the sheet replaces the history.
 #[derive(Clone, Default)]
 struct ViewState {
-    of: Option<Rc<History>>,
+    /// The history that the selection and the window belong to.
+    history: Option<Rc<History>>,
     selected: Option<usize>,
     /// `None` for the initial window.
     window: Option<Window>,
@@ -95,13 +96,14 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let drag = use_mut_ref(|| None);
     let surface = use_drag_surface();
 
-    let is_current = state.of.as_ref() == Some(&session.config.history) && !is_asking;
-    let ViewState { selected, window, .. } = if is_current { (*state).clone() } else { ViewState::default() };
+    let is_state_valid = state.history.as_ref() == Some(&session.config.history) && !is_asking;
+    let ViewState { selected, window, .. } = if is_state_valid { (*state).clone() } else { ViewState::default() };
     let assessment = props.assessment.as_deref();
     let window = window.unwrap_or_else(|| Window::initial(history, assessment, *is_narrow));
-    let scene = HistoryScene::new(history, assessment, window, *is_narrow, true);
+    let is_interactive = true;
+    let scene = HistoryScene::new(history, assessment, window, *is_narrow, is_interactive);
 
-    let can_edit = edit::is_editable(history) && !is_asking && !session.access.locks("h");
+    let can_edit = edit::is_editable(history) && !is_asking && !session.access.locks(HISTORY_KEY);
     let editor = Rc::new(Editor {
         session: session.clone(),
         history: history.clone(),
@@ -114,9 +116,13 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     });
     let picture = picture(props, &scene, &editor);
 
-    let on_edit: Option<OnEdit> =
-        can_edit.then(|| editor.callback(|editor, (history, selected)| editor.apply(history, selected, false)));
-    let mut controls = Controls::default().with("h", tools(props, selected, on_edit.as_ref()));
+    let on_edit: Option<OnEdit> = can_edit.then(|| {
+        editor.callback(|editor, (history, selected)| {
+            let is_gesture = false;
+            editor.apply(history, selected, is_gesture);
+        })
+    });
+    let mut controls = Controls::default().with(HISTORY_KEY, tools(props, selected, on_edit.as_ref()));
     controls.figure = (assessment.is_some() && !history.is_long()).then(|| results::witness(history, assessment));
 
     let inspector = inspector(history, selected, on_edit.as_ref());
@@ -194,7 +200,7 @@ impl Editor {
     }
 
     fn show(&self, selected: Option<usize>, window: Option<Window>) {
-        self.state.set(ViewState { of: Some(self.session.config.history.clone()), selected, window });
+        self.state.set(ViewState { history: Some(self.session.config.history.clone()), selected, window });
     }
 
     /// Replaces the history, and keeps the selected operation in view.
@@ -215,7 +221,7 @@ impl Editor {
         }
 
         let history = Rc::new(history);
-        self.state.set(ViewState { of: Some(history.clone()), selected, window: Some(window) });
+        self.state.set(ViewState { history: Some(history.clone()), selected, window: Some(window) });
         self.session.change(is_gesture, move |config| config.set_history(history));
     }
 
@@ -267,10 +273,12 @@ impl Editor {
             && let Some(edited) = edit::with_next_value(&drag.history, drag.index)
             && drag.history.ops[drag.index].kind == OpKind::Read
         {
-            self.edit(edited, false);
+            let is_gesture = false;
+            self.edit(edited, is_gesture);
         }
     }
 
+    /// Selects, edits or deletes the operation that has the focus.
     fn on_key(&self, event: KeyboardEvent) {
         if event.alt_key() || event.ctrl_key() || event.meta_key() {
             return;
@@ -278,6 +286,7 @@ impl Editor {
         let Some(index) = index_in(&event, OP) else { return };
 
         let history = &self.history;
+        let is_gesture = false;
         let edited = match event.key().as_str() {
             "Escape" => return self.show(None, Some(self.geometry.window)),
             "Enter" | " " if self.selected != Some(index) || !self.can_edit => None,
@@ -289,14 +298,15 @@ impl Editor {
             "ArrowDown" => edit::to_next_client(history, index, 1),
             "Delete" | "Backspace" => {
                 self.surface.focus(OP, index.saturating_sub(1));
-                return self.apply(edit::removed(history, index), None, false);
+                return self.apply(edit::removed(history, index), None, is_gesture);
             }
             _ => return,
         };
 
         event.prevent_default();
         match edited {
-            Some(edited) => self.edit(edited, false),
+            Some(edited) => self.edit(edited, is_gesture),
+            // A key that changes nothing only selects the operation.
             None => self.show(Some(index), Some(self.geometry.window)),
         }
     }

@@ -175,10 +175,10 @@ fn value_cells(scene: &HistoryScene, points: &[(usize, u64)]) -> Vec<Html> {
     let geometry = &scene.geometry;
     let top = geometry.strip();
 
-    let mut held: Vec<(&str, &str)> = Vec::new();
+    let mut current_values: Vec<(&str, &str)> = Vec::new();
     for op in points.iter().map(|(op, _)| &history.ops[*op]) {
-        if held.len() < STRIP_KEYS_MAX && held.iter().all(|(key, _)| *key != op.key) {
-            held.push((&op.key, &history.initial));
+        if current_values.len() < STRIP_KEYS_MAX && current_values.iter().all(|(key, _)| *key != op.key) {
+            current_values.push((&op.key, &history.initial));
         }
     }
 
@@ -190,12 +190,12 @@ fn value_cells(scene: &HistoryScene, points: &[(usize, u64)]) -> Vec<Html> {
     for (write, to) in cell_ends.chain([(None, geometry.right)]) {
         if to > from {
             parts.push(rect(if is_odd { "odd" } else { "even" }, [from, top], [to - from, 22]));
-            parts.push(text("", [(from + to) / 2, top + 16], 15, cell_label(&held, to - from)));
+            parts.push(text("", [(from + to) / 2, top + 16], 15, cell_label(&current_values, to - from)));
             from = to;
             is_odd = !is_odd;
         }
         if let Some(write) = write
-            && let Some((_, value)) = held.iter_mut().find(|(key, _)| *key == write.key)
+            && let Some((_, value)) = current_values.iter_mut().find(|(key, _)| *key == write.key)
         {
             *value = &write.value;
         }

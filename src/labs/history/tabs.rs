@@ -8,7 +8,7 @@ use faultline_model::prng::{self, pick};
 use yew::prelude::*;
 
 use super::challenge::measures;
-use super::settings::{HistoryConfig, notation, parse_history};
+use super::settings::{HISTORY_KEY, HistoryConfig, notation, parse_history};
 use super::theory::theory;
 use super::{edit, fingerprint, report, strings, view_model};
 use crate::content;
@@ -126,7 +126,7 @@ fn empty_history() -> History {
 
 /// Returns the handler of a button that replaces the history, or `None` if the history is locked.
 fn replace_history(session: &Session<HistoryConfig>, make: fn() -> History) -> Option<Callback<()>> {
-    if session.access.locks("h") {
+    if session.access.locks(HISTORY_KEY) {
         return None;
     }
 
@@ -162,7 +162,7 @@ pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Htm
     let canonical = |text: &str| parse_history(text).map(|history| history.to_text("\n"));
     let field = notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input);
 
-    html! { <>{ lockable("h", field) }{ times_button(session) }</> }
+    html! { <>{ lockable(HISTORY_KEY, field) }{ times_button(session) }</> }
 }
 
 /// Renders the button that removes the history's times, or adopts those at which it is drawn.
@@ -177,6 +177,6 @@ fn times_button(session: &Session<HistoryConfig>) -> Html {
 
     let history = &session.config.history;
     let name = if history.is_timed { "Remove the times" } else { "Use the times as drawn" };
-    let can_edit = edit::is_editable(history) && !session.access.locks("h");
+    let can_edit = edit::is_editable(history) && !session.access.locks(HISTORY_KEY);
     action_button("plain", name, can_edit.then_some(toggle_times))
 }

@@ -57,21 +57,24 @@ pub fn HistoryLab() -> Html {
 
     let history = (*use_memo(config.history.clone(), view_model::drawn)).clone();
     let judged = view_model::judged(&config.history, &history).clone();
-    let is_judged = shows_verdicts && !history.is_long();
-    let assessment = use_memo((judged.clone(), config.model, is_judged), |(history, model, is_judged)| {
-        is_judged.then(|| assess_short(history, *model, QUICK_BUDGET).into())
-    });
+    let is_judged_at_once = shows_verdicts && !history.is_long();
+    let assessment =
+        use_memo((judged.clone(), config.model, is_judged_at_once), |(history, model, is_judged_at_once)| {
+            is_judged_at_once.then(|| assess_short(history, *model, QUICK_BUDGET).into())
+        });
 
     let opening = use_state(Opening::default);
-    let close = opening.setter();
-    use_on_cue(&session, move || close.set(None));
-    let arrival = use_state(|| (site.navigation_kind == NavigationKind::Link).then_some(site.navigation_id));
+    let set_opening = opening.setter();
+    use_on_cue(&session, move || set_opening.set(None));
+    // If a link opened the lab, going back leads to its page only until the next navigation.
+    let link_navigation_id = use_state(|| (site.navigation_kind == NavigationKind::Link).then_some(site.navigation_id));
     let rest = use_rest(&REST, &layout);
 
     // A long history is not judged at once, but by a search that reports back.
     let checked = use_state(|| None::<long::Checked>);
     let is_searched = shows_verdicts && history.is_long();
-    let found = (*checked).clone().filter(|(history, _)| is_searched && *history == judged);
+    // A result for an earlier history does not count.
+    let search_result = (*checked).clone().filter(|(history, _)| is_searched && *history == judged);
     let search_props = long::SearchProps { history: judged.clone(), checked: checked.setter() };
     let search = if history.is_long() { rest.require().map(|rest| (rest.long_search)(&search_props)) } else { None };
 
@@ -81,7 +84,7 @@ pub fn HistoryLab() -> Html {
     });
     let mut sheet = use_sheet(&SheetProps {
         session: session.clone(),
-        assessment: (*assessment).clone().or(found.map(|(_, assessment)| assessment)),
+        assessment: (*assessment).clone().or(search_result.map(|(_, assessment)| assessment)),
         status: status(is_searched, is_asking),
         is_asking,
         is_narrow: layout.viewport.is_narrow,
@@ -95,7 +98,7 @@ pub fn HistoryLab() -> Html {
         (*opening).clone().and_then(|dropped| Some((rest.require()?.opener)(&OpenerProps { dropped, on_close })));
     let picture = drop_zone(sheet.picture, opener, on_open);
 
-    let can_go_back = *arrival == Some(site.navigation_id);
+    let can_go_back = *link_navigation_id == Some(site.navigation_id);
     let props = HistoryTabProps { session: session.clone(), layout: layout.clone(), can_go_back };
     if !is_asking {
         sheet.controls.settings = rest.get().map_or_else(placeholder, |rest| (rest.notation)(&props));

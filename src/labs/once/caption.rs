@@ -16,21 +16,25 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
 
 /// Says that the message is dead-lettered, or whether the other crash points are as safe as this one. May be empty.
 fn remark(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
-    let is_put_aside = run.events.iter().any(|event| event.what == Kind::PutAside);
-    let is_skipped = run.events.iter().any(|event| matches!(event.what, Kind::Known { .. }));
-    if is_put_aside && (run.n_paid > 1 || run.n_paid == 0 && is_skipped) {
+    let is_dead_lettered = run.events.iter().any(|event| event.what == Kind::PutAside);
+    let is_seen_as_duplicate = run.events.iter().any(|event| matches!(event.what, Kind::Known { .. }));
+    let is_overcharged = run.n_paid > 1;
+    let is_wrongly_skipped = run.n_paid == 0 && is_seen_as_duplicate;
+    if is_dead_lettered && (is_overcharged || is_wrongly_skipped) {
         return format!(
             " At its delivery limit of {}, the queue moves it to the [dead-letter queue](term:dead-letter-queue).",
             plan.tries_max
         );
     }
-    if run.n_paid != 1 || runs.len() == 1 {
+    let is_only_crash_point = runs.len() == 1;
+    if run.n_paid != 1 || is_only_crash_point {
         return String::new();
     }
 
+    let is_ack_in_transaction = plan.tied.is_some_and(|steps| steps.contains(&Step::Confirm));
     let remark = if runs.iter().any(|other| other.n_paid != 1) {
         " Not every crash point is safe."
-    } else if plan.tied.is_some_and(|steps| steps.contains(&Step::Confirm)) {
+    } else if is_ack_in_transaction {
         " Every crash point is safe, provided that the queue lives in the same database."
     } else {
         " Every crash point is safe."

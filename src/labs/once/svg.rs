@@ -249,8 +249,9 @@ impl Frame {
     fn crash(&self, consumer: &ConsumerVm, step: usize) -> Html {
         let [near, far] = self.consumers;
         let time = gap_time(consumer, step);
+        let is_crash = true;
         // The first consumer's crash is drawn with the crash points.
-        let mark = (consumer.index > 0).then(|| crash_mark(self.at(time, far), true));
+        let mark = (consumer.index > 0).then(|| crash_mark(self.at(time, far), is_crash));
         html! { <>{ self.line("thick", [time, near], [time, far], Tone::Red) }{ for mark }</> }
     }
 

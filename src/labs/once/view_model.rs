@@ -102,13 +102,13 @@ impl PictureVm {
     pub fn new(config: &OnceConfig, runs: &[DeliveryRun], reveal: Reveal) -> PictureVm {
         let plan = &config.plan;
         let run = config.selected_run(runs);
-        let is_open = reveal == Reveal::Everything;
+        let shows_outcome = reveal == Reveal::Everything;
         let events = shown_events(run, reveal);
 
-        let last = events.iter().map(|event| event.server).max().unwrap_or_default();
+        let last_consumer = events.iter().map(|event| event.server).max().unwrap_or_default();
         let n_charges_between = events
             .iter()
-            .filter(|event| (1..last).contains(&event.server) && event.what == Kind::Did(Step::Pay))
+            .filter(|event| (1..last_consumer).contains(&event.server) && event.what == Kind::Did(Step::Pay))
             .count();
         let removal = events.iter().find_map(|event| match event.what {
             Kind::Did(Step::Confirm) => Some(Removal::Ack(event.server)),
@@ -116,23 +116,26 @@ impl PictureVm {
             _ => None,
         });
 
-        let points = points(plan, runs, is_open);
-        let before = run.crash.map(|unit| n_steps_before(plan, unit));
-        let chosen =
-            if reveal == Reveal::PlanOnly { None } else { points.iter().position(|point| point.before == before) };
+        let points = points(plan, runs, shows_outcome);
+        let n_steps_before_crash = run.crash.map(|unit| n_steps_before(plan, unit));
+        let chosen = if reveal == Reveal::PlanOnly {
+            None
+        } else {
+            points.iter().position(|point| point.before == n_steps_before_crash)
+        };
 
         PictureVm {
             first: consumer(plan, events, 0),
-            last: (last > 0).then(|| consumer(plan, events, last)),
-            note: strings::consumers_between(last, n_charges_between as u8),
+            last: (last_consumer > 0).then(|| consumer(plan, events, last_consumer)),
+            note: strings::consumers_between(last_consumer, n_charges_between as u8),
             // Only single steps precede it, so the indices of unit and step agree.
             transaction: plan.units().iter().position(|unit| unit.len() > 1),
             visibility_timeout: plan.hidden.to_string(),
             removal,
-            n_paid: is_open.then_some(run.n_paid),
+            n_paid: shows_outcome.then_some(run.n_paid),
             chosen,
             points,
-            description: strings::describe(plan, events, is_open.then_some(run)),
+            description: strings::describe(plan, events, shows_outcome.then_some(run)),
         }
     }
 }
@@ -154,16 +157,16 @@ fn n_steps_before(plan: &Plan, unit: usize) -> usize {
     plan.units()[..unit].iter().map(Vec::len).sum()
 }
 
-fn points(plan: &Plan, runs: &[DeliveryRun], is_open: bool) -> Vec<PointVm> {
+fn points(plan: &Plan, runs: &[DeliveryRun], shows_outcome: bool) -> Vec<PointVm> {
     let crashes = (0..plan.units().len()).map(Some).chain([None]);
-    crashes.map(|crash| point(plan, runs, crash, is_open)).collect()
+    crashes.map(|crash| point(plan, runs, crash, shows_outcome)).collect()
 }
 
-fn point(plan: &Plan, runs: &[DeliveryRun], crash: Option<usize>, is_open: bool) -> PointVm {
-    let run = if is_open { runs.iter().find(|run| run.crash == crash) } else { None };
+fn point(plan: &Plan, runs: &[DeliveryRun], crash: Option<usize>, shows_outcome: bool) -> PointVm {
+    let run = if shows_outcome { runs.iter().find(|run| run.crash == crash) } else { None };
     let label = match run {
         Some(run) => strings::charged(run.n_paid).replacen(' ', "\n", 1),
-        None if is_open => "crash\nhere".to_owned(),
+        None if shows_outcome => "crash\nhere".to_owned(),
         None => "?".to_owned(),
     };
 

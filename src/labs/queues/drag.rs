@@ -87,7 +87,8 @@ fn on_key(mover: Mover) -> Callback<KeyboardEvent> {
         };
         if let Some(to_ms) = to_ms {
             event.prevent_default();
-            mover.move_arrival(index, to_ms, false);
+            let is_gesture = false;
+            mover.move_arrival(index, to_ms, is_gesture);
         }
     })
 }

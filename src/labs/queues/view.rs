@@ -51,8 +51,9 @@ pub fn QueuesLab() -> Html {
     // This runs beside an example too, so that the page has a picture at once when the student switches.
     let workload = config.workload();
     let job = use_job(workload, || Some(QueuesJob::new(workload)));
+    let shows_example = example.is_some();
     let sweep_key = LoadSweep::key(config);
-    let sweep = use_job_if(example.is_none(), sweep_key, || Some(SweepJob::new(sweep_key)));
+    let sweep = use_job_if(!shows_example, sweep_key, || Some(SweepJob::new(sweep_key)));
 
     let end = example.as_ref().map_or(workload.setup.window_length(), ExampleRun::end);
     // The picture has a time axis, so at rest it shows all of it.
@@ -60,12 +61,11 @@ pub fn QueuesLab() -> Html {
     let playhead = use_autoplay(&session, playhead);
     let drag = use_arrival_drag();
 
-    let long_run = if example.is_none() { job.output } else { None };
+    let long_run = if shows_example { None } else { job.output };
     // The tabs are memoised on the identity of their run.
     let tab_run = use_memo(long_run.as_ref().map(Identity::of), |_| long_run.clone());
-    let is_settled = job.is_settled || example.is_some();
-    let progress_bar =
-        if example.is_some() { Html::default() } else { jobs::progress_bar(&job.progress, &JOB_STRINGS) };
+    let is_settled = job.is_settled || shows_example;
+    let progress_bar = if shows_example { Html::default() } else { jobs::progress_bar(&job.progress, &JOB_STRINGS) };
     let sweep = if sweep.is_settled { sweep.output } else { None };
 
     let view = RunView { session: &session, playhead: &playhead, is_narrow: page.layout.viewport.is_narrow };

@@ -75,8 +75,9 @@ pub fn lost_runs(share: Share) -> String {
 /// Describes the expected commit latency from the closed form, assuming exponential round-trip times.
 pub fn commit_latency_hint(config: &RaftConfig) -> String {
     let n = config.servers;
-    let round = 2.0 * config.latency.mean_ms(Leg::Write, false);
-    let [majority, all] = [n / 2, n - 1].map(|k| fixed(kth_answer(round, k, n - 1), 1));
+    let is_remote = false;
+    let round_trip_ms = 2.0 * config.latency.mean_ms(Leg::Write, is_remote);
+    let [majority, all] = [n / 2, n - 1].map(|k| fixed(kth_answer(round_trip_ms, k, n - 1), 1));
     format!(
         "A majority needs the {} fastest of {} followers. If round trips took exponential times with the same mean, \
          that would be {majority} ms, and {all} ms for all of them.",

@@ -76,8 +76,11 @@ fn lane(format: LogFormat, name: &'static str, top: i32, is_narrow: bool) -> (St
         </>
     };
 
-    let [(same, _), (newer, _)] = &results;
-    (format!("{name}: {}. {}: {same}. {}: {newer}.", line.size, VERSIONS[0], VERSIONS[1]), drawing)
+    let [(on_same_version, _), (on_newer_version, _)] = &results;
+    let [same_version, newer_version] = VERSIONS;
+    let description =
+        format!("{name}: {}. {same_version}: {on_same_version}. {newer_version}: {on_newer_version}.", line.size);
+    (description, drawing)
 }
 
 /// Replicates the figure's statement.

@@ -33,6 +33,7 @@ pub fn ReplicationLogLab() -> Html {
     let is_asking = layout.is_asking();
 
     let is_user_edit = session.is_user_edit;
+    // An edit of the script can remove the button that had the focus.
     use_effect_with(config.statements.clone(), move |_| {
         if is_user_edit {
             browser::focus_if_lost(NEXT_FOCUS);
@@ -41,9 +42,9 @@ pub fn ReplicationLogLab() -> Html {
 
     let run = run::replication(config);
     let picture = LogPicture::new(config, &run, concealed(&layout));
-    // Animate the latest entry when it changes, but not on the first render.
+    // The latest entry is animated only while the log differs from that of the first render.
     let first_lines = use_state(|| picture.lines.clone());
-    let changed = (*first_lines != picture.lines).then_some("changed");
+    let animation_class = (*first_lines != picture.lines).then_some("changed");
 
     let offers = (!is_asking && !session.access.locks("script")).then(|| offers(&session));
     let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, &run) };
@@ -52,7 +53,7 @@ pub fn ReplicationLogLab() -> Html {
         class: "replication-log",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
         fingerprint: Some(&|| run::fingerprint(&run.outcome)),
-        picture: html! { <div class={classes!("squared", changed)}>{ svg }</div> },
+        picture: html! { <div class={classes!("squared", animation_class)}>{ svg }</div> },
         caption: caption_of(with_emphasis(&caption)),
         controls: controls(&session),
         tabs: rest.render(&LogTabProps { session: session.clone(), layout: layout.clone() }),

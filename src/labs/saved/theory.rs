@@ -29,13 +29,9 @@ fn answers(plan: &Plan, cut: &CrashPoint) -> [&'static str; 3] {
         n if n == cut.disks.len() => "yes",
         _ => "maybe",
     };
-    let has_all =
-        |disk: Disk, is_log| Block::all(plan.n_pages).all(|block| block.is_log() != is_log || disk.has(block));
-    [
-        answer(&|disk| has_all(disk, true)),
-        answer(&|disk| has_all(disk, false)),
-        answer(&|disk| disk.recovery_result(plan) == RecoveryResult::New),
-    ]
+    let has_whole_log = |disk: Disk| Block::all(plan.n_pages).all(|block| !block.is_log() || disk.has(block));
+    let has_all_data = |disk: Disk| Block::all(plan.n_pages).all(|block| block.is_log() || disk.has(block));
+    [answer(&has_whole_log), answer(&has_all_data), answer(&|disk| disk.recovery_result(plan) == RecoveryResult::New)]
 }
 
 pub fn main_idea(is_narrow: bool) -> Html {
@@ -60,7 +56,8 @@ fn figure(is_narrow: bool) -> Html {
 
     let sentences: Vec<String> = cuts.iter().map(|cut| describe(&plan, cut)).collect();
     let description = format!("Where the change is. {}", sentences.join(" "));
-    shapes::picture([pitch * cuts.len() as i32, 240], description, false, content)
+    let has_controls = false;
+    shapes::picture([pitch * cuts.len() as i32, 240], description, has_controls, content)
 }
 
 fn row_top(row: i32) -> i32 {

@@ -37,8 +37,8 @@ pub fn measures() -> Table<LeaderConfig, Experiment> {
     });
 
     table.count("leader_crashes_*", "1", strings::GOAL_CRASHES, |_, run| n_leader_crashes(&*run.recording));
-    table.count("writes_*", "3", strings::GOAL_WRITES, |_, run| n_done(&*run.recording, true));
-    table.count("reads_*", "7", strings::GOAL_READS, |_, run| n_done(&*run.recording, false));
+    table.count("writes_*", "3", strings::GOAL_WRITES, |_, run| n_done(&*run.recording, RequestKind::Write));
+    table.count("reads_*", "7", strings::GOAL_READS, |_, run| n_done(&*run.recording, RequestKind::Read));
     table.count("failovers_*", "1", strings::GOAL_FAILOVERS, |config, run| cost(config, run).n_failovers);
     table.count("refused_*", "0", strings::GOAL_UNANSWERED, |config, run| cost(config, run).n_writes_unanswered);
     table.bound("without_leader_ms_*", "70", millis, |config, run, bound| {
@@ -58,8 +58,8 @@ pub fn measures() -> Table<LeaderConfig, Experiment> {
     table.setting("lat", "2ms");
     table.setting("service", "6ms");
 
-    let own = &[Property::OneLeader, Property::ConsistentPrefix];
-    goal::add_breaks(&mut table, "no acknowledged write is lost", own, |run| Some(run));
+    let own_properties = &[Property::OneLeader, Property::ConsistentPrefix];
+    goal::add_breaks(&mut table, "no acknowledged write is lost", own_properties, |run| Some(run));
     goal::add_fixed_settings(&mut table, "acks=0");
     table
 }
@@ -92,8 +92,15 @@ fn loses_write(config: &LeaderConfig, replica: u8, at: Tick) -> bool {
     run::experiment(&config).loses_write_without_restart()
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum RequestKind {
+    Write,
+    Read,
+}
+
 /// Returns the number of successful writes or reads, so that rejecting requests cannot solve a challenge.
-fn n_done(recording: &dyn Recording, is_write: bool) -> usize {
+fn n_done(recording: &dyn Recording, kind: RequestKind) -> usize {
+    let is_write = kind == RequestKind::Write;
     let matching = recording.operations().iter().filter(|it| it.action.is_write() == is_write);
     matching.filter(|it| it.outcome.is_done()).count()
 }

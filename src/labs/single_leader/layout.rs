@@ -80,7 +80,8 @@ fn place_servers(layout: &mut ClusterLayout, geometry: &Geometry, n_servers: u8)
         let from = (middle + offset * width * 0.8 / n_followers, first.bottom());
         let to = (rect.centre.0 - offset * rect.size.0 * 0.5 / n_followers, row_top);
         let curve = [from, (from.0, row_top - 30.0), (to.0, row_top - 40.0), to];
-        layout.add_link(Participant::Server(0), Participant::Server(follower), curve, true);
+        let can_partition = true;
+        layout.add_link(Participant::Server(0), Participant::Server(follower), curve, can_partition);
     }
 }
 

@@ -29,6 +29,7 @@ pub fn theory(config: &LeaderConfig, is_narrow: bool) -> Html {
     })
 }
 
+/// Returns the sequence diagram of one write. Each end of a message is a lane and a time.
 fn one_write(n_synchronous: u8, n_asynchronous: u8) -> Sequence {
     let mut lanes = vec!["Ana".to_owned(), "Leader".to_owned()];
     let mut messages = vec![Sent::new((ANA, 2), (LEADER, 14), "write")];
@@ -36,7 +37,8 @@ fn one_write(n_synchronous: u8, n_asynchronous: u8) -> Sequence {
         lanes.push(followers(n_synchronous, "sync"));
     }
     if n_asynchronous > 0 {
-        messages.push(Sent::new((LEADER, 68), (lanes.len() as i32, 92), "copy"));
+        let async_followers = lanes.len() as i32;
+        messages.push(Sent::new((LEADER, 68), (async_followers, 92), "copy"));
         lanes.push(followers(n_asynchronous, "async"));
     }
 

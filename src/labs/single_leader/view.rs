@@ -34,5 +34,6 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = single_leader_static:
 /// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = LeaderConfig::from_query(&props.query).0;
-    finite_run(&config, true).clip(|_| Html::default(), describe_system)
+    let is_narrow = true;
+    finite_run(&config, is_narrow).clip(|_| Html::default(), describe_system)
 }

@@ -296,12 +296,13 @@ fn positions_taken(cluster: &Cluster, joiner: &Node) -> Part {
     )
 }
 
+/// Asks how many confirmations Ana's write of `key` waits for.
 fn confirmations(cluster: &Cluster, key: Key) -> Part {
     let plan = cluster.plan(Client::Writer, key.position, &Default::default());
     let overlap = cluster.overlap();
     let level = cluster.level(Client::Writer).name();
     let right = u32::from(plan.n_needed());
-    let is_raised = plan.n_needed() > overlap.w;
+    let is_raised_by_joiner = plan.n_needed() > overlap.w;
 
     let mistakes = vec![
         (overlap.w.into(), "The joining node will store this key, so the write needs one more.".to_owned()),
@@ -316,13 +317,13 @@ fn confirmations(cluster: &Cluster, key: Key) -> Part {
     let question =
         format!("Ana writes “{}” at {level}{meanwhile}.{rule} How many confirmations does she wait for?", key.name);
 
-    let extra = match joiner {
-        Some(name) if is_raised => format!(". {name} will store the key, which adds one"),
+    let joiner_remark = match joiner {
+        Some(name) if is_raised_by_joiner => format!(". {name} will store the key, which adds one"),
         Some(name) => format!(". {name} does not count for this write"),
         None => String::new(),
     };
-    let title = format!("{level} waits for {} of {}{extra}", overlap.w, counted_replicas(cluster));
-    let formula = if is_raised { format!("{} + 1", overlap.w) } else { String::new() };
+    let title = format!("{level} waits for {} of {}{joiner_remark}", overlap.w, counted_replicas(cluster));
+    let formula = if is_raised_by_joiner { format!("{} + 1", overlap.w) } else { String::new() };
 
     Part::new(
         question,

@@ -228,7 +228,7 @@ pub fn result(playable: &Playable, index: usize) -> String {
     let took = ms(returned - request.invoked);
     let subject = format!("{}’s {}", client(request.client), operation(request.client));
     let topology = playable.epoch(returned).cluster.topology();
-    let by = replicas(topology, set_of(request.counted.iter().map(|(_, node)| *node)));
+    let nodes = replicas(topology, set_of(request.counted.iter().map(|(_, node)| *node)));
 
     match status {
         Status::Refused => format!("{subject} is refused: {}.", refusal(request, playable.epoch(request.invoked))),
@@ -239,16 +239,18 @@ pub fn result(playable: &Playable, index: usize) -> String {
             if is_write { " It may still take effect." } else { "" }
         ),
         Status::Stale => {
-            format!("Ben got the old {value} from {by}, a stale read: Ana’s saved write had not arrived there.")
+            format!("Ben got the old {value} from {nodes}, a stale read: Ana’s saved write had not arrived there.")
         }
         Status::Ok if request.counted.is_empty() => {
             format!("Ana’s coordinator kept the {value} as a hint. That meets ANY, so her write is saved after {took}.")
         }
-        Status::Ok if is_write => opening(format!("{by} confirmed the {value}, so Ana’s write is saved after {took}.")),
-        Status::Ok if playable.goes_back(index) => {
-            format!("Ben got the older {value} from {by}, a non-monotonic read: he had already got a newer value.")
+        Status::Ok if is_write => {
+            opening(format!("{nodes} confirmed the {value}, so Ana’s write is saved after {took}."))
         }
-        _ => format!("Ben asked {by} for “{key}” and got the latest value, {value}, after {took}."),
+        Status::Ok if playable.goes_back(index) => {
+            format!("Ben got the older {value} from {nodes}, a non-monotonic read: he had already got a newer value.")
+        }
+        _ => format!("Ben asked {nodes} for “{key}” and got the latest value, {value}, after {took}."),
     }
 }
 

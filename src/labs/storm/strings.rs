@@ -271,19 +271,19 @@ pub fn user_result(result: UserResult) -> &'static str {
 pub fn describe(run: &Run, at: Tick) -> String {
     let snapshot = Snapshot::new(run, at);
     let server = match snapshot.server {
-        ServerState::Healthy => "is up",
-        ServerState::Wasting => "is working on requests that have timed out",
-        ServerState::Impaired(Incident::Stopped) => "is stalled",
-        ServerState::Impaired(Incident::Slow) => "runs at half speed",
-        ServerState::Impaired(Incident::Shard) => "is up, but one shard is failing",
-        ServerState::Impaired(Incident::Down) => "rejects every request",
+        ServerState::Healthy => "The server is up.",
+        ServerState::Wasting => "The server is working on requests that have timed out.",
+        ServerState::Impaired(Incident::Stopped) => "The server is stalled.",
+        ServerState::Impaired(Incident::Slow) => "The server runs at half speed.",
+        ServerState::Impaired(Incident::Shard) => "The server is up, but one shard is failing.",
+        ServerState::Impaired(Incident::Down) => "The server rejects every request.",
     };
-    let page = match snapshot.page {
-        UserResult::Answered => "gets her recommendations",
-        UserResult::TimedOut => "gets a timeout",
-        UserResult::FailedFast => "gets an error at once",
-        UserResult::Fallback => "gets the fallback: best sellers",
-        UserResult::Waiting => "is waiting",
+    let ana = match snapshot.page {
+        UserResult::Answered => "Ana gets her recommendations.",
+        UserResult::TimedOut => "Ana gets a timeout.",
+        UserResult::FailedFast => "Ana gets an error at once.",
+        UserResult::Fallback => "Ana gets the fallback: best sellers.",
+        UserResult::Waiting => "Ana is waiting.",
     };
     let breaker = snapshot.breaker.map(|view| format!(" The circuit breaker is {}.", breaker_state(view.state)));
     let breaker = breaker.unwrap_or_default();
@@ -294,8 +294,8 @@ pub fn describe(run: &Run, at: Tick) -> String {
     let queued = counted(snapshot.queue.n_requests.into(), "request is", "requests are");
     let expired = counted(snapshot.queue.n_expired.into(), "of them has", "of them have");
     format!(
-        "The server {server}.{breaker} Each second brings {requests}, {retries} and {replies} in time. \
-         {queued} queued, and {expired} timed out. Ana {page}."
+        "{server}{breaker} Each second brings {requests}, {retries} and {replies} in time. \
+         {queued} queued, and {expired} timed out. {ana}"
     )
 }
 
@@ -389,6 +389,7 @@ fn verdict(run: &Run, name: &str, holds: bool, sentence: String) -> VerdictLine 
     }
 }
 
+/// Judges whether goodput returns in time after the incident, and adds the likely reasons if it does not.
 fn recovery_verdict(run: &Run) -> VerdictLine {
     let settings = run.settings();
     let is_chance = run.recovers_by_chance();

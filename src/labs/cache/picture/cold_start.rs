@@ -260,12 +260,13 @@ impl Snapshot<'_> {
         line
     }
 
+    /// Renders the share of requests answered in time, and the hit rate, with a line at the playhead.
     fn chart(&self) -> Html {
-        let now = (self.at.0 / Tick::SECOND.0).max(1) as u32;
+        let now_s = (self.at.0 / Tick::SECOND.0).max(1) as u32;
         let left = self.x(0);
         let right = self.x(END_S);
-        let here = self.x(now);
-        let emptied = self.x(EMPTIED_S);
+        let now_x = self.x(now_s);
+        let emptied_x = self.x(EMPTIED_S);
         let top = self.y(1_000);
         let bottom = self.y(0);
 
@@ -273,7 +274,8 @@ impl Snapshot<'_> {
         let hits = self.line(|second| second.hits);
         let area = |to: i32| format!("{in_time}V{to}H{left}z");
 
-        let is_lasting_outage = outage(self.run).is_some_and(|(first, end)| now > first + END_S / 4 && end.is_none());
+        let is_lasting_outage =
+            outage(self.run).is_some_and(|(start_s, recovery_s)| now_s > start_s + END_S / 4 && recovery_s.is_none());
         let tick = |second| label("", [self.x(second), bottom + 20], format!("{second} s"));
         html! {
             <g class="over-time">
@@ -282,17 +284,17 @@ impl Snapshot<'_> {
                 <path class="axis" d={format!("M{left} {top}H{right}M{left} {bottom}H{right}")} />
                 <path class="hits" d={hits} />
                 <path class="in-time" d={in_time} />
-                <path class="here" d={format!("M{here} {}V{bottom}", top - 6)} />
+                <path class="here" d={format!("M{now_x} {}V{bottom}", top - 6)} />
                 { label("end", [left - 6, top + 5], "100 %") }
                 { label("end", [left - 6, self.y(500) + 5], "50 %") }
                 { label("end", [left - 6, bottom + 5], "0") }
                 { self.legend() }
-                if now >= EMPTIED_S {
-                    <path class="emptied" d={format!("M{emptied} {top}V{}", bottom + 6)} />
-                    { label("", [emptied, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
+                if now_s >= EMPTIED_S {
+                    <path class="emptied" d={format!("M{emptied_x} {top}V{}", bottom + 6)} />
+                    { label("", [emptied_x, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
                 }
                 if is_lasting_outage {
-                    { label("bad", [(emptied + here) / 2, top + 24], strings::NO_ANSWER) }
+                    { label("bad", [(emptied_x + now_x) / 2, top + 24], strings::NO_ANSWER) }
                 }
                 { for [1, 2, 3].map(|minutes| tick(EMPTIED_S + 60 * minutes)) }
                 { label("end", [right, bottom + 20], format!("{END_S} s")) }

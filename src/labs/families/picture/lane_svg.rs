@@ -147,7 +147,8 @@ impl LaneView<'_> {
         let Some(client) = self.lane().clients[2] else { return Html::default() };
         let name = words::client_name(client.operation().client);
         let server = words::server_name(client.operation().replica);
-        let status = fitted(&words::status(&client, true), 76);
+        let is_narrow = true;
+        let status = fitted(&words::status(&client, is_narrow), 76);
         let class = if client.status.is_anomaly() { "end haloed red" } else { "end haloed" };
         text(class, [self.geometry.width - 5, top(self.index) + 15], SMALL, format!("{name} at {server}: {status}"))
     }

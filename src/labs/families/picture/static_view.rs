@@ -37,7 +37,8 @@ pub fn picture(config: &FamiliesConfig, is_narrow: bool) -> Html {
         let columns = CASES.map(|case| Some(scores(config, case)));
         picture.panel = Panel::Scorecard(Box::new(Scorecard { columns, current, on_run: None }));
     }
-    picture.view(&ComparisonFrame::at(&comparison, at, false))
+    let is_asking = false;
+    picture.view(&ComparisonFrame::at(&comparison, at, is_asking))
 }
 
 fn plain_picture(config: &FamiliesConfig, comparison: &Comparison, is_narrow: bool) -> Picture {
@@ -49,13 +50,15 @@ fn plain_picture(config: &FamiliesConfig, comparison: &Comparison, is_narrow: bo
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = FamiliesConfig::from_query(&props.query).0;
     let comparison = Rc::new(Comparison::new(&config, config.scenario.live.until.unwrap_or_default()));
-    let picture = plain_picture(&config, &comparison, true);
+    let is_narrow = true;
+    let picture = plain_picture(&config, &comparison, is_narrow);
     let drawn = comparison.clone();
     let captioned = comparison.clone();
+    let is_asking = false;
     RunClip {
         stops: comparison.stops.clone(),
-        frame: Rc::new(move |at| picture.view(&ComparisonFrame::at(&drawn, at, false))),
-        caption: Rc::new(move |at| strip_terms(&caption(&ComparisonFrame::at(&captioned, at, false)))),
+        frame: Rc::new(move |at| picture.view(&ComparisonFrame::at(&drawn, at, is_asking))),
+        caption: Rc::new(move |at| strip_terms(&caption(&ComparisonFrame::at(&captioned, at, is_asking)))),
         result: Rc::new(move |at| latest_results(&comparison, at)),
     }
 }

@@ -264,13 +264,14 @@ impl Item {
 /// Splits a stored value into items, each with the write that made it.
 fn items_of(lane: &Lane, stored: &StoredValue) -> Vec<Item> {
     let last_write = &lane.requests[stored.write.0 as usize].operation;
+    let is_discarded = false;
     let Value::Set(items) = &stored.value else {
-        return vec![Item::new(format!("{}={}", stored.key, stored.value), last_write, false)];
+        return vec![Item::new(format!("{}={}", stored.key, stored.value), last_write, is_discarded)];
     };
     let item = |item: &ShortStr| {
         let mut operations = lane.requests.iter().map(|request| &request.operation);
         let add = operations.find(|it| it.key == stored.key && it.action == Command::Add(*item));
-        Item::new(item.to_string(), add.unwrap_or(last_write), false)
+        Item::new(item.to_string(), add.unwrap_or(last_write), is_discarded)
     };
     items.iter().map(item).collect()
 }

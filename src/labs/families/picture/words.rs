@@ -112,14 +112,16 @@ pub fn read_value(read: &Operation) -> String {
 
 /// Describes the picture for those who cannot see it.
 pub fn description(frame: &ComparisonFrame) -> String {
-    let sites = [0, 1, 2].map(|server| site(server, frame.faults.site(server), false)).join(", ");
+    let is_narrow = false;
+    let sites = [0, 1, 2].map(|server| site(server, frame.faults.site(server), is_narrow)).join(", ");
     format!("Three designs over the same servers: {sites}. {}", frame.lanes.each_ref().map(describe_lane).join(" "))
 }
 
 fn describe_lane(lane: &LaneFrame) -> String {
     let mut sentences: Vec<String> = (0..).zip(&lane.servers).map(|(id, server)| describe_server(id, server)).collect();
+    let is_narrow = false;
     for client in lane.clients.iter().flatten() {
-        sentences.push(format!("{}: {}.", client_name(client.operation().client), status(client, false)));
+        sentences.push(format!("{}: {}.", client_name(client.operation().client), status(client, is_narrow)));
     }
     format!("{}: {}", family(lane.family), sentences.join(" "))
 }

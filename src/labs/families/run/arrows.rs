@@ -170,6 +170,7 @@ impl Messages<'_> {
         }
     }
 
+    /// Follows a message that was sent for the request `op`, and finds its reply if the request waited for one.
     fn trip(&self, message: usize, op: OpId) -> Trip {
         let record = &self.records[message];
         let purpose = &self.purposes[message];
@@ -188,7 +189,9 @@ impl Messages<'_> {
             self.replies[message].and_then(|reply| arrival(&self.records[reply])).filter(|at| *at <= until)
         };
         // A request that failed waited in vain for everything that was sent for it.
-        let is_awaited = record.sent < until && (is_forward || replied.is_some() || wait.answer.is_none());
+        let has_failed = wait.answer.is_none();
+        let is_needed = is_forward || replied.is_some() || has_failed;
+        let is_awaited = record.sent < until && is_needed;
         let replied = if is_awaited { replied } else { None };
 
         // A cut link drops a message as it is sent, which would leave nothing to see.

@@ -36,11 +36,11 @@ pub fn measures() -> Table<FamiliesConfig, FamiliesRun> {
         Condition::new(strings::goal_case(words::case(case)), Case::of(config) == Some(case))
     });
 
-    table.parsed("writes_min", "2", whole, |_, run, min| enough_requests(run, true, min));
-    table.parsed("reads_min", "1", whole, |_, run, min| enough_requests(run, false, min));
+    table.parsed("writes_min", "2", whole, |_, run, min| enough_requests(run, RequestKind::Write, min));
+    table.parsed("reads_min", "1", whole, |_, run, min| enough_requests(run, RequestKind::Read, min));
     // These were released as lower bounds, despite their names.
-    table.parsed("writes_max", "2", whole, |_, run, min| enough_requests(run, true, min)).unlisted();
-    table.parsed("reads_max", "1", whole, |_, run, min| enough_requests(run, false, min)).unlisted();
+    table.parsed("writes_max", "2", whole, |_, run, min| enough_requests(run, RequestKind::Write, min)).unlisted();
+    table.parsed("reads_max", "1", whole, |_, run, min| enough_requests(run, RequestKind::Read, min)).unlisted();
 
     for (side, family) in FAMILIES.into_iter().enumerate() {
         for (name, measure) in COUNTED {
@@ -53,7 +53,14 @@ pub fn measures() -> Table<FamiliesConfig, FamiliesRun> {
     table
 }
 
-fn enough_requests(run: &FamiliesRun, is_write: bool, min: usize) -> Condition {
+#[derive(Clone, Copy, PartialEq)]
+enum RequestKind {
+    Write,
+    Read,
+}
+
+fn enough_requests(run: &FamiliesRun, kind: RequestKind, min: usize) -> Condition {
+    let is_write = kind == RequestKind::Write;
     let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write() == is_write).count();
     let noun = if is_write { "write" } else { "read" };
     Condition::new(strings::goal_requests(noun, min, n), n >= min)

@@ -120,9 +120,10 @@ pub fn count(stats: &ClientStats, measure: Measure) -> Option<usize> {
 }
 
 fn client_stats(config: &FamiliesConfig, family: Family) -> ClientStats {
-    let merges = config.conflicts == Conflicts::Merge;
+    // A single leader orders all writes, so it has nothing to merge.
+    let merges = family != Family::SingleLeader && config.conflicts == Conflicts::Merge;
     match family {
-        Family::SingleLeader => simulate(FamiliesConfig::single_leader, config, false),
+        Family::SingleLeader => simulate(FamiliesConfig::single_leader, config, merges),
         Family::MultiLeader => simulate(FamiliesConfig::multi_leader, config, merges),
         Family::Leaderless => simulate(FamiliesConfig::leaderless, config, merges),
     }

@@ -35,7 +35,8 @@ pub enum Grade {
 /// Runs a case with the settings of `config`, and scores each design once every fault has been repaired.
 pub fn scores(config: &FamiliesConfig, case: Case) -> [Score; 3] {
     let comparison = Comparison::new(&case.applied_to(config), Tick::ZERO);
-    ComparisonFrame::at(&comparison, comparison.end(), false).lanes.each_ref().map(|lane| score(lane, case))
+    let is_asking = false;
+    ComparisonFrame::at(&comparison, comparison.end(), is_asking).lanes.each_ref().map(|lane| score(lane, case))
 }
 
 /// Names the worst thing that a design does in a case.

@@ -41,13 +41,13 @@ pub fn chapter(config: &FamiliesConfig, is_narrow: bool) -> Html {
 
 /// Draws how long each client waits without a fault, beside what becomes of two concurrent writes.
 fn figure(config: &FamiliesConfig, width: i32) -> Html {
-    let calm = Comparison::new(&Case::NoFault.applied_to(config), Tick::ZERO);
-    let concurrent = scores(config, Case::BothAtOnce);
-    let end = calm.end();
-    let waits = calm.lanes.iter().flat_map(|lane| clients(lane, end)).map(|client| client.waited);
+    let without_fault = Comparison::new(&Case::NoFault.applied_to(config), Tick::ZERO);
+    let concurrent_scores = scores(config, Case::BothAtOnce);
+    let end = without_fault.end();
+    let waits = without_fault.lanes.iter().flat_map(|lane| clients(lane, end)).map(|client| client.waited);
     let figure = WaitFigure { width, end, longest: waits.max().unwrap_or_default().max(Tick::from_micros(1)) };
 
-    let designs = || calm.lanes.iter().zip(&concurrent);
+    let designs = || without_fault.lanes.iter().zip(&concurrent_scores);
     let content = html! {
         <>
             { text("start soft", [2, 16], FONT_SIZE, "Time to add an item") }
@@ -56,7 +56,8 @@ fn figure(config: &FamiliesConfig, width: i32) -> Html {
         </>
     };
     let description = designs().map(|(lane, score)| figure.describe_row(lane, score)).collect();
-    picture([width, HEADER_HEIGHT + 3 * ROW_HEIGHT], description, false, content)
+    let has_controls = false;
+    picture([width, HEADER_HEIGHT + 3 * ROW_HEIGHT], description, has_controls, content)
 }
 
 /// What the rows of the figure share.
@@ -83,23 +84,26 @@ impl WaitFigure {
     fn bar(&self, row_top: i32, nth: i32, client: &Client) -> Html {
         let y = row_top + 24 + nth * 20;
         let length = (client.waited.0 * (self.width as u64 - BESIDE_BARS) / self.longest.0) as i32 + 1;
+        let is_narrow = true;
         html! {
             <>
                 { text("start soft", [2, y + 12], FONT_SIZE, client_name(client.operation().client)) }
                 { rect(if nth == 0 { Tone::Pen } else { Tone::Wash }, [36, y], [length, 14]) }
-                { text("start", [42 + length, y + 12], FONT_SIZE, status(client, true)) }
+                { text("start", [42 + length, y + 12], FONT_SIZE, status(client, is_narrow)) }
             </>
         }
     }
 
     fn describe_row(&self, lane: &Lane, score: &Score) -> String {
+        let is_narrow = false;
         let waits: Vec<String> = clients(lane, self.end)
-            .map(|client| format!("{}: {}", client_name(client.operation().client), status(&client, false)))
+            .map(|client| format!("{}: {}", client_name(client.operation().client), status(&client, is_narrow)))
             .collect();
         format!("{}. {}. Both at once: {}. ", family(lane.family), waits.join(". "), score.text)
     }
 }
 
 fn clients(lane: &Lane, at: Tick) -> impl Iterator<Item = Client<'_>> {
-    lane.requests.iter().map(move |request| Client::at(request, at, false))
+    let is_asking = false;
+    lane.requests.iter().map(move |request| Client::at(request, at, is_asking))
 }

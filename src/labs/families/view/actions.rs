@@ -34,8 +34,9 @@ impl Actions {
     /// Crashes or restarts a server: in a live run at the playhead, and otherwise for the whole run.
     pub fn toggle_server(&self, (server, is_down): (u8, bool)) {
         let fault = if is_down { Action::Restart(server) } else { Action::Crash(server) };
+        let is_gesture = false;
         match self.session.config.scenario.live.until {
-            Some(_) => self.act_live(UserActionKind::Step(fault), false),
+            Some(_) => self.act_live(UserActionKind::Step(fault), is_gesture),
             None => self.replay(with_server(&self.session.config, server, is_down)),
         }
     }
@@ -44,7 +45,8 @@ impl Actions {
     pub fn toggle_partition(&self, is_partitioned: bool) {
         let sides = vec![vec![Endpoint::Replica(0)], vec![Endpoint::Replica(1), Endpoint::Replica(2)]];
         let fault = if is_partitioned { Action::Heal(None) } else { Action::Partition(Links::Between(sides)) };
-        self.act_live(UserActionKind::Step(fault), false);
+        let is_gesture = false;
+        self.act_live(UserActionKind::Step(fault), is_gesture);
     }
 
     /// Changes a setting of a live run at the playhead.

@@ -62,9 +62,11 @@ pub fn FamiliesLab() -> Html {
     let (comparison, playhead) = use_playback(&session);
 
     // Only a link with a fingerprint needs one on the first screen.
-    let linked = session.config.scenario.trace.is_some().then(|| session.config.run_key());
-    let hash = if linked.is_some() { rest.require().map(|rest| rest.fingerprint) } else { None };
-    let fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
+    let linked_run = session.config.scenario.trace.is_some().then(|| session.config.run_key());
+    let fingerprint_of = if linked_run.is_some() { rest.require().map(|rest| rest.fingerprint) } else { None };
+    // The key's second part recomputes the fingerprint once the function has loaded.
+    let fingerprint =
+        use_memo((linked_run, fingerprint_of.is_some()), |(config, _)| Some(fingerprint_of?(config.as_ref()?)));
 
     let actions = Actions { session: session.clone(), playhead: playhead.clone() };
     let current = session_at_playhead(&actions);
@@ -168,7 +170,8 @@ fn picture_view(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhea
 
 fn caption_view(comparison: Rc<Comparison>, playhead: &Playhead, is_asking: bool) -> Html {
     let text = animated(playhead, move |at| {
-        let text = if is_asking { ASKING.to_owned() } else { caption(&ComparisonFrame::at(&comparison, at, false)) };
+        let text =
+            if is_asking { ASKING.to_owned() } else { caption(&ComparisonFrame::at(&comparison, at, is_asking)) };
         memo(text, |text| with_terms(text))
     });
     caption_of(text)

@@ -17,25 +17,28 @@ use crate::viz::playback::{Playhead, Timeline, use_timeline};
 pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playhead) {
     let scenario = &session.config.scenario;
     let until = scenario.live.until;
-    let given = scenario.at.or(scenario.live.until);
+    let is_live = until.is_some();
+    let configured_at = scenario.at.or(scenario.live.until);
 
     // Undo, navigation and every user action move a live run to the time in its configuration.
     let position = (until, scenario.at, scenario.steps.len(), scenario.live.changes.len());
     let has_moved = use_has_moved(session, position);
     let previous = use_mut_ref(|| None::<Playhead>);
-    let played = if has_moved { None } else { previous.borrow().as_ref().map(Playhead::now) };
-    let reached = if until.is_some() { played.max(given).max(until).unwrap_or_default() } else { Tick::ZERO };
+    let played_to = if has_moved { None } else { previous.borrow().as_ref().map(Playhead::now) };
+    let reached = if is_live { played_to.max(configured_at).max(until).unwrap_or_default() } else { Tick::ZERO };
+    // The horizon is part of the key, so that a live run is simulated further as the playhead advances.
     let comparison = use_memo((session.config.run_key(), horizon(reached)), |(run, _)| Comparison::new(run, reached));
 
     let end = comparison.end();
-    let at = given.unwrap_or(end);
+    let at = configured_at.unwrap_or(end);
     let on_rest = {
         let session = session.clone();
         Callback::from(move |at| session.update_view_state(move |config| rest_at(config, at, end)))
     };
     let playhead = use_timeline(comparison.clone(), at, &on_rest);
-    let playhead = if has_moved && until.is_some() {
-        playhead.jumped(at, scenario.at.is_none() && session.mode().runs_on())
+    let playhead = if has_moved && is_live {
+        let plays = scenario.at.is_none() && session.mode().runs_on();
+        playhead.jumped(at, plays)
     } else {
         playhead
     };

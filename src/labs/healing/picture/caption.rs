@@ -63,6 +63,7 @@ fn has_recovered(run: &Run, second: u32) -> bool {
     recovery.is_some_and(|(pods_s, errors_s)| second >= INCIDENT_S + pods_s.max(errors_s))
 }
 
+/// Says what the cluster is doing at this moment, and what share of the requests fails.
 fn ongoing(run: &Run, moment: ClusterMoment) -> String {
     if let ControlLoop::Replicas { n_seen, n_wanted } = ControlLoop::at(run, moment)
         && moment.is_acting()
@@ -100,17 +101,18 @@ fn ongoing(run: &Run, moment: ClusterMoment) -> String {
 fn summary(run: &Run) -> String {
     let settings = &run.settings;
     let outcome = run.outcome();
-    let Some((pods_s, errors_s)) = outcome.converged_after_s().zip(outcome.errors_end_after_s()) else {
+    let Some((converged_s, errors_s)) = outcome.converged_after_s().zip(outcome.errors_end_after_s()) else {
         return no_recovery_reason(run).to_owned();
     };
 
     let failed = format!("Requests failed until {errors_s}\u{a0}s after the incident began");
-    let unready =
+    let without_readiness =
         format!("{failed}: without a [readiness probe](term:readiness-probe), pods get requests while they start.");
+    let coped_at_first = outcome.moments.get(INCIDENT_S as usize).is_some_and(|it| it.failed == 0);
     match (settings.trouble, errors_s) {
-        (Incident::Silent, _) => node_failure_summary(run, pods_s, errors_s),
+        (Incident::Silent, _) => node_failure_summary(run, converged_s, errors_s),
         (Incident::Load, 0) => "No request failed, because the pods had enough headroom for the spike.".to_owned(),
-        (Incident::Load, _) if outcome.moments.get(INCIDENT_S as usize).is_some_and(|it| it.failed == 0) => unready,
+        (Incident::Load, _) if coped_at_first => without_readiness,
         (Incident::Load, _) => format!("{failed}, when the [autoscaler](term:hpa) had added enough pods."),
         (Incident::Update, 0) => {
             "No request failed, because enough pods kept working throughout the update.".to_owned()
@@ -118,7 +120,7 @@ fn summary(run: &Run) -> String {
         (Incident::Update, _) if settings.has_readiness => {
             format!("{failed}, because the update left too little capacity.")
         }
-        (Incident::Update, _) => unready,
+        (Incident::Update, _) => without_readiness,
         (Incident::Database, 0) if !settings.asks_database => {
             "No request has failed because of the slow database. See what goes wrong if the [liveness probe](term:liveness-probe) queries it."
                 .to_owned()

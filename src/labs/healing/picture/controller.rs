@@ -41,7 +41,8 @@ fn heartbeats(frame: &Frame) -> Html {
         let is_above_observe = (node.left..node.left + node.width * 2 / 3).contains(&observe_x);
         let x = if is_above_observe { observe_x } else { node.left + node.width / 3 };
         let path = format!("M{x} {}V{rail_y}H{observe_x}", layout.node_bottom + 2);
-        if status.silent_s.is_none() {
+        let is_running = status.silent_s.is_none();
+        if is_running {
             sent += &path;
         } else {
             missing += &path;
@@ -98,20 +99,20 @@ fn track(frame: &Frame) -> Html {
     let path = format!(
         "M{left} {top}H{right}A{radius} {radius} 0 0 1 {right} {bottom}H{left}A{radius} {radius} 0 0 1 {left} {top}"
     );
-    let onwards = layout.stage_xs.map(|x| straight([x - width / 2 - 4, top], [x - width / 2 - 1, top]));
-    let back = [first_x, last_x].map(|x| straight([x + 1, bottom], [x, bottom]));
+    let forward_arrows = layout.stage_xs.map(|x| straight([x - width / 2 - 4, top], [x - width / 2 - 1, top]));
+    let return_arrows = [first_x, last_x].map(|x| straight([x + 1, bottom], [x, bottom]));
     let is_circling = frame.interaction.is_playing && !frame.moment.is_acting();
 
     let name = wording::controller_name(frame.control_loop);
-    let beside = if layout.is_narrow { "" } else { name };
-    let on_track = if layout.is_narrow { wording::loop_name(name) } else { wording::REPEAT.to_owned() };
+    let label_beside = if layout.is_narrow { "" } else { name };
+    let label_on_track = if layout.is_narrow { wording::loop_name(name) } else { wording::REPEAT.to_owned() };
     html! {
         <g>
             { stroke("", path.clone(), Tone::Ink) }
             <path class={is_circling.then_some("circling")} d={path} pathLength="100" />
-            { for onwards.into_iter().chain(back).map(|curve| arrow("", curve, Tone::Ink)) }
-            { text("haloed wide-halo", [middle_x, bottom + 4], SMALL, on_track) }
-            { text("end", [left - radius - 8, bottom - radius + 6], 17, beside) }
+            { for forward_arrows.into_iter().chain(return_arrows).map(|curve| arrow("", curve, Tone::Ink)) }
+            { text("haloed wide-halo", [middle_x, bottom + 4], SMALL, label_on_track) }
+            { text("end", [left - radius - 8, bottom - radius + 6], 17, label_beside) }
         </g>
     }
 }

@@ -156,14 +156,16 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = membership_static::me
 
 /// Runs a scenario for a card to play. A card's picture is about square, so it has the narrow layout.
 fn clip(props: &StaticViewProps) -> RunClip {
-    let finite = finite_run(&MembershipConfig::from_query(&props.query).0, true);
+    let is_narrow = true;
+    let finite = finite_run(&MembershipConfig::from_query(&props.query).0, is_narrow);
     let stops = finite.stops();
     let drawn = finite.run.clone();
-    let frame = move |at| image(&drawn.model.panels[0], &drawn.actions, at, Style::new(true));
+    let frame = move |at| image(&drawn.model.panels[0], &drawn.actions, at, Style::new(is_narrow));
+    let is_asking = false;
     RunClip {
         stops,
         frame: Rc::new(frame),
-        caption: Rc::new(move |at| strip_terms(&(finite.caption)(&Instant::at(&finite.run, at, false)))),
+        caption: Rc::new(move |at| strip_terms(&(finite.caption)(&Instant::at(&finite.run, at, is_asking)))),
         result: Rc::new(|_| None),
     }
 }

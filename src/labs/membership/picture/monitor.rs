@@ -75,6 +75,7 @@ impl Geometry {
     }
 }
 
+/// Renders the monitor and a row for each server, with its heartbeats, its silence so far and the monitor's verdict.
 pub fn monitor_picture(
     monitor: &Monitor,
     panel: &Panel,
@@ -92,10 +93,12 @@ pub fn monitor_picture(
 
     let board = memo((geometry, timeout, loss), |&(geometry, timeout, loss)| background(geometry, timeout, loss));
     let silences = (0..).zip(&verdicts).map(|(row, verdict)| silence(geometry, monitor, row, *verdict, at));
-    let limit = memo((geometry, timeout, style.shows_gaps), |&(geometry, timeout, is_long)| {
+    let timeout_mark = memo((geometry, timeout, style.shows_gaps), |&(geometry, timeout, is_long)| {
         timeout_line(geometry, timeout, is_long)
     });
-    let links = (0..MONITOR).map(|row| inputs.link(faults, [row, MONITOR], along(geometry.wire(row), 50), 32));
+    let button_size = 32;
+    let halfway = |row| along(geometry.wire(row), 50);
+    let links = (0..MONITOR).map(|row| inputs.link(faults, [row, MONITOR], halfway(row), button_size));
     let heartbeats = panel.hops_near(at, HEARTBEAT_AGE_MAX).filter_map(|(_, hop)| heartbeat(geometry, hop, at));
     let labels = memo((geometry, verdicts.clone(), has_terms), |(geometry, verdicts, has_terms)| {
         let rows = (0..).zip(verdicts).map(|(row, verdict)| verdict_labels(*geometry, row, *verdict, *has_terms));
@@ -104,7 +107,7 @@ pub fn monitor_picture(
 
     let content = html! {
         <g class="monitor">
-            <g aria-hidden="true">{ board }<g>{ for silences }</g>{ limit }</g>
+            <g aria-hidden="true">{ board }<g>{ for silences }</g>{ timeout_mark }</g>
             <g>{ for (0..=MONITOR).map(|server| server_box(geometry, faults, server, inputs)) }</g>
             <g>{ for links }</g>
             <g class="message-labels" aria-hidden="true">{ for heartbeats }</g>

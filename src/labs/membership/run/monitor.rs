@@ -58,9 +58,9 @@ pub fn observe(
     messages: &[MessageRecord],
     until: Tick,
 ) -> (Monitor, Vec<Mark>, TimeSeries<String>) {
-    let config = &phases[0].1;
-    let steps = &config.scenario.steps[..];
-    let interval = config.interval;
+    let (_, initial) = &phases[0];
+    let steps = &initial.scenario.steps[..];
+    let interval = initial.interval;
     let mut timeout = TimeSeries::default();
     for (from, config) in phases {
         timeout.push(*from, config.heartbeat_timeout);
@@ -80,7 +80,7 @@ pub fn observe(
         narration.restate(at, sentence);
     }
 
-    (Monitor { servers, interval, timeout, loss: config.loss_probability() }, marks, narration)
+    (Monitor { servers, interval, timeout, loss: initial.loss_probability() }, marks, narration)
 }
 
 /// What the monitor's knowledge is derived from.

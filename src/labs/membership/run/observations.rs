@@ -151,13 +151,13 @@ pub const LATE: &str = "its heartbeats are late, but still on their way";
 /// Explains why an observer declared a running server dead. `heartbeats` holds the run's messages in the order sent.
 pub fn cause(change: &StateChange, heartbeats: &[MessageRecord], steps: &[Step]) -> String {
     debug_assert_eq!(change.state, State::Dead);
-    let ends = (Endpoint::Replica(change.about), Endpoint::Replica(change.replica));
+    let server_to_observer = (Endpoint::Replica(change.about), Endpoint::Replica(change.replica));
     let sent = &heartbeats[..heartbeats.partition_point(|record| record.sent <= change.at)];
 
     // Go back to the last heartbeat that had arrived.
     let mut missing = Vec::new();
     let mut last_heard_sent = Tick::ZERO;
-    for record in sent.iter().rev().filter(|record| (record.from, record.to) == ends) {
+    for record in sent.iter().rev().filter(|record| (record.from, record.to) == server_to_observer) {
         if record.fate == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= change.at) {
             last_heard_sent = record.sent;
             break;

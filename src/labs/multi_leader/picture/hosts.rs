@@ -131,13 +131,15 @@ pub fn static_picture(config: &MultiConfig, is_narrow: bool) -> Html {
             (finite.run, config.initial_playhead(finite.timeline.end()))
         }
     };
-    scene(&Instant::at(&run, at, false), config.has_cart(), is_narrow).image()
+    let is_asking = false;
+    scene(&Instant::at(&run, at, is_asking), config.has_cart(), is_narrow).image()
 }
 
 /// Describes the picture in plain sentences.
 pub fn describe(canvas: &Canvas, at: Tick, has_cart: bool) -> String {
     let spotlight = canvas.spotlight.as_ref().map(|lighting| lighting.spotlight());
-    CityScene { spotlight, ..scene(&canvas.instant(at), has_cart, false) }.description()
+    let is_narrow = false;
+    CityScene { spotlight, ..scene(&canvas.instant(at), has_cart, is_narrow) }.description()
 }
 
 fn record_of(run: &ClusterRun) -> &RunRecord {
@@ -160,14 +162,16 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = multi_leader_static::
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = MultiConfig::from_query(&props.query).0;
     let has_cart = config.has_cart();
-    let finite = finite_run(&config, true);
+    let is_narrow = true;
+    let finite = finite_run(&config, is_narrow);
     let stops = finite.stops();
     let [drawn, captioned, answered] = [(); 3].map(|()| finite.run.clone());
     let caption = finite.caption;
+    let is_asking = false;
     RunClip {
         stops,
-        frame: Rc::new(move |at| scene(&Instant::at(&drawn, at, false), has_cart, true).image()),
-        caption: Rc::new(move |at| strip_terms(&caption(&Instant::at(&captioned, at, false)))),
+        frame: Rc::new(move |at| scene(&Instant::at(&drawn, at, is_asking), has_cart, is_narrow).image()),
+        caption: Rc::new(move |at| strip_terms(&caption(&Instant::at(&captioned, at, is_asking)))),
         result: Rc::new(move |at| captions::latest_answer(record_of(&answered), at)),
     }
 }

@@ -134,7 +134,8 @@ fn two_wide() -> CityLayout {
         seats: vec![seat_beside(area(54, 24, 94, 38)), seat_beside(area(54, 86, 94, 38))],
         tray: Some(area(9, 150, 141, 46)),
     };
-    let rome = oslo.mirrored(false);
+    let is_narrow = false;
+    let rome = oslo.mirrored(is_narrow);
     CityLayout {
         sites: vec![oslo, rome],
         links: vec![[[304, 105], [384, 105]]],
@@ -153,7 +154,8 @@ fn two_narrow(has_cart: bool) -> CityLayout {
         seats: vec![first, second],
         tray: Some(area(4, 48, 147, 44)),
     };
-    let rome = oslo.mirrored(true);
+    let is_narrow = true;
+    let rome = oslo.mirrored(is_narrow);
     CityLayout {
         sites: vec![oslo, rome],
         links: vec![[[146, 156], [212, 156]]],
@@ -171,8 +173,9 @@ fn three_wide() -> CityLayout {
         seats: vec![first, seat_beside(area(52, 62, 90, 36))],
         tray: Some(area(8, 58, 135, 44)),
     };
-    let rome = oslo.mirrored(false);
-    let lima = oslo.mapped(&|[x, y]| [x + 130, y + 138], false);
+    let is_narrow = false;
+    let rome = oslo.mirrored(is_narrow);
+    let lima = oslo.shifted([130, 138]);
     CityLayout {
         sites: vec![oslo, rome, lima],
         links: vec![[[280, 50], [408, 50]], [[236, 102], [308, 148]], [[452, 102], [380, 148]]],
@@ -184,7 +187,8 @@ fn three_wide() -> CityLayout {
 fn three_narrow() -> CityLayout {
     let seat = seat_beside(area(48, 3, 104, 32));
     let oslo = Site { ground: None, leader: area(6, 47, 132, 66), single_seat: seat, seats: vec![seat], tray: None };
-    let rome = oslo.mirrored(true);
+    let is_narrow = true;
+    let rome = oslo.mirrored(is_narrow);
     let seat = Seat { face: [20, 184], ..seat_beside(area(46, 172, 94, 34)) };
     let lima = Site { ground: None, leader: area(148, 158, 132, 64), single_seat: seat, seats: vec![seat], tray: None };
     CityLayout {
@@ -198,7 +202,13 @@ fn three_narrow() -> CityLayout {
 impl Site {
     fn mirrored(&self, is_narrow: bool) -> Site {
         let [width, _] = picture_size(is_narrow);
-        self.mapped(&|[x, y]| [width - x, y], true)
+        let is_mirror = true;
+        self.mapped(&|[x, y]| [width - x, y], is_mirror)
+    }
+
+    fn shifted(&self, [right, down]: [i32; 2]) -> Site {
+        let is_mirror = false;
+        self.mapped(&|[x, y]| [x + right, y + down], is_mirror)
     }
 
     /// Moves every part by `map`, which swaps left and right if it `is_mirror`.

@@ -72,19 +72,20 @@ fn handle(scene: &CityScene, pair: [u8; 2], middle: [i32; 2]) -> Option<Html> {
     let is_cut = is_cut(scene, pair);
     let verb = if is_cut { "Repair" } else { "Cut" };
     let label = format!("{verb} the link between {} and {}", city(pair[0]), city(pair[1]));
-    let target = Area::around(middle, if scene.n_sites() == 2 { [44; 2] } else { [34; 2] });
+    let area = Area::around(middle, if scene.n_sites() == 2 { [44; 2] } else { [34; 2] });
     let content = html! {
         <>{ disc(middle, 14, Tone::Ink) }{ toned_glyph(if is_cut { LINK } else { SCISSORS }, middle, Tone::Pen) }</>
     };
     if !scene.is_live() {
         let press = if is_cut { CartPress::Repair(pair) } else { CartPress::Cut(pair) };
-        let target = PressTarget { press, label, corner: target.corner(), size: target.size() };
+        let target = PressTarget { press, label, corner: area.corner(), size: area.size() };
         return scene.inputs.presses.are_offered().then(|| scene.inputs.presses.button(target, content));
     }
     let link = link_between(pair.map(|site| scene.record.leader(site)));
     let action = if is_cut { Action::Heal(Some(link)) } else { Action::Partition(link) };
-    let target = PressTarget { press: Press::Act(action), label, corner: target.corner(), size: target.size() };
-    Some(press_button(target, false, scene.inputs.on_press.as_ref()?, content))
+    let target = PressTarget { press: Press::Act(action), label, corner: area.corner(), size: area.size() };
+    let is_awaited = false;
+    Some(press_button(target, is_awaited, scene.inputs.on_press.as_ref()?, content))
 }
 
 pub fn updates(scene: &CityScene, layout: &CityLayout) -> Html {

@@ -60,8 +60,9 @@ impl LiveRun for MultiConfig {
         let key = parse_builtin("x");
 
         let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); 2];
+        let is_up = true;
         for server in &mut servers {
-            server.push(Tick::ZERO, replica_view(&[], true));
+            server.push(Tick::ZERO, replica_view(&[], is_up));
         }
         let mut recorder = Recorder::new(phases.iter().map(|phase| (phase.from, phase.protocol)).collect());
         let run = play(&config.live_setup(), &phases, until, &mut |moment| {

@@ -68,7 +68,8 @@ pub struct LostWrite<'a> {
 
 /// Runs the same requests and faults with a single leader in the first data centre.
 pub fn single_leader_stats(config: &MultiConfig) -> ClientStats {
-    ClientStats::simulate(&config.one_leader(), &config.setup(), config.n_replicas(), false)
+    let merges = false;
+    ClientStats::simulate(&config.one_leader(), &config.setup(), config.n_replicas(), merges)
 }
 
 /// Returns the propagation statistics for each of [`TOPOLOGIES`].

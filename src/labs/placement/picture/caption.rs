@@ -21,22 +21,22 @@ const FEW_SHARDS: u32 = 3;
 /// Explains how a measure of the load is spread under the selected strategy.
 pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -> String {
     let outcome = run.outcome(config.strategy);
-    let (node, most) = busiest_node(run, outcome, measure);
+    let (node, most_permille) = busiest_node(run, outcome, measure);
     let load = strings::measure(measure).to_lowercase();
-    let work = run.amplification(outcome, measure);
+    let amplification = run.amplification(outcome, measure);
 
-    if work > AMPLIFIED {
+    if amplification > AMPLIFIED {
         let cause = match config.strategy {
             Strategy::Random if run.nodes.n() > 1 => {
                 "Nothing records where a key is stored, so each request must search every server"
             }
             _ => "Each read of a [salted](term:salting) key must fetch all its sub-keys",
         };
-        return format!("{cause}. The servers handle {} times as many {load} as clients send.", factor(work));
+        return format!("{cause}. The servers handle {} times as many {load} as clients send.", factor(amplification));
     }
     if run.skew(outcome, measure, node) >= HOT {
         let server = node_label(node as u16);
-        let most = factor(most);
+        let most = factor(most_permille);
         let cause = cause_of_skew(config, run, outcome, measure);
         return format!("Server {server} gets {most} times its fair share of the {load}, because {cause}.");
     }
@@ -45,7 +45,7 @@ pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -
     }
 
     // As precise as a goal's check, and rounded half up like the bars' labels.
-    let hundredths = (most + 5) / 10;
+    let hundredths = (most_permille + 5) / 10;
     let most = fixed(f64::from(hundredths) / 100.0, 2);
     let cost = cost_of_even_load(config, run, outcome);
     format!("The load is nearly even: the busiest server gets {most} times its fair share of the {load}. {cost}")

@@ -106,10 +106,10 @@ fn lane_contents(
         let x = format_tenths(layout.map.0 - 40);
         html! { <text key={node} class="node" {x} y={format_tenths(y)}>{ node_label(node as u16) }</text> }
     });
-    let columns = vm.columns.iter().enumerate().map(|(at, vm)| {
-        let hottest = view_model::busiest(&shares[at], &run.fair);
-        let is_hot = run.times_fair(shares[at][hottest], hottest) > HOT;
-        column(at, vm, strings::busiest_label(run, outcome, measures[at]), is_hot)
+    let columns = vm.columns.iter().enumerate().map(|(nth, column_vm)| {
+        let hottest = view_model::busiest(&shares[nth], &run.fair);
+        let is_hot = run.times_fair(shares[nth][hottest], hottest) > HOT;
+        column(nth, column_vm, strings::busiest_label(run, outcome, measures[nth]), is_hot)
     });
 
     let inner = html! {

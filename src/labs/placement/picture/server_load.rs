@@ -121,7 +121,8 @@ pub fn render_servers(
             { ana(geometry.ana, is_narrow, PANEL_WIDTH - 12, client.expression, client.words) }
         </>
     };
-    shapes::picture(geometry.size, description, false, content)
+    let has_controls = false;
+    shapes::picture(geometry.size, description, has_controls, content)
 }
 
 fn describe_loads(run: &PlacementRun, measure: Measure, shares: &[u32]) -> String {

@@ -39,7 +39,7 @@ pub fn measures() -> Table<PlacementConfig, PlacementRun> {
     for (name, measure) in LOADS {
         table.bound(name, "120", whole::<u32>, move |config, run, max| {
             let limit_permille = max.value.saturating_mul(10);
-            let permille = strings::busiest_node(run, run.outcome(config.strategy), measure).1;
+            let (_, permille) = strings::busiest_node(run, run.outcome(config.strategy), measure);
             in_large_run(config, strings::goal_max_load(measure, limit_permille, permille), permille <= limit_permille)
         });
     }
@@ -57,7 +57,8 @@ pub fn measures() -> Table<PlacementConfig, PlacementRun> {
 /// Returns a condition that is never met beside the example.
 fn in_large_run(config: &PlacementConfig, text: impl Into<ConditionText>, is_met: bool) -> Condition {
     if config.example.is_shown {
-        return Condition::new(strings::goal_in_other_picture(&text.into().wanted, false), false);
+        let needs_example = false;
+        return Condition::new(strings::goal_in_other_picture(&text.into().wanted, needs_example), false);
     }
     Condition::new(text, is_met)
 }

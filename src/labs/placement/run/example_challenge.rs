@@ -43,7 +43,8 @@ pub fn add_measures(table: &mut Table<PlacementConfig, PlacementRun>) {
 /// Returns a condition that is never met beside a large run.
 fn in_example(config: &PlacementConfig, text: impl Into<ConditionText>, is_met: bool) -> Condition {
     if !config.example.is_shown {
-        return Condition::new(strings::goal_in_other_picture(&text.into().wanted, true), false);
+        let needs_example = true;
+        return Condition::new(strings::goal_in_other_picture(&text.into().wanted, needs_example), false);
     }
     Condition::new(text, is_met)
 }

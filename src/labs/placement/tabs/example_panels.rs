@@ -28,13 +28,15 @@ fn figure(is_narrow: bool) -> Html {
     let quartiles = Ranges::new(Axis::FirstLetter, [3, 6, 12]).expect("the boundaries rise");
     let scenes = [quartiles, Ranges::equal(Axis::Hash)].map(|ranges| {
         let config = ExampleConfig { is_shown: true, ranges, requests: Requests::RangeQuery, ..Default::default() };
-        ExampleScene::new(&config, is_narrow, false)
+        let is_asking = false;
+        ExampleScene::new(&config, is_narrow, is_asking)
     });
     let results = scenes.each_ref().map(|scene| strings::idea_result(&scene.config, &scene.outcome));
 
     let height = scenes[0].geometry.axis_y + AXIS_HEIGHT + 56;
     let halves = (0..2).map(|nth| figure_half(&scenes[nth], &results[nth], nth as i32 * height + 24)).collect();
-    shapes::picture([picture_size(is_narrow)[0], 2 * height - 8], results.join(" "), false, halves)
+    let has_controls = false;
+    shapes::picture([picture_size(is_narrow)[0], 2 * height - 8], results.join(" "), has_controls, halves)
 }
 
 /// Draws one strategy's keys and ranges, with the servers' names below them.

@@ -73,15 +73,15 @@ pub fn PlacementLab() -> Html {
     let active_measure =
         session.config.measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
 
-    let is_large = !session.config.example.is_shown;
+    let shows_large_run = !session.config.example.is_shown;
     let example = use_example(&session, layout.viewport.is_narrow);
-    let (picture, caption) = if is_large {
+    let (picture, caption) = if shows_large_run {
         state.as_ref().map(|state| large_run(state, active_measure, &layout)).unwrap_or_default()
     } else {
         example
     };
     let notice = match &state {
-        Some(state) if is_large => missing_notice(state),
+        Some(state) if shows_large_run => missing_notice(state),
         _ => placeholder(),
     };
 
@@ -92,15 +92,16 @@ pub fn PlacementLab() -> Html {
         is_settled: job.is_settled,
         offload: job.offload.clone(),
     });
+    let is_large_run_outdated = || !job.is_settled || is_missing(&session.config);
     let page = PageSlots {
         class: "placement",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
         fingerprint: Some(&|| state.as_ref().map(PlacementState::fingerprint).unwrap_or_default()),
-        is_stale: state.is_none() || is_large && (!job.is_settled || is_missing(&session.config)),
+        is_stale: state.is_none() || (shows_large_run && is_large_run_outdated()),
         notice,
         picture,
         caption: frame::caption(&caption),
-        progress: if is_large { jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) } else { placeholder() },
+        progress: if shows_large_run { jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) } else { placeholder() },
         controls: settings(&session, active_measure),
         tabs: tab_props.map_or_else(placeholder, |props| rest.render(&props)),
         ..PageSlots::default()

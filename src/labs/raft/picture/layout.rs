@@ -146,7 +146,8 @@ fn link_servers(layout: &mut ClusterLayout) {
             layout.label_spots.push((Anchor::Link(layout.links.len()), None));
             let other_rect = layout.servers[usize::from(other)];
             let curve = straight(rect.edge_towards(other_rect.centre), other_rect.edge_towards(rect.centre));
-            layout.add_link(Participant::Server(one), Participant::Server(other), curve, true);
+            let can_partition = true;
+            layout.add_link(Participant::Server(one), Participant::Server(other), curve, can_partition);
         }
     }
 }
@@ -173,7 +174,8 @@ fn link_clients(layout: &mut ClusterLayout, routes: &[(u8, u8)]) {
         layout.label_spots.push((Anchor::Link(layout.links.len()), None));
         layout.ports.push(from);
         layout.stems += &format!("M{} {}H{}", coord(from.0), coord(from.1), coord(slot.at.0));
-        layout.add_link(Participant::Client(client), Participant::Server(server), curve, false);
+        let can_partition = false;
+        layout.add_link(Participant::Client(client), Participant::Server(server), curve, can_partition);
     }
 }
 
@@ -186,11 +188,12 @@ fn direction(server: u8, n_servers: u8) -> Point {
     (0..server).fold((0.0, -1.0), |(x, y), _| (x * cos - y * sin, x * sin + y * cos))
 }
 
-/// Lays out the ring alone, for a recording, which has no logs.
+/// Lays out the ring alone, for a recording, which has no logs. It has the wide layout on every screen.
 pub fn ring_layout(cast: &Cast, _is_narrow: bool) -> ClusterLayout {
     let routes: Vec<(u8, u8)> = cast.routes.iter().map(|route| (route.client, route.server)).collect();
     let n_clients = cast.clients.last().map_or(0, |last| last + 1);
-    let mut layout = cluster_layout(cast.n_servers, n_clients, &routes, false);
+    let is_narrow = false;
+    let mut layout = cluster_layout(cast.n_servers, n_clients, &routes, is_narrow);
     let bubble_ends = layout.clients.iter().flatten().map(|slot| slot.bubble.corner.0 + slot.bubble.size.0 + 4.0);
     layout.size.0 = bubble_ends.fold(TableArea::of(&layout).left, f64::max);
     layout

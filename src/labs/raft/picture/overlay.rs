@@ -98,6 +98,7 @@ impl LogTable {
         }
     }
 
+    /// Renders the table of logs: a card with the visible indexes as its heading, and a row for each server.
     fn view(&self) -> Html {
         let TableArea { left, right, top, row_height, entries_left, is_narrow } = self.area;
         let bottom = top + row_height * self.servers.len() as f64;
@@ -114,7 +115,7 @@ impl LogTable {
                 </>
             }
         });
-        let corner = if is_narrow { "Term at index" } else { "Index" };
+        let corner_label = if is_narrow { "Term at index" } else { "Index" };
         let indexes = self.indexes().map(|index| text("soft", (self.x(index), top - 6.0), small, index.to_string()));
 
         html! {
@@ -122,7 +123,7 @@ impl LogTable {
                 <g aria-hidden="true">
                     { rect("card", (left, card_top), (right - left, card_bottom - card_top)) }
                     <g>{ for title }</g>
-                    { text("end soft", (entries_left - 4.0, top - 6.0), small, corner.to_owned()) }
+                    { text("end soft", (entries_left - 4.0, top - 6.0), small, corner_label.to_owned()) }
                     <g>{ for indexes }</g>
                 </g>
                 <g>{ for (0..).zip(&self.servers).map(|(server, state)| self.row(server, state)) }</g>
@@ -148,6 +149,7 @@ impl LogTable {
         self.x(index) + self.pitch() / 2.0
     }
 
+    /// Renders a server's name and role, the visible entries of its log, and its commit index.
     fn row(&self, server: u8, state: &ServerState) -> Html {
         let TableArea { left, right, top, row_height, entries_left, is_narrow } = self.area;
         let y = top + row_height * (f64::from(server) + 0.5);
@@ -158,7 +160,7 @@ impl LogTable {
 
         // Otherwise a log that has scrolled out of view would look wiped.
         let has_scrolled_out = (1..self.first).contains(&state.log_len);
-        let earlier = has_scrolled_out.then(|| {
+        let scrolled_out_note = has_scrolled_out.then(|| {
             text("start soft", (entries_left + 6.0, y + 5.0), small, format!("… ends at index {}", state.log_len))
         });
         let n_shown = if has_scrolled_out { 0 } else { self.n_slots as usize };
@@ -182,7 +184,7 @@ impl LogTable {
                 { text("", (left + 16.0, y + 6.0), if is_narrow { 16.0 } else { 19.0 }, name(server).to_owned()) }
                 { text("start role", (left + 30.0, y + 5.0), small, role) }
                 <g>{ for entries.map(|(index, what)| self.entry(state, index, what, y, height)) }</g>
-                <g>{ for earlier }</g>
+                <g>{ for scrolled_out_note }</g>
                 <path class="commit-marker" d={marker} />
                 <g>{ for overwritten }</g>
                 <g>{ for self.current_term(server, state) }</g>

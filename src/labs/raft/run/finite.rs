@@ -71,5 +71,6 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = raft_static::raft_cli
 /// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = RaftConfig::from_query(&props.query).0;
-    finite_run(&config, true).clip(overlay, crate::labs::raft::picture::description::system)
+    let is_narrow = true;
+    finite_run(&config, is_narrow).clip(overlay, crate::labs::raft::picture::description::system)
 }

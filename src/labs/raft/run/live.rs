@@ -106,6 +106,7 @@ struct RuleWords {
     on: &'static str,
 }
 
+/// Returns the label of a safety rule's setting, and what switching it off or on means.
 fn rule_words(key: &str) -> RuleWords {
     match key {
         "majority" => RuleWords {

@@ -27,7 +27,7 @@ pub fn name(server: u8) -> &'static str {
 pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSeries<String> {
     let mut sentences = TimeSeries::default();
     let mut leader_without_commit = None;
-    let mut is_about_commit = false;
+    let mut shows_first_commit = false;
 
     for event in trace.events.iter().filter(|event| event.at > Tick::ZERO) {
         let at = event.at;
@@ -42,11 +42,11 @@ pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSer
                 Note::Commits { index, n_holders, .. } if leader_without_commit == Some(replica) => {
                     leader_without_commit = None;
                     sentences.restate(at, first_commit(replica, index, n_holders, history));
-                    is_about_commit = true;
+                    shows_first_commit = true;
                     continue;
                 }
-                // The next commit makes the sentence about the first one outdated.
-                Note::Commits { .. } => is_about_commit.then(String::new),
+                // The next commit clears the sentence about the first one, which is now outdated.
+                Note::Commits { .. } => shows_first_commit.then(String::new),
                 ref note => describe_note(note, replica, at, history),
             },
             _ => None,
@@ -54,7 +54,7 @@ pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSer
 
         if let Some(sentence) = sentence {
             sentences.restate(at, sentence);
-            is_about_commit = false;
+            shows_first_commit = false;
         }
     }
     sentences
@@ -72,36 +72,40 @@ fn first_commit(leader: u8, index: u32, n_holders: u32, history: &ClusterHistory
     )
 }
 
+/// Describes a step of an election or a log repair at `server`. Returns `None` for a note that is no news.
 fn describe_note(note: &Note, server: u8, at: Tick, history: &ClusterHistory) -> Option<String> {
-    let me = name(server);
+    let who = name(server);
     // Once the election is decided, its late votes are no news.
-    let is_running = |candidate| history.state(candidate, at).is_some_and(|state| state.status != Status::Leader);
+    let is_undecided = |candidate| history.state(candidate, at).is_some_and(|state| state.status != Status::Leader);
 
     Some(match *note {
         Note::Wonders { .. } => {
             format!(
-                "{me}’s election timeout expires. {me} first asks whether it could win ([pre-vote](term:pre-vote))."
+                "{who}’s election timeout expires. {who} first asks whether it could win ([pre-vote](term:pre-vote))."
             )
         }
         Note::Stands { term } => format!(
-            "{me} has timed out and becomes a [candidate](term:leader-election) in term {term}. It votes for itself and sends RequestVote."
+            "{who} has timed out and becomes a [candidate](term:leader-election) in term {term}. It votes for itself and sends RequestVote."
         ),
-        Note::Votes { candidate, term } if is_running(candidate) => {
+        Note::Votes { candidate, term } if is_undecided(candidate) => {
             let voters: Vec<u8> = (0..history.n_servers())
                 .filter(|voter| *voter == server || has_voted(history, *voter, at, candidate, term))
                 .collect();
-            let verb = if voters.len() == 1 { "votes" } else { "vote" };
-            format!("{} {verb} for {} in term {term}.", server_list(&voters), name(candidate))
+            if voters.len() == 1 {
+                format!("{} votes for {} in term {term}.", server_list(&voters), name(candidate))
+            } else {
+                format!("{} vote for {} in term {term}.", server_list(&voters), name(candidate))
+            }
         }
-        Note::Refuses { candidate, why } if is_running(candidate) => {
-            format!("{me} refuses to vote for {}, because {}.", name(candidate), refusal_reason(why, server))
+        Note::Refuses { candidate, why } if is_undecided(candidate) => {
+            format!("{who} refuses to vote for {}, because {}.", name(candidate), refusal_reason(why, server))
         }
         Note::Discards { leader, .. } => {
-            let first = history.overwritten.iter().find(|entry| (entry.at, entry.server) == (at, server))?;
+            let conflict = history.overwritten.iter().find(|entry| (entry.at, entry.server) == (at, server))?;
             format!(
-                "[Log repair](term:log-repair): {me}’s entry {} from term {} conflicts with {}’s log, so {me} overwrites its log from there.",
-                first.index,
-                first.term,
+                "[Log repair](term:log-repair): {who}’s entry {} from term {} conflicts with {}’s log, so {who} overwrites its log from there.",
+                conflict.index,
+                conflict.term,
                 name(leader)
             )
         }

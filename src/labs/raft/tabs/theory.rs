@@ -60,7 +60,8 @@ fn majorities(n_servers: u8, width: i32) -> Html {
         "Of {n} servers, {majority} store the entry and {majority} vote, so at least {} do both.",
         2 * majority - n
     );
-    picture([width, 138], description, false, content)
+    let has_controls = false;
+    picture([width, 138], description, has_controls, content)
 }
 
 /// Draws a labelled bracket over or under the servers between two edges. A negative `bend` goes upwards.

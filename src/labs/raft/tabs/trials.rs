@@ -47,12 +47,12 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
         Some(lost) if job.is_settled => strings::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
         _ => strings::TRIALS_RUNNING.to_owned(),
     };
-    let next = next_losing_seed(&lost, config);
+    let next_seed = next_losing_seed(&lost, config);
     let onclick = {
         let session = session.clone();
         let base = config.clone();
         Callback::from(move |_: MouseEvent| {
-            if let Some(seed) = next {
+            if let Some(seed) = next_seed {
                 session.edit(trial(&base, seed));
             }
         })
@@ -63,7 +63,7 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
             <h2>{ strings::TRIALS }</h2>
             <p class={classes!("trials-said", (!lost.is_empty()).then_some("lost"))}>
                 <strong data-announce="">{ dynamic_text(verdict) }</strong>
-                if next.is_some() { { button(strings::OPEN_LOST, onclick) } }
+                if next_seed.is_some() { { button(strings::OPEN_LOST, onclick) } }
             </p>
             { marks(&lost) }
             { hint(strings::TRIALS_HINT) }

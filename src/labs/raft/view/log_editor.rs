@@ -111,7 +111,8 @@ impl Editor {
             let mut log = editor.logs.log(server).to_vec();
             change(&mut log);
             logs.set_log(server, &log);
-            editor.set_logs(logs, false);
+            let is_gesture = false;
+            editor.set_logs(logs, is_gesture);
         })
     }
 
@@ -231,6 +232,7 @@ impl Editor {
         }
     }
 
+    /// Says how an election would end, or why the logs are impossible, with the buttons that leave the editor.
     fn sidebar(&self) -> Html {
         let logs = &self.logs;
         let candidate = self.candidate();
@@ -270,8 +272,10 @@ impl Editor {
         let own = EXAMPLES.iter().all(|(logs, _)| *logs != current).then_some((current.as_str(), "Your own logs"));
         let options =
             EXAMPLES.iter().copied().chain(own).map(|(logs, name)| (logs.to_owned(), name.to_owned())).collect();
-        let on_select =
-            Callback::from(move |text: String| text.parse().into_iter().for_each(|logs| editor.set_logs(logs, false)));
+        let is_gesture = false;
+        let on_select = Callback::from(move |text: String| {
+            text.parse().into_iter().for_each(|logs| editor.set_logs(logs, is_gesture))
+        });
         html! { <div key="example" class="setting">{ select("Example", options, &current, on_select) }</div> }
     }
 

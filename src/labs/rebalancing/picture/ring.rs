@@ -60,12 +60,13 @@ struct DrawnTokens {
     ticks: Vec<u64>,
 }
 
+/// Divides the tokens into those that are drawn with their server's name, and those that are only ticks.
 fn tokens(vm: &ViewModel, rule: &RingRule, is_sparse: bool, has_handles: bool) -> DrawnTokens {
     let is_changed = |(_, id): &(u64, u16)| presence(vm, *id) != [true; 2];
-    let names_changed = rule.tokens.iter().filter(|token| is_changed(token)).count() <= CHANGED_MAX;
-    let (mut named, others): (Vec<(u64, u16)>, Vec<_>) = rule.tokens.iter().copied().partition(|token| {
-        rule.n_tokens <= NAMED_MAX || *token == rule.successor || names_changed && is_changed(token)
-    });
+    let has_few_changes = rule.tokens.iter().filter(|token| is_changed(token)).count() <= CHANGED_MAX;
+    let names_all = rule.n_tokens <= NAMED_MAX;
+    let is_named = |token: &(u64, u16)| names_all || *token == rule.successor || (has_few_changes && is_changed(token));
+    let (mut named, others): (Vec<(u64, u16)>, Vec<_>) = rule.tokens.iter().copied().partition(is_named);
     named.sort_by_key(is_changed);
 
     let mut n_handles = 0;
@@ -76,7 +77,8 @@ fn tokens(vm: &ViewModel, rule: &RingRule, is_sparse: bool, has_handles: bool) -
         Token { position, name: node_label(id), tone, handle }
     });
 
-    let ticks = |wanted| others.iter().filter(|token| is_changed(token) == wanted).map(|token| token.0).collect();
+    let ticks =
+        |wanted| others.iter().filter(|token| is_changed(token) == wanted).map(|(position, _)| *position).collect();
     DrawnTokens { named: named.collect(), changed_ticks: ticks(true), ticks: ticks(false) }
 }
 

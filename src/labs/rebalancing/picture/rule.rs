@@ -76,6 +76,7 @@ impl Rule {
             Some([_, Placement::ModN { slots }]) if config.has_photos() => Rule::Remainders(slots.clone()),
             Some([_, Placement::ModN { slots } | Placement::Jump { slots }]) => Rule::Slots(slots.clone()),
             Some([_, Placement::Rendezvous(nodes)]) => {
+                // Scales a 64-bit score to thousandths.
                 let score = |id| Some(((u128::from(nodes.score_of(id, vm.lookup.hash)?) * 1_000) >> 64) as u32);
                 Rule::Scores(vm.servers.iter().map(|server| score(server.node.id)).collect())
             }

@@ -392,7 +392,8 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
         lines.extend(stage.loads.iter().take(LOADS_MAX).map(load_line));
     }
 
-    let vm = ViewModel::new(config, run, false);
+    let is_asking = false;
+    let vm = ViewModel::new(config, run, is_asking);
     if config.has_photos() {
         lines.push(format!("Photos: {}", picture::description(&vm)));
         lines.push(format!("Caption: {}", photo_caption(&vm)));

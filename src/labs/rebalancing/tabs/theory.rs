@@ -34,14 +34,16 @@ pub fn main_idea(is_narrow: bool) -> Html {
 fn figure(is_narrow: bool) -> Html {
     let config = RebalancingConfig::default().with_keys(KeySet::Photos);
     let run = RebalancingRun::compute(&config);
-    let view_model = |kind: SchemeKind| ViewModel::new(&RebalancingConfig { kind, ..config.clone() }, &run, false);
+    let is_asking = false;
+    let view_model = |kind: SchemeKind| ViewModel::new(&RebalancingConfig { kind, ..config.clone() }, &run, is_asking);
     let schemes: Vec<ViewModel> = config.kinds().into_iter().map(view_model).collect();
 
     let width = if is_narrow { 320 } else { 600 };
     let font_size = if is_narrow { 13 } else { 15 };
     let rows = (0..).zip(&schemes).map(|(nth, vm)| scheme_row(vm, nth * ROW_HEIGHT, width, font_size)).collect();
     let description = schemes.iter().map(heading).collect::<Vec<_>>().join(". ");
-    shapes::picture([width, ROW_HEIGHT * schemes.len() as i32 - 8], description, false, rows)
+    let has_controls = false;
+    shapes::picture([width, ROW_HEIGHT * schemes.len() as i32 - 8], description, has_controls, rows)
 }
 
 fn heading(vm: &ViewModel) -> String {

@@ -118,12 +118,13 @@ fn node_choice(session: &RebalancingSession, remaining: &[u16]) -> Html {
 pub fn action_menu(session: &RebalancingSession) -> Html {
     let node = session.config.node;
     let remaining = session.config.remaining_nodes();
+    let can_add = true;
     let can_leave = remaining.len() > 1 && remaining.contains(&node);
 
     html! {
         <div class="deeds whole-row" data-setting="do" role="group" aria-label={strings::ACTIONS}>
-            { action_button(session, strings::ADD, Change::Add { n: 1, weight: 1 }, true) }
-            { action_button(session, strings::GROW, Change::Grow { factor_tenths: 20 }, true) }
+            { action_button(session, strings::ADD, Change::Add { n: 1, weight: 1 }, can_add) }
+            { action_button(session, strings::GROW, Change::Grow { factor_tenths: 20 }, can_add) }
             <span class="on-server">
                 { node_choice(session, &remaining) }
                 { action_button(session, strings::REMOVE, Change::Remove(node), can_leave) }

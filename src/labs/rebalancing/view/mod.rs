@@ -143,6 +143,7 @@ fn changes(session: &RebalancingSession, displayed: &RebalancingConfig) -> Html 
 
 /// Renders the static visualisation for a configuration.
 pub fn static_view(config: &RebalancingConfig, is_narrow: bool) -> Html {
-    let vm = ViewModel::new(config, &RebalancingRun::compute(config), false);
+    let is_asking = false;
+    let vm = ViewModel::new(config, &RebalancingRun::compute(config), is_asking);
     picture(&vm, &PictureFrame::new(is_narrow, vm.has_photos()), None)
 }

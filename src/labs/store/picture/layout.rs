@@ -166,6 +166,7 @@ impl StoreLayout {
             self.zones.push((Part::Zone(region, zone.zone), place));
 
             for (nth, seat) in zone.seats.into_iter().enumerate() {
+                // The seats alternate between the left and the right of the aisle.
                 let side = if nth % 2 == 0 { -0.5 } else { 0.5 };
                 let middle = y + zone_title + ((nth / 2) as f64 + 0.5) * row_height - 2.0;
                 let rect = Rect::new((x + side * (aisle + node_width), middle), (node_width, node_height));

@@ -120,7 +120,8 @@ impl Picture {
         let layout = self.layout(frame);
         let input = if IS_BROWSER { self.input.as_ref() } else { None };
         let targets = input.map(|input| targets::view(&frame.epoch, &self.keys, &layout, input));
-        html! { <g><g>{ for targets }</g>{ people::labels(frame, &layout, true) }</g> }
+        let is_interactive = true;
+        html! { <g><g>{ for targets }</g>{ people::labels(frame, &layout, is_interactive) }</g> }
     }
 }
 
@@ -135,7 +136,7 @@ struct StillProps {
     is_narrow: bool,
 }
 
-/// In a lesson, a press changes the state in which the run starts.
+/// Renders one instant of a run. In a lesson, a press changes the state in which the run starts.
 #[component]
 fn Still(&StillProps { ref config, is_narrow }: &StillProps) -> Html {
     let presses = use_state(Vec::<Change>::new);
@@ -161,12 +162,18 @@ fn Still(&StillProps { ref config, is_narrow }: &StillProps) -> Html {
     let frame = StoreFrame::at(&playable, at);
     let layout = picture.layout(&frame);
 
+    let foreground = if is_in_lesson {
+        picture.controls(&frame)
+    } else {
+        let is_interactive = false;
+        people::labels(&frame, &layout, is_interactive)
+    };
     html! {
         <svg class="people-picture store-picture" role={if is_in_lesson { "group" } else { "img" }}
             aria-label={describe(&picture, &playable, at)} viewBox={view_box(layout.size)}>
             { picture.scenery(&frame, &layout) }
             <g aria-hidden="true">{ messages::view(&playable, &frame, &layout, at) }</g>
-            { if is_in_lesson { picture.controls(&frame) } else { people::labels(&frame, &layout, false) } }
+            { foreground }
         </svg>
     }
 }

@@ -71,6 +71,7 @@ fn speech(client: Client, bubble: &Bubble, place: Rect, expression: Expression) 
     }
 }
 
+/// Writes a client's request in its speech bubble, or the result once there is one.
 fn bubble_content(client: Client, &Bubble { value, result, counted, .. }: &Bubble, place: Rect) -> Html {
     let Rect { centre: (x, y), size: (_, height) } = place;
     let font = height * 0.28 + 4.5;
@@ -85,8 +86,9 @@ fn bubble_content(client: Client, &Bubble { value, result, counted, .. }: &Bubbl
         Some((Status::Refused, _)) => legible_text("", (x, y), font, "Refused"),
         Some((Status::TimedOut, _)) => legible_text("", (x, y), font, "No answer"),
         Some((status, took)) => {
+            let is_only_hinted = counted == 0;
             let verb = match client {
-                Client::Writer if counted == 0 => "Hinted",
+                Client::Writer if is_only_hinted => "Hinted",
                 Client::Writer => "Saved",
                 _ => "Got",
             };

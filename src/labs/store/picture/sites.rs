@@ -179,6 +179,7 @@ fn round_trip_label(epoch: &Epoch, layout: &StoreLayout) -> Html {
     legible_text("soft", (x, metrics.link - above_link), metrics.font, text)
 }
 
+/// Renders a node with its name and its state: crashed, joining, its share of the data, or its value of the key.
 fn node_box(frame: &StoreFrame, node: &NodeBox, data_gb: Option<u32>) -> Html {
     let Epoch { cluster, faults, n_batches, .. } = &frame.epoch;
     let Rect { centre: (x, y), size: (width, height) } = node.rect;
@@ -186,6 +187,7 @@ fn node_box(frame: &StoreFrame, node: &NodeBox, data_gb: Option<u32>) -> Html {
     let is_joining = cluster.topology().joiner().is_some_and(|joiner| joiner.id == node.id);
     let value = frame.values.iter().find(|(id, _)| *id == node.id).map(|(_, value)| *value);
 
+    let is_replica = value.is_some();
     let font = (height * 0.55).min(width * 0.33).min(22.0);
     let state_at = (x + width * 0.18, y);
     let state = if is_down {
@@ -203,12 +205,13 @@ fn node_box(frame: &StoreFrame, node: &NodeBox, data_gb: Option<u32>) -> Html {
     let name_font = font * (1.2 - 0.2 * name.len() as f64);
     let name_x = if state.is_some() { x - width * 0.28 } else { x };
 
-    let filled = if is_joining { (width - 2.0) * f64::from(n_batches + 1) / f64::from(N_BATCHES + 1) } else { 0.0 };
-    let received = Rect::new((node.rect.left() + 1.0 + filled / 2.0, y), (filled, height - 3.0));
+    let received_width =
+        if is_joining { (width - 2.0) * f64::from(n_batches + 1) / f64::from(N_BATCHES + 1) } else { 0.0 };
+    let received = Rect::new((node.rect.left() + 1.0 + received_width / 2.0, y), (received_width, height - 3.0));
 
     html! {
         <g key={node.id}>
-            <g class={classes!("server", if value.is_some() { "replica" } else { "idle" }, is_down.then_some("down"))}>
+            <g class={classes!("server", if is_replica { "replica" } else { "idle" }, is_down.then_some("down"))}>
                 { server_box_with_overshoot([x, y].map(|it| it.round() as i32), [width, height].map(|it| it as i32), 2) }
                 { centred_rect("received", received, 0.0) }
                 { legible_text("letter", (name_x, y), name_font, name) }

@@ -102,7 +102,8 @@ impl Playable {
         request.key == self.epoch(at).key.name
     }
 
-    /// Returns whether a message is in the picture. One that is lost, or that nobody waits for any more, is not.
+    /// Returns whether a message is in the picture. One that is lost is not, nor is one that nobody waits for any
+    /// more, unless it carries a write to a replica.
     pub fn is_drawn(&self, hop: &Hop, at: Tick) -> bool {
         let request = &self.run.requests()[hop.request];
         let epoch = self.epoch(at);
@@ -110,8 +111,10 @@ impl Playable {
         let home = request.client.home(topology.n_regions());
         let is_linked = topology.node(hop.node).is_some_and(|node| epoch.faults.are_linked(home, node.region));
         let is_awaited = request.result.is_none_or(|(returned, _)| at < returned);
-        let is_write = request.client == Client::Writer && !hop.is_reply;
-        at < hop.due && is_linked && (is_awaited || is_write) && self.is_followed(request, at)
+        let carries_write = request.client == Client::Writer && !hop.is_reply;
+        let still_matters = is_awaited || carries_write;
+        let is_underway = at < hop.due && is_linked;
+        is_underway && still_matters && self.is_followed(request, at)
     }
 
     /// Returns the time of the first result of this client's that comes after a time.

@@ -166,13 +166,14 @@ pub fn numbers(config: &StoreConfig) -> Numbers {
     let n_positions = f64::from(scenario.topology.positions().count());
     let overlap = cluster.overlap();
 
+    let (_, n_on_fullest_node) = cluster.fullest_node();
     let design = [
         ("nodes", scenario.topology.nodes().len() as f64),
         ("n", overlap.n.into()),
         ("w", overlap.w.into()),
         ("r", overlap.r.into()),
         ("stale_reads_possible", u8::from(!overlap.is_guaranteed()).into()),
-        ("fullest_node_share", f64::from(cluster.fullest_node().1) / n_positions),
+        ("fullest_node_share", f64::from(n_on_fullest_node) / n_positions),
     ];
     let mut numbers: Numbers = design.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
 

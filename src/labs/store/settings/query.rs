@@ -347,11 +347,12 @@ pub fn value(config: &StoreConfig, key: &str) -> String {
         "cut" => list(faults.cut().iter().map(|region| region_id(*region)), ","),
         "lag" => list(members(*delayed).map(|id| topology.name(id)), ","),
         "do" => {
-            let all = config.scenario.final_topology();
-            list(events.iter().map(|(at, change)| format!("{} {}", ms(*at), all.format_change(change))), ";")
+            let final_topology = config.scenario.final_topology();
+            list(events.iter().map(|(at, change)| format!("{} {}", ms(*at), final_topology.format_change(change))), ";")
         }
         "test" => format_test(config.test),
         "at" => config.at.map(Tick::compact).unwrap_or_default(),
+        // The value of the part with this key, or nothing for an unknown key.
         _ => list(PARTS.iter().zip(config.parts).filter(|((other, _), _)| *other == key).map(|(_, it)| it), ""),
     }
 }

@@ -104,6 +104,7 @@ fn control(key: &'static str, text: &str, is_invalid: bool, on_text: &Callback<S
     }
 }
 
+/// Renders the form in which a ring is typed in. Its draft is replaced whenever the scene's ring changes.
 #[component]
 pub fn RingForm(RingFormProps { session }: &RingFormProps) -> Html {
     let current = field_texts(&session.config);

@@ -39,11 +39,12 @@ pub fn main_idea(epoch: &Epoch, is_narrow: bool) -> Html {
         "The [consistency level](term:consistency-level) decides *how many* of those replicas must answer. A fault \
          never changes the list, so a request is refused if too few of them can be reached.",
     ];
+    let shows_walk = true;
     theory::main_idea(Chapter {
         part: "",
         title: "Placement says where, and the level says how many",
         paragraphs: paragraphs.map(str::to_owned).into_iter().chain([strings::key_placement(epoch)]).collect(),
-        figure: rings(&epoch.cluster, epoch.key, true, is_narrow),
+        figure: rings(&epoch.cluster, epoch.key, shows_walk, is_narrow),
         note: dynamic_text(
             "The rules were read from Apache Cassandra’s source. The lab has no read repair, and hints only at ANY.",
         ),

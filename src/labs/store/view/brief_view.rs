@@ -144,10 +144,12 @@ impl Brief<'_> {
         })
     }
 
+    /// Renders a requirement with its test result, and a button that shows a failure.
     fn check(&self, index: usize, condition: &Requirement) -> Option<Html> {
         let (_, text) = requirement(&condition.name, &condition.value)?;
-        let is_done = self.testing.touring().is_none_or(|(current, _)| index < *current);
-        let drills = if is_done { self.testing.drills.as_ref().as_ref() } else { None };
+        // During the tour, a result appears only after its drill has been shown.
+        let is_tour_past = self.testing.touring().is_none_or(|(current, _)| index < *current);
+        let drills = if is_tour_past { self.testing.drills.as_ref().as_ref() } else { None };
         let result = drills.and_then(|drills| drills.failures.get(index));
         let failure = result.and_then(Option::as_ref);
 
@@ -164,7 +166,8 @@ impl Brief<'_> {
 
         let replay = failure.map(|failure| {
             let name = if failure.witness.is_some() { "Replay" } else { "Show" };
-            let onclick = self.on_answer(Test::On(Some(index as u8)), false);
+            let has_tour = false;
+            let onclick = self.on_answer(Test::On(Some(index as u8)), has_tour);
             html! {
                 <button type="button" class="plain" aria-label={format!("{name}: {text}")} {onclick}>
                     { dynamic_text(name) }
@@ -202,8 +205,10 @@ impl Brief<'_> {
 
     fn answers(&self) -> Vec<Html> {
         let name = if self.testing.touring().is_some() { "Testing …" } else { "Test my design" };
-        let on_test = self.on_answer(Test::On(None), true);
-        let on_impossible = self.on_answer(Test::Impossible(None), false);
+        let has_tour = true;
+        let on_test = self.on_answer(Test::On(None), has_tour);
+        let has_tour = false;
+        let on_impossible = self.on_answer(Test::Impossible(None), has_tour);
         vec![
             html! {
                 <button type="button" class="primary" data-setting="test" onclick={on_test}>

@@ -70,16 +70,16 @@ pub fn StoreLab() -> Html {
     let (playable, playhead) = use_playback(&session, &exhibit);
     let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
 
-    // Only Play pauses at an anomaly.
+    // Only Play pauses at an anomaly, so only Play needs the explanations at once.
     let loaded = if layout.mode == Mode::Play { rest.require() } else { rest.get() };
     let why = use_why(loaded.map(|rest| rest.why), &session, &layout, &playhead, page.run_on_screen(&playable));
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
 
     let epoch = playable.epoch(playhead.at);
-    let mut current = session.config.clone();
-    current.scenario.topology = epoch.cluster.topology().clone();
-    let current = session.at_playhead(current, DESIGN_KEYS, on_set);
+    let mut config_at_playhead = session.config.clone();
+    config_at_playhead.scenario.topology = epoch.cluster.topology().clone();
+    let current = session.at_playhead(config_at_playhead, DESIGN_KEYS, on_set);
 
     let picture = page.picture_options(layout.viewport.is_narrow, &why, on_press);
     let description = description(describe(&picture, &playable, playhead.at));

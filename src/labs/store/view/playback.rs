@@ -38,36 +38,39 @@ fn simulated_until(reached: Tick) -> Tick {
 pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>>) -> (Rc<Playable>, Playhead) {
     let config = &session.config;
     let scenario = exhibit.as_ref().map_or(&config.scenario, |exhibit| &exhibit.scenario);
-    let summarised = matches!(session.mode(), Mode::Summary).then(|| scenario.clone());
-    let stop = *use_memo((exhibit.clone(), summarised, scripted_end(session)), |stops| match stops {
+    let summary_scenario = matches!(session.mode(), Mode::Summary).then(|| scenario.clone());
+    // An exhibit, the summary and the text each end the run at a set time, in this order of precedence.
+    let fixed_end = *use_memo((exhibit.clone(), summary_scenario, scripted_end(session)), |stops| match stops {
         (Some(exhibit), ..) => Some(exhibit.witness.map_or(Tick::ZERO, |client| first_result(scenario, client))),
         (_, Some(scenario), _) => Some(first_result(scenario, Client::Reader).max(config.now())),
         (.., end) => *end,
     });
 
     // Undo, navigation and every press move the run to the time in its configuration.
-    let has_moved = use_has_moved(session, (scenario.clone(), config.at, stop));
+    let has_moved = use_has_moved(session, (scenario.clone(), config.at, fixed_end));
     let previous = use_mut_ref(|| None::<Playhead>);
     let reached = if has_moved { config.now() } else { previous.borrow().as_ref().map_or(config.now(), Playhead::now) };
-    let end = stop.unwrap_or(simulated_until(reached));
+    let end = fixed_end.unwrap_or(simulated_until(reached));
     let playable = use_memo((scenario.clone(), end), |(scenario, end)| Playable::new(scenario, *end));
 
     let on_rest = {
-        let session = stop.is_none().then(|| session.clone());
+        // Only a run without a set end records its playhead.
+        let session = fixed_end.is_none().then(|| session.clone());
         Callback::from(move |at| {
             if let Some(session) = &session {
                 session.update_view_state(move |config| config.at = Some(at));
             }
         })
     };
-    let at = stop.unwrap_or(config.now());
+    let at = fixed_end.unwrap_or(config.now());
     let playhead = use_timeline(playable.clone(), at, &on_rest);
     let playhead = if !has_moved {
         playhead
     } else if exhibit.is_some() {
         playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
     } else {
-        playhead.jumped(at, stop.is_none() && config.at.is_none())
+        let plays = fixed_end.is_none() && config.at.is_none();
+        playhead.jumped(at, plays)
     };
 
     let playhead = use_autoplay(session, playhead);

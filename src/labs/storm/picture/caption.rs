@@ -77,6 +77,7 @@ fn during(run: &Run, incident: Incident, snapshot: &Snapshot, at: Tick) -> Strin
     }
 }
 
+/// Returns the caption for a time at which no incident is under way.
 fn healthy(run: &Run, at: Tick) -> String {
     let settings = run.settings();
     let load = pluralise_large(settings.asked_per_s.into(), "request");
@@ -90,7 +91,7 @@ fn healthy(run: &Run, at: Tick) -> String {
 
     let recovery = run.goodput_recovery();
     let has_no_outage = settings.trouble_for == Tick::ZERO && recovery == Recovery::NeverDown;
-    let is_before_outage = at <= run.healthy_until() || has_no_outage && is_small(settings);
+    let is_before_outage = at <= run.healthy_until() || (has_no_outage && is_small(settings));
     if is_before_outage {
         return if settings.asked_per_s == settings.capacity_per_s {
             format!("The load of {load} a second equals the capacity, so there is no headroom.")

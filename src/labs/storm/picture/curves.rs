@@ -190,38 +190,46 @@ fn shortfall(run: &Run, until: Tick) -> &'static str {
     }
 }
 
+/// Whether a label marks a failure.
+#[derive(PartialEq)]
+enum News {
+    Good,
+    Bad,
+}
+
 /// Returns the labels before the first outage and after the last, omitting those that do not fit.
 fn notes(run: &Run, axis: [i32; 2], y: i32) -> Vec<Note> {
     let settings = run.settings();
     let mut notes = Vec::new();
-    let mut put = |text: &'static str, span: [Tick; 2], is_bad: bool| {
+    let mut put = |text: &'static str, span: [Tick; 2], news: News| {
         let [from, to] = span.map(|at| x_of(at.min(settings.end), settings.end, axis));
         if to - from > text.len() as i32 * CHAR_WIDTH + 8 {
-            notes.push(Note { text, at: [from.midpoint(to), y], is_bad });
+            notes.push(Note { text, at: [from.midpoint(to), y], is_bad: news == News::Bad });
         }
     };
 
     let before = [Tick::ZERO, run.healthy_until()];
+    // At least 80 % of the requests.
     let answers_most = goodput(run, before) * 10 >= settings.asked_per_s as usize * 8;
     if run.sheds_when_healthy() && run.outcome.recovery == Recovery::StillDown {
-        put(strings::FEWER_ANSWERS, before, true);
+        put(strings::FEWER_ANSWERS, before, News::Bad);
     } else if run.has_capacity() && answers_most {
-        put(strings::IN_TIME, before, false);
+        put(strings::IN_TIME, before, News::Good);
     } else {
-        put(strings::OVERLOADED, before, true);
+        put(strings::OVERLOADED, before, News::Bad);
     }
     if run.recovers_by_chance() {
         return notes;
     }
 
-    let over = settings.incident_end();
+    let incident_end = settings.incident_end();
     match run.goodput_recovery() {
-        Recovery::StillDown => put(shortfall(run, settings.end), [over, settings.end], true),
+        Recovery::StillDown => put(shortfall(run, settings.end), [incident_end, settings.end], News::Bad),
         Recovery::After(after) => {
-            put(strings::RECOVERED, [over + after, settings.end], false);
-            put(shortfall(run, over + after), [over, over + after], true);
+            put(strings::RECOVERED, [incident_end + after, settings.end], News::Good);
+            put(shortfall(run, incident_end + after), [incident_end, incident_end + after], News::Bad);
         }
-        Recovery::NeverDown => put(strings::IN_TIME, [over, settings.end], false),
+        Recovery::NeverDown => put(strings::IN_TIME, [incident_end, settings.end], News::Good),
     }
     notes
 }

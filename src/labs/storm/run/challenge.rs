@@ -43,8 +43,8 @@ pub fn measures() -> Table<Settings, Run> {
         Condition::new(strings::goal_capacity(&max.text), max.admits(settings.capacity_per_s))
     });
     table.bound("stopped_min", "10", seconds, |settings, _, min| {
-        let is_stopped = settings.trouble == Incident::Stopped && settings.incident_end() < settings.end;
-        Condition::new(strings::goal_stopped(&min.text), is_stopped && min.admits(settings.trouble_for))
+        let stops_and_resumes = settings.trouble == Incident::Stopped && settings.incident_end() < settings.end;
+        Condition::new(strings::goal_stopped(&min.text), stops_and_resumes && min.admits(settings.trouble_for))
     });
     table
 }

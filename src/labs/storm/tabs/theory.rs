@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
 use crate::ui::format::format_thousands;
 
+/// Explains how retries multiply the load, and compares the load with and without them to the capacity.
 pub fn theory(settings: &Settings) -> Html {
     let load = f64::from(settings.asked_per_s);
     let capacity = f64::from(settings.capacity_per_s);

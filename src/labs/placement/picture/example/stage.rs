@@ -59,10 +59,10 @@ pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html
 
     let is_asking = session.mode().is_asking();
     let scene = ExampleScene::new(&session.config.example, is_narrow, is_asking);
-    let is_free = |keys: &[&str]| !is_asking && !keys.iter().any(|key| session.access.locks(key));
+    let can_change = |keys: &[&str]| !is_asking && !keys.iter().any(|key| session.access.locks(key));
     let interaction = Interaction {
-        current_key: is_free(&["requests", "scan", "hotkey"]).then_some(*current_key),
-        can_move_boundaries: is_free(&["cuts"]),
+        current_key: can_change(&["requests", "scan", "hotkey"]).then_some(*current_key),
+        can_move_boundaries: can_change(&["cuts"]),
     };
 
     let editor = Rc::new(Editor {
@@ -80,9 +80,10 @@ pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html
         editor.callback(Editor::on_key),
     );
 
+    let is_placing_boundary = editor.picked.is_some();
     let caption = if is_asking {
         strings::ASKING.to_owned()
-    } else if editor.picked.is_some() {
+    } else if is_placing_boundary {
         strings::PLACE_BOUNDARY.to_owned()
     } else {
         strings::caption(&scene.config, &scene.outcome)

@@ -33,7 +33,8 @@ pub struct Interaction {
 
 /// Renders the example without interaction.
 pub fn render_static(config: &ExampleConfig, is_narrow: bool) -> Html {
-    render(&ExampleScene::new(config, is_narrow, false), &Interaction::default())
+    let is_asking = false;
+    render(&ExampleScene::new(config, is_narrow, is_asking), &Interaction::default())
 }
 
 pub(super) fn render(scene: &ExampleScene, interaction: &Interaction) -> Html {
@@ -61,11 +62,13 @@ pub(super) fn render(scene: &ExampleScene, interaction: &Interaction) -> Html {
 
 /// Renders the upper half of the picture, from the keys down to the axis.
 pub fn keys_and_axis(scene: &ExampleScene, interaction: &Interaction) -> Html {
+    // The highlighted threads are drawn last, so that they lie on top.
+    let [plain_threads, highlighted_threads] = [false, true].map(|are_highlighted| threads(scene, are_highlighted));
     html! {
         <>
             { steps(scene) }
-            <g>{ threads(scene, false) }</g>
-            <g>{ threads(scene, true) }</g>
+            <g>{ plain_threads }</g>
+            <g>{ highlighted_threads }</g>
             <g>{ for (0..N_KEYS).filter(|key| scene.is_hidden(*key)).map(|key| hidden_thread(scene, key)) }</g>
             { for (0..N_SERVERS).map(|index| range(scene, index)) }
             <g>{ for scene.records().map(|record| thread_end(scene, record)) }</g>
@@ -335,14 +338,21 @@ fn stored_chip(scene: &ExampleScene, StoredChip { key, id, label, at, size }: St
 fn client(scene: &ExampleScene) -> Html {
     let ExampleScene { config, outcome, .. } = scene;
     let is_overloaded = outcome.servers[outcome.busiest()].is_overloaded();
-    let expression = match outcome.n_queried() {
-        _ if scene.is_asking => Expression::Calm,
-        0 if is_overloaded => Expression::Bad,
-        n if is_overloaded || n > N_SERVERS / 2 || config.n_sub_keys > 1 => Expression::Calm,
-        _ => Expression::Good,
+    let n_queried = outcome.n_queried();
+    let has_range_query = n_queried > 0;
+    let has_high_fan_out = n_queried > N_SERVERS / 2 || config.n_sub_keys > 1;
+    let expression = if scene.is_asking {
+        Expression::Calm
+    } else if is_overloaded && !has_range_query {
+        Expression::Bad
+    } else if is_overloaded || has_high_fan_out {
+        Expression::Calm
+    } else {
+        Expression::Good
     };
     let words = if scene.is_asking { ["?".to_owned(), String::new()] } else { strings::bubble(config, outcome) };
-    ana([PANEL_WIDTH / 2, 236], false, PANEL_WIDTH - 16, expression, words)
+    let is_narrow = false;
+    ana([PANEL_WIDTH / 2, 236], is_narrow, PANEL_WIDTH - 16, expression, words)
 }
 
 /// Renders the names of the two rows below the servers.

@@ -4,7 +4,7 @@
 
 use yew::prelude::*;
 
-use crate::viz::shapes::{Tone, arrow, lines, picture, rect, straight, stroke, text};
+use crate::viz::shapes::{Tone, arrow, inert_picture, lines, rect, straight, stroke, text};
 
 const LANE_PITCH: i32 = 62;
 /// The height of the first lifeline, which leaves room for the interval's label.
@@ -57,8 +57,7 @@ impl Sequence {
                 { for self.messages.iter().map(|sent| message(sent, width)) }
             </>
         };
-        let has_controls = false;
-        picture([width, bottom], self.description, has_controls, content)
+        inert_picture([width, bottom], self.description, content)
     }
 }
 

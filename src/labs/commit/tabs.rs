@@ -67,11 +67,10 @@ fn main_idea_tab() -> Html {
         let is_crash = true;
         let content =
             html! { <>{ diagram.render(None) }{ crash_mark(diagram.frame.crash_point(run.crash()), is_crash) }</> };
-        let has_controls = false;
         html! {
             <div>
                 <p>{ dynamic_text(strings::crash_point(run.crash())) }</p>
-                { shapes::picture(Frame::UPRIGHT_SIZE, strings::line(&run), has_controls, content) }
+                { shapes::inert_picture(Frame::UPRIGHT_SIZE, strings::line(&run), content) }
             </div>
         }
     };

@@ -82,8 +82,7 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_
         </g>
     };
     let description = strings::describe(config, if is_asking { &[] } else { results });
-    let has_controls = false;
-    shapes::picture(picture_size(is_narrow), description, has_controls, content)
+    shapes::inert_picture(picture_size(is_narrow), description, content)
 }
 
 impl Geometry {

@@ -61,8 +61,7 @@ fn figure(is_narrow: bool) -> Html {
         "Ana sends “{sent}” with its checksum, {sent_check}. One bit flips, and “{arrived}” arrives. The bank computes \
          {recomputed}, which differs, so it detects the error."
     );
-    let has_controls = false;
-    shapes::picture([width, 186], description, has_controls, content)
+    shapes::inert_picture([width, 186], description, content)
 }
 
 /// Renders the arrow from a message down to its checksum.

@@ -56,8 +56,7 @@ fn figure(is_narrow: bool) -> Html {
 
     let sentences: Vec<String> = cuts.iter().map(|cut| describe(&plan, cut)).collect();
     let description = format!("Where the change is. {}", sentences.join(" "));
-    let has_controls = false;
-    shapes::picture([pitch * cuts.len() as i32, 240], description, has_controls, content)
+    shapes::inert_picture([pitch * cuts.len() as i32, 240], description, content)
 }
 
 fn row_top(row: i32) -> i32 {

@@ -93,6 +93,12 @@ pub fn picture([width, height]: [i32; 2], description: String, has_controls: boo
     }
 }
 
+/// Renders a [`picture`] in which nothing can be pressed.
+pub fn inert_picture(size: [i32; 2], description: String, content: Html) -> Html {
+    let has_controls = false;
+    picture(size, description, has_controls, content)
+}
+
 /// Renders a circle around its centre.
 pub fn disc([x, y]: [i32; 2], radius: i32, tone: Tone) -> Html {
     rounded_rect(tone, [x - radius, y - radius], [2 * radius; 2], radius)

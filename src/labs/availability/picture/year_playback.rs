@@ -106,8 +106,7 @@ pub fn use_year_playback(session: &Session<AvailabilityConfig>, run: &Availabili
     let is_cued = use_is_cued(session);
 
     let playhead = if session.mode().is_asking() {
-        let plays = false;
-        playhead.jumped(Tick::ZERO, plays)
+        playhead.paused_at(Tick::ZERO)
     } else if is_cued {
         playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
     } else {

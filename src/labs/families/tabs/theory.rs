@@ -14,7 +14,7 @@ use crate::labs::families::settings::FamiliesConfig;
 use crate::labs::families::settings::cases::Case;
 use crate::labs::families::strings::family;
 use crate::viz::playback::Timeline;
-use crate::viz::shapes::{Tone, chip, picture, rect, text};
+use crate::viz::shapes::{Tone, chip, inert_picture, rect, text};
 
 const PARAGRAPHS: [&str; 3] = [
     "*Single-leader:* one server puts all writes in order, so they do not conflict. Distant clients wait for that server, and writes stop during a [failover](term:failover).",
@@ -56,8 +56,7 @@ fn figure(config: &FamiliesConfig, width: i32) -> Html {
         </>
     };
     let description = designs().map(|(lane, score)| figure.describe_row(lane, score)).collect();
-    let has_controls = false;
-    picture([width, HEADER_HEIGHT + 3 * ROW_HEIGHT], description, has_controls, content)
+    inert_picture([width, HEADER_HEIGHT + 3 * ROW_HEIGHT], description, content)
 }
 
 /// What the rows of the figure share.

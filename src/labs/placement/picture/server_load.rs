@@ -121,8 +121,7 @@ pub fn render_servers(
             { ana(geometry.ana, is_narrow, PANEL_WIDTH - 12, client.expression, client.words) }
         </>
     };
-    let has_controls = false;
-    shapes::picture(geometry.size, description, has_controls, content)
+    shapes::inert_picture(geometry.size, description, content)
 }
 
 fn describe_loads(run: &PlacementRun, measure: Measure, shares: &[u32]) -> String {

@@ -35,8 +35,7 @@ fn figure(is_narrow: bool) -> Html {
 
     let height = scenes[0].geometry.axis_y + AXIS_HEIGHT + 56;
     let halves = (0..2).map(|nth| figure_half(&scenes[nth], &results[nth], nth as i32 * height + 24)).collect();
-    let has_controls = false;
-    shapes::picture([picture_size(is_narrow)[0], 2 * height - 8], results.join(" "), has_controls, halves)
+    shapes::inert_picture([picture_size(is_narrow)[0], 2 * height - 8], results.join(" "), halves)
 }
 
 /// Draws one strategy's keys and ranges, with the servers' names below them.

@@ -7,7 +7,7 @@ use crate::lab_kit::sections::theory::{Chapter, main_idea};
 use crate::labs::raft::run::narration::name;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::panel;
-use crate::viz::shapes::{Tone, chip, picture, stroke, text};
+use crate::viz::shapes::{Tone, chip, inert_picture, stroke, text};
 
 const VOTING: [&str; 2] = [
     "A server grants its vote if the candidate’s [term](term:leader-term) is current, the server has not voted for anyone else in that term, and the candidate’s log is at least as up to date as its own.",
@@ -60,8 +60,7 @@ fn majorities(n_servers: u8, width: i32) -> Html {
         "Of {n} servers, {majority} store the entry and {majority} vote, so at least {} do both.",
         2 * majority - n
     );
-    let has_controls = false;
-    picture([width, 138], description, has_controls, content)
+    inert_picture([width, 138], description, content)
 }
 
 /// Draws a labelled bracket over or under the servers between two edges. A negative `bend` goes upwards.

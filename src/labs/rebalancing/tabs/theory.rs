@@ -42,8 +42,7 @@ fn figure(is_narrow: bool) -> Html {
     let font_size = if is_narrow { 13 } else { 15 };
     let rows = (0..).zip(&schemes).map(|(nth, vm)| scheme_row(vm, nth * ROW_HEIGHT, width, font_size)).collect();
     let description = schemes.iter().map(heading).collect::<Vec<_>>().join(". ");
-    let has_controls = false;
-    shapes::picture([width, ROW_HEIGHT * schemes.len() as i32 - 8], description, has_controls, rows)
+    shapes::inert_picture([width, ROW_HEIGHT * schemes.len() as i32 - 8], description, rows)
 }
 
 fn heading(vm: &ViewModel) -> String {

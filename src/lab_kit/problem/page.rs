@@ -90,6 +90,9 @@ impl PartialEq for SheetProps {
     }
 }
 
+/// The class of a link that does not look like a button.
+const PLAIN_LINK: &str = "";
+
 /// Renders a problem one part at a time, and then its summary. It opens at the first part that is not done.
 #[component]
 fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
@@ -115,7 +118,7 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     let figure = Figure {
         part: (!is_at_summary).then_some(part_index),
         is_done,
-        is_after_marking: true,
+        are_earlier_parts_marked: true,
         picked: attempts.get(part_index).map_or(0, |attempt| attempt.picked),
         on_press: is_picking.then(|| on_press.reform(Press::Toggle)),
         is_narrow,
@@ -139,7 +142,7 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
                 <section class="beside" aria-label="Your answers">
                     <div class="panel-body">
                         <form class="guide" onsubmit={question.as_ref().map(Question::on_submit)}>
-                            { so_far(&problem.parts[..part_index], !is_at_summary) }
+                            { so_far(&problem.parts[..part_index], is_at_summary) }
                             <div key={format!("words {part_index}")}>{ words }</div>
                             <div class="feedback" data-announce="guide">{ feedback }</div>
                             <div key={format!("moves {part_index} {is_done}")} class="moves">{ moves }</div>
@@ -151,8 +154,8 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
                 // The lab's Working tab would solve a problem that a package scores.
                 if !embed::is_in_package() {
                     <nav class="elsewhere" aria-label="Problems">
-                        { for (!is_at_summary).then(|| links.another("")) }
-                        { links.link("", "Back to the lab", links.back.as_deref().unwrap_or("mode=play")) }
+                        { for (!is_at_summary).then(|| links.another(PLAIN_LINK)) }
+                        { links.link(PLAIN_LINK, "Back to the lab", links.back.as_deref().unwrap_or("mode=play")) }
                     </nav>
                 }
             </div>
@@ -283,10 +286,10 @@ fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> GuideConte
 }
 
 /// Renders the numbers that earlier parts have found, for the layouts that have no list of parts.
-fn so_far(parts: &[Part], is_needed: bool) -> Html {
+fn so_far(parts: &[Part], is_at_summary: bool) -> Html {
     let numbers = LETTERS.into_iter().zip(parts).filter(|(_, part)| matches!(part.expected, Expected::Probability(..)));
     let text = numbers.map(|(letter, part)| format!("({letter}) {}", part.answer)).collect::<Vec<_>>().join(" · ");
-    html! { <p class="so-far" hidden={text.is_empty() || !is_needed}>{ dynamic_text(text) }</p> }
+    html! { <p class="so-far" hidden={text.is_empty() || is_at_summary}>{ dynamic_text(text) }</p> }
 }
 
 fn n_marks(attempts: &[Attempt]) -> usize {

@@ -196,8 +196,7 @@ impl RealTrace {
         };
 
         let joins_last_step = steps.last().is_some_and(|last| last.real_time == real_time);
-        let index = steps.len() - usize::from(joins_last_step);
-        let at = start(index);
+        let at = start(if joins_last_step { steps.len() - 1 } else { steps.len() });
         let caption = match *event {
             RealEvent::Fact(..) => return,
             RealEvent::Operation(ref real) => {
@@ -207,7 +206,7 @@ impl RealTrace {
             }
             RealEvent::Value { server, value } => {
                 let caption = self.add_value(at, server, value);
-                // The step keeps the caption that it has.
+                // A changed value is lesser news, so a step that it joins keeps its caption.
                 if joins_last_step {
                     return;
                 }
@@ -221,8 +220,10 @@ impl RealTrace {
             RealEvent::Note(sentence) => format!("{sentence}."),
         };
 
-        // A moment that joins the last step replaces its caption.
-        steps.truncate(index);
+        // Any other moment takes the place of the step that it joins.
+        if joins_last_step {
+            steps.pop();
+        }
         steps.push(ReplayStep::new(real_time, at, with_display_names(&caption)));
     }
 

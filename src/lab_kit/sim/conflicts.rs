@@ -166,7 +166,8 @@ impl Causality {
     ) -> Resolution {
         let mut served_by_replica = replicas.iter().filter(|(_, is_up)| *is_up).map(|(stored, _)| served(stored, key));
         let values = served_by_replica.next().unwrap_or_default();
-        if values.is_empty() || served_by_replica.any(|other| other != values) {
+        let agree_on_a_value = !values.is_empty() && served_by_replica.all(|other| other == values);
+        if !agree_on_a_value {
             return Resolution::Diverged;
         }
         if let Some(lost_write) = [first, second].into_iter().find(|write| lost.contains(write)) {
@@ -175,7 +176,8 @@ impl Causality {
 
         let is_set = values.iter().all(|(_, value)| matches!(value, Value::Set(_)));
         if values.len() > 1 {
-            let all_equal = values.iter().all(|(_, value)| *value == values[0].1);
+            let (_, first_value) = &values[0];
+            let all_equal = values.iter().all(|(_, value)| value == first_value);
             return if merges && (is_set || all_equal) { Resolution::Merged } else { Resolution::Siblings };
         }
         if is_set {
@@ -187,7 +189,9 @@ impl Causality {
         if survives(first) && survives(second) {
             Resolution::Replaced
         } else {
-            Resolution::Overwritten(if survives(second) { first } else { second })
+            // Neither is among the lost writes, so the one that is gone was overwritten in good order.
+            let gone = if survives(second) { first } else { second };
+            Resolution::Overwritten(gone)
         }
     }
 }

@@ -52,12 +52,14 @@ fn figure(is_narrow: bool) -> Html {
 fn lane(format: LogFormat, name: &'static str, top: i32, is_narrow: bool) -> (String, Html) {
     let runs = [false, true].map(|is_upgraded| bulk_update(format, is_upgraded));
     let results = runs.each_ref().map(result_on_b);
-    let line = Line::new(format, &runs[0], &runs[0].entries[0]);
+    let [same_version_run, _] = &runs;
+    let line = Line::new(format, same_version_run, &same_version_run.entries[0]);
 
-    let [left, y] = if is_narrow { [4, top + 102] } else { [274, top + 42] };
+    // The results are below the entry on a phone, and otherwise beside it.
+    let [results_left, y] = if is_narrow { [4, top + 102] } else { [274, top + 42] };
     let entry_end = ENTRY_SIZE[0] + 10;
     let chips = results.iter().enumerate().map(|(nth, (verdict, tone))| {
-        let x = left + RESULT_WIDTH / 2 + nth as i32 * (RESULT_WIDTH + 10);
+        let x = results_left + RESULT_WIDTH / 2 + nth as i32 * (RESULT_WIDTH + 10);
         html! {
             <>
                 { text("soft", [x, y - 19], 13, VERSIONS[nth]) }
@@ -70,7 +72,7 @@ fn lane(format: LogFormat, name: &'static str, top: i32, is_narrow: bool) -> (St
             { text("start", [2, top + 16], 14, name) }
             { entry([2 + ENTRY_SIZE[0] / 2, top + 42], &line) }
             if !is_narrow {
-                { arrow("", straight([entry_end, y], [left - 5, y]), Tone::Pen) }
+                { arrow("", straight([entry_end, y], [results_left - 5, y]), Tone::Pen) }
             }
             { for chips }
         </>

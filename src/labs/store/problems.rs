@@ -97,7 +97,7 @@ fn ask(config: &StoreConfig) -> Posed {
         remark: if has_faults { "The faults of the run are left out." } else { "" },
         parts: parts.into_iter().flatten().collect(),
         picture: Box::new(move |figure| {
-            let shows_replicas = figure.is_done || figure.is_after_marking && figure.part != Some(0);
+            let shows_replicas = figure.is_done || figure.are_earlier_parts_marked && figure.part != Some(0);
             rings(&cluster, key, shows_replicas, figure.is_narrow)
         }),
         run: Box::new(move |_| scene.to_query()),

@@ -157,7 +157,7 @@ impl CardDraft {
         self.fields().into_iter().filter(|field| field.name != ANSWER_POSITION).map(|field| field.text).collect()
     }
 
-    /// Converts the card back to fields, without positions. The inverse of [`CardDraft::from_fields`].
+    /// Converts the card back to fields, without their lines in a file. The inverse of [`CardDraft::from_fields`].
     pub fn fields(&self) -> Vec<Field> {
         let mut fields = Vec::new();
         let mut add = |name: &'static str, n: usize, text: &str| push_unless_empty(&mut fields, name, n, text);

@@ -85,7 +85,7 @@ pub struct Figure {
     /// Whether that part has been answered, so that the picture may show the outcome.
     pub is_done: bool,
     /// Whether the earlier parts have been marked, so that the picture may show their answers. In an exam, they have not.
-    pub is_after_marking: bool,
+    pub are_earlier_parts_marked: bool,
     /// The part's set, if it asks for one.
     pub picked: u32,
     /// Adds an option to that set or removes it, while the set can be changed.

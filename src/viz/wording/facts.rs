@@ -287,27 +287,27 @@ impl Wording<'_> {
             Command::Write(_) => format!("confirmed the {}", self.written(op)),
             _ => "replied".to_owned(),
         };
+        let has_no_replies = replies.servers == 0;
         let few_replicas =
-            if replies.servers == 0 { "No replica".to_owned() } else { format!("Only {}", self.repliers(replies)) };
+            if has_no_replies { "No replica".to_owned() } else { format!("Only {}", self.repliers(replies)) };
+        let threshold = self.threshold(op, replies.needs).unwrap_or_default();
 
-        match (replies.needs, self.threshold(op, replies.needs)) {
-            (Needs::Level(_), Some(level)) => {
-                format!("{few_replicas} {replied}, which does not meet {level}")
-            }
-            (_, Some(threshold)) => format!("{few_replicas} {replied}, but {threshold}"),
-            (Needs::Sets, _) => {
+        match replies.needs {
+            Needs::Level(_) => format!("{few_replicas} {replied}, which does not meet {threshold}"),
+            Needs::Replicas(_) | Needs::Votes(_) => format!("{few_replicas} {replied}, but {threshold}"),
+            Needs::Sets => {
                 format!("{few_replicas} {replied}, which is not a {} quorum", noun(operation))
             }
-            (Needs::InSync(min), _) => {
+            Needs::InSync(min) => {
                 format!(
                     "{few_replicas} {replied}, but {server} waits for every in-sync replica, with a minimum of {min}"
                 )
             }
             // A follower's reply may have told the leader that it was deposed.
-            (Needs::Followers(n), _) if followers(replies).count_ones() >= n.into() => {
+            Needs::Followers(n) if followers(replies).count_ones() >= n.into() => {
                 format!("{server} could not commit the {} in time", self.written(op))
             }
-            (Needs::Followers(n), _) => {
+            Needs::Followers(n) => {
                 let few_followers = match followers(replies) {
                     0 => "none".to_owned(),
                     set => format!("only {}", self.servers(set)),

@@ -158,23 +158,27 @@ impl RegisterSearch {
     }
 
     /// Lists the responses up to time `until` in order, each with the lanes that are open just before it.
+    /// It stops early, and sets `is_truncated`, if too many lanes are open at once.
     fn list_responses(&mut self, until: u64) {
         let Lanes { accesses, by_start, .. } = &self.lanes;
         // An operation that timed out ends at `u64::MAX`, and has no response.
+        let is_timed_out = |end: u64| end == u64::MAX;
         let ends: Vec<u64> =
-            accesses.iter().map(|access| access.to).filter(|to| *to <= until.min(u64::MAX - 1)).collect();
+            accesses.iter().map(|access| access.to).filter(|end| *end <= until && !is_timed_out(*end)).collect();
+        let ends_in_order = sorted_by(ends.len(), &|nth| (0, ends[nth])).into_iter().map(|nth| ends[nth]);
+
         let mut in_progress = Vec::<OpenLane>::new();
         let mut taken_bits = 0_u64;
         let mut n_started = 0;
 
-        for at in sorted_by(ends.len(), &|nth| (0, ends[nth])).into_iter().map(|nth| ends[nth]) {
+        for at in ends_in_order {
             while let Some(&started) = by_start.get(n_started).filter(|started| accesses[**started].from <= at) {
                 n_started += 1;
-                let is_timed_out = accesses[started].to == u64::MAX;
-                if is_timed_out {
+                if is_timed_out(accesses[started].to) {
                     continue;
                 }
-                // A follower joins its leader's lane. Any other operation opens a lane, which needs free bits.
+                // An operation that follows another (see `lanes`) joins its lane. Any other operation opens a lane,
+                // which needs free bits.
                 if self.lanes.leader(started).is_some() {
                     let is_its_lane = |lane: &&mut OpenLane| lane.first as usize + usize::from(lane.len) == started;
                     let lane = in_progress.iter_mut().find(is_its_lane);

@@ -186,12 +186,18 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
             schedule.has_enough_requests(spec.property)
         };
         let mut successors = Successors { spec, schedule, schedules: Vec::new() };
+        // The delays come from the trace so far, before the world runs on below.
         successors.add_delays(world.trace());
 
         // After the last step, only delaying a message can change a property that is checked on prefixes.
         let is_last_step = is_prefix_checkable && schedule.n_steps == spec.scope.n_steps;
-        let is_new = is_last_step || self.visited.insert(state_hash::fingerprint(&world, schedule.state_key()));
-        let points = if is_new { branch_points(&mut world, schedule.has_faults(), is_last_step) } else { Vec::new() };
+        let is_repeat = !is_last_step && !self.visited.insert(state_hash::fingerprint(&world, schedule.state_key()));
+        // A state that was visited before has no branch points, so it is neither checked nor extended again.
+        let points = if is_repeat {
+            Vec::new()
+        } else {
+            advance_to_branch_points(&mut world, schedule.has_faults(), is_last_step)
+        };
 
         if may_violate && !points.is_empty() {
             let found = if schedule.is_healed() {
@@ -303,7 +309,11 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
 /// Returns the times at which the next phase may begin, each with the number of messages sent by then. They are: when
 /// all clients have responses but messages are still in flight; when all messages have arrived; and when all timeouts
 /// have fired and background activity has settled.
-fn branch_points<P: Protocol>(world: &mut World<'_, P>, has_faults: bool, is_last_step: bool) -> Vec<(Tick, u32)> {
+fn advance_to_branch_points<P: Protocol>(
+    world: &mut World<'_, P>,
+    has_faults: bool,
+    is_last_step: bool,
+) -> Vec<(Tick, u32)> {
     let has_pending_ops = world.has_pending_ops();
     let trace = world.trace();
     let quiescent_at = trace.events.last().map_or(Tick::ZERO, |event| event.at);

@@ -24,7 +24,9 @@ const UTILISATION_MAX: u64 = 85;
 /// Maximum number of servers in a run. Larger fleets are simulated as this many faster servers.
 pub const SERVERS_MAX: u32 = 100;
 /// Duration of the simulated outage, its start time, and the maximum length of the run.
-const OUTAGE: [Tick; 3] = [Tick::from_secs(10), Tick::from_secs(10), Tick::from_secs(320)];
+const OUTAGE_DURATION: Tick = Tick::from_secs(10);
+const OUTAGE_START: Tick = Tick::from_secs(10);
+const OUTAGE_RUN_MAX: Tick = Tick::from_secs(320);
 /// Retry budget of the mitigated run, in retries per hundred requests.
 pub const BUDGET_PERCENT: u8 = 10;
 /// Queue limits that the mitigated run chooses from.
@@ -164,7 +166,6 @@ impl Service {
     /// Returns the settings for simulating a ten-second outage, optionally mitigated by a retry budget and a bounded
     /// queue.
     pub fn outage(&self, is_mitigated: bool) -> Settings {
-        let [lasts, from, longest] = OUTAGE;
         let settings = Settings {
             asked_per_s: self.load,
             timeout: self.timeout,
@@ -173,11 +174,11 @@ impl Service {
             queue_max: is_mitigated.then(|| self.queue()),
             n_servers: self.servers.min(SERVERS_MAX) as u8,
             capacity_per_s: self.capacity_of_run(),
-            trouble_at: from,
-            trouble_for: lasts,
+            trouble_at: OUTAGE_START,
+            trouble_for: OUTAGE_DURATION,
             ..Settings::DEFAULT
         };
-        Settings { end: conclusive_end(&settings).min(longest), ..settings }
+        Settings { end: conclusive_end(&settings).min(OUTAGE_RUN_MAX), ..settings }
     }
 
     /// Returns the recommended queue limit: a length that drains within half the timeout.

@@ -10,12 +10,12 @@ use crate::viz::playback::Timeline;
 
 /// Screen time for one simulated millisecond, in milliseconds: by default, with a message inside a region, and at
 /// either end of a journey between regions.
-const QUICK: u16 = 12;
-const LOCAL: u16 = 700;
-const REMOTE: u16 = 330;
+const QUICK_SCREEN_MS: u16 = 12;
+const LOCAL_SCREEN_MS: u16 = 700;
+const REMOTE_SCREEN_MS: u16 = 330;
 /// The same after a request has succeeded, and after one has not.
-const REST: u16 = 800;
-const LONG_REST: u16 = 1_400;
+const REST_SCREEN_MS: u16 = 800;
+const LONG_REST_SCREEN_MS: u16 = 1_400;
 const MS: u64 = Tick::MILLISECOND.0;
 
 pub struct Playable {
@@ -47,36 +47,40 @@ impl Playable {
     /// Returns the screen time of each millisecond, and whether something happens at its start.
     fn pace_and_events(&self) -> (Vec<u16>, Vec<bool>) {
         let n_ms = (self.end.0 / MS + 1) as usize;
-        let mut pace = vec![QUICK; n_ms];
+        let mut pace = vec![QUICK_SCREEN_MS; n_ms];
         let mut has_event = vec![false; n_ms];
-        let mut mark = |event_at: Tick, slow_at: Tick, screen_ms: u16| {
-            if let Some(has_event) = has_event.get_mut((event_at.0 / MS) as usize) {
+        let mut mark_event = |at: Tick| {
+            if let Some(has_event) = has_event.get_mut((at.0 / MS) as usize) {
                 *has_event = true;
             }
-            if let Some(pace) = pace.get_mut((slow_at.0 / MS) as usize) {
+        };
+        let mut slow_down = |at: Tick, screen_ms: u16| {
+            if let Some(pace) = pace.get_mut((at.0 / MS) as usize) {
                 *pace = screen_ms.max(*pace);
             }
         };
 
         // A message is slow in its first and in its last millisecond.
         for hop in self.run.hops() {
-            let screen_ms = if hop.due - hop.sent > Tick::MILLISECOND { REMOTE } else { LOCAL };
+            let screen_ms = if hop.due - hop.sent > Tick::MILLISECOND { REMOTE_SCREEN_MS } else { LOCAL_SCREEN_MS };
             for (event_at, slow_at) in [(hop.sent, hop.sent), (hop.due, hop.due - Tick::MILLISECOND)] {
                 if self.is_drawn(hop, slow_at) {
-                    mark(event_at, slow_at, screen_ms);
+                    mark_event(event_at);
+                    slow_down(slow_at, screen_ms);
                 }
             }
         }
 
         for request in self.run.requests() {
-            mark(request.invoked, request.invoked, QUICK);
+            mark_event(request.invoked);
             if let Some((at, status)) = request.result.filter(|(at, _)| self.is_followed(request, *at)) {
-                mark(at, at, if status == Status::Ok { REST } else { LONG_REST });
+                mark_event(at);
+                slow_down(at, if status == Status::Ok { REST_SCREEN_MS } else { LONG_REST_SCREEN_MS });
             }
         }
 
         for epoch in self.run.epochs() {
-            mark(epoch.from, epoch.from, QUICK);
+            mark_event(epoch.from);
         }
         (pace, has_event)
     }

@@ -38,18 +38,27 @@ fn simulated_until(reached: Tick) -> Tick {
 pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>>) -> (Rc<Playable>, Playhead) {
     let config = &session.config;
     let scenario = exhibit.as_ref().map_or(&config.scenario, |exhibit| &exhibit.scenario);
+    let configured_time = config.now();
     let summary_scenario = matches!(session.mode(), Mode::Summary).then(|| scenario.clone());
     // An exhibit, the summary and the text each end the run at a set time, in this order of precedence.
-    let fixed_end = *use_memo((exhibit.clone(), summary_scenario, scripted_end(session)), |stops| match stops {
-        (Some(exhibit), ..) => Some(exhibit.witness.map_or(Tick::ZERO, |client| first_result(scenario, client))),
-        (_, Some(scenario), _) => Some(first_result(scenario, Client::Reader).max(config.now())),
-        (.., end) => *end,
-    });
+    let fixed_end = *use_memo(
+        (exhibit.clone(), summary_scenario, scripted_end(session)),
+        |(exhibit, summary_scenario, scripted_end)| {
+            if let Some(exhibit) = exhibit {
+                return Some(exhibit.witness.map_or(Tick::ZERO, |client| first_result(scenario, client)));
+            }
+            if let Some(scenario) = summary_scenario {
+                return Some(first_result(scenario, Client::Reader).max(configured_time));
+            }
+            *scripted_end
+        },
+    );
 
     // Undo, navigation and every press move the run to the time in its configuration.
     let has_moved = use_has_moved(session, (scenario.clone(), config.at, fixed_end));
     let previous = use_mut_ref(|| None::<Playhead>);
-    let reached = if has_moved { config.now() } else { previous.borrow().as_ref().map_or(config.now(), Playhead::now) };
+    let reached =
+        if has_moved { configured_time } else { previous.borrow().as_ref().map_or(configured_time, Playhead::now) };
     let end = fixed_end.unwrap_or(simulated_until(reached));
     let playable = use_memo((scenario.clone(), end), |(scenario, end)| Playable::new(scenario, *end));
 
@@ -62,15 +71,16 @@ pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>
             }
         })
     };
-    let at = fixed_end.unwrap_or(config.now());
-    let playhead = use_timeline(playable.clone(), at, &on_rest);
+    let playhead_at = fixed_end.unwrap_or(configured_time);
+    let playhead = use_timeline(playable.clone(), playhead_at, &on_rest);
     let playhead = if !has_moved {
         playhead
     } else if exhibit.is_some() {
         playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
     } else {
-        let plays = fixed_end.is_none() && config.at.is_none();
-        playhead.jumped(at, plays)
+        let is_paused = config.at.is_some();
+        let plays = fixed_end.is_none() && !is_paused;
+        playhead.jumped(playhead_at, plays)
     };
 
     let playhead = use_autoplay(session, playhead);

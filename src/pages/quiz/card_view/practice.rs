@@ -222,7 +222,9 @@ fn checker(
 ) -> Callback<MouseEvent> {
     let numeric = match question.kind.clone() {
         QuestionKind::Number(numeric) => numeric,
-        QuestionKind::Order(initial) | QuestionKind::Choice(initial) => {
+        // A choice is submitted when it is pressed, and has no Check button.
+        QuestionKind::Choice(_) => return Callback::noop(),
+        QuestionKind::Order(initial) => {
             let order = draft.unwrap_or(Response::Order(initial));
             return Callback::from(move |_| submit.emit(Some(order.clone())));
         }

@@ -69,7 +69,14 @@ fn figure(
         (Expected::Set(_), Some(on_change)) => Some(on_change.reform(move |nth| toggled(picked, nth))),
         _ => None,
     };
-    Figure { part: Some(part.index), is_done: is_marked, is_after_marking: is_marked, picked, on_press, is_narrow }
+    Figure {
+        part: Some(part.index),
+        is_done: is_marked,
+        are_earlier_parts_marked: is_marked,
+        picked,
+        on_press,
+        is_narrow,
+    }
 }
 
 fn picked(response: Option<&Response>) -> u32 {

@@ -1,5 +1,7 @@
 //! Opens a story or course file, and stores it beside what is in the browser.
 
+use std::collections::BTreeMap;
+
 use super::items::{Contents, Entry};
 use crate::study::decks::{DeckCollection, UserDeck, reuse_ids};
 use crate::study::own::course::{Course, Item};
@@ -42,41 +44,58 @@ impl OpenedFile {
 }
 
 impl CourseFile {
-    /// Stores the course with its stories and decks, and returns the id of its draft. Anything that has to be stored
-    /// as a copy keeps the file's ids in what is handed out.
+    /// Stores the course with its stories and decks, and returns the id of its draft.
+    ///
+    /// A story or a deck whose id is taken in this browser is stored under another one. Students' links and packages
+    /// still use the ids from the file, so that their progress is kept.
     pub fn store(self, drafts: &dyn Storage, decks: &mut DeckCollection, now: u64) -> String {
-        let Contents { id, title, entries, mut deck_ids } = self.contents;
+        let Contents { id: id_in_file, title, entries, deck_ids: mut sent_ids_in_file } = self.contents;
         let mut course = self.course;
         course.title = title;
-        course.items = entries.iter().map(reference).collect();
         course.deck_ids.clear();
 
-        let id = if id.is_empty() { course.derived_id() } else { id };
-        course.identify(&id);
+        // A course without an id derives one from its items as the file names them, before any is renamed below.
+        course.items = entries.iter().map(reference).collect();
+        let course_id = if id_in_file.is_empty() { course.derived_id() } else { id_in_file };
+        course.identify(&course_id);
 
         for (item, entry) in course.items.iter_mut().zip(entries) {
             match entry {
                 Entry::Topic(_) => {}
                 Entry::Story { id, story } => *item = Item::SavedStory(story.store(drafts, &id, now)),
-                Entry::Deck(mut deck) => {
-                    // In a file that was written by hand, a reworded card has got another id.
-                    if !deck_ids.contains_key(&deck.id)
-                        && let Some(earlier) = decks.deck(&deck.id)
-                    {
-                        reuse_ids(&mut deck, earlier);
-                    }
-
-                    let ids = DeckIds::assign(&mut deck_ids, &deck).clone();
-                    // Two of the file's decks share a stored one only if they have the same ids in handouts.
-                    let may_use = |id: &str| course.deck_ids.get(id).is_none_or(|known| *known == ids);
-                    let stored_id = store_deck(deck, decks, may_use);
-                    course.deck_ids.insert(stored_id.clone(), ids);
+                Entry::Deck(deck) => {
+                    let stored_id = import_deck(deck, decks, &mut sent_ids_in_file, &mut course.deck_ids);
                     *item = Item::SavedDeck(stored_id);
                 }
             }
         }
         course.store(drafts, &course.id, now)
     }
+}
+
+/// The ids under which students know each deck, by the deck's own id.
+type SentIds = BTreeMap<String, DeckIds>;
+
+/// Stores one of a file's decks, and returns its id in this browser. Its entry in `in_file` is copied to `in_browser`
+/// under that id.
+fn import_deck(
+    mut deck: UserDeck,
+    decks: &mut DeckCollection,
+    in_file: &mut SentIds,
+    in_browser: &mut SentIds,
+) -> String {
+    // Only a file that was written by hand lacks the entry. In such a file, a reworded card has got another id.
+    let is_handwritten = !in_file.contains_key(&deck.id);
+    if is_handwritten && let Some(earlier) = decks.deck(&deck.id) {
+        reuse_ids(&mut deck, earlier);
+    }
+
+    let sent_ids = DeckIds::assign(in_file, &deck).clone();
+    // Two of the file's decks share a stored one only if students know them by the same ids.
+    let may_share = |stored_id: &str| in_browser.get(stored_id).is_none_or(|known| *known == sent_ids);
+    let stored_id = store_deck(deck, decks, may_share);
+    in_browser.insert(stored_id.clone(), sent_ids);
+    stored_id
 }
 
 /// Returns the item that refers to an entry in a browser in which its id is free.

@@ -135,16 +135,19 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
 
     let count = count_condition(&offered, step);
     let count_row = count.map(|it| html! { <li key="count"><span>{ dynamic_text(it.text.to_string()) }</span></li> });
+    // A count is judged on the run that plays on untouched.
     let is_reached_by_waiting = count.is_some_and(|count| count.is_met);
     let warning = warning(&judged, is_reached_by_waiting);
 
     let LimitMenus { additions, replacements } = limit_menus(&offered, &judged, step);
-    let on_add = {
+    let on_choose = {
         let offered = offered.clone();
         let change_goal = change_goal.clone();
         editor.callback(move |editor, nth: String| {
             if let Some(offer) = nth.parse().ok().and_then(|nth: usize| offered.get(nth)) {
-                editor.change_step(|step| change_goal(step, &|step| add_limit(step, &offer.limit)));
+                // The limit replaces any that it cannot go with, and a proposed task is reworded to fit.
+                let add = |step: &mut StoryStep| add_limit(step, &offer.limit);
+                editor.change_step(|step| change_goal(step, &add));
             }
         })
     };
@@ -158,8 +161,8 @@ pub fn GoalForm(GoalFormProps { desk: Desk { editor, run, .. }, step }: &GoalFor
                 <div hidden={step.count.is_none() || is_reached_by_waiting}>
                     { hint("Only what students do after this picture counts. Try the goal with Preview.") }
                 </div>
-                { menu("Add a condition", additions, on_add.clone()) }
-                { menu("Choose another goal", replacements, on_add) }
+                { menu("Add a condition", additions, on_choose.clone()) }
+                { menu("Choose another goal", replacements, on_choose) }
             </div>
             { locks(editor, &lockable(run.layout.lab, scene(step)), &step.lock) }
         </>

@@ -40,8 +40,9 @@ fn name_beside_values(
     let name_end = rect.left() + inset + text_width(name, font_size) * 1.15;
 
     let note = server.notes.join(" · ");
-    let is_note_inside = has_badges && height < NOTE_ABOVE_FROM && !note.is_empty();
-    // A spare has no value to miss.
+    let has_no_room_above = has_badges && height < NOTE_ABOVE_FROM;
+    let is_note_inside = has_no_room_above && !note.is_empty();
+    // A note inside the box, such as "spare", replaces the gap that would stand for a missing value.
     let cards = if is_note_inside && cards[0].is_gap() { &[] } else { cards };
     let cards_left = name_end + 3.0;
     let cards_right = if is_note_inside { cards_left + 22.0 } else { rect.right() - inset };

@@ -271,15 +271,15 @@ impl Fleet {
         // Only the ratio of load to capacity matters, and large rates keep its precision.
         const CAPACITY: u32 = 1_000_000_000;
         let pooled = self.pooled();
-        let utilisation = pooled.work_per_second() as f64 / (f64::from(pooled.servers) * 1e6);
-        let [outage_duration, ..] = super::OUTAGE;
+        let server_us_per_second = f64::from(pooled.servers) * 1e6;
+        let utilisation = pooled.work_per_second() as f64 / server_us_per_second;
         let settings = Settings {
             asked_per_s: ((utilisation * f64::from(CAPACITY)) as u32).max(1),
             capacity_per_s: CAPACITY,
             timeout: pooled.timeout,
             n_tries: pooled.tries,
             budget_percent: is_mitigated.then_some(BUDGET_PERCENT),
-            trouble_for: outage_duration,
+            trouble_for: super::OUTAGE_DURATION,
             ..Settings::DEFAULT
         };
 
@@ -287,12 +287,14 @@ impl Fleet {
             return match storm::closed_form(&settings) {
                 Some(storm::ClosedForm::Harmless) => OutageResult::Recovers(Tick::ZERO),
                 Some(storm::ClosedForm::Back(time)) => OutageResult::Recovers(time),
-                Some(storm::ClosedForm::Never) | None => OutageResult::Never,
+                Some(storm::ClosedForm::Never) => OutageResult::Never,
+                // With these settings, the formula fails to apply only under permanent overload.
+                None => OutageResult::Never,
             };
         }
 
         // A full queue leaves half the timeout for the work. It drains if that goodput exceeds the load, or if the
-        // capacity exceeds the load with every permitted retry.
+        // capacity exceeds the load with every permitted retry. Work times are taken to be exponential.
         let share_in_time = 1.0 - libm::exp(-(pooled.timeout.0 as f64) / (2.0 * pooled.work.0 as f64));
         let drains = share_in_time > utilisation || storm::load_in_storm(&settings) < f64::from(CAPACITY);
         if drains && self.unavoidable_timeouts_ppm() < DOWN_PPM {

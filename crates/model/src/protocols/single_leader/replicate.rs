@@ -85,9 +85,12 @@ impl SingleLeader {
         entries: &[Entry],
         out: &mut Outbox<Self>,
     ) {
+        // A stale leader is told so. Entries of any other foreign term are dropped in silence.
+        if self.reject_if_stale(replica, from, term, out) {
+            return;
+        }
         let is_fenced_off = self.has_fencing() && term != replica.term;
-        let is_ignored = is_fenced_off || replica.is_isolated_from(term);
-        if self.reject_if_stale(replica, from, term, out) || is_ignored {
+        if is_fenced_off || replica.is_isolated_from(term) {
             return;
         }
 
@@ -107,6 +110,7 @@ impl SingleLeader {
         }
         self.store_buffered(replica, out);
 
+        // Entries beyond a gap have not lengthened the log, so there is nothing new to acknowledge.
         if !has_gap {
             out.send(from, Message::Appended { term, upto: replica.log.len() });
         }

@@ -34,17 +34,22 @@ pub struct DeckEditorProps {
 #[component]
 pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     let status = use_state(EditStatus::default);
-    let pending = use_mut_ref(Vec::new);
+    let pending_edits = use_mut_ref(Vec::new);
     let render = use_force_update();
     let n_visible = use_state(|| PAGE_SIZE);
-    // Ids that matched when the search was typed, so that a card does not vanish while it is being edited.
+    // The sorted ids that matched when the search was typed, so that a card does not vanish while it is being edited.
     let matching_ids = use_state(|| None::<Vec<String>>);
 
     let deck = Rc::new(props.deck.clone());
-    let context =
-        EditorContext { decks: props.decks.clone(), deck: deck.clone(), pending, set_message: status.setter(), render };
+    let context = EditorContext {
+        decks: props.decks.clone(),
+        deck: deck.clone(),
+        pending: pending_edits,
+        set_message: status.setter(),
+        render,
+    };
     use_save_on_leave(&context);
-    // The focused Edit button has just been removed.
+    // The editor takes the focus, because it replaces the Edit button that opened it.
     use_effect_with((), |()| browser::focus(".editor"));
 
     let on_blur = {

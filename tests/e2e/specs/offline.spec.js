@@ -135,6 +135,7 @@ test("who comes back gets the parts that a first visit leaves out", async ({ pag
   expect(await areKept()).toBe(false);
   await visit(page, host.address);
   await expect.poll(areKept, { timeout: 20_000 }).toBe(true);
+  await storedAll(page);
 });
 
 test("a new version is used whole, when the visitor asks for it, and the old one goes", async ({ page, host }) => {

@@ -38,7 +38,7 @@ pub fn page<C: Config>(source: &ProblemSource<C>, query: &str) -> Html {
         }
         Err(reason) => notice(
             "This scene cannot be made into a problem",
-            html! { <p>{ message(&reason) }{ " " }{ links.link("", "Open it in the lab", &links.scene) }</p> },
+            html! { <p>{ message(&reason) }{ " " }{ links.link(PLAIN_LINK, "Open it in the lab", &links.scene) }</p> },
         ),
     };
     html! { <div class="lab-view problem" data-mode="problem">{ query_warnings(&link.warnings) }{ content }</div> }
@@ -366,7 +366,7 @@ fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>
                     { "Everyone gets the same problem. " }
                     <span hidden={!takes_own_scenes}>
                         { "To set your own, " }
-                        { links.link("", "edit it in the lab", &links.scene) }
+                        { links.link(PLAIN_LINK, "edit it in the lab", &links.scene) }
                         { " and make a problem from it under Working. " }
                     </span>
                     { "The lab shows the answers, so use it for practice." }

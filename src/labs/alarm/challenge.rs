@@ -9,7 +9,7 @@ use crate::lab_kit::goals::values::whole;
 use crate::lab_kit::goals::{Condition, Table};
 use crate::platform::query_values::{millionths, parse_percent};
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<Settings, AlertMetrics> {
     let mut table = Table::<Settings, AlertMetrics>::default();
 

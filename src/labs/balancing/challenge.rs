@@ -6,7 +6,7 @@ use super::strings;
 use crate::lab_kit::goals::values::{whole, whole_millis};
 use crate::lab_kit::goals::{Condition, Table};
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<BalancingConfig, BalancingRun> {
     let mut table = Table::<BalancingConfig, BalancingRun>::default();
 

@@ -11,7 +11,7 @@ use crate::lab_kit::goals::values::{challenge_start, whole};
 use crate::lab_kit::goals::{Condition, Table};
 use crate::ui::format::join_words;
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<ClocksConfig> {
     let mut table = Table::<ClocksConfig>::default();
     add_causality_measures(&mut table);

@@ -9,7 +9,7 @@ use super::strings;
 use crate::lab_kit::goals::values::{one_of, whole};
 use crate::lab_kit::goals::{Condition, Table};
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<FlipsConfig> {
     let mut table = Table::<FlipsConfig>::default();
 

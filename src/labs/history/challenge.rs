@@ -10,7 +10,7 @@ use super::{strings, view_model};
 use crate::lab_kit::goals::values::challenge_start;
 use crate::lab_kit::goals::{Condition, Table};
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<HistoryConfig> {
     let mut table = Table::<HistoryConfig>::default();
 

@@ -7,7 +7,7 @@ use super::{report, strings};
 use crate::lab_kit::goals::values::whole;
 use crate::lab_kit::goals::{Condition, Table};
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<OnceConfig, [DeliveryRun]> {
     let mut table = Table::<OnceConfig, [DeliveryRun]>::default();
 

@@ -6,7 +6,7 @@ use super::{run, strings};
 use crate::lab_kit::goals::values::whole;
 use crate::lab_kit::goals::{Condition, ConditionText, Table};
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<LogConfig> {
     let mut table = Table::<LogConfig>::default();
 

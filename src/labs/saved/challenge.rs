@@ -9,7 +9,7 @@ use super::{report, strings};
 use crate::lab_kit::goals::values::{setting_value, whole};
 use crate::lab_kit::goals::{Condition, Table};
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<SavedConfig, [CrashPoint]> {
     let mut table = Table::<SavedConfig, [CrashPoint]>::default();
     add_guarantee_measures(&mut table);

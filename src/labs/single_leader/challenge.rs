@@ -24,7 +24,7 @@ const GUARANTEES: [(&str, Property); 4] = [
     ("converged", Property::Converged),
 ];
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<LeaderConfig, Experiment> {
     let mut table = Table::<LeaderConfig, Experiment>::default();
 

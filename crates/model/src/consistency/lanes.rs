@@ -47,7 +47,7 @@ impl Lanes {
         }
         let in_program_order = sorted_by(n, &|nth| (0, accesses[nth].op as u64));
         let (timed_out, answered): (Vec<usize>, Vec<usize>) =
-            in_program_order.iter().partition(|nth| accesses[**nth].to == u64::MAX);
+            in_program_order.iter().partition(|nth| accesses[**nth].is_timed_out());
         let mut arranged = Vec::with_capacity(n);
         let mut by_start = vec![0; n];
         for nth in answered.into_iter().chain(timed_out) {
@@ -57,10 +57,12 @@ impl Lanes {
         let mut leaders = vec![None; n];
         let mut last = None;
         for index in in_program_order.into_iter().map(|nth| by_start[nth]) {
-            let Access { client, from, to, .. } = arranged[index];
+            let Access { client, from, .. } = arranged[index];
             leaders[index] = last.filter(|&last: &usize| (arranged[last].client, arranged[last].to) == (client, from));
             leaders[index].into_iter().for_each(|leader| arranged[leader].has_follower = true);
-            last = if to == u64::MAX { last } else { Some(index) };
+            if !arranged[index].is_timed_out() {
+                last = Some(index);
+            }
         }
         Lanes { accesses: arranged, by_start, leaders }
     }
@@ -80,7 +82,7 @@ impl Lanes {
         let mut oldest = first;
         let mut next = first + 1;
         let mut most = 1;
-        while self.leader(next) == Some(next - 1) && self.accesses[next].to != u64::MAX {
+        while self.leader(next) == Some(next - 1) && !self.accesses[next].is_timed_out() {
             while self.accesses[oldest].to < self.accesses[next].from {
                 oldest += 1;
             }

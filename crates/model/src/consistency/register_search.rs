@@ -65,6 +65,12 @@ pub(super) struct Access {
     pub has_follower: bool,
 }
 
+impl Access {
+    pub fn is_timed_out(&self) -> bool {
+        self.to == u64::MAX
+    }
+}
+
 /// The result of a search.
 pub(super) enum Finding {
     Order(Vec<usize>),
@@ -161,10 +167,8 @@ impl RegisterSearch {
     /// It stops early, and sets `is_truncated`, if too many lanes are open at once.
     fn list_responses(&mut self, until: u64) {
         let Lanes { accesses, by_start, .. } = &self.lanes;
-        // An operation that timed out ends at `u64::MAX`, and has no response.
-        let is_timed_out = |end: u64| end == u64::MAX;
-        let ends: Vec<u64> =
-            accesses.iter().map(|access| access.to).filter(|end| *end <= until && !is_timed_out(*end)).collect();
+        let answered = accesses.iter().filter(|access| !access.is_timed_out());
+        let ends: Vec<u64> = answered.map(|access| access.to).filter(|end| *end <= until).collect();
         let ends_in_order = sorted_by(ends.len(), &|nth| (0, ends[nth])).into_iter().map(|nth| ends[nth]);
 
         let mut in_progress = Vec::<OpenLane>::new();
@@ -174,7 +178,7 @@ impl RegisterSearch {
         for at in ends_in_order {
             while let Some(&started) = by_start.get(n_started).filter(|started| accesses[**started].from <= at) {
                 n_started += 1;
-                if is_timed_out(accesses[started].to) {
+                if accesses[started].is_timed_out() {
                     continue;
                 }
                 // An operation that follows another (see `lanes`) joins its lane. Any other operation opens a lane,
@@ -209,7 +213,7 @@ impl RegisterSearch {
 
     fn group_timeouts(&mut self) {
         let lanes = &self.lanes;
-        for &index in lanes.by_start.iter().filter(|index| lanes.accesses[**index].to == u64::MAX) {
+        for &index in lanes.by_start.iter().filter(|index| lanes.accesses[**index].is_timed_out()) {
             let Access { test, write: Some(value), from, .. } = lanes.accesses[index] else { continue };
             let is_ready_first = |last: &usize| lanes.accesses[*last].from < from || lanes.leader(*last).is_none();
             let is_alike = |alike: &&mut Alike| {

@@ -23,9 +23,11 @@ const UTILISATION_TARGET: u64 = 75;
 const UTILISATION_MAX: u64 = 85;
 /// Maximum number of servers in a run. Larger fleets are simulated as this many faster servers.
 pub const SERVERS_MAX: u32 = 100;
-/// Duration of the simulated outage, its start time, and the maximum length of the run.
+/// Duration of the simulated outage.
 const OUTAGE_DURATION: Tick = Tick::from_secs(10);
+/// Time at which the simulated outage starts.
 const OUTAGE_START: Tick = Tick::from_secs(10);
+/// Maximum length of a run that simulates the outage.
 const OUTAGE_RUN_MAX: Tick = Tick::from_secs(320);
 /// Retry budget of the mitigated run, in retries per hundred requests.
 pub const BUDGET_PERCENT: u8 = 10;

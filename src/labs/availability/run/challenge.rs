@@ -10,7 +10,7 @@ use crate::lab_kit::goals::{Condition, Table};
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::strings;
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<AvailabilityConfig, AvailabilityRun> {
     let mut table = Table::<AvailabilityConfig, AvailabilityRun>::default();
 

@@ -12,7 +12,7 @@ use crate::labs::cap::settings::CapConfig;
 use crate::labs::cap::strings;
 use crate::ui::format::duration_against;
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<CapConfig, AllRuns> {
     let mut table = Table::<CapConfig, AllRuns>::default();
     // Released goals have names such as `cp_slowest` and `cp_slowest_max_ms`.

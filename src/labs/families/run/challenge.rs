@@ -19,7 +19,7 @@ const COUNTED: [(&str, Measure); 4] = [
     ("conflicts", Measure::Conflicts),
 ];
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<FamiliesConfig, FamiliesRun> {
     let mut table = Table::<FamiliesConfig, FamiliesRun>::default();
 

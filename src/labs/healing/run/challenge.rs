@@ -8,7 +8,7 @@ use crate::lab_kit::goals::{Condition, Table};
 use crate::labs::healing::settings::INCIDENTS;
 use crate::labs::healing::strings;
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<(), Run> {
     let mut table = Table::<(), Run>::default();
 

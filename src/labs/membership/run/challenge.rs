@@ -10,7 +10,7 @@ use crate::lab_kit::goals::{Bound, Condition, ConditionText, Table};
 use crate::labs::membership::settings::MembershipConfig;
 use crate::labs::membership::strings;
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<MembershipConfig, MembershipRun> {
     let mut table = Table::<MembershipConfig, MembershipRun>::default();
 

@@ -13,7 +13,7 @@ use crate::labs::multi_leader::settings::MultiConfig;
 use crate::labs::multi_leader::strings;
 use crate::ui::format::pluralise;
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<MultiConfig, MultiLeaderRun> {
     let mut table = Table::<MultiConfig, MultiLeaderRun>::default();
 

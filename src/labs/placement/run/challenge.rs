@@ -15,7 +15,7 @@ const LOADS: [(&str, Measure); 3] = [
     ("writes_hundredths_max", Measure::Writes),
 ];
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<PlacementConfig, PlacementRun> {
     let mut table = Table::<PlacementConfig, PlacementRun>::default();
 

@@ -37,7 +37,7 @@ impl QuorumResults {
     }
 }
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<QuorumConfig, QuorumResults> {
     let mut table = Table::<QuorumConfig, QuorumResults>::default();
 

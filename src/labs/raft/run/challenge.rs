@@ -10,7 +10,7 @@ use crate::lab_kit::sim::Experiment;
 use crate::labs::raft::settings::RaftConfig;
 use crate::labs::raft::strings;
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<RaftConfig, Experiment> {
     let mut table = Table::<RaftConfig, Experiment>::default();
 

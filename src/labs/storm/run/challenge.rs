@@ -9,7 +9,7 @@ use crate::lab_kit::goals::values::{seconds, whole};
 use crate::lab_kit::goals::{Condition, Table};
 use crate::labs::storm::strings;
 
-/// Returns the lab's table of goal measures. Each row starts with a condition's name and an example of its value.
+/// Returns the lab's table of goal measures.
 pub fn measures() -> Table<Settings, Run> {
     let mut table = Table::<Settings, Run>::default();
 

@@ -73,16 +73,13 @@ impl CourseFile {
     }
 }
 
-/// The ids under which students know each deck, by the deck's own id.
-type SentIds = BTreeMap<String, DeckIds>;
-
 /// Stores one of a file's decks, and returns its id in this browser. Its entry in `in_file` is copied to `in_browser`
 /// under that id.
 fn import_deck(
     mut deck: UserDeck,
     decks: &mut DeckCollection,
-    in_file: &mut SentIds,
-    in_browser: &mut SentIds,
+    in_file: &mut BTreeMap<String, DeckIds>,
+    in_browser: &mut BTreeMap<String, DeckIds>,
 ) -> String {
     // Only a file that was written by hand lacks the entry. In such a file, a reworded card has got another id.
     let is_handwritten = !in_file.contains_key(&deck.id);

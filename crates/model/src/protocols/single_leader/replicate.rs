@@ -85,7 +85,7 @@ impl SingleLeader {
         entries: &[Entry],
         out: &mut Outbox<Self>,
     ) {
-        // A stale leader is told so. Entries of any other foreign term are dropped in silence.
+        // With fencing, a stale leader is told so. Any other entries that are refused get no reply.
         if self.reject_if_stale(replica, from, term, out) {
             return;
         }

@@ -83,16 +83,16 @@ fn needs_stacking(rows: &[Vec<Vec<Inline>>]) -> bool {
     rows.iter().any(|row| row.len() >= COLUMNS_MIN && row[1..].iter().any(|text| !is_short(text)))
 }
 
-/// Builds a table row. Each cell carries its column name, which is shown when cells are stacked on a phone.
+/// Builds a table row. Each cell carries its column name, which is shown when cells are stacked on a phone. So does the
+/// row's header, because one such as `3, 3, 1` means nothing by itself.
 fn table_row(row: &[Vec<Inline>], columns: &[String]) -> Row {
-    let named = |(at, text): (usize, &Vec<Inline>)| match columns.get(at) {
-        Some(column) => {
-            let colon = if column.ends_with(['?', '…']) { "" } else { ":" };
-            html! { <span class="named" data-column={format!("{column}{colon}")}>{ cell(text) }</span> }
-        }
-        None => cell(text),
-    };
-    let mut cells = row.iter().enumerate();
-    let name = cells.next().map(|(_, text)| cell(text)).unwrap_or_default();
-    Row { name, cells: cells.map(named).collect(), ..Row::default() }
+    let mut cells = row.iter().enumerate().map(|(at, text)| named_cell(text, columns.get(at)));
+    let name = cells.next().unwrap_or_default();
+    Row { name, cells: cells.collect(), ..Row::default() }
+}
+
+fn named_cell(text: &[Inline], column: Option<&String>) -> Html {
+    let Some(column) = column else { return cell(text) };
+    let colon = if column.ends_with(['?', '…']) { "" } else { ":" };
+    html! { <span class="named" data-column={format!("{column}{colon}")}>{ cell(text) }</span> }
 }

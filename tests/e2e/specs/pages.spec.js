@@ -63,3 +63,8 @@ test("every other deck opens by its URL, fits and survives translation", async (
   test.setTimeout(decks.length * 10_000);
   for (const route of decks.slice(1)) await test.step(route, () => checkPage(page, route, []));
 });
+
+test("a lesson's table that is stacked on a phone names its first column too", async ({ page }) => {
+  await open(page, "topics/quorums/");
+  await asPhone(page, () => expect(page.getByRole("rowheader", { name: "N, W, R: 3, 3, 1" })).toBeVisible());
+});

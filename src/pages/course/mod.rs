@@ -110,15 +110,18 @@ fn pillars(is_requested: bool) -> Html {
     let headings = ["Pillar", "What it means", "Taught in"].map(|name| html! { <th scope="col">{ name }</th> });
     html! {
         <section class="pillars" id="pillars" data-asked={is_requested.then_some("")}>
-            <h2>{ "For revision: ten pillars of a reliable system" }</h2>
+            <h2>{ "For revision" }</h2>
             <p>
                 { "Before an exam, also work through the " }<Link to={Route::Practice}>{ "Problems" }</Link>
                 { ": calculations with new numbers each time." }
             </p>
-            <table>
-                <thead><tr>{ for headings }</tr></thead>
-                <tbody>{ for content::PILLARS.iter().map(pillar_row) }</tbody>
-            </table>
+            <details class="page-fold" open={is_requested}>
+                <summary>{ "The ten pillars of a reliable system" }</summary>
+                <table>
+                    <thead><tr>{ for headings }</tr></thead>
+                    <tbody>{ for content::PILLARS.iter().map(pillar_row) }</tbody>
+                </table>
+            </details>
         </section>
     }
 }

@@ -85,3 +85,14 @@ test("a wrong address gets a page that helps on, in the site's own look", async 
   await expect(page.getByRole("button", { name: "database, 99 %: crash it" })).toBeVisible();
   expect(new URL(page.url()).pathname).toBe("/labs/availability/");
 });
+
+test("the course's ten pillars are folded, unless a link asks for them", async ({ page }) => {
+  const pillar = page.getByRole("rowheader", { name: "Fault tolerance" });
+  await open(page, "course/");
+  await expect(pillar).toBeHidden();
+  await page.getByText("The ten pillars of a reliable system").click();
+  await expect(pillar).toBeVisible();
+
+  await open(page, "course/?show=pillars");
+  await expect(pillar).toBeVisible();
+});

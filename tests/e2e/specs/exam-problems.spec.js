@@ -91,3 +91,16 @@ test("the quiz offers a problem from each core lab", async ({ page }) => {
   await page.getByRole("link", { name: "Start problems" }).click();
   await expect(page.getByRole("region", { name: "The problem" }).getByRole("img", { name: /^A history/ })).toBeVisible();
 });
+
+test("nothing stands between the answer and Check", async ({ page }) => {
+  await openLab(page, "availability", "exam=110721");
+  const expectLinksBelowCheck = async () => {
+    const check = await button(page, "Check").boundingBox();
+    for (const name of ["Set this problem for a class", "Problems on other topics"]) {
+      await expect(page.getByText(name)).toBeInViewport();
+      expect((await page.getByText(name).boundingBox()).y).toBeGreaterThan(check.y);
+    }
+  };
+  await expectLinksBelowCheck();
+  await asPhone(page, expectLinksBelowCheck);
+});

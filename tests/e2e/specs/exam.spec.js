@@ -314,3 +314,17 @@ test("on a small laptop, all six steps of a question are in view above the butto
   const { y, height } = await sixth.boundingBox();
   expect(y + height).toBeLessThanOrEqual((await next.boundingBox()).y);
 });
+
+test("ticking a server moves none of the buttons", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await begin(page, "exam/?seed=744676&n=6&minutes=10&topics=reliability,quorums,cap,store&edition=4");
+  await examPage(page).goTo("6b");
+  const selection = page.getByRole("group", { name: "Your selection" });
+  const places = () => selection.getByRole("button").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+  await expect(selection).toBeVisible();
+
+  const before = await places();
+  for (const name of ["S3", "S4", "S5", "S6"]) await selection.getByRole("button", { name }).click();
+  await expect(selection.getByRole("button", { pressed: true })).toHaveCount(4);
+  expect(await places()).toEqual(before);
+});

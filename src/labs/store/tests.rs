@@ -285,3 +285,35 @@ fn generated_problems_accept_only_the_preference_list() {
         check_answers::<StoreConfig>(&(problems::SOURCE.ask)(&config(query)).unwrap(), query);
     }
 }
+
+/// Returns the scenes of the story, and the start and the solution of each brief.
+fn course_scenes() -> Vec<StoreConfig> {
+    let exercises = content::exercises(LAB.id);
+    let all = exercises.story.iter().chain(exercises.goals());
+    all.flat_map(|exercise| std::iter::once(&exercise.scene.query).chain(&exercise.solution))
+        .map(|it| config(it))
+        .collect()
+}
+
+#[test]
+fn two_keys_of_the_course_have_the_same_hash_only_if_they_have_the_same_name() {
+    let keys: Vec<_> = course_scenes().into_iter().flat_map(|scene| scene.scenario.keys).collect();
+    for one in &keys {
+        for other in &keys {
+            assert_eq!(one.position == other.position, one.name == other.name, "{one} and {other}");
+        }
+    }
+}
+
+/// A link to a brief need not name its keys, and those were released with the hashes of the example keys.
+#[test]
+fn each_key_of_a_brief_keeps_its_released_run() {
+    for mut scene in course_scenes() {
+        for (index, example) in StoreConfig::default().scenario.keys.iter().enumerate() {
+            scene.scenario.selected = index;
+            let mut released = scene.clone();
+            released.scenario.keys[index].position = example.position;
+            assert_eq!(scene.run_fingerprint(), released.run_fingerprint(), "{}", scene.to_query());
+        }
+    }
+}

@@ -137,6 +137,15 @@ impl Mode {
         self.shown().is_some_and(|shown| shown.has_view(option))
     }
 
+    /// Like [`Self::has_view`], but a step that has been taken over keeps its options. So the control with which the
+    /// student has taken it over stays under their finger.
+    pub fn step_has_view(&self, option: ViewOption) -> bool {
+        match self {
+            Mode::Story { step, phase: Phase::TakenOver, .. } => step.has_view(option),
+            _ => self.has_view(option),
+        }
+    }
+
     /// Returns the story's task, solved or not.
     pub fn task(&self) -> Option<&Exercise> {
         self.exercise().map(|(step, _)| step).filter(|step| step.is_task())

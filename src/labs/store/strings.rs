@@ -122,6 +122,11 @@ pub fn share(part: u32, whole: u32) -> String {
     with_percent_sign(if part.is_multiple_of(whole) { rounded } else { rounded.clamp(1, 99) })
 }
 
+/// Returns the name of a design's availability. The estimate leaves out partitions, which only several regions can have.
+pub fn availability_label(cluster: &Cluster) -> &'static str {
+    if cluster.topology().n_regions() > 1 { "Availability, ignoring partitions" } else { "Availability" }
+}
+
 /// Formats an availability. It is truncated, so that a design never seems to meet a target that it misses.
 pub fn availability(availability: Probability) -> String {
     let decimals = (availability.nines() as u32).clamp(2, 8);

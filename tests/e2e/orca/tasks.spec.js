@@ -109,7 +109,8 @@ test("the store's brief, User accounts", async ({ arrive }) => {
   await student.activate(/^More replicas/);
   await student.press("Return");
   await student.expectToHear(/3 replicas/);
-  await student.activate(/^One per zone/);
+  await student.pressUntil("Tab", /^One replica per zone/);
+  await student.press("space");
   await student.activate(/^Test my design/, "shift+Tab");
   await student.expectToHear(/Goal reached with the minimum, 6 nodes/, /With one replica in each of three zones, a quorum survives/);
 });

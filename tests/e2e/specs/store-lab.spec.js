@@ -1,7 +1,7 @@
 // The store lab: pressing its picture, meeting a brief, entering a textbook's ring, and its links to other labs.
 import { enter, labPage, openLab } from "../pages/lab.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
-import { expectNoViolations } from "../support/look.js";
+import { expectNoViolations, smallLetters } from "../support/look.js";
 
 test.use({ ...STILL, ...WARM });
 
@@ -71,7 +71,7 @@ test("a brief replays the drill that fails, and names a cheaper design", async (
   await lab.pressAll("It is impossible");
   await expect(region).toContainText("No, it can be done.");
   await lab.pressAll("More zones", "More zones", "More nodes", "More nodes", "More nodes", "More replicas", "More replicas");
-  await lab.controls.getByRole("group", { name: "Placement" }).getByRole("button", { pressed: false }).click();
+  await lab.setting("One replica per zone").check();
   await expect(reached).toBeHidden();
   await expect(lab.score).toContainText("zone: not tried yet");
   await lab.pressAll("Test my design");
@@ -157,4 +157,49 @@ test("a lesson's figure takes presses, as the lab does", async ({ page }) => {
   await expect(figure.locator(".key.taken")).toHaveText("likes");
   await figure.getByRole("button", { name: /^Crash.*zone 2/i }).press("Enter");
   await expect(figure.getByRole("button", { name: "Restart zone 2", exact: true })).toBeVisible();
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 664 } });
+
+  test("Play opens with one region, and one press adds a second", async ({ page }) => {
+    const lab = await openStore(page, "mode=play");
+    await expect(lab.picture).not.toContainText("America");
+    await expect(lab.button("More regions")).toBeInViewport({ ratio: 1 });
+    await lab.pressAll("More regions");
+    await expect(lab.picture).toContainText("America");
+  });
+
+  test("the stepper that takes the story over stays under the finger", async ({ page }) => {
+    const lab = await openStore(page, "step=1");
+    const { x, y, width, height } = await lab.button("More replicas").boundingBox();
+    for (const n of ["2", "3"]) {
+      await page.mouse.click(x + width / 2, y + height / 2);
+      await expect(page.getByRole("group", { name: "Replicas per region" })).toContainText(`${n} replicas`);
+    }
+    await expect(lab.story.button("Back to the story")).toBeInViewport({ ratio: 1 });
+  });
+
+  test("each brief has its requirements, controls and buttons in view, before and after a test", async ({ page }) => {
+    const lab = await openStore(page, "mode=play");
+    const testButton = lab.button("Test my design");
+    const expectAllInView = async () => {
+      const buttonsTop = (await testButton.boundingBox()).y;
+      for (const part of await lab.challenges.conditions.or(lab.controls.locator("button, select, input")).all()) {
+        await expect(part).toBeInViewport({ ratio: 1 });
+        const { y, height } = await part.boundingBox();
+        expect(y + height, "not under the buttons").toBeLessThanOrEqual(buttonsTop);
+      }
+      await expect(testButton).toBeInViewport({ ratio: 1 });
+      expect(await smallLetters(page, lab.stageSelector, 12)).toEqual([]);
+    };
+
+    for (const id of ["photo-thumbnails", "user-accounts", "shopping-cart", "price-list", "concert-tickets", "payment-ledger"]) {
+      await lab.reopen(`challenge=${id}`);
+      await expectAllInView();
+      await testButton.press("Enter");
+      await expect(lab.challenges.region.locator(".checks .broken").first()).toBeVisible();
+      await expectAllInView();
+    }
+  });
 });

@@ -44,3 +44,28 @@ fn calling_a_possible_brief_impossible_is_marked_as_wrong() {
     assert!(!Page::new(&start).has_class("wrong"));
     assert!(Page::new(&set(&start, "test", "impossible")).shows(&["wrong"], "No, it can be done."));
 }
+
+#[test]
+fn play_opens_with_one_region_and_offers_a_second() {
+    let play = open::<Spec>("mode=play");
+    assert_eq!(play.scene().size("regions"), 1);
+    assert!(Page::new(&play).has_control("regions"));
+
+    // Released links leave the number of regions out.
+    assert_eq!(open::<Spec>("scene=default").scene().size("regions"), 2);
+}
+
+#[test]
+fn the_availability_of_several_regions_says_that_it_ignores_partitions() {
+    let page = Page::at::<Spec>("w=local_quorum&r=local_quorum&cut=eu");
+    assert!(page.shows(&["design-score"], "ignoring partitions"));
+    assert!(page.shows(&["level-costs"], "ignoring partitions"));
+}
+
+#[test]
+fn a_step_that_is_taken_over_keeps_its_controls() {
+    let step = open::<Spec>("step=1");
+    let taken_over = set(&step, "n", "2");
+    let controls = |state| ["n", "w", "r"].map(|key| Page::new(state).has_control(key));
+    assert_eq!(controls(&taken_over), controls(&step));
+}

@@ -24,6 +24,8 @@ const MIN_VISIBLE_WIDTH: f64 = 1.5;
 const SERVED_HEIGHT: f64 = 6.0;
 const REFUSED_HEIGHT: f64 = 11.0;
 const UNKNOWN_HEIGHT: f64 = 10.0;
+/// A wider pin would look like the thumb of a slider.
+const PIN_WIDTH: f64 = 0.5;
 
 /// The axis along which the ring's positions are unrolled.
 struct KeyAxis {
@@ -90,14 +92,14 @@ pub fn view(epoch: &Epoch, layout: &StoreLayout, is_asking: bool) -> Html {
     let key_offset = ring.distance(ring.first(), epoch.key.position);
     // The pin stands in the middle of the key's position.
     let key_x = axis.x(f64::from(key_offset) + 0.5);
-    let pin = Rect::new((key_x, axis.middle), (6.0, layout.metrics.font * 2.4));
+    let pin = Rect::new((key_x, axis.middle), (PIN_WIDTH, layout.metrics.font * 2.4));
 
     html! {
         <g class="key-space">
             { centred_rect("margin", background, 0.0) }
             { path("divide", format!("M0 {}H{}", coord(layout.bars_top), coord(width))) }
             { for bars }
-            <g class="taken">{ centred_rect("", pin, 3.0) }</g>
+            <g class="taken">{ centred_rect("", pin, 0.0) }</g>
         </g>
     }
 }

@@ -110,6 +110,11 @@ impl StoreLayout {
         layout
     }
 
+    /// Ends the picture where the bars would begin.
+    pub fn without_bars(self) -> StoreLayout {
+        StoreLayout { size: (self.size.0, self.bars_top), ..self }
+    }
+
     /// Places the regions, the cuts between them and the bars.
     fn with_empty_regions(is_narrow: bool, n_regions: u8) -> StoreLayout {
         let metrics = if is_narrow { &NARROW } else { &WIDE };

@@ -51,6 +51,8 @@ pub struct Input {
 #[derive(Clone, PartialEq)]
 pub struct Picture {
     pub is_narrow: bool,
+    /// Whether to draw the bars below the regions.
+    pub has_bars: bool,
     pub keys: Rc<[Key]>,
     /// Whether a question is open, whose answer the bars would give away.
     pub is_asking: bool,
@@ -64,7 +66,9 @@ pub struct Picture {
 
 impl Picture {
     fn layout(&self, frame: &StoreFrame) -> StoreLayout {
-        StoreLayout::new(self.is_narrow, &frame.epoch, self.input.as_ref().is_some_and(|input| input.can_join))
+        let can_join = self.input.as_ref().is_some_and(|input| input.can_join);
+        let layout = StoreLayout::new(self.is_narrow, &frame.epoch, can_join);
+        if self.has_bars { layout } else { layout.without_bars() }
     }
 
     /// Renders the picture on the lab's page.
@@ -110,7 +114,7 @@ impl Picture {
                 { ring_panel::view(&frame.epoch, &self.keys, layout) }
                 { sites::view(frame, layout, self.data_gb) }
                 { people::view(frame, layout) }
-                { bars::view(&frame.epoch, layout, self.is_asking) }
+                { for self.has_bars.then(|| bars::view(&frame.epoch, layout, self.is_asking)) }
             </g>
         }
     }
@@ -153,6 +157,7 @@ fn Still(&StillProps { ref config, is_narrow }: &StillProps) -> Html {
     let at = config.at.unwrap_or_else(|| playable.next_result(Client::Reader, config.last_event()));
     let picture = Picture {
         is_narrow,
+        has_bars: true,
         keys: config.scenario.keys.as_slice().into(),
         is_asking: false,
         data_gb: None,

@@ -62,7 +62,7 @@ pub fn scorecard(&(ref cluster, parts, key, reveal): &(Rc<Cluster>, PartAvailabi
     let survivals = FaultKind::ALL.into_iter().filter_map(|kind| survival(cluster, kind, reveal));
     let mut cells = vec![
         cell("Cost", cost(cluster)),
-        cell("Availability", availability(cluster, parts, key, reveal)),
+        cell(strings::availability_label(cluster), availability(cluster, parts, key, reveal)),
         cell("Survives any one", html! { <ul>{ for survivals }</ul> }),
     ];
     if reveal.has_consistency {

@@ -70,7 +70,8 @@ pub fn levels(Epoch { cluster, .. }: &Epoch, parts: PartAvailability, awaits_tes
             Row { class: if is_chosen { "chosen" } else { "" }, ..row(name, cells) }
         };
         let title = format!("{}’s {}s", strings::client(client), strings::operation(client));
-        let columns = head(&["Level", "Waits for", ["W", "R"][client as usize], "Latency", "Availability"]);
+        let availability = strings::availability_label(cluster);
+        let columns = head(&["Level", "Waits for", ["W", "R"][client as usize], "Latency", availability]);
         let rows = client.levels().iter().map(of_level).collect();
         html! { <><h3>{ title.clone() }</h3>{ table(title, &columns, rows) }</> }
     };

@@ -19,6 +19,7 @@ use crate::ui::format::pluralise;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
 
+const FEWEST_NODES: &str = "Use as few nodes as you can.";
 const WHY_IMPOSSIBLE: &str = "Why? Choose the two requirements that no design can meet together.";
 
 struct Brief<'a> {
@@ -62,7 +63,7 @@ impl Brief<'_> {
         html! {
             <section key="goal" class="guide challenges goal design-brief" aria-label={CHALLENGES}>
                 { heading(self.layout, self.goal) }
-                <p class="say" tabindex="-1">{ with_terms(&self.goal.prompt) }</p>
+                <p class="say" tabindex="-1">{ with_terms(&self.goal.prompt) }{ " " }{ FEWEST_NODES }</p>
                 <ul class="checks">{ for checks }</ul>
                 <div class="words" data-announce="guide">
                     <p class="hidden-name">{ dynamic_text(self.summary()) }</p>
@@ -187,20 +188,17 @@ impl Brief<'_> {
     fn advice(&self) -> Html {
         let is_wrong = self.par.is_some() && self.claims_impossible();
         let verdict = is_wrong.then(|| verdict_line(Some(false), "No, it can be done.".to_owned()));
-        let text = if self.help == Help::None { "Use as few nodes as you can." } else { &self.goal.hint };
-        let help = match self.help {
-            Help::None => Some(self.layout.move_button("plain", HINT, Move::Hint)),
-            // An embed's locks would bend the solution.
-            _ => {
-                self.layout.access.can_replace_scene.then(|| self.layout.move_button("plain", SHOW, Move::ShowSolution))
-            }
-        };
-        html! {
-            <>
-                <div>{ for verdict }</div>
-                <p class="advice">{ with_terms(text) }{ " " }{ for help }</p>
-            </>
+        let hint = (self.help != Help::None).then(|| html! { <p class="advice">{ with_terms(&self.goal.hint) }</p> });
+        html! { <><div>{ for verdict }</div><div>{ for hint }</div></> }
+    }
+
+    /// Renders the button for the next help, if there is any.
+    fn help_button(&self) -> Option<Html> {
+        if self.help == Help::None {
+            return Some(self.layout.move_button("plain", HINT, Move::Hint));
         }
+        // An embed's locks would bend the solution.
+        self.layout.access.can_replace_scene.then(|| self.layout.move_button("plain", SHOW, Move::ShowSolution))
     }
 
     fn answers(&self) -> Vec<Html> {
@@ -209,14 +207,16 @@ impl Brief<'_> {
         let on_test = self.on_answer(Test::On(None), has_tour);
         let has_tour = false;
         let on_impossible = self.on_answer(Test::Impossible(None), has_tour);
-        vec![
+        let mut buttons = vec![
             html! {
                 <button type="button" class="primary" data-setting="test" onclick={on_test}>
                     { dynamic_text(name) }
                 </button>
             },
             html! { <button type="button" onclick={on_impossible}>{ "It is impossible" }</button> },
-        ]
+        ];
+        buttons.extend(self.help_button());
+        buttons
     }
 
     fn success(&self) -> (Html, Vec<Html>) {

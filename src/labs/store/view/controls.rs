@@ -1,6 +1,6 @@
 //! The controls beside the picture: the cluster's sizes, the placement, the consistency levels, and their rule.
 
-use faultline_model::store::{Cluster, Overlap};
+use faultline_model::store::{Cluster, Overlap, Placement};
 use yew::prelude::*;
 
 use crate::content::ViewOption;
@@ -8,16 +8,21 @@ use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::Lockable;
 use crate::lab_kit::controls::switch_field::setting_switch;
 use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
 use crate::labs::store::settings::StoreConfig;
 use crate::labs::store::settings::query::{LEVELS, PLACEMENTS, RARE_LEVELS, is_even, value};
 use crate::labs::store::strings;
+use crate::platform::query_values::choice_name;
 use crate::ui::format::pluralise;
 use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
-use crate::ui::widgets::{dynamic_text, select};
+use crate::ui::widgets::{checkbox, dynamic_text, select};
 use crate::viz::description::{headline, overlap_sentence};
+
+/// The number of Play's main controls. Play opens with one region, so they include the regions.
+const N_MAIN_IN_PLAY: usize = 4;
 
 pub fn controls(session: &Session<StoreConfig>) -> Controls {
     let mode = session.mode();
@@ -29,19 +34,22 @@ pub fn controls(session: &Session<StoreConfig>) -> Controls {
             .with("n", stepper(session, "n", "Replicas"))
             .with("w", brief_level(session, "w"))
             .with("r", brief_level(session, "r"))
+            .with("place", brief_placement(session))
     } else {
         let replicas = Controls::default().with("n", stepper(session, "n", "Replicas"));
         with_cluster_sizes(replicas.basic_fields(session, &["w", "r"]), session)
+            .with("place", placement_switch(session))
     };
-    controls = controls.with("place", placement_switch(session));
     controls.settings = sizes_hint(&session.config);
 
-    if mode.has_view(ViewOption::SizesOnly) {
+    if mode.step_has_view(ViewOption::SizesOnly) {
         return controls.with_n_main(1);
     }
     // Every brief has all the controls, because a choice among them would give its design away.
     if is_brief {
         controls = controls.with_n_main(usize::MAX);
+    } else if *mode == Mode::Play {
+        controls = controls.with_n_main(N_MAIN_IN_PLAY);
     }
 
     let result = if session.config.awaits_test(mode) { open_rule() } else { rule(&session.config.scenario.cluster()) };
@@ -58,6 +66,24 @@ fn with_cluster_sizes(mut controls: Controls, session: &Session<StoreConfig>) ->
 fn placement_switch(session: &Session<StoreConfig>) -> Html {
     let placements: Vec<(&str, &str)> = PLACEMENTS.iter().map(|(id, it)| (*id, strings::placement(*it))).collect();
     setting_switch(session, ["place", "Placement"], &placements, &value(&session.config, "place"))
+}
+
+/// Renders the placement as a checkbox, which on a phone fits beside the two levels.
+fn brief_placement(session: &Session<StoreConfig>) -> Html {
+    let is_per_zone = session.config.scenario.replication.placement == Placement::Zone;
+    let class = classes!("brief-placement", wrapper_classes(session, "place"));
+
+    let session = session.clone();
+    let on_change = move |is_per_zone| {
+        let placement = if is_per_zone { Placement::Zone } else { Placement::Ring };
+        session.set("place", InputValue { text: choice_name(placement, PLACEMENTS).to_owned(), is_gesture: false });
+    };
+
+    html! {
+        <div {class} role="group" aria-label="Placement" data-setting="place">
+            { checkbox("place", "One replica per zone".to_owned(), is_per_zone, on_change) }
+        </div>
+    }
 }
 
 fn sizes_hint(config: &StoreConfig) -> Html {
@@ -103,7 +129,7 @@ fn stepper(session: &Session<StoreConfig>, key: &'static str, name: &'static str
     html! {
         <div class={classes!("size-stepper", wrapper_classes(session, key))} role="group" aria-label={label}
             data-setting={key}>
-            <span aria-hidden="true">{ name }<small hidden={!is_per_region}>{ " per region" }</small></span>
+            <span aria-hidden="true">{ name }<small hidden={!is_per_region}>{ "/region" }</small></span>
             <div>
                 { step_button(session, key, "−", format!("Fewer {plural}"), size - 1) }
                 <span class="size-value" data-announce="">

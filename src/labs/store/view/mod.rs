@@ -175,8 +175,11 @@ impl Page {
 
     fn picture_options(&self, is_narrow: bool, why: &Why, on_press: Callback<Change>) -> Picture {
         let can_press = self.session.access.can_inject_faults && why.held_at.is_none();
+        let is_brief = self.session.mode().goal().is_some();
         Picture {
             is_narrow,
+            // On a phone, a brief's controls need their room.
+            has_bars: !(is_narrow && is_brief),
             keys: self.scenario_keys(),
             is_asking: self.session.mode().is_asking(),
             data_gb: self.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),

@@ -310,9 +310,11 @@ pub fn downtime_phrase(system: Probability, calendar: Calendar) -> String {
 pub const WORKING: &str = "Working";
 pub const THE_SYSTEM: &str = "the system";
 pub const THE_SHOP: &str = "the shop";
-pub const DOWN_SO_FAR: &str = "Shop down so far: ";
+pub const DOWN_SO_FAR: &str = "Down so far: ";
 pub const YEAR_PAUSED: &str = "Paused on 1 January, until you answer.";
 pub const ANOTHER_YEAR: &str = "Simulate another year";
+pub const SKIP_YEAR: &str = "Skip to the year’s end";
+pub const YEAR_PLAYING: &str = "A year passes. It pauses only at its worst failures.";
 pub const OF_THE_SYSTEM: &str = "[availability](term:availability) of the system";
 pub const PER_YEAR: &str = "mean system downtime a year";
 pub const PER_MONTH: &str = "system downtime in 30 days";
@@ -584,8 +586,8 @@ fn crashed_names(config: &AvailabilityConfig) -> String {
     join_words(&config.crashed.iter().map(|id| format!("“{}”", instance_label(id))).collect::<Vec<_>>(), "and")
 }
 
-/// Sums up a simulated year.
-pub fn year_summary(year: &Simulation) -> String {
+/// Sums up a simulated year. `subject` names the whole system.
+pub fn year_summary(year: &Simulation, subject: &str) -> String {
     let n_failures: u64 = year.instances.iter().map(|instance| instance.n_outages).sum();
     let outcome = match year.system.down_total {
         Tick::ZERO => "never down".to_owned(),
@@ -593,7 +595,7 @@ pub fn year_summary(year: &Simulation) -> String {
     };
     let failed =
         if n_failures == 1 { "one part failed".to_owned() } else { format!("parts failed {n_failures} times") };
-    format!("In this year, {failed}, and the shop was {outcome}.")
+    format!("In this year, {failed}, and {subject} was {outcome}.")
 }
 
 /// Formats a duration in days, with one decimal place.

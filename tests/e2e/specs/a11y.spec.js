@@ -54,9 +54,11 @@ check("the lab with a faulty link and a faulty text", "labs/availability/?beta=2
   await expect(page.getByRole("mark")).toHaveText("&");
 });
 check("the lab with a component selected and its value wrong", labLink("d=a 99% | b 99% > a"), async (page) => {
-  await lab(page).tabs.open("This run");
   await lab(page).openFields("b, 99 %");
   await lab(page).editor.getByLabel("Value").fill("often");
+});
+check("the lab with its year as a table", labLink("d=a 99% | b 99% > a"), async (page) => {
+  await lab(page).tabs.open("This run");
   await page.getByText("The first year as a table").click();
 });
 check("the lab after a prediction", "labs/availability/", async (page) => {

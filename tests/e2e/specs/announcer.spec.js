@@ -86,9 +86,10 @@ test("an open description follows the picture", async ({ page }) => {
 test("a press that changes only the picture is announced too", async ({ page }) => {
   const announced = await listen(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  const lab = await openLab(page, "availability", "d=web 99%");
+  const lab = await openLab(page, "availability", "d=web 99%&seed=3");
   await lab.waitUntilLoaded();
-  await page.getByRole("button", { name: "Simulate another year" }).press("Enter");
+  await lab.tabs.open("Settings");
+  await page.getByRole("button", { name: "New seed" }).press("Enter");
   await expect.poll(announced).toEqual([expect.stringMatching(/^One simulated year: the system has \d+ outage/)]);
 });
 

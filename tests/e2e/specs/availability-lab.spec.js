@@ -542,3 +542,39 @@ test("on a projector, the bracket stays under the components that are in series"
   const bracket = await page.locator(".scene svg.bracket").boundingBox();
   expect(bracket.y - (diagram.y + diagram.height)).toBeLessThan(2);
 });
+
+test("the tools name Remove, share one row on a phone, and stay in the guide", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const lab = availabilityLab(page);
+  await lab.open("mode=play");
+  await lab.block(/^web server, /).click();
+  await expect(lab.tool("Remove")).toHaveText("Remove");
+  expect((await lab.tool(/^More/).boundingBox()).y).toBe((await lab.tool("Add in series").boundingBox()).y);
+
+  await lab.tabs.open("Settings");
+  await expect(lab.toolbar).toBeHidden();
+  await lab.block(/^database, /).click();
+  await expect(lab.tabs.selected).toHaveText("Guide");
+
+  await lab.tabs.open("Working");
+  await lab.block(/^database, /).press("Enter");
+  await expect(lab.tool("Add in series")).toBeFocused();
+});
+
+test("another year plays in the picture, also on a phone, and can be skipped", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const lab = availabilityLab(page);
+  await lab.open("mode=play");
+  await lab.tool("Simulate another year").click();
+  await expect(lab.year).toBeInViewport({ ratio: 0.99 });
+  await expect(lab.calculation).toContainText("Down so far");
+  await lab.tool("Skip to the year’s end").click();
+  await expect(lab.caption).toContainText(/^In this year, parts failed 38 times, and the system was down for 13\.3\sdays/);
+
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await lab.tool("Simulate another year").click();
+  await expect(lab.caption).toContainText(/^In this year, parts failed (?!38 )/);
+  await lab.percent.fill("99.9");
+  await expect(lab.year).toBeHidden();
+});

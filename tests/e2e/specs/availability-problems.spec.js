@@ -18,6 +18,7 @@ async function play(page, query) {
 
 test("three failure rates in series give R(t), the MTTF and the time to a target", async ({ page }) => {
   const lab = await play(page, "d=a 99% > b 99% > c 99%");
+  await lab.tabs.open("Settings");
   await lab.button("Stays down").click();
   for (const [name, life] of Object.entries({ a: "0.0002/h", b: "2000", c: "1e-4/h" })) {
     await lab.block(new RegExp(`^${name}, `)).click();
@@ -32,6 +33,22 @@ test("three failure rates in series give R(t), the MTTF and the time to a target
   await solve.getByLabel("Target reliability").fill("95");
   await expect(solve).toContainText(/R falls to 95\s% at 64\.12\sh/);
   await expectNoViolations(page);
+});
+
+test("Stays down is a setting, whose caption names the new measure, and which a mission's link shows", async ({ page }) => {
+  const lab = await play(page, "mode=play");
+  await lab.block(/^web server, /).click();
+  await expect(lab.button("Stays down")).toBeHidden();
+  await lab.tool("Add in parallel").click();
+  await lab.tabs.open("Settings");
+  await lab.button("Stays down").click();
+  await expect(lab.caption).toHaveText(/^Without repair, the measure is reliability, not availability\. It is 82\.48\s% at 100\sh\.$/);
+  await expect(lab.button("Stays down")).toBeFocused();
+  await lab.undo.click();
+  await expect(lab.caption).toContainText(/^The system is up 98\.99\s%/);
+
+  await lab.reopen("d=unit mttf 1000h&t=100h");
+  await expect(lab.controls.getByRole("button", { name: "Stays down", pressed: true })).toBeVisible();
 });
 
 test("a bridge is built with one press, and its steps and cut sets act on the diagram", async ({ page }) => {
@@ -61,6 +78,7 @@ test("a cold spare adds a lifetime, and a common cause is refused with it", asyn
   await expect(lab.result).toContainText(/3,000\sh/);
 
   await lab.reopen("d=a 99% | b 99%&beta=5");
+  await lab.tabs.open("Settings");
   await lab.button("Stays down").click();
   await expect(lab.stage).toContainText("a common cause cannot be combined with a mission");
 });

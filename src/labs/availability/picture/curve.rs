@@ -24,7 +24,7 @@ const BOTTOM: f64 = 22.0;
 
 /// Returns where the time axis ends, in hours: at a round number beyond the mission and twice the MTTF. It stays still
 /// during a drag.
-pub fn axis_end(PlayProps { context, run, axis }: &PlayProps) -> f64 {
+pub fn axis_end(PlayProps { context, run, axis, .. }: &PlayProps) -> f64 {
     let config = &context.session.config;
     let t = config.mission.map_or(1.0, hours);
     if !context.session.drag.get() || axis.get() < t {

@@ -13,6 +13,7 @@ use crate::labs::availability::run::crashes::{instance_ids, is_single_point_of_f
 use crate::labs::availability::run::working::{WorkingStep, dependence, steps};
 use crate::labs::availability::run::{common_cause, shared_components};
 use crate::labs::availability::settings::AvailabilityConfig;
+use crate::labs::availability::settings::digits::in_hours;
 use crate::labs::availability::strings;
 use crate::labs::availability::strings::component_label;
 use crate::ui::format::{self, capitalised, counted, join_words};
@@ -129,8 +130,31 @@ fn downtime(config: &AvailabilityConfig, system: Probability) -> Option<String> 
     config.mission.is_none().then(|| format!("Downtime is {span} {period}."))
 }
 
-/// Says what has changed since the diagram was `before`, and what results. It may link glossary terms.
-pub fn describe_edit(before: &Diagram, config: &AvailabilityConfig) -> String {
+/// Says what has changed since the scene was `before`, and what results. It may link glossary terms.
+pub fn describe_edit(before: &AvailabilityConfig, config: &AvailabilityConfig) -> String {
+    if config.has_measure_of(before) {
+        describe_new_diagram(&before.diagram, config)
+    } else {
+        describe_new_measure(config)
+    }
+}
+
+/// Names the new measure. It has no "rose" or "fell", because an availability and a reliability cannot be compared.
+fn describe_new_measure(config: &AvailabilityConfig) -> String {
+    let change = match config.mission {
+        Some(_) => "Without repair, the measure is [reliability](term:reliability), not availability.",
+        None => "With repair, the measure is [availability](term:availability), not reliability.",
+    };
+    let Some(system) = result(&config.diagram, config) else { return change.to_owned() };
+
+    let figure = format::probability(system);
+    match config.mission {
+        Some(time) if config.depends_on_time() => format!("{change} It is {figure} at {}.", in_hours(hours(time))),
+        _ => format!("{change} It is {figure}."),
+    }
+}
+
+fn describe_new_diagram(before: &Diagram, config: &AvailabilityConfig) -> String {
     let mut sentences = changes(before, &config.diagram);
     if let Some((old, new)) = result(before, config).zip(result(&config.diagram, config)) {
         let measure = capitalised(strings::measure(config).to_owned());
@@ -200,7 +224,6 @@ mod tests {
     use super::*;
     use crate::content::strip_terms;
     use crate::lab_kit::page_state::scene;
-    use crate::platform::query_values::parse_builtin;
 
     fn config(diagram: &str) -> AvailabilityConfig {
         scene::parse(&format!("d={diagram}"))
@@ -229,6 +252,22 @@ mod tests {
     }
 
     #[test]
+    fn a_new_measure_is_not_compared_with_the_old_one() {
+        let repaired = config("(web 99% | web_2 99%) > db 99%&mttr=6h");
+        let stays_down = config("(web 99% mttr 6h | web_2 99% mttr 6h) > db 99% mttr 6h&mttr=6h&t=100h");
+        let told = |before, after| strip_terms(&describe_edit(before, after)).replace('\u{a0}', " ");
+
+        assert_eq!(
+            told(&repaired, &stays_down),
+            "Without repair, the measure is reliability, not availability. It is 82.48 % at 100 h."
+        );
+        assert_eq!(
+            told(&stays_down, &repaired),
+            "With repair, the measure is availability, not reliability. It is 98.99 %."
+        );
+    }
+
+    #[test]
     fn an_edit_is_told_with_its_effect() {
         for (before, after, expected) in [
             (
@@ -241,7 +280,7 @@ mod tests {
             ("a 90%", "1 of 2 a 90%", "Added 1 replica of a. Availability rose from 90 % to 99 %."),
             ("a 90% > b 90%", "b 90% > a 90%", "Changed how the blocks are arranged. Availability is still 81 %."),
         ] {
-            let text = strip_terms(&describe_edit(&parse_builtin(before), &config(after))).replace('\u{a0}', " ");
+            let text = strip_terms(&describe_edit(&config(before), &config(after))).replace('\u{a0}', " ");
             assert!(text.starts_with(expected), "{text}");
         }
     }

@@ -51,9 +51,9 @@ fn on_tree_key(vm: &ViewModel, context: &EditorContext, tab_stop: BlockPath) -> 
         match command {
             KeyCommand::Select(path) => context.on_select.emit(Some(path)),
             KeyCommand::Edit(edit) => context.on_edit.emit(edit),
-            KeyCommand::Press if context.selection.is_some() => browser::focus(FIRST_TOOL),
             KeyCommand::Press => {
                 context.on_select.emit(Some(tab_stop.clone()));
+                context.on_show_tools.emit(());
                 browser::focus_after_render(FIRST_TOOL.to_owned(), browser::focus);
             }
         }

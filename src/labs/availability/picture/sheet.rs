@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::diagram::SELECTED_BLOCK;
 use super::scene::{DiagramScene, asks_about_crash};
 use super::year_playback::{down_at, downtime_until};
-use super::year_strip::year_strip;
+use super::year_strip::{year_strip, year_subject};
 use crate::content::ViewOption;
 use crate::lab_kit::frame::caption_of;
 use crate::labs::availability::run::AvailabilityRun;
@@ -29,13 +29,19 @@ pub struct Sheet {
     pub refusal: Option<String>,
     /// What the last edit did, for as long as its diagram and its selection stay.
     pub edit: Option<String>,
+    /// Whether the student has just asked for the year.
+    pub is_year_requested: bool,
+    /// Whether the frame has room for the year below the picture.
+    pub has_strip: bool,
 }
 
 impl Sheet {
-    /// Returns whether the year is what the open step shows, and so a part of its picture.
+    /// Returns whether the year is a part of the picture: the open step shows it, or the student has asked for it and
+    /// it would otherwise be in a closed tab.
     pub fn draws_year(&self) -> bool {
         let mode = self.context.session.mode();
-        mode.has_view(ViewOption::PlayYear) || mode.has_view(ViewOption::Nines)
+        let is_in_step = mode.has_view(ViewOption::PlayYear) || mode.has_view(ViewOption::Nines);
+        is_in_step || (self.is_year_requested && !self.has_strip)
     }
 
     /// Returns the year with the time in it, while it is being played.
@@ -69,7 +75,7 @@ impl Sheet {
         let shows_result = !context.session.mode().is_asking() && playing.is_none();
         let system = if shows_result { run.system() } else { None };
 
-        let so_far = playing.map(|(year, at)| strings::in_days(downtime_until(year, at)));
+        let so_far = playing.map(|(year, at)| self.downtime_so_far(year, at));
         let class = classes!("diagram-sheet", playing.map(|_| "playing"), context.is_medium.then_some("small"));
         html! {
             <div {class} data-setting="d down" onkeydown={deselect_on_escape(context)}>
@@ -77,6 +83,17 @@ impl Sheet {
                 <div>{ for self.draws_year().then(|| year_strip(context, run, playing_at)) }</div>
             </div>
         }
+    }
+
+    /// Formats the downtime up to a time of year. The story counts days, but a student's system may lose only minutes.
+    fn downtime_so_far(&self, year: &Simulation, at: Tick) -> String {
+        let downtime = downtime_until(year, at);
+        if self.is_year_requested { strings::in_one_unit(downtime) } else { strings::in_days(downtime) }
+    }
+
+    /// Renders the strip that shows the year below the picture.
+    pub fn strip(&self, playing_at: Option<Tick>) -> Html {
+        year_strip(&self.context, &self.run, playing_at)
     }
 
     /// Renders the caption, and the button that restarts what has crashed.
@@ -118,10 +135,28 @@ impl Sheet {
         Some(strings::mission_caption(config, mission, drawn.selected().map(|(_, block)| block)))
     }
 
+    /// Returns the caption for a year that the student has asked for. After it, their own crashes are drawn again.
+    fn requested_year_caption(&self, is_playing: bool) -> Option<String> {
+        if !self.is_year_requested {
+            return None;
+        }
+        if is_playing {
+            return Some(strings::YEAR_PLAYING.to_owned());
+        }
+
+        let year = self.run.first_year.as_ref().ok()?;
+        let summary = strings::year_summary(year, year_subject(&self.context));
+        self.context.session.config.crashed.is_empty().then_some(summary)
+    }
+
     /// Returns the caption for the most pressing thing there is to say.
     fn caption(&self, drawn: &EditorContext, is_playing: bool) -> String {
         if let Some(reason) = &self.refusal {
             return strings::refusal(reason);
+        }
+
+        if let Some(text) = self.requested_year_caption(is_playing) {
+            return text;
         }
 
         let mode = drawn.session.mode();
@@ -157,7 +192,7 @@ impl Sheet {
                 return strings::YEAR_PAUSED.to_owned();
             }
             if !is_playing {
-                return strings::year_summary(year);
+                return strings::year_summary(year, year_subject(drawn));
             }
         }
 

@@ -6,14 +6,14 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::nines_scale::story_scale;
+use super::year_playback::YearPlayer;
 use crate::content::ViewOption;
 use crate::lab_kit::controls::lockable::Lockable;
 use crate::labs::availability::run::AvailabilityRun;
 use crate::labs::availability::strings;
 use crate::labs::availability::view::context::EditorContext;
-use crate::platform::query_values::parse_seed;
 use crate::ui::term::with_terms;
-use crate::ui::widgets::hint;
+use crate::ui::widgets::{dynamic_text, hint};
 use crate::viz::chart::heatmap::MONTHS;
 use crate::viz::shapes::{path, spaced_text};
 
@@ -35,32 +35,37 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Op
     html! { <div class="year year-chart">{ chart }</div> }
 }
 
+/// Returns what the year's words call the whole system. Only the story's is a shop.
+pub fn year_subject(context: &EditorContext) -> &'static str {
+    if context.session.mode().has_view(ViewOption::PlayYear) { strings::THE_SHOP } else { strings::THE_SYSTEM }
+}
+
 fn year_chart(context: &EditorContext, year: &Simulation, playing_at: Option<Tick>) -> Html {
     let mode = context.session.mode();
     let mut rows = rows(&context.session.config.diagram, year);
-    let name = if mode.has_view(ViewOption::PlayYear) { strings::THE_SHOP } else { strings::THE_SYSTEM };
-    rows.push(YearRow { name: name.to_owned(), lanes: vec![&year.system] });
+    rows.push(YearRow { name: year_subject(context).to_owned(), lanes: vec![&year.system] });
 
     let until = if mode.is_asking() { Some(Tick::ZERO) } else { playing_at };
     let label = if until.is_none() { strings::year_label(year) } else { strings::YEAR.to_owned() };
     chart(&rows, label, until, context.is_narrow)
 }
 
-/// Renders the button that simulates another year, and this year's outages.
-pub fn year_clock(context: &EditorContext, run: &AvailabilityRun) -> Html {
-    let session = &context.session;
+/// Renders this year's outages, and the button that simulates another year or skips the one that is playing.
+pub fn year_clock(context: &EditorContext, run: &AvailabilityRun, player: &YearPlayer) -> Html {
     let tally = strings::year_tally(run.first_year.as_ref().ok().map(|year| &year.system))
-        + &strings::repair_note(&session.config);
-    let on_next_year = {
-        let session = session.clone();
-        // The largest seed is followed by the smallest.
-        let next = parse_seed(&(session.config.seed + 1).to_string()).unwrap_or_default();
-        Callback::from(move |_| session.change(false, move |config| config.seed = next))
+        + &strings::repair_note(&context.session.config);
+
+    let playhead = player.playhead.clone();
+    let (name, onclick) = if playhead.is_playing {
+        (strings::SKIP_YEAR, Callback::from(move |_| playhead.seek(playhead.end)))
+    } else {
+        (strings::ANOTHER_YEAR, player.on_next_year.reform(|_| ()))
     };
+
     html! {
         <Lockable setting="seed">
             <div class="year year-clock">
-                <button type="button" class="flat" onclick={on_next_year}>{ strings::ANOTHER_YEAR }</button>
+                <button type="button" class="flat" {onclick}>{ dynamic_text(name) }</button>
                 <p class="if-roomy">{ with_terms(&tally) }</p>
             </div>
         </Lockable>

@@ -128,6 +128,11 @@ impl AvailabilityConfig {
         self.mission = typed.map(|span| span.length(self.calendar));
     }
 
+    /// Returns whether both compute the same thing: availability, or else the reliability on a mission.
+    pub fn has_measure_of(&self, other: &AvailabilityConfig) -> bool {
+        self.mission.is_some() == other.mission.is_some()
+    }
+
     /// Sets the length of a mission, to be shown in hours.
     pub fn set_mission_in_hours(&mut self, time: Tick) {
         self.set_mission(Some(compact_hours(time).parse().unwrap_or(time.into())));

@@ -24,6 +24,8 @@ pub struct EditorContext {
     /// Whether the fields behind the toolbar's "…" are open.
     pub shows_fields: UseStateHandle<bool>,
     pub on_select: Callback<Option<BlockPath>>,
+    /// Opens the guide, which has the tools of the selected block.
+    pub on_show_tools: Callback<()>,
     /// Applies an edit and updates the selection, or shows why the edit is invalid.
     pub on_edit: Callback<Edit>,
     /// Replaces the scene and the selection, or shows why that is not possible.
@@ -38,6 +40,8 @@ pub struct PlayProps {
     pub run: Rc<AvailabilityRun>,
     /// The end of the time axis, in hours.
     pub axis: Rc<Cell<f64>>,
+    /// Whether the scene had a mission when it was opened, as opposed to one that the student has set since.
+    pub opened_with_mission: bool,
 }
 
 impl EditorContext {

@@ -3,13 +3,14 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_model::block_diagram::{BlockPath, Diagram, Edit};
+use faultline_model::block_diagram::{BlockPath, Edit};
 use yew::prelude::*;
 
 use super::context::EditorContext;
 use super::rest::AvailabilityRest;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::layout::Tab;
+use crate::lab_kit::layout::room::Room;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::cues::use_on_cue;
 use crate::lab_kit::page_state::session::Session;
@@ -36,8 +37,15 @@ struct Refusal {
 
 #[derive(Clone, PartialEq)]
 struct LastEdit {
-    before: Diagram,
-    after: Diagram,
+    before: AvailabilityConfig,
+    after: AvailabilityConfig,
+}
+
+impl LastEdit {
+    /// Returns whether `config` still has the diagram and the measure that the edit led to.
+    fn has_led_to(&self, config: &AvailabilityConfig) -> bool {
+        self.after.diagram == config.diagram && self.after.has_measure_of(config)
+    }
 }
 
 /// What the handlers read and change.
@@ -45,6 +53,7 @@ struct LastEdit {
 struct Editor {
     session: Session<AvailabilityConfig>,
     rest: Rest<AvailabilityRest>,
+    room: Room,
     selection: UseStateHandle<Option<BlockPath>>,
     refusal: UseStateHandle<Option<Refusal>>,
     last_edit: UseStateHandle<Option<LastEdit>>,
@@ -63,6 +72,7 @@ pub fn use_editing(
     let editor = Editor {
         session: session.clone(),
         rest: rest.clone(),
+        room: layout.room.clone(),
         selection: use_state_eq(|| None),
         refusal: use_state(|| None),
         last_edit: use_state_eq(|| None),
@@ -92,7 +102,8 @@ pub fn use_editing(
         is_medium: layout.viewport.is_medium,
         shows_working,
         shows_fields: use_state(|| false),
-        on_select: editor.handler(Editor::select),
+        on_select: editor.handler(Editor::press),
+        on_show_tools: editor.handler(|editor, ()| editor.show_tools()),
         on_edit: editor.handler(Editor::edit),
         on_scene: editor.handler(Editor::open),
         highlights,
@@ -107,6 +118,21 @@ impl Editor {
     fn handler<T: 'static>(&self, handle: fn(&Editor, T)) -> Callback<T> {
         let editor = self.clone();
         Callback::from(move |value| handle(&editor, value))
+    }
+
+    /// Selects a block in the picture. Theory and Working stay open, because they keep its slider in view.
+    fn press(&self, path: Option<BlockPath>) {
+        if path.is_some() && matches!(self.room.tab(), Some(Tab::Settings | Tab::Run)) {
+            self.show_tools();
+        }
+        self.select(path);
+    }
+
+    fn show_tools(&self) {
+        // Opening the guide again would shrink an enlarged picture.
+        if self.room.tab().is_some() {
+            self.room.open(None);
+        }
     }
 
     fn select(&self, path: Option<BlockPath>) {
@@ -139,13 +165,14 @@ impl Editor {
         }
 
         // A typed system or an example selects nothing, and is no edit of the diagram before it.
-        let before = &self.session.config.diagram;
-        let is_edit = selection.is_some() && scene.diagram != *before;
+        let before = &self.session.config;
+        let edits_diagram = selection.is_some() && scene.diagram != before.diagram;
+        let switches_measure = !scene.has_measure_of(before) && scene.diagram.root() == before.diagram.root();
 
         self.needs_focus.set(true);
         self.select(selection);
-        if is_edit {
-            self.last_edit.set(Some(LastEdit { before: before.clone(), after: scene.diagram.clone() }));
+        if edits_diagram || switches_measure {
+            self.last_edit.set(Some(LastEdit { before: before.clone(), after: scene.clone() }));
         }
         self.session.edit(AvailabilityConfig { trace: None, ..scene });
     }
@@ -154,10 +181,10 @@ impl Editor {
         self.refusal.set(Some(Refusal { scene: self.session.config.clone(), reason }));
     }
 
-    /// Says what the last edit did, unless the diagram has changed again.
+    /// Says what the last edit did, unless the diagram or the measure has changed again.
     fn summary(&self) -> Option<String> {
         let config = &self.session.config;
-        let edit = self.last_edit.as_ref().filter(|edit| edit.after == config.diagram)?;
+        let edit = self.last_edit.as_ref().filter(|edit| edit.has_led_to(config))?;
         Some((self.rest.get()?.describe_edit)(&edit.before, config))
     }
 }

@@ -23,8 +23,8 @@ use self::rest::{AvailabilityRest, REST};
 use super::picture::description::describe_scene;
 use super::picture::scene::DiagramScene;
 use super::picture::sheet::{Sheet, deselect_on_escape};
-use super::picture::year_playback::{YearPlayback, use_year_playback};
-use super::picture::year_strip::{year_clock, year_strip};
+use super::picture::year_playback::{YearPlayer, use_year_player};
+use super::picture::year_strip::year_clock;
 use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
 use super::strings;
@@ -34,12 +34,13 @@ use crate::lab_kit::controls::Controls;
 use crate::lab_kit::frame::PageSlots;
 use crate::lab_kit::layout::{LabLayout, use_layout};
 use crate::lab_kit::page_state::Mode;
-use crate::lab_kit::page_state::session::use_session;
+use crate::lab_kit::page_state::cues::use_is_cued;
+use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{Rest, use_rest};
 use crate::ui::memo::memo;
 use crate::ui::widgets::placeholder;
 use crate::viz::description::description;
-use crate::viz::playback::{Playhead, animated};
+use crate::viz::playback::animated;
 
 /// The availability lab.
 #[component]
@@ -50,16 +51,25 @@ pub fn AvailabilityLab() -> Html {
 
     let run = use_memo(session.config.clone(), AvailabilityRun::new);
     let Editing { context, refusal, summary } = use_editing(&session, &layout, &rest);
-    let (year, playhead) = use_year_playback(&session, &run);
+    let year = use_year_player(&context, &run);
+    let opened_with_mission = use_opened_with_mission(&session);
 
     let offers_editing = matches!(layout.mode, Mode::Play | Mode::ChallengeList);
     let scene = DiagramScene::new(&session.config, context.is_narrow, offers_editing);
-    let sheet = Rc::new(Sheet { context: context.clone(), run: run.clone(), scene, refusal, edit: summary });
+    let sheet = Rc::new(Sheet {
+        context: context.clone(),
+        run: run.clone(),
+        scene,
+        refusal,
+        edit: summary,
+        is_year_requested: year.is_requested,
+        has_strip: layout.room.has_strip(),
+    });
 
     let axis_end_h = use_memo((), |()| Cell::new(0.0));
-    let props = PlayProps { context: context.clone(), run: run.clone(), axis: axis_end_h };
+    let props = PlayProps { context: context.clone(), run: run.clone(), axis: axis_end_h, opened_with_mission };
     let tab_props = AvailabilityTabProps { context, run: run.clone(), layout: layout.clone() };
-    let page = Page { layout: &layout, rest: &rest, props, sheet, year, playhead };
+    let page = Page { layout: &layout, rest: &rest, props, sheet, year };
 
     let mut controls = page.controls();
     let play = page.add_play_parts(&mut controls);
@@ -71,7 +81,7 @@ pub fn AvailabilityLab() -> Html {
         caption: page.animated(Sheet::caption_view),
         strip: page.strip(),
         clock: page.clock(),
-        playhead: layout.mode.has_view(ViewOption::PlayYear).then(|| page.playhead.clone()),
+        playhead: layout.mode.has_view(ViewOption::PlayYear).then(|| page.year.playhead.clone()),
         play,
         controls,
         selection: page.tools(),
@@ -81,14 +91,25 @@ pub fn AvailabilityLab() -> Html {
     layout.view(&session, slots)
 }
 
+/// Returns whether the scene had a mission at the last cue. An edit does not count, so that no control moves while it is
+/// in use.
+#[hook]
+fn use_opened_with_mission(session: &Session<AvailabilityConfig>) -> bool {
+    let had_mission = use_memo((), |()| Cell::new(false));
+    let is_cued = use_is_cued(session);
+    if is_cued {
+        had_mission.set(session.config.mission.is_some());
+    }
+    had_mission.get()
+}
+
 /// What the page's parts are rendered from.
 struct Page<'a> {
     layout: &'a LabLayout,
     rest: &'a Rest<AvailabilityRest>,
     props: PlayProps,
     sheet: Rc<Sheet>,
-    year: Rc<YearPlayback>,
-    playhead: Playhead,
+    year: YearPlayer,
 }
 
 impl Page<'_> {
@@ -100,16 +121,18 @@ impl Page<'_> {
         &self.context().session.config
     }
 
-    /// Returns whether the result may be shown: no question is open, and no year is being played.
+    /// Returns whether the result may be shown: no question is open, and no step is playing the year that leads to it.
     fn reveals_result(&self) -> bool {
-        !self.layout.is_asking() && self.year.time_of_year(self.playhead.at).is_none()
+        let YearPlayer { playback, playhead, is_requested, .. } = &self.year;
+        let is_step_playing = !is_requested && playback.time_of_year(playhead.at).is_some();
+        !self.layout.is_asking() && !is_step_playing
     }
 
     /// Renders a part of the stage that follows the year frame by frame.
     fn animated(&self, view: fn(&Sheet, Option<Tick>) -> Html) -> Html {
         let sheet = self.sheet.clone();
-        let year = self.year.clone();
-        animated(&self.playhead, move |at| view(&sheet, year.time_of_year(at)))
+        let playback = self.year.playback.clone();
+        animated(&self.year.playhead, move |at| view(&sheet, playback.time_of_year(at)))
     }
 
     fn description(&self) -> Html {
@@ -126,12 +149,12 @@ impl Page<'_> {
         if self.sheet.draws_year() || self.layout.mode.has_view(ViewOption::NoYear) {
             return None;
         }
-        Some(year_strip(self.context(), &self.props.run, None))
+        Some(self.animated(Sheet::strip))
     }
 
     fn clock(&self) -> Option<Html> {
         let has_own_year = self.config().mission.is_none() && !self.layout.mode.is_scripted();
-        has_own_year.then(|| year_clock(self.context(), &self.props.run))
+        has_own_year.then(|| year_clock(self.context(), &self.props.run, &self.year))
     }
 
     fn controls(&self) -> Controls {
@@ -160,10 +183,12 @@ impl Page<'_> {
         self.rest.require().map(|rest| (rest.add_play_parts)(&self.props, controls)).unwrap_or_default()
     }
 
-    /// Renders the tools of the selected block, if there is one.
+    /// Renders the tools of the selected block, if there is one. Only the guide has them, because they would cover a tab.
     fn tools(&self) -> Option<Html> {
         let context = self.context();
-        context.selection.as_ref()?;
+        if context.selection.is_none() || self.layout.room.tab().is_some() {
+            return None;
+        }
 
         let rest = self.rest.require();
         Some(html! {

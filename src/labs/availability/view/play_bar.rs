@@ -24,8 +24,15 @@ pub fn add_play_parts(props: &PlayProps, controls: &mut Controls) -> Html {
     let config = &context.session.config;
     let example = current_example(config);
 
-    *controls = std::mem::take(controls).with("repair", repair_switch(context));
-    controls.settings = example_select(context, example);
+    let switch = repair_switch(context);
+    let examples = example_select(context, example);
+    if props.opened_with_mission {
+        *controls = std::mem::take(controls).with("repair", switch);
+        controls.settings = examples;
+    } else {
+        // The story teaches only availability, so a mission is a second step.
+        controls.settings = html! { <>{ switch }{ examples }</> };
+    }
     controls.working = Some(play_panels(props));
     controls.opens_working = config.panel.is_some();
 

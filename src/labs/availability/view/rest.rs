@@ -19,8 +19,8 @@ pub struct AvailabilityRest {
     /// The fields behind the toolbar's "…".
     pub block_editor: fn(&EditorContext) -> Html,
     pub apply_edit: fn(&Diagram, &Edit) -> Result<Edited, String>,
-    /// Says what an edit has made of the diagram before it.
-    pub describe_edit: fn(&Diagram, &AvailabilityConfig) -> String,
+    /// Says what an edit has made of the scene before it.
+    pub describe_edit: fn(&AvailabilityConfig, &AvailabilityConfig) -> String,
     /// Adds Play's own controls, and returns the text that follows the lab's sentence.
     pub add_play_parts: fn(&PlayProps, &mut Controls) -> Html,
     pub mission_controls: fn(&PlayProps) -> Controls,

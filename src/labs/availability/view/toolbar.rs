@@ -14,7 +14,6 @@ use crate::ui::widgets::{dynamic_text, placeholder};
 
 pub const SERIES_ICON: &str = "M-11 0H-9M-2 0H2M9 0H11M-9-4H-2V4H-9ZM2-4H9V4H2Z";
 pub const PARALLEL_ICON: &str = "M-11 0H-8M8 0H11M-4-5H-8V5H-4M4-5H8V5H4M-4-8H4V-2H-4ZM-4 2H4V8H-4Z";
-const REMOVE_ICON: &str = "M-6-6 6 6M6-6-6 6";
 const MORE_ICON: &str = "M-7 0h.01M0 0h.01M7 0h.01";
 
 /// Names for new components, in the order in which "Add in series" uses them.
@@ -100,7 +99,7 @@ const IN_SERIES: Tool = Tool { name: strings::ADD_IN_SERIES, text: "+ series", i
 const IN_PARALLEL: Tool = Tool { name: strings::ADD_IN_PARALLEL, text: "+ parallel", icon: PARALLEL_ICON };
 const CRASH: Tool = Tool { name: strings::CRASH, text: strings::CRASH, icon: icon::CRASH };
 const RESTART: Tool = Tool { name: strings::RESTART, text: strings::RESTART, icon: icon::RESTART };
-const REMOVE: Tool = Tool { name: strings::REMOVE, text: "", icon: REMOVE_ICON };
+const REMOVE: Tool = Tool { name: strings::REMOVE, text: strings::REMOVE, icon: icon::BIN };
 
 impl Tool {
     fn view(&self, is_possible: bool, onclick: Callback<MouseEvent>) -> Html {

@@ -131,7 +131,7 @@ pub fn play_renumbered<P: Protocol>(
     play_timed(setup, phases, until, Timing { stream_id, ..Timing::default() }, watch)
 }
 
-/// Adjustments to the timing of a closed-loop run.
+/// Adjustments to the timing of a closed-loop run, and to its first value.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Timing {
@@ -139,11 +139,13 @@ pub struct Timing {
     pub stream_id: fn(u8) -> u8,
     /// The longest delay that [`Round::work`] adds to a message, however many the replica has handled.
     pub work_max: Tick,
+    /// The counter's value before the first [`Request::Count`].
+    pub initial_count: i64,
 }
 
 impl Default for Timing {
     fn default() -> Timing {
-        Timing { stream_id: std::convert::identity, work_max: Tick(u64::MAX) }
+        Timing { stream_id: std::convert::identity, work_max: Tick(u64::MAX), initial_count: 0 }
     }
 }
 
@@ -161,7 +163,7 @@ pub fn play_timed<P: Protocol>(
     let [first, later @ ..] = phases else { panic!("a run needs at least one phase") };
     let mut world = World::new(&first.protocol, setup);
     world.network.stream_id = timing.stream_id;
-    world.start_closed_loop(ClosedLoop::new(&first.protocol, &first.round, setup.n_replicas, timing.work_max));
+    world.start_closed_loop(ClosedLoop::new(&first.protocol, &first.round, setup.n_replicas, timing));
     for phase in later.iter().filter(|phase| phase.from <= until) {
         // Events due at the same instant happen before the change.
         world.advance_watched(phase.from, watch);
@@ -194,16 +196,16 @@ enum Progress {
 }
 
 impl<'a, P: Protocol> ClosedLoop<'a, P> {
-    pub fn new(protocol: &'a P, round: &'a Round, n_replicas: u8, work_max: Tick) -> ClosedLoop<'a, P> {
+    pub fn new(protocol: &'a P, round: &'a Round, n_replicas: u8, timing: Timing) -> ClosedLoop<'a, P> {
         ClosedLoop {
             round,
             next: (protocol, round),
             started_at: Tick::ZERO,
             number: 0,
-            n_counted: 0,
+            n_counted: timing.initial_count,
             requests: Vec::new(),
             handled: vec![0; usize::from(n_replicas)],
-            work_max,
+            work_max: timing.work_max,
         }
     }
 

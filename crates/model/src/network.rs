@@ -15,7 +15,7 @@ use rand_xoshiro::rand_core::Rng;
 pub use crate::deprecated::in_network::*;
 use crate::ids::Endpoint;
 use crate::maths::latency::{Latency, Leg};
-use crate::prng::{SimRng, stream_prefix};
+use crate::prng::{self, SimRng, stream_prefix};
 use crate::scenario::Links;
 use crate::tick::Tick;
 
@@ -102,6 +102,23 @@ pub(crate) struct Transmission {
     pub duplicate: Option<Tick>,
 }
 
+/// The latency that a protocol adds to one message.
+#[derive(Clone, Copy)]
+pub(crate) struct LinkDelay {
+    pub usual: Tick,
+    /// See [`Protocol::link_variation`](crate::protocol::Protocol::link_variation).
+    pub variation: Option<[u32; 2]>,
+}
+
+impl LinkDelay {
+    #[inline(always)]
+    fn draw(self, rng: &mut SimRng) -> Tick {
+        let Some(variation) = self.variation else { return self.usual };
+        let [least, most] = variation.map(|percent| (self.usual.0 * u64::from(percent) / 100) as u32);
+        Tick(prng::between(rng, least, most).into())
+    }
+}
+
 /// A directed link's RNG streams and its latest arrival time.
 #[derive(Debug)]
 struct Link {
@@ -164,10 +181,11 @@ impl Network {
     }
 
     /// Samples the latency, loss and duplication of a message sent at `now`.
-    pub fn transmit(&mut self, now: Tick, from: Endpoint, to: Endpoint, leg: Leg) -> Transmission {
+    pub fn transmit(&mut self, now: Tick, from: Endpoint, to: Endpoint, leg: Leg, own: LinkDelay) -> Transmission {
         let extra_delay = self.extra_delay[to.index()] + self.setup.inter_site_delay(from, to);
         let (Endpoint::Replica(sender), Endpoint::Replica(receiver)) = (from, to) else {
-            return Transmission { delay: self.setup.client_delay + extra_delay, is_lost: false, duplicate: None };
+            let delay = self.setup.client_delay + extra_delay + own.usual;
+            return Transmission { delay, is_lost: false, duplicate: None };
         };
 
         let setup = &self.setup;
@@ -176,6 +194,7 @@ impl Network {
             Box::new(Link::new(setup, self.seed, (self.stream_id)(sender), (self.stream_id)(receiver)))
         });
 
+        let extra_delay = extra_delay + own.draw(&mut link.latency);
         let is_remote = sender != receiver;
         let mut delay = setup.latency.draw(leg, is_remote, &mut link.latency) + extra_delay;
         let is_lost = bernoulli(setup.loss_ppm, &mut link.loss).is_some();

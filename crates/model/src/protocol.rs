@@ -65,6 +65,12 @@ pub trait Protocol: Sized {
         None
     }
 
+    /// Returns the least and the most that [`Self::link_delay`] lasts for a kind of message between replicas, in percent.
+    /// Each message draws a uniform time between them. By default, it does not vary.
+    fn link_variation(&self, _leg: Leg) -> Option<[u32; 2]> {
+        None
+    }
+
     /// Returns whether the message is periodic and carries no news, such as a heartbeat. Views may hide such messages.
     fn is_routine(_: &Self::Message) -> bool {
         false

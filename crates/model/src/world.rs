@@ -26,7 +26,7 @@ use crate::event_queue::{EventQueue, Scheduled};
 use crate::history::{Command, Operation, Outcome, Value};
 use crate::ids::{Endpoint, MessageId, OpId, ShortStr};
 use crate::maths::latency::Leg;
-use crate::network::{Network, NetworkSetup, for_each_link, node_rng};
+use crate::network::{LinkDelay, Network, NetworkSetup, for_each_link, node_rng};
 use crate::prng::SimRng;
 use crate::protocol::{Answer, Effect, EffectSink, Origin, Outbox, Protocol, Request, StoredValue};
 use crate::scenario::{Action, ClientRequest, HoldTarget, Step};
@@ -458,11 +458,11 @@ impl<P: Protocol> World<'_, P> {
     }
 
     fn send(&mut self, from: Endpoint, to: Endpoint, leg: Leg, payload: Payload<P::Message>) {
-        let mut transmission = self.network.transmit(self.now, from, to, leg);
-        if let Some(extra) = self.protocol.link_delay(from, to) {
-            transmission.delay = transmission.delay + extra;
-            transmission.duplicate = transmission.duplicate.map(|delay| delay + extra);
-        }
+        let link_delay = LinkDelay {
+            usual: self.protocol.link_delay(from, to).unwrap_or_default(),
+            variation: self.protocol.link_variation(leg),
+        };
+        let mut transmission = self.network.transmit(self.now, from, to, leg, link_delay);
         if let (Some(closed_loop), Endpoint::Replica(replica)) = (&self.closed_loop, from) {
             transmission.delay = transmission.delay + closed_loop.delay(replica);
         }

@@ -61,6 +61,7 @@ pub struct RunFacts {
     elections: Elections,
     losses: Vec<Loss>,
     anomalies: Vec<Anomaly>,
+    initial_value: i64,
 }
 
 impl RunFacts {
@@ -91,12 +92,22 @@ impl RunFacts {
     }
 
     fn new(source: Box<dyn Source>, elections: Elections) -> RunFacts {
-        RunFacts { source, elections, losses: Vec::new(), anomalies: Vec::new() }
+        RunFacts { source, elections, losses: Vec::new(), anomalies: Vec::new(), initial_value: 0 }
     }
 
     fn with_anomalies(mut self) -> RunFacts {
         self.anomalies = anomaly::find(&self);
         self
+    }
+
+    /// Sets the number that every replica holds before the run's first write. It is 0 unless this is called.
+    pub fn with_initial_value(self, initial_value: i64) -> RunFacts {
+        RunFacts { initial_value, ..self }
+    }
+
+    /// Returns the number that a read has seen if it has seen no write of this run.
+    pub fn initial_value(&self) -> i64 {
+        self.initial_value
     }
 
     pub fn operations(&self) -> &[Operation] {

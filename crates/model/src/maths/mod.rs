@@ -29,6 +29,7 @@ pub mod placement;
 pub mod probability;
 pub mod queueing;
 pub mod quorum;
+pub mod quorum_round;
 pub mod requirement;
 pub mod routing;
 pub mod service_time;

@@ -19,12 +19,14 @@
 
 mod anti_entropy;
 mod coordinate;
+mod distances;
 mod handlers;
 mod message;
 mod options;
 
 pub use super::versions::{Conflicts, Version};
 use coordinate::PendingOp;
+pub use distances::Distances;
 use handlers::Handlers;
 pub use message::{Message, Note};
 pub use options::{Options, WithOptions};

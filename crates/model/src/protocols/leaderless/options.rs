@@ -1,6 +1,6 @@
 //! Optional behaviours of leaderless replication, which real stores have and the textbook protocol lacks.
 
-use super::{Conflicts, Handlers, Leaderless, Message, Note, Replica, Timer};
+use super::{Conflicts, Distances, Handlers, Leaderless, Message, Note, Replica, Timer};
 use crate::cluster::Cluster;
 use crate::history::{Command, Outcome};
 use crate::ids::Endpoint;
@@ -32,6 +32,9 @@ pub struct Options {
     /// A latency for each replica, which is added to the network's.
     #[cfg_attr(feature = "serde", serde(default))]
     pub round_trips: RoundTrips,
+    /// A latency for each pair of a client and a replica, in place of [`Self::round_trips`].
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub distances: Option<Distances>,
 }
 
 /// [`Leaderless`] with [`Options`].
@@ -70,6 +73,14 @@ impl WithOptions {
             handlers.absorb = versions::absorb_causally;
         }
         handlers
+    }
+
+    /// Returns the client for which a replica coordinates, or else the endpoint itself.
+    fn place_of(&self, endpoint: Endpoint) -> Endpoint {
+        match (endpoint, self.options.first_client) {
+            (Endpoint::Replica(replica), Some(first)) if replica >= first => Endpoint::Client(replica - first),
+            _ => endpoint,
+        }
     }
 
     /// Returns the refusal of a request for which the coordinator cannot reach a quorum, even with fallbacks.
@@ -137,12 +148,21 @@ impl Protocol for WithOptions {
     }
 
     fn link_delay(&self, from: Endpoint, to: Endpoint) -> Option<Tick> {
+        if let Some(distances) = self.options.distances {
+            return Some(distances.between(self.inner.n, self.place_of(from), self.place_of(to)));
+        }
+
         let Options { round_trips, first_client, .. } = &self.options;
         let server = |end: Endpoint| match end {
             Endpoint::Replica(id) if first_client.is_none_or(|first| id < first) => Some(id),
             _ => None,
         };
         (!round_trips.is_empty()).then(|| round_trips.one_way(server(from), server(to)))
+    }
+
+    fn link_variation(&self, leg: Leg) -> Option<[u32; 2]> {
+        let varies = self.options.distances.is_some() && leg == Leg::Write;
+        varies.then_some(Distances::WRITE_PERCENT)
     }
 
     fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {

@@ -183,6 +183,11 @@ impl QueryParams {
         }
     }
 
+    /// Returns a parameter's decoded value, and leaves it to be taken.
+    pub fn peek(&self, key: &str) -> Option<&str> {
+        self.pairs.iter().find(|(known, _)| known == key).map(|(_, value)| value.as_str())
+    }
+
     /// Removes a parameter and returns its decoded value.
     pub fn take_text(&mut self, key: &str) -> Option<String> {
         let at = self.pairs.iter().position(|(known, _)| known == key)?;

@@ -34,10 +34,23 @@ impl Expression {
 /// Renders a head and shoulders centred on (0, 0), about 74 units wide and 85 high. Clients 0, 1 and 2 are Ana, Ben and
 /// Cleo; higher numbers reuse their faces.
 pub fn face(client: u8, expression: Expression) -> Html {
+    bust("M-37 46C-37 27-24 20-8 18H8C24 20 37 27 37 46Z", client, expression)
+}
+
+/// The radius of a [`portrait`].
+pub const PORTRAIT_RADIUS: f64 = 47.0;
+
+/// Like [`face`], with the shoulders trimmed to a circle around (0, 0).
+pub fn portrait(client: u8, expression: Expression) -> Html {
+    let shoulders = "M-31 31C-26 23-18 19.5-8 18H8C18 19.5 26 23 31 31A47 47 0 0 1-31 31Z";
+    html! { <g transform="translate(0 4.3)">{ bust(shoulders, client, expression) }</g> }
+}
+
+fn bust(shoulders: &'static str, client: u8, expression: Expression) -> Html {
     let has_glasses = client % 3 == 1;
     html! {
         <>
-            <path class="body" d="M-37 46C-37 27-24 20-8 18H8C24 20 37 27 37 46Z" />
+            <path class="body" d={shoulders} />
             <path class="face" d="M-7 10V19Q0 25 7 19V10" />
             <path class="face" d="M-16-12C-16-26-9-31 0-31 9-31 16-26 16-12 16 4 9 13 0 13-9 13-16 4-16-12Z" />
             <path class="hair" d={[ANAS_HAIR, BENS_HAIR, CLEOS_HAIR][usize::from(client % 3)]} />

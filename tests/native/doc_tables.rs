@@ -74,6 +74,7 @@ const UNLABELLED: &[(&str, &str, &str)] = &[
     ("history", "from", "Origin of the history"),
     ("placement", "keys", "Imported keys"),
     ("placement", "load", "Load shown"),
+    ("quorum", "initial", "Value that every replica starts with"),
     ("quorum", "show", "Open panel"),
     ("rebalancing", "photo", "Selected photo"),
     ("store", "test", "Answer to a brief"),

@@ -17,7 +17,8 @@ use crate::page_tests::page::{Page, open, press};
 
 #[test]
 fn quorum() {
-    check::<quorum::Spec>("replica-column");
+    // Only coordinators and stand-ins keep the column.
+    check::<quorum::Spec>("replica-row replica-column");
 }
 
 #[test]
@@ -45,7 +46,18 @@ fn availability() {
     check::<availability::Spec>("wires");
 }
 
-/// `picture` is a class that only the lab's own picture has.
+#[test]
+fn the_quorum_story_and_every_live_challenge_have_the_row() {
+    let exercises = content::exercises("quorum");
+    let steps = (0..exercises.story.len()).map(Move::OpenStep);
+    let live = exercises.listed().iter().filter(|challenge| challenge.scene.query.contains("live="));
+    for opening in steps.chain(live.map(Move::OpenChallenge)).chain([Move::Play]) {
+        let state = press(&open::<quorum::Spec>(""), opening);
+        assert!(Page::new(&state).has_class("replica-row"), "{}", state.to_query());
+    }
+}
+
+/// `picture` lists the classes that only the lab's own picture has, separated by spaces.
 fn check<C: Config>(picture: &str) {
     let problems = [page_problems::<C>(picture), still_problems(C::LAB, picture)].concat();
     assert!(problems.is_empty(), "{}", problems.join("\n"));
@@ -62,7 +74,9 @@ fn page_problems<C: Config>(picture: &str) -> Vec<String> {
         let pages = [Page::new(&opened), Page::new(&press(&opened, Move::Answer(exercise.correct())))];
         let mut found = Vec::new();
         for page in &pages {
-            found.extend((!page.has_class(picture)).then(|| "has another picture".to_owned()));
+            found.extend(
+                (!picture.split(' ').any(|class| page.has_class(class))).then(|| "has another picture".to_owned()),
+            );
             found.extend(undrawn_server(&page.text_of(&["stage-caption"]), &page.visible_text("canvas")));
             found.extend(raw_id(&(page.picture_text() + " " + &page.visible_text("guide"))));
         }
@@ -89,7 +103,8 @@ fn still_problems(lab: &'static str, picture: &str) -> Vec<String> {
         let frame = clip.frame.clone();
         let card = draw(move || frame(end));
         let figure = draw(move || (labs::static_view(lab).expect("a lab").value)(&request));
-        if ![&card, &figure].iter().all(|elements| elements.iter().any(|element| element.has_class(picture))) {
+        let is_own = |element: &Element| picture.split(' ').any(|class| element.has_class(class));
+        if ![&card, &figure].iter().all(|elements| elements.iter().any(is_own)) {
             problems.push(format!("{scenario} has another picture"));
         }
         let drawn = text(&card);

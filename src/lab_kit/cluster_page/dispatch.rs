@@ -67,7 +67,7 @@ pub fn live_actions<C: SimConfig>(
 }
 
 /// Returns the move that an action counts as, if the story suggests it or a task awaits it.
-fn story_move<C: SimConfig>(state: &PageState<C>, kind: &UserActionKind) -> Option<Move> {
+pub(super) fn story_move<C: SimConfig>(state: &PageState<C>, kind: &UserActionKind) -> Option<Move> {
     if let Some((next, _)) = state.next_step()
         && suggestion(state).as_ref() == Some(kind)
     {
@@ -79,7 +79,7 @@ fn story_move<C: SimConfig>(state: &PageState<C>, kind: &UserActionKind) -> Opti
 }
 
 /// Records how far the run has advanced, and forgets a pause that is not at the playhead.
-fn record_time<C: SimConfig>(config: &mut C, time: ActionTime) {
+pub(super) fn record_time<C: SimConfig>(config: &mut C, time: ActionTime) {
     let scenario = config.scenario_mut();
     scenario.live.until = Some(time.now);
     scenario.at = scenario.at.filter(|paused| *paused == time.at);

@@ -35,6 +35,7 @@ pub fn history_strip(&(ref stage, at): &StripProps) -> Html {
         at,
         is_past,
         selected: if is_past { rewind.selected } else { None },
+        earlier: stage.earlier.as_ref(),
         aside: stage.why.aside.as_deref(),
         asks_why: stage.why.on_ask.is_some(),
     };

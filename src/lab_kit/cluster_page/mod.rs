@@ -5,10 +5,11 @@
 //! finite scenarios is part of a lab's [rest](crate::lab_kit::rest).
 //!
 //! - `playback` runs the scene and moves the playhead
-//! - `page` handles the presses and the sliders, and `dispatch` turns those into changes of the scene
+//! - `page` handles the presses and the sliders, and `dispatch` and `restart` turn those into changes of the scene
 //! - `stage` draws the run, and `tabs` has its details
 
 pub mod dispatch;
+mod earlier_run;
 pub(crate) mod events;
 mod history_strip;
 mod live_diagram;
@@ -16,6 +17,7 @@ mod live_sections;
 mod page;
 mod playback;
 mod replay_notice;
+pub mod restart;
 mod spec;
 mod stage;
 mod staged;
@@ -28,6 +30,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use self::dispatch::suggestion;
+use self::earlier_run::use_earlier_runs;
 pub use self::page::Page;
 use self::playback::{moves_that_keep_progress, use_playback};
 use self::replay_notice::use_replay_notice;
@@ -89,7 +92,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         fingerprint: fingerprint.as_deref(),
         is_stale: staged.run().is_none(),
         playhead: Some(page.playback.playhead.clone()),
-        play_prompt: staged.play_prompt(&page),
+        play_prompt: controls.prompt.or_else(|| staged.play_prompt(&page)),
         controls,
         selection: menu.map(|menu| lockable(FAULTS_KEY, menu)),
         tabs,
@@ -113,6 +116,7 @@ fn use_page<C: LiveLab>(spec: &'static ClusterSpec<C>) -> Page<C> {
     layout.on_move = moves_that_keep_progress(&session, &playback.playhead);
 
     let notice_span = use_replay_notice(&session, &playback.playhead);
+    let earlier_runs = use_earlier_runs(&session);
     let selection = use_selection(&layout.mode);
     let shows_routine = use_state(|| false);
 
@@ -121,7 +125,7 @@ fn use_page<C: LiveLab>(spec: &'static ClusterSpec<C>) -> Page<C> {
     let on_screen = playback.staged.on_screen(&session, &playback);
     let why = use_why(loaded.and_then(|rest| rest.why), &session, &layout, &playback.playhead, on_screen);
 
-    Page { session, layout, rest, playback, suggested, notice_span, selection, shows_routine, why }
+    Page { session, layout, rest, playback, suggested, notice_span, earlier_runs, selection, shows_routine, why }
 }
 
 /// Returns the part of the picture that is selected. A challenge opens without the menu of the scene before.

@@ -6,9 +6,11 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::dispatch::{ActionTime, live_actions};
+use super::dispatch::ActionTime;
+use super::earlier_run::EarlierRuns;
 use super::history_strip::StripProps;
 use super::playback::Playback;
+use super::restart::{actions_on_run, advance_to_first_read, may_restart};
 use super::spec::ClusterRest;
 use crate::lab_kit::frame::PageSlots;
 use crate::lab_kit::layout::LabLayout;
@@ -17,6 +19,7 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::rest::Rest;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::why::Why;
+use crate::platform::browser;
 use crate::ui::lazy::RenderFn;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::actions::UserActionKind;
@@ -36,6 +39,7 @@ pub struct Page<C: LiveLab> {
     pub(super) suggested: Option<UserActionKind>,
     /// The part of the run whose caption says that it was replayed from the start.
     pub(super) notice_span: Range<Tick>,
+    pub(super) earlier_runs: EarlierRuns,
     pub(super) selection: UseStateHandle<ControlsState>,
     /// Whether routine messages such as pings are shown in the timeline and the log.
     pub(super) shows_routine: UseStateHandle<bool>,
@@ -50,7 +54,15 @@ impl<C: LiveLab> Page<C> {
 
     /// Changes a setting of the live run at the playhead.
     pub fn set(&self, (key, input): (&'static str, InputValue)) {
+        let restarts = self.config().restarting_keys().contains(&key) && may_restart(&self.session.state);
+        if let Some(run) = self.playback.staged.run().filter(|_| restarts) {
+            self.earlier_runs.remember(self.config(), &run.model, self.playback.playhead.now());
+        }
+
         self.act(UserActionKind::Set(key, input.text), input.is_gesture);
+        if restarts && browser::prefers_reduced_motion() {
+            self.session.update_view_state(advance_to_first_read);
+        }
     }
 
     /// Handles a press in the picture.
@@ -76,10 +88,11 @@ impl<C: LiveLab> Page<C> {
 
     /// Applies a fault, a repair or a changed setting to the live run at the playhead.
     pub(super) fn act(&self, kind: UserActionKind, is_gesture: bool) {
+        let Some(run) = self.playback.staged.run() else { return };
         let at = self.playback.playhead.now();
         let time = ActionTime { at, now: self.playback.rewound_from().max(at) };
 
-        for action in live_actions(&self.session.state, time, kind, is_gesture) {
+        for action in actions_on_run(&self.session.state, &run.model, time, kind, is_gesture) {
             self.session.dispatch(action);
         }
     }

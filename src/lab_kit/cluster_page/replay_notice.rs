@@ -25,7 +25,8 @@ pub fn use_replay_notice<C: LiveLab>(session: &Session<C>, playhead: &Playhead) 
     if before != config {
         let n_actions = n_user_actions(config);
         let is_own_edit = session.state.cause == Cause::Edit && !session.mode().is_scripted();
-        if !is_own_edit || n_actions == 0 || n_actions != n_user_actions(before) {
+        let is_new_run = config.scenario().live.until != before.scenario().live.until;
+        if !is_own_edit || is_new_run || n_actions == 0 || n_actions != n_user_actions(before) {
             *span = Range::default();
         } else if !config.is_same_run(before, "do") {
             *span = playhead.at..playhead.at + Tick(NOTICE_S * playhead.normal_speed());

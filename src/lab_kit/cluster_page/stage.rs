@@ -21,7 +21,7 @@ use crate::ui::term::with_terms;
 use crate::viz::cluster::actions::DescribeChange;
 use crate::viz::cluster::canvas::{Canvas, Press};
 use crate::viz::cluster::clients::Summarise;
-use crate::viz::cluster::history_chart::action_icon;
+use crate::viz::cluster::history_chart::{EarlierRun, action_icon};
 use crate::viz::cluster::view_model::Participant;
 use crate::viz::description::description;
 use crate::viz::names::Names;
@@ -55,6 +55,8 @@ pub struct Stage {
     pub summarise: Summarise,
     /// Renders the history chart, once its code has loaded.
     pub history: Option<RenderFn<StripProps>>,
+    /// The run that the history chart shows before this one.
+    pub earlier: Option<Rc<EarlierRun>>,
     /// The time slider, which a run without an end does not have.
     pub scrubber: Option<Html>,
     pub why: Why,
@@ -76,6 +78,7 @@ impl Stage {
             describe_change: C::describe_change,
             summarise: page.config().summariser(),
             history: None,
+            earlier: page.earlier_runs.shown.clone(),
             scrubber: None,
             why: page.why.clone(),
         }

@@ -10,6 +10,7 @@ use super::dispatch::record_progress;
 use super::page::Page;
 use super::playback::Playback;
 use super::replay_notice;
+use super::restart::may_restart;
 use super::spec::ClusterRest;
 use super::stage::{MenuProps, Rewind, Stage};
 use super::timeline::LiveTimeline;
@@ -24,7 +25,7 @@ use crate::lab_kit::why::RunOnScreen;
 use crate::platform::{browser, embed};
 use crate::viz::cluster::actions::UserActionKind;
 use crate::viz::cluster::canvas::Press;
-use crate::viz::cluster::caption::{CaptionOptions, caption};
+use crate::viz::cluster::caption::{CaptionOptions, caption, digest_caption};
 use crate::viz::cluster::view_model::ClusterRun;
 use crate::viz::fault_menu::Selection;
 use crate::viz::names::Names;
@@ -126,7 +127,10 @@ impl Staged {
         let (session, latest) = match self {
             Staged::Live(_) => {
                 let current = config_at(page.config(), at);
-                (page.session.at_playhead(current, C::TIMED_KEYS, on_set), at + NEXT_TENTH)
+                let restarting = current.restarting_keys();
+                let restarts = !restarting.is_empty() && may_restart(&page.session.state);
+                let keys = if restarts { restarting } else { C::TIMED_KEYS };
+                (page.session.at_playhead(current, keys, on_set), at + NEXT_TENTH)
             }
             Staged::Finite(_) | Staged::Loading => (page.session.clone(), at),
         };
@@ -275,13 +279,17 @@ fn live_stage<C: LiveLab>(page: &Page<C>, run: &ClusterRun, current: &C, on_pres
     let at = page.playback.playhead.at;
     let is_narrow = page.layout.viewport.is_narrow;
 
+    // An explanation may name a server that was added after the moment on screen.
+    let at_anomaly = page.why.held_at.map(|held_at| config_at(page.config(), held_at));
+    let drawn = at_anomaly.as_ref().filter(|later| later.n_replicas() > current.n_replicas()).unwrap_or(current);
+
     let panels = 0..run.model.panels.len();
-    let layouts = panels.map(|panel| Rc::new(current.layout(&run.model, panel, at, is_narrow))).collect();
+    let layouts = panels.map(|panel| Rc::new(drawn.layout(&run.model, panel, at, is_narrow))).collect();
 
     Stage {
         rows: strings.rows.into(),
         has_wide_marks: strings.has_wide_marks,
-        time_scale: strings.time_scale as f64,
+        time_scale: page.config().chart_scale(),
         history: page.history(),
         ..Stage::new(page, page.canvas(run.clone(), layouts, on_press), live_caption(page))
     }
@@ -323,6 +331,7 @@ fn live_caption<C: LiveLab>(page: &Page<C>) -> Caption {
         if notice_span.contains(&instant.at) {
             return replay_notice::NOTICE.to_owned() + &caption(instant, &options);
         }
-        scripted.clone().unwrap_or_else(|| caption(instant, &options))
+        let digest = || if is_running_on { digest_caption(instant, C::describe_change) } else { None };
+        scripted.clone().or_else(digest).unwrap_or_else(|| caption(instant, &options))
     })
 }

@@ -12,6 +12,10 @@ use crate::ui::memo::{Memo, MemoKey};
 pub struct Controls {
     pub(crate) items: Vec<ControlItem>,
     pub(crate) n_main: Option<usize>,
+    /// Replaces the lab's sentence in Play with one about these settings and faults.
+    pub prompt: Option<&'static str>,
+    /// Whether the main controls have read-outs, for which a small frame takes some height from the picture.
+    pub is_priced: bool,
     /// What the settings lead to, in one sentence or formula.
     pub result: Option<Html>,
     /// The result's figure. Only a large frame has it in the guide.
@@ -20,6 +24,8 @@ pub struct Controls {
     pub settings: Html,
     /// What follows the result under Working.
     pub working: Option<Html>,
+    /// Whether the lab has nothing to work out, so that its result alone does not earn a Working tab.
+    pub lacks_working: bool,
     /// Whether the scene names a part of the working, so that its link opens that tab.
     pub opens_working: bool,
     /// An editor that replaces the guide, and draws into the empty canvas.

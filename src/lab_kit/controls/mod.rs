@@ -6,6 +6,7 @@ pub mod key_import_field;
 mod key_pieces;
 pub mod list;
 pub mod lockable;
+pub mod read_out;
 pub mod service_form;
 pub mod switch_field;
 

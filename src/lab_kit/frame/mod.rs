@@ -130,6 +130,7 @@ impl LabLayout {
         html! {
             <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}
                 data-selecting={page.selection.is_some().then_some("")} data-goal={is_goal.then_some("")}
+                data-priced={page.controls.is_priced.then_some("")}
                 data-no-input={(!has_input).then_some("")} onkeydown={self.room.on_escape()}>
                 <Bar share_hosts={self.share_hosts.clone()}>{ bar::mode_switch(self) }</Bar>
                 { panel::tab_list(self, page) }

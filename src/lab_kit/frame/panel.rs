@@ -170,7 +170,8 @@ fn working(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
 
 pub(super) fn tab_list(layout: &LabLayout, page: &PageSlots) -> Html {
     let controls = &page.controls;
-    let has_working = controls.working.is_some() || controls.result.is_some() || controls.figure.is_some();
+    let has_content = controls.working.is_some() || controls.result.is_some() || controls.figure.is_some();
+    let has_working = has_content && !controls.lacks_working;
 
     html! {
         <div class="drawer-names" role="tablist" aria-label="Panel" onkeydown={arrow_keys(layout)}>

@@ -66,13 +66,23 @@ pub trait LivePicture: SimConfig {
         });
         match is_slow {
             Some(true) => vec![("Back to normal speed", Action::Slow(server, Tick::ZERO))],
-            _ => vec![("Slow it down", Action::Slow(server, Tick::from_millis(5)))],
+            _ => vec![("Slow it down", Action::Slow(server, self.slowdown()))],
         }
+    }
+
+    /// Returns the delay that a server's menu adds to the messages for it.
+    fn slowdown(&self) -> Tick {
+        Tick::from_millis(5)
     }
 
     /// Describes the settings that the picture depends on, without saying what follows from them.
     fn describe_settings(&self) -> String {
         String::new()
+    }
+
+    /// Describes the read-outs beside the controls, under the faults at a time.
+    fn describe_read_outs(&self, _: Tick) -> Vec<String> {
+        Vec::new()
     }
 
     /// Describes one system of the picture. A lab with an overlay adds what that shows.
@@ -82,6 +92,11 @@ pub trait LivePicture: SimConfig {
 
     /// Describes the picture at `at` in plain sentences. A lab that overrides [`Self::picture`] overrides this too.
     fn describe(&self, canvas: &Canvas, at: Tick) -> String {
-        format!("{} {}", self.describe_settings(), describe(canvas, at, Self::describe_system)).trim().to_owned()
+        let mut parts = vec![self.describe_settings(), describe(canvas, at, Self::describe_system)];
+        // The read-outs would answer an open question.
+        if !canvas.is_asking {
+            parts.extend(self.describe_read_outs(at));
+        }
+        parts.join(" ").trim().to_owned()
     }
 }

@@ -49,6 +49,11 @@ pub trait LiveWords: SimConfig {
         Self::STRINGS
     }
 
+    /// Returns the simulated milliseconds per unit of the history chart, roughly.
+    fn chart_scale(&self) -> f64 {
+        self.strings().time_scale as f64
+    }
+
     /// Returns the guide's text in Play, if the story's own does not fit this configuration.
     fn play_prompt(&self) -> Option<&'static str> {
         None
@@ -59,6 +64,11 @@ pub trait LiveWords: SimConfig {
 
     /// Describes a change to one of the [`SimConfig::TIMED_KEYS`] as a sentence and as a short label for the history chart.
     fn describe_change(key: &str, value: &str) -> (String, String);
+
+    /// Names these settings in the history chart, if it keeps the end of their run beside the one that replaces it.
+    fn run_label(&self) -> Option<String> {
+        None
+    }
 
     /// Returns (value, label) options for a setting that should be a drop-down instead of a text field.
     fn choices(_: &str) -> &'static [(&'static str, &'static str)] {

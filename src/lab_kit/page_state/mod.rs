@@ -123,6 +123,11 @@ pub enum Action<C> {
         is_gesture: bool,
         change: Change<C>,
     },
+    /// Like `Edit`, and moves a live run to the time that the changed scene names, even if that time is the same.
+    Rerun {
+        is_gesture: bool,
+        change: Change<C>,
+    },
     /// Presses a part of the picture, with the playhead at `at`.
     Press {
         at: Tick,
@@ -239,6 +244,10 @@ impl<C: Config> PageState<C> {
                 scene.clear_fingerprint();
                 change(&mut scene);
                 self.edit(scene, is_gesture);
+            }
+            Action::Rerun { is_gesture, change } => {
+                self.apply(Action::Edit { is_gesture, change });
+                self.n_cues += 1;
             }
             Action::Press { at, change } => self.press(at, change),
             Action::Restart(scene) => {

@@ -37,7 +37,7 @@ impl Chapter {
 }
 
 /// Renders numbered chapters.
-pub fn chapters(all: [Chapter; 3]) -> Html {
+pub fn chapters(all: impl IntoIterator<Item = Chapter>) -> Html {
     let chapters = (1..).zip(all).map(|(number, chapter)| chapter.view(Some(number)));
     html! { <div class="theory">{ for chapters }</div> }
 }

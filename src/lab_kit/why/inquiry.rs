@@ -15,8 +15,6 @@ const SETTINGS_MAX: usize = 3;
 const REMOVALS_MAX: usize = 4;
 /// How much later the moves are in each further timing.
 const TIMING_STEP: Tick = Tick::from_millis(2);
-/// The longest time that is played before a moment.
-const LEAD_IN: Tick = Tick::from_millis(8);
 
 /// The request that the student asks about.
 #[derive(Clone)]
@@ -110,17 +108,18 @@ impl Reruns {
 pub fn inquire<C: Explained>(Question { config, subject, locked }: &Question<C>) -> Inquiry {
     let facts = &*subject.facts;
     let wording = Wording { facts, names: config.names(), is_live: config.is_live() };
-    let Some(anomaly) = &subject.anomaly else { return of_success(&wording, subject) };
+    let step = |moment: &Moment| step(&wording, subject.system, moment, config.lead_in());
+    let Some(anomaly) = &subject.anomaly else { return of_success(&wording, subject, &step) };
 
     let moments = facts.moments(anomaly);
     let case = Case { facts, anomaly, moments: &moments };
     let config_in_force = config.in_force(case.operation().invoked);
 
-    let mut steps: Vec<InquiryStep> = moments.iter().map(|moment| step(&wording, subject.system, moment)).collect();
+    let mut steps: Vec<InquiryStep> = moments.iter().map(step).collect();
     if let Some(extra) = config_in_force.extra_moment(&case) {
         // The anomaly itself stays last.
         let index = moments.partition_point(|moment| moment.at <= extra.at).min(moments.len().saturating_sub(1));
-        steps.insert(index, step(&wording, subject.system, &extra));
+        steps.insert(index, step(&extra));
     }
     if anomaly.kind == AnomalyKind::LostWrite
         && let Some(last) = steps.last_mut()
@@ -138,12 +137,9 @@ pub fn inquire<C: Explained>(Question { config, subject, locked }: &Question<C>)
     }
 }
 
-fn of_success(wording: &Wording, subject: &Subject) -> Inquiry {
+fn of_success(wording: &Wording, subject: &Subject, step: &dyn Fn(&Moment) -> InquiryStep) -> Inquiry {
     let moment = wording.facts.result(wording.facts.operation(subject.op));
-    let step = |moment: &Moment| InquiryStep {
-        sentence: wording.success(subject.op),
-        ..step(wording, subject.system, moment)
-    };
+    let step = |moment: &Moment| InquiryStep { sentence: wording.success(subject.op), ..step(moment) };
     Inquiry {
         question: wording.achievement(subject.op),
         statement: String::new(),
@@ -154,9 +150,9 @@ fn of_success(wording: &Wording, subject: &Subject) -> Inquiry {
     }
 }
 
-fn step(wording: &Wording, system: usize, moment: &Moment) -> InquiryStep {
+fn step(wording: &Wording, system: usize, moment: &Moment, lead_in: Tick) -> InquiryStep {
     let invoked = wording.facts.operation(moment.op).invoked;
-    let earliest = Tick(moment.shown_at.0.saturating_sub(LEAD_IN.0));
+    let earliest = Tick(moment.shown_at.0.saturating_sub(lead_in.0));
     InquiryStep {
         moment: moment.clone(),
         from: if invoked < moment.shown_at { earliest.max(invoked) } else { earliest },

@@ -87,7 +87,7 @@ fn press_handler<C: Config>(
         Press::Leave(plays) => {
             state.set(None, &playhead);
             playhead.jump(if matches!(view, InquiryView::Watch(_)) { playhead.now() } else { open.reached }, plays);
-            browser::focus_after_render(".why-offer .primary, .player .play".to_owned(), browser::focus);
+            browser::focus_after_render(".why-offer .primary, .why-beside, .player .play".to_owned(), browser::focus);
         }
     })
 }

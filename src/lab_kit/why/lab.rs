@@ -96,6 +96,21 @@ pub trait Explained: Rerun {
         Tick::from_millis(100)
     }
 
+    /// Returns how much of the run is played before each moment.
+    fn lead_in(&self) -> Tick {
+        Tick::from_millis(8)
+    }
+
+    /// Returns the anomalies at which Play pauses, if the lab's read-outs announce the others. "Why?" then waits beside those.
+    fn surprises(&self, _: &RunFacts) -> Option<Vec<Anomaly>> {
+        None
+    }
+
+    /// Returns a sentence that the notice of an anomaly must add, because the controls on screen do not explain it.
+    fn caveat(&self, _: &RunFacts, _: &Anomaly) -> Option<&'static str> {
+        None
+    }
+
     /// Proposes changes, the most promising first. Those that change nothing or repeat another are skipped.
     fn remedies(&self, case: &Case) -> Vec<Remedy>;
 

@@ -2,15 +2,16 @@
 
 use std::cell::Cell;
 
+use faultline_model::explain::Anomaly;
 use yew::prelude::*;
 
 use super::inquiry::Subject;
+use super::lab::Explained;
 use super::notice::{self, Notice};
 use super::open_inquiry::run_identity;
 use super::page::{RunOnScreen, Why, WhyContext};
 use super::state::WhyState;
 use crate::lab_kit::layout::LabLayout;
-use crate::lab_kit::settings::setting::Config;
 use crate::platform::browser;
 use crate::ui::format::capitalised;
 use crate::ui::term::with_terms;
@@ -25,9 +26,13 @@ thread_local! {
 }
 
 /// Shows the notice that stands, and sets the next pause.
-pub fn show_notice<C: Config>(context: &WhyContext<C>, state: &WhyState, on_ask: &Callback<Subject>) -> Why {
+pub fn show_notice<C: Explained>(context: &WhyContext<C>, state: &WhyState, on_ask: &Callback<Subject>) -> Why {
     let WhyContext { session, layout, playhead, run, .. } = context;
-    let anomalies: Vec<_> = run.systems.iter().map(|facts| facts.anomalies()).collect();
+    let surprises = session.config.surprises(&run.systems[0]);
+    let anomalies: Vec<&[Anomaly]> = match &surprises {
+        Some(surprises) => vec![surprises],
+        None => run.systems.iter().map(|facts| facts.anomalies()).collect(),
+    };
     let notices = notice::notices(&anomalies, &run.moves);
 
     let next = notices.iter().find(|notice| notice.pauses && notice.anomaly.at > run.reached);
@@ -38,60 +43,132 @@ pub fn show_notice<C: Config>(context: &WhyContext<C>, state: &WhyState, on_ask:
         playhead.pause_at(next.anomaly.at, Callback::from(move |()| !drag.get()));
     }
 
-    let Some(standing) = notice::current(&notices, &run.moves, run.reached) else { return Why::default() };
-    let is_paused = !playhead.is_playing && playhead.at == standing.anomaly.at;
-    if is_paused && run.is_live {
+    let standing = notice::current(&notices, &run.moves, run.reached).map(|notice| {
+        let is_paused = !playhead.is_playing && playhead.at == notice.anomaly.at;
+        let caveat = session.config.caveat(&run.systems[notice.system], &notice.anomaly);
+        StandingNotice { notice, is_paused, caveat, run, layout, playhead, on_ask }
+    });
+    if standing.as_ref().is_some_and(|standing| standing.is_paused) && run.is_live {
         state.paused_run.replace(Some(run_identity(&session.config.to_query())));
     }
-    notice_parts(standing, is_paused, run, layout, playhead, on_ask)
+
+    match standing {
+        Some(standing) if surprises.is_none() => standing.parts(),
+        Some(standing) if standing.is_paused => standing.brief_parts(),
+        _ if surprises.is_some() => Why { beside_result: ask_about_latest(run, on_ask), ..Why::default() },
+        _ => Why::default(),
+    }
 }
 
-/// Renders the notice of an anomaly, with its "Why?" button. `is_paused` says whether the playhead rests there.
-fn notice_parts(
-    Notice { system, anomaly, pauses }: Notice,
-    is_paused: bool,
+/// Renders the button that asks about the latest anomaly, if there has been one since the user's last move.
+fn ask_about_latest(run: &RunOnScreen, on_ask: &Callback<Subject>) -> Option<Html> {
+    let system = 0;
+    let last_move = run.moves.iter().rfind(|at| **at <= run.reached).copied();
+    let latest = run.systems[system].anomalies().iter().rfind(|anomaly| anomaly.at <= run.reached)?;
+    (Some(latest.at) > last_move).then(|| ask_button("why-beside", run, system, *latest, on_ask))
+}
+
+fn ask_button(
+    class: &'static str,
     run: &RunOnScreen,
-    layout: &LabLayout,
-    playhead: &Playhead,
+    system: usize,
+    anomaly: Anomaly,
     on_ask: &Callback<Subject>,
-) -> Why {
+) -> Html {
     let facts = run.systems[system].clone();
-    let wording = Wording { facts: &facts, names: run.names, is_live: run.is_live };
-    let term = wording.term(&anomaly);
-    let statement = wording.statement(&anomaly);
-
-    let in_system = run.titles.get(system).map(|title| format!(" ({title})")).unwrap_or_default();
-    let lead_in = if is_paused {
-        format!("[{}](term:{}){in_system}:", capitalised(term.text.to_owned()), term.id)
-    } else if anomaly.kind.is_failure() {
-        // The statement of a failure already names it.
-        format!("Earlier{in_system}:")
-    } else {
-        format!("Earlier, a [{}](term:{}){in_system}:", term.text, term.id)
-    };
-
     let onclick =
         on_ask.reform(move |_| Subject { system, facts: facts.clone(), op: anomaly.op, anomaly: Some(anomaly) });
-    let ask_button = html! { <button type="button" class="primary" {onclick}>{ "Why?" }</button> };
-    // Only the first notice of a kind pauses, and at the end of a run there is nothing to resume.
-    let is_paused_by_notice = is_paused && pauses && playhead.at < playhead.end;
-    let notice = html! {
-        <div class="why-notice">
-            <p class="say"><b>{ with_terms(&lead_in) }</b>{ " " }{ with_terms(&statement) }</p>
-            <p class="hidden-name" hidden={!is_paused_by_notice}>{ "The run is paused." }</p>
-            <div class="why-offer">
-                { ask_button.clone() }
-                { resume_button(playhead, is_paused_by_notice) }
-                <div class="if-roomy">{ pause_switch(playhead) }</div>
-            </div>
-        </div>
-    };
+    html! { <button type="button" {class} {onclick}>{ "Why?" }</button> }
+}
 
-    Why {
-        caption: is_paused_by_notice.then(|| format!("Paused at the first {}.", term.text)),
-        offer: (is_paused_by_notice && layout.room.tab().is_some()).then_some(ask_button),
-        notice: Some(notice),
-        ..Why::default()
+/// The notice that stands, on its page.
+struct StandingNotice<'a> {
+    notice: Notice,
+    /// Whether the playhead rests at its anomaly.
+    is_paused: bool,
+    caveat: Option<&'static str>,
+    run: &'a RunOnScreen,
+    layout: &'a LabLayout,
+    playhead: &'a Playhead,
+    on_ask: &'a Callback<Subject>,
+}
+
+impl StandingNotice<'_> {
+    /// Renders the notice with its buttons.
+    fn parts(&self) -> Why {
+        let ask_button = self.ask_button("primary");
+        let notice = html! {
+            <div class="why-notice">
+                { self.words() }
+                <div class="why-offer">
+                    { ask_button.clone() }
+                    { resume_button(self.playhead, self.has_paused_run()) }
+                    <div class="if-roomy">{ pause_switch(self.playhead) }</div>
+                </div>
+            </div>
+        };
+
+        let is_out_of_sight = self.layout.room.tab().is_some();
+        Why {
+            caption: self.caption(),
+            offer: (self.has_paused_run() && is_out_of_sight).then_some(ask_button),
+            notice: Some(notice),
+            ..Why::default()
+        }
+    }
+
+    /// Renders the notice for a panel that is full of read-outs. Its buttons stand beside those and beside the caption.
+    fn brief_parts(&self) -> Why {
+        let term = self.wording().term(&self.notice.anomaly);
+        Why {
+            caption: self.has_paused_run().then(|| format!("Paused at this {}.", term.text)),
+            offer: Some(resume_button(self.playhead, self.has_paused_run())),
+            notice: Some(html! { <div class="why-notice">{ self.words() }</div> }),
+            beside_result: Some(self.ask_button("why-beside primary")),
+            ..Why::default()
+        }
+    }
+
+    fn wording(&self) -> Wording<'_> {
+        Wording { facts: &self.run.systems[self.notice.system], names: self.run.names, is_live: self.run.is_live }
+    }
+
+    /// Returns whether the notice has paused the run. Only the first of a kind does, and none does at the end of a run.
+    fn has_paused_run(&self) -> bool {
+        self.is_paused && self.notice.pauses && self.playhead.at < self.playhead.end
+    }
+
+    fn caption(&self) -> Option<String> {
+        let term = self.wording().term(&self.notice.anomaly);
+        self.has_paused_run().then(|| format!("Paused at the first {}.", term.text))
+    }
+
+    fn ask_button(&self, class: &'static str) -> Html {
+        ask_button(class, self.run, self.notice.system, self.notice.anomaly, self.on_ask)
+    }
+
+    fn words(&self) -> Html {
+        let Notice { system, anomaly, .. } = &self.notice;
+        let term = self.wording().term(anomaly);
+        let mut statement = self.wording().statement(anomaly);
+        statement.extend(self.caveat.map(|caveat| format!(" {caveat}")));
+
+        let in_system = self.run.titles.get(*system).map(|title| format!(" ({title})")).unwrap_or_default();
+        let lead_in = if self.is_paused {
+            format!("[{}](term:{}){in_system}:", capitalised(term.text.to_owned()), term.id)
+        } else if anomaly.kind.is_failure() {
+            // The statement of a failure already names it.
+            format!("Earlier{in_system}:")
+        } else {
+            format!("Earlier, a [{}](term:{}){in_system}:", term.text, term.id)
+        };
+
+        html! {
+            <>
+                <p class="say"><b>{ with_terms(&lead_in) }</b>{ " " }{ with_terms(&statement) }</p>
+                <p class="hidden-name" hidden={!self.has_paused_run()}>{ "The run is paused." }</p>
+            </>
+        }
     }
 }
 

@@ -66,6 +66,8 @@ pub struct Why {
     /// A button for the caption's row, while the notice is out of sight.
     pub(super) offer: Option<Html>,
     pub(super) notice: Option<Html>,
+    /// A button that follows the lab's result, in place of a notice.
+    pub(super) beside_result: Option<Html>,
     pub(super) inquiry: Option<Html>,
     pub(super) steps: Option<Html>,
     pub(super) switch: Option<Html>,
@@ -84,6 +86,10 @@ impl Why {
     pub fn fill<'a>(&self, mut slots: PageSlots<'a>) -> PageSlots<'a> {
         slots.anomaly.clone_from(&self.notice);
         slots.inquiry.clone_from(&self.inquiry);
+        if let Some(result) = &mut slots.controls.result {
+            let button = self.beside_result.clone().map(|button| html! { <div data-unspoken="">{ button }</div> });
+            *result = html! { <>{ result.clone() }{ for button }</> };
+        }
         slots.clock = self.steps.clone().or(slots.clock);
         slots.controls.settings =
             html! { <>{ slots.controls.settings }{ self.switch.clone().unwrap_or_else(placeholder) }</> };

@@ -160,7 +160,7 @@ fn changes(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>) -> 
             <p class="why-aside if-roomy">{ "Press a change to replay the run with it." }</p>
             { settings }
             <p class="why-aside" hidden={no_remedy.is_none()}>{ dynamic_text(no_remedy.unwrap_or_default()) }</p>
-            <h3 class="why-aside">{ dynamic_text(cause.unwrap_or_else(|| "The latest faults".to_owned())) }</h3>
+            <h3 class="why-aside" hidden={cause.is_none()}>{ dynamic_text(cause.unwrap_or_default()) }</h3>
             { removals }
         </div>
     }
@@ -178,8 +178,12 @@ fn change_list(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>,
     let mut rows = Vec::new();
     for (index, change) in reruns.changes.iter().enumerate() {
         let kind = if change.candidate == Candidate::Removal { ChangeKind::Removal } else { ChangeKind::Setting };
-        if change.is_offered && kind == listed {
-            rows.push(change_row(props, reruns, index, findings.map(|findings| &findings.outcomes[index])));
+        let outcome = findings.map(|findings| &findings.outcomes[index]);
+
+        // A fault without which it still happens has nothing to teach.
+        let has_mattered = outcome.is_some_and(|outcome| outcome.verdict != Verdict::NotEnough);
+        if change.is_offered && kind == listed && (kind == ChangeKind::Setting || has_mattered) {
+            rows.push(change_row(props, reruns, index, outcome));
         }
     }
     html! { <ul class="why-changes" hidden={rows.is_empty()}>{ for rows }</ul> }

@@ -1,9 +1,9 @@
 //! The quorum lab: leaderless replication with N, R and W.
 //!
 //! - `settings` maps the URL to a configuration, with quorums counted by replicas, by votes or as sets
-//! - `run` simulates `live` and `finite` runs, works out the quorums' `analysis`, `load` and `latency`, and words the
-//!   `report`
-//! - `picture` lays out the shared cluster picture, and adds the hints to it
+//! - `run` simulates `live` and `finite` runs, works out the quorums' `analysis`, `load`, `latency` and `prices`, and
+//!   words the `report`
+//! - `picture` lays out the shared cluster picture, adds the hints to it, and has the `read_outs`
 //! - `view` is the page, with its `controls` and with what `play` adds
 //! - `tabs` has the `theory` and the sampled `metrics`, and `problems` sets exam problems
 

@@ -44,6 +44,8 @@ pub const LATENCY_HINT: &str = "5ms, 2ms..8ms (uniform), exp 5ms (exponential), 
 pub const ROUND_TRIPS_LABEL: &str = "Latency of each replica, in ms";
 pub const ROUND_TRIPS_HINT: &str =
     "The round trips to A, B, C, …, such as 4 70 160. They replace the message latency. See Working for the result.";
+pub const DISTANCE_LABEL: &str = "Distance to the nearest and the farthest replica";
+pub const DISTANCE_HINT: &str = "One way, such as 5ms..45ms, or off. Ana is nearest to A, and Ben to the last replica. It replaces the message latency.";
 pub const LOSS_LABEL: &str = "Lost messages, in percent";
 pub const DUPLICATION_LABEL: &str = "Duplicated messages, in percent";
 pub const FIFO_LABEL: &str = "Messages can overtake each other";

@@ -288,7 +288,8 @@ impl Canvas {
 
         let own_parts = self.own_parts(index, at, layout, &snapshot, annotations);
         let messages = messages.unwrap_or_else(|| draw::messages(panel, layout, at));
-        let drawing_with = |own_parts| drawing(layout, snapshot, own_parts, messages, utterances);
+        let rings = draw::rings(panel, layout, at);
+        let drawing_with = |own_parts| drawing(layout, snapshot, rings, own_parts, messages, utterances);
         let lighting = self.lighting(index);
         let is_spotlight_elsewhere = lighting.is_none() && self.spotlight.is_some();
         let drawing = match lighting {
@@ -348,10 +349,11 @@ impl Canvas {
     }
 }
 
-/// Stacks the links and servers, a lab's `own` parts, the messages and the clients.
+/// Stacks the clients' rings, the links and servers, a lab's `own` parts, the messages and the clients.
 fn drawing(
     layout: &Rc<ClusterLayout>,
     snapshot: Rc<ClusterSnapshot>,
+    rings: Html,
     own: Html,
     messages: Html,
     utterances: Vec<Utterance>,
@@ -362,7 +364,7 @@ fn drawing(
     // Screen readers get the description instead of these loose letters and numbers.
     html! {
         <>
-            <g aria-hidden="true">{ topology }</g>
+            <g aria-hidden="true">{ rings }{ topology }</g>
             { own }
             <g aria-hidden="true">{ messages }{ clients }</g>
         </>

@@ -19,6 +19,9 @@ const EARLY: &str = " It began under the earlier settings.";
 /// Follows a crash that the settings on the screen did not govern.
 const TOO_SOON: &str = " The new setting did not apply yet, because an earlier request was still pending.";
 
+/// How long the sentence about a user's action stays before a digest replaces it.
+const ACTION_READING_TIME: Tick = Tick::from_millis(100);
+
 /// How a lab's caption is worded.
 #[derive(Clone, Copy)]
 pub struct CaptionOptions {
@@ -84,6 +87,19 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
         }
         Subject::Action(action) => action.describe(model, options.describe_change) + aftermath(instant, action),
         Subject::Nothing => options.hint.to_owned(),
+    }
+}
+
+/// Returns the caption of a playing run that has a digest, or `None` if it has none.
+pub fn digest_caption(instant: &Instant, describe_change: DescribeChange) -> Option<String> {
+    let ClusterRun { model, actions, .. } = instant.run;
+    let (since, sentence) = model.panels.first()?.digest.entry_at(instant.at)?;
+
+    // A fault with which the run starts is no news.
+    let action = actions.iter().rfind(|action| Tick::ZERO < action.at && action.at <= instant.at);
+    match action {
+        Some(action) if *since < action.at + ACTION_READING_TIME => Some(action.describe(model, describe_change)),
+        _ => Some(sentence.clone()),
     }
 }
 

@@ -63,7 +63,8 @@ pub struct ClientHistory {
 }
 
 impl CompletedOp {
-    fn new(op: usize, operation: &Operation, anomaly: Option<Anomaly>, newest: &TimeSeries<i64>) -> CompletedOp {
+    fn new(facts: &RunFacts, op: usize, anomaly: Option<Anomaly>, newest: &TimeSeries<i64>) -> CompletedOp {
+        let operation = &facts.operations()[op];
         let is_read = !operation.action.is_write();
         let status = if is_read && anomaly.is_some_and(|anomaly| anomaly.kind == AnomalyKind::StaleRead) {
             OpStatus::Anomaly
@@ -77,7 +78,11 @@ impl CompletedOp {
             op,
             client: operation.client,
             is_read,
-            values: if is_read { read_values(operation) } else { [Some(written_value(operation)), None] },
+            values: if is_read {
+                read_values(operation, facts.initial_value())
+            } else {
+                [Some(written_value(operation)), None]
+            },
             newest: newest.at(operation.invoked).copied().unwrap_or_default(),
             anomaly,
             status,
@@ -113,7 +118,7 @@ pub fn client_history(
     refusal: Speech,
 ) -> ClientHistory {
     let operations = facts.operations();
-    let newest = newest_acknowledged(operations);
+    let newest = newest_acknowledged(operations, facts.initial_value());
 
     let mut bubbles = SpeechBuilder::default();
     let mut ops_and_results: Vec<(CompletedOp, ClientResult)> = Vec::new();
@@ -122,7 +127,7 @@ pub fn client_history(
         bubbles.say(client, operation.invoked, request_speech(operation));
         let Some(returned) = operation.returned else { continue };
 
-        let completed = CompletedOp::new(op, operation, anomaly, &newest);
+        let completed = CompletedOp::new(facts, op, anomaly, &newest);
         let has_refusal = anomaly.is_some_and(|anomaly| anomaly.is_refused);
         let (response, caption) = describe_response(facts, &completed);
         bubbles.say(client, returned, if has_refusal { refusal } else { response });
@@ -175,7 +180,7 @@ fn problems_by_op(facts: &RunFacts) -> Vec<Problems> {
 }
 
 /// Returns the greatest value acknowledged so far, over time.
-fn newest_acknowledged(operations: &[Operation]) -> TimeSeries<i64> {
+fn newest_acknowledged(operations: &[Operation], initial: i64) -> TimeSeries<i64> {
     let mut acked: Vec<(Tick, i64)> = Vec::new();
     for operation in operations.iter().filter(|operation| operation.outcome.is_done()) {
         if let (Command::Write(value), Some(returned)) = (&operation.action, operation.returned) {
@@ -185,7 +190,8 @@ fn newest_acknowledged(operations: &[Operation]) -> TimeSeries<i64> {
     sort_by_time(&mut acked, |(at, _)| *at);
 
     let mut newest = TimeSeries::default();
-    let mut greatest = 0;
+    let mut greatest = initial;
+    newest.push(Tick::ZERO, initial);
     for (at, value) in acked {
         greatest = greatest.max(value);
         newest.push(at, greatest);
@@ -206,8 +212,8 @@ fn written_value(operation: &Operation) -> i64 {
     if let Command::Write(value) = &operation.action { Value::number(Some(value)) } else { 0 }
 }
 
-/// Returns the newest one or two values that a read saw, the older first. A read of nothing gives 0.
-fn read_values(operation: &Operation) -> [Option<i64>; 2] {
+/// Returns the newest one or two values that a read saw, the older first. A read of nothing gives the `initial` value.
+fn read_values(operation: &Operation, initial: i64) -> [Option<i64>; 2] {
     let mut seen: Vec<i64> = Vec::new();
     for value in operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))) {
         seen.insert(seen.partition_point(|other| *other <= value), value);
@@ -216,7 +222,7 @@ fn read_values(operation: &Operation) -> [Option<i64>; 2] {
     match seen[..] {
         [.., older, newer] => [Some(older), Some(newer)],
         [only] => [Some(only), None],
-        [] => [Some(0), None],
+        [] => [Some(initial), None],
     }
 }
 

@@ -20,6 +20,9 @@ use crate::ui::icon::{LINK, SCISSORS};
 use crate::ui::memo::memo;
 use crate::viz::shapes::{Point, Rect, circle, coord, curve_path, rounded_rect, translate};
 
+/// In a row, a narrower server has no menu, which would take the presses that are meant to crash it.
+const MENU_WIDTH_MIN: f64 = 50.0;
+
 /// Identifies a clickable element of the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TargetId {
@@ -61,7 +64,8 @@ pub fn hit_targets(
 
     let servers = || (0..).zip(&layout.servers);
     all.extend(servers().map(|(server, rect)| server_target(server, *rect, snapshot.is_down(server), layout)));
-    all.extend(servers().map(|(server, rect)| menu_target(server, *rect, layout)));
+    let with_menu = servers().filter(|(_, rect)| layout.style != PictureStyle::Row || rect.size.0 >= MENU_WIDTH_MIN);
+    all.extend(with_menu.map(|(server, rect)| menu_target(server, *rect, layout)));
 
     if has_client_menus {
         let clients = (0..).zip(&layout.clients);
@@ -88,7 +92,9 @@ fn link_target(index: usize, link: &LinkCurve, is_broken: bool, layout: &Cluster
 
 /// Returns the three dots at the top right corner of a server's box.
 fn menu_target(server: u8, rect: Rect, layout: &ClusterLayout) -> HitTarget {
-    let inset = if layout.is_in_pixels() {
+    let inset = if layout.style == PictureStyle::Row {
+        (if layout.is_narrow { 8.5 } else { 13.0 }, 10.0)
+    } else if layout.is_in_pixels() {
         (if layout.style == PictureStyle::Column { 19.0 } else { 11.0 }, 5.5)
     } else if rect.is_flat() {
         (9.0, -8.0)
@@ -220,7 +226,7 @@ fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
     match hit.id {
         TargetId::Server(index) => {
             let rect = layout.servers[usize::from(index)];
-            let margin = if rect.size.1 < 30.0 { 2.0 } else { 5.0 };
+            let margin = if rect.size.1 < 30.0 || rect.size.0 < 40.0 { 2.0 } else { 5.0 };
             let size = (rect.size.0 + 2.0 * margin, rect.size.1 + 2.0 * margin);
             rounded_rect("", (rect.left() - margin, rect.top() - margin), size, 5)
         }

@@ -38,6 +38,7 @@ fn hop(record: &MessageRecord, glyph: MessageGlyph, is_write: bool, steps: &[Ste
         glyph,
         is_write,
         is_used: false,
+        moot_from: None,
     }
 }
 

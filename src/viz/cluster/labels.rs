@@ -2,7 +2,8 @@
 
 use yew::prelude::*;
 
-use super::layout::ClusterLayout;
+use super::draw::text_width;
+use super::layout::{ClusterLayout, PictureStyle};
 use super::snapshot::ClusterSnapshot;
 use super::view_model::{Participant, Speech};
 use crate::viz::shapes::{Point, bezier_point, coord, translate};
@@ -105,10 +106,33 @@ fn has_detour(layout: &ClusterLayout, snapshot: &ClusterSnapshot, link: usize) -
 /// Renders labels at their anchors. Unless `is_interactive`, they are plain text.
 pub fn render_labels(labels: &[Label], layout: &ClusterLayout, is_interactive: bool) -> Html {
     let font_size = layout.small_font();
-    let label = |label: &Label| {
-        Some(pill(label.term, position(label.anchor, layout)?, font_size, layout.size.0, is_interactive))
-    };
-    html! { <g>{ for labels.iter().filter_map(label) }</g> }
+    let pills = placed(labels, layout).into_iter().map(|PlacedLabel { term, from_x, at }| {
+        pill(term, (from_x.midpoint(at.0), at.1), font_size, layout.size.0, is_interactive)
+    });
+    html! { <g>{ for pills }</g> }
+}
+
+/// A label that belongs to everything from `from_x` to the point `at`.
+struct PlacedLabel {
+    term: &'static Term,
+    from_x: f64,
+    at: Point,
+}
+
+/// Places the labels. Neighbours in a row share one if their equal labels would overlap.
+fn placed(labels: &[Label], layout: &ClusterLayout) -> Vec<PlacedLabel> {
+    let mut placed: Vec<PlacedLabel> = Vec::new();
+    for &Label { term, anchor } in labels {
+        let Some(at) = position(anchor, layout) else { continue };
+        let width = text_width(term.text, layout.small_font()) + layout.small_font() * 1.2;
+        let overlaps = |last: &PlacedLabel| last.at.1 == at.1 && (at.0 - last.at.0).abs() < width;
+
+        match placed.last_mut() {
+            Some(last) if layout.style == PictureStyle::Row && last.term == term && overlaps(last) => last.at = at,
+            _ => placed.push(PlacedLabel { term, from_x: at.0, at }),
+        }
+    }
+    placed
 }
 
 /// Returns the centre of the label at an anchor, or `None` if the layout does not draw that part.

@@ -14,6 +14,8 @@ pub enum PictureStyle {
     /// Boxes anywhere, in a picture that is scaled down to fit.
     #[default]
     Free,
+    /// Replicas in a row, with a band around each quorum.
+    Row,
     /// Replicas in a column, with room for quorum badges.
     Column,
     /// Servers on the two sides of a partition.
@@ -27,6 +29,7 @@ impl PictureStyle {
     pub fn class(self) -> &'static str {
         match self {
             PictureStyle::Free => "people-picture",
+            PictureStyle::Row => "people-picture in-pixels replica-row",
             PictureStyle::Column => "people-picture in-pixels replica-column",
             PictureStyle::Sides => "people-picture in-pixels two-sides",
             PictureStyle::Logs => "people-picture in-pixels replica-logs",
@@ -36,6 +39,8 @@ impl PictureStyle {
 
 /// The height of a lane's title band.
 pub const BAND_HEIGHT: f64 = 22.0;
+/// The radius of the ring around a client whose scale is 1.
+pub const RING_RADIUS: f64 = 46.0;
 
 /// The geometry of one cluster view.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -45,6 +50,8 @@ pub struct ClusterLayout {
     pub style: PictureStyle,
     /// Whether the system is drawn under a title band, with any others above or below it.
     pub is_lane: bool,
+    /// Whether each client stands in a ring that shows its wait.
+    pub has_rings: bool,
     /// Indexed by client number; `None` for a client that is not drawn.
     pub clients: Vec<Option<ClientSlot>>,
     pub servers: Vec<Rect>,

@@ -27,6 +27,7 @@ pub mod layout;
 pub mod recorded;
 pub mod requests;
 pub mod rift;
+mod row;
 pub mod seats;
 pub mod snapshot;
 pub mod spotlight;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::hops::to_participant;
 use super::labels::{self, Anchor, Label, Term, Tone};
-use super::layout::{Bubble, ClientSlot, ClusterLayout};
+use super::layout::{Bubble, ClientSlot, ClusterLayout, PictureStyle};
 use super::view_model::Participant;
 use crate::viz::shapes::{Rect, curve_path, rounded_rect};
 
@@ -111,8 +111,7 @@ impl Lighting for Spotlight {
         let mut boxes: Vec<Rect> = Vec::new();
         for (server, rect) in (0..).zip(&layout.servers) {
             if self.lights(Participant::Server(server)) {
-                let room = if rect.size.1 < 40.0 { 4.0 } else { MARGIN };
-                boxes.push(Rect::new(rect.centre, (rect.size.0 + 2.0 * MARGIN, rect.size.1 + room)));
+                boxes.push(server_box(*rect, layout));
                 boxes.extend(layout.arms.iter().filter(|arm| arm.overlaps(*rect, (0.0, 0.0))));
             }
         }
@@ -127,6 +126,16 @@ impl Lighting for Spotlight {
         let links = layout.links.iter().filter(|link| self.lights_link(link.ends)).map(|link| curve_path(link.curve));
         dimmed(drawing, &boxes, links.collect())
     }
+}
+
+/// Returns a box around a server and its badges.
+fn server_box(rect: Rect, layout: &ClusterLayout) -> Rect {
+    let (width, height) = rect.size;
+    if layout.style == PictureStyle::Row {
+        return Rect::new(rect.centre, (width + 6.0, height + 2.0 * MARGIN));
+    }
+    let room = if height < 40.0 { 4.0 } else { MARGIN };
+    Rect::new(rect.centre, (width + 2.0 * MARGIN, height + room))
 }
 
 /// Returns a box around a client's avatar, and one around its bubble.

@@ -106,6 +106,8 @@ pub struct MessageHop {
     pub is_write: bool,
     /// Whether this reply contributed to a client's result.
     pub is_used: bool,
+    /// The time from which nobody waits for it, because its request has ended.
+    pub moot_from: Option<Tick>,
 }
 
 /// A server's displayed state at one time.
@@ -145,7 +147,7 @@ pub struct Speech {
     pub term: Option<&'static Term>,
 }
 
-/// The second line of a speech bubble, which describes an anomaly.
+/// The second line of a speech bubble, which describes an anomaly or a wait.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum SecondLine {
     #[default]
@@ -153,6 +155,14 @@ pub enum SecondLine {
     ShouldBe(i64),
     /// The newer value that the client had already read.
     After(i64),
+    /// How many replicas have answered, of those that the request needs.
+    Progress {
+        kind: QuorumKind,
+        n_answered: u8,
+        n_needed: u8,
+    },
+    /// How long the request took.
+    Took(Tick),
 }
 
 /// The outcome of an operation from the client's point of view.
@@ -276,6 +286,10 @@ pub struct Panel {
     pub labels: TimeSeries<Vec<Label>>,
     /// Sentences about events that no client sees, such as an election. The caption shows them.
     pub narration: TimeSeries<String>,
+    /// A sentence for each round of a run that is too fast to follow event by event. It is the caption while the run plays.
+    pub digest: TimeSeries<String>,
+    /// The wait that fills a client's ring.
+    pub timeout: Tick,
     /// Stretches how long messages stay visible, for slow protocols. Zero counts as 1.
     pub time_scale: u64,
     /// The servers' names in captions; empty for letters.
@@ -317,6 +331,47 @@ pub struct Quorums {
     pub read: Vec<u8>,
     /// The replicas for which a hint counted towards the write.
     pub hinted: Vec<u8>,
+    /// The servers that are expected to complete the write quorum, and the read quorum.
+    pub awaited: [Vec<u8>; 2],
+}
+
+/// One of the two quorums.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum QuorumKind {
+    Write,
+    Read,
+}
+
+impl QuorumKind {
+    pub const BOTH: [QuorumKind; 2] = [QuorumKind::Write, QuorumKind::Read];
+}
+
+/// How a server belongs to a quorum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Membership {
+    Answered,
+    Awaited,
+}
+
+impl Quorums {
+    /// Returns the servers whose answers have arrived.
+    pub fn answered(&self, kind: QuorumKind) -> &[u8] {
+        match kind {
+            QuorumKind::Write => &self.write,
+            QuorumKind::Read => &self.read,
+        }
+    }
+
+    pub fn membership(&self, kind: QuorumKind, server: u8) -> Option<Membership> {
+        if self.answered(kind).contains(&server) {
+            return Some(Membership::Answered);
+        }
+        self.awaited[kind as usize].contains(&server).then_some(Membership::Awaited)
+    }
+
+    pub fn is_in_both(&self, server: u8) -> bool {
+        QuorumKind::BOTH.iter().all(|kind| self.membership(*kind, server).is_some())
+    }
 }
 
 /// Later than any run.
@@ -414,7 +469,8 @@ impl ClientResult {
 impl MessageHop {
     /// Returns the hop with all its times mapped.
     pub fn map_times(&self, to: impl Fn(Tick) -> Tick) -> MessageHop {
-        MessageHop { sent: to(self.sent), due: to(self.due), lost: self.lost.map(&to), ..*self }
+        let [lost, moot_from] = [self.lost, self.moot_from].map(|time| time.map(&to));
+        MessageHop { sent: to(self.sent), due: to(self.due), lost, moot_from, ..*self }
     }
 }
 

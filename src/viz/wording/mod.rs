@@ -19,7 +19,7 @@ use crate::viz::names::Names;
 pub struct Wording<'a> {
     pub facts: &'a RunFacts,
     pub names: Names,
-    /// Whether the run is live. Its values then count up from 0, and the user has caused its faults.
+    /// Whether the run is live. Its values then count up, and the user has caused its faults.
     pub is_live: bool,
 }
 
@@ -72,7 +72,8 @@ impl Wording<'_> {
     /// Names what an operation saw: `7`, `7 and 8`, `nothing`.
     fn got(&self, op: OpId) -> String {
         match self.values(op) {
-            values if values.is_empty() => if self.is_live { "0" } else { "nothing" }.to_owned(),
+            values if values.is_empty() && self.is_live => self.facts.initial_value().to_string(),
+            values if values.is_empty() => "nothing".to_owned(),
             values => join_words(&values, "and"),
         }
     }

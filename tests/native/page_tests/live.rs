@@ -2,7 +2,8 @@
 
 use std::marker::PhantomData;
 
-use faultline::lab_kit::cluster_page::dispatch::{ActionTime, live_actions};
+use faultline::lab_kit::cluster_page::dispatch::ActionTime;
+use faultline::lab_kit::cluster_page::restart::actions_on_run;
 use faultline::lab_kit::live::{LiveLab, user_actions};
 use faultline::lab_kit::page_state::{Action, PageState};
 use faultline::lab_kit::sim::live_params::{config_at, phases};
@@ -56,7 +57,8 @@ fn pressable<C: LiveLab>(scene: &C, at: Tick) -> Vec<Fault> {
 }
 
 fn act<C: LiveLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> PageState<C> {
-    let actions = live_actions(state, ActionTime { at, now: at }, kind, false);
+    let model = C::simulate(&phases(state.scene()), at);
+    let actions = actions_on_run(state, &model, ActionTime { at, now: at }, kind, false);
     actions.into_iter().fold(state.clone(), |state, action| state.reduce(action))
 }
 

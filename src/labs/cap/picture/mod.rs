@@ -3,6 +3,7 @@
 pub mod description;
 pub mod layout;
 pub mod measures;
+pub mod read_outs;
 pub mod rule;
 pub mod staging;
 pub mod triangle;
@@ -28,7 +29,12 @@ impl LivePicture for CapConfig {
             PictureNeeds { n_systems: model.panels.len(), is_narrow, has_triangle: true, has_meter: is_bank },
         );
         let (x, y) = layout.rifts[0].ends[1];
-        ClusterLayout { partition_links: Some(self.partition()), partition_knob: Some((x, y - 10.0)), ..layout }
+        ClusterLayout {
+            partition_links: Some(self.partition()),
+            partition_knob: Some((x, y - 10.0)),
+            has_rings: !is_bank,
+            ..layout
+        }
     }
 
     fn overlay(context: &OverlayContext) -> Html {

@@ -5,6 +5,7 @@ pub mod challenge;
 pub mod finite;
 mod live;
 pub mod numbers;
+pub mod prices;
 pub mod register;
 pub mod verdict;
 mod why;

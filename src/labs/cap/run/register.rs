@@ -116,14 +116,11 @@ fn run_system<P: Explainable<Message: Essential>>(
     protocol: P,
     until: Tick,
 ) -> SystemRun {
-    // A refusal must arrive before its client gives up.
-    let client_timeout = config.timeout + CLIENT_DELAY + CLIENT_DELAY + Tick::MILLISECOND;
+    let client_timeout = client_timeout(config);
     let n_clients = 2;
     let setup =
         Setup { n_replicas: LIVE_NODES, ..with_clients(config.setup(), n_clients, CLIENT_DELAY, client_timeout) };
-    // Each request has a slot of its own, which outlasts the client's timeout.
-    let slot = client_timeout + Tick::from_millis(3);
-    let phases = [Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(slot) }];
+    let phases = [Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(slot(config)) }];
 
     let mut servers = vec![TimeSeries::default(); LIVE_NODES.into()];
     let run = play(&setup, &phases, until, &mut |snapshot| {
@@ -146,10 +143,26 @@ fn run_system<P: Explainable<Message: Essential>>(
         newest: history.newest,
         requests: history.requests,
         speech: history.speech,
+        timeout: client_timeout,
         facts: Some(facts.clone()),
         ..Panel::default()
     };
     SystemRun { side, panel, ops, facts, trace }
+}
+
+/// Returns how long a client waits. A refusal must arrive before it gives up.
+fn client_timeout(config: &CapConfig) -> Tick {
+    config.timeout + CLIENT_DELAY + CLIENT_DELAY + Tick::MILLISECOND
+}
+
+/// Returns the time that each request has to itself, which outlasts the client's timeout.
+fn slot(config: &CapConfig) -> Tick {
+    client_timeout(config) + Tick::from_millis(3)
+}
+
+/// Returns the time from one of Ana's writes to the next.
+pub fn round_length(config: &CapConfig) -> Tick {
+    slot(config) + slot(config)
 }
 
 /// Returns whether a message is drawn.

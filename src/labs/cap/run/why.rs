@@ -35,8 +35,16 @@ impl Explained for CapConfig {
     }
 
     fn theorem(&self, case: &Case) -> Option<String> {
-        let applies = self.show == Show::Only(Side::Cp) && !case.anomaly.kind.is_failure();
-        applies.then(|| "Every request goes through a majority, and any two majorities share a server.".to_owned())
+        let theorem = match (self.show, case.anomaly.kind.is_failure()) {
+            (Show::Only(Side::Cp), false) => {
+                "Every request goes through a majority, and any two majorities share a server."
+            }
+            (Show::Only(Side::Ap), true) => {
+                "A running server answers from its own copy, so it never waits for another."
+            }
+            _ => return None,
+        };
+        Some(theorem.to_owned())
     }
 
     fn rule(&self, case: &Case) -> Option<&'static str> {

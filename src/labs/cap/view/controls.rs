@@ -6,9 +6,12 @@ use yew::prelude::*;
 use crate::content::ViewOption;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::Lockable;
+use crate::lab_kit::controls::read_out::ReadOut;
 use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::live::UserActionKind;
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
+use crate::labs::cap::picture::read_outs::read_outs;
 use crate::labs::cap::run::verdict::{connected_groups, has_cut_link, is_partitioned};
 use crate::labs::cap::settings::{CapConfig, LIVE_NODES, Show, Side, Workload};
 use crate::ui::text_field::InputValue;
@@ -18,11 +21,21 @@ use crate::viz::cluster::view_model::NEVER;
 pub fn controls(session: &Session<CapConfig>) -> Controls {
     let config = &session.config;
     let has_amount = config.scenario.live.until.is_some() && config.workload == Workload::Bank;
-    Controls::default()
+    let controls = Controls::default()
         .with("side", system_switch(session))
         .with("network", network_switch(session))
         .basic_fields(session, if has_amount { &["each"] } else { &[] })
-        .with_n_main(if session.mode().has_view(ViewOption::SystemOnly) { 1 } else { 3 })
+        .with_n_main(if session.mode().has_view(ViewOption::SystemOnly) { 1 } else { 3 });
+    Controls { lacks_working: true, ..controls }
+}
+
+/// Like [`controls`], with the price of the chosen system in Play. The story lets the student find that first.
+pub fn priced_controls(session: &Session<CapConfig>) -> Controls {
+    let read_outs = if *session.mode() == Mode::Play { read_outs(&session.config) } else { None };
+    let Some(read_outs) = read_outs else { return controls(session) };
+
+    let prices = html! { <div class="read-outs">{ for read_outs.iter().map(ReadOut::view) }</div> };
+    Controls { is_priced: true, ..controls(session).with_first("prices", prices) }
 }
 
 /// Renders the choice of CP, AP or both.

@@ -2,7 +2,7 @@
 
 mod controls;
 
-use self::controls::controls;
+use self::controls::{controls, priced_controls};
 use super::run::finite::{card_run, finite_run};
 use super::settings::CapConfig;
 use super::tabs;
@@ -19,7 +19,7 @@ pub static PAGE: ClusterSpec<CapConfig> =
 
 lazy_rest! {
     static REST: ClusterRest<CapConfig> = cap_rest(ClusterRest {
-        controls,
+        controls: priced_controls,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,

@@ -16,7 +16,8 @@ pub fn settings(config: &QuorumConfig) -> String {
         Counting::Sets(_) => "Each request waits for one of its listed quorums.".to_owned(),
     };
     let stand_ins = if config.is_sloppy() { " The quorums are sloppy." } else { "" };
-    format!("The system has {}. {quorums}{stand_ins}", pluralise(n.into(), "replica"))
+    let places = if config.distances.is_some() && n > 1 { ", in a row from Ana to Ben" } else { "" };
+    format!("The system has {}{places}. {quorums}{stand_ins}", pluralise(n.into(), "replica"))
 }
 
 /// Describes the cluster, and the hints that anybody holds.

@@ -1,8 +1,9 @@
-//! The quorum lab's picture: a column of replicas between the clients. A unit is a pixel.
+//! The quorum lab's layouts: the shared row, and a column for whatever the row has no room for. A unit is a pixel.
 //!
-//! A request fans out from its coordinator's arm, or from the client if that coordinates for itself.
+//! In the column, a request fans out from its coordinator's arm, or from the client if that coordinates for itself.
 
 use crate::labs::quorum::run::catch_up::CatchUp;
+use crate::labs::quorum::settings::QuorumConfig;
 use crate::viz::cluster::cast::{Cast, Route};
 use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, PictureStyle, elbow};
@@ -59,6 +60,44 @@ const ROW_GAP_MIN: f64 = 4.0;
 /// How far from a server's middle the link of a client without an arm ends, as a share of the server's height.
 const OFF_CENTRE: f64 = 0.36;
 
+/// The least width of a replica in the row that has a note, such as its votes.
+const NOTED_WIDTH_MIN: f64 = 44.0;
+
+/// Lays out a live run as a row, or returns `None` if that has no room for its replicas, their notes or their hints.
+pub fn row_layout(config: &QuorumConfig, catch_up: &CatchUp, is_narrow: bool) -> Option<ClusterLayout> {
+    let has_two_notes = !config.votes().is_empty() && config.has_round_trips();
+    if config.has_hints || has_two_notes {
+        return None;
+    }
+    let mut layout = ClusterLayout::row(config.n, is_narrow)?;
+    if config.has_notes() && layout.servers[0].size.0 < NOTED_WIDTH_MIN {
+        return None;
+    }
+
+    if catch_up.transfers.times().next().is_some() {
+        link_servers(&mut layout, |_, from, to| top_arc(from, to));
+    }
+    Some(layout)
+}
+
+/// Returns the curve above the row from one server to a later one.
+fn top_arc(from: Rect, to: Rect) -> [Point; 4] {
+    let start = (from.right() - 6.0, from.top());
+    let end = (to.left() + 6.0, to.top());
+    let height = 24.0 + (end.0 - start.0) / 8.0;
+    [start, (start.0, start.1 - height), (end.0, end.1 - height), end]
+}
+
+/// Adds a quiet link between any two servers that have none.
+fn link_servers(layout: &mut ClusterLayout, curve: fn(&ClusterLayout, Rect, Rect) -> [Point; 4]) {
+    let servers = layout.servers.clone();
+    for (one, from) in (0..).zip(&servers) {
+        for (other, to) in (0..).zip(&servers).skip(usize::from(one) + 1) {
+            layout.add_quiet_link(Server(one), Server(other), curve(layout, *from, *to));
+        }
+    }
+}
+
 /// Lays out a run without spares or hints.
 pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
     cluster_layout(cast, cast.n_servers, &CatchUp::default(), is_narrow)
@@ -81,7 +120,7 @@ pub fn cluster_layout(cast: &Cast, n: u8, catch_up: &CatchUp, is_narrow: bool) -
         column.add_fan(route.server, edge);
     }
     if !cast.routes.is_empty() || catch_up.transfers.times().next().is_some() {
-        column.link_remaining_servers();
+        link_servers(&mut column.layout, side_arc);
     }
 
     // Only a rift is a partition: a client's cut link does not split the replicas.
@@ -292,15 +331,6 @@ impl Column<'_> {
                 mark_at: 0.62,
                 ..LinkCurve::new(Server(coordinator), Server(server), curve)
             });
-        }
-    }
-
-    fn link_remaining_servers(&mut self) {
-        for one in 0..self.cast.n_servers {
-            for other in one + 1..self.cast.n_servers {
-                let curve = side_arc(&self.layout, self.server(one), self.server(other));
-                self.layout.add_quiet_link(Server(one), Server(other), curve);
-            }
         }
     }
 }

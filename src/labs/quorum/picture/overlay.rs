@@ -1,15 +1,19 @@
-//! What the quorum lab adds to its column of replicas: the shelves of hints, and the arrow of a transfer.
+//! What the quorum lab adds to its picture: the shelves of hints, the arrow of a transfer, and the halo of a late write.
 
 use yew::prelude::*;
 
 use super::layout::SHELF_HEIGHT;
-use crate::lab_kit::live::{ClusterLayout, Participant, Rect, ValueStyle, server_list};
+use crate::lab_kit::live::{
+    ClusterLayout, MessageGlyph, MessageHop, OpStatus, Participant, Rect, ValueStyle, server_list,
+};
 use crate::labs::quorum::run::catch_up::{CatchUp, Holder, Shelf, Transfer};
 use crate::viz::cluster::canvas::OverlayContext;
-use crate::viz::cluster::draw::{card_grid, quorum_tag};
+use crate::viz::cluster::draw::{card_grid, message_position, quorum_tag};
+use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::TextCard;
-use crate::viz::shapes::{arrowhead, centred_rect, centred_text, curve_path};
+use crate::viz::shapes::{arrowhead, centred_rect, centred_text, circle, curve_path};
 
+const HALO_RADIUS: f64 = 28.0;
 const CARD_HEIGHT: f64 = 16.0;
 /// The width that a shelf keeps for its words, to the left of its card.
 const WORDS_WIDTH: f64 = 60.0;
@@ -21,8 +25,28 @@ pub fn overlay(context: &OverlayContext) -> Html {
         <>
             <g aria-hidden="true">{ for catch_up.holders.iter().filter_map(|holder| shelves(holder, context)) }</g>
             <g>{ for transfer.and_then(|transfer| arrow(transfer, context.layout)) }</g>
+            <g>{ for overtaken_writes(context) }</g>
         </>
     }
+}
+
+/// Highlights the writes that the stale read in Ben's bubble has overtaken, because they are its cause.
+fn overtaken_writes(context: &OverlayContext) -> Vec<Html> {
+    let &OverlayContext { run, layout, snapshot, at, is_asking, .. } = context;
+    let instant = Instant::at(run, at, is_asking);
+    let latest = instant.results().last();
+    let Some(read) = latest.filter(|read| read.status == OpStatus::Anomaly && instant.is_current(read)) else {
+        return Vec::new();
+    };
+
+    let panel = &run.model.panels[0];
+    let is_overtaken = |hop: &MessageHop| {
+        let is_to_quorum = matches!(hop.to, Participant::Server(server) if snapshot.quorums.read.contains(&server));
+        is_to_quorum && hop.sent < read.invoked && matches!(hop.glyph, MessageGlyph::Value(_))
+    };
+    let hops = panel.hops_near(at, panel.timeout + panel.timeout).map(|(_, hop)| hop).filter(|hop| is_overtaken(hop));
+    let positions = hops.filter_map(|hop| message_position(hop, layout, at));
+    positions.map(|position| circle("overtaken", position, HALO_RADIUS * layout.symbol_scale())).collect()
 }
 
 /// Draws the shelves under a server or a client.

@@ -74,7 +74,7 @@ pub fn measures() -> Table<QuorumConfig, QuorumResults> {
     });
     table.parsed("latency", "lnkd-disk", parse_latency, |config, _, latency| {
         let latency = latency.to_string();
-        let is_met = !config.has_round_trips() && config.latency.to_string() == latency;
+        let is_met = !config.has_own_latencies() && config.latency.to_string() == latency;
         Condition::new(report::goal_latency(&latency), is_met)
     });
 

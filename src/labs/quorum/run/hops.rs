@@ -3,14 +3,15 @@
 use faultline_model::history::Value;
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::leaderless::{Message, Version, WithOptions};
+use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
 use super::coordinators::Coordinators;
 use crate::lab_kit::live::{MessageGlyph, MessageHop, Participant, ValueCard, ValueStyle, lost_at};
 
 /// Returns the messages among the clients' coordinators and the servers.
-pub fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators) -> Vec<MessageHop> {
-    trace.messages().filter_map(|(record, payload)| hop(trace, record, payload, coordinators)).collect()
+pub fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators, initial: i64) -> Vec<MessageHop> {
+    trace.messages().filter_map(|(record, payload)| hop(trace, record, payload, coordinators, initial)).collect()
 }
 
 fn hop(
@@ -18,14 +19,24 @@ fn hop(
     record: &MessageRecord,
     payload: &Payload<Message>,
     coordinators: Coordinators,
+    initial: i64,
 ) -> Option<MessageHop> {
     let Payload::Peer(message) = payload else { return None };
     let (from, to) = participants(record, coordinators)?;
-    let (glyph, is_write) = message_glyph(message)?;
+    let (glyph, is_write) = message_glyph(message, initial)?;
 
     let is_used = matches!(message, Message::Fetched { task, .. } if reaches_read(trace, record, *task));
     let lost = lost_at(record, &trace.steps);
-    Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used })
+    let moot_from = if lost.is_none() { moot_from(trace, record, message) } else { None };
+    Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used, moot_from })
+}
+
+/// Returns when a message's request ended, if that was before it arrived. A value still matters to its replica.
+fn moot_from(trace: &Trace<WithOptions>, record: &MessageRecord, message: &Message) -> Option<Tick> {
+    let (Message::Stored { task, .. } | Message::Fetch { task, .. } | Message::Fetched { task, .. }) = message else {
+        return None;
+    };
+    trace.operations.get(task.0 as usize)?.returned.filter(|returned| *returned < record.due)
 }
 
 /// Returns whether a reply is delivered in time. One that arrives after the read has returned is not used.
@@ -35,7 +46,9 @@ fn reaches_read(trace: &Trace<WithOptions>, reply: &MessageRecord, read: OpId) -
 }
 
 /// Returns a message's glyph, and whether it belongs to a write.
-fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
+fn message_glyph(message: &Message, initial: i64) -> Option<(MessageGlyph, bool)> {
+    let card =
+        |versions| MessageGlyph::Value(ValueCard { value: number(versions, initial), style: ValueStyle::Latest });
     Some(match message {
         Message::Store { versions, .. }
         | Message::Keep { versions, .. }
@@ -49,13 +62,9 @@ fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
     })
 }
 
-fn card(versions: &[Version]) -> MessageGlyph {
-    MessageGlyph::Value(ValueCard { value: number(versions), style: ValueStyle::Latest })
-}
-
-/// Returns the highest value of these versions, or 0 if there are none.
-pub fn number(versions: &[Version]) -> i64 {
-    versions.iter().map(|version| Value::number(Some(&version.value))).max().unwrap_or_default()
+/// Returns the highest value of these versions, or the `initial` one if there are none.
+pub fn number(versions: &[Version], initial: i64) -> i64 {
+    versions.iter().map(|version| Value::number(Some(&version.value))).max().unwrap_or(initial)
 }
 
 /// Returns a message's sender and receiver as drawn, or `None` if it is between a client and its own coordinator.

@@ -2,58 +2,38 @@
 
 use std::rc::Rc;
 
-use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing, play_timed};
+use faultline_model::closed_loop::play_timed;
 use faultline_model::explain::{Elections, RunFacts};
-use faultline_model::maths::latency::Latency;
-use faultline_model::protocols::leaderless::{Conflicts, Repair, Version, WithOptions};
+use faultline_model::protocols::leaderless::{Version, WithOptions};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
-use faultline_model::world::Setup;
 
-use super::ClosedForm;
+use super::awaited::with_awaited;
 use super::catch_up::CatchUp;
 use super::coordinators::{Coordinators, SERVERS_MAX};
 use super::goals::COUNTERS;
 use super::hops::{hops, number};
-use super::report;
-use super::rounds::{self, Coordinator, QuorumTrace, marks};
+use super::live_setup::BEN;
+use super::rounds::{self, Coordinator, QuorumTrace, digest, marks, with_progress};
 use crate::lab_kit::live::{
-    ClientHistory, CompletedOp, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MONOTONIC_READS, Panel,
-    Participant, READ_WRITE_GUARANTEES, REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle, client_history,
-    explain_from_facts, participant_name, trace_fingerprint, with_clients,
+    ClientHistory, CompletedOp, Counter, LiveRun, LiveViewModel, LiveWords, Panel, Participant, REFUSED, ServerView,
+    TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, participant_name, trace_fingerprint,
 };
-use crate::lab_kit::sim::live_params::config_at;
+use crate::lab_kit::sim::scenario::SimConfig;
 use crate::labs::quorum::settings::QuorumConfig;
-use crate::labs::quorum::strings;
-use crate::platform::query_values::parse_builtin;
 use crate::ui::format::pluralise;
 use crate::viz::cluster::view_model::{AnyTrace, LabData, TextCard};
 use crate::viz::time_order::sort_by_time;
 
-const ANA: u8 = 0;
-const BEN: u8 = 1;
+/// A message stays in the picture for three times this long, for each unit of the time scale.
+const FLIGHT_PER_SCALE: Tick = Tick::from_millis(20);
 
 const DISJOINT_WRITES: &str = "Both writes are saved, but their quorums do not [overlap](term:quorum-overlap). \
                                Ben’s write succeeded without any replica that had confirmed Ana’s.";
 
-/// The strings of a run in which Ben writes too.
-const TWO_WRITERS: &LiveStrings = &LiveStrings {
-    rows: &["Ana saved", "Ben saved", "You"],
-    label: "Ana and Ben take turns to write to the replicas",
-    ..*<QuorumConfig as LiveWords>::STRINGS
-};
-
-/// A run with a longer round trip plays faster, or a request would take many seconds on screen.
-const NEAR_MAX: Tick = Tick::from_millis(30);
-const FAR: &LiveStrings = &LiveStrings { time_scale: 5, ..*<QuorumConfig as LiveWords>::STRINGS };
-const TWO_WRITERS_FAR: &LiveStrings = &LiveStrings { time_scale: FAR.time_scale, ..*TWO_WRITERS };
-
 /// With more replicas, a note stands inside its server, where there is room for only one.
 const TWO_NOTES_N_MAX: u8 = 4;
-
-/// The time that a server spends on a message. One that missed a write has less to do, so it replies first.
-const WORK: Tick = Tick::from_micros(1_200);
 
 impl LiveRun for QuorumConfig {
     const COUNTERS: &'static [Counter] = COUNTERS;
@@ -65,13 +45,14 @@ impl LiveRun for QuorumConfig {
         let setup = config.live_setup(coordinators);
 
         let mut catch_up = CatchUp::default();
-        let mut servers = initial_servers(coordinators);
+        let mut servers = initial_servers(coordinators, config.initial);
         let run = play_timed(&setup, &phases, until, config.timing(coordinators), &mut |snapshot| {
             let participant = coordinators.participant(snapshot.replica);
             catch_up.observe(snapshot.at, participant, snapshot.state);
             if let Participant::Server(server) = participant {
                 let versions = snapshot.state.stored().next().map_or(&[][..], |(_, versions)| versions);
-                servers[usize::from(server)].push(snapshot.at, server_view(versions, snapshot.is_up, coordinators));
+                let view = server_view(versions, snapshot.is_up, coordinators, config.initial);
+                servers[usize::from(server)].push(snapshot.at, view);
             }
         });
 
@@ -82,10 +63,23 @@ impl LiveRun for QuorumConfig {
 
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
         let trace = Rc::new(run.trace);
-        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
-        let mut model = view_model(trace, facts, servers, catch_up, &quorums, coordinators);
-        model.panels[0].time_scale = config.strings().time_scale;
-        model
+        let facts = RunFacts::from_live(trace.clone(), &phases, Elections::default());
+        let facts = Rc::new(facts.with_initial_value(config.initial));
+        let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases: &quorums, facts: &facts };
+        let rounds = rounds.rounds();
+
+        let hops = hops(&trace, coordinators, config.initial);
+        view_model(Simulated { trace, facts, rounds, catch_up }, Panel { hops, servers, ..Panel::default() }, configs)
+    }
+
+    fn restarting_keys(&self) -> &'static [&'static str] {
+        // Without distances, a slider still writes `set`, as in released links.
+        if self.distances.is_some() { Self::TIMED_KEYS } else { &[] }
+    }
+
+    fn carry_over(&mut self, newest: i64) -> Tick {
+        self.initial = newest;
+        Tick::ZERO
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
@@ -93,80 +87,25 @@ impl LiveRun for QuorumConfig {
     }
 }
 
-impl LiveWords for QuorumConfig {
-    const STRINGS: &'static LiveStrings = &LiveStrings {
-        rows: &["Ana saved", "Ben got", "You"],
-        label: "Ana writes to the replicas, and Ben reads from them",
-        hint: "Press a server to crash it, or a link to cut it.",
-        guarantees: &[READ_WRITE_GUARANTEES[0], MONOTONIC_READS, READ_WRITE_GUARANTEES[2]],
-        has_wide_marks: false,
-        explains_every_result: false,
-        time_scale: 1,
-    };
-
-    fn strings(&self) -> &'static LiveStrings {
-        match (self.ben_writes, self.round_trips.slowest() > NEAR_MAX) {
-            (false, false) => Self::STRINGS,
-            (false, true) => FAR,
-            (true, false) => TWO_WRITERS,
-            (true, true) => TWO_WRITERS_FAR,
-        }
-    }
-
-    fn play_prompt(&self) -> Option<&'static str> {
-        self.ben_writes.then_some("Ana and Ben take turns to write. Press a server to crash it, or a link to cut it.")
-    }
-
-    fn explain_settings(&self) -> String {
-        let has_overlap = self.r + self.w > self.n;
-        let plays_worst_case = self.has_head_start() && self.scenario.live.until.is_some();
-
-        if has_overlap && self.is_sloppy() {
-            strings::SLOPPY_OVERLAP.to_owned()
-        } else if has_overlap {
-            "Every read [overlaps](term:quorum-overlap) every completed write.".to_owned()
-        } else if plays_worst_case {
-            format!("A read can be [stale](term:stale-read). {}", strings::WORST_CASE)
-        } else {
-            "A read need not overlap the last write, so it can be [stale](term:stale-read).".to_owned()
-        }
-    }
-
-    fn describe_change(key: &str, value: &str) -> (String, String) {
-        let s = if value == "1" { "" } else { "s" };
-        let (sentence, name) = match key {
-            "r" => (format!("A read now needs {value} repl{}.", if value == "1" { "y" } else { "ies" }), "R"),
-            "w" => (format!("A write now needs {value} confirmation{s}."), "W"),
-            _ => (format!("Writes now go to {value} replica{s}."), "N"),
-        };
-        (sentence, format!("{name} = {value}"))
-    }
-
-    fn report_details(&self, _: &LiveViewModel, now: Tick) -> String {
-        let last = config_at(self, now);
-        report::quorum_report(&last, &ClosedForm::new(&last)) + "\n"
-    }
-}
-
-/// Returns a series for every server that a run can have, each starting up and empty.
-fn initial_servers(coordinators: Coordinators) -> Vec<TimeSeries<ServerView>> {
+/// Returns a series for every server that a run can have, each starting up and with the `initial` value.
+fn initial_servers(coordinators: Coordinators, initial: i64) -> Vec<TimeSeries<ServerView>> {
     let mut servers = vec![TimeSeries::default(); SERVERS_MAX.into()];
     let is_up = true;
     for server in &mut servers {
-        server.push(Tick::ZERO, server_view(&[], is_up, coordinators));
+        server.push(Tick::ZERO, server_view(&[], is_up, coordinators, initial));
     }
     servers
 }
 
-/// Returns the view of a replica. Before its first write, it has the 0 that a read returns. Siblings name their writers.
-fn server_view(versions: &[Version], is_up: bool, coordinators: Coordinators) -> ServerView {
+/// Returns the view of a replica. Before its first write, it has the `initial` value. Siblings name their writers.
+fn server_view(versions: &[Version], is_up: bool, coordinators: Coordinators, initial: i64) -> ServerView {
     let mut view = ServerView { is_down: !is_up, ..ServerView::default() };
     let sibling = |version: &Version| TextCard {
         caption: participant_name(coordinators.participant(version.stamp.replica)).to_owned(),
         ..TextCard::new(&version.value, ValueStyle::Latest)
     };
     match versions {
-        [] | [_] => view.cards.push(Some(ValueCard { value: number(versions), style: ValueStyle::Latest })),
+        [] | [_] => view.cards.push(Some(ValueCard { value: number(versions, initial), style: ValueStyle::Latest })),
         _ => view.values = versions.iter().map(sibling).collect(),
     }
     view
@@ -188,42 +127,8 @@ fn with_notes(server: u8, views: &TimeSeries<ServerView>, phases: &[(Tick, Quoru
     noted
 }
 
-/// Returns the workload: Ana writes, then Ben reads or writes as soon as she has her response.
-fn workload(coordinators: Coordinators, config: &QuorumConfig) -> Round {
-    let ana = RoundRequest {
-        client: ANA,
-        whom: RequestTarget::Replica(coordinators.0 + ANA),
-        key: parse_builtin("x"),
-        request: Request::Count,
-        after: None,
-        pause: Tick::ZERO,
-    };
-    let ben = RoundRequest {
-        client: BEN,
-        whom: RequestTarget::Replica(coordinators.0 + BEN),
-        key: ana.key,
-        request: if config.ben_writes { Request::Count } else { Request::Read },
-        after: Some(0),
-        pause: Tick::from_millis(2),
-    };
-
-    let time_scale = config.strings().time_scale;
-    Round {
-        turns: vec![ana, ben],
-        pause: Tick::from_millis(4 * time_scale),
-        period: Tick::from_millis(30 * time_scale),
-        work: if config.has_head_start() { WORK } else { Tick::ZERO },
-        n_workers: coordinators.0,
-    }
-}
-
 impl QuorumConfig {
-    /// Returns whether a replica that has missed a write replies sooner. Given round trips stay exact.
-    fn has_head_start(&self) -> bool {
-        !self.is_race_fair && !self.has_round_trips()
-    }
-
-    fn has_notes(&self) -> bool {
+    pub fn has_notes(&self) -> bool {
         self.n_active_spares() > 0 || !self.votes().is_empty() || self.has_round_trips()
     }
 
@@ -240,88 +145,60 @@ impl QuorumConfig {
         }
         notes
     }
+}
 
-    /// Returns the phase of a live run that has these settings.
-    fn phase(&self, from: Tick, coordinators: Coordinators) -> Phase<WithOptions> {
-        Phase { from, protocol: self.live_protocol(coordinators), round: workload(coordinators, self) }
-    }
+/// A run, and what has been read from its trace.
+struct Simulated {
+    trace: Rc<Trace<WithOptions>>,
+    facts: Rc<RunFacts>,
+    rounds: Vec<rounds::Round>,
+    catch_up: CatchUp,
+}
 
-    fn timing(&self, coordinators: Coordinators) -> Timing {
-        let mut timing = Timing::default();
-        timing.stream_id = coordinators.stream_ids(self.n);
-        timing.work_max = self.work_max();
-        timing
-    }
+/// Builds the view model around a `panel` that has its servers and messages. `configs` lists the settings over time.
+fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) -> LiveViewModel {
+    let Simulated { trace, facts, rounds, catch_up } = run;
+    let config = &configs[0].1;
+    let tells_times = config.has_own_latencies();
 
-    fn live_protocol(&self, coordinators: Coordinators) -> WithOptions {
-        let mut protocol = self.protocol();
-        protocol.inner.spares = self.n_active_spares();
-        protocol.inner.timeout = self.live_timeout();
-        protocol.options.first_client = Some(coordinators.0);
-        protocol
-    }
+    let system_index = 0;
+    let n_clients = 2;
+    let ClientHistory { ops, mut results, requests, speech, newest } =
+        client_history(&facts, system_index, n_clients, |client| client, REFUSED);
+    let speech = (0..).zip(&speech).map(|(client, said)| with_progress(said, &rounds, client, tells_times)).collect();
 
-    /// Returns how long a client waits in all. The timeout starts again when it turns to stand-ins, because a live
-    /// run's is too short for a second round trip.
-    fn live_timeout(&self) -> Tick {
-        if self.is_sloppy() { self.protocol().inner.hint_after + self.timeout } else { self.timeout }
-    }
-
-    fn live_setup(&self, coordinators: Coordinators) -> Setup {
-        let keeps_siblings = self.conflicts != Conflicts::LastWriteWins;
-        Setup {
-            n_replicas: coordinators.n_replicas(),
-            steps: self.scenario.steps.iter().map(|step| coordinators.redirect(step, keeps_siblings)).collect(),
-            ..with_clients(self.setup(), 2, Tick::ZERO, self.live_timeout() + Tick::from_millis(2))
+    let mut time_scale = config.strings().time_scale;
+    if let Some(distances) = config.distances {
+        time_scale = time_scale.max(distances.far().0.div_ceil(FLIGHT_PER_SCALE.0));
+        for result in &mut results {
+            result.wait = Some(result.returned - result.invoked);
         }
     }
 
-    /// Returns the most that [`WORK`] may delay a reply. It only decides who replies first, so repairs and duplicates
-    /// must not add up to a timeout.
-    fn work_max(&self) -> Tick {
-        let share = |n_trips: u64| Tick((self.timeout.0 - 1) / n_trips);
-        let spare_time = match self.latency {
-            Latency::Constant(max) | Latency::Uniform { max, .. } => {
-                let n_trips = if self.repair == Repair::WriteBack && share(2) > max + max { 2 } else { 1 };
-                Tick(share(n_trips).0.saturating_sub(2 * max.0))
-            }
-            _ => share(4),
-        };
-        spare_time.max(WORK + WORK)
+    let (mut quorums, mut overlaps) = marks(&rounds);
+    let mut sentences = TimeSeries::default();
+    if config.has_read_outs() {
+        quorums = with_awaited(&quorums, configs);
+        sentences = digest(&rounds, &ops, config);
+        // The bands show the overlap all the time, and its label would come and go in every round.
+        overlaps = TimeSeries::default();
     }
-}
 
-/// Builds the view model. `phases` lists the settings with the time from which they apply.
-fn view_model(
-    trace: Rc<Trace<WithOptions>>,
-    facts: Rc<RunFacts>,
-    servers: Vec<TimeSeries<ServerView>>,
-    catch_up: CatchUp,
-    phases: &[(Tick, &WithOptions)],
-    coordinators: Coordinators,
-) -> LiveViewModel {
-    let system_index = 0;
-    let n_clients = 2;
-    let ClientHistory { ops, results, requests, speech, newest } =
-        client_history(&facts, system_index, n_clients, |client| client, REFUSED);
-    let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases, facts: &facts }.rounds();
-    let (quorums, overlaps) = marks(&rounds);
-    let (_, initial_protocol) = phases[0];
-    let tells_times = !initial_protocol.options.round_trips.is_empty();
-
+    let panel = Panel {
+        requests,
+        speech,
+        newest,
+        quorums,
+        labels: catch_up.labels(&overlaps),
+        digest: sentences,
+        timeout: config.live_timeout(),
+        time_scale,
+        facts: Some(facts.clone()),
+        lab_data: LabData::new(catch_up),
+        ..panel
+    };
     LiveViewModel {
-        panels: vec![Panel {
-            hops: hops(&trace, coordinators),
-            servers,
-            requests,
-            speech,
-            newest,
-            quorums,
-            labels: catch_up.labels(&overlaps),
-            facts: Some(facts.clone()),
-            lab_data: LabData::new(catch_up),
-            ..Panel::default()
-        }],
+        panels: vec![panel],
         results,
         bands: Vec::new(),
         explain: explain_from_facts(facts, ops, move |completed| explain_success(&rounds, completed, tells_times)),
@@ -342,7 +219,9 @@ fn explain_success(rounds: &[rounds::Round], completed: &CompletedOp, tells_time
 
     let mut sentence = round.success();
     if tells_times && let Some(returned) = round.operation.returned {
-        sentence += &format!(" It took {}\u{a0}ms.", ms(returned - round.operation.invoked));
+        // A drawn latency has more digits than anybody wants to read.
+        let tenths = (returned - round.operation.invoked).0.saturating_add(50) / 100;
+        sentence += &format!(" It took {}\u{a0}ms.", ms(Tick(100 * tenths)));
     }
     Some(sentence)
 }
@@ -353,6 +232,7 @@ mod tests {
     use crate::lab_kit::live::OpStatus;
     use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::settings::setting::Config;
+    use crate::labs::quorum::strings;
     use crate::viz::cluster::view_model::Quorums;
 
     #[test]

@@ -1,6 +1,7 @@
 //! Evaluates a configuration: the simulated cluster, the closed forms and the Monte Carlo samples.
 
 pub mod analysis;
+mod awaited;
 pub mod catch_up;
 pub mod challenge;
 pub mod coordinators;
@@ -9,11 +10,15 @@ pub mod goals;
 mod hops;
 pub mod latency;
 mod live;
+mod live_setup;
+mod live_words;
 pub mod load;
 pub mod numbers;
+pub mod prices;
 pub mod report;
 pub mod rounds;
 mod stored;
+mod surprises;
 mod why;
 
 use std::cell::RefCell;
@@ -96,8 +101,8 @@ pub fn experiment(config: &QuorumConfig) -> Experiment {
 /// Returns the counterexample search for a property under these settings.
 pub fn search_spec(config: &QuorumConfig, property: Property) -> SearchSpec<WithOptions> {
     let mut spec = SearchSpec::new(config.protocol(), config.setup(), config.n, property);
-    if !config.counts_replicas() || config.has_round_trips() {
-        // Votes, sets and round trips tell the replicas apart, so one cannot stand for the others.
+    if !config.counts_replicas() || config.has_own_latencies() {
+        // Votes, sets and latencies tell the replicas apart, so one cannot stand for the others.
         spec.scope.special = first(config.n_replicas());
     }
     spec

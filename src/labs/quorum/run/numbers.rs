@@ -3,7 +3,7 @@
 use super::analysis::Analysis;
 use super::latency::Waits;
 use super::load::Figures;
-use super::{ClosedForm, experiment};
+use super::{ClosedForm, experiment, prices};
 use crate::lab_kit::descriptor::Numbers;
 use crate::lab_kit::live::{LiveRun, finite_counts, live_counts};
 use crate::lab_kit::sim::client_stats::ClientStats;
@@ -18,7 +18,8 @@ pub fn numbers(config: &QuorumConfig) -> Numbers {
     };
 
     let counts = counts.into_iter().map(|(key, n)| (key, n as f64));
-    let all = counts.chain(sizes(&last)).chain(closed_forms(&last)).chain(latencies(&last));
+    let prices = prices::reported(&last).into_iter().flat_map(|prices| prices.numbers());
+    let all = counts.chain(sizes(&last)).chain(closed_forms(&last)).chain(latencies(&last)).chain(prices);
     all.map(|(key, value)| (key.to_owned(), value)).collect()
 }
 

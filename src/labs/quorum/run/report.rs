@@ -7,7 +7,7 @@ use faultline_model::maths::quorum::min_overlap;
 use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
 
 use super::{ClosedForm, K_VALUES, consistent_anywhere, within_versions};
-use super::{analysis, load};
+use super::{analysis, load, prices};
 use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::labs::quorum::settings::QuorumConfig;
@@ -67,9 +67,10 @@ pub fn quorum_lines(config: &QuorumConfig, exact: &ClosedForm) -> Vec<(&'static 
     lines
 }
 
-/// Formats [`quorum_lines`] as plain text, without a final line break.
+/// Formats [`quorum_lines`] and the prices of any distances as plain text, without a final line break.
 pub fn quorum_report(config: &QuorumConfig, exact: &ClosedForm) -> String {
-    let lines = quorum_lines(config, exact).into_iter().map(|(label, value)| format!("{label}: {value}"));
+    let prices = prices::reported(config).into_iter().flat_map(|prices| prices.lines());
+    let lines = quorum_lines(config, exact).into_iter().chain(prices).map(|(label, value)| format!("{label}: {value}"));
     lines.collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
 

@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{AnomalyKind, Fact, Reason, RunFacts, Shortfall};
+use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Reason, RunFacts, Shortfall};
 use faultline_model::history::Command;
 use faultline_model::protocols::leaderless::Repair;
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
+use super::surprises::surprises;
 use crate::lab_kit::live::live_facts;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::why::{Case, Explained, Remedy, Rerun};
@@ -22,6 +23,9 @@ const UNFINISHED_WRITE: &str =
     "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N covers only completed writes. One in progress can come and go.";
 const SLOPPY: &str = "A [sloppy quorum](term:sloppy-quorum) counts stand-ins, so R\u{a0}+\u{a0}W\u{a0}>\u{a0}N does not guarantee an overlap.";
 const LAST_WRITE_WINS: &str = "Last write wins keeps one of two concurrent writes and discards the other.";
+const EARLIER_SETTINGS: &str = "That round began under the earlier settings.";
+const CHANGED_QUORUMS: &str = "You changed the quorums after this write had begun. \
+                               R\u{a0}+\u{a0}W\u{a0}>\u{a0}N covers only a write and a read under the same settings.";
 
 impl Explained for QuorumConfig {
     fn facts(&self) -> Vec<Rc<RunFacts>> {
@@ -32,7 +36,23 @@ impl Explained for QuorumConfig {
         Tick(4 * self.timeout.0).max(Tick::from_millis(100))
     }
 
+    fn lead_in(&self) -> Tick {
+        Tick::from_millis(if self.distances.is_some() { 45 } else { 8 })
+    }
+
+    fn surprises(&self, facts: &RunFacts) -> Option<Vec<Anomaly>> {
+        (self.is_live() && self.has_read_outs()).then(|| surprises(self, facts))
+    }
+
+    fn caveat(&self, facts: &RunFacts, anomaly: &Anomaly) -> Option<&'static str> {
+        self.has_changed_during(facts, anomaly).then_some(EARLIER_SETTINGS)
+    }
+
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
+        if let Some(latest) = self.overlapping_too_late(case) {
+            return vec![latest.keep_from_start()];
+        }
+
         let now = self.in_force(case.operation().invoked);
         let mut remedies = match case.anomaly.kind {
             AnomalyKind::StaleRead if now.is_sloppy() => {
@@ -84,6 +104,7 @@ impl Explained for QuorumConfig {
         match case.anomaly.kind {
             AnomalyKind::LostWrite | AnomalyKind::StaleRead if has_overwrite(case) => Some(LAST_WRITE_WINS),
             AnomalyKind::StaleRead if has_stand_in => Some(SLOPPY),
+            AnomalyKind::StaleRead if self.overlapping_too_late(case).is_some() => Some(CHANGED_QUORUMS),
             AnomalyKind::StaleRead if has_overlap == Some(false) => Some(NO_OVERLAP),
             AnomalyKind::NonMonotonicRead if has_overlap == Some(true) => {
                 Some(if has_failure { INCOMPLETE_WRITE } else { UNFINISHED_WRITE })
@@ -93,12 +114,34 @@ impl Explained for QuorumConfig {
     }
 
     fn remark(&self, case: &Case) -> Option<&'static str> {
-        let has_head_start = self.is_live() && !self.is_race_fair && case.anomaly.kind == AnomalyKind::StaleRead;
+        let has_head_start = self.is_live() && self.has_head_start() && case.anomaly.kind == AnomalyKind::StaleRead;
         has_head_start.then_some(strings::WORST_CASE)
     }
 }
 
 impl QuorumConfig {
+    /// Returns whether N, W or R changed after an anomaly's request, or the write that it missed, had begun.
+    fn has_changed_during(&self, facts: &RunFacts, anomaly: &Anomaly) -> bool {
+        let began = facts.operation(anomaly.witness.unwrap_or(anomaly.op)).invoked;
+        self.scenario.live.changes.iter().any(|change| began <= change.at && change.at <= anomaly.at)
+    }
+
+    /// Returns the settings at a stale read, if their quorums overlap but were chosen after the missed write had begun.
+    fn overlapping_too_late(&self, case: &Case) -> Option<QuorumConfig> {
+        let latest = self.in_force(case.anomaly.at);
+        let has_overlap = latest.counts_replicas() && !latest.is_sloppy() && latest.r + latest.w > latest.n;
+        let is_stale = case.anomaly.kind == AnomalyKind::StaleRead;
+        (is_stale && has_overlap && self.has_changed_during(case.facts, case.anomaly)).then_some(latest)
+    }
+
+    /// Returns the remedy that has these quorums for the whole run.
+    fn keep_from_start(&self) -> Remedy {
+        let QuorumConfig { n, w, r, .. } = *self;
+        let name = format!("N\u{a0}=\u{a0}{n}, W\u{a0}=\u{a0}{w} and R\u{a0}=\u{a0}{r} from the start");
+        let cost = "changing the quorums safely means copying the data first";
+        Remedy::new("n", n, name, cost).and("w", w).and("r", r)
+    }
+
     /// Returns the remedy that sets R or W.
     fn size(&self, key: &'static str, size: u8) -> Remedy {
         let name = format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase());

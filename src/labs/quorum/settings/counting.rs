@@ -1,6 +1,7 @@
 //! How the lab counts a quorum: by replicas, by votes or as sets, and the settings that depend on that.
 
 use faultline_model::quorum_system::{NOTATION_CHARS_MAX, Quorum, QuorumSystem, first, letters};
+use faultline_model::scenario::{Action, parse_steps};
 
 use super::{N_MAX, PreferredQuorums, QuorumConfig, STEPS};
 use crate::lab_kit::settings::setting::{Control, SettingValue, SliderSetting};
@@ -78,7 +79,7 @@ impl QuorumConfig {
             return;
         }
         (self.n, self.spares) = match &counting {
-            Counting::Replicas => (self.n.min(N_MAX), self.spares),
+            Counting::Replicas => (self.n.min(self.n_max()), self.spares),
             Counting::Votes(votes) => (votes.len() as u8, 0),
             Counting::Sets(sides) => (sides.iter().flatten().map(|sets| sets.quorum.n_replicas()).fold(1, u8::max), 0),
         };
@@ -109,6 +110,14 @@ pub fn apply_aliases(params: &mut QueryParams) {
     if tells_replicas_apart && !params.has("do") && !params.has("live") {
         params.imply("live", "on");
     }
+
+    // Distances are about Ana and Ben, so only requests of the link's own make it a finite scenario.
+    let has_distances = params.peek("distance").is_some_and(|text| !matches!(text, "" | "off"));
+    let steps = parse_steps(params.peek("do").unwrap_or_default()).0;
+    let has_requests = steps.iter().any(|step| matches!(step.deed, Action::Ask(_)));
+    if has_distances && !has_requests && !params.has("live") {
+        params.imply("live", "0");
+    }
 }
 
 fn looks_like_sets(text: &str) -> bool {
@@ -119,7 +128,7 @@ fn looks_like_sets(text: &str) -> bool {
 }
 
 /// The setting `live`. A link omits the default steps and `live=off`, so with votes, sets or round trips they need
-/// `live=no`.
+/// `live=no`. So does any finite scenario with distances.
 pub struct LiveSetting;
 
 impl SettingValue<QuorumConfig> for LiveSetting {
@@ -132,11 +141,8 @@ impl SettingValue<QuorumConfig> for LiveSetting {
         let has_votes_sets_or_round_trips = !config.counts_replicas() || config.has_round_trips();
         let is_finite = scenario.live.until.is_none();
         let has_default_steps = || steps_param(&scenario.steps, STEPS).is_none();
-        if has_votes_sets_or_round_trips && is_finite && has_default_steps() {
-            "no".to_owned()
-        } else {
-            live_setting::<QuorumConfig>().value.write(config)
-        }
+        let would_open_live = config.distances.is_some() || has_votes_sets_or_round_trips && has_default_steps();
+        if is_finite && would_open_live { "no".to_owned() } else { live_setting::<QuorumConfig>().value.write(config) }
     }
 
     fn control(&self, _: &QuorumConfig) -> Control {

@@ -1,18 +1,20 @@
 //! The quorum lab's settings and their URL parameters.
 
 pub mod counting;
+pub mod distance;
 mod round_trips;
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::{Latency, Leg};
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair, WithOptions};
+use faultline_model::protocols::leaderless::{Conflicts, Distances, Leaderless, Repair, WithOptions};
 use faultline_model::quorum_system::RoundTrips;
 use faultline_model::tick::Tick;
 use faultline_model::version::COUNTED_MAX;
 use faultline_model::world::Setup;
 
 use self::counting::{Counting, LiveSetting, SetsSetting, SizeSetting, VotesSetting};
+use self::distance::{DistanceSetting, InitialSetting};
 use self::round_trips::RoundTripsSetting;
 use super::strings;
 use crate::lab_kit::settings::setting::{
@@ -134,6 +136,10 @@ pub struct QuorumConfig {
     pub latency: Latency,
     /// Replaces `latency`, unless it is empty.
     pub round_trips: RoundTrips,
+    /// Replaces `latency`. There are then no `round_trips`.
+    pub distances: Option<Distances>,
+    /// The value that every replica holds when a live run starts.
+    pub initial: i64,
     pub repair: Repair,
     pub conflicts: Conflicts,
     pub has_hints: bool,
@@ -172,6 +178,8 @@ impl Default for QuorumConfig {
             counting: Counting::Replicas,
             latency: Latency::Uniform { min: Tick::from_millis(2), max: Tick::from_millis(8) },
             round_trips: RoundTrips::default(),
+            distances: None,
+            initial: 0,
             repair: Repair::Off,
             conflicts: Conflicts::LastWriteWins,
             has_hints: false,
@@ -211,7 +219,17 @@ impl QuorumConfig {
         protocol.options.respects_causality = self.respects_causality;
         protocol.options.quorums = (!self.counts_replicas()).then(|| self.quorums());
         protocol.options.round_trips = self.round_trips.clone();
+        protocol.options.distances = self.distances;
+        if let Some(distances) = self.distances {
+            // A replica that is only far away must not count as silent.
+            protocol.inner.hint_after = distances.slowest_write();
+        }
         protocol
+    }
+
+    /// Returns whether the sliders show their prices. Those are about a read after a write, on any W and any R replicas.
+    pub fn has_read_outs(&self) -> bool {
+        self.distances.is_some() && self.counts_replicas() && !self.is_sloppy() && !self.ben_writes
     }
 
     /// Returns the number of spares that can stand in for replicas, which takes hinted handoff.
@@ -248,7 +266,7 @@ impl QuorumConfig {
             is_fifo: self.is_fifo,
             ..NetworkSetup::default()
         };
-        if self.has_round_trips() {
+        if self.has_own_latencies() {
             network.latency = Latency::Constant(Tick::ZERO);
             network.client_delay = Tick::ZERO;
         }
@@ -256,6 +274,7 @@ impl QuorumConfig {
         // Give anti-entropy and hinted handoff time to take effect.
         let for_sync = self.sync.map_or(Tick::ZERO, |period| Tick(6 * period.0));
         let settle = for_sync.max(Tick::from_millis(if self.has_hints { 60 } else { 10 }));
+        let slowest = self.distances.map_or(self.round_trips.slowest(), Distances::slowest_write);
 
         Setup {
             seed: self.scenario.seed,
@@ -263,7 +282,7 @@ impl QuorumConfig {
             n_clients: n_clients(&self.scenario.steps, 3),
             network,
             patience: Tick(2 * self.timeout.0),
-            settle: Tick(settle.0 + 2 * self.round_trips.slowest().0),
+            settle: Tick(settle.0 + 2 * slowest.0),
             steps: self.scenario.steps.clone(),
             ..Setup::default()
         }
@@ -302,11 +321,12 @@ impl Config for QuorumConfig {
         row("writes", strings::WRITE_SETS_LABEL, &SetsSetting(1)),
         row("reads", strings::READ_SETS_LABEL, &SetsSetting(0)).hint(strings::SETS_HINT),
         row("rtt", strings::ROUND_TRIPS_LABEL, &RoundTripsSetting).hint(strings::ROUND_TRIPS_HINT),
+        row("distance", strings::DISTANCE_LABEL, &DistanceSetting).hint(strings::DISTANCE_HINT),
         row(
             "n",
             strings::N_LABEL,
             &SizeSetting {
-                slider: SliderSetting { lens: N, min: 1, max: |_| N_MAX },
+                slider: SliderSetting { lens: N, min: 1, max: QuorumConfig::n_max },
                 conflict: |config| (!config.counts_replicas()).then_some("the votes or sets already decide N"),
             },
         ),
@@ -388,6 +408,7 @@ impl Config for QuorumConfig {
             &ChoiceSetting { lens: lens!(is_race_fair), choices: RACES, name: strings::race_name },
         )
         .advanced("network"),
+        state_row("initial", &InitialSetting),
         state_row("show", &ChoiceSetting { lens: lens!(open_panel), choices: PANELS, name: panel_name }),
         scenario::seed().advanced("network"),
         scenario::steps(),
@@ -412,10 +433,10 @@ impl Config for QuorumConfig {
     }
 
     /// A lock on R or W also covers its sets, and holds throughout a live run, in which a smaller N would reduce it.
-    /// A lock on the latency also covers the round trips.
+    /// A lock on the latency also covers the round trips and the distances.
     fn evades_lock(&self, before: &Self, key: &str) -> bool {
         if key == "lat" {
-            return self.round_trips != before.round_trips;
+            return self.round_trips != before.round_trips || self.distances != before.distances;
         }
         let Some(side) = ["r", "w"].iter().position(|it| *it == key) else { return false };
         let sizes = |config: &Self| -> Vec<u8> {
@@ -462,7 +483,7 @@ mod tests {
                 t: expected a time such as 10ms or 2s, not `-1`; used 5ms instead
                 do: step 1, `1 explode r2`: expected an action such as `crash r2`, not `explode`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
                 at: expected a time such as 10ms or 2s, not `x`; used the opening instead
-                color: this page has no such setting and ignored it; it knows live, votes, writes, reads, rtt, n, w, r, lat, repair, conflicts, hints, spares, sloppy, detect, causal, sync, timeout, loss, dup, fifo, node, t, ben, race, show, seed, do, at, set, trace"#]],
+                color: this page has no such setting and ignored it; it knows live, votes, writes, reads, rtt, distance, n, w, r, lat, repair, conflicts, hints, spares, sloppy, detect, causal, sync, timeout, loss, dup, fifo, node, t, ben, race, initial, show, seed, do, at, set, trace"#]],
         );
     }
 

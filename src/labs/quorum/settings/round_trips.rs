@@ -12,14 +12,19 @@ const ROUND_TRIP_MIN: Tick = Tick::from_micros(100);
 const ROUND_TRIP_MAX: Tick = Tick::SECOND;
 
 impl QuorumConfig {
-    /// Returns whether each replica has its own latency.
+    /// Returns whether `rtt` gives each replica a latency.
     pub fn has_round_trips(&self) -> bool {
         !self.round_trips.is_empty()
     }
 
+    /// Returns whether the replicas differ in their latencies, by round trips or by distances.
+    pub fn has_own_latencies(&self) -> bool {
+        self.has_round_trips() || self.distances.is_some()
+    }
+
     /// Returns whether the estimates of staleness and latency apply. They assume that all replicas are alike.
     pub fn is_sampled(&self) -> bool {
-        self.counts_replicas() && !self.has_round_trips()
+        self.counts_replicas() && !self.has_own_latencies()
     }
 }
 
@@ -29,6 +34,10 @@ pub struct RoundTripsSetting;
 impl SettingValue<QuorumConfig> for RoundTripsSetting {
     fn read(&self, config: &mut QuorumConfig, text: &str) -> Result<(), String> {
         let times = parse_round_trips(text)?;
+
+        if config.distances.is_some() && !times.is_empty() {
+            return Err("the replicas already have distances, so turn those off first".to_owned());
+        }
 
         let n = N_MAX.min(times.len() as u8);
         if config.counts_replicas() && n > config.n {

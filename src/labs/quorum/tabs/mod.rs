@@ -2,6 +2,7 @@
 
 pub mod metrics;
 mod sampling;
+mod scene_theory;
 mod staleness_curve;
 mod theory;
 mod theory_figures;

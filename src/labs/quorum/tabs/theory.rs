@@ -4,7 +4,8 @@ use faultline_model::maths::latency::Latency;
 use faultline_model::maths::wars::{Evaluated, Samples};
 use yew::prelude::*;
 
-use super::theory_figures::{StalenessPlot, overlap_figure, stale_percent};
+use super::scene_theory::Scene;
+use super::theory_figures::{StalenessPlot, overlap_figure, stale_percent, stale_share};
 use crate::lab_kit::layout::Tab;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::lab_kit::sections::theory::{Chapter, bar, chapters, figure_width, main_idea};
@@ -24,7 +25,7 @@ struct Sample {
     seed: u64,
 }
 
-/// The sample, unless the lab samples the same latencies itself.
+/// The sample of hard disks, unless the lab samples the same latencies itself.
 const OWN_SAMPLE: Sample = Sample { latency: HARD_DISKS.latency, n_trials: 20_000, seed: 1 };
 
 /// Servers with measured latencies. The chapters use these, because a constant latency would give no curve.
@@ -53,8 +54,9 @@ const SSDS: Hardware = Hardware {
     cost_note: "On SSDs, a replica takes as long for a write as for a read.",
 };
 
+/// Returns the servers to compare with. A scene with distances is so often stale that it needs the contrast of SSDs.
 fn hardware(config: &QuorumConfig) -> Hardware {
-    if config.latency == SSDS.latency { SSDS } else { HARD_DISKS }
+    if config.latency == SSDS.latency || config.distances.is_some() { SSDS } else { HARD_DISKS }
 }
 
 /// The samples for one N.
@@ -78,10 +80,11 @@ impl Trials {
 
 /// Returns what to sample. With the lab's own, the chapters agree with its tables and goals.
 fn sample(config: &QuorumConfig) -> Sample {
-    if config.latency == hardware(config).latency {
-        Sample { latency: config.latency, n_trials: run::N_TRIALS, seed: config.scenario.seed }
+    let latency = hardware(config).latency;
+    if config.latency == latency && config.distances.is_none() {
+        Sample { latency, n_trials: run::N_TRIALS, seed: config.scenario.seed }
     } else {
-        OWN_SAMPLE
+        Sample { latency, ..OWN_SAMPLE }
     }
 }
 
@@ -94,12 +97,16 @@ pub fn theory(page: &SimPage<QuorumConfig>) -> Html {
     let is_narrow = page.layout.viewport.is_narrow;
     let trials = TRIALS.with(|cache| cache.get_or_compute(&(config.n, sample(config)), Trials::new));
     let Some(own) = trials.samples.evaluate(config.n, config.r, config.w) else { return placeholder() };
-    let all = [
-        overlap(config, is_narrow),
-        staleness(config, &own, &trials.equal_quorums[0], is_narrow),
-        cost(config, &trials.equal_quorums),
-    ];
-    chapters(all)
+    let overlap = overlap(config, is_narrow);
+    let measured = staleness(config, &own, &trials.equal_quorums[0], is_narrow);
+
+    match Scene::new(config) {
+        Some(scene) => {
+            let measured = Chapter { title: "How often in one real data centre?", ..measured };
+            chapters([overlap, scene.staleness(is_narrow), measured, scene.cost()])
+        }
+        None => chapters([overlap, measured, cost(config, &trials.equal_quorums)]),
+    }
 }
 
 /// Renders the one chapter for votes and sets, to which the estimates of the others do not apply.
@@ -149,18 +156,21 @@ fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_nar
     let Hardware { latency, name, later_ms, grid_step, .. } = hardware(config);
     let has_overlap = config.r + config.w > config.n;
     let paragraphs = if has_overlap { never_stale(config, fastest) } else { sometimes_stale(config, own) };
-    let plot = StalenessPlot::new(figure_width(is_narrow), later_ms, grid_step, fastest);
+    let own = |after_ms| stale_share(own, after_ms);
+    let fastest = |after_ms| stale_share(fastest, after_ms);
+    let plot = StalenessPlot::new(figure_width(is_narrow), later_ms.into(), grid_step, &fastest);
+    let is_like_picture = config.latency == latency && config.distances.is_none();
 
     Chapter {
         part: "staleness",
         title: "How often is a read stale?",
         paragraphs,
-        figure: plot.view(config, own, fastest),
+        figure: plot.view(config, &own, &fastest, &[0.0, later_ms.into()]),
         note: dynamic_text(format!(
             "{} simulated requests with no faults. {} the picture above, they have the latencies of LinkedIn’s \
              servers with {name} (Bailis et al., 2012).",
             format_thousands(sample(config).n_trials.into()),
-            if config.latency == latency { "Like" } else { "Unlike" }
+            if is_like_picture { "Like" } else { "Unlike" }
         )),
     }
 }
@@ -200,12 +210,11 @@ fn sometimes_stale(config: &QuorumConfig, own: &Evaluated) -> Vec<String> {
 
 /// Explains what larger quorums cost. `equal_quorums` holds the trials for quorums of 1, 2 and so on.
 fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
-    let QuorumConfig { n, w, r, .. } = *config;
+    let QuorumConfig { w, r, .. } = *config;
     let write_p99s: Vec<f64> = equal_quorums.iter().map(|trials| trials.write_ms(P99_PER_MILLE).value_ms).collect();
     let read_p99s: Vec<f64> = equal_quorums.iter().map(|trials| trials.read_ms(P99_PER_MILLE).value_ms).collect();
     let longest = write_p99s.iter().chain(&read_p99s).copied().fold(0.0, f64::max);
 
-    let reads_wait_for_write_back = config.replicas_per_read() > r;
     Chapter {
         part: "latencies",
         title: "What a larger quorum costs",
@@ -216,17 +225,12 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
                 latency(write_p99s[usize::from(w - 1)]),
                 latency(read_p99s[usize::from(r - 1)])
             ),
-            format!(
-                "Writes survive {} (N\u{a0}−\u{a0}W), and reads survive {} ({}).",
-                report::crashes(n - w),
-                report::crashes(n - config.replicas_per_read()),
-                if reads_wait_for_write_back { "a write-back needs W too" } else { "N\u{a0}−\u{a0}R" }
-            ),
+            survived_crashes(config),
         ],
         figure: html! {
             <div class="pair">
-                { latency_bars("Write latency, 99th percentile", "W", &write_p99s, w, longest) }
-                { latency_bars("Read latency, 99th percentile", "R", &read_p99s, r, longest) }
+                { latency_bars("Write latency, 99th percentile", "W", &write_p99s, w, longest, latency) }
+                { latency_bars("Read latency, 99th percentile", "R", &read_p99s, r, longest, latency) }
             </div>
         },
         note: dynamic_text(if config.has_round_trips() {
@@ -237,10 +241,28 @@ fn cost(config: &QuorumConfig, equal_quorums: &[Evaluated]) -> Chapter {
     }
 }
 
+pub fn survived_crashes(config: &QuorumConfig) -> String {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let reads_wait_for_write_back = config.replicas_per_read() > r;
+    format!(
+        "Writes survive {} (N\u{a0}−\u{a0}W), and reads survive {} ({}).",
+        report::crashes(n - w),
+        report::crashes(n - config.replicas_per_read()),
+        if reads_wait_for_write_back { "a write-back needs W too" } else { "N\u{a0}−\u{a0}R" }
+    )
+}
+
 /// Draws a bar for each quorum size from 1, and marks the size `own`.
-fn latency_bars(title: &'static str, letter: &str, times_ms: &[f64], own: u8, longest_ms: f64) -> Html {
+pub fn latency_bars(
+    title: &'static str,
+    letter: &str,
+    times_ms: &[f64],
+    own: u8,
+    longest_ms: f64,
+    format_ms: fn(f64) -> String,
+) -> Html {
     let rows = (1..).zip(times_ms).map(|(size, ms): (u8, &f64)| {
-        let value = latency(*ms) + if size == own { " (yours)" } else { "" };
+        let value = format_ms(*ms) + if size == own { " (yours)" } else { "" };
         html! {
             <li class={classes!((size == own).then_some("own"))}>
                 <span>{ format!("{letter} = {size}") }</span>{ " " }{ bar(ms / longest_ms, value) }
@@ -254,7 +276,6 @@ fn latency_bars(title: &'static str, letter: &str, times_ms: &[f64], own: u8, lo
 mod tests {
     use super::*;
     use crate::lab_kit::settings::setting::Config;
-    use crate::labs::quorum::tabs::theory_figures::stale_share;
 
     #[test]
     fn a_scene_with_hard_disks_has_the_same_percentiles_as_its_goal() {

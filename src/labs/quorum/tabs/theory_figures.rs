@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::lab_kit::sections::theory::drawing;
 use crate::labs::quorum::settings::QuorumConfig;
-use crate::ui::format::{percent, pluralise};
+use crate::ui::format::{fixed, percent, pluralise};
 use crate::viz::cluster::draw::card;
 use crate::viz::cluster::view_model::{ValueCard, ValueStyle};
 use crate::viz::shapes::{coord, text};
@@ -105,6 +105,11 @@ pub fn stale_percent(trials: &Evaluated, after_ms: f64) -> String {
     rough_percent(stale_share(trials, after_ms))
 }
 
+fn mark_in_words(share: f64, after_ms: f64) -> String {
+    let time = if after_ms > 0.0 { format!("after {} ms", fixed(after_ms, 0)) } else { "at once".to_owned() };
+    format!("{} {time}", rough_percent(share))
+}
+
 fn rough_percent(share: f64) -> String {
     match share {
         0.0 | 0.05.. => percent(share, 0),
@@ -113,31 +118,34 @@ fn rough_percent(share: f64) -> String {
     }
 }
 
+/// The share of reads that are stale so many milliseconds after a write.
+pub type StaleShare<'a> = &'a dyn Fn(f64) -> f64;
+
 /// A plot of the chance of a stale read against the time since the write.
 pub struct StalenessPlot {
     width: f64,
     /// The middle of the time axis.
-    later_ms: u8,
+    later_ms: u16,
     /// The distance between grid lines, as a share of reads.
     grid_step: f64,
     n_grid_steps: u8,
 }
 
 impl StalenessPlot {
-    /// Returns a plot that is tall enough for the curve of `fastest`, the trials with W = R = 1.
-    pub fn new(width: f64, later_ms: u8, grid_step: f64, fastest: &Evaluated) -> StalenessPlot {
-        let n_grid_steps = ((stale_share(fastest, 0.0) / grid_step) as u8 + 1).max(3);
+    /// Returns a plot that is tall enough for the curve of `fastest`, which is that of W = R = 1.
+    pub fn new(width: f64, later_ms: u16, grid_step: f64, fastest: StaleShare) -> StalenessPlot {
+        let n_grid_steps = ((fastest(0.0) / grid_step).ceil() as u8).max(3);
         StalenessPlot { width, later_ms, grid_step, n_grid_steps }
     }
 
-    /// Draws the curve of the student's quorums and, unless they are the same, that of the fastest.
-    pub fn view(&self, config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated) -> Html {
+    /// Draws the curve of the student's quorums and, unless they are the same, that of the fastest. It has a dot at each
+    /// of the times `marked_ms`.
+    pub fn view(&self, config: &QuorumConfig, own: StaleShare, fastest: StaleShare, marked_ms: &[f64]) -> Html {
         let QuorumConfig { n, w, r, .. } = *config;
         let StalenessPlot { width, later_ms, .. } = *self;
         let has_overlap = r + w > n;
         let line_class = if has_overlap { "curve own" } else { "curve wrong" };
         let text_class = if has_overlap { "start halo own" } else { "start halo wrong" };
-        let marked_ms = [0.0, later_ms.into()];
 
         let content = html! {
             <>
@@ -150,12 +158,12 @@ impl StalenessPlot {
                 <g>{ for (r + w > 2).then(|| self.comparison(fastest)) }</g>
                 <path class={line_class} d={self.curve(own) + &self.legend_line(54)} />
                 { text(text_class, (self.legend_text_x(), 59.0), 15.0, format!("Yours: W = {w}, R = {r}")) }
-                { for marked_ms.map(|ms| self.mark(own, ms, line_class, text_class)) }
+                { for marked_ms.iter().map(|ms| self.mark(own, *ms, line_class, text_class)) }
             </>
         };
 
-        let [at_once, later] = marked_ms.map(|ms| stale_percent(own, ms));
-        let description = format!("The chance of a stale read: {at_once} at once, and {later} after {later_ms} ms.");
+        let marks: Vec<String> = marked_ms.iter().map(|ms| mark_in_words(own(*ms), *ms)).collect();
+        let description = format!("The chance of a stale read: {}.", marks.join(", and "));
         drawing((width, 246.0), description, content)
     }
 
@@ -171,11 +179,11 @@ impl StalenessPlot {
         PLOT_BOTTOM - share / self.grid_step / f64::from(self.n_grid_steps) * PLOT_HEIGHT
     }
 
-    /// Returns the path data of the curve for these trials.
-    fn curve(&self, trials: &Evaluated) -> String {
+    /// Returns the path data of a curve.
+    fn curve(&self, share: StaleShare) -> String {
         let points = (0..=N_SEGMENTS).map(|nth| {
             let ms = f64::from(nth) * self.end_ms() / f64::from(N_SEGMENTS);
-            format!("{} {}", coord(self.x(ms)), coord(self.y(stale_share(trials, ms))))
+            format!("{} {}", coord(self.x(ms)), coord(self.y(share(ms))))
         });
         format!("M{}", points.collect::<Vec<_>>().join("L"))
     }
@@ -191,7 +199,7 @@ impl StalenessPlot {
         }
     }
 
-    fn time_label(&self, ms: u8) -> Html {
+    fn time_label(&self, ms: u16) -> Html {
         text("soft", (self.x(ms.into()), 216.0), 14.0, format!("{ms}\u{a0}ms"))
     }
 
@@ -204,7 +212,7 @@ impl StalenessPlot {
         self.width - 156.0
     }
 
-    fn comparison(&self, fastest: &Evaluated) -> Html {
+    fn comparison(&self, fastest: StaleShare) -> Html {
         html! {
             <>
                 <path class="curve other" d={self.curve(fastest) + &self.legend_line(78)} />
@@ -214,8 +222,8 @@ impl StalenessPlot {
     }
 
     /// Draws a dot on a curve, with its value.
-    fn mark(&self, trials: &Evaluated, ms: f64, line_class: &'static str, text_class: &'static str) -> Html {
-        let share = stale_share(trials, ms);
+    fn mark(&self, curve: StaleShare, ms: f64, line_class: &'static str, text_class: &'static str) -> Html {
+        let share = curve(ms);
         let x = self.x(ms);
         let y = self.y(share);
         html! {

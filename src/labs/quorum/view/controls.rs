@@ -10,7 +10,6 @@ use crate::lab_kit::live::LiveWords;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Mode, Phase};
 use crate::lab_kit::settings::setting::Config;
-use crate::labs::quorum::picture::overlap::overlap;
 use crate::labs::quorum::run::report;
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::labs::quorum::settings::counting::Counting;
@@ -33,8 +32,7 @@ pub fn sizes(session: &QuorumSession) -> Controls {
     .with_n_main(3);
 
     if config.counts_replicas() && !hides_rule(session.mode()) {
-        controls.figure = Some(overlap(config));
-        controls.result = Some(rule(config));
+        controls.result = Some(rule(config, &config.explain_settings()));
     }
     controls
 }
@@ -50,8 +48,8 @@ fn hides_rule(mode: &Mode) -> bool {
     mode.has_view(ViewOption::NoRule)
 }
 
-/// Renders R + W > N with the values filled in.
-fn rule(config: &QuorumConfig) -> Html {
+/// Renders R + W > N with the values filled in, and a `sentence` about what follows from it.
+pub fn rule(config: &QuorumConfig, sentence: &str) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
     let sign = if r + w > n { ">" } else { "≤" };
     let is_lit = r + w > n && !config.is_sloppy();
@@ -66,7 +64,7 @@ fn rule(config: &QuorumConfig) -> Html {
     html! {
         <p class={classes!("working", is_lit.then_some("lit"))}>
             { headline(formula, overlap_sentence(("R plus W", (r + w).into()), ("N", n.into()))) }
-            <span>{ with_terms(&config.explain_settings()) }</span>
+            <span>{ with_terms(sentence) }</span>
         </p>
     }
 }
@@ -109,8 +107,15 @@ pub fn replication(session: &QuorumSession) -> Html {
     panel("replication", strings::REPLICATION, vec![fields(session, "", keys), stand_ins, limit])
 }
 
-/// Renders the network's latency and the replicas' own. A lock on the former disables both.
+/// Renders the network's latency, or the replicas' own that replace it. A lock on the former disables them all.
 pub fn network(session: &QuorumSession) -> Html {
-    let round_trips = lockable("lat", fields(session, "", &["rtt"]));
-    panel("network", strings::NETWORK, vec![fields(session, "", &["lat"]), round_trips])
+    let config = &session.config;
+    let is_free_run = config.scenario.live.until.is_some() && *session.mode() == Mode::Play;
+    let (latency, own): (&[&str], &[&str]) = match config.distances {
+        Some(_) => (&[], &["distance"]),
+        None if is_free_run || session.access.locks("distance") => (&["lat"], &["rtt", "distance"]),
+        None => (&["lat"], &["rtt"]),
+    };
+    let own = lockable("lat", fields(session, "", own));
+    panel("network", strings::NETWORK, vec![fields(session, "", latency), own])
 }

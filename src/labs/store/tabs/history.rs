@@ -41,6 +41,7 @@ pub fn history(playable: &Playable, playhead: &Playhead, why: &Why) -> Html {
         at,
         is_past: at < now,
         selected: None,
+        earlier: None,
         aside: why.aside.as_deref(),
         asks_why: why.on_ask.is_some(),
     };

@@ -5,11 +5,10 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::layout::demo_layout;
-use super::scenario::{Client, DemoRun, DemoSettings, Hop, MessageKind, SERVERS};
+use super::scenario::{Client, DemoRun, DemoSettings, Hop, MessageKind, SERVERS, TIMEOUT};
 use crate::ui::memo::memo;
 use crate::viz::cluster::draw::{self, card};
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, RING_RADIUS};
 use crate::viz::cluster::snapshot::ClusterSnapshot;
 use crate::viz::cluster::view_model::{
     Expression, MessageGlyph, MessageHop, Panel, Participant, Quorums, SecondLine, ServerView, Speech, ValueCard,
@@ -20,7 +19,7 @@ use crate::viz::shapes::{bezier_point, coord, translate, view_box};
 /// The link that the visitor cuts.
 const CUT_LINK: (Participant, Participant) = (Participant::Client(0), Participant::Server(SERVERS - 1));
 /// Position of the scissors along that link, ahead of the paused write.
-const SCISSORS_AT: f64 = 0.74;
+const SCISSORS_AT: f64 = 0.78;
 /// How long the lost write takes to fall.
 const FALL: Tick = Tick::from_micros(2_500);
 
@@ -32,8 +31,9 @@ pub fn demo_view(run: &DemoRun, at: Tick, on_cut: Option<&Callback<()>>) -> Html
         let layout = Rc::new(demo_layout(is_narrow));
         let cut = layout.links.iter().find(|link| link.ends == CUT_LINK);
         html! {
-            <svg class={classes!("people-picture", name)} viewBox={view_box(layout.size)}
+            <svg class={classes!(layout.style.class(), name)} viewBox={view_box(layout.size)}
                 role="img" aria-label={run.sentence(at)}>
+                { rings(run, &layout, at) }
                 { memo((layout.clone(), snapshot(run, &layout, at)), |(layout, snapshot)| draw::topology(layout, snapshot)) }
                 <g>{ for cut.zip(on_cut).map(|(link, on_cut)| scissors(link, on_cut)) }</g>
                 <g>{ for cut.zip(lost.first()).map(|(link, hop)| lost_write(link, hop, is_narrow, at)) }</g>
@@ -43,6 +43,28 @@ pub fn demo_view(run: &DemoRun, at: Tick, on_cut: Option<&Callback<()>>) -> Html
         }
     };
     html! { <>{ svg(false, "wide") }{ svg(true, "tall") }</> }
+}
+
+/// Returns the quorum lab's row, without the handles of its links.
+fn demo_layout(is_narrow: bool) -> ClusterLayout {
+    let mut layout = ClusterLayout::row(SERVERS, is_narrow).expect("three servers fit");
+    for link in &mut layout.links {
+        link.can_partition = false;
+    }
+    layout
+}
+
+/// Renders the rings that show how long Ana and Ben have waited.
+fn rings(run: &DemoRun, layout: &ClusterLayout, at: Tick) -> Html {
+    let waited = |from: Tick, until: Option<Tick>| until.unwrap_or(at).min(at).0.saturating_sub(from.0);
+    let ana = waited(Tick::ZERO, run.acked_at);
+    let ben = waited(run.read_at, run.read_result.map(|(returned, _)| returned));
+
+    let waits = [("write", ana), ("read", ben)];
+    let rings = layout.clients.iter().flatten().zip(waits).map(|(slot, (class, waited_us))| {
+        draw::ring(class, slot.at, RING_RADIUS * slot.scale, waited_us as f64 / TIMEOUT.0 as f64)
+    });
+    html! { <g>{ for rings }</g> }
 }
 
 /// Returns when a lost message reaches the cut.
@@ -64,7 +86,17 @@ fn message_hop(run: &DemoRun, hop: &Hop) -> MessageHop {
         MessageKind::Reply(value) => (server, client, MessageGlyph::Value(value_card(value, run.newest(hop.sent)))),
     };
     let is_write = hop.client == Client::Ana;
-    MessageHop { from, to, sent: hop.sent, due: hop.arrives, lost: None, glyph, is_write, is_used: false }
+    MessageHop {
+        from,
+        to,
+        sent: hop.sent,
+        due: hop.arrives,
+        lost: None,
+        glyph,
+        is_write,
+        is_used: false,
+        moot_from: None,
+    }
 }
 
 fn snapshot(run: &DemoRun, layout: &ClusterLayout, at: Tick) -> ClusterSnapshot {
@@ -127,12 +159,12 @@ fn scissors(link: &LinkCurve, on_cut: &Callback<()>) -> Html {
 fn lost_write(link: &LinkCurve, hop: &Hop, is_narrow: bool, at: Tick) -> Html {
     let MessageKind::Write(value) = hop.kind else { return Html::default() };
     let fallen = ((at.0 - lost_at(hop).0) as f64 / FALL.0 as f64).min(1.0).powi(2);
-    let (x, y) = bezier_point(link.curve, 0.5);
-    let (dx, dy, size) = if is_narrow { (84.0, -26.0, 25.0) } else { (-34.0, 50.0, 33.0) };
+    let (x, y) = link.mark();
+    let (dx, dy, size) = if is_narrow { (60.0, 45.0, 22.0) } else { (90.0, 38.0, 26.0) };
     html! {
         <g class="lost" transform={translate((x + dx * fallen, y + dy * fallen))}>
             { card((0.0, 0.0), value_card(value, value), size) }
-            <text y={coord(size * 1.1)} font-size="17">{ "lost" }</text>
+            <text y={coord(size * 1.1)} font-size="14">{ "lost" }</text>
         </g>
     }
 }

@@ -7,7 +7,6 @@
 //! coordinator that stores no data and is drawn as part of the client.
 
 mod draw;
-mod layout;
 mod scenario;
 pub mod view;
 

@@ -11,6 +11,8 @@ use faultline_model::world::{Setup, run};
 
 /// The servers, `A`, `B` and `C`.
 pub const SERVERS: u8 = 3;
+/// How long a client would wait.
+pub const TIMEOUT: Tick = Tick::from_millis(60);
 /// The coordinators of Ana and Ben.
 const COORDINATORS: [u8; 2] = [SERVERS, SERVERS + 1];
 /// The time of Ana's write. Before it, every server receives the old value.
@@ -85,15 +87,14 @@ impl DemoSettings {
     fn steps(self) -> String {
         let partition = if self.is_partitioned { "106 partition r3 | r2;" } else { "" };
         // Ben is close to C, so the others take longer to reply.
-        format!("0 write c0 r3 x=1;100 write c0 r3 x=2;{partition}150 slow r0 9;150 slow r1 5;150 read c1 r4 x")
+        format!("0 write c0 r3 x=1;100 write c0 r3 x=2;{partition}150 slow r0 15;150 slow r1 5;150 read c1 r4 x")
     }
 }
 
 impl DemoRun {
     /// Simulates the scenario.
     pub fn simulate(scenario: DemoSettings) -> DemoRun {
-        let protocol =
-            Leaderless { spares: 2, timeout: Tick::from_millis(500), ..Leaderless::new(SERVERS, scenario.r, 2) };
+        let protocol = Leaderless { spares: 2, timeout: TIMEOUT, ..Leaderless::new(SERVERS, scenario.r, 2) };
         let latency = faultline_model::maths::latency::Latency::Uniform {
             min: Tick::from_millis(10),
             max: Tick::from_millis(15),

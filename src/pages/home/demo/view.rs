@@ -90,8 +90,8 @@ pub fn HomeDemo() -> Html {
                 </p>
             </div>
             <p class="pitch">
-                { "Faultline is a playground for distributed systems. Break a small one, watch what happens, and find out \
-                   why." }
+                { "Faultline is a playground for distributed systems. " }
+                <span>{ "Break a small one, watch what happens, and find out why." }</span>
             </p>
         </section>
     }

@@ -1,7 +1,7 @@
 //! What the clients' speech bubbles say.
 
 use super::SystemState;
-use crate::ui::format::join_words;
+use crate::ui::format::{join_words, rounded_ms};
 use crate::viz::cluster::draw::{Utterance, participant_name};
 use crate::viz::cluster::instant::UNKNOWN;
 use crate::viz::cluster::labels::{REFUSAL, TIMEOUT};
@@ -42,6 +42,10 @@ fn describe_utterance(name: &str, Utterance { speech, values, note }: &Utterance
     match speech.second_line {
         SecondLine::ShouldBe(value) => sentence += &format!(" instead of {value}"),
         SecondLine::After(value) => sentence += &format!(" after {value} had been read"),
+        SecondLine::Progress { n_answered, n_needed, .. } => {
+            sentence += &format!(", with {n_answered} of {n_needed} answers");
+        }
+        SecondLine::Took(time) => sentence += &format!(" after {}", rounded_ms(time.0 as f64, 0)),
         SecondLine::None if note.is_empty() => {}
         SecondLine::None => sentence += &format!(" ({})", note.replace('=', " was ")),
     }

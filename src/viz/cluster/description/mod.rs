@@ -8,7 +8,8 @@ use faultline_model::tick::Tick;
 
 use super::canvas::{Canvas, SystemFrame};
 use super::labels::{Anchor, Label};
-use super::view_model::{Panel, Participant};
+use super::layout::PictureStyle;
+use super::view_model::{Panel, Participant, QuorumKind};
 use crate::ui::format::join_words;
 
 /// Describes one system, with whatever the lab's overlay adds to it.
@@ -52,7 +53,31 @@ impl SystemState<'_> {
             Anchor::Server(server) => Some(format!("{} is marked “{}”.", self.name(server), term.text.trim_end())),
             _ => None,
         });
-        roles.chain(labels).collect()
+        roles.chain(self.bands()).chain(labels).collect()
+    }
+
+    /// Says what the bands of a row add to the badges: who is awaited, and where they overlap.
+    fn bands(&self) -> Vec<String> {
+        if self.frame.layout.style != PictureStyle::Row {
+            return Vec::new();
+        }
+        let quorums = &self.frame.snapshot.quorums;
+
+        let mut sentences = Vec::new();
+        for (awaited, quorum) in quorums.awaited.iter().zip(["write", "read"]) {
+            if !awaited.is_empty() {
+                let servers = (0..self.n_servers()).filter(|server| awaited.contains(server));
+                sentences.push(format!("The {quorum} quorum awaits {}.", self.list(servers)));
+            }
+        }
+
+        let has_members = |kind| (0..self.n_servers()).any(|server| quorums.membership(kind, server).is_some());
+        if QuorumKind::BOTH.into_iter().all(has_members) {
+            let shared = self.list((0..self.n_servers()).filter(|server| quorums.is_in_both(*server)));
+            let shared = if shared.is_empty() { "no replica" } else { &shared };
+            sentences.push(format!("The two quorums share {shared}."));
+        }
+        sentences
     }
 
     fn labels(&self) -> Vec<Label> {

@@ -4,13 +4,16 @@ use yew::prelude::*;
 
 use super::cards::{card_grid, pitch};
 use super::{participant_name, text_width};
-use crate::ui::format::fixed;
+use crate::ui::format::{fixed, rounded_ms};
 use crate::ui::memo::memo;
-use crate::viz::avatar::{self, face};
-use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout};
+use crate::viz::avatar::{self, PORTRAIT_RADIUS, face, portrait};
+use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, RING_RADIUS};
 use crate::viz::cluster::seats::HEAD_SCALE;
-use crate::viz::cluster::view_model::{Expression, Participant, SecondLine, Speech, TextCard};
+use crate::viz::cluster::view_model::{Expression, Participant, QuorumKind, SecondLine, Speech, TextCard};
 use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Point, Rect, centred_text, coord, text};
+
+/// The room between the middle of a ring's line and the client inside it, or its name outside.
+const RING_CLEARANCE: f64 = 5.0;
 
 /// A speech bubble, with what a finished run adds to it.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -39,15 +42,25 @@ pub fn clients_saying(layout: &ClusterLayout, utterances: &[Utterance]) -> Html 
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
     let avatars = slots.map(|(client, slot)| {
         let utterance = utterances.get(usize::from(client)).cloned().unwrap_or_default();
-        let inputs = (client, slot, name_size_min, layout.size.1, utterance);
-        memo(inputs, |(client, slot, name_size_min, max_y, utterance)| {
-            client_avatar(*client, *slot, *name_size_min, *max_y, utterance)
-        })
+        let has_ring = layout.has_rings && slot.scale > HEAD_SCALE;
+        let seat = Seat { slot, has_ring, name_size_min, max_y: layout.size.1 };
+        memo((client, seat, utterance), |(client, seat, utterance)| client_avatar(*client, *seat, utterance))
     });
     html! { <g>{ for avatars }</g> }
 }
 
-fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, utterance: &Utterance) -> Html {
+/// A client's place in a picture.
+#[derive(Clone, Copy, PartialEq)]
+struct Seat {
+    slot: ClientSlot,
+    has_ring: bool,
+    name_size_min: f64,
+    /// The height of the picture.
+    max_y: f64,
+}
+
+fn client_avatar(client: u8, seat: Seat, utterance: &Utterance) -> Html {
+    let slot = seat.slot;
     let speech = utterance.speech;
     let expression = match speech.expression {
         Expression::Calm => avatar::Expression::Calm,
@@ -58,14 +71,20 @@ fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, u
     let expression_class = ["calm", "good", "empty", "bad"][speech.expression as usize];
 
     let (x, y) = slot.at;
-    let transform = format!("translate({} {}) scale({})", coord(x), coord(y), fixed(slot.scale, 2));
-    let name_size = (16.0 * slot.scale).max(name_size_min);
+    let (person, scale) = if seat.has_ring {
+        let inner_radius = RING_RADIUS * slot.scale - RING_CLEARANCE;
+        (portrait(client, expression), inner_radius / PORTRAIT_RADIUS)
+    } else {
+        (face(client, expression), slot.scale)
+    };
+    let transform = format!("translate({} {}) scale({})", coord(x), coord(y), fixed(scale, 2));
+    let name_size = (16.0 * slot.scale).max(seat.name_size_min);
     let name = participant_name(Participant::Client(client));
 
     html! {
         <g>
-            <g class={classes!("person", client_class, expression_class)} {transform}>{ face(client, expression) }</g>
-            { text("", name_position(slot, name_size, max_y), name_size, name) }
+            <g class={classes!("person", client_class, expression_class)} {transform}>{ person }</g>
+            { text("", name_position(seat, name_size), name_size, name) }
             if speech.text.is_empty() {
                 <g></g>
             } else {
@@ -76,9 +95,17 @@ fn client_avatar(client: u8, slot: ClientSlot, name_size_min: f64, max_y: f64, u
 }
 
 /// Places a client's name beside a small avatar, and below a larger one.
-fn name_position(ClientSlot { at: (x, y), scale, .. }: ClientSlot, name_size: f64, max_y: f64) -> Point {
+fn name_position(Seat { slot, has_ring, max_y, .. }: Seat, name_size: f64) -> Point {
+    let ClientSlot { at: (x, y), scale, bubble } = slot;
     if scale <= HEAD_SCALE {
         return (x + 28.0, y + 5.0);
+    }
+
+    // Outside the ring, on the side that the bubble leaves free.
+    if has_ring {
+        let distance = RING_RADIUS * scale + RING_CLEARANCE;
+        let is_bubble_below = bubble.corner.1 > y;
+        return (x, if is_bubble_below { y - distance - 4.0 } else { y + distance + name_size * 0.8 });
     }
 
     // Above the head if the picture ends below it.
@@ -96,7 +123,10 @@ fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expres
         SecondLine::None => note.clone(),
         SecondLine::ShouldBe(value) => format!("should be {value}"),
         SecondLine::After(value) => format!("after {value}"),
+        SecondLine::Progress { kind, n_answered, n_needed } => progress_line(kind, n_answered, n_needed, width),
+        SecondLine::Took(time) => format!("after {}", rounded_ms(time.0 as f64, 0)),
     };
+    let is_progress = matches!(speech.second_line, SecondLine::Progress { .. });
 
     let second_size = (font_size * 0.85).min((width - 8.0) / text_width(&second, 1.0)).max(LEGIBLE_FONT_SIZE);
     let second_at = (left + width / 2.0, top + height - second_size * 0.42);
@@ -111,9 +141,20 @@ fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expres
             <path class="skin" d={bubble_path(bubble.corner, bubble.size, tail)} />
             { centred_text("", first.word_at, first.word_size, speech.text) }
             <g>{ for first.card_area.map(|area| card_grid(&cards, area, first.card_side)) }</g>
-            { text("second", second_at, second_size, second) }
+            { text(if is_progress { "progress" } else { "second" }, second_at, second_size, second) }
         </g>
     }
+}
+
+/// Counts a request's answers: `1 of 2 confirmed`. The verb is left out of a bubble that is too narrow for it.
+fn progress_line(kind: QuorumKind, n_answered: u8, n_needed: u8, bubble_width: f64) -> String {
+    let count = format!("{n_answered} of {n_needed}");
+    let verb = match kind {
+        QuorumKind::Write => "confirmed",
+        QuorumKind::Read => "replied",
+    };
+    let line = format!("{count} {verb}");
+    if text_width(&line, LEGIBLE_FONT_SIZE) < bubble_width - 4.0 { line } else { count }
 }
 
 /// Where a bubble's word and its cards go.

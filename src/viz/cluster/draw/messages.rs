@@ -40,8 +40,12 @@ pub fn messages_where(panel: &Panel, layout: &ClusterLayout, at: Tick, is_shown:
     html! { <g class="flying">{ for visible }</g> }
 }
 
-/// Returns whether a value is still on its way to a client whose read has ended. It would seem to contradict the result.
+/// Returns whether a message is still on its way although its request has ended. It would seem to contradict the result.
 fn is_too_late(panel: &Panel, hop: &MessageHop, at: Tick) -> bool {
+    if let Some(moot_from) = hop.moot_from {
+        return moot_from <= at;
+    }
+
     let Participant::Client(client) = hop.to else { return false };
     let returned = panel.requests.latest_of(client, hop.sent).and_then(|request| request.returned);
     !hop.is_write && hop.lost.is_none() && returned.is_some_and(|returned| returned <= at && returned < hop.due)
@@ -68,8 +72,7 @@ fn message(
         return None;
     }
 
-    let flight_time = hop.due.0.saturating_sub(hop.sent.0).max(1) as f64;
-    let progress = (at.min(flight_end).0.saturating_sub(hop.sent.0) as f64 / flight_time).min(1.0);
+    let progress = progress(hop, at.min(flight_end));
     let position = bezier_point(link.curve, link.parameter(progress, is_reversed));
     let is_falling = at > flight_end;
     if is_falling {
@@ -79,6 +82,19 @@ fn message(
     Some(html! {
         <g {key}>{ trail(link, is_reversed, progress, hop.is_write) }{ message_glyph(hop.glyph, position, scale) }</g>
     })
+}
+
+/// Returns how much of its way a message has come, from 0 to 1.
+fn progress(hop: &MessageHop, at: Tick) -> f64 {
+    let flight_time = hop.due.0.saturating_sub(hop.sent.0).max(1) as f64;
+    (at.0.saturating_sub(hop.sent.0) as f64 / flight_time).min(1.0)
+}
+
+/// Returns where a message is drawn, or `None` unless it is on its way.
+pub fn message_position(hop: &MessageHop, layout: &ClusterLayout, at: Tick) -> Option<Point> {
+    let (link, is_reversed) = layout.find_link(hop.from, hop.to)?;
+    let is_on_its_way = (hop.sent..hop.lost.unwrap_or(hop.due)).contains(&at);
+    is_on_its_way.then(|| bezier_point(link.curve, link.parameter(progress(hop, at), is_reversed)))
 }
 
 /// Renders a message that was lost at a point some time `ago`. It is struck out, falls and fades.

@@ -4,10 +4,12 @@
 //! are messages without a value. A jagged line in the text colour marks every fault; red is reserved for anomalies that
 //! clients see.
 
+mod bands;
 mod cards;
 mod clients;
 mod messages;
 mod pixel_servers;
+mod rings;
 mod servers;
 mod topology;
 
@@ -15,7 +17,8 @@ use yew::prelude::*;
 
 pub use self::cards::card_grid;
 pub use self::clients::{Utterance, clients, clients_saying};
-pub use self::messages::{message_glyph, messages, messages_where, trail};
+pub use self::messages::{message_glyph, message_position, messages, messages_where, trail};
+pub use self::rings::{ring, rings};
 pub use self::servers::{hatching, quorum_tag, value_area};
 pub use self::topology::topology;
 use super::view_model::{Participant, ValueCard, ValueStyle};

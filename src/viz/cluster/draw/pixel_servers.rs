@@ -21,7 +21,34 @@ pub fn contents(name: &'static str, server: &ServerView, rect: Rect, layout: &Cl
     }
     match layout.style {
         PictureStyle::Logs => name_above_log(name, server, &cards, rect),
+        PictureStyle::Row => name_above_values(name, server, &cards, rect),
         _ => name_beside_values(name, server, &cards, rect, layout.style == PictureStyle::Column),
+    }
+}
+
+/// Renders a server's name, its values and a note, from top to bottom. Both ends have room for a quorum badge.
+fn name_above_values(name: &'static str, server: &ServerView, cards: &[TextCard], rect: Rect) -> Html {
+    let Rect { centre: (x, y), size: (width, height) } = rect;
+    let font_size = (height * 0.24).min(width * 0.7);
+
+    // Of several notes, the last is that of a fault.
+    let note = server.notes.last().cloned().unwrap_or_default();
+    let name_y = y - height * 0.22;
+    let note_y = y + height * 0.27;
+    let values_top = name_y + font_size * 0.55;
+    let values_bottom = if note.is_empty() { y + height * 0.36 } else { note_y - 6.0 };
+
+    let card_area = Rect::new((x, values_top.midpoint(values_bottom)), (width - 4.0, values_bottom - values_top));
+    let card_side = (height * 0.41).min(card_area.size.1);
+    let crack_scale = (height / 150.0).min(width / 50.0);
+
+    html! {
+        <>
+            { centred_text("name", (x, name_y), font_size, name) }
+            <g class="held">{ card_grid(cards, card_area, card_side) }</g>
+            { centred_text("soft", (x, note_y), LEGIBLE_FONT_SIZE, note) }
+            <g>{ for server.is_down.then(|| crack((rect.left() + 1.0, y), crack_scale, 0.0)) }</g>
+        </>
     }
 }
 

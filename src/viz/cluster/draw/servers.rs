@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::{card, crack, pixel_servers};
-use crate::viz::cluster::layout::ClusterLayout;
-use crate::viz::cluster::view_model::{Participant, ServerView, ValueCard};
+use crate::viz::cluster::layout::{ClusterLayout, PictureStyle};
+use crate::viz::cluster::view_model::{Membership, Participant, ServerView, ValueCard};
 use crate::viz::shapes::{
     LEGIBLE_FONT_SIZE, Point, Rect, centred_rect, centred_text, circle, coord, server_box_with_overshoot, text,
 };
@@ -24,18 +24,26 @@ pub fn value_area(rect: Rect, is_narrow: bool) -> Rect {
     Rect::new((rect.left() + left + size.0 / 2.0, rect.top() + top + size.1 / 2.0), size)
 }
 
-/// Renders the W and R tags of a server that confirmed the write or answered the read, on the writer's and the reader's
-/// side.
-pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, layout: &ClusterLayout) -> Html {
+/// Renders the W and R tags of a server, on the writer's and the reader's side. The tag of an awaited answer is hollow.
+pub fn quorum_tags([write, read]: [Option<Membership>; 2], rect: Rect, layout: &ClusterLayout) -> Html {
     let (x, y) = rect.centre;
     let radius = (layout.symbol_scale() * 14.0).min(rect.size.1 / 2.0 + 1.0);
-    let [write_at, read_at] = if layout.is_narrow && !layout.is_in_pixels() {
+    let [write_at, read_at] = if layout.style == PictureStyle::Row {
+        [(x, rect.top()), (x, rect.bottom())]
+    } else if layout.is_narrow && !layout.is_in_pixels() {
         [(x, rect.top() - 3.0), (x, rect.bottom() + 3.0)]
     } else {
         [(rect.left(), y), (rect.right(), y)]
     };
-    let write = has_confirmed.then(|| quorum_tag("tag", "W", write_at, radius));
-    let read = has_answered.then(|| quorum_tag("tag read", "R", read_at, radius));
+
+    let write = write.map(|membership| match membership {
+        Membership::Answered => quorum_tag("tag", "W", write_at, radius),
+        Membership::Awaited => quorum_tag("tag awaited", "W", write_at, radius),
+    });
+    let read = read.map(|membership| match membership {
+        Membership::Answered => quorum_tag("tag read", "R", read_at, radius),
+        Membership::Awaited => quorum_tag("tag read awaited", "R", read_at, radius),
+    });
     html! { <g>{ for write }{ for read }</g> }
 }
 
@@ -63,7 +71,7 @@ fn notes(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Vec<String>
 pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
     let name = layout.name(Participant::Server(index as u8));
     let contents = if layout.is_in_pixels() { pixel_servers::contents } else { free_contents };
-    let overshoot = if rect.size.1 < 30.0 { 0 } else { 3 };
+    let overshoot = if rect.size.1 < 30.0 || rect.size.0 < 40.0 { 0 } else { 3 };
     let whole = |(x, y): Point| [x.round() as i32, y.round() as i32];
     let halo = Rect::new(rect.centre, (rect.size.0 + 12.0, rect.size.1 + 12.0));
     html! {

@@ -5,11 +5,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::bands::bands;
 use super::crack;
 use super::servers::{quorum_tags, server_box};
 use crate::ui::memo::memo;
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, PictureStyle};
 use crate::viz::cluster::snapshot::ClusterSnapshot;
+use crate::viz::cluster::view_model::QuorumKind;
 use crate::viz::shapes::{Point, Rect, bezier_point, centred_rect, centred_text, circle, coord, curve_path};
 
 /// With more links than this, links are drawn faintly and their cracks are small.
@@ -50,9 +52,11 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
         html! { <circle {key} class="port" cx={coord(*x)} cy={coord(*y)} r="4.5" /> }
     });
     let n_servers = snapshot.servers.len().min(layout.servers.len());
+    let bands = (layout.style == PictureStyle::Row).then(|| bands(layout, &snapshot.quorums));
 
     html! {
         <g class={classes!(is_dense.then_some("dense"))}>
+            { for bands }
             <path class="cable" d={layout.stems.clone()} />
             <g>{ for cables }</g>
             <g>{ for layout.rifts.iter().zip(&snapshot.rifts).map(|(rift, state)| rift.view(*state)) }</g>
@@ -93,14 +97,14 @@ fn severed_cable(index: usize, link: &LinkCurve, crack_at: Option<Point>, crack_
 
 /// Renders a server with the tags of the quorums that it is in.
 fn tagged_server(index: usize, layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
-    let tags = [&snapshot.quorums.write, &snapshot.quorums.read].map(|quorum| quorum.contains(&(index as u8)));
+    let tags = QuorumKind::BOTH.map(|kind| snapshot.quorums.membership(kind, index as u8));
     let look = (layout.is_narrow, layout.style, layout.server_names);
     let inputs = (index, snapshot.servers[index].clone(), layout.servers[index], tags, look);
 
     let layout = layout.clone();
     let server = memo(inputs, move |(index, server, rect, tags, _)| {
         html! {
-            <g class={classes!((*tags == [true; 2]).then_some("in-both-quorums"))}>
+            <g class={classes!(tags.iter().all(Option::is_some).then_some("in-both-quorums"))}>
                 { server_box(*index, server, *rect, &layout) }{ quorum_tags(*tags, *rect, &layout) }
             </g>
         }

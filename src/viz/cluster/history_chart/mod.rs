@@ -2,6 +2,7 @@
 //!
 //! Clicking a mark rewinds to that operation.
 
+mod earlier;
 mod marks;
 
 use std::rc::Rc;
@@ -10,12 +11,13 @@ use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+pub use self::earlier::EarlierRun;
 use self::marks::{Marks, TWO_VALUES_WIDTH, face, mark_class};
 use super::action_markers::{Marker, arrange};
 use super::actions::{DescribeChange, UserAction, UserActionKind};
 use super::view_model::{Band, ClientResult, LiveViewModel, NEVER};
 use crate::ui::icon;
-use crate::ui::memo::{Deferred, Identity, Memo, MemoKey};
+use crate::ui::memo::{Deferred, Identity, Memo, MemoKey, memo};
 use crate::viz::shapes::{coord, translate};
 
 /// Marks and action icons render after the cluster view has been painted.
@@ -38,6 +40,8 @@ pub struct ChartGeometry {
     width: f64,
     /// The x coordinate at which the plot begins, right of the row labels.
     left: f64,
+    /// The room for an earlier run, before time zero.
+    prelude: f64,
     /// Width of one simulated millisecond.
     per_ms: f64,
     row_height: f64,
@@ -63,6 +67,8 @@ pub struct HistoryChart<'a> {
     pub is_past: bool,
     /// Index of the selected result.
     pub selected: Option<usize>,
+    /// The run that this one has replaced.
+    pub earlier: Option<&'a Rc<EarlierRun>>,
     /// What takes the place of the last row.
     pub aside: Option<&'a Aside>,
     /// Whether selecting a mark asks why it happened. Otherwise it only replays the request.
@@ -118,15 +124,15 @@ impl ChartGeometry {
     fn new(is_narrow: bool, is_wide: bool, time_scale: f64, n_rows: usize) -> ChartGeometry {
         let per_ms = if is_wide { 0.9 } else { 1.04 } * if is_narrow { 0.94 } else { 1.0 } / time_scale;
         if is_narrow {
-            return ChartGeometry { width: 390.0, left: 52.0, per_ms, row_height: 25.0, mark_size: 22.0 };
+            return ChartGeometry { width: 390.0, left: 52.0, prelude: 0.0, per_ms, row_height: 25.0, mark_size: 22.0 };
         }
 
         let row_height = if n_rows > 4 { 26.0 } else { 29.0 };
-        ChartGeometry { width: 856.0, left: 112.0, per_ms, row_height, mark_size: 25.0 }
+        ChartGeometry { width: 856.0, left: 112.0, prelude: 0.0, per_ms, row_height, mark_size: 25.0 }
     }
 
     fn x(&self, at: Tick) -> f64 {
-        self.left + 16.0 + self.length(at)
+        self.left + 16.0 + self.prelude + self.length(at)
     }
 
     /// Returns the width of a duration.
@@ -159,12 +165,12 @@ impl ChartGeometry {
     /// Returns the horizontal scroll offset, which keeps the playhead and the last of `actions` in view.
     fn scroll_offset(&self, chart: &HistoryChart, actions: &[UserAction]) -> f64 {
         let plot_width = self.width - self.left - 30.0;
-        let offset_for = |at: Tick| (self.length(at) - plot_width).max(0.0);
+        let offset_for = |at: Tick| (self.prelude + self.length(at) - plot_width).max(0.0);
         let recent = self.markers(actions, self.x(chart.now) - plot_width / 2.0, chart.describe_change);
         let overhang = recent.last().map_or(0.0, Marker::right).min(self.x(chart.now) + plot_width / 2.0) - self.width;
         let latest = offset_for(chart.now).max(overhang);
 
-        let playhead_x = self.length(chart.at);
+        let playhead_x = self.prelude + self.length(chart.at);
         if chart.is_past && playhead_x < latest + 20.0 {
             // `clamp` would link float formatting, for its panic message.
             (playhead_x - plot_width / 2.0).max(0.0).min(latest)
@@ -178,7 +184,10 @@ impl HistoryChart<'_> {
     /// Renders the chart. `on_select` receives the index of a clicked mark.
     pub fn view(&self, on_select: &Callback<usize>) -> Html {
         let geometry = ChartGeometry::new(self.is_narrow, self.has_wide_marks, self.time_scale, self.rows.len());
-        let geometry = geometry.zoomed(self.actions, self.now);
+        let geometry = match self.earlier {
+            Some(earlier) => ChartGeometry { prelude: earlier.width(&geometry), ..geometry },
+            None => geometry.zoomed(self.actions, self.now),
+        };
         let height = geometry.row_height * self.rows.len() as f64 + 8.0;
 
         // An aside takes the place of the row of actions.
@@ -189,6 +198,10 @@ impl HistoryChart<'_> {
 
         let bands = self.model.bands.iter().enumerate();
         let bands = bands.filter_map(|(key, band)| render_band(key, band, self.now, &geometry, scroll));
+        let n_rows = self.rows.len();
+        let earlier = self.earlier.map(|earlier| {
+            memo((earlier.clone(), geometry, n_rows), |(earlier, geometry, n_rows)| earlier.view(geometry, *n_rows))
+        });
         let purpose = if self.asks_why { "ask why" } else { "replay it" };
 
         html! {
@@ -200,6 +213,7 @@ impl HistoryChart<'_> {
                 <path class={if self.is_past { "pen past" } else { "pen" }}
                     d={format!("M{} 0V{}", coord(playhead_x), coord(height))} />
                 <g transform={format!("translate({} 0)", coord(-scroll))}>
+                    <g>{ for earlier }</g>
                     <g class="bands">{ for bands }</g>
                     { self.marks_and_actions(geometry, n_actions, scroll, on_select) }
                     <g>{ for self.aside.map(|aside| aside.view(&geometry, self.rows.len() - 1)) }</g>
@@ -230,7 +244,7 @@ impl HistoryChart<'_> {
             n_lost: self.model.results.iter().filter(|result| result.is_lost(self.now)).count(),
             n_actions,
             bucket,
-            per_ms: geometry.per_ms,
+            geometry,
             selected: self.selected,
             is_narrow: self.is_narrow,
             asks_why: self.asks_why,
@@ -377,7 +391,7 @@ struct MarkInputs {
     n_actions: usize,
     /// How far the chart has scrolled, in coarse steps.
     bucket: u32,
-    per_ms: f64,
+    geometry: ChartGeometry,
     selected: Option<usize>,
     is_narrow: bool,
     asks_why: bool,

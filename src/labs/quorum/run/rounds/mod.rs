@@ -1,7 +1,9 @@
 //! The quorums of a leaderless run, live or finite: who replied to each request, the W and R badges, and the sentence
 //! that explains each result.
 
+mod digest;
 pub mod marks;
+mod progress;
 mod replies;
 mod sentences;
 
@@ -13,7 +15,9 @@ use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
+pub use self::digest::digest;
 pub use self::marks::marks;
+pub use self::progress::with_progress;
 use self::replies::{Reply, owners, senders};
 use crate::lab_kit::sim::narration::violations::all_of;
 use crate::viz::cluster::actions::server_list;
@@ -22,7 +26,7 @@ use crate::viz::time_order::sort_by_time;
 /// Who collects the replies to a request, as the picture shows it.
 #[derive(Clone, Copy)]
 pub enum Coordinator<'a> {
-    /// The client itself. The values count up from 0.
+    /// The client itself. The values count up.
     Client,
     /// The server that the client asked. It replies too if it is one of the `n` replicas, with the values that `own`
     /// lists for that operation.
@@ -197,7 +201,7 @@ impl QuorumTrace<'_> {
         match self.coordinator {
             Coordinator::Client => {
                 let values: Vec<&Value> = values.collect();
-                if values.is_empty() { "0".to_owned() } else { all_of(values) }
+                if values.is_empty() { self.facts.initial_value().to_string() } else { all_of(values) }
             }
             Coordinator::Server { .. } => all_of(values),
         }

@@ -114,7 +114,12 @@ fn example_select(session: &QuorumSession, current: Option<&Example>) -> Html {
     let session = session.clone();
     let on_select = Callback::from(move |title: String| {
         let Some(example) = EXAMPLES.iter().find(|example| example.title == title) else { return };
-        let config = QuorumConfig { open_panel: session.config.open_panel, ..example.config() };
+        let mut config = QuorumConfig { open_panel: session.config.open_panel, ..example.config() };
+        if let Some(distances) = session.config.distances
+            && config.allows_distances()
+        {
+            config.set_distances(distances);
+        }
         session.restart(scenes::from_start(&config));
     });
 

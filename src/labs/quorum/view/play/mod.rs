@@ -5,7 +5,9 @@
 mod bar;
 mod latency;
 mod minimal_sets;
+mod pair_map;
 mod pairs;
+mod priced;
 mod rules;
 pub mod scenes;
 mod working;
@@ -39,14 +41,18 @@ fn sets_editor(session: &QuorumSession) -> Html {
 pub fn controls(session: &QuorumSession) -> Controls {
     let part = |part: Part| html! { <PlayPart session={session.clone()} {part} /> };
 
+    let priced = priced::controls(session);
+    let has_read_outs = priced.is_some();
     let mut controls = match session.config.counting {
-        Counting::Replicas => sizes(session),
+        Counting::Replicas => priced.unwrap_or_else(|| sizes(session)),
         Counting::Votes(_) => sizes(session).with_first("votes", part(Part::Notation)),
         Counting::Sets(_) => sizes(session).with("writes reads", part(Part::Notation)),
     };
 
     if *session.mode() == Mode::Play {
-        controls.result = Some(part(Part::Rules));
+        if !has_read_outs {
+            controls.result = Some(part(Part::Rules));
+        }
         controls.settings = part(Part::Systems);
         controls.working = Some(part(Part::Analysis));
         controls.opens_working = session.config.open_panel != OpenPanel::None;
@@ -101,7 +107,17 @@ fn PlayPart(PlayPartProps { session, part }: &PlayPartProps) -> Html {
             html! { <>{ bar::bar(session, example) }<div>{ for text }</div><div>{ for notation }</div></> }
         }
         Part::Analysis => {
-            html! { <>{ openers(session) }<div>{ analysis(session) }</div><div>{ latency::working(config) }</div></> }
+            // Beside the read-outs, there is room for only the rule about reads.
+            let lacks_write_rule = config.has_read_outs() && config.open_panel != OpenPanel::None;
+            let write_rule = lacks_write_rule.then(|| rules::write_rule(session));
+            html! {
+                <>
+                    { openers(session) }
+                    <div>{ analysis(session) }</div>
+                    <div>{ for write_rule }</div>
+                    <div>{ latency::working(config) }</div>
+                </>
+            }
         }
     }
 }

@@ -15,8 +15,13 @@ use crate::viz::description::{headline, overlap_sentence};
 /// Renders the rule for a read and a write and, if `has_write_rule`, the one for two writes.
 pub fn rules(session: &QuorumSession, has_write_rule: bool) -> Html {
     let read_write_rule = rule(session, Overlap::ReadWrite);
-    let write_write_rule = if has_write_rule { rule(session, Overlap::WriteWrite) } else { placeholder() };
+    let write_write_rule = if has_write_rule { write_rule(session) } else { placeholder() };
     html! { <>{ read_write_rule }{ write_write_rule }</> }
+}
+
+/// Renders the rule for two writes.
+pub fn write_rule(session: &QuorumSession) -> Html {
+    rule(session, Overlap::WriteWrite)
 }
 
 /// The two quorums that a rule requires to overlap.
@@ -57,7 +62,7 @@ fn disjoint_quorums(config: &QuorumConfig, is_for_writes: bool) -> Option<(u32, 
     }
 
     let (write, read) = analysis.writes.first_disjoint(&analysis.reads)?;
-    // The diagram beside the sliders shows the read on the last replicas.
+    // Ben stands beside the last replicas.
     let last = first(config.n) & !first(config.n.saturating_sub(config.r));
     Some((write, if config.counts_replicas() { last } else { read }))
 }

@@ -17,7 +17,7 @@ use crate::platform::browser;
 /// Returns a live run of these settings without any fault, in which Ben reads.
 pub fn from_start(config: &QuorumConfig) -> QuorumConfig {
     let initial: QuorumConfig = initial_config();
-    let timing = if config.scenario.live.until.is_some() || config.has_round_trips() { config } else { &initial };
+    let timing = if config.scenario.live.until.is_some() || config.has_own_latencies() { config } else { &initial };
     let QuorumConfig { latency, timeout, .. } = *timing;
     let scenario = Scenario { seed: config.scenario.seed, ..initial.scenario };
     QuorumConfig { latency, timeout, ben_writes: false, scenario, ..config.clone() }

@@ -1,0 +1,81 @@
+//! [`ReadOut`]: one figure that follows the controls at once, such as what a setting costs.
+
+use yew::prelude::*;
+
+use crate::ui::icon;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::cluster::draw::ring;
+use crate::viz::shapes::{circle, path, rect};
+
+const RING_RADIUS: f64 = 12.5;
+/// The line of so small a ring reaches its centre, which makes it a pie chart.
+const PIE_RADIUS: f64 = 7.0;
+/// The least share that a pie chart shows, because a smaller one would look like none.
+const SLICE_MIN: f64 = 0.025;
+
+/// A named figure with a small picture.
+#[derive(Clone)]
+pub struct ReadOut {
+    pub glyph: Glyph,
+    pub name: &'static str,
+    pub value: String,
+    /// Small print after the value.
+    pub qualifier: &'static str,
+    /// Whether the value is a failure or an anomaly.
+    pub is_bad: bool,
+    /// The same as a sentence, for screen readers.
+    pub sentence: String,
+}
+
+/// The picture of a [`ReadOut`].
+#[derive(Clone, Copy)]
+pub enum Glyph {
+    Crash,
+    Partition,
+    /// The ring of a writer, filled by a share of the timeout.
+    WriteWait(f64),
+    /// The ring of a reader, filled by a share of the timeout.
+    ReadWait(f64),
+    /// The share of requests that go wrong.
+    Risk(f64),
+    NoRisk,
+}
+
+impl ReadOut {
+    pub fn view(&self) -> Html {
+        // A new value is a new element, which its animation then highlights.
+        let value = html! {
+            <b key={self.value.clone()} class={self.is_bad.then_some("bad")}>
+                { dynamic_text(self.value.clone()) }<small>{ self.qualifier }</small>
+            </b>
+        };
+
+        html! {
+            <div class="read-out">
+                <span class="hidden-name" data-announce="verdict">{ dynamic_text(self.sentence.clone() + " ") }</span>
+                <svg viewBox="-16 -16 32 32" aria-hidden="true">{ self.glyph.view() }</svg>
+                <span aria-hidden="true">{ dynamic_text(self.name) }</span>
+                <span aria-hidden="true">{ for [value] }</span>
+            </div>
+        }
+    }
+
+    /// Renders a control with this read-out as its price.
+    pub fn beside(&self, control: Html) -> Html {
+        html! { <div class="priced">{ control }{ self.view() }</div> }
+    }
+}
+
+impl Glyph {
+    fn view(self) -> Html {
+        let centre = (0.0, 0.0);
+        match self {
+            Glyph::Crash => html! { <>{ rect("", (-10, -13), (20, 26)) }{ path("", icon::CRASH.to_owned()) }</> },
+            Glyph::Partition => path("", icon::SCISSORS.to_owned()),
+            Glyph::WriteWait(share) => ring("write", centre, RING_RADIUS, share),
+            Glyph::ReadWait(share) => ring("read", centre, RING_RADIUS, share),
+            Glyph::Risk(share) => ring("pie", centre, PIE_RADIUS, share.max(SLICE_MIN)),
+            Glyph::NoRisk => html! { <>{ circle("", centre, 14) }{ path("", icon::TICK.to_owned()) }</> },
+        }
+    }
+}

@@ -1,0 +1,58 @@
+//! The anomalies at which Play pauses if the replicas have distances. The read-outs announce all the others.
+
+use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Reason, RunFacts};
+use faultline_model::tick::Tick;
+
+use super::prices::{Prices, Situation, Staleness};
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::viz::cluster::actions::is_fault;
+
+/// How many anomalies after a fault are examined. One that it causes comes within a few rounds.
+const N_EXAMINED: usize = 8;
+/// From this share on, one more stale read surprises nobody.
+const USUAL_FROM: f64 = 0.5;
+
+/// Returns the anomalies that a new fault has caused, and that the read-outs before it had not announced.
+pub fn surprises(config: &QuorumConfig, facts: &RunFacts) -> Vec<Anomaly> {
+    let steps = &config.scenario.steps;
+    let anomalies = facts.anomalies();
+
+    let mut found = Vec::new();
+    for (nth, step) in steps.iter().enumerate() {
+        // A run that a slider starts has its faults from time zero.
+        if step.at == Tick::ZERO || !is_fault(&step.deed) {
+            continue;
+        }
+        let next_move = steps.get(nth + 1).map_or(Tick(u64::MAX), |next| next.at);
+        let later = &anomalies[anomalies.partition_point(|anomaly| anomaly.at <= step.at)..];
+        let mut examined = later.iter().take(N_EXAMINED).take_while(|anomaly| anomaly.at <= next_move).peekable();
+        if examined.peek().is_none() {
+            continue;
+        }
+
+        let Some(before) = Situation::at(config, step.at - Tick::from_micros(1)) else { continue };
+        let before = before.estimate();
+        found.extend(examined.filter(|anomaly| !is_announced(anomaly, &before) && is_due_to_fault(anomaly, facts)));
+    }
+    found
+}
+
+fn is_announced(anomaly: &Anomaly, prices: &Prices) -> bool {
+    match anomaly.kind {
+        AnomalyKind::StaleRead => matches!(prices.staleness, Staleness::Share(share) if share >= USUAL_FROM),
+        AnomalyKind::FailedWrite => prices.write_wait.is_none(),
+        AnomalyKind::FailedRead => prices.read_wait.is_none(),
+        _ => false,
+    }
+}
+
+/// Returns `false` for a read that has only overtaken its write.
+fn is_due_to_fault(anomaly: &Anomaly, facts: &RunFacts) -> bool {
+    if anomaly.kind.is_failure() {
+        return true;
+    }
+    facts.moments(anomaly).iter().any(|moment| match &moment.fact {
+        Fact::Missed(misses) => misses.iter().any(|miss| miss.reason != Reason::Late),
+        _ => false,
+    })
+}

@@ -20,12 +20,15 @@ const BUSY = Array.from({ length: 9 }, (_, n) => {
   const [write, read] = [12 * n, 12 * n + 60];
   return `${write}..1400/120+write+c${n}+r${n}+k${n};${read}..1400/120+read+c${n}+r${n}+k${(n + 1) % 9}`;
 }).join(";");
+const NINE_IN_A_ROW = "quorum/?distance=5ms..45ms&n=9&w=3&r=3";
 const SERVER = "#picture .hand.box";
 
-/** Each case has an address, and either something to press or frames to count. */
+/** Each case has an address, and either something to press or frames to count. A press may wait for what `follows` it. */
 const CASES = {
   slider: { path: "quorum/?n=3", presses: "#n" },
   "live-slider": { path: "quorum/?mode=play", presses: "#n" },
+  "nine-slider": { path: NINE_IN_A_ROW, presses: "#w" },
+  map: { path: NINE_IN_A_ROW, presses: "#w", follows: ".pair-map :checked" },
   partition: { path: "cap/?live=on&side=both", presses: "#picture [aria-label$='the network']" },
   nine: { path: "quorum/?n=9&r=1&w=1&do=&live=160ms" },
   busy: { path: `quorum/?n=9&r=1&w=1&lat=20ms..60ms&do=${BUSY}`, starts: "button.play" },
@@ -40,11 +43,12 @@ const browser = await chromium.launch({ executablePath: process.env.FAULTLINE_CH
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 /** In the page: presses a button or moves a slider at the start of a frame, and returns the time until it is painted. */
-async function pressOnce([selector, nth]) {
+async function pressOnce([selector, nth, follows]) {
   await new Promise(requestAnimationFrame);
   const [start, control] = [performance.now(), document.querySelector(selector)];
   const shown = () =>
-    document.querySelector(selector).getAttribute("aria-label") ?? document.querySelector("output[for=n]").textContent;
+    document.querySelector(follows ?? selector).getAttribute("aria-label") ??
+    document.querySelector(`output[for=${control.id}]`).textContent;
   const before = shown();
   if (control.type === "range") {
     control.value = [4, 5, 4, 3, 2, 3][nth % 6];
@@ -76,7 +80,7 @@ async function countFrames(duration) {
 }
 
 /** Opens a case, and passes each of its measurements to `note`. */
-async function measure(site, { path, presses, starts }, note) {
+async function measure(site, { path, presses, follows, starts }, note) {
   const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -95,7 +99,7 @@ async function measure(site, { path, presses, starts }, note) {
   for (const rate of SLOWDOWNS) {
     await session.send("Emulation.setCPUThrottlingRate", { rate });
     for (let nth = 0; presses && nth < N_PRESSES; nth += 1) {
-      const [ms, cpu] = await withCpu(pressOnce, [presses, nth]);
+      const [ms, cpu] = await withCpu(pressOnce, [presses, nth, follows]);
       note(`${rate}x`, ms);
       if (rate === 1) note("cpu", cpu);
       await sleep(PAUSE_MS);

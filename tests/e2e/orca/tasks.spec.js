@@ -49,8 +49,13 @@ test("the quorum story", async ({ arrive }) => {
   await student.press("Return");
   await student.expectToHear(/She needs two confirmations, and her write times out\./);
   await student.press("Return");
-  await student.expectToHear(/a client asks just one replica: its coordinator\./);
-  await student.press("Return");
+  await student.expectToHear(/Raise W until his read is safe/);
+  await student.pressUntil("Tab", /Write quorum \(W\) horizontal slider 1/);
+  await student.press("Right");
+  await student.expectToHear(/the quorums still miss each other/);
+  await student.press("Right");
+  await student.expectToHear(/Ana pays with latency/);
+  await student.activate(/^Sum it up/, "shift+Tab");
   await student.expectToHear(/What you learned/);
 });
 
@@ -60,12 +65,17 @@ test("a stale read in Play, with motion on", async ({ arrive, page }) => {
   await student.activate(/^Pause/);
   await student.expectToHear(/^Paused\./);
   await student.activate(MAIN_ACTION);
-  await student.expectToHear(/Press a server to crash it, or a link to cut it/);
+  await student.expectToHear(/Ben reads just after each write, from far away/);
+  await student.pressUntil("shift+Tab", /Write quorum \(W\) horizontal slider 1/);
+  await student.press("Right");
+  await student.expectToHear(/Ana waits 62 (ms|milliseconds) on average/, /33 per cent are stale/);
+
+  await student.activate(MAIN_ACTION, "shift+Tab");
   await student.activate(/^Cut the link between Ana and C/, "Left");
-  await student.expectToHear(/Ana and C is cut\. The run continues\./, /Stale read: Ben got \d+, although .* The run is paused\./);
+  await student.expectToHear(/Stale read: Ben got \d+, although .* The run is paused\./);
   await student.pressUntil("shift+Tab", /Read quorum \(R\) horizontal slider 1/);
   await student.press("Right");
-  await student.expectToHear(/R plus W is 4, greater than N, 3\. Every read overlaps every completed write/);
+  await student.expectToHear(/No read is stale/, /R plus W is 4, greater than N, 3\. The quorums always overlap/);
 });
 
 test("the CAP choice", async ({ arrive }) => {

@@ -65,8 +65,12 @@ const STORIES = {
     await expect(working).toContainText("4 + 2 > 5");
     await press("Crash B");
     await expectStep(7, "her write times out");
-    await story.follow("Add a coordinator");
-    await expectStep(8, "counts itself");
+    await story.follow("Find the price");
+    await expectStep(8, "Raise W until his read is safe.");
+    await sliderOf("w").press("ArrowRight");
+    await expectStep(8, "the quorums still miss each other");
+    await sliderOf("w").press("ArrowRight");
+    await expectStep(8, "Ana pays with latency");
   },
 
   async cap(page, expectStep) {

@@ -113,7 +113,7 @@ test("the goals lead from a stale read to R = 2, and are counted", async ({ page
 
 test("the keyboard crashes and restarts a server, inspects the history and undoes", async ({ page }) => {
   const { live, button } = await openLab(page, "quorum", QUORUM);
-  await live.button("Crash A").press("ArrowDown");
+  await live.button("Crash A").press("ArrowRight");
   await expect(live.button("Crash B")).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(live.button("Restart B")).toBeFocused();

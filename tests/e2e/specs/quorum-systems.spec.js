@@ -68,6 +68,7 @@ test("sets are typed, and an error gives its place", async ({ page }) => {
 test("a grid has a size and a load, and each replica may have its own latency", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");
   await lab.tabs.open("Settings");
+  await enter(page.getByRole("textbox", { name: /^Distance/ }), "off");
   await enter(page.getByRole("textbox", { name: /^Latency of each replica/ }), "4, 70, 160");
   await expect(lab.stage).toContainText("160 ms");
   await lab.tabs.open("Working");

@@ -7,13 +7,16 @@ use anyhow::Result;
 use std::{collections::BTreeMap, path::Path};
 
 /// The cases of `bench-speed.mjs` that press something, with their labels.
-const PRESSES: [(&str, &str); 3] = [
+const PRESSES: [(&str, &str); 4] = [
     ("slider", "N slider, in a finite scenario"),
     ("live-slider", "N slider, in a live run"),
+    ("nine-slider", "W slider, with nine replicas"),
     ("partition", "CAP partition"),
 ];
 /// The targets for a press, in milliseconds: at full speed, and slowed.
 const PRESS_TARGETS: [f64; 2] = [16.0, 50.0];
+/// The target for the map of W and R, which follows the picture.
+const MAP_TARGET_MS: f64 = 200.0;
 /// The targets for nine live servers on a slowed CPU, and for a crowded scenario at full speed.
 const NINE_FPS_TARGET: f64 = 55.0;
 const BUSY_FPS_TARGET: f64 = 50.0;
@@ -41,6 +44,7 @@ fn to_rows(measurements: &Measurements) -> Result<Vec<Row>> {
         rows.push(row(format!("{label}, to paint"), case, "1x", PRESS_TARGETS[0], "ms"));
         rows.push(row(format!("{label}, to paint{SLOWED}"), case, "4x", PRESS_TARGETS[1], "ms"));
     }
+    rows.push(row("the map of W and R, with nine replicas".to_owned(), "map", "1x", MAP_TARGET_MS, "ms"));
     let n_flying = measurement(measurements, "busy-0-flying")?;
     rows.push(row(format!("nine live servers{SLOWED}"), "nine", "4x", NINE_FPS_TARGET, "fps"));
     rows.push(row(format!("{n_flying:.0} messages in flight"), "busy", "1x", BUSY_FPS_TARGET, "fps"));
@@ -72,16 +76,19 @@ mod tests {
     fn compares_this_build_with_the_targets_and_shows_the_other_beside_it() {
         let mut text = String::from("busy-0-flying 93\nslider-1-1x 24\nslider-1-cpu 22\n");
         let presses = [("slider", 8), ("live-slider", 16), ("partition", 32), ("short", 10), ("long", 15)];
-        for (case, value) in presses.into_iter().chain([("nine", 60), ("busy", 40)]) {
+        for (case, value) in presses.into_iter().chain([("nine-slider", 12), ("map", 50), ("nine", 60), ("busy", 40)]) {
             text += &format!("{case}-0-1x {value}\n{case}-0-4x 25\n{case}-0-cpu 7\n");
         }
         let rows = to_rows(&parse_measurements(&text)).unwrap();
         assert_eq!(
             rows.iter().map(|row| row.ratio).collect::<Vec<_>>(),
-            [0.5, 0.5, 1.0, 0.5, 2.0, 0.5, 25.0 / 55.0, 0.8, 1.5]
+            [0.5, 0.5, 1.0, 0.5, 0.75, 0.5, 2.0, 0.5, 0.25, 25.0 / 55.0, 0.8, 1.5]
         );
         assert_eq!(rows[0].value, "8 ms (CPU 7.0 ms); the other build 24 ms (CPU 22.0 ms)");
-        assert_eq!((rows[7].label.as_str(), rows[7].value.as_str()), ("93 messages in flight", "40 fps (CPU 7.0 ms)"));
+        assert_eq!(
+            (rows[10].label.as_str(), rows[10].value.as_str()),
+            ("93 messages in flight", "40 fps (CPU 7.0 ms)")
+        );
         assert!(to_rows(&BTreeMap::new()).is_err());
     }
 }

@@ -79,7 +79,8 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     if let (Some(stage), Some(rule)) = (&stage, C::RULE) {
         controls.result = Some(stage.rule(rule));
     }
-    let stage_slots = stage.map_or_else(|| page.loading_slots(), |stage| stage.slots(&session_at_playhead.config));
+    let stage_slots =
+        stage.map_or_else(|| page.loading_slots(), |stage| stage.slots(&page, &session_at_playhead.config));
 
     let sim_page = page.for_tabs(session_at_playhead);
     let menu = staged.menu(&page, sim_page.as_ref(), on_press);

@@ -10,7 +10,7 @@ use super::dispatch::ActionTime;
 use super::earlier_run::EarlierRuns;
 use super::history_strip::StripProps;
 use super::playback::Playback;
-use super::restart::{actions_on_run, advance_to_first_read, may_restart};
+use super::restart::{NewSetting, actions_on_run, starts_new_run};
 use super::spec::ClusterRest;
 use crate::lab_kit::frame::PageSlots;
 use crate::lab_kit::layout::LabLayout;
@@ -19,7 +19,6 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::rest::Rest;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::why::Why;
-use crate::platform::browser;
 use crate::ui::lazy::RenderFn;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::actions::UserActionKind;
@@ -54,14 +53,10 @@ impl<C: LiveLab> Page<C> {
 
     /// Changes a setting of the live run at the playhead.
     pub fn set(&self, (key, input): (&'static str, InputValue)) {
-        let restarts = self.config().restarting_keys().contains(&key) && may_restart(&self.session.state);
-        if let Some(run) = self.playback.staged.run().filter(|_| restarts) {
-            self.earlier_runs.remember(self.config(), &run.model, self.playback.playhead.now());
-        }
-
-        self.act(UserActionKind::Set(key, input.text), input.is_gesture);
-        if restarts && browser::prefers_reduced_motion() {
-            self.session.update_view_state(advance_to_first_read);
+        let setting = NewSetting { key, value: input.text, is_gesture: input.is_gesture };
+        match self.rest.get() {
+            Some(rest) if starts_new_run(&self.session.state, &setting) => (rest.shared.restart)(self, setting),
+            _ => self.act(UserActionKind::Set(key, setting.value), setting.is_gesture),
         }
     }
 
@@ -88,13 +83,17 @@ impl<C: LiveLab> Page<C> {
 
     /// Applies a fault, a repair or a changed setting to the live run at the playhead.
     pub(super) fn act(&self, kind: UserActionKind, is_gesture: bool) {
-        let Some(run) = self.playback.staged.run() else { return };
-        let at = self.playback.playhead.now();
-        let time = ActionTime { at, now: self.playback.rewound_from().max(at) };
-
-        for action in actions_on_run(&self.session.state, &run.model, time, kind, is_gesture) {
+        if self.playback.staged.run().is_none() {
+            return;
+        }
+        for action in actions_on_run(&self.session.state, self.action_time(), kind, is_gesture) {
             self.session.dispatch(action);
         }
+    }
+
+    pub(super) fn action_time(&self) -> ActionTime {
+        let at = self.playback.playhead.now();
+        ActionTime { at, now: self.playback.rewound_from().max(at) }
     }
 
     pub(super) fn config(&self) -> &C {

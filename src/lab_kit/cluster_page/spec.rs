@@ -1,8 +1,11 @@
 //! The parts that a simulator lab supplies to its page.
 
+use faultline_model::tick::Tick;
 use yew::Html;
 
 use super::history_strip::{StripProps, history_strip};
+use super::page::Page;
+use super::restart::{NewSetting, restart};
 use super::stage::{MenuProps, server_menu};
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::live::{LiveLab, Simulate, fingerprint};
@@ -36,7 +39,7 @@ pub struct ClusterRest<C: LiveLab> {
 }
 
 /// The part of a [`ClusterRest`] that is the same in every lab. The lab names it, so that it lands in the lab's chunk.
-pub struct SharedRest<C> {
+pub struct SharedRest<C: LiveLab> {
     /// Simulates the live runs that the first chunk cannot.
     pub(super) simulate: Simulate<C>,
     /// Computes the fingerprint of a live run.
@@ -45,9 +48,19 @@ pub struct SharedRest<C> {
     pub(super) history: fn(&StripProps) -> Html,
     /// The menu of a server in a live run.
     pub(super) server_menu: fn(&MenuProps) -> Html,
+    /// Changes a setting by starting a new run, which only Play and a story that was taken over do.
+    pub(super) restart: fn(&Page<C>, NewSetting),
+    /// Describes the read-outs, which come with the rest's controls.
+    pub(super) describe_read_outs: fn(&C, Tick) -> Vec<String>,
 }
 
 impl<C: LiveLab> SharedRest<C> {
-    pub const NEW: SharedRest<C> =
-        SharedRest { simulate: C::simulate, fingerprint, history: history_strip, server_menu };
+    pub const NEW: SharedRest<C> = SharedRest {
+        simulate: C::simulate,
+        fingerprint,
+        history: history_strip,
+        server_menu,
+        restart,
+        describe_read_outs: C::describe_read_outs,
+    };
 }

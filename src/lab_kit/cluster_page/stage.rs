@@ -85,10 +85,15 @@ impl Stage {
     }
 
     /// Returns the picture, strip, caption and clock. `current` has the settings at the playhead.
-    pub fn slots<C: LiveLab>(self, current: &C) -> PageSlots<'static> {
+    pub fn slots<C: LiveLab>(self, page: &Page<C>, current: &C) -> PageSlots<'static> {
         // It follows the page's renders, and so costs nothing in an animation frame.
-        let text = current.describe(&self.canvas, self.playhead.at);
-        self.slots_with(description(text))
+        let mut sentences = vec![current.describe(&self.canvas, self.playhead.at)];
+
+        // The read-outs would answer an open question.
+        if let Some(rest) = page.rest.get().filter(|_| !self.canvas.is_asking) {
+            sentences.extend((rest.shared.describe_read_outs)(current, self.playhead.at));
+        }
+        self.slots_with(description(sentences.join(" ")))
     }
 
     /// Non-generic body of [`Self::slots`], so that it is compiled only once for all labs.

@@ -31,6 +31,9 @@ use crate::viz::fault_menu::Selection;
 use crate::viz::names::Names;
 use crate::viz::playback::Timeline;
 
+/// How long a run's [opening note](crate::lab_kit::live::LiveWords::opening_note) stays: about four seconds on screen.
+const OPENING_LENGTH: Tick = Tick::from_millis(250);
+
 /// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
 const NEXT_TENTH: Tick = Tick::from_micros(100);
 const FINITE_PROMPT: &str = "Run this scenario. Then press a part of the picture to add a fault or a request.";
@@ -323,6 +326,9 @@ fn live_caption<C: LiveLab>(page: &Page<C>) -> Caption {
     let is_full = scenario.steps.len() >= STEPS_MAX || scenario.live.changes.len() >= CHANGES_MAX;
     let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
     let notice_span = page.notice_span.clone();
+    let opening_note = page.config().opening_note();
+    let first_move = scenario.steps.iter().map(|step| step.at).find(|at| *at > Tick::ZERO);
+    let opening_end = first_move.map_or(OPENING_LENGTH, |at| at.min(OPENING_LENGTH));
 
     Rc::new(move |instant| {
         if is_full || instant.at >= AT_MAX {
@@ -330,6 +336,9 @@ fn live_caption<C: LiveLab>(page: &Page<C>) -> Caption {
         }
         if notice_span.contains(&instant.at) {
             return replay_notice::NOTICE.to_owned() + &caption(instant, &options);
+        }
+        if let Some(note) = opening_note.as_ref().filter(|_| instant.at < opening_end) {
+            return note.clone();
         }
         let digest = || if is_running_on { digest_caption(instant, C::describe_change) } else { None };
         scripted.clone().or_else(digest).unwrap_or_else(|| caption(instant, &options))

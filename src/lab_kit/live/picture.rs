@@ -92,11 +92,6 @@ pub trait LivePicture: SimConfig {
 
     /// Describes the picture at `at` in plain sentences. A lab that overrides [`Self::picture`] overrides this too.
     fn describe(&self, canvas: &Canvas, at: Tick) -> String {
-        let mut parts = vec![self.describe_settings(), describe(canvas, at, Self::describe_system)];
-        // The read-outs would answer an open question.
-        if !canvas.is_asking {
-            parts.extend(self.describe_read_outs(at));
-        }
-        parts.join(" ").trim().to_owned()
+        format!("{} {}", self.describe_settings(), describe(canvas, at, Self::describe_system)).trim().to_owned()
     }
 }

@@ -70,6 +70,11 @@ pub trait LiveWords: SimConfig {
         None
     }
 
+    /// Returns the first caption of a run that a slider has started, if its picture would otherwise puzzle.
+    fn opening_note(&self) -> Option<String> {
+        None
+    }
+
     /// Returns (value, label) options for a setting that should be a drop-down instead of a text field.
     fn choices(_: &str) -> &'static [(&'static str, &'static str)] {
         &[]

@@ -3,7 +3,7 @@
 use std::marker::PhantomData;
 
 use faultline::lab_kit::cluster_page::dispatch::ActionTime;
-use faultline::lab_kit::cluster_page::restart::actions_on_run;
+use faultline::lab_kit::cluster_page::restart::{NewSetting, actions_on_run, restart_actions, starts_new_run};
 use faultline::lab_kit::live::{LiveLab, user_actions};
 use faultline::lab_kit::page_state::{Action, PageState};
 use faultline::lab_kit::sim::live_params::{config_at, phases};
@@ -57,8 +57,16 @@ fn pressable<C: LiveLab>(scene: &C, at: Tick) -> Vec<Fault> {
 }
 
 fn act<C: LiveLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> PageState<C> {
-    let model = C::simulate(&phases(state.scene()), at);
-    let actions = actions_on_run(state, &model, ActionTime { at, now: at }, kind, false);
+    let time = ActionTime { at, now: at };
+    let setting = match &kind {
+        UserActionKind::Set(key, value) => Some(NewSetting { key, value: value.clone(), is_gesture: false }),
+        _ => None,
+    };
+
+    let actions = match setting.filter(|setting| starts_new_run(state, setting)) {
+        Some(setting) => restart_actions(&C::simulate(&phases(state.scene()), at), time, setting),
+        None => actions_on_run(state, time, kind, false),
+    };
     actions.into_iter().fold(state.clone(), |state, action| state.reduce(action))
 }
 

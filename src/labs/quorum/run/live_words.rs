@@ -94,6 +94,18 @@ impl LiveWords for QuorumConfig {
         (sentence, format!("{name} = {value}"))
     }
 
+    /// Without a fault, every replica would soon have held that value anyway.
+    fn opening_note(&self) -> Option<String> {
+        let has_kept_fault = self.scenario.steps.iter().any(|step| step.at == Tick::ZERO);
+        let note = || {
+            format!(
+                "A new run, with the same faults. Every replica starts with the last saved value, {}.",
+                self.initial
+            )
+        };
+        (self.initial > 0 && has_kept_fault).then(note)
+    }
+
     fn run_label(&self) -> Option<String> {
         Some(format!("Before: N = {}, W = {}, R = {}", self.n, self.w, self.r))
     }

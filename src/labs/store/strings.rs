@@ -237,12 +237,18 @@ pub fn result(playable: &Playable, index: usize) -> String {
 
     match status {
         Status::Refused => format!("{subject} is refused: {}.", refusal(request, playable.epoch(request.invoked))),
-        Status::TimedOut => format!(
-            "{subject} timed out after {took}, with {} of the {} that it needs.{}",
-            request.counted.len(),
-            pluralise(plan.n_needed().into(), if is_write { "confirmation" } else { "answer" }),
-            if is_write { " It may still take effect." } else { "" }
-        ),
+        Status::TimedOut => {
+            let needed = pluralise(plan.n_needed().into(), if is_write { "confirmation" } else { "answer" });
+            let remark = if is_write {
+                "It may still take effect.".to_owned()
+            } else {
+                format!("It had asked {}.", replicas(topology, plan.contacts))
+            };
+            format!(
+                "{subject} timed out after {took}, with {} of the {needed} that it needs. {remark}",
+                request.counted.len()
+            )
+        }
         Status::Stale => {
             format!("Ben got the old {value} from {nodes}, a stale read: Ana’s saved write had not arrived there.")
         }

@@ -12,6 +12,7 @@ use super::settings::StoreConfig;
 use super::tabs::{ring_form, working};
 use super::{LAB, problems};
 use crate::content;
+use crate::lab_kit::descriptor::LabSpec;
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::problem::Expected;
 use crate::lab_kit::problem::testing::{self, check_answers, check_generated};
@@ -316,4 +317,10 @@ fn each_key_of_a_brief_keeps_its_released_run() {
             assert_eq!(scene.run_fingerprint(), released.run_fingerprint(), "{}", scene.to_query());
         }
     }
+}
+
+#[test]
+fn a_read_that_times_out_names_the_replicas_that_it_had_asked() {
+    let report = config("regions=1&nodes=6&do=13.6 crash C&at=250ms").summary().text;
+    assert!(report.contains("with 1 of the 2 answers that it needs. It had asked C and E."), "{report}");
 }

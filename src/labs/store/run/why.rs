@@ -273,6 +273,9 @@ impl Explained for StoreConfig {
                 Some("These levels do not overlap, so a read can miss every replica that confirmed a write.")
             }
             _ if case.anomaly.is_refused => Some("A coordinator refuses a request whose level it cannot meet."),
+            AnomalyKind::FailedRead => {
+                Some("A read asks only as many replicas as its level needs. It times out if one of those goes silent.")
+            }
             _ => None,
         }
     }

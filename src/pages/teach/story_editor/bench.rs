@@ -10,10 +10,10 @@ use yew::prelude::*;
 use super::capture::{end_of, events_since, pause_time, stopped_at};
 use super::state::{Editor, Place};
 use super::{film, form, happened};
-use crate::content::{Answer, Exercise, ExerciseScene};
+use crate::content::{Answer, Exercise, ExerciseScene, LabExercises};
 use crate::lab_kit::layout::run_handle::RunHandle;
 use crate::lab_kit::page_state::{Cause, Move};
-use crate::platform::query::{is_live, with_value};
+use crate::platform::query::{Query, is_live, with_value};
 use crate::study::own::story_step::{self, QUESTION_VIEW, kind};
 use crate::ui::portal::Portal;
 use crate::ui::widgets::use_is_mounted;
@@ -72,7 +72,7 @@ impl Desk {
             Place::New { index, .. } => index.checked_sub(1).and_then(|before| steps.get(before)),
             Place::Learned => steps.last(),
         };
-        let start = &self.run.layout.exercises.play.scene.query;
+        let start = first_scene(self.run.layout.exercises);
         match step {
             Some(step) if self.editor.step().is_some() && view.is_before_answer && kind(step).is_question() => {
                 self.show(step.scenario.as_deref().unwrap_or_default(), Some(step.from_ms));
@@ -84,6 +84,16 @@ impl Desk {
             }
             None => self.show(start, None),
         }
+    }
+}
+
+/// Returns the scene of a new story, which is usually Play's. With distances, something is wrong from the first round, and
+/// no step could continue the run of the one before, so the lab's own story lends its opening.
+fn first_scene(exercises: &LabExercises) -> &str {
+    let play = &exercises.play.scene.query;
+    match exercises.story.first() {
+        Some(opening) if Query::new(play).has("distance") => &opening.scene.query,
+        _ => play,
     }
 }
 

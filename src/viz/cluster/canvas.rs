@@ -196,7 +196,7 @@ impl Canvas {
     }
 
     fn svg_as(&self, role: &'static str, name: String, index: usize, at: Tick) -> Html {
-        let has_pressable_labels = true;
+        let has_pressable_labels = role != "img";
         let (layers, is_divided) = self.layers(index, at, has_pressable_labels);
         html! {
             <svg class={classes!(self.layouts[index].style.class(), is_divided.then_some("divided"))} {role}

@@ -16,6 +16,8 @@ const N_RECENT: usize = 8;
 const N_CALM: usize = 4;
 /// Follows a problem that the settings on the screen may not explain.
 const EARLY: &str = " It began under the earlier settings.";
+/// Follows a write that has timed out after some replica had stored it.
+pub const MAY_TAKE_EFFECT: &str = " It may still take effect.";
 /// Follows a crash that the settings on the screen did not govern.
 const TOO_SOON: &str = " The new setting did not apply yet, because an earlier request was still pending.";
 
@@ -78,7 +80,13 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
             let mut meanwhile = actions.iter().filter(|action| result.invoked < action.at && action.at <= at);
             let has_new_settings = meanwhile.any(|action| matches!(action.kind, UserActionKind::Set(..)));
             let is_early = has_new_settings && (is_problem(result) || result.is_lost(at));
-            model.explain_with(index, at, options.narrate) + if is_early { EARLY } else { "" }
+
+            let mut text = model.explain_with(index, at, options.narrate);
+            if instant.is_asking() {
+                // That may be what the question is about.
+                text = text.replace(MAY_TAKE_EFFECT, "");
+            }
+            text + if is_early { EARLY } else { "" }
         }
         Subject::Request(request) => describe_request(request),
         Subject::Narration(text) => text.to_owned(),

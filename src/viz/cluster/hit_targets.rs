@@ -135,8 +135,8 @@ pub fn buttons(
     on_press: &Callback<Press>,
 ) -> Html {
     let presses: Vec<Press> = all.iter().map(|hit| hit.press.clone()).collect();
-    let onkeydown =
-        roving_keys(all.iter().map(|hit| hit.at).collect(), on_press.reform(move |nth: usize| presses[nth].clone()));
+    let positions = all.iter().map(|hit| arrow_position(hit, layout)).collect();
+    let onkeydown = roving_keys(positions, on_press.reform(move |nth: usize| presses[nth].clone()));
     let is_first = |hit: &HitTarget| matches!(hit.id, TargetId::Server(_) | TargetId::Partition);
     let first = all.iter().position(is_first).unwrap_or(0);
     let button = |(index, hit): (usize, &HitTarget)| {
@@ -151,6 +151,16 @@ pub fn buttons(
         html! { <key={format!("{:?}", hit.id)}>{ view }</> }
     };
     html! { <g class="hands" {onkeydown}>{ for all.iter().enumerate().map(button) }</g> }
+}
+
+/// Returns where the arrow keys find a target. In a row, a menu is above its server, so that Right leads to the next server.
+fn arrow_position(hit: &HitTarget, layout: &ClusterLayout) -> Point {
+    match hit.id {
+        TargetId::Menu(server) if layout.style == PictureStyle::Row => {
+            (layout.servers[usize::from(server)].centre.0, hit.at.1)
+        }
+        _ => hit.at,
+    }
 }
 
 /// Returns the key handler for a group of targets, each of which has its index in `data-hand`. The arrow keys move

@@ -7,6 +7,7 @@ use faultline_model::tick::Tick;
 
 use super::Wording;
 use super::facts::Voice;
+use crate::viz::cluster::caption::MAY_TAKE_EFFECT;
 
 /// The type of [`narrate`], which a page loads lazily.
 pub type Narrate = fn(&Wording, OpId) -> String;
@@ -47,7 +48,7 @@ impl Wording<'_> {
             }
             (_, Some(Fact::Failed { replies, shortfall, is_refused, kept_by })) => {
                 let is_stored = *kept_by != 0;
-                let doubt = if is_stored { " It may still take effect." } else { "" };
+                let doubt = if is_stored { MAY_TAKE_EFFECT } else { "" };
                 self.failure(op, replies, *shortfall, *is_refused) + doubt
             }
             _ => self.statement(anomaly),

@@ -133,6 +133,9 @@ fn a_slider_keeps_the_last_saved_value_and_the_faults_and_undo_returns_to_the_ol
     let slid = slide(&state, 300, "r", 2);
     assert_eq!(slid.to_query(), "live=0s&distance=5ms..45ms&w=1&initial=4&seed=6653&do=0+crash+r1;0+partition+c0+|+r2");
     assert!(Page::new(&slid).description().contains("A and C hold 4. B is down, and holds 4."));
+    assert!(
+        Page::new(&slid).visible_text("stage-caption").contains("Every replica starts with the last saved value, 4.")
+    );
 
     let shrunk = slide(&slid, 10, "n", 2);
     assert!(shrunk.to_query().ends_with("do=0+crash+r1"), "{}", shrunk.to_query());
@@ -175,6 +178,12 @@ fn a_released_link_keeps_its_timed_changes_and_says_when_they_came_too_late() {
     let explanation = explain_query::<Quorum>(query).remove(0);
     assert!(explanation.rule.is_some_and(|rule| rule.starts_with("You changed the quorums")));
     assert!(explanation.changes.iter().all(|change| change.title.ends_with("from the start")));
+}
+
+#[test]
+fn no_caption_answers_the_question_about_a_timeout() {
+    let caption = Page::at::<Quorum>("challenge=failed-write-surfaces").visible_text("stage-caption");
+    assert!(caption.ends_with("so Ana’s write timed out."), "{caption}");
 }
 
 #[test]

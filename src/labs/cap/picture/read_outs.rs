@@ -38,14 +38,14 @@ fn wait(prices: &[(Side, Price)]) -> ReadOut {
     let time =
         |price: &Price| price.wait.map_or_else(|| "in vain".to_owned(), |(time, _)| rounded_ms(time.0 as f64, 0));
     let sentences =
-        prices.iter().map(|(side, price)| format!("With {}, Ben waits {}.", strings::side(*side), time(price)));
+        prices.iter().map(|(side, price)| format!("With {}, Ben usually waits {}.", strings::side(*side), time(price)));
     let times: Vec<String> = prices.iter().map(|(_, price)| time(price)).collect();
     let (_, first) = prices[0];
 
     ReadOut {
         glyph: Glyph::ReadWait(first.wait.map_or(1.0, |(_, share)| share)),
-        name: if prices.len() > 1 { "Ben waits (CP, AP)" } else { "Ben waits" },
-        value: times.join(", "),
+        name: if prices.len() > 1 { "Usual wait (CP / AP)" } else { "Ben usually waits" },
+        value: times.join(" / "),
         qualifier: "",
         is_bad: prices.iter().any(|(_, price)| price.wait.is_none()),
         sentence: sentences.collect::<Vec<_>>().join(" "),
@@ -60,7 +60,7 @@ fn in_partition(prices: &[(Side, Price)]) -> ReadOut {
         [(_, only)] => ("In a partition", clause(only.in_partition).to_owned()),
         _ => {
             let words: Vec<&str> = prices.iter().map(|(_, price)| word(price.in_partition)).collect();
-            ("In a partition (CP, AP)", words.join(", "))
+            ("In a partition (CP / AP)", words.join(" / "))
         }
     };
 
@@ -80,7 +80,7 @@ fn clause(harm: Harm) -> &'static str {
 fn word(harm: Harm) -> &'static str {
     match harm {
         Harm::None => "up to date",
-        Harm::Stale => "old values",
+        Harm::Stale => "stale",
         Harm::Refused => "refused",
         Harm::TimedOut => "no answer",
     }

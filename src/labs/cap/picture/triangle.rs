@@ -88,7 +88,7 @@ fn partition_corner(network: Network) -> CornerText {
     let (name, line, word) = match network {
         Network::Partitioned => ("Partition", "the network is split", "split"),
         Network::OneSideDown => ("One side is down", "as with a crash", "side down"),
-        Network::Healed => ("No partition", "it has healed", "healed"),
+        Network::Healed => ("No partition", "it has healed", "none"),
         Network::Crashed(1) => ("No partition", "only a crash", "none"),
         Network::Crashed(_) => ("No partition", "only crashes", "none"),
         Network::CutLink => ("No partition", "only a cut link", "none"),
@@ -123,6 +123,7 @@ impl Guarantee {
         let (state, lines) = corner_text(corner, verdict, kept);
 
         let (word, predicate) = match corner {
+            Corner::Untested if was_lost => ("was lost", "is not tested"),
             Corner::Untested => ("untested", "is not tested"),
             Corner::AtRisk => ("at risk", "is at risk"),
             Corner::Kept if was_lost => ("holds now", "holds again"),

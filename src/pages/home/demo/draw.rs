@@ -160,7 +160,7 @@ fn lost_write(link: &LinkCurve, hop: &Hop, is_narrow: bool, at: Tick) -> Html {
     let MessageKind::Write(value) = hop.kind else { return Html::default() };
     let fallen = ((at.0 - lost_at(hop).0) as f64 / FALL.0 as f64).min(1.0).powi(2);
     let (x, y) = link.mark();
-    let (dx, dy, size) = if is_narrow { (60.0, 45.0, 22.0) } else { (90.0, 38.0, 26.0) };
+    let (dx, dy, size) = if is_narrow { (70.0, 32.0, 22.0) } else { (90.0, 38.0, 26.0) };
     html! {
         <g class="lost" transform={translate((x + dx * fallen, y + dy * fallen))}>
             { card((0.0, 0.0), value_card(value, value), size) }

@@ -40,8 +40,7 @@ pub fn digest(rounds: &[Round], completed: &[CompletedOp], config: &QuorumConfig
 fn opening(config: &QuorumConfig) -> String {
     let confirmations = pluralise(config.w.into(), "confirmation");
     let replies = counted(config.r.into(), "reply", "replies");
-    let start = if config.initial > 0 { " Every replica starts with the last saved value." } else { "" };
-    format!("Ana waits for {confirmations}, and Ben for {replies}.{start}")
+    format!("Ana waits for {confirmations}, and Ben for {replies}.")
 }
 
 /// Says what a read got, and how that relates to the `write` before it.
@@ -55,10 +54,13 @@ fn read_result(read: &Round, result: &CompletedOp, write: &Round) -> String {
         return format!("Ben’s last read got the old {value}. The saved {} had not reached {heard}.", result.newest);
     }
     if !write.operation.outcome.is_done() {
+        let ending = if write.is_refused { "was refused" } else { "timed out" };
         return if *written == read.value {
-            format!("Ana’s write of {written} failed, but Ben still got it. Nothing undoes a failed write.")
+            format!("Ana’s write of {written} {ending}, but Ben still got it. Nothing undoes such a write.")
+        } else if value == result.newest {
+            format!("Ana’s write of {written} {ending}. Ben got {value}, the last saved value.")
         } else {
-            format!("Ana’s write of {written} failed. Ben got {value}, which is not stale.")
+            format!("Ana’s write of {written} {ending}. Ben got {value}, which is not stale.")
         };
     }
 

@@ -396,7 +396,7 @@ test("each invalid embed parameter is reported, with the value used instead", as
 test("a lab names the keys and parts that it does not have", async ({ page }) => {
   await open(page, "labs/quorum/?embed=1&lock=n,nose&hide=take,nose&goal=nothing_lost:kept,nose:1");
   const notes = page.locator("[data-announce]").filter({ hasText: "Not everything" }).getByRole("listitem");
-  await expect(notes.filter({ hasText: "lock: there is no “nose” here; there is votes, writes, reads, rtt, n, w" })).toHaveCount(1);
+  await expect(notes.filter({ hasText: "lock: there is no “nose” here; there is votes, writes, reads, rtt, distance, n, w" })).toHaveCount(1);
   await expect(notes.filter({ hasText: "hide: there is no “nose” here; there is title" })).toHaveCount(1);
   const wrong = "goal: there is no “nothing_lost:kept”, “nose:1” here; there is ";
   await expect(notes.filter({ hasText: wrong })).toContainText(/current_at_once_min:\d+/);

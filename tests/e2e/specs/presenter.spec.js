@@ -68,9 +68,13 @@ test.describe("with reduced motion", () => {
     await press("PageUp");
     await expect(story.currentStep).toHaveText("8");
     await press("PageDown");
+    await expect(story.caption).toContainText("Ana pays with latency");
+    await press("PageDown");
     await expect(story.summary).toBeInViewport({ ratio: 1 });
     await press("PageUp");
     await expect(story.currentStep).toHaveText("8");
+    await press("PageDown");
+    await expect(next).toHaveText("Sum it up");
     const slides = [];
     for (const name of ["Next question", "Show it", "Next question", "Show it"]) {
       await press("PageDown");

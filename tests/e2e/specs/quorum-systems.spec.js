@@ -14,6 +14,7 @@ test("a weighted voting exercise is entered through the controls", async ({ page
   await expect(lab.controls).toContainText("for B, expected a number from 0 to 9");
   await expect(votes).toHaveValue("2 x 1");
   await enter(votes, "2 1 1");
+  await lab.sliderOf("w").fill("3");
   await lab.sliderOf("r").fill("2");
   await lab.expectParameter("votes", "2 1 1");
   await expect(lab.stage).toContainText("2 votes");
@@ -54,6 +55,7 @@ test("the table of pairs is used by keyboard, and disjoint quorums can be played
 
 test("sets are typed, and an error gives its place", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");
+  await lab.sliderOf("w").fill("2");
   await lab.tabs.open("Settings");
   await lab.button("List the sets").click();
   const reads = page.getByRole("textbox", { name: "Read quorums" });
@@ -67,6 +69,7 @@ test("sets are typed, and an error gives its place", async ({ page }) => {
 
 test("a grid has a size and a load, and each replica may have its own latency", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");
+  await lab.sliderOf("w").fill("2");
   await lab.tabs.open("Settings");
   await enter(page.getByRole("textbox", { name: /^Distance/ }), "off");
   await enter(page.getByRole("textbox", { name: /^Latency of each replica/ }), "4, 70, 160");

@@ -1,7 +1,7 @@
 // The quorum lab's Play: every slider shows its price at once, and starts a new run.
 import { openLab } from "../pages/lab.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
-import { FRAME, PHONE } from "../support/page-checks.js";
+import { PHONE } from "../support/page-checks.js";
 
 const readOut = (page, name) => page.locator(".read-out", { hasText: name });
 const pair = (page, w, r) => page.getByRole("radio", { name: `W = ${w}, R = ${r}:` });
@@ -31,7 +31,7 @@ test.describe("without motion", () => {
     await expect(pair(page, 3, 1)).toBeChecked();
   });
 
-  for (const [name, viewport] of Object.entries({ phone: PHONE, embed: FRAME })) {
+  for (const [name, viewport] of Object.entries({ phone: PHONE, "course page": { width: 688, height: 600 } })) {
     test(`the picture, the sliders and all four read-outs fit a ${name}`, async ({ page }) => {
       await page.setViewportSize(viewport);
       const lab = await openLab(page, "quorum", "mode=play");

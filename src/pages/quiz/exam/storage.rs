@@ -186,7 +186,8 @@ fn use_saved_version(query: &str, sitting: Option<Rc<Sitting>>, state: UseReduce
     let in_progress = sitting.filter(|sitting| sitting.attempt.submitted_at.is_none());
     let id = in_progress.as_ref().map(|sitting| sitting.attempt.id());
 
-    use_effect_with((query.to_owned(), id), move |_| {
+    // Not an effect, which Yew may put off until the questions are on screen. A tab closed then would lose the version.
+    use_memo((query.to_owned(), id), move |_| {
         let Some(sitting) = in_progress else { return };
         state.dispatch(Box::new(move |state| save_clock(&mut state.tab, &sitting.attempt.id(), &sitting.version)));
     });

@@ -10,10 +10,12 @@
 
 use faultline_model::{CHANGES, VERSION};
 
-use crate::platform::query::truncate;
+use crate::platform::query::truncate_to;
 
 /// The model version of fingerprints without a version prefix.
 const UNVERSIONED: u32 = 1;
+/// The most characters of a URL's fingerprint that a warning quotes. A real one has seven.
+const QUOTED_CHARS_MAX: usize = 16;
 
 pub const MISMATCH_TITLE: &str = "This link showed another run";
 
@@ -45,7 +47,8 @@ fn mismatch_warning_for(
     for (version, change) in changes.iter().filter(|(version, _)| *version > link_version) {
         text += &format!(" Since version {version} {change}.");
     }
-    Some((MISMATCH_TITLE, format!("{text} Its fingerprint was {}, and here it is {actual}.", truncate(expected))))
+    let quoted = truncate_to(expected, QUOTED_CHARS_MAX);
+    Some((MISMATCH_TITLE, format!("{text} Its fingerprint was {quoted}, and here it is {actual}.")))
 }
 
 /// Splits a `trace=` value into version and fingerprint.

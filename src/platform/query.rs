@@ -251,10 +251,15 @@ fn decode(text: &str) -> String {
 /// Truncates untrusted text for display.
 pub fn truncate(text: &str) -> String {
     const CHARS_MAX: usize = 60;
-    if text.chars().count() <= CHARS_MAX {
+    truncate_to(text, CHARS_MAX)
+}
+
+/// Cuts text off with an ellipsis after `n_chars_max` characters.
+pub fn truncate_to(text: &str, n_chars_max: usize) -> String {
+    if text.chars().count() <= n_chars_max {
         return text.to_owned();
     }
-    text.chars().take(CHARS_MAX).chain(['…']).collect()
+    text.chars().take(n_chars_max).chain(['…']).collect()
 }
 
 /// Returns the keys that have different values in two queries, or that only one of them has.

@@ -65,7 +65,8 @@ pub struct NodeStatus {
     pub is_ready: bool,
     /// Time until a failed node is marked not ready.
     pub detection_in_s: Option<u32>,
-    /// Time until a not-ready node's pods are evicted; `None` afterwards, and while no node is ready.
+    /// Time until a not-ready node's pods are evicted; `None` afterwards, and while too many nodes are not ready for
+    /// the toleration to begin.
     pub eviction_in_s: Option<u32>,
 }
 

@@ -12,7 +12,8 @@
 //! 2. A node renews its lease every [`LEASE_S`] seconds, and the node controller checks every [`NODE_MONITOR_S`]
 //!    seconds. A node that has been silent for longer than `grace_s` is *not ready*, and its pods get no more requests.
 //!    They are evicted `toleration_s` later, and only then does their Deployment create replacements on other nodes.
-//!    While no node is ready, no pod is evicted.
+//!    While at least three nodes and 55 % of all are not ready, no further toleration begins, as in any cluster of up to
+//!    50 nodes. While no node is ready, the running tolerations are cancelled too, and later begin afresh.
 //! 3. A rolling update stays within `surge_percent` above and `unavailable_percent` below the desired replica count. It
 //!    waits for new pods to become ready, and never rolls back.
 //! 4. A container that exits is restarted at once, then with a backoff of 10, 20, 40 … 300 s (CrashLoopBackOff). The
@@ -25,13 +26,14 @@
 //!    default is no delay.
 //! 7. A [`Script`] may delete pods, switch nodes off and on, and change the replica count. A node that returns is ready
 //!    at once, and running pods never move to it. A surplus is deleted from the pods that are not ready, then from the
-//!    newest.
+//!    fullest nodes, then from the newest.
 //!
 //! Sources: the defaults in `nodelifecycle/config/v1alpha1`, `defaulttolerationseconds/admission.go`, `apps/v1`,
-//! `core/v1`, `podautoscaler/config` and `autoscaling/v2`, and the backoff in `kubelet.go`.
+//! `core/v1`, `podautoscaler/config` and `autoscaling/v2`, the backoff in `kubelet.go`, the zone states in
+//! `node_lifecycle_controller.go`, and the order of deletion in `controller_utils.go`.
 //!
-//! Not modelled: full nodes, scheduler preferences, autoscaling down, graceful termination, startup probes, and
-//! client retries (see [`crate::retry_storm`]).
+//! Not modelled: full nodes, scheduler preferences, autoscaling down, graceful termination, startup probes, the
+//! eviction rate of one node in 10 s, and client retries (see [`crate::retry_storm`]).
 
 pub mod closed_form;
 mod details;

@@ -12,6 +12,10 @@ use super::{
 const BACKOFF_S: u32 = 10;
 const BACKOFF_MAX_S: u32 = 300;
 
+/// The not-ready nodes that make a partial disruption: their minimum number, and their minimum share in percent.
+const DISRUPTION_NODES_MIN: usize = 3;
+const DISRUPTION_PERCENT_MIN: usize = 55;
+
 /// Runs the simulation.
 pub fn run(settings: &Settings) -> KubernetesOutcome {
     run_script(settings, &Script::default()).outcome
@@ -65,12 +69,24 @@ struct Node {
     /// The second in which it failed; `None` while it runs.
     failed_s: Option<u32>,
     is_ready: bool,
+    /// The second in which it was tainted as unreachable, which starts its pods' toleration.
+    tainted_s: Option<u32>,
     /// Whether its pods have been evicted since it failed.
     is_evicted: bool,
 }
 
 impl Node {
-    const RUNNING: Node = Node { failed_s: None, is_ready: true, is_evicted: false };
+    const RUNNING: Node = Node { failed_s: None, is_ready: true, tainted_s: None, is_evicted: false };
+}
+
+/// The node controller's view of the cluster, which is a single zone.
+#[derive(Clone, Copy)]
+enum ZoneState {
+    Normal,
+    /// So many nodes are not ready that the network is a likelier cause than the nodes.
+    PartialDisruption,
+    /// No node is ready.
+    FullDisruption,
 }
 
 struct Pod {
@@ -313,40 +329,68 @@ impl<'a> Cluster<'a> {
         detection_s(self.settings)[1].saturating_sub(self.settings.luck_s.into())
     }
 
-    /// Returns the seconds from a node's failure until its pods are evicted.
-    fn eviction_after_s(&self) -> u32 {
-        self.detection_after_s() + u32::from(self.settings.toleration_s)
+    /// Returns the second in which a node's pods are due for eviction; `None` unless their toleration is running.
+    fn eviction_due_s(&self, node: &Node) -> Option<u32> {
+        let tainted_s = node.tainted_s.filter(|_| !node.is_evicted)?;
+        Some(tainted_s + u32::from(self.settings.toleration_s))
     }
 
-    fn has_ready_node(&self) -> bool {
-        self.nodes.iter().any(|node| node.is_ready)
+    fn zone_state(&self) -> ZoneState {
+        let n_nodes = self.nodes.len();
+        let n_not_ready = self.nodes.iter().filter(|node| !node.is_ready).count();
+        if n_not_ready == n_nodes {
+            ZoneState::FullDisruption
+        } else if n_not_ready >= DISRUPTION_NODES_MIN && 100 * n_not_ready >= DISRUPTION_PERCENT_MIN * n_nodes {
+            ZoneState::PartialDisruption
+        } else {
+            ZoneState::Normal
+        }
     }
 
     /// Runs the node controller: marks failed nodes not ready, and later evicts their pods.
     fn watch_nodes(&mut self) {
-        let second = self.second;
-        let is_silent_for = |node: Node, span_s: u32| node.failed_s.is_some_and(|failed_s| second >= failed_s + span_s);
+        self.detect_failures();
+        self.update_taints();
+        self.evict_pods();
+    }
+
+    fn detect_failures(&mut self) {
         for node in 0..self.settings.n_nodes {
             let at = usize::from(node);
-            if self.nodes[at].is_ready && is_silent_for(self.nodes[at], self.detection_after_s()) {
+            let Some(failed_s) = self.nodes[at].failed_s else { continue };
+            if self.nodes[at].is_ready && self.second >= failed_s + self.detection_after_s() {
                 self.nodes[at].is_ready = false;
                 self.record(EventKind::Noticed { node });
             }
         }
-        // The controller suspends evictions while no node is ready.
-        if !self.has_ready_node() {
-            return;
+    }
+
+    fn update_taints(&mut self) {
+        let state = self.zone_state();
+        for node in self.nodes.iter_mut().filter(|node| !node.is_ready) {
+            node.tainted_s = match state {
+                ZoneState::Normal => node.tainted_s.or(Some(self.second)),
+                // Only new taints stop, so a toleration that has begun still runs out.
+                ZoneState::PartialDisruption => node.tainted_s,
+                ZoneState::FullDisruption => None,
+            };
         }
+    }
+
+    fn evict_pods(&mut self) {
         for node in 0..self.settings.n_nodes {
             let at = usize::from(node);
-            if !self.nodes[at].is_evicted && is_silent_for(self.nodes[at], self.eviction_after_s()) {
+            if self.eviction_due_s(&self.nodes[at]).is_some_and(|due_s| self.second >= due_s) {
                 self.nodes[at].is_evicted = true;
-                let n_before = self.pods.len();
+                let n = self.n_pods_on(node) as u8;
                 self.pods.retain(|pod| pod.node != node);
-                let n = (n_before - self.pods.len()) as u8;
                 self.record(EventKind::Deleted { node, n });
             }
         }
+    }
+
+    fn n_pods_on(&self, node: u8) -> usize {
+        self.pods.iter().filter(|pod| pod.node == node).count()
     }
 
     /// Returns whether Kubernetes considers the pod ready, and so sends it requests.
@@ -424,12 +468,11 @@ impl<'a> Cluster<'a> {
     fn node_status(&self, node: &Node) -> NodeStatus {
         let silent_s = node.failed_s.map(|failed_s| self.second - failed_s);
         let time_until = |due_s: u32| silent_s.map(|silent_s| due_s.saturating_sub(silent_s));
-        let awaits_eviction = !node.is_ready && !node.is_evicted && self.has_ready_node();
         NodeStatus {
             silent_s,
             is_ready: node.is_ready,
             detection_in_s: if node.is_ready { time_until(self.detection_after_s()) } else { None },
-            eviction_in_s: if awaits_eviction { time_until(self.eviction_after_s()) } else { None },
+            eviction_in_s: self.eviction_due_s(node).map(|due_s| due_s.saturating_sub(self.second)),
         }
     }
 
@@ -491,11 +534,19 @@ impl<'a> Cluster<'a> {
         self.delete_surplus();
     }
 
-    /// Deletes the pods beyond the desired count: first those that are not ready, and then the newest.
+    /// Deletes the pods beyond the desired count: first those that are not ready, then those on the fullest nodes, and
+    /// then the newest.
     fn delete_surplus(&mut self) {
+        if self.pods.len() as u32 <= self.n_wanted {
+            return;
+        }
+
+        // Kubernetes ranks the pods once for the whole surplus, so a large step can empty the fullest node.
+        let n_pods_by_node: Vec<usize> = (0..self.settings.n_nodes).map(|node| self.n_pods_on(node)).collect();
         while self.pods.len() as u32 > self.n_wanted {
-            let not_ready = self.pods.iter().rposition(|pod| !self.is_ready(pod));
-            self.delete_pod(not_ready.unwrap_or(self.pods.len() - 1));
+            let rank = |pod: &Pod| (!self.is_ready(pod), n_pods_by_node[usize::from(pod.node)], pod.id);
+            let Some(first) = (0..self.pods.len()).max_by_key(|at| rank(&self.pods[*at])) else { return };
+            self.delete_pod(first);
         }
     }
 
@@ -565,7 +616,7 @@ impl<'a> Cluster<'a> {
     /// Creates a pod on the ready node with the fewest pods. Returns whether there was such a node.
     fn create_pod(&mut self, is_new: bool, state: ContainerState) -> bool {
         let is_free = |node: &u8| self.nodes[usize::from(*node)].is_ready;
-        let n_on = |node: &u8| self.pods.iter().filter(|pod| pod.node == *node).count();
+        let n_on = |node: &u8| self.n_pods_on(*node);
         let Some(node) = (0..self.settings.n_nodes).filter(is_free).min_by_key(n_on) else { return false };
         self.pods.push(Pod::new(self.n_created, node, is_new, state));
         self.n_created += 1;

@@ -18,6 +18,15 @@ fn final_pods(result: &DetailedOutcome) -> Vec<(u16, u8)> {
     last.pods.iter().map(|pod| (pod.id, pod.node)).collect()
 }
 
+/// Returns the second and the node of each eviction.
+fn evictions(result: &DetailedOutcome) -> Vec<(u32, u8)> {
+    let eviction = |event: &Event| match event.what {
+        EventKind::Deleted { node, .. } => Some((event.at_s, node)),
+        _ => None,
+    };
+    result.outcome.events.iter().filter_map(eviction).collect()
+}
+
 #[test]
 fn without_an_incident_nothing_happens() {
     for trouble in [Incident::Silent, Incident::Load, Incident::Update, Incident::Database, Incident::Bug] {
@@ -67,10 +76,54 @@ fn the_timers_of_a_node_end_at_its_events() {
 }
 
 #[test]
-fn eviction_waits_for_a_ready_node() {
-    let result = run_actions(&SIX_PODS, &["20s off A", "20s off B", "20s off C", "200s on B"]);
+fn the_toleration_begins_afresh_when_the_first_node_returns() {
+    // The toleration of A has run for 20 s when the last node is marked not ready.
+    let result = run_actions(&SIX_PODS, &["0s off A", "20s off B", "20s off C", "200s on B"]);
     assert_eq!(result.outcome.moments[199].pods.len(), 6);
-    assert_eq!(result.details[200].created_on, [1; 4]);
+    assert_eq!(result.details[200].nodes[0].eviction_in_s, Some(60));
+    assert_eq!(evictions(&result), [(260, 0), (260, 2)]);
+    assert_eq!(result.details[260].created_on, [1; 4]);
+}
+
+#[test]
+fn evictions_stop_once_three_nodes_and_55_percent_are_not_ready() {
+    // For each size of cluster from two nodes, the most nodes that can fail together and still be evicted.
+    for (n_nodes, n_evicted_max) in (2..).zip([1, 2, 2, 2, 3, 3, 4, 4, 5]) {
+        for n_failed in 1..=n_nodes {
+            let actions = (0..n_failed).map(|node| TimedAction::new(20, Action::PowerOff(node))).collect();
+            let result = run_script(&Settings { n_nodes, ..SIX_PODS }, &Script { has_incident: false, actions });
+            let expected = if n_failed <= n_evicted_max { n_failed } else { 0 };
+            assert_eq!(evictions(&result).len(), usize::from(expected), "{n_failed} of {n_nodes}");
+        }
+    }
+}
+
+#[test]
+fn stopped_evictions_resume_when_a_node_returns() {
+    let settings = Settings { n_nodes: 5, ..Settings::DEFAULT };
+    let result = run_actions(&settings, &["20s off A", "20s off B", "20s off C", "500s on C"]);
+    assert_eq!(result.details[499].nodes[0].eviction_in_s, None);
+    assert_eq!(evictions(&result), [(800, 0), (800, 1)]);
+}
+
+#[test]
+fn a_toleration_that_has_begun_runs_out_although_evictions_have_stopped() {
+    let result = run_actions(&Settings { n_nodes: 5, ..SIX_PODS }, &["20s off A", "40s off B", "40s off C"]);
+    assert_eq!(evictions(&result), [(135, 0)]);
+}
+
+#[test]
+fn scaling_down_spares_a_node_that_has_just_returned() {
+    // A and B have three pods each when C returns and gets the newest.
+    let result = run_actions(&SIX_PODS, &["20s off C", "200s on C", "210s replicas 7", "300s replicas 5"]);
+    let nodes: Vec<u8> = final_pods(&result).into_iter().map(|(_, node)| node).collect();
+    assert_eq!(nodes, [0, 1, 0, 1, 2]);
+}
+
+#[test]
+fn one_step_down_ranks_the_nodes_only_once() {
+    let result = run_actions(&Settings { n_pods: 7, ..SIX_PODS }, &["20s replicas 4"]);
+    assert_eq!(result.details[20].deleted, [6, 3, 0]);
 }
 
 #[test]

@@ -77,6 +77,9 @@ fn ongoing(run: &Run, moment: ClusterMoment) -> String {
         Some(Activity::WaitingForNode) => "No node is ready, so there is nowhere to start a pod.",
         Some(Activity::Detecting) => "Kubernetes has not detected the failure, so the dead node still gets requests.",
         Some(Activity::Tolerating) => "Kubernetes avoids the dead node, but has not evicted its pods yet.",
+        Some(Activity::EvictionsStopped) => {
+            "Most nodes are not ready, so Kubernetes suspects the network and stops evicting."
+        }
         Some(Activity::Starting) => "New pods are starting and cannot serve requests yet.",
         Some(Activity::Stalled) => "The new pods never become ready, so the update has stalled.",
         Some(Activity::Restarting) => "Kubernetes is restarting pods, which cannot serve requests meanwhile.",
@@ -222,6 +225,7 @@ mod tests {
             ("trouble=none", "matches the desired state"),
             ("pods=6&do=20s delete 5&at=20s", "sees 5 pods and wants 6"),
             ("nodes=2&do=5s off A&at=3m", "No node is ready"),
+            ("trouble=none&nodes=5&do=20s off A;20s off B;20s off C&at=7m", "stops evicting"),
             ("trouble=none&do=5s replicas 3", "exceeds the capacity"),
         ] {
             let config: HealingConfig = parse(query);

@@ -177,6 +177,7 @@ pub fn activity_labels(span: &Span<Activity>, is_whole: bool) -> Vec<String> {
     let name = match span.value {
         Activity::Detecting => "detect",
         Activity::Tolerating => "tolerate",
+        Activity::EvictionsStopped => "no eviction",
         Activity::WaitingForNode => "no node",
         Activity::Starting => "start",
         Activity::Stalled => "stalled",

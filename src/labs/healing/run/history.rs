@@ -15,6 +15,8 @@ pub enum Activity {
     Detecting,
     /// A failed node receives no requests, but its pods are not evicted until their toleration expires.
     Tolerating,
+    /// So many nodes are not ready that Kubernetes has stopped evicting pods.
+    EvictionsStopped,
     /// No node is ready, so pods are neither evicted nor created.
     WaitingForNode,
     /// New pods are starting.
@@ -46,12 +48,10 @@ impl Activity {
         if !moment.has_ready_node() {
             return Some(Activity::WaitingForNode);
         }
-        let unreachable = moment.snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Unreachable);
-        match unreachable.map(|pod| moment.details.nodes[usize::from(pod.node)].is_ready).max() {
-            Some(true) => return Some(Activity::Detecting),
-            Some(false) => return Some(Activity::Tolerating),
-            None => {}
+        if let Some(activity) = Activity::for_failed_nodes(moment) {
+            return Some(activity);
         }
+
         let is_starting = moment.n_in_phase(PodPhase::Starting) > 0 || !moment.details.created_on.is_empty();
         let is_stalled =
             moment.details.is_updating && run.settings.version == Version::Broken && run.settings.has_readiness;
@@ -60,6 +60,21 @@ impl Activity {
             Some(Remedy::BackingOff { for_s, .. }) => Some(Activity::BackingOff(for_s)),
             _ if is_stalled => Some(Activity::Stalled),
             _ => is_starting.then_some(Activity::Starting),
+        }
+    }
+
+    /// Returns what the pods on failed nodes are waiting for, if there are any.
+    fn for_failed_nodes(moment: ClusterMoment) -> Option<Activity> {
+        let unreachable = moment.snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Unreachable);
+        let nodes: Vec<_> = unreachable.map(|pod| moment.details.nodes[usize::from(pod.node)]).collect();
+        if nodes.is_empty() {
+            None
+        } else if nodes.iter().any(|node| node.is_ready) {
+            Some(Activity::Detecting)
+        } else if nodes.iter().any(|node| node.eviction_in_s.is_some()) {
+            Some(Activity::Tolerating)
+        } else {
+            Some(Activity::EvictionsStopped)
         }
     }
 }

@@ -11,8 +11,12 @@ use faultline::labs::{self, LabDescriptor};
 use faultline_model::VERSION;
 
 /// Each model version with its file's contents.
-pub const FILES: &[(u32, &str)] =
-    &[(1, include_str!("v1.txt")), (2, include_str!("v2.txt")), (3, include_str!("v3.txt"))];
+pub const FILES: &[(u32, &str)] = &[
+    (1, include_str!("v1.txt")),
+    (2, include_str!("v2.txt")),
+    (3, include_str!("v3.txt")),
+    (4, include_str!("v4.txt")),
+];
 
 /// An entry in the corpus.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -257,6 +257,25 @@ const CLAIMS: &[Claim] = &[
         lines: &["c1 write x=2: refused", "c1 write x=3: done", "In-sync replicas: 2 (A and B)"],
     },
     Claim {
+        statement: "Kafka's controller elects the only follower, because it is in sync",
+        lab: "single_leader",
+        query: "kafka=all&followers=1&minisr=1&do=1 write c0 x=1;30 crash r0;300 read c1 x",
+        lines: &["Failovers: 1", "In-sync replicas: 1 (B)", "c1 read x: 1", "Acknowledged writes lost: 0"],
+    },
+    Claim {
+        statement: "Kafka's controller elects the last of three replicas",
+        lab: "single_leader",
+        query: "kafka=all&minisr=1&do=1 write c0 x=1;30 crash r0;30 crash r1;300 read c2 x",
+        lines: &["Failovers: 1", "In-sync replicas: 1 (C)", "c2 read x: 1", "Acknowledged writes lost: 0"],
+    },
+    Claim {
+        statement: "Kafka's controller elects no replica that is out of sync, so the write is unavailable and not lost",
+        lab: "single_leader",
+        query: "kafka=all&minisr=1&do=0 crash r1;0 crash r2;1 write c0 r0 x=1;30 crash r0;31 restart r1;31 restart r2;\
+                200 write c1 r1 y=2",
+        lines: &["c0 write x=1: done", "Failovers: 0", "c1 write y=2: timed out", "Acknowledged writes lost: 0"],
+    },
+    Claim {
         statement: "acks=1 ignores the minimum",
         lab: "single_leader",
         query: "kafka=1&do=0 crash r1;0 crash r2;1 write c0 r0 x=1;60 write c1 r0 x=2",

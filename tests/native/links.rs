@@ -98,6 +98,8 @@ fn a_new_version_changes_only_the_intended_runs() {
         2: families?writes=10
         2: families?writes=50
         3: storm?load=100&tries=1&breaker=polly&trouble=shard&for=60s&from=0s&run=60s
+        4: single_leader?followers=5&kafka=all&visible=acked&do=0+crash+r5;1+write+c0+r0+x=1;60+write+c0+r0+x=2
+        4: single_leader?live=300ms&kafka=1&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=40+crash+r2;150+restart+r2;200+crash+r0
     "#]]
     .assert_eq(&changed);
 }

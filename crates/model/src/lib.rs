@@ -15,6 +15,7 @@ pub mod closed_loop;
 pub mod cluster;
 pub mod compat;
 pub mod consistency;
+mod controller;
 pub mod counterexample;
 pub mod csv;
 pub mod decimal;

@@ -8,6 +8,7 @@ use std::fmt::Display;
 
 use rand_xoshiro::rand_core::Rng;
 
+use crate::controller::Controller;
 pub use crate::deprecated::in_protocol::*;
 use crate::history::{Command, Outcome};
 use crate::ids::{Endpoint, OpId, ShortStr};
@@ -186,6 +187,11 @@ pub(crate) trait EffectSink<P: Protocol> {
     fn is_reachable(&self, _replica: u8, _peer: u8) -> bool {
         true
     }
+
+    /// Returns the cluster's controller. A sink without a network has none.
+    fn controller(&mut self) -> Option<Controller<'_>> {
+        None
+    }
 }
 
 /// Buffers the effects, for code that inspects them after the handler returns.
@@ -217,6 +223,10 @@ impl<W: Protocol, P: Protocol<Message = W::Message, Note = W::Note, Timer = W::T
     fn is_reachable(&self, replica: u8, peer: u8) -> bool {
         self.0.is_reachable(replica, peer)
     }
+
+    fn controller(&mut self) -> Option<Controller<'_>> {
+        self.0.controller()
+    }
 }
 
 /// A handler's interface to the simulator: its identity, clock and RNG, and a sink for effects.
@@ -245,6 +255,11 @@ impl<P: Protocol> Outbox<'_, P> {
     /// messages go unnoticed.
     pub(crate) fn can_reach(&self, peer: u8) -> bool {
         self.effects.is_reachable(self.me, peer)
+    }
+
+    /// Returns the cluster's controller, if the simulator has one.
+    pub(crate) fn controller(&mut self) -> Option<Controller<'_>> {
+        self.effects.controller()
     }
 
     /// Sends a message to another replica.

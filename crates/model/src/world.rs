@@ -22,6 +22,7 @@
 use std::collections::VecDeque;
 
 use crate::closed_loop::{ClosedLoop, ReplicaSnapshot, Round};
+use crate::controller::{Assignment, Controller};
 use crate::event_queue::{EventQueue, Scheduled};
 use crate::history::{Command, Operation, Outcome, Value};
 use crate::ids::{Endpoint, MessageId, OpId, ShortStr};
@@ -166,6 +167,8 @@ pub struct World<'a, P: Protocol> {
     closed_loop: Option<ClosedLoop<'a, P>>,
     /// The term and id of the most recently elected leader.
     leader: (u16, u8),
+    /// The controller's record, for a protocol that has a controller.
+    assignment: Assignment,
     /// Bitmask of the replicas affected by the current event.
     touched: u32,
     trace: Trace<P>,
@@ -232,6 +235,7 @@ impl<'a, P: Protocol> World<'a, P> {
             held_ids: Vec::new(),
             closed_loop: None,
             leader: (0, 0),
+            assignment: Assignment::new(setup.n_replicas),
             touched: 0,
             trace: empty_trace(setup),
         };
@@ -434,11 +438,28 @@ impl<P: Protocol> EffectSink<P> for World<'_, P> {
     }
 
     fn is_reachable(&self, replica: u8, peer: u8) -> bool {
+        self.nodes.get(usize::from(peer)).is_some_and(|node| node.is_up) && self.has_link(replica, peer)
+    }
+
+    fn controller(&mut self) -> Option<Controller<'_>> {
+        let replicas = (0..self.setup.n_replicas).filter(|replica| self.reaches_controller(*replica));
+        let connected = replicas.fold(0, |set, replica| set | 1 << replica);
+        Some(Controller { assignment: &mut self.assignment, connected })
+    }
+}
+
+impl<P: Protocol> World<'_, P> {
+    /// Returns whether no partition separates two replicas, in either direction.
+    fn has_link(&self, replica: u8, peer: u8) -> bool {
         let here = Endpoint::Replica(replica);
         let there = Endpoint::Replica(peer);
-        self.nodes.get(usize::from(peer)).is_some_and(|node| node.is_up)
-            && !self.network.is_partitioned(here, there)
-            && !self.network.is_partitioned(there, here)
+        !self.network.is_partitioned(here, there) && !self.network.is_partitioned(there, here)
+    }
+
+    /// Returns whether a replica is up, on a side of the network that has at least half of the replicas.
+    fn reaches_controller(&self, replica: u8) -> bool {
+        let side = (0..self.setup.n_replicas).filter(|peer| *peer == replica || self.has_link(replica, *peer));
+        self.nodes[usize::from(replica)].is_up && 2 * side.count() >= self.nodes.len()
     }
 }
 

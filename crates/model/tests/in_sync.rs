@@ -1,12 +1,13 @@
 //! Tests of Kafka's in-sync replicas. What a leader claims is compared with the replicas' logs themselves.
 
 use faultline_model::history::{Operation, Outcome};
+use faultline_model::protocol::Protocol;
 use faultline_model::protocols::single_leader::{
-    InSyncHistory, InSyncRules, Options, ProducerAcks, Replica, SingleLeader, WithOptions,
+    Failover, InSyncHistory, InSyncRules, Options, ProducerAcks, Replica, SingleLeader, WithOptions,
 };
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
-use faultline_model::world::{Setup, run, run_until, run_watched};
+use faultline_model::world::{Run, Setup, run, run_until, run_watched};
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -75,6 +76,19 @@ proptest! {
             prop_assert!(2 * n_holders > end.replicas.len());
         }
     }
+
+    #[test]
+    fn the_newest_leader_has_every_acknowledged_write_whatever_the_minimum(
+        (protocol, setup) in runs("failover=on majority=on fencing=on timeout=20", |_, any| any),
+    ) {
+        let mut newest = None;
+        let end = run_watched(&protocol, &setup, &mut |moment| newest = newest.max(moment.state.leads()));
+        let leader = newest.map_or(0, |term| term.leader);
+        let (leader, _) = &end.replicas[usize::from(leader)];
+        for write in end.trace.operations.iter().filter(|it| it.action.is_write() && it.outcome.is_answer()) {
+            prop_assert!(has(leader, write));
+        }
+    }
 }
 
 #[test]
@@ -114,4 +128,83 @@ fn a_follower_leaves_after_the_maximum_lag_and_returns_once_it_has_caught_up() {
     assert_eq!(sets[1].from, write.received.unwrap() + ms(25));
     assert_eq!(write.returned, Some(sets[1].from + setup.network.client_delay));
     assert!(sets[2].from > ms(50));
+}
+
+/// Runs `n` replicas under a controller, with `acks=all` and a minimum of one.
+fn run_with_controller(n: u8, steps: &str) -> Run<WithOptions> {
+    let failover = Failover { ping: ms(20), timeout: ms(30), majority: true, fencing: true, startup: Tick::ZERO };
+    let inner = SingleLeader { failover: Some(failover), ..SingleLeader::new(n) };
+    let protocol = like_kafka(inner, ProducerAcks::All, 1, ms(15));
+    let setup = Setup::from_steps(&protocol, steps).unwrap();
+    run(&protocol, &Setup { patience: ms(100), ..setup })
+}
+
+fn leaders(end: &Run<WithOptions>) -> Vec<u8> {
+    end.replicas.iter().filter_map(|(replica, _)| Some(replica.leads()?.leader)).collect()
+}
+
+fn outcomes(end: &Run<WithOptions>) -> Vec<String> {
+    end.trace.operations.iter().map(outcome).collect()
+}
+
+/// Describes an outcome, without the value that a write replaced.
+fn outcome(operation: &Operation) -> String {
+    if operation.action.is_write() && operation.outcome.is_done() {
+        return "done".to_owned();
+    }
+    operation.outcome.to_string()
+}
+
+#[test]
+fn the_last_in_sync_replica_takes_over_without_a_majority() {
+    for (n, crashes) in [(2, "30 crash r0"), (3, "30 crash r0; 30 crash r2"), (3, "30 crash r0; 130 crash r2")] {
+        let end =
+            run_with_controller(n, &format!("1 write c0 r0 x=1; {crashes}; 300 read c1 r1 x; 310 write c1 r1 x=2"));
+        assert_eq!(leaders(&end), [1], "{crashes}");
+        assert_eq!(outcomes(&end), ["done", "1", "done"], "{crashes}");
+    }
+}
+
+#[test]
+fn a_majority_that_is_out_of_sync_waits_for_the_leader() {
+    let steps =
+        "0 crash r1; 0 crash r2; 1 write c0 r0 x=1; 30 crash r0; 31 restart r1; 31 restart r2; 300 read c1 r1 y";
+    let waiting = run_with_controller(3, steps);
+    assert!(leaders(&waiting).is_empty());
+
+    let returned = run_with_controller(3, &format!("{steps}; 500 restart r0; 600 read c1 r1 x"));
+    assert_eq!(leaders(&returned), [0]);
+    assert_eq!(outcomes(&returned)[2], "1");
+}
+
+#[test]
+fn a_write_on_the_last_in_sync_replica_is_awaited_and_not_lost() {
+    let protocol = SingleLeader::new(2);
+    let alone = run_with_controller(2, "0 crash r1; 1 write c0 r0 x=1; 30 crash r0; 31 restart r1");
+    assert_eq!(protocol.awaited(&alone.replicas).len(), 1);
+
+    let in_sync = run_with_controller(2, "1 write c0 r0 x=1; 30 crash r0");
+    assert_eq!(protocol.awaited(&in_sync.replicas), []);
+}
+
+#[test]
+fn a_leader_that_is_cut_off_from_the_controller_cannot_shrink_the_set() {
+    let end = run_with_controller(3, "5 partition r0 | r1 r2; 6 write c0 r0 x=1; 200 heal; 300 read c1 r0 x");
+    assert_eq!(outcomes(&end), ["timed out", "nothing"]);
+    assert_ne!(leaders(&end), [0]);
+}
+
+#[test]
+fn a_leader_shrinks_the_set_once_it_reaches_the_controller_again() {
+    let steps = "0 crash r1; 0 crash r2; 0 partition r0 | r1 r2; 1 write c0 r0 x=1; 50 heal";
+    let end = run_with_controller(3, steps);
+    assert_eq!(outcomes(&end), ["done"]);
+    assert!(end.trace.operations[0].returned > Some(ms(50)));
+}
+
+#[test]
+fn a_follower_cannot_depose_a_leader_that_reaches_the_controller() {
+    let end = run_with_controller(3, "5 partition r0 | r1; 300 write c0 r0 x=1");
+    assert_eq!(leaders(&end), [0]);
+    assert_eq!(outcomes(&end), ["done"]);
 }

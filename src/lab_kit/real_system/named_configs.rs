@@ -43,8 +43,9 @@ pub const VALKEY: NamedConfig = NamedConfig {
 pub const KAFKA: NamedConfig = NamedConfig {
     name: "like Kafka",
     settings: &[("visible", "acked"), ("majority", "on"), ("fencing", "on"), ("rivals", "replicate"), ("kafka", "all")],
-    description: "With acks=all, a write waits for every in-sync replica, and is refused if too few are in sync. Set the \
-                  minimum under Advanced, and see who is in sync under Working.",
+    description: "With acks=all, a write waits for every in-sync replica, and is refused if too few are in sync. A \
+                  controller elects any in-sync replica that is up. Set the minimum under Advanced, and see who is in \
+                  sync under Working.",
 };
 pub const BASIC_RAFT: NamedConfig = NamedConfig {
     name: "like basic Raft",

@@ -11,7 +11,7 @@ use crate::lab_kit::page_state::session::Session;
 use crate::platform::navigation::Link;
 use crate::platform::query::encode_query;
 use crate::platform::route::Route;
-use crate::ui::widgets::{dynamic_text, panel};
+use crate::ui::widgets::{dynamic_text, hint, panel};
 
 /// A scenario in which the settings for reads decide what Ben gets.
 const FOLLOWER_READS: &str = "failover=off&do=0 write c1 x=1;8 read c1 x";
@@ -52,7 +52,11 @@ fn is_live(session: &LeaderSession) -> bool {
 /// Renders the settings for failure detection and failover.
 pub fn failover_settings(session: &LeaderSession) -> Html {
     let keys = ["failover", "ping", "timeout", "majority", "fencing"];
-    panel("replacing", strings::FAILOVER_PANEL, vec![fields(session, "", &keys)])
+    let mut content = vec![fields(session, "", &keys)];
+    if session.config.has_controller() {
+        content.push(hint(strings::CLEAN_ELECTIONS));
+    }
+    panel("replacing", strings::FAILOVER_PANEL, content)
 }
 
 /// Renders the network latency.

@@ -8,6 +8,7 @@ use faultline_model::world::run_watched;
 use yew::prelude::*;
 
 use super::settings::LeaderConfig;
+use super::strings::{CLEAN_ELECTIONS, UNCLEAN_ELECTIONS};
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::strings::duration;
@@ -17,8 +18,6 @@ use crate::ui::widgets::{hint, panel};
 use crate::viz::names::Names;
 
 const TITLE: &str = "In-sync replicas (ISR)";
-const ELECTIONS: &str = "Kafka’s controller elects only an in-sync replica. The lab has no controller, so with a minimum \
-                         below a majority its failover can lose a write that Kafka would keep.";
 
 /// Returns the in-sync sets of a run. A live run is simulated up to `until`, and a finite one to its end.
 pub fn history(config: &LeaderConfig, until: Tick) -> InSyncHistory {
@@ -109,5 +108,10 @@ fn Working(&WorkingProps { ref config, at }: &WorkingProps) -> Html {
         "A follower leaves the set if it has not confirmed a write within {}, and returns once it has caught up.",
         duration(rules.max_lag)
     );
-    panel("in-sync", TITLE, vec![table(TITLE, &[], rows.collect()), hint(membership), hint(ELECTIONS)])
+
+    let mut content = vec![table(TITLE, &[], rows.collect()), hint(membership)];
+    if config.has_failover {
+        content.push(hint(if config.has_controller() { CLEAN_ELECTIONS } else { UNCLEAN_ELECTIONS }));
+    }
+    panel("in-sync", TITLE, content)
 }

@@ -31,6 +31,8 @@ use crate::viz::cluster::view_model::AnyTrace;
 
 /// Batching interval of asynchronous replication.
 const BATCH: Tick = Tick::from_millis(24);
+/// Batching interval with Kafka's `acks=1`. A healthy follower must confirm each batch within the maximum lag.
+const KAFKA_BATCH: Tick = Tick::from_millis(6);
 const CLIENT_TIMEOUT: Tick = Tick::from_millis(30);
 /// Time between rounds of one write and one read.
 const PERIOD: Tick = Tick::from_millis(30);
@@ -168,6 +170,10 @@ impl LiveWords for LeaderConfig {
     }
 
     fn explain_settings(&self) -> String {
+        if self.kafka == Some(ProducerAcks::All) && self.min_in_sync == 1 {
+            return "Kafka’s acks=all: a write waits for every in-sync replica, which may be the leader alone."
+                .to_owned();
+        }
         if self.kafka == Some(ProducerAcks::All) {
             return format!(
                 "Kafka’s acks=all: a write waits for every in-sync replica. It is refused if fewer than {} are in sync.",
@@ -230,7 +236,9 @@ impl LeaderConfig {
 
     pub(super) fn phase(&self, from: Tick) -> Phase<WithOptions<Batched>> {
         let WithOptions { inner, options } = self.protocol();
-        let inner = Batched { inner, pause: if self.n_awaited() == 0 { BATCH } else { Tick::ZERO } };
+        let batch = if self.kafka.is_some() { KAFKA_BATCH } else { BATCH };
+        let pause = if self.n_awaited() == 0 { batch } else { Tick::ZERO };
+        let inner = Batched { inner, pause };
         Phase { from, protocol: WithOptions { inner, options }, round: leader_workload(PERIOD) }
     }
 }
@@ -306,6 +314,30 @@ mod tests {
     }
 
     #[test]
+    fn with_acks_all_no_request_fails_when_a_follower_crashes() {
+        for crash_ms in 30..60 {
+            let model = simulate(&format!("kafka=all&do={crash_ms} crash r1"), Tick::from_millis(200));
+            assert!(model.results.iter().all(|result| result.status == OpStatus::Ok), "crash at {crash_ms}");
+        }
+    }
+
+    #[test]
+    fn healthy_followers_stay_in_sync_with_the_default_maximum_lag() {
+        let until = Tick::from_millis(200);
+        for acks in ["1", "all"] {
+            let config = LeaderConfig::from_query(&format!("live=10ms&lag=0ms&lat=4ms&kafka={acks}&do=")).0;
+            assert_eq!(in_sync::history(&config, until).until(until).len(), 1, "acks={acks}");
+        }
+    }
+
+    #[test]
+    fn the_controller_elects_the_only_follower() {
+        let until = Tick::from_millis(200);
+        let model = simulate("kafka=all&followers=1&minisr=1&do=50 crash r0", until);
+        assert_eq!(model.panels[0].leader.at(until), Some(&1));
+    }
+
+    #[test]
     fn a_deposed_leader_does_not_blame_a_follower_that_replied() {
         let model = simulate("set=164ms acks=1&do=165 crash r0;250 restart r0", Tick(400_000));
         let sentences: Vec<String> =
@@ -331,6 +363,7 @@ mod tests {
             ("followers=1", "is not a majority."),
             ("followers=1&majority=off", "and replicates later."),
             ("failover=off", "Failover is off."),
+            ("kafka=all&minisr=1", "the leader alone."),
         ] {
             assert!(LeaderConfig::from_query(query).0.explain_settings().ends_with(end), "{query}");
         }

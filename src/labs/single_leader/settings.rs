@@ -26,6 +26,9 @@ pub const STEPS: &str = "0 write c0 x=1;30 write c0 x=2;36 read c1 x;60 read c2 
                          180 restart r0;240 read c0 x";
 /// Interval at which the leader retransmits unacknowledged entries.
 const RETRY: Tick = Tick::from_millis(30);
+/// A write waits this long for a crashed follower. With the client's round trip, that must fit into the client's
+/// timeout, which is shortest in a live run.
+const DEFAULT_MAX_LAG: Tick = Tick::from_millis(15);
 
 /// Range of the ping interval, the failover timeout and the standby's start-up time.
 const DURATION_RANGE: (Tick, Tick) = (Tick::MILLISECOND, Tick::from_secs(10));
@@ -92,7 +95,7 @@ impl Default for LeaderConfig {
             acks: 0,
             kafka: None,
             min_in_sync: 2,
-            max_lag: Tick::from_millis(40),
+            max_lag: DEFAULT_MAX_LAG,
             lag: Latency::Constant(Tick::from_millis(10)),
             apply: Apply::InOrder,
             reads: Reads::Any,
@@ -135,6 +138,11 @@ impl LeaderConfig {
 
     pub fn in_sync_rules(&self) -> Option<InSyncRules> {
         self.kafka.map(|acks| InSyncRules::new(acks, self.min_in_sync, self.max_lag))
+    }
+
+    /// Returns whether Kafka's controller elects the leader, in place of a majority of the servers.
+    pub fn has_controller(&self) -> bool {
+        self.kafka.is_some() && self.has_failover && self.failover.majority
     }
 
     /// Returns the fewest followers that any acknowledged write is on.

@@ -222,8 +222,8 @@ async function checkExport(lab) {
     expect(svg.tags.length, title).toBeGreaterThan(10);
     expect(svg.tags).not.toContain("script");
     expect(svg.tags).not.toContain("foreignObject");
-    const [, fingerprint] = /trace=3\.([0-9a-z]{7})/.exec(svg.links[0]);
-    expect(svg.text).toContain(`version 3 of the model, fingerprint of the run ${fingerprint}`);
+    const [, fingerprint] = /trace=4\.([0-9a-z]{7})/.exec(svg.links[0]);
+    expect(svg.text).toContain(`version 4 of the model, fingerprint of the run ${fingerprint}`);
     expect(name).toMatch(new RegExp(`^faultline-[a-z0-9-]+-${fingerprint}\\.svg$`));
     expect((await rasterise(page, bytes, "image/svg+xml")).colours, `${title} is drawn`).toBeGreaterThan(8);
   }

@@ -122,7 +122,7 @@ test("the print sheet has the picture, the settings, the results and a QR code o
   }
   await expect(sheet.getByRole("table", { name: "Results" })).toContainText("Linearizable");
   const link = await sheet.locator(".address").textContent();
-  expect(link).toMatch(/labs\/quorum\/\?n=5&w=3.*&trace=3\.[0-9a-z]{7}$/);
+  expect(link).toMatch(/labs\/quorum\/\?n=5&w=3.*&trace=4\.[0-9a-z]{7}$/);
   expect(await decodeQrCode(page, sheet.getByRole("img", { name: "QR code of the link" }))).toBe(link);
   await finishPrinting(lab);
   await expect(sheet).toHaveCount(0);

@@ -140,7 +140,7 @@ test("a copied link restores the run, and a different fingerprint is reported", 
   await lab.slider(/\(W\)$/).fill("3");
   const link = await lab.share.copyLink();
   expect(new URL(link).searchParams.get("w")).toBe("3");
-  const [, fingerprint] = /trace=3\.([0-9a-z]{7})/.exec(link);
+  const [, fingerprint] = /trace=4\.([0-9a-z]{7})/.exec(link);
   await open(page, link);
   await lab.waitUntilLoaded();
   await expect(lab.slider(/\(W\)$/)).toHaveValue("3");
@@ -155,7 +155,7 @@ test("a copied link restores the run, and a different fingerprint is reported", 
   await expect(lab.fingerprintWarning).toBeVisible();
   await reopenWithTrace("9.elsewhr");
   const notice = lab.fingerprintWarning.locator("..");
-  await expect(notice).toContainText("It was made with version 9 of the model; this page has version 3.");
+  await expect(notice).toContainText("It was made with version 9 of the model; this page has version 4.");
   await expect(notice).toContainText(`Its fingerprint was elsewhr, and here it is ${fingerprint}.`);
 });
 

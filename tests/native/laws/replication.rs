@@ -117,6 +117,14 @@ pub const LAWS: &[Law] = &[
         },
     },
     Law {
+        labs: &["single_leader"],
+        statement: "Kafka's acks=all with its controller and fencing loses no acknowledged write, whatever the minimum",
+        check: |case| {
+            given(case.value("kafka") == "all" && case.keeps(&["failover", "majority", "fencing"]))?;
+            Some(!has_lost_write(case))
+        },
+    },
+    Law {
         labs: &["multi_leader"],
         statement: "Clock skew is blamed only if a clock is skewed",
         check: |case| given(!has_skew(case)).map(|()| !case.says("skew")),

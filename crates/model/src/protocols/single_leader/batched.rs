@@ -5,8 +5,9 @@
 //! batch.
 
 use super::{Message, Note, SingleLeader};
+use crate::controller::Controller;
 use crate::maths::latency::Leg;
-use crate::protocol::{Effect, Origin, Outbox, Protocol, Request, StoredValue};
+use crate::protocol::{Effect, EffectSink, Origin, Outbox, Protocol, Request, StoredValue};
 use crate::tick::Tick;
 
 /// Configuration of batched log shipping.
@@ -33,6 +34,22 @@ pub enum Timer {
     Send,
 }
 
+/// Collects the inner protocol's effects, and lets it consult the simulator's controller meanwhile.
+struct Buffer<'a> {
+    effects: Vec<Effect<SingleLeader>>,
+    simulator: &'a mut dyn EffectSink<Batched>,
+}
+
+impl EffectSink<SingleLeader> for Buffer<'_> {
+    fn apply_effect(&mut self, _: u8, effect: Effect<SingleLeader>) {
+        self.effects.push(effect);
+    }
+
+    fn controller(&mut self) -> Option<Controller<'_>> {
+        self.simulator.controller()
+    }
+}
+
 impl Batched {
     /// Calls a handler of the inner protocol and diverts its `Append` messages into the batch.
     fn call(
@@ -41,12 +58,12 @@ impl Batched {
         out: &mut Outbox<Self>,
         handler: impl FnOnce(&SingleLeader, &mut super::Replica, &mut Outbox<SingleLeader>),
     ) {
-        let mut effects = Vec::new();
         let Outbox { me, n_replicas, clock, .. } = *out;
-        let mut inner_out = Outbox { me, n_replicas, clock, rng: &mut *out.rng, effects: &mut effects };
+        let mut buffer = Buffer { effects: Vec::new(), simulator: &mut *out.effects };
+        let mut inner_out = Outbox { me, n_replicas, clock, rng: &mut *out.rng, effects: &mut buffer };
         handler(&self.inner, &mut replica.inner, &mut inner_out);
 
-        for effect in effects {
+        for effect in buffer.effects {
             match effect {
                 Effect::Send(to, message @ Message::Append { .. }) if self.pause > Tick::ZERO => {
                     if replica.outgoing.is_empty() {

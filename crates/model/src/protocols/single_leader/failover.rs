@@ -26,14 +26,18 @@
 //! **Caveat.** An old leader that has not heard of the new term keeps serving reads, and also writes if replication is
 //! asynchronous. Majority and fencing protect the logs, not its clients, whose acknowledged writes are lost.
 //!
+//! With an in-sync set, a controller takes the place of the majority (`controlled.rs`).
+//!
 //! Not modelled: leases, which would stop an old leader in time as far as clocks can be trusted.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
 
+use super::controlled::current_assignment;
 use super::log::TermEnds;
 use super::{Message, Note, Replica, SingleLeader, Term, Timer};
 use crate::protocol::Outbox;
+use crate::quorum_system::members;
 use crate::tick::Tick;
 
 /// Failover settings.
@@ -112,7 +116,11 @@ impl SingleLeader {
         if leader != replica.id {
             out.note(Note::Suspects { leader });
         }
-        self.start_election(replica, out);
+        if replica.assignment.is_some() {
+            self.ask_to_lead(replica, out);
+        } else {
+            self.start_election(replica, out);
+        }
     }
 
     /// Replies to a `Ping` or `Canvass`.
@@ -248,6 +256,12 @@ impl SingleLeader {
     /// If no live replica can acknowledge writes or be elected to, returns the replicas whose logs may yet prevail: the
     /// leader without failover, and otherwise each that could be elected once all are up again.
     pub(super) fn electable_after_recovery<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
+        if let Some(assignment) = current_assignment(replicas) {
+            let in_sync = || members(assignment.in_sync).map(|id| &replicas[usize::from(id)]);
+            let can_lead = in_sync().any(|(_, is_up)| *is_up);
+            return if can_lead { Vec::new() } else { in_sync().map(|(replica, _)| replica).collect() };
+        }
+
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count();
         let n_voters = match self.failover {
             Some(Failover { majority: true, .. }) => usize::from(self.majority()),
@@ -285,7 +299,7 @@ impl SingleLeader {
 
     /// Abandons an election and schedules a retry after a random backoff, so that concurrent elections do not block
     /// each other for ever.
-    fn back_off(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    pub(super) fn back_off(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let timeout = self.failover.map_or(Tick::ZERO, |failover| failover.timeout);
         replica.election = None;
         replica.detector.is_backing_off = true;

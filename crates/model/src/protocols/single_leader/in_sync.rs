@@ -8,9 +8,9 @@
 //! - Otherwise it is acknowledged once every member has it. If the set falls below its minimum first, the write stays in
 //!   the log and goes on waiting (`maybeIncrementLeaderHW`, as of Kafka 4).
 //!
-//! **Not modelled: the controller**, which in Kafka stores the set, approves its changes and elects one of its members.
-//! Here the leader alone keeps the set, a new or restarted leader begins with only itself, and elections are those of
-//! [`Failover`](super::Failover). They keep every acknowledged write only if the minimum is a majority.
+//! With a [`Failover`](super::Failover) that needs a majority, a [controller](super::controlled) stores the set, approves
+//! its changes and elects one of its members. Otherwise the leader alone keeps the set, and a new or restarted leader
+//! begins with only itself. A failover may then choose a replica that is out of sync, which is an *unclean election*.
 
 use super::lead::LeaderState;
 use super::{Replica, SingleLeader, Term, Timer};
@@ -114,13 +114,16 @@ impl Replica {
     }
 
     /// Adds a follower to the in-sync set if it has caught up.
-    pub(super) fn admit_if_caught_up(&mut self, follower: u8) {
+    pub(super) fn admit_if_caught_up(&mut self, follower: u8, out: &mut Outbox<SingleLeader>) {
         if self.options.in_sync.is_none() {
             return;
         }
-        let Some(leader) = &mut self.leader_state else { return };
-        if leader.followers[usize::from(follower)].held >= Some(leader.high_watermark(self.id, self.log.len())) {
-            leader.in_sync |= 1 << follower;
+        let Some(leader) = &self.leader_state else { return };
+
+        // Until every member has answered a new leader, its high watermark may be below an acknowledged write.
+        let needed = leader.high_watermark(self.id, self.log.len()).max(leader.n_inherited);
+        if leader.followers[usize::from(follower)].held >= Some(needed) {
+            self.change_in_sync(leader.in_sync | 1 << follower, out);
         }
     }
 }
@@ -130,12 +133,18 @@ impl SingleLeader {
     pub(super) fn on_lag_timer(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Some((term, index)) = replica.lag_timers.pop_front() else { return };
         let Some(leader) = replica.leader_state_in(term) else { return };
-        for peer in out.peers() {
-            if leader.followers[usize::from(peer)].held < Some(index) {
-                leader.in_sync &= !(1 << peer);
-            }
+
+        let lagging = out.peers().filter(|peer| leader.followers[usize::from(*peer)].held < Some(index));
+        let remaining = lagging.fold(leader.in_sync, |set, peer| set & !(1 << peer));
+        if replica.change_in_sync(remaining, out) {
+            return self.respond_to_acked(replica, out);
         }
-        self.respond_to_acked(replica, out);
+
+        // The leader has been replaced, or cannot reach the controller. Any later timer repeats the request.
+        self.learn_term(replica, out);
+        if replica.leader_state.is_some() && replica.lag_timers.is_empty() {
+            replica.start_lag_timer(out);
+        }
     }
 }
 

@@ -33,6 +33,8 @@ pub struct LeaderState {
     pub has_resend_timer: bool,
     /// The set of [in-sync replicas](super::in_sync), if the options ask for one.
     pub in_sync: u32,
+    /// Length of its log when it took up leadership.
+    pub n_inherited: u32,
 }
 
 /// A leader's view of one follower's log.
@@ -69,9 +71,9 @@ impl SingleLeader {
     pub(super) fn resume(&self, replica: &mut Replica, is_first: bool, out: &mut Outbox<Self>) {
         self.catch_up(replica, out);
         let match_index = is_first.then_some(0);
-        let in_sync = if is_first { (1 << out.n_replicas) - 1 } else { 1 << replica.id };
+        let in_sync = if is_first { (1 << out.n_replicas) - 1 } else { replica.inherited_in_sync() };
         let progress = Progress { held: match_index, sent: 0 };
-        replica.leader_state = Some(LeaderState::new(false, progress, in_sync, out.n_replicas));
+        replica.leader_state = Some(LeaderState::new(false, progress, in_sync, replica.log.len(), out.n_replicas));
         if !is_first {
             self.announce(replica, out);
         }
@@ -81,7 +83,9 @@ impl SingleLeader {
     /// Takes up leadership of a new term, which the replica has already entered.
     pub(super) fn take_over(&self, replica: &mut Replica, startup: Tick, out: &mut Outbox<Self>) {
         self.catch_up(replica, out);
-        replica.leader_state = Some(LeaderState::new(true, Progress::default(), 1 << replica.id, out.n_replicas));
+        let in_sync = replica.inherited_in_sync();
+        let progress = Progress::default();
+        replica.leader_state = Some(LeaderState::new(true, progress, in_sync, replica.log.len(), out.n_replicas));
         self.announce(replica, out);
         if startup > Tick::ZERO {
             out.note(Note::StartsUp { startup });
@@ -214,7 +218,7 @@ impl LeaderState {
         self.pending.first().map(|pending| pending.index)
     }
 
-    fn new(is_new: bool, progress: Progress, in_sync: u32, n_replicas: u8) -> LeaderState {
+    fn new(is_new: bool, progress: Progress, in_sync: u32, n_inherited: u32, n_replicas: u8) -> LeaderState {
         LeaderState {
             is_new,
             is_ready: false,
@@ -224,6 +228,7 @@ impl LeaderState {
             followers: vec![progress; usize::from(n_replicas)],
             has_resend_timer: false,
             in_sync,
+            n_inherited,
         }
     }
 }

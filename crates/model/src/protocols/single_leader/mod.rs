@@ -25,6 +25,7 @@
 
 mod apply;
 mod batched;
+mod controlled;
 mod failover;
 mod in_sync;
 mod lead;
@@ -44,6 +45,7 @@ pub use reads::Reads;
 
 use std::collections::VecDeque;
 
+use crate::controller::Assignment;
 use crate::ids::{OpId, ShortStr};
 use crate::maths::latency::{Latency, Leg};
 use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
@@ -111,6 +113,8 @@ pub struct Replica {
     lag_timers: VecDeque<(Term, u32)>,
     /// Durable: the writes that it refused, because too few replicas were in sync.
     refused: Vec<OpId>,
+    /// Durable: the controller's record as this replica last changed it; `None` without a [controller](controlled).
+    assignment: Option<Assignment>,
 }
 
 /// A timer of single-leader replication. A leader's timers carry its term, because it may be deposed and re-elected
@@ -202,11 +206,18 @@ impl Protocol for SingleLeader {
             origins: Vec::new(),
             lag_timers: VecDeque::new(),
             refused: Vec::new(),
+            assignment: None,
         }
     }
 
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let is_first = !std::mem::replace(&mut replica.has_started, true);
+        if is_first {
+            self.register(replica, out);
+        } else {
+            self.learn_term(replica, out);
+        }
+
         if replica.term.leader == replica.id && !self.is_deposed(replica) {
             self.resume(replica, is_first, out);
         } else {

@@ -140,7 +140,7 @@ impl SingleLeader {
         }
 
         self.set_resend_timer(replica, out);
-        replica.admit_if_caught_up(from);
+        replica.admit_if_caught_up(from, out);
         self.respond_to_acked(replica, out);
     }
 }

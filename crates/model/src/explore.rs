@@ -439,7 +439,7 @@ impl<P: Explorable> State<P> {
         let mut effects = Vec::new();
         let clock = self.now();
         let n_replicas = self.replicas.len() as u8;
-        let mut out = Outbox { me: id, n_replicas, clock, rng: &mut rng, effects: &mut effects };
+        let mut out = Outbox { me: id, n_replicas, clock, now: clock, rng: &mut rng, effects: &mut effects };
         self.replicas[usize::from(id)].change(|replica| call(replica, &mut out));
         for effect in effects {
             match effect {

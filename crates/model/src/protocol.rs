@@ -237,6 +237,8 @@ pub struct Outbox<'a, P: Protocol> {
     pub n_replicas: u8,
     /// This replica's local clock, which may be skewed.
     pub clock: Tick,
+    /// The true time. It may date a record for explanations, and must not influence a decision.
+    pub(crate) now: Tick,
     pub(crate) rng: &'a mut SimRng,
     pub(crate) effects: &'a mut dyn EffectSink<P>,
 }
@@ -247,8 +249,15 @@ impl<P: Protocol> Outbox<'_, P> {
     where
         Inner: Protocol<Message = P::Message, Note = P::Note, Timer = P::Timer>,
     {
-        let Outbox { me, n_replicas, clock, .. } = *self;
-        handler(&mut Outbox { me, n_replicas, clock, rng: &mut *self.rng, effects: &mut Forward(&mut *self.effects) });
+        let Outbox { me, n_replicas, clock, now, .. } = *self;
+        handler(&mut Outbox {
+            me,
+            n_replicas,
+            clock,
+            now,
+            rng: &mut *self.rng,
+            effects: &mut Forward(&mut *self.effects),
+        });
     }
 
     /// Asks a perfect failure detector whether `peer` is up, with no partition in either direction. Held and lost

@@ -393,7 +393,7 @@ impl<'a, P: Protocol> World<'a, P> {
         // Move the states out while the handler borrows one, because its effects mutate the rest of the world.
         let mut states = std::mem::take(&mut self.states);
         let (state, rng) = nth(&mut states, replica.into());
-        call(protocol, state, &mut Outbox { me: replica, n_replicas, clock, rng, effects: self });
+        call(protocol, state, &mut Outbox { me: replica, n_replicas, clock, now: self.now, rng, effects: self });
         self.states = states;
     }
 }

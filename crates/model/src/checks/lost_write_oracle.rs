@@ -52,8 +52,8 @@ impl<P: Protocol> Instrumented<P> {
         let stored = |replica: &P::Replica| self.0.holdings(replica).iter().map(|it| it.write).collect::<Vec<OpId>>();
         let before = stored(&wrapper.replica);
         let mut effects = Vec::new();
-        let Outbox { me, n_replicas, clock, .. } = *out;
-        call(&mut wrapper.replica, &mut Outbox { me, n_replicas, clock, rng: out.rng, effects: &mut effects });
+        let Outbox { me, n_replicas, clock, now, .. } = *out;
+        call(&mut wrapper.replica, &mut Outbox { me, n_replicas, clock, now, rng: out.rng, effects: &mut effects });
         for write in stored(&wrapper.replica) {
             if !wrapper.before.iter().any(|(known, _)| *known == write) {
                 wrapper.before.push((write, before.clone()));

@@ -265,7 +265,7 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
         server.hash = Cell::new(None);
         server.stored_writes = Cell::new(None);
         let rng = &mut self.scratch.rng.clone();
-        let mut out = Outbox { me: id, n_replicas, clock: env.now, rng, effects: env };
+        let mut out = Outbox { me: id, n_replicas, clock: env.now, now: env.now, rng, effects: env };
         call(&self.spec.protocol, &mut server.state, &mut out);
     }
 

@@ -1,10 +1,11 @@
 //! The messages of one request: who coordinated it, who was asked, and whose replies counted.
 
+use super::evidence::Traced;
 use super::{Needs, Role, Rules, RunFacts};
 use crate::history::{Operation, Outcome};
-use crate::ids::{Endpoint, MessageId};
+use crate::ids::Endpoint;
 use crate::tick::Tick;
-use crate::trace::{Event, EventKind, MessageRecord};
+use crate::trace::{Event, EventKind};
 
 /// The servers that decided a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,6 +22,8 @@ pub struct Replies {
     pub n_votes: Option<u32>,
     /// Whether a request succeeded with too few replies, because a server stood in for the silent replicas.
     pub is_padded: bool,
+    /// Whether they replied to a read. That may be the first round of an update.
+    pub is_read: bool,
 }
 
 /// The reason that a request got no answer.
@@ -42,6 +45,8 @@ pub enum Shortfall {
     FurtherRound,
     /// It was carried out, but the answer did not arrive in time.
     AnswerMissed,
+    /// Its server had the replies that it needed, and did not answer. The trace does not say why.
+    NotAnswered,
 }
 
 /// A reply that counted. Both ids are the simulator's.
@@ -51,21 +56,26 @@ pub(super) struct Reply {
     pub owner: u8,
     /// When the replica read or stored the value.
     pub sent: Tick,
+    /// The reply, or for a coordinator's own the request.
+    pub message: Traced,
 }
 
 /// The messages of one request, up to its answer.
 pub(super) struct Exchange {
     pub rules: Rules,
+    pub is_read: bool,
     /// The replica that last received the request, and when.
     pub coordinator: Option<(u8, Tick)>,
+    /// The message with which it did.
+    pub accepted: Option<Traced>,
     /// The request or its forwarded copy, while that has not arrived.
-    pub undelivered: Option<MessageRecord>,
+    pub undelivered: Option<Traced>,
     /// The first message of the latest round to each replica.
-    pub asked: Vec<MessageRecord>,
+    pub asked: Vec<Traced>,
     /// The replies of the latest round, whether they arrived or not.
-    pub sent_replies: Vec<MessageRecord>,
+    pub sent_replies: Vec<Traced>,
     pub replies: Vec<Reply>,
-    pub answer: Option<MessageRecord>,
+    pub answer: Option<Traced>,
     /// Whether any replica was asked to carry out the request.
     pub was_attempted: bool,
     was_rejected: bool,
@@ -82,13 +92,9 @@ impl RunFacts {
         events[events.partition_point(|event| event.at < from)..].iter().take_while(move |event| event.at <= until)
     }
 
-    pub(super) fn record(&self, message: MessageId) -> MessageRecord {
-        self.source.records()[message.0 as usize]
-    }
-
     /// Follows a request's messages until it is answered, or until its client gives up.
     pub(super) fn exchange(&self, operation: &Operation) -> Exchange {
-        let mut exchange = Exchange::new(self.source.rules(operation));
+        let mut exchange = Exchange::new(self.source.rules(operation), !operation.action.is_write());
         for event in self.events_between(operation.invoked, operation.returned.unwrap_or(Tick(u64::MAX))) {
             if event.what == EventKind::Returned(operation.id) || exchange.answer.is_some() {
                 break;
@@ -96,8 +102,8 @@ impl RunFacts {
             let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { continue };
             let Some(role) = self.source.role(message, operation) else { continue };
             match event.what {
-                EventKind::Sent(_) => exchange.on_sent(role, self.record(message)),
-                _ => exchange.on_delivered(role, self.record(message), event.at),
+                EventKind::Sent(_) => exchange.on_sent(role, self.message(message)),
+                _ => exchange.on_delivered(role, self.message(message), event.at),
             }
         }
         exchange
@@ -138,6 +144,7 @@ impl RunFacts {
             needs: exchange.rules.needs,
             n_votes: quorum.and_then(|quorum| quorum.votes_of(owners(&counted))),
             is_padded: operation.outcome.is_done() && quorum.is_some() && !exchange.is_met_by(&counted),
+            is_read: exchange.is_read,
         }
     }
 
@@ -159,12 +166,16 @@ impl RunFacts {
             return if has_answered { Shortfall::Unreachable } else { Shortfall::NotServed };
         }
 
-        if exchange.is_met_by(&self.counted(exchange)) {
-            Shortfall::FurtherRound
+        let counted = self.counted(exchange);
+        if exchange.is_met_by(&counted) {
+            // Only a read has a round that the exchange does not follow: its write-back.
+            if exchange.is_read { Shortfall::FurtherRound } else { Shortfall::NotAnswered }
         } else if exchange.was_rejected {
             Shortfall::Preempted
-        } else {
+        } else if exchange.lacks_replies(&counted) {
             Shortfall::TooFewReplies
+        } else {
+            Shortfall::NotAnswered
         }
     }
 }
@@ -185,13 +196,31 @@ impl Exchange {
             Some(answer) if self.asked.is_empty() => answer.sent,
             _ => received,
         };
-        Some(Reply { replica, owner: replica, sent })
+        Some(Reply { replica, owner: replica, sent, message: self.accepted? })
     }
 
-    fn new(rules: Rules) -> Exchange {
+    /// Returns whether it has gone on from reading to writing, in a protocol with quorums.
+    pub fn has_second_round(&self) -> bool {
+        self.position > 0
+    }
+
+    /// Returns whether replies that meet no quorum are known to be too few.
+    fn lacks_replies(&self, replies: &[Reply]) -> bool {
+        let n_replies = replies.len() as u32;
+        match self.rules.needs {
+            Needs::Majority => n_replies <= self.rules.homes.count_ones() / 2,
+            // The leader's own reply is among them.
+            Needs::Followers(n) => n_replies <= n.into(),
+            _ => self.rules.homes & !owners(replies) != 0,
+        }
+    }
+
+    fn new(rules: Rules, is_read: bool) -> Exchange {
         Exchange {
             rules,
+            is_read,
             coordinator: None,
+            accepted: None,
             undelivered: None,
             asked: Vec::new(),
             sent_replies: Vec::new(),
@@ -214,26 +243,26 @@ impl Exchange {
     }
 
     /// Returns whether a message replies to the latest round.
-    fn is_reply(&self, position: u32, record: &MessageRecord) -> bool {
-        let was_reached = record.from.replica().is_some_and(|replica| self.reached >> replica & 1 == 1);
-        was_reached && position >= self.position && self.is_coordinator(record.to)
+    fn is_reply(&self, position: u32, message: &Traced) -> bool {
+        let was_reached = message.from.replica().is_some_and(|replica| self.reached >> replica & 1 == 1);
+        was_reached && position >= self.position && self.is_coordinator(message.to)
     }
 
-    fn on_sent(&mut self, role: Role, record: MessageRecord) {
+    fn on_sent(&mut self, role: Role, message: Traced) {
         match role {
-            Role::Forward if self.undelivered.is_none() => self.undelivered = Some(record),
-            Role::Prepare { position } | Role::Request { position } if self.is_coordinator(record.from) => {
+            Role::Forward if self.undelivered.is_none() => self.undelivered = Some(message),
+            Role::Prepare { position } | Role::Request { position } if self.is_coordinator(message.from) => {
                 if position > self.position {
                     self.begin_round(position);
                 }
-                if self.asked.iter().all(|other| other.to != record.to) {
-                    self.asked.push(record);
+                if self.asked.iter().all(|other| other.to != message.to) {
+                    self.asked.push(message);
                 }
                 self.was_attempted |= matches!(role, Role::Request { .. });
             }
-            Role::Reply { position, .. } if self.is_reply(position, &record) => self.sent_replies.push(record),
+            Role::Reply { position, .. } if self.is_reply(position, &message) => self.sent_replies.push(message),
             Role::Answer => {
-                self.answer = Some(record);
+                self.answer = Some(message);
                 self.undelivered = None;
             }
             _ => {}
@@ -248,23 +277,24 @@ impl Exchange {
         self.replies.clear();
     }
 
-    fn on_delivered(&mut self, role: Role, record: MessageRecord, at: Tick) {
-        let Endpoint::Replica(receiver) = record.to else { return };
+    fn on_delivered(&mut self, role: Role, message: Traced, at: Tick) {
+        let Endpoint::Replica(receiver) = message.to else { return };
         match role {
-            Role::Forward if self.undelivered.is_some_and(|sent| sent.to == record.to) => {
+            Role::Forward if self.undelivered.is_some_and(|sent| sent.to == message.to) => {
                 self.coordinator = Some((receiver, at));
+                self.accepted = Some(message);
                 self.undelivered = None;
             }
             Role::Prepare { position } | Role::Request { position }
-                if position == self.position && self.is_coordinator(record.from) =>
+                if position == self.position && self.is_coordinator(message.from) =>
             {
                 self.reached |= 1 << receiver;
             }
-            Role::Reply { position, owner } if self.is_reply(position, &record) => {
-                let reply = |replica| Reply { replica, owner: owner.unwrap_or(replica), sent: record.sent };
-                self.replies.extend(record.from.replica().map(reply));
+            Role::Reply { position, owner } if self.is_reply(position, &message) => {
+                let reply = |replica| Reply { replica, owner: owner.unwrap_or(replica), sent: message.sent, message };
+                self.replies.extend(message.from.replica().map(reply));
             }
-            Role::Reject if self.is_coordinator(record.to) => self.was_rejected = true,
+            Role::Reject if self.is_coordinator(message.to) => self.was_rejected = true,
             _ => {}
         }
     }

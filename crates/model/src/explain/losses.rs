@@ -92,6 +92,11 @@ impl Elections {
         self.0.iter().rposition(|election| election.leader == leader && election.at <= at)
     }
 
+    /// Returns the winner of the last election before `at`.
+    pub(super) fn leader_before(&self, at: Tick) -> Option<u8> {
+        self.0.iter().rfind(|election| election.at < at).map(|election| election.leader)
+    }
+
     /// Returns the later of the elections by which two servers led at `at`.
     pub(super) fn later_of(&self, leaders: [u8; 2], at: Tick) -> Option<(u8, Tick)> {
         let election = &self.0[leaders.into_iter().filter_map(|leader| self.latest_of(leader, at)).max()?];

@@ -6,7 +6,8 @@
 //! ```
 //!
 //! The [checks](crate::checks) decide what is an [`Anomaly`]. Its [`Moment`]s are read from the trace on demand, with the
-//! help of a protocol's [`Explainable`] implementation. [`Trials`] judges changes by running them. Nothing here is worded.
+//! help of a protocol's [`Explainable`] implementation. Each lists the events that show it, and gives a reason only if they
+//! do. [`Trials`] judges changes by running them. Nothing here is worded.
 //!
 //! The approach follows the Whyline (Ko and Myers, 2004), which starts from a question about the output, and
 //! lineage-driven fault injection (Alvaro, Rosen and Hellerstein, 2015), reversed: it removes faults instead of adding them.
@@ -27,15 +28,20 @@
 //! ```
 
 mod anomaly;
+mod evidence;
 mod exchange;
 mod faults;
+mod leaders;
 mod losses;
 mod misses;
 mod moments;
 mod protocols;
+mod replacements;
+mod results;
 mod source;
 mod trials;
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 pub use anomaly::{Anomaly, AnomalyKind};
@@ -44,15 +50,18 @@ pub use faults::{is_fault, without_fault};
 pub use losses::{Elections, LastCopy, Loss};
 pub use misses::{Miss, Reason};
 pub use moments::{Fact, Moment};
-pub use source::{Explainable, Needs, Role, Rules};
+pub use replacements::{Replacement, Skew};
+pub use source::{Explainable, Needs, Role, Rules, Term};
 pub use trials::{Candidate, Cause, Findings, N_TIMINGS, Outcome, Trial, Trials, Variation, Verdict};
+
+pub use crate::protocols::discards::Discard;
 
 use self::source::{Source, TypedSource};
 use crate::closed_loop::Phase;
 use crate::history::Operation;
 use crate::ids::OpId;
 use crate::tick::Tick;
-use crate::trace::Trace;
+use crate::trace::{Event, Trace};
 use crate::world::{Setup, run_watched};
 
 /// A run of any protocol, with its anomalies.
@@ -62,12 +71,16 @@ pub struct RunFacts {
     losses: Vec<Loss>,
     anomalies: Vec<Anomaly>,
     initial_value: i64,
+    /// Those of each replica are in time order.
+    discards: Vec<Discard>,
+    /// The events of the faults and repairs, once a moment has needed them.
+    disturbances: OnceCell<Vec<Event>>,
 }
 
 impl RunFacts {
     /// Reads the facts of a run with closed-loop clients. `elections` must have observed the run, if it has leaders.
     ///
-    /// Such a run has no end, so a write counts as lost once the protocol has decided to carry on without it.
+    /// If last write wins applies, add [`Self::with_discards`]. Such a run has no end, so a write counts as lost once the protocol has decided to carry on without it.
     pub fn from_live<P: Explainable>(trace: Rc<Trace<P>>, phases: &[Phase<P>], elections: Elections) -> RunFacts {
         let phases = phases.iter().map(|phase| (phase.from, phase.protocol.clone())).collect();
         let overwritten = P::overwritten(&trace);
@@ -85,14 +98,30 @@ impl RunFacts {
         let run = run_watched(protocol, setup, &mut |snapshot| elections.observe(snapshot));
         let vanished = losses::vanished(protocol, setup, &run);
         let source = TypedSource { trace: Rc::new(run.trace), phases: vec![(Tick::ZERO, protocol.clone())] };
-        let mut facts = RunFacts::new(Box::new(source), elections);
+        let mut facts = RunFacts::new(Box::new(source), elections).with_discards::<P>(&run.replicas);
         let in_elections = facts.lost_in_elections();
         facts.losses = vanished.into_iter().map(|loss| loss.with_election_among(&in_elections)).collect();
         facts.with_anomalies()
     }
 
     fn new(source: Box<dyn Source>, elections: Elections) -> RunFacts {
-        RunFacts { source, elections, losses: Vec::new(), anomalies: Vec::new(), initial_value: 0 }
+        RunFacts {
+            source,
+            elections,
+            losses: Vec::new(),
+            anomalies: Vec::new(),
+            initial_value: 0,
+            discards: Vec::new(),
+            disturbances: OnceCell::new(),
+        }
+    }
+
+    /// Adds what the replicas of a finished run have discarded. Without that, no moment blames a timestamp.
+    pub fn with_discards<P: Explainable>(mut self, replicas: &[(P::Replica, bool)]) -> RunFacts {
+        for (replica, _) in replicas {
+            self.discards.extend_from_slice(P::discards(replica));
+        }
+        self
     }
 
     fn with_anomalies(mut self) -> RunFacts {

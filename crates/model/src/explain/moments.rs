@@ -1,14 +1,14 @@
 //! The few moments that caused an anomaly.
 
-use super::exchange::{Exchange, Replies, Shortfall};
-use super::losses::LastCopy;
+use super::evidence::Evidence;
+use super::exchange::{Replies, Shortfall};
 use super::misses::{Miss, TimedMiss};
-use super::{Anomaly, AnomalyKind, Loss, RunFacts};
+use super::{Anomaly, AnomalyKind, Loss, Replacement, RunFacts};
 use crate::history::Operation;
 use crate::ids::OpId;
 use crate::quorum_system::members;
 use crate::tick::Tick;
-use crate::trace::DeliveryStatus;
+use crate::trace::Event;
 
 /// The most moments that explain an anomaly.
 const MOMENTS_MAX: usize = 4;
@@ -24,6 +24,12 @@ pub struct Moment {
     /// The operation that the fact is about.
     pub op: OpId,
     pub fact: Fact,
+    /// The events of the trace that show the fact and its reason, in time order. They include the steps of its faults.
+    pub evidence: Vec<Event>,
+    /// When the fault that explains it was repaired, if it was.
+    pub repaired_at: Option<Tick>,
+    /// Why a server kept another write, if the fact says that one did and the reason is known.
+    pub replacement: Option<Replacement>,
 }
 
 /// What happened to an operation.
@@ -41,10 +47,14 @@ pub enum Fact {
     Answered { replies: Replies, lacks: Option<OpId>, differ: bool },
     /// A server became leader. `lacks` says whether the write had been made, and is not in its log.
     Elected { leader: u8, lacks: bool },
-    /// A server discarded the write: for one with a later timestamp, or else to follow a new leader.
+    /// A server discarded the write, perhaps for another. [`Moment::replacement`] says why.
     Overwritten { server: u8, by: Option<OpId> },
     /// The last running server that had the write crashed.
     Crashed { server: u8 },
+    /// A server stood for election while another led. `silence` says why the leader's last message had not reached it.
+    Candidacy { candidate: u8, leader: u8, silence: Option<Miss> },
+    /// A leader learnt of a candidate's newer term, and stepped down.
+    Deposed { leader: u8, candidate: u8 },
 }
 
 impl Fact {
@@ -58,6 +68,8 @@ impl Fact {
             Fact::Elected { .. } => "elected",
             Fact::Overwritten { .. } => "overwritten",
             Fact::Crashed { .. } => "crashed",
+            Fact::Candidacy { .. } => "candidacy",
+            Fact::Deposed { .. } => "deposed",
         }
     }
 
@@ -71,31 +83,39 @@ impl Fact {
             Fact::Elected { leader: server, .. } | Fact::Overwritten { server, .. } | Fact::Crashed { server } => {
                 1 << server
             }
+            Fact::Candidacy { candidate: server, .. } | Fact::Deposed { leader: server, .. } => 1 << server,
         }
     }
 }
 
 impl Moment {
-    fn new(at: Tick, op: OpId, fact: Fact) -> Moment {
-        Moment { at, shown_at: at, op, fact }
+    pub(super) fn new(at: Tick, op: OpId, fact: Fact, Evidence { events, repaired_at }: Evidence) -> Moment {
+        Moment { at, shown_at: at, op, fact, evidence: events, repaired_at, replacement: None }
     }
 
     /// Joins several servers' misses into one moment, at the last of their times.
-    fn missed(op: OpId, timed: &[TimedMiss]) -> Option<Moment> {
-        let mut misses: Vec<Miss> = Vec::new();
-        for TimedMiss { miss, .. } in timed.iter().filter(|timed| timed.miss.servers != 0) {
-            match misses.iter_mut().find(|other| (other.reason, other.is_reply) == (miss.reason, miss.is_reply)) {
-                Some(other) => other.servers |= miss.servers,
-                None => misses.insert(misses.partition_point(|other| lowest(other) < lowest(miss)), *miss),
-            }
-        }
-        if misses.is_empty() {
-            return None;
-        }
-
+    pub(super) fn missed(op: OpId, mut timed: Vec<TimedMiss>) -> Option<Moment> {
+        timed.retain(|timed| timed.miss.servers != 0);
         let at = timed.iter().map(|timed| timed.at).max()?;
         let shown_at = timed.iter().map(|timed| timed.shown_at).max()?;
-        Some(Moment { at, shown_at, op, fact: Fact::Missed(misses) })
+        let replacement = timed.iter().find_map(|timed| timed.replacement);
+
+        let mut misses: Vec<Miss> = Vec::new();
+        let mut all_evidence = Evidence::default();
+        for TimedMiss { miss, evidence, .. } in timed {
+            all_evidence = all_evidence.and(evidence);
+            match misses.iter_mut().find(|other| (other.reason, other.is_reply) == (miss.reason, miss.is_reply)) {
+                Some(other) => other.servers |= miss.servers,
+                None => misses.insert(misses.partition_point(|other| lowest(other) < lowest(&miss)), miss),
+            }
+        }
+        Some(Moment { shown_at, replacement, ..Moment::new(at, op, Fact::Missed(misses), all_evidence) })
+    }
+
+    /// Returns the last time at which a picture agrees with the moment, if the `next` one happens then.
+    pub fn shown_until(&self, next: Tick) -> Tick {
+        let before_repair = self.repaired_at.map_or(next, |at| Tick(at.0.saturating_sub(1)));
+        before_repair.min(next).max(self.at)
     }
 }
 
@@ -115,86 +135,61 @@ impl RunFacts {
             (AnomalyKind::StaleRead, Some(write)) => self.of_stale_read(operation, write),
             (AnomalyKind::NonMonotonicRead, Some(earlier)) => self.of_read_going_back(operation, earlier),
             (AnomalyKind::Conflict, _) => self.of_conflict(operation),
-            _ => vec![self.silence(operation), self.result(operation)],
+            _ => self.of_failure(operation),
         };
+
         let mut moments: Vec<Moment> = Vec::new();
         for moment in causes.into_iter().flatten().filter(|moment| moment.at <= anomaly.at) {
             moments.insert(moments.partition_point(|other| other.at <= moment.at), moment);
         }
         while moments.len() > MOMENTS_MAX {
-            moments.remove(MOMENTS_MAX - 1);
+            // A result that is not the anomaly's explains the least.
+            let is_result = |moment: &Moment| matches!(moment.fact, Fact::Acknowledged(_)) && moment.op != anomaly.op;
+            moments.remove(moments[..MOMENTS_MAX].iter().position(is_result).unwrap_or(MOMENTS_MAX - 1));
         }
-        for moment in &mut moments {
-            moment.shown_at = moment.shown_at.min(anomaly.at);
+
+        let mut next = anomaly.at;
+        for moment in moments.iter_mut().rev() {
+            moment.shown_at = moment.shown_at.min(moment.shown_until(next));
+            next = moment.shown_at;
         }
         moments
     }
 
-    /// Returns the moment at which a request ended, if it has.
-    pub fn result(&self, operation: &Operation) -> Option<Moment> {
-        self.result_without(operation, None)
-    }
-
-    /// Like [`Self::result`], for a read that `lacks` a write.
-    fn result_without(&self, operation: &Operation, lacks: Option<OpId>) -> Option<Moment> {
-        let at = operation.returned?;
-        let exchange = self.exchange(operation);
-        let mut replies = self.replies(operation, &exchange);
-        let fact = if !operation.outcome.is_answer() {
-            let shortfall = self.shortfall(operation, &exchange);
-            if matches!(shortfall, Shortfall::NotReceived | Shortfall::Unreachable) {
-                replies.servers = 0;
-            }
-            let is_refused = self.is_refused(operation);
-            let may_stay = operation.action.is_write() && operation.outcome.may_have_effect() && exchange.was_attempted;
-            let copies =
-                self.carriers(operation, at).filter(|it| it.fate == DeliveryStatus::Delivered && it.ended <= Some(at));
-            let own = exchange.coordinator.map(|(replica, _)| replica);
-            let holders = self.servers_of(copies.filter_map(|record| record.to.replica()).chain(own));
-            Fact::Failed { replies, shortfall, is_refused, kept_by: if may_stay { holders } else { 0 } }
-        } else if operation.action.is_write() && operation.outcome.is_done() && lacks.is_none() {
-            Fact::Acknowledged(replies)
-        } else {
-            Fact::Answered { replies, lacks, differ: self.do_replies_differ(operation) }
-        };
-        Some(Moment::new(at, operation.id, fact))
-    }
-
-    /// Returns whether one of several replicas that replied to a read had not received the write that the read returned.
-    fn do_replies_differ(&self, read: &Operation) -> bool {
-        let [seen] = read.outcome.seen() else { return false };
-        let write = self.operation(seen.write);
-        let of_write = self.exchange(write);
-        let of_read = self.exchange(read);
-        let replies = self.counted(&of_read);
-        let has_missed =
-            replies.iter().any(|reply| self.received(reply.replica, write, &of_write, reply.sent).is_none());
-        of_read.rules.quorum.is_some() && replies.len() > 1 && has_missed
-    }
-
-    /// Returns the moment at which the servers that a failed request needed missed it.
-    fn silence(&self, operation: &Operation) -> Option<Moment> {
-        let exchange = self.exchange(operation);
-        let shortfall = self.shortfall(operation, &exchange);
-        Moment::missed(operation.id, &self.silences(operation, &exchange, shortfall))
-    }
-
     /// Returns the moment at which these replicas missed a write, each by the time that comes with it.
-    fn missed_by(&self, write: &Operation, replicas: impl IntoIterator<Item = (u8, Tick)>) -> Option<Moment> {
+    pub(super) fn missed_by(
+        &self,
+        write: &Operation,
+        replicas: impl IntoIterator<Item = (u8, Tick)>,
+    ) -> Option<Moment> {
         let exchange = self.exchange(write);
         let missed = |(replica, at)| self.missed_write(replica, write, &exchange, at);
-        Moment::missed(write.id, &replicas.into_iter().filter_map(missed).collect::<Vec<_>>())
+        Moment::missed(write.id, replicas.into_iter().filter_map(missed).collect())
     }
 
     /// Returns the moment at which the servers that answered a read missed a write.
     fn missed_by_readers(&self, read: &Operation, write: &Operation) -> Option<Moment> {
-        let replies = self.counted(&self.exchange(read));
+        if let Some(discarded) = self.discarded_on_arrival(write) {
+            return Some(discarded);
+        }
+        let replies = self.counted(&self.read_exchange(read));
         self.missed_by(write, replies.iter().map(|reply| (reply.replica, reply.sent)))
+    }
+
+    fn of_failure(&self, operation: &Operation) -> Vec<Option<Moment>> {
+        let mut moments = vec![self.silence(operation), self.result(operation)];
+        // A request that reached no server would have failed under any leader.
+        if operation.received.is_some()
+            && let Some(deposal) = self.deposal(operation)
+        {
+            moments.splice(..0, deposal.map(Some));
+        }
+        moments
     }
 
     fn of_stale_read(&self, read: &Operation, write: &Operation) -> Vec<Option<Moment>> {
         let mut moments = match self.loss_of(write.id).filter(|loss| Some(loss.at) <= read.returned) {
-            Some(loss) => self.of_loss(loss),
+            Some(loss) => self.fate_of_write(loss),
             None => vec![self.missed_by_readers(read, write), self.result(write)],
         };
         moments.push(self.result_without(read, Some(write.id)));
@@ -217,61 +212,45 @@ impl RunFacts {
         newest.chain([self.result(read)]).collect()
     }
 
-    fn of_split_brain(&self, write: &Operation, other: &Operation) -> Vec<Option<Moment>> {
-        let mut moments = vec![self.result(other), self.result(write)];
-        let leader = |write| self.exchange(write).coordinator.map(|(replica, _)| replica);
-        let (Some(one), Some(two), Some(now)) = (leader(write), leader(other), write.returned) else { return moments };
-        if let Some((leader, at)) = self.elections.later_of([one, two], now) {
-            let of_old_leader = if leader == one { other } else { write };
-            moments.insert(0, Some(Moment::new(at, write.id, Fact::Elected { leader, lacks: false })));
-            moments.insert(0, self.missed_by(of_old_leader, [(leader, now)]));
-        }
+    /// Returns the fate of a lost write, and the result of the write that replaced it.
+    fn of_loss(&self, loss: &Loss) -> Vec<Option<Moment>> {
+        let mut moments = self.fate_of_write(loss);
+        let winner = moments.iter().flatten().find_map(|moment| match moment.fact {
+            Fact::Overwritten { by, .. } => by,
+            _ => None,
+        });
+        moments.insert(0, winner.and_then(|winner| self.result(self.operation(winner))));
         moments
     }
 
-    fn of_loss(&self, loss: &Loss) -> Vec<Option<Moment>> {
+    fn fate_of_write(&self, loss: &Loss) -> Vec<Option<Moment>> {
         let write = self.operation(loss.write);
+        let mut end = loss.last_copy.map(|last| self.end_of(loss, last));
+        if let Some(discarded) = self.discarded_on_arrival(write) {
+            // Another leader may have stored it for a while all the same.
+            let later_end = end.filter(|end| end.at > discarded.at);
+            return vec![Some(discarded), self.result(write), later_end];
+        }
+
         let exchange = self.exchange(write);
         let lacks_at = |replica: u8, at: Tick| self.received(replica, write, &exchange, at).is_none();
-
         let mut moments = vec![self.result(write)];
-        let mut last_copy = loss.last_copy;
-        if let Some((leader, at)) = loss.election {
-            moments.push(self.missed_by_new_leader(loss, &exchange, leader, at));
-            moments.push(Some(Moment::new(at, write.id, Fact::Elected { leader, lacks: write.invoked < at })));
-            last_copy = last_copy.filter(|last| last.at > at);
-        } else if let Some(winner) = last_copy.and_then(|last| last.replaced_by) {
-            let origin = self.exchange(self.operation(winner)).coordinator;
-            moments.push(self.missed_by(write, origin.filter(|(replica, at)| lacks_at(*replica, *at))));
-        } else {
-            let lacking = members(exchange.rules.homes).filter(|replica| lacks_at(*replica, loss.at));
-            moments.push(self.missed_by(write, lacking.map(|replica| (replica, loss.at))));
+        match (loss.election, &end) {
+            (Some((leader, at)), _) => {
+                moments.push(self.missed_by_new_leader(loss, &exchange, leader, at));
+                moments.push(Some(self.elected(write.id, leader, at, write.invoked < at)));
+                end = end.filter(|end| end.at > at);
+            }
+            (None, Some(Moment { fact: Fact::Overwritten { by: Some(winner), .. }, .. })) => {
+                let origin = self.exchange(self.operation(*winner)).coordinator;
+                moments.push(self.missed_by(write, origin.filter(|(replica, at)| lacks_at(*replica, *at))));
+            }
+            (None, _) => {
+                let lacking = members(exchange.rules.homes).filter(|replica| lacks_at(*replica, loss.at));
+                moments.push(self.missed_by(write, lacking.map(|replica| (replica, loss.at))));
+            }
         }
-        moments.push(last_copy.map(|last| Moment::new(last.at, write.id, self.fate_of(last))));
+        moments.push(end);
         moments
-    }
-
-    /// Explains why `leader`, which was elected at `elected`, lacked the lost write. `exchange` is the write's.
-    fn missed_by_new_leader(&self, loss: &Loss, exchange: &Exchange, leader: u8, elected: Tick) -> Option<Moment> {
-        let write = self.operation(loss.write);
-        let is_old_leader = |replica: u8| exchange.coordinator.is_some_and(|(own, _)| own == replica && own != leader);
-        let others = members(exchange.rules.homes).filter(|replica| !is_old_leader(*replica));
-        let lacking = others.filter(|replica| {
-            self.received(*replica, write, exchange, loss.at).is_none()
-                || exchange.rules.erases_logs && self.crash_between(*replica, write.invoked, elected).is_some()
-        });
-
-        // Only the new leader's reason matters, and those who share it.
-        let reason = |replica| self.missed_write(replica, write, exchange, loss.at).map(|timed| timed.miss.reason);
-        let alike = lacking.filter(|replica| reason(*replica) == reason(leader));
-        self.missed_by(write, alike.map(|replica| (replica, loss.at)))
-    }
-
-    fn fate_of(&self, copy: LastCopy) -> Fact {
-        if copy.has_crashed {
-            return Fact::Crashed { server: copy.server };
-        }
-        let by = if self.elections.is_empty() { copy.replaced_by } else { None };
-        Fact::Overwritten { server: copy.server, by }
     }
 }

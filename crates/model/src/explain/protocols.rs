@@ -1,6 +1,6 @@
 //! What the messages of each replication protocol do for a request.
 
-use super::{Explainable, Needs, Role, Rules};
+use super::{Discard, Explainable, Needs, Role, Rules, Term};
 use crate::history::{Command, Operation};
 use crate::ids::{OpId, REPLICAS_MAX};
 use crate::protocol::Protocol;
@@ -47,6 +47,10 @@ impl Explainable for Leaderless {
             _ => false,
         }
     }
+
+    fn discards(replica: &leaderless::Replica) -> &[Discard] {
+        replica.discards.as_slice()
+    }
 }
 
 fn counted_rules(protocol: &Leaderless, operation: &Operation) -> Rules {
@@ -74,6 +78,10 @@ impl Explainable for leaderless::WithOptions {
 
     fn carries(message: &leaderless::Message, write: OpId) -> bool {
         Leaderless::carries(message, write)
+    }
+
+    fn discards(replica: &leaderless::Replica) -> &[Discard] {
+        Leaderless::discards(replica)
     }
 
     fn server(&self, replica: u8) -> Option<u8> {
@@ -186,7 +194,7 @@ where
 
 impl Explainable for MultiLeader {
     fn rules(&self, _: &Operation) -> Rules {
-        Rules::new(Needs::OwnCopy, self.n_replicas())
+        Rules { site_size: 1 + self.followers, ..Rules::new(Needs::OwnCopy, self.n_replicas()) }
     }
 
     fn role(message: &multi_leader::Message, operation: &Operation) -> Option<Role> {
@@ -200,6 +208,10 @@ impl Explainable for MultiLeader {
 
     fn overwritten(trace: &Trace<Self>) -> Vec<multi_leader::Loss> {
         multi_leader::losses(trace)
+    }
+
+    fn discards(replica: &multi_leader::Replica) -> &[Discard] {
+        replica.discards.as_slice()
     }
 }
 
@@ -231,6 +243,18 @@ impl Explainable for RaftWithLogs {
 
     fn carries(message: &raft::Message, write: OpId) -> bool {
         matches!(message, raft::Message::Append { entries, .. } if entries.iter().any(|entry| entry.op == write))
+    }
+
+    fn term(message: &raft::Message) -> Option<Term> {
+        use raft::Message;
+        match *message {
+            Message::Ask { term, .. } => Some(Term { number: term, is_candidacy: true }),
+            Message::Sure { term, .. }
+            | Message::Vote { term, .. }
+            | Message::Append { term, .. }
+            | Message::Appended { term, .. } => Some(Term { number: term, is_candidacy: false }),
+            Message::Forward(_) | Message::Would { .. } => None,
+        }
     }
 
     fn leadership(replica: &raft::Replica) -> Option<u32> {

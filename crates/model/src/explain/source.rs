@@ -6,6 +6,7 @@ use crate::checks::{Violation, one_leader};
 use crate::history::Operation;
 use crate::ids::{MessageId, OpId};
 use crate::protocol::Protocol;
+use crate::protocols::discards::Discard;
 use crate::protocols::multi_leader;
 use crate::quorum_system::Quorum;
 use crate::scenario::Step;
@@ -46,6 +47,25 @@ pub trait Explainable: Protocol + Clone + 'static {
     fn overwritten(_: &Trace<Self>) -> Vec<multi_leader::Loss> {
         Vec::new()
     }
+
+    /// Returns what last write wins has discarded at a replica.
+    fn discards(_: &Self::Replica) -> &[Discard] {
+        &[]
+    }
+
+    /// Returns the term in a message, if a newer one makes a leader step down before anybody has succeeded it.
+    fn term(_: &Self::Message) -> Option<Term> {
+        None
+    }
+}
+
+/// The term that a message announces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Term {
+    pub number: u16,
+    /// Whether its sender asks for votes in that term.
+    pub is_candidacy: bool,
 }
 
 /// What a message does for an operation. A *position* is a log index or a round, and 0 in a protocol that has neither.
@@ -96,19 +116,32 @@ pub struct Rules {
     pub quorum: Option<Quorum>,
     /// The replicas whose own replies count.
     pub homes: u32,
+    /// The replicas that store the key. A consistency level may count only some of them.
+    pub replicas: u32,
     /// The servers, including spares.
     pub servers: u32,
     /// Whether a leader rejects the writes of one that it has deposed.
     pub has_fencing: bool,
     /// Whether a crash erases a server's log.
     pub erases_logs: bool,
+    /// The number of consecutive replicas that form a site. The first passes writes on to the others.
+    pub site_size: u8,
 }
 
 impl Rules {
     /// Creates the rules of a cluster in which each of the first `n` replicas stores every key.
     pub fn new(needs: Needs, n: u8) -> Rules {
         let all = (1 << n) - 1;
-        Rules { needs, quorum: None, homes: all, servers: all, has_fencing: true, erases_logs: false }
+        Rules {
+            needs,
+            quorum: None,
+            homes: all,
+            replicas: all,
+            servers: all,
+            has_fencing: true,
+            erases_logs: false,
+            site_size: 1,
+        }
     }
 }
 
@@ -122,6 +155,7 @@ pub(super) trait Source {
     fn server(&self, replica: u8) -> Option<u8>;
     fn role(&self, message: MessageId, operation: &Operation) -> Option<Role>;
     fn carries(&self, message: MessageId, write: OpId) -> bool;
+    fn term(&self, message: MessageId) -> Option<Term>;
     fn split_brains(&self) -> Vec<Violation>;
 }
 
@@ -182,6 +216,11 @@ impl<P: Explainable> Source for TypedSource<P> {
 
     fn carries(&self, message: MessageId, write: OpId) -> bool {
         matches!(self.payload(message), Payload::Peer(message) if P::carries(message, write))
+    }
+
+    fn term(&self, message: MessageId) -> Option<Term> {
+        let Payload::Peer(message) = self.payload(message) else { return None };
+        P::term(message)
     }
 
     fn split_brains(&self) -> Vec<Violation> {

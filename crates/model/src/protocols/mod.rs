@@ -3,6 +3,7 @@
 
 pub mod caspaxos;
 pub mod counter_crdt;
+pub(crate) mod discards;
 pub mod leaderless;
 pub mod membership;
 pub mod multi_leader;

@@ -335,6 +335,7 @@ impl Explainable for Store {
         let replicas = |nodes: u32| set_of(members(nodes).map(|node| self.addresses().of_node(node)));
         let mut rules = Rules::new(Needs::Level(self.cluster.level(client)), 0);
         rules.homes = replicas(plan.quotas.iter().fold(0, |set, quota| set | quota.among));
+        rules.replicas = replicas(self.cluster.plan(Client::Writer, position, &Faults::default()).contacts);
         rules.servers = replicas(set_of(self.cluster.topology().all_nodes().map(|node| node.id)));
         rules
     }

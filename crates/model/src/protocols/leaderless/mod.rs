@@ -31,6 +31,7 @@ use handlers::Handlers;
 pub use message::{Message, Note};
 pub use options::{Options, WithOptions};
 
+use super::discards::{DiscardLog, Merge};
 use super::versions::{self, Versions};
 use crate::history::ReadValue;
 use crate::ids::{OpId, ShortStr};
@@ -87,6 +88,7 @@ pub struct Replica {
     tasks: Vec<PendingOp>,
     /// Provenance of the writes that it coordinated, for the checks.
     origins: Vec<Origin>,
+    pub(crate) discards: DiscardLog,
 }
 
 /// A hinted write, stored on behalf of its owner.
@@ -170,9 +172,16 @@ impl Replica {
 
     /// Merges versions and logs any that last-write-wins drops. Returns whether anything changed.
     fn absorb(&mut self, key: ShortStr, new: &[Version], handlers: &Handlers, out: &mut Outbox<Leaderless>) -> bool {
-        self.merge_versions(key, new, handlers, &mut |kept, dropped| {
+        let before = self.versions(key);
+        let is_changed = self.merge_versions(key, new, handlers, &mut |kept, dropped| {
             out.note(Note::Drops { key, kept: kept.value.clone(), dropped: dropped.value.clone() });
-        })
+        });
+
+        if handlers.conflicts == Conflicts::LastWriteWins {
+            let after = self.versions(key);
+            self.discards.record(self.id, out.now, Merge { before: &before, arrived: new, after: &after });
+        }
+        is_changed
     }
 
     fn merge_versions(
@@ -208,6 +217,7 @@ impl Protocol for Leaderless {
             n_hints: 0,
             tasks: Vec::new(),
             origins: Vec::new(),
+            discards: DiscardLog::default(),
         }
     }
 

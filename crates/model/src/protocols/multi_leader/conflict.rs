@@ -15,8 +15,10 @@ use std::rc::Rc;
 use super::versions::{self, Conflicts, Version, Versions};
 use super::{Entry, KeyState, MultiLeader, Note, Replica};
 use crate::history::{Command, Outcome, Value};
+use crate::ids::ShortStr;
 use crate::protocol::{Answer, Origin, Outbox, Request};
 use crate::protocols::counter_crdt::CounterCrdt;
+use crate::protocols::discards::Merge;
 use crate::tick::Tick;
 use crate::version::{Dot, Stamp, VersionVector};
 
@@ -82,9 +84,8 @@ impl MultiLeader {
     fn apply(&self, replica: &mut Replica, entry: Entry, out: &mut Outbox<Self>) {
         let Entry { key, version } = &entry;
         out.note(Note::Takes { key: *key, version: version.clone(), conflicts: self.conflicts });
-        let item = replica.item(*key);
-        item.own = version.vector();
-        self.absorb(item, version, out);
+        replica.item(*key).own = version.vector();
+        self.absorb(replica, *key, version, out);
         let me = replica.id;
         self.replicate(replica, me, &Rc::new(entry), out);
     }
@@ -133,24 +134,35 @@ impl MultiLeader {
 
     /// Applies a replicated write. Only leaders log conflicts.
     pub(super) fn receive(&self, replica: &mut Replica, entry: &Entry, out: &mut Outbox<Self>) {
-        let is_leader = self.is_leader(replica.id);
-        let item = replica.item(entry.key);
-        if !is_leader {
-            versions::absorb(&mut item.versions, std::slice::from_ref(&entry.version), self.conflicts, &mut |_, _| {});
+        if !self.is_leader(replica.id) {
+            self.store(replica, entry.key, &entry.version, out.now);
             return;
         }
-        for stored in item.versions.iter() {
+        for stored in replica.item(entry.key).versions.iter() {
             out.note(Note::Compares { key: entry.key, new: entry.version.clone(), held: stored.clone() });
         }
-        self.absorb(item, &entry.version, out);
+        self.absorb(replica, entry.key, &entry.version, out);
+    }
+
+    /// Merges a version into those of a key, and returns whether they changed.
+    fn store(&self, replica: &mut Replica, key: ShortStr, version: &Version, now: Tick) -> bool {
+        let stored = &mut replica.item(key).versions;
+        let before = stored.clone();
+        let arrived = std::slice::from_ref(version);
+        let is_changed = versions::absorb(stored, arrived, self.conflicts, &mut |_, _| {});
+
+        if self.conflicts == Conflicts::LastWriteWins {
+            let after = stored.clone();
+            replica.discards.record(replica.id, now, Merge { before: &before, arrived, after: &after });
+        }
+        is_changed
     }
 
     /// Merges a version and logs how any conflict was resolved.
-    fn absorb(&self, item: &mut KeyState, version: &Version, out: &mut Outbox<Self>) {
-        let key = item.key;
-        let before = item.versions.clone();
-        let new = std::slice::from_ref(version);
-        let is_changed = versions::absorb(&mut item.versions, new, self.conflicts, &mut |_, _| {});
+    fn absorb(&self, replica: &mut Replica, key: ShortStr, version: &Version, out: &mut Outbox<Self>) {
+        let before = replica.item(key).versions.clone();
+        let is_changed = self.store(replica, key, version, out.now);
+        let item = replica.item(key);
         if self.conflicts == Conflicts::LastWriteWins {
             let stored = before.first().filter(|stored| stored.dot != version.dot);
             let Some((kept, lost)) =

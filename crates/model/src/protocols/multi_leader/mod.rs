@@ -19,6 +19,7 @@ mod exchange;
 mod lost;
 mod message;
 
+use super::discards::DiscardLog;
 use super::versions::{self, Versions};
 pub use super::versions::{Conflicts, Version};
 pub use crate::deprecated::in_protocols_multi_leader::*;
@@ -72,6 +73,7 @@ pub struct Replica {
     inbound: Vec<Inbound>,
     /// Provenance of the writes that it accepted, for the checks.
     origins: Vec<Origin>,
+    pub(crate) discards: DiscardLog,
 }
 
 /// A replica's state for one key.
@@ -169,6 +171,7 @@ impl Protocol for MultiLeader {
             outbound,
             inbound: Vec::new(),
             origins: Vec::new(),
+            discards: DiscardLog::default(),
         }
     }
 

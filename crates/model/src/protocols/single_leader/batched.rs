@@ -58,9 +58,9 @@ impl Batched {
         out: &mut Outbox<Self>,
         handler: impl FnOnce(&SingleLeader, &mut super::Replica, &mut Outbox<SingleLeader>),
     ) {
-        let Outbox { me, n_replicas, clock, .. } = *out;
+        let Outbox { me, n_replicas, clock, now, .. } = *out;
         let mut buffer = Buffer { effects: Vec::new(), simulator: &mut *out.effects };
-        let mut inner_out = Outbox { me, n_replicas, clock, rng: &mut *out.rng, effects: &mut buffer };
+        let mut inner_out = Outbox { me, n_replicas, clock, now, rng: &mut *out.rng, effects: &mut buffer };
         handler(&self.inner, &mut replica.inner, &mut inner_out);
 
         for effect in buffer.effects {

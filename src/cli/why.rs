@@ -37,7 +37,9 @@ fn lines(explanation: &Explanation) -> String {
     lines.extend(explanation.rule.clone());
     lines.extend(explanation.cause_sentence.clone());
     let change = |change: &ChangeReport| {
-        format!("{} ({}): {}", change.title, change.verdict_label.to_lowercase(), change.sentence)
+        let verdict = change.verdict_label.to_lowercase();
+        let rule = if change.rule.is_empty() { String::new() } else { format!("\n    {}", change.rule) };
+        format!("{} ({verdict}): {}{rule}", change.title, change.sentence)
     };
     lines.extend(explanation.changes.iter().map(change));
     lines.extend(explanation.no_remedy.map(str::to_owned));

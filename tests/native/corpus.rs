@@ -53,7 +53,7 @@ fn recorded_links(latest: u32) -> Vec<(String, String)> {
 }
 
 /// Returns every lab link in the labs and the content, as lab id and encoded query.
-fn known_links() -> BTreeSet<(String, String)> {
+pub fn known_links() -> BTreeSet<(String, String)> {
     let mut links = BTreeSet::new();
     for descriptor in DESCRIPTORS {
         let id = descriptor.lab.id;

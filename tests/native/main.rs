@@ -29,6 +29,7 @@ mod parity;
 mod project;
 mod quorum_cases;
 mod real_systems;
+mod reasons;
 mod report_labels;
 mod reports;
 mod seeds;

@@ -11,7 +11,7 @@ use faultline_model::checks::{WriteOrder, monotonic_reads, stale_read};
 use faultline_model::explain::{AnomalyKind, Fact, Needs, RunFacts};
 use faultline_model::history::Command;
 use faultline_model::ids::OpId;
-use faultline_model::prng;
+use faultline_model::{job, prng};
 
 use crate::laws::faults;
 use crate::laws::generate::Generator;
@@ -97,6 +97,12 @@ fn check_marks<C: LabSpec + LiveLab>() {
     assert!(n_marked > 0, "no run had an anomaly");
 }
 
+/// Returns a request's client, and how many requests that client had made before.
+fn place_of(facts: &RunFacts, op: OpId) -> (u8, usize) {
+    let client = facts.operation(op).client;
+    (client, facts.operations().iter().filter(|other| other.client == client && other.id < op).count())
+}
+
 fn check_changes<C: LabSpec + Explained>() {
     let has_anomaly = |query: &String| C::from_query(query).0.facts().iter().any(|facts| !facts.anomalies().is_empty());
     let mut n_changes = 0;
@@ -107,9 +113,22 @@ fn check_changes<C: LabSpec + Explained>() {
                 facts.anomalies().iter().any(|it| (it.kind, it.at) == (explanation.kind, explanation.at))
             };
             let system = systems.iter().position(|facts| is_subject(facts)).unwrap();
+            let is_script = !C::from_query(&query).0.is_live();
             for change in &explanation.changes {
                 let rerun = C::from_query(&encode_query(&change.query)).0.facts();
                 let facts = rerun.get(system).unwrap_or(&rerun[0]);
+                // In a script, a fault is blamed for one request.
+                if is_script && change.notation.starts_with("without ") {
+                    let anomaly = systems[system]
+                        .anomalies()
+                        .iter()
+                        .find(|it| (it.kind, it.at) == (explanation.kind, explanation.at));
+                    let place = place_of(&systems[system], anomaly.unwrap().op);
+                    let mut recurring = facts.anomalies().iter().filter(|it| it.counts_as(explanation.kind));
+                    assert!(recurring.all(|it| place_of(facts, it.op) != place), "{query}: {}", change.query);
+                    n_changes += 1;
+                    continue;
+                }
                 let occurs = facts.anomalies().iter().any(|anomaly| anomaly.counts_as(explanation.kind));
                 let is_first = systems[system]
                     .anomalies()
@@ -187,6 +206,7 @@ fn the_other_guarantees_survive_random_faults() {
     check_theorem::<labs::cap::Spec>("side=cp&workload=value&lat=3ms&timeout=14ms", 3, AnomalyKind::StaleRead);
     check_theorem::<labs::single_leader::Spec>(&format!("{leader}&acks=1"), 3, AnomalyKind::LostWrite);
     check_theorem::<labs::single_leader::Spec>(&format!("{leader}&followers=4&acks=2"), 5, AnomalyKind::LostWrite);
+    check_theorem::<labs::single_leader::Spec>(&format!("{leader}&kafka=all&minisr=1"), 3, AnomalyKind::LostWrite);
     check_theorem::<labs::multi_leader::Spec>(
         "followers=0&between=0ms&lat=10ms&gap=2ms&conflicts=siblings",
         2,
@@ -204,10 +224,10 @@ fn a_locked_setting_is_not_offered_and_locked_faults_are_only_blamed() {
     let facts = config.facts().remove(0);
     let anomaly = facts.anomalies()[0];
     let subject = Subject { system: 0, facts, op: anomaly.op, anomaly: Some(anomaly) };
-    let changes = inquire(&Question { config, subject, locked: vec!["r", "do"] }).reruns.unwrap().changes;
-    let offers: Vec<(&str, bool)> =
-        changes.iter().map(|change| (change.notation.as_str(), change.is_offered)).collect();
-    assert_eq!(offers, [("w=3", true), ("repair=async", true), ("157 partition c0 | r2", false)]);
+    let reruns = inquire(&Question { config, subject, locked: vec!["r", "do"] }).reruns.unwrap();
+    let notations = |indices: Vec<usize>| Vec::from_iter(indices.iter().map(|index| &reruns.changes[*index].notation));
+    assert_eq!(notations(reruns.settings().collect()), ["w=3", "repair=async"]);
+    assert_eq!(notations(reruns.blamed(&job::run(reruns.trials()))), ["157 partition c0 | r2"]);
 }
 
 #[test]

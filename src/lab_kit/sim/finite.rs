@@ -59,7 +59,7 @@ const FAULTS_ROW: &str = "Faults";
 /// The names of anomalies. If an operation violates several guarantees, the first one listed names it.
 const ANOMALY_TERMS: [(Property, &Term); 6] = [
     (Property::NoStaleRead, &labels::STALE_READ),
-    (Property::ReadYourWrites, &Term { text: "missed own write", id: "read-your-writes", tone: Tone::Anomaly }),
+    (Property::ReadYourWrites, &labels::MISSED_OWN_WRITE),
     (Property::MonotonicReads, &labels::NON_MONOTONIC_READ),
     (Property::ConsistentPrefix, &Term { text: "inconsistent prefix", id: "consistent-prefix", tone: Tone::Anomaly }),
     (Property::NoAckedWriteLost, &labels::LOST_WRITE),

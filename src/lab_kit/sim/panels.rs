@@ -61,6 +61,9 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, caveats: &[(Property
     if verdict.property == Property::Available && status == VerdictStatus::Holds && !answers_all(experiment) {
         name.push_str(strings::BUT_CRASHED);
     }
+    if verdict.property == Property::NoAckedWriteLost && strings::may_undo_removals(experiment) {
+        name.push_str(strings::BUT_REMOVALS);
+    }
     VerdictLine { name, status, sentence, show_at: first.map(|first| first.at) }
 }
 

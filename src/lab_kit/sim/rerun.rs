@@ -13,6 +13,9 @@ use crate::lab_kit::why::{Fault, Rerun};
 use crate::ui::format::join_words;
 use crate::viz::names::Names;
 
+/// The settings that disturb the network, each with its name as a fault.
+const NETWORK_FAULTS: [(&str, &str); 2] = [("loss", "message loss"), ("dup", "message duplication")];
+
 impl<C: SimConfig> Rerun for C {
     fn is_live(&self) -> bool {
         self.scenario().live.until.is_some()
@@ -26,24 +29,36 @@ impl<C: SimConfig> Rerun for C {
         let naming = Naming { names, owner, n_servers: self.n_replicas(), has_several_cuts: n_cuts > 1 };
         let fault = |step: &&Step| {
             let name = naming.name(&step.deed);
-            let is_ambiguous = faults.iter().filter(|other| naming.name(&other.deed) == name).count() > 1;
-            let name = if is_ambiguous { format!("{name} at {}\u{a0}ms", ms(step.at)) } else { name };
+            let namesakes = || faults.iter().filter(|other| naming.name(&other.deed) == name);
+            let name = match step.deed {
+                // Several messages can be held at one time.
+                Action::Hold(HoldTarget::Message(id)) | Action::Drop(id) | Action::Duplicate(id)
+                    if namesakes().filter(|other| other.at == step.at).count() > 1 =>
+                {
+                    format!("{name} {id}")
+                }
+                _ if namesakes().count() > 1 => format!("{name} at {}\u{a0}ms", ms(step.at)),
+                _ => name,
+            };
             Fault { at: step.at, notation: step.to_string(), name }
         };
-        faults.iter().map(fault).collect()
+        faults.iter().map(fault).chain(network_faults(self).map(|(_, fault)| fault)).collect()
     }
 
     fn without_fault(&self, index: usize) -> C {
-        edited(self, |scenario| {
-            let mut faults = scenario.steps.iter().enumerate().filter(|(_, step)| is_fault(&step.deed));
-            if let Some((index, _)) = faults.nth(index) {
-                scenario.steps = without_fault(&scenario.steps, index);
-            }
-        })
+        let steps = &self.scenario().steps;
+        let positions: Vec<usize> = (0..steps.len()).filter(|position| is_fault(&steps[*position].deed)).collect();
+        if let Some(position) = positions.get(index) {
+            return edited(self, |scenario| scenario.steps = without_fault(steps, *position));
+        }
+
+        let key = network_faults(self).nth(index - positions.len()).map(|(key, _)| key);
+        key.and_then(|key| self.with_setting(key, "0")).unwrap_or_else(|| self.clone())
     }
 
     fn without_faults(&self) -> C {
-        edited(self, |scenario| scenario.steps.retain(|step| matches!(step.deed, Action::Ask(_))))
+        let config = edited(self, |scenario| scenario.steps.retain(|step| matches!(step.deed, Action::Ask(_))));
+        network_faults(self).fold(config, |config, (key, _)| config.with_setting(key, "0").unwrap_or(config))
     }
 
     fn without_moves_after(&self, at: Tick) -> C {
@@ -91,6 +106,15 @@ impl<C: SimConfig> Rerun for C {
     fn in_force(&self, at: Tick) -> C {
         config_at(self, at)
     }
+}
+
+/// Returns the network's faults that are switched on, each with its key.
+fn network_faults<C: SimConfig>(config: &C) -> impl Iterator<Item = (&'static str, Fault)> {
+    NETWORK_FAULTS.into_iter().filter_map(|(key, name)| {
+        let share = C::SETTINGS.iter().find(|setting| setting.key == key)?.value.write(config);
+        let fault = Fault { at: Tick::ZERO, notation: format!("{key}={share}"), name: name.to_owned() };
+        (share != "0").then_some((key, fault))
+    })
 }
 
 fn edited<C: SimConfig>(config: &C, edit: impl FnOnce(&mut Scenario)) -> C {

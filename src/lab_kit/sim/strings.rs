@@ -2,7 +2,7 @@
 
 use faultline_model::checks::availability::{RequestCounts, request_counts};
 use faultline_model::checks::{Finding, Property, Verdict};
-use faultline_model::history::{Command, Operation, Outcome, ReadValue};
+use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocol::StoredValue;
 use faultline_model::scenario::{Step, ms};
@@ -120,11 +120,21 @@ pub fn caveats(experiment: &Experiment, name: fn(&Operation) -> String) -> Vec<(
         n => caveats.push((Property::NoAckedWriteLost, format!("{n} of them {REPLACED}"))),
     }
 
+    if may_undo_removals(experiment) {
+        caveats.push((Property::NoAckedWriteLost, UNDONE_REMOVAL.to_owned()));
+    }
+
     let linearizable = experiment.verdict(Property::Linearizable);
     if !lost.is_empty() && linearizable.is_some_and(|verdict| verdict.holds() && verdict.is_tested(operations)) {
         caveats.push((Property::Linearizable, UNSEEN_LOSS.to_owned()));
     }
     caveats
+}
+
+/// Returns whether a merge can bring back an item that a write has left out of a set.
+pub fn may_undo_removals(experiment: &Experiment) -> bool {
+    experiment.merges
+        && experiment.recording.operations().iter().any(|it| matches!(it.action, Command::Write(Value::Set(_))))
 }
 
 /// Returns whether one of `others` has overwritten `write`, knowing of it.
@@ -136,6 +146,8 @@ fn is_replaced(write: OpId, others: &[OpId], operations: &[Operation]) -> bool {
 const UNREACHABLE_NOTE: &str = "Only servers that are down have it, and the others can’t take over.";
 const REPLACED_ONE: &str = "One of them had already been replaced by another lost write.";
 const REPLACED: &str = "had already been replaced by other lost writes.";
+const UNDONE_REMOVAL: &str = "A merge can bring back an item that a write has removed. This check does not count that.";
+pub const BUT_REMOVALS: &str = " (not counting removals)";
 const UNSEEN_LOSS: &str = "Linearizability judges only the answers, and no answer shows that a write is lost.";
 
 /// Returns the offending operation of each violation.

@@ -23,7 +23,9 @@ pub fn show_inquiry<C: Config>(
     open: &OpenInquiry,
     view: InquiryView,
 ) -> Why {
-    let props = PanelProps { inquiry: open.inquiry.clone(), view, on_press: press_handler(context, state, open, view) };
+    let lesson = open.watched.as_ref().map(|watched| watched.lesson.clone());
+    let on_press = press_handler(context, state, open, view);
+    let props = PanelProps { inquiry: open.inquiry.clone(), view, lesson, on_press };
     let shown = Some((Identity::of(&open.inquiry), view));
     let segment = open.segment(view, context.run.is_live);
 

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Anomaly, Fact, Moment, RunFacts};
+use faultline_model::explain::{Anomaly, Fact, Moment, Replacement, RunFacts};
 use faultline_model::history::Operation;
 use faultline_model::tick::Tick;
 
 use crate::lab_kit::settings::setting::Config;
+use crate::viz::cluster::labels::Term;
 use crate::viz::names::Names;
 
 /// A fault of a run.
@@ -22,6 +23,7 @@ pub struct Fault {
 pub trait Rerun: Config {
     /// Returns whether the run is open-ended.
     fn is_live(&self) -> bool;
+    /// Lists the faults. One that a setting causes, such as message loss, is there from time zero.
     fn faults(&self, names: Names) -> Vec<Fault>;
     /// Removes one of the [`Self::faults`], with its repair.
     fn without_fault(&self, index: usize) -> Self;
@@ -56,6 +58,11 @@ impl Case<'_> {
     pub fn fact_list(&self) -> impl Iterator<Item = &Fact> {
         self.moments.iter().map(|moment| &moment.fact)
     }
+
+    /// Returns why a server kept another write, if a moment says so.
+    pub fn replacement(&self) -> Option<Replacement> {
+        self.moments.iter().find_map(|moment| moment.replacement)
+    }
 }
 
 /// A change of settings that might prevent an anomaly.
@@ -63,13 +70,26 @@ pub struct Remedy {
     /// The keys with their values, in the order in which they are applied.
     pub settings: Vec<(&'static str, String)>,
     pub name: String,
+    /// What the name means, without a full stop: `Ben waits for 2 replies`. It must not give the result away.
+    pub meaning: String,
     /// What the change always costs, as a clause: `every read waits for two replies`.
     pub cost: String,
+    /// What the change does in general. It is shown unless a theorem applies, so it must hold whatever the result.
+    pub principle: &'static str,
 }
 
 impl Remedy {
-    pub fn new(key: &'static str, value: impl ToString, name: impl Into<String>, cost: impl Into<String>) -> Remedy {
-        Remedy { settings: vec![(key, value.to_string())], name: name.into(), cost: cost.into() }
+    pub fn new(key: &'static str, value: impl ToString, name: impl Into<String>, principle: &'static str) -> Remedy {
+        let [meaning, cost] = Default::default();
+        Remedy { settings: vec![(key, value.to_string())], name: name.into(), meaning, cost, principle }
+    }
+
+    pub fn meaning(self, meaning: impl Into<String>) -> Remedy {
+        Remedy { meaning: meaning.into(), ..self }
+    }
+
+    pub fn costing(self, cost: impl Into<String>) -> Remedy {
+        Remedy { cost: cost.into(), ..self }
     }
 
     /// Adds a setting that the change needs.
@@ -86,6 +106,16 @@ pub trait Explained: Rerun {
     /// Returns the servers' names, for a lab in which they depend on the configuration.
     fn names(&self) -> Names {
         Self::NAMES
+    }
+
+    /// Returns the names that sentences use, if the picture has other ones than a report's lists of servers.
+    fn names_in_picture(&self) -> Names {
+        self.names()
+    }
+
+    /// Returns the picture's term for an anomaly, if that is not the usual one.
+    fn term(&self, _: &RunFacts, _: &Anomaly) -> Option<&'static Term> {
+        None
     }
 
     /// Runs each system on screen, up to the end of a live run. A run that cannot be explained has none.
@@ -111,17 +141,17 @@ pub trait Explained: Rerun {
         None
     }
 
-    /// Proposes changes, the most promising first. Those that change nothing or repeat another are skipped.
+    /// Proposes changes, of which the first three are offered. Those that change nothing or repeat another are skipped.
     fn remedies(&self, case: &Case) -> Vec<Remedy>;
 
-    /// Returns the theorem by which this configuration rules the anomaly out, whatever the faults, if one does.
+    /// Returns the theorem by which this configuration rules the anomaly out, if one does. It names what it leaves open.
     fn theorem(&self, case: &Case) -> Option<String>;
 
     /// Returns the general rule that closes the explanation, if one applies.
     fn rule(&self, case: &Case) -> Option<&'static str>;
 
-    /// Returns a moment to show besides the anomaly's own, such as the acknowledgement of the write that won.
-    fn extra_moment(&self, _: &Case) -> Option<Moment> {
+    /// Returns a sentence that says why the anomaly needs no fault. It is shown if the reruns find that it needs none.
+    fn inherent_cause(&self, _: &Case) -> Option<String> {
         None
     }
 

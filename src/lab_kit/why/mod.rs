@@ -10,6 +10,7 @@
 //! [`Explained`], which proposes the changes. Its page calls [`use_why`], and hands the result to the frame.
 //! All the rest loads with the lab's tabs.
 
+pub mod conflicts;
 mod inquiry;
 mod inquiry_view;
 mod lab;
@@ -18,12 +19,15 @@ mod notice_view;
 mod open_inquiry;
 mod page;
 mod panel;
+mod prevention;
+mod price;
 mod render;
 mod report;
+mod reruns;
 mod state;
 mod words;
 
-pub use self::inquiry::{Question, Subject, inquire};
+pub use self::inquiry::{Inquiry, InquiryStep, Question, Subject, inquire};
 pub use self::lab::{Case, Explained, Fault, Remedy, Rerun};
 pub use self::page::{RenderWhy, RunOnScreen, Why, WhyContext, use_why};
 pub use self::render::render_why;

@@ -46,6 +46,17 @@ pub fn current(notices: &[Notice], moves: &[Tick], now: Tick) -> Option<Notice> 
     (!has_moved).then_some(*latest)
 }
 
+/// Returns the notice of the latest failure by `now`, if `notice` is about a failure, and otherwise `notice` itself.
+///
+/// Failures follow each other with different clients and causes, and the caption is about the latest.
+pub fn latest_failure(notice: Notice, systems: &[&[Anomaly]], now: Tick) -> Notice {
+    let is_later_failure = |it: &&Anomaly| it.kind.is_failure() && notice.anomaly.at < it.at && it.at <= now;
+    match systems[notice.system].iter().rfind(is_later_failure) {
+        Some(anomaly) if notice.anomaly.kind.is_failure() => Notice { anomaly: *anomaly, pauses: false, ..notice },
+        _ => notice,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use faultline_model::explain::RunFacts;
@@ -69,6 +80,18 @@ mod tests {
     #[test]
     fn without_a_move_only_a_graver_anomaly_is_named() {
         assert_eq!(noticed(&[]), [(AnomalyKind::FailedRead, true), (AnomalyKind::StaleRead, true)]);
+    }
+
+    #[test]
+    fn the_notice_of_a_failure_follows_the_latest_one() {
+        let cluster = Leaderless::new(3, 1, 1);
+        let setup = Setup::from_steps(&cluster, "0 crash r0; 1 write c0 r0 x=1; 50 read c1 r0 x").unwrap();
+        let facts = RunFacts::from_scenario(&cluster, &setup);
+        let systems = [facts.anomalies()];
+        let [first] = notices(&systems, &[])[..] else { panic!("one notice") };
+
+        assert_eq!(latest_failure(first, &systems, first.anomaly.at), first);
+        assert_eq!(latest_failure(first, &systems, Tick::HOUR).anomaly.kind, AnomalyKind::FailedRead);
     }
 
     #[test]

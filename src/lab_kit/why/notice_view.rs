@@ -15,6 +15,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::platform::browser;
 use crate::ui::format::capitalised;
 use crate::ui::term::with_terms;
+use crate::viz::cluster::labels::Term;
 use crate::viz::playback::Playhead;
 use crate::viz::wording::Wording;
 
@@ -44,9 +45,14 @@ pub fn show_notice<C: Explained>(context: &WhyContext<C>, state: &WhyState, on_a
     }
 
     let standing = notice::current(&notices, &run.moves, run.reached).map(|notice| {
+        let latest = notice::latest_failure(notice, &anomalies, run.reached);
+        let is_repeat = latest != notice;
+        let notice = latest;
+        let facts = &run.systems[notice.system];
         let is_paused = !playhead.is_playing && playhead.at == notice.anomaly.at;
-        let caveat = session.config.caveat(&run.systems[notice.system], &notice.anomaly);
-        StandingNotice { notice, is_paused, caveat, run, layout, playhead, on_ask }
+        let caveat = session.config.caveat(facts, &notice.anomaly);
+        let own_term = session.config.term(facts, &notice.anomaly);
+        StandingNotice { notice, is_paused, is_repeat, caveat, own_term, run, layout, playhead, on_ask }
     });
     if standing.as_ref().is_some_and(|standing| standing.is_paused) && run.is_live {
         state.paused_run.replace(Some(run_identity(&session.config.to_query())));
@@ -86,7 +92,10 @@ struct StandingNotice<'a> {
     notice: Notice,
     /// Whether the playhead rests at its anomaly.
     is_paused: bool,
+    /// Whether it has replaced the notice of an earlier failure. A screen reader is told only of the first.
+    is_repeat: bool,
     caveat: Option<&'static str>,
+    own_term: Option<&'static Term>,
     run: &'a RunOnScreen,
     layout: &'a LabLayout,
     playhead: &'a Playhead,
@@ -119,7 +128,7 @@ impl StandingNotice<'_> {
 
     /// Renders the notice for a panel that is full of read-outs. Its buttons stand beside those and beside the caption.
     fn brief_parts(&self) -> Why {
-        let term = self.wording().term(&self.notice.anomaly);
+        let term = self.term();
         Why {
             caption: self.has_paused_run().then(|| format!("Paused at this {}.", term.text)),
             offer: Some(resume_button(self.playhead, self.has_paused_run())),
@@ -133,13 +142,17 @@ impl StandingNotice<'_> {
         Wording { facts: &self.run.systems[self.notice.system], names: self.run.names, is_live: self.run.is_live }
     }
 
+    fn term(&self) -> &'static Term {
+        self.own_term.unwrap_or_else(|| self.wording().term(&self.notice.anomaly))
+    }
+
     /// Returns whether the notice has paused the run. Only the first of a kind does, and none does at the end of a run.
     fn has_paused_run(&self) -> bool {
         self.is_paused && self.notice.pauses && self.playhead.at < self.playhead.end
     }
 
     fn caption(&self) -> Option<String> {
-        let term = self.wording().term(&self.notice.anomaly);
+        let term = self.term();
         self.has_paused_run().then(|| format!("Paused at the first {}.", term.text))
     }
 
@@ -149,7 +162,7 @@ impl StandingNotice<'_> {
 
     fn words(&self) -> Html {
         let Notice { system, anomaly, .. } = &self.notice;
-        let term = self.wording().term(anomaly);
+        let term = self.term();
         let mut statement = self.wording().statement(anomaly);
         statement.extend(self.caveat.map(|caveat| format!(" {caveat}")));
 
@@ -165,7 +178,9 @@ impl StandingNotice<'_> {
 
         html! {
             <>
-                <p class="say"><b>{ with_terms(&lead_in) }</b>{ " " }{ with_terms(&statement) }</p>
+                <p class="say" data-unspoken={self.is_repeat.then_some("")}>
+                    <b>{ with_terms(&lead_in) }</b>{ " " }{ with_terms(&statement) }
+                </p>
                 <p class="hidden-name" hidden={!self.has_paused_run()}>{ "The run is paused." }</p>
             </>
         }

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 
 use super::inquiry::Inquiry;
+use super::words::Lesson;
 use crate::platform::query::{Query, key_of};
 use crate::viz::cluster::history_chart::Aside;
 use crate::viz::playback::PlaySegment;
@@ -24,6 +25,7 @@ pub struct Watched {
     /// `None` for the end of a finite scenario.
     pub until: Option<Tick>,
     pub before: Rc<Aside>,
+    pub lesson: Rc<Lesson>,
 }
 
 /// What an open inquiry shows.

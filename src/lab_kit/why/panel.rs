@@ -2,22 +2,19 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Candidate, Findings, Outcome, Trial, Variation, Verdict};
 use yew::prelude::*;
 
-use super::inquiry::{Inquiry, Reruns};
-use super::open_inquiry::{InquiryView, Press, Watched};
-use super::words;
+use super::inquiry::Inquiry;
+use super::open_inquiry::{InquiryView, Press};
+use super::prevention::{PREVENTION, choices, lesson};
+use super::reruns::Reruns;
+use super::words::Lesson;
 use crate::platform::browser;
 use crate::platform::jobs::use_job;
-use crate::ui::icon::{self, icon};
 use crate::ui::memo::Identity;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::dynamic_text;
-use crate::viz::cluster::clients::marks_of_client;
-use crate::viz::cluster::history_chart::Aside;
 
-const PREVENTION: &str = "What would have prevented it?";
 const KEEP_PLAYING: &str = "Keep playing";
 
 /// An open inquiry.
@@ -25,6 +22,8 @@ const KEEP_PLAYING: &str = "Keep playing";
 pub struct PanelProps {
     pub inquiry: Rc<Inquiry>,
     pub view: InquiryView,
+    /// That of the change that was last played.
+    pub lesson: Option<Rc<Lesson>>,
     pub on_press: Callback<Press>,
 }
 
@@ -36,7 +35,7 @@ impl PartialEq for PanelProps {
 }
 
 impl PanelProps {
-    fn button(&self, class: &'static str, name: &'static str, press: impl Fn() -> Press + 'static) -> Html {
+    pub fn button(&self, class: &'static str, name: impl Into<AttrValue>, press: impl Fn() -> Press + 'static) -> Html {
         let onclick = self.on_press.reform(move |_| press());
         html! { <button type="button" key={class} {class} {onclick}>{ dynamic_text(name) }</button> }
     }
@@ -53,15 +52,13 @@ fn Panel(props: &PanelProps) -> Html {
     let reruns = props.inquiry.reruns.as_ref();
     let inquiry = Identity::of(&props.inquiry);
     let job = use_job(inquiry.clone(), || reruns.map(Reruns::trials));
-    let findings = if job.is_settled { job.output.as_deref() } else { None };
+    let findings = job.output.as_ref().filter(|_| job.is_settled);
     use_focus(inquiry, props.view);
 
-    let (words, moves) = match (props.view, reruns, findings) {
+    let (words, moves) = match (props.view, reruns, &props.lesson) {
         (InquiryView::Moment(nth), ..) => (moments_so_far(&props.inquiry, nth), moment_buttons(props, nth)),
-        (InquiryView::Watch(index), Some(reruns), Some(findings)) => {
-            watch(props, reruns, index, &findings.outcomes[index])
-        }
-        (_, Some(reruns), _) => (changes(props, reruns, findings), Vec::new()),
+        (InquiryView::Watch(_), _, Some(taught)) => lesson(props, taught),
+        (_, Some(reruns), _) => (choices(props, reruns, findings), Vec::new()),
         (_, None, _) => Default::default(),
     };
     let is_busy = props.view == InquiryView::Changes && findings.is_none();
@@ -141,109 +138,6 @@ fn moment_buttons(props: &PanelProps, nth: usize) -> Vec<Html> {
         props.button("primary", KEEP_PLAYING, || Press::Leave(true))
     };
     vec![back, onwards]
-}
-
-fn badge(verdict: Option<Verdict>) -> Html {
-    let label = verdict.map_or("Checking…", words::verdict);
-    html! { <span class="why-grade" data-verdict={verdict.map(Verdict::name)}>{ dynamic_text(label) }</span> }
-}
-
-fn changes(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>) -> Html {
-    let settings = change_list(props, reruns, findings, ChangeKind::Setting);
-    let removals = change_list(props, reruns, findings, ChangeKind::Removal);
-    let no_remedy = findings.and_then(|findings| words::no_remedy(reruns, &findings.outcomes));
-    let cause = findings.and_then(|findings| words::cause(reruns, &findings.cause));
-
-    html! {
-        <div key="changes">
-            <h2 tabindex="-1">{ PREVENTION }</h2>
-            <p class="why-aside if-roomy">{ "Press a change to replay the run with it." }</p>
-            { settings }
-            <p class="why-aside" hidden={no_remedy.is_none()}>{ dynamic_text(no_remedy.unwrap_or_default()) }</p>
-            <h3 class="why-aside" hidden={cause.is_none()}>{ dynamic_text(cause.unwrap_or_default()) }</h3>
-            { removals }
-        </div>
-    }
-}
-
-/// What a change does: it alters settings, or removes a fault.
-#[derive(Clone, Copy, PartialEq)]
-enum ChangeKind {
-    Setting,
-    Removal,
-}
-
-/// Renders the changes of one kind that are on offer.
-fn change_list(props: &PanelProps, reruns: &Reruns, findings: Option<&Findings>, listed: ChangeKind) -> Html {
-    let mut rows = Vec::new();
-    for (index, change) in reruns.changes.iter().enumerate() {
-        let kind = if change.candidate == Candidate::Removal { ChangeKind::Removal } else { ChangeKind::Setting };
-        let outcome = findings.map(|findings| &findings.outcomes[index]);
-
-        // A fault without which it still happens has nothing to teach.
-        let has_mattered = outcome.is_some_and(|outcome| outcome.verdict != Verdict::NotEnough);
-        if change.is_offered && kind == listed && (kind == ChangeKind::Setting || has_mattered) {
-            rows.push(change_row(props, reruns, index, outcome));
-        }
-    }
-    html! { <ul class="why-changes" hidden={rows.is_empty()}>{ for rows }</ul> }
-}
-
-/// Renders the button that plays a change, which works once its `outcome` is known.
-fn change_row(props: &PanelProps, reruns: &Reruns, index: usize, outcome: Option<&Outcome>) -> Html {
-    let change = &reruns.changes[index];
-    let verdict = outcome.map(|outcome| outcome.verdict);
-    let sentence = outcome.and_then(|outcome| {
-        // A necessary fault is named above its row, which needs no more words.
-        let is_plain = change.candidate == Candidate::Removal && outcome.verdict.prevents() && outcome.price.is_empty();
-        (!is_plain).then(|| words::outcome(&reruns.anomaly, change, outcome))
-    });
-
-    let inquiry = props.inquiry.clone();
-    let on_press = props.on_press.clone();
-    let onclick = move |_| {
-        if let Some((reruns, verdict)) = inquiry.reruns.as_ref().zip(verdict) {
-            on_press.emit(Press::Watch(watched(reruns, index, verdict)));
-        }
-    };
-
-    html! {
-        <li key={index}>
-            <button type="button" data-change={index.to_string()} aria-disabled={verdict.is_none().to_string()}
-                {onclick}>
-                { icon(icon::PLAY) }<b>{ dynamic_text(words::title(change)) }</b>{ " " }{ badge(verdict) }{ " " }
-                <small hidden={sentence.is_none()}>{ dynamic_text(sentence.unwrap_or_default()) }</small>
-            </button>
-        </li>
-    }
-}
-
-/// Returns the run that shows a change's verdict, with the unchanged run's results in the same timing.
-fn watched(reruns: &Reruns, index: usize, verdict: Verdict) -> Watched {
-    let timing = verdict.timing();
-    let unchanged = reruns.runs.facts(Trial::new(Variation::Unchanged, timing));
-    let before = unchanged.map(|facts| marks_of_client(&facts, reruns.client)).unwrap_or_default();
-    Watched {
-        index,
-        query: reruns.runs.query(Trial::new(Variation::Candidate(index), timing), reruns.from),
-        from: reruns.from,
-        until: reruns.runs.is_live().then(|| reruns.runs.end(timing)),
-        before: Rc::new(Aside::Before(before)),
-    }
-}
-
-fn watch(props: &PanelProps, reruns: &Reruns, index: usize, outcome: &Outcome) -> (Html, Vec<Html>) {
-    let change = &reruns.changes[index];
-    let words = html! {
-        <div key="watch">
-            <h2>{ dynamic_text(words::title(change)) }{ " " }{ badge(Some(outcome.verdict)) }</h2>
-            <p class="say">{ dynamic_text(words::outcome(&reruns.anomaly, change, outcome)) }</p>
-            <p class="why-aside">{ with_terms(words::assurance(change, outcome.verdict)) }</p>
-        </div>
-    };
-    let keep = props.button("back", "Keep this", || Press::Leave(true));
-    let undo = props.button("primary", "Undo and try another", || Press::Undo);
-    (words, vec![keep, undo])
 }
 
 fn steps(props: &PanelProps) -> Html {

@@ -1,14 +1,15 @@
 //! The explanations of a whole run, for `faultline report --why`.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Cause, Outcome, RunFacts, Trial, Variation, Verdict};
+use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Outcome, RunFacts, Trial, Variation, Verdict};
 use faultline_model::history::{Command, Value};
 use faultline_model::job;
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 
-use super::inquiry::{InquiryStep, Question, Reruns, Subject, inquire};
+use super::inquiry::{InquiryStep, Question, Subject, inquire};
 use super::lab::Explained;
-use super::words;
+use super::reruns::Reruns;
+use super::words::{self, Lesson};
 use crate::content::strip_terms;
 use crate::lab_kit::page_state::scene_in_link;
 use crate::platform::query::decode_query;
@@ -55,6 +56,8 @@ pub struct ChangeReport {
     /// The unencoded query of the run that shows the verdict.
     pub query: String,
     pub sentence: String,
+    /// The theorem or the principle behind a setting. Empty for the removal of a fault.
+    pub rule: String,
 }
 
 /// Explains the first anomaly of each kind in the run of a query, in time order.
@@ -85,24 +88,23 @@ fn explain<C: Explained>(question: &Question<C>) -> Option<Explanation> {
     let wording = Wording { facts, names: question.config.names(), is_live: question.config.is_live() };
 
     let findings = job::run(reruns.trials());
-    let necessary = match &findings.cause {
-        Cause::Faults(indices) => indices.iter().map(|index| reruns.changes[*index].notation.clone()).collect(),
-        _ => Vec::new(),
-    };
+    let blamed = reruns.blamed(&findings);
+    let listed = reruns.settings().chain(blamed.iter().copied());
+    let term = question.config.term(facts, anomaly).unwrap_or_else(|| wording.term(anomaly));
 
     Some(Explanation {
         kind: anomaly.kind,
-        name: capitalised(wording.term(anomaly).text.to_owned()),
+        name: capitalised(term.text.to_owned()),
         at: anomaly.at,
         value: value(facts, anomaly, wording.is_live),
         sentence: plain(&inquiry.statement),
         moments: inquiry.steps.iter().map(|step| moment(step, wording.names)).collect(),
         rule: inquiry.rule.map(plain),
         cause: findings.cause.name(),
-        cause_sentence: words::cause(reruns, &findings.cause),
-        necessary,
-        changes: findings.outcomes.iter().enumerate().map(|(index, outcome)| change(reruns, index, outcome)).collect(),
-        no_remedy: words::no_remedy(reruns, &findings.outcomes),
+        cause_sentence: words::cause(reruns, &findings).as_deref().map(plain),
+        necessary: blamed.iter().map(|index| reruns.changes[*index].notation.clone()).collect(),
+        changes: listed.map(|index| change(reruns, index, &findings.outcomes[index])).collect(),
+        no_remedy: words::no_remedy(reruns, &findings),
     })
 }
 
@@ -133,20 +135,22 @@ fn change(reruns: &Reruns, index: usize, outcome: &Outcome) -> ChangeReport {
     let change = &reruns.changes[index];
     let count = |kind| (kind, outcome.price.iter().filter(|anomaly| anomaly.kind == kind).count());
     let timing = outcome.verdict.timing();
+    let lesson = Lesson::new(reruns, index, outcome);
     ChangeReport {
         notation: if change.candidate == Candidate::Removal {
             format!("without {}", change.notation)
         } else {
             change.notation.clone()
         },
-        title: plain(&words::title(change)),
+        title: plain(&lesson.title),
         verdict: outcome.verdict,
         verdict_label: words::verdict(outcome.verdict),
         price: AnomalyKind::ALL.into_iter().map(count).filter(|(_, n)| *n > 0).collect(),
         query: decode_query(
             &reruns.runs.query(Trial::new(Variation::Candidate(index), timing), reruns.runs.end(timing)),
         ),
-        sentence: plain(&words::outcome(&reruns.anomaly, change, outcome)),
+        sentence: plain(&lesson.summary()),
+        rule: plain(&lesson.rule),
     }
 }
 

@@ -1,11 +1,87 @@
-//! The sentences about changes: their verdicts, their prices, and the faults to blame.
+//! The sentences about changes: what each one teaches, and the faults to blame.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Cause, N_TIMINGS, Outcome, Verdict};
+use faultline_model::explain::{
+    Anomaly, AnomalyKind, Candidate, Cause, Findings, N_TIMINGS, Outcome, Trial, Variation, Verdict,
+};
 
-use super::inquiry::{Change, Reruns};
+use super::conflicts;
+use super::lab::Case;
+use super::price;
+use super::reruns::Reruns;
 use crate::ui::format::{capitalised, join_words};
+use crate::viz::wording::Wording;
 
-const NO_GUARANTEE: &str = "Only the faults of this run were tested, so this is no guarantee.";
+const NEVER_SAVED: &str = "A read may still get the old value. That is not stale, because the new one was never saved.";
+
+/// What watching a change teaches.
+#[derive(PartialEq)]
+pub struct Lesson {
+    pub title: String,
+    pub verdict: Verdict,
+    /// What happened in the reruns, without a full stop.
+    pub result: String,
+    /// The theorem, or else what the change does in general.
+    pub rule: String,
+    /// A clause, if the change prevents the anomaly.
+    pub price: Option<String>,
+    pub remark: Option<&'static str>,
+}
+
+impl Lesson {
+    /// Words the outcome of the change with this index. It reruns that change once.
+    pub fn new(reruns: &Reruns, index: usize, outcome: &Outcome) -> Lesson {
+        let change = &reruns.changes[index];
+        let verdict = outcome.verdict;
+        let result = match verdict {
+            Verdict::NotEnough => "It still happens".to_owned(),
+            Verdict::Luck { recurs, .. } => format!("It comes back in {recurs} of {N_TIMINGS} other timings"),
+            // In a script, a fault is judged by the one request. Others may still go wrong without it.
+            _ if change.candidate == Candidate::Removal && !reruns.runs.is_live() => "It does not happen".to_owned(),
+            _ => reruns.absence.to_owned(),
+        };
+        let theorem = change.theorem.clone().filter(|_| verdict == Verdict::Guaranteed);
+
+        let cost = || (!change.cost.is_empty()).then(|| change.cost.clone());
+        let price = if verdict.prevents() { harm(reruns, index, outcome).or_else(cost) } else { None };
+        let has_failed_writes = outcome.price.iter().any(|anomaly| anomaly.kind == AnomalyKind::FailedWrite);
+        let hides_staleness = verdict.prevents() && has_failed_writes && reruns.anomaly.kind == AnomalyKind::StaleRead;
+
+        Lesson {
+            title: change.title(),
+            verdict,
+            result,
+            rule: theorem.unwrap_or_else(|| change.principle.to_owned()),
+            price,
+            remark: hides_staleness.then_some(NEVER_SAVED),
+        }
+    }
+
+    /// Says what the change achieves, and at what price.
+    pub fn summary(&self) -> String {
+        match &self.price {
+            Some(price) => format!("{}, but {price}.", self.result),
+            None => format!("{}.", self.result),
+        }
+    }
+
+    /// Says what the reruns showed, unless a theorem says more.
+    pub fn trust(&self) -> Option<String> {
+        match self.verdict {
+            Verdict::Guaranteed => None,
+            Verdict::Held => Some(format!("{} here, or in {N_TIMINGS} other timings. That is no proof.", self.result)),
+            Verdict::Luck { .. } => Some(format!("{}. You are watching one of them.", self.result)),
+            _ => Some(format!("{}.", self.result)),
+        }
+    }
+}
+
+fn harm(reruns: &Reruns, index: usize, outcome: &Outcome) -> Option<String> {
+    if outcome.price.is_empty() {
+        return None;
+    }
+    let facts = reruns.runs.facts(Trial::new(Variation::Candidate(index), 0))?;
+    price::harm(&Wording { facts: &facts, names: reruns.names, is_live: reruns.runs.is_live() }, &outcome.price)
+}
 
 pub fn verdict(verdict: Verdict) -> &'static str {
     match verdict {
@@ -16,88 +92,44 @@ pub fn verdict(verdict: Verdict) -> &'static str {
     }
 }
 
-pub fn title(change: &Change) -> String {
-    if change.candidate == Candidate::Removal { format!("Without {}", change.name) } else { change.name.clone() }
-}
-
-/// Says what a change achieves, and at what price.
-pub fn outcome(anomaly: &Anomaly, change: &Change, outcome: &Outcome) -> String {
-    match outcome.verdict {
-        Verdict::NotEnough => "It still happens.".to_owned(),
-        Verdict::Luck { recurs, .. } => format!("It comes back in {recurs} of {N_TIMINGS} other timings."),
-        _ => match Some(price(outcome)).filter(|price| !price.is_empty()).unwrap_or_else(|| change.cost.clone()) {
-            price if price.is_empty() => format!("{}.", absence(anomaly)),
-            price => format!("{}, but {price}.", absence(anomaly)),
-        },
-    }
-}
-
-/// Says how far a verdict can be trusted.
-pub fn assurance(change: &Change, verdict: Verdict) -> &str {
-    match verdict {
-        Verdict::Guaranteed => change.theorem.as_deref().unwrap_or_default(),
-        Verdict::Held if change.candidate != Candidate::Removal => NO_GUARANTEE,
-        Verdict::Luck { .. } => "You are watching one of them.",
-        _ => "",
-    }
-}
-
-fn absence(anomaly: &Anomaly) -> &'static str {
-    match anomaly.kind {
+/// Says that a case does not occur, in words that are no wider than the theorems about it.
+pub fn absence(case: &Case) -> &'static str {
+    let Anomaly { kind, is_refused, .. } = *case.anomaly;
+    match kind {
+        AnomalyKind::LostWrite if conflicts::has_wrong_order(case) => "No write loses to one that it had seen",
+        AnomalyKind::LostWrite if conflicts::rule(case).is_some() => "No conflict loses a write",
         AnomalyKind::LostWrite => "No lost write",
         AnomalyKind::TwoLeaders => "No split brain",
         AnomalyKind::StaleRead => "No stale read",
         AnomalyKind::NonMonotonicRead => "No read goes back",
         AnomalyKind::Conflict => "No siblings",
-        AnomalyKind::FailedWrite if anomaly.is_refused => "No write is refused",
+        AnomalyKind::FailedWrite if is_refused => "No write is refused",
         AnomalyKind::FailedWrite => "No write times out",
-        _ if anomaly.is_refused => "No read is refused",
+        _ if is_refused => "No read is refused",
         _ => "No read times out",
     }
 }
 
-fn price(outcome: &Outcome) -> String {
-    let part = |(kind, is_refused): (AnomalyKind, bool)| {
-        let [one, many] = match (kind, is_refused) {
-            (AnomalyKind::LostWrite, _) => ["write is lost", "writes are lost"],
-            (AnomalyKind::TwoLeaders, _) => ["split brain occurs", "split brains occur"],
-            (AnomalyKind::StaleRead, _) => ["read is stale", "reads are stale"],
-            (AnomalyKind::NonMonotonicRead, _) => ["read goes back", "reads go back"],
-            (AnomalyKind::Conflict, _) => ["read returns siblings", "reads return siblings"],
-            (AnomalyKind::FailedWrite, true) => ["write is refused", "writes are refused"],
-            (AnomalyKind::FailedWrite, false) => ["write times out", "writes time out"],
-            (_, true) => ["read is refused", "reads are refused"],
-            (_, false) => ["read times out", "reads time out"],
-        };
-        let n = outcome.price.iter().filter(|anomaly| anomaly.kind == kind && anomaly.is_refused == is_refused).count();
-        (n > 0).then(|| format!("{n} {}", if n == 1 { one } else { many }))
-    };
-    let groups = AnomalyKind::ALL.into_iter().flat_map(|kind| [(kind, false), (kind, true)]);
-    join_words(&groups.filter_map(part).collect::<Vec<_>>(), "and")
-}
-
-/// Says which faults are to blame. Returns `None` if that is not known, because older faults were not tested.
-pub fn cause(reruns: &Reruns, cause: &Cause) -> Option<String> {
-    match cause {
-        Cause::NoFault => Some("This can happen without any fault.".to_owned()),
-        Cause::Faults(necessary) => {
-            let names: Vec<String> = necessary.iter().map(|index| reruns.changes[*index].name.clone()).collect();
-            Some(match &names[..] {
-                [only] => format!("{} caused it.", capitalised(only.clone())),
-                several => format!("Together, {} caused it.", join_words(several, "and")),
-            })
+/// Says which faults are to blame. Returns `None` if that is not known, because some were not tested.
+pub fn cause(reruns: &Reruns, findings: &Findings) -> Option<String> {
+    let blamed: Vec<String> = reruns.blamed(findings).iter().map(|index| reruns.changes[*index].name.clone()).collect();
+    match (&findings.cause, &blamed[..]) {
+        (Cause::NoFault, _) => {
+            let reason = reruns.inherent_cause.as_ref().map(|reason| format!(" {reason}")).unwrap_or_default();
+            Some(format!("This can happen without any fault.{reason}"))
         }
-        _ if reruns.has_untested_faults => None,
-        _ => Some("No single fault is to blame: without any one, the rest are enough.".to_owned()),
+        (_, [only]) => Some(format!("{} caused it.", capitalised(only.clone()))),
+        (_, []) if reruns.has_untested_faults => None,
+        (_, []) => Some("No single fault is to blame: without any one, the rest are enough.".to_owned()),
+        (_, several) => Some(format!("Together, {} caused it.", join_words(several, "and"))),
     }
 }
 
 /// Says that no setting helps, if that is so.
-pub fn no_remedy(reruns: &Reruns, outcomes: &[Outcome]) -> Option<&'static str> {
-    let mut settings =
-        reruns.changes.iter().zip(outcomes).filter(|(change, _)| change.candidate != Candidate::Removal).peekable();
-    if settings.peek().is_none() {
+pub fn no_remedy(reruns: &Reruns, findings: &Findings) -> Option<&'static str> {
+    if reruns.settings().next().is_none() {
         return Some("No single setting that you can change here is known to prevent it.");
     }
-    settings.all(|(_, outcome)| !outcome.verdict.prevents()).then_some("None of these settings prevents it.")
+    let prevents = |index: usize| findings.outcomes[index].verdict.prevents();
+    (!reruns.settings().any(prevents)).then_some("None of these settings prevents it.")
 }

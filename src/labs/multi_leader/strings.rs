@@ -137,6 +137,13 @@ pub fn city(site: u8) -> &'static str {
     ["Oslo", "Rome", "Lima"][usize::from(site)]
 }
 
+/// The replicas' names in sentences, by the number of followers in each data centre.
+pub const REPLICA_NAMES: [&[&str]; 3] = [
+    &["Oslo", "Rome", "Lima"],
+    &["Oslo", "follower B", "Rome", "follower D", "Lima", "follower F"],
+    &["Oslo", "follower B", "follower C", "Rome", "follower E", "follower F", "Lima", "follower H", "follower I"],
+];
+
 /// Names a client.
 pub fn person(client: u8) -> String {
     Names::LETTERS.name(Endpoint::Client(client))

@@ -14,7 +14,7 @@ use crate::platform::route::Route;
 use crate::ui::widgets::{dynamic_text, hint, panel};
 
 /// A scenario in which the settings for reads decide what Ben gets.
-const FOLLOWER_READS: &str = "failover=off&do=0 write c1 x=1;8 read c1 x";
+const FOLLOWER_READS: &str = "failover=off&do=0 write c1 x=1;8 read c1 x&at=10ms";
 
 type LeaderSession = Session<LeaderConfig>;
 

@@ -2,18 +2,44 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{AnomalyKind, Fact, Needs, Reason, RunFacts, Shortfall};
+use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Needs, Reason, RunFacts, Shortfall};
 use faultline_model::protocols::single_leader::{ProducerAcks, Reads};
+use faultline_model::scenario::ms;
+use faultline_model::tick::Tick;
 
 use super::settings::LeaderConfig;
 use crate::lab_kit::live::live_facts;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::why::{Case, Explained, Remedy, Rerun};
 use crate::ui::format::pluralise;
+use crate::viz::cluster::labels::{self, Term};
+
+const LEADER_READS: &str =
+    "A leader has every write that it has acknowledged, so reading from it avoids replication lag.";
+const WAITING_READS: &str = "A follower that waits for what its client has seen gives read-your-writes and monotonic \
+                             reads. It can still miss another client’s write.";
+const FAILOVER: &str = "A failover replaces a leader that has gone silent. Requests fail until the election is over.";
+const FEWER_FOLLOWERS: &str = "A write succeeds only if the followers that it waits for can be reached.";
+const MORE_COPIES: &str = "A write is sure to survive a failover only if every server that can be elected has it.";
+const CLEAN_ELECTION: &str =
+    "With acks=all, every in-sync replica has each saved write, and only one of those is elected.";
+const MAJORITY: &str = "Only one side of a partition can have a majority, so only one can elect a leader.";
+const FENCING: &str =
+    "Fencing deposes an old leader once it hears of the new one. Until then, it still accepts writes.";
+const SHORTER_LAG: &str = "A write waits for a silent follower until the lag limit drops it from the in-sync set. The \
+                           limit must therefore be shorter than the client’s timeout.";
 
 impl Explained for LeaderConfig {
     fn facts(&self) -> Vec<Rc<RunFacts>> {
         live_facts(self).unwrap_or_else(|| vec![Rc::new(RunFacts::from_scenario(&self.protocol(), &self.setup()))])
+    }
+
+    fn term(&self, facts: &RunFacts, anomaly: &Anomaly) -> Option<&'static Term> {
+        // A scenario's picture names the session guarantee that a stale read breaks.
+        let client = |op| facts.operation(op).client;
+        let is_own_write =
+            anomaly.kind == AnomalyKind::StaleRead && anomaly.witness.map(client) == Some(client(anomaly.op));
+        (is_own_write && !self.is_live()).then_some(&labels::MISSED_OWN_WRITE)
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
@@ -26,22 +52,28 @@ impl Explained for LeaderConfig {
                 if has_election(case) || self.reads == Reads::Leader {
                     return self.durability_remedies(case, acks);
                 }
+                let leader = Remedy::new("reads", "leader", "Read from the leader", LEADER_READS);
+                let wait = Remedy::new("reads", "wait", "Wait to catch up", WAITING_READS);
                 vec![
-                    Remedy::new("reads", "leader", "Read from the leader", "the followers serve no reads"),
-                    Remedy::new("reads", "wait", "Wait for what the client has seen", "a read may have to wait"),
+                    leader.meaning("Followers only keep copies").costing("the leader serves every read"),
+                    wait.meaning("A follower first gets what its client has seen").costing("a read may have to wait"),
                 ]
             }
             _ if !self.has_failover && has_lost_its_leader(case) => {
-                vec![Remedy::new("failover", "on", "Failover", "a failover can lose writes")]
+                let failover = Remedy::new("failover", "on", "Failover", FAILOVER);
+                vec![failover.meaning("A follower takes over").costing("a failover can lose writes")]
             }
-            AnomalyKind::FailedWrite if acks > 0 => {
-                vec![Remedy { cost: "a crash can lose more".to_owned(), ..self.waiting_for(acks - 1) }]
-            }
+            AnomalyKind::FailedWrite => self.availability_remedies(case, acks),
             _ => Vec::new(),
         }
     }
 
     fn theorem(&self, case: &Case) -> Option<String> {
+        if self.has_controller() {
+            let is_safe = self.kafka == Some(ProducerAcks::All) && self.failover.fencing;
+            return (is_safe && case.anomaly.kind == AnomalyKind::LostWrite).then(|| CLEAN_ELECTION.to_owned());
+        }
+
         let acks = phases(self).iter().map(|(_, phase)| phase.min_followers()).min()?;
         let is_safe =
             self.has_failover && self.failover.majority && self.failover.fencing && acks >= self.majority_acks();
@@ -49,10 +81,7 @@ impl Explained for LeaderConfig {
         (is_safe && case.anomaly.kind == AnomalyKind::LostWrite).then(|| match acks + 1 {
             holders if holders == n => "A saved write is on every server.".to_owned(),
             holders => {
-                let at_least = if self.kafka.is_some() { "at least " } else { "" };
-                format!(
-                    "A saved write is on {at_least}{holders} of {n} servers, and every election hears from one of them."
-                )
+                format!("A saved write is on {holders} of {n} servers, and every election hears from one of them.")
             }
         })
     }
@@ -62,6 +91,11 @@ impl Explained for LeaderConfig {
         let is_waiting = |fact: &Fact| matches!(fact, Fact::Failed { shortfall: Shortfall::TooFewReplies, .. });
         if is_failed_write && case.anomaly.is_refused {
             return Some("With acks=all, a leader refuses writes while fewer replicas than the minimum are in sync.");
+        }
+        if waits_for_in_sync_set(case) {
+            return Some(
+                "With acks=all, a write waits for a silent follower until it is dropped from the in-sync set.",
+            );
         }
         if is_failed_write && case.fact_list().any(is_waiting) {
             return Some("A synchronous write cannot finish without its followers, and a timeout does not undo it.");
@@ -86,9 +120,14 @@ impl LeaderConfig {
     fn durability_remedies(&self, case: &Case, acks: u8) -> Vec<Remedy> {
         let mut remedies = Vec::new();
         // More copies do not help while a server that lacks them can lead.
-        if acks >= self.majority_acks() || case.anomaly.kind == AnomalyKind::TwoLeaders {
-            remedies.push(Remedy::new("majority", "on", "Majority elections", "a minority cannot fail over"));
-            remedies.push(Remedy::new("fencing", "on", "Fencing", "every message carries a term"));
+        let has_unclean_elections = self.kafka.is_some() && !self.has_controller();
+        if acks >= self.majority_acks() || has_unclean_elections || case.anomaly.kind == AnomalyKind::TwoLeaders {
+            let majority = Remedy::new("majority", "on", "Majority elections", MAJORITY);
+            let fencing = Remedy::new("fencing", "on", "Fencing", FENCING);
+            remedies.push(
+                majority.meaning("A new leader needs most of the servers").costing("a minority cannot fail over"),
+            );
+            remedies.push(fencing.meaning("Servers reject an older term").costing("every message carries a term"));
         }
 
         let candidates = [self.majority_acks(), self.followers, acks + 1].into_iter();
@@ -96,10 +135,28 @@ impl LeaderConfig {
         remedies
     }
 
+    /// Returns the changes after which a write waits for less, if it now waits for `acks` followers.
+    fn availability_remedies(&self, case: &Case, acks: u8) -> Vec<Remedy> {
+        let mut remedies = Vec::new();
+        let write = case.operation();
+        let patience = write.returned.unwrap_or(write.invoked) - write.invoked;
+        let lag = Tick::from_millis((patience.0 / 3 / Tick::MILLISECOND.0).max(1));
+        if waits_for_in_sync_set(case) && lag < self.max_lag {
+            let shorter = Remedy::new("maxlag", lag.compact(), "A shorter lag limit", SHORTER_LAG);
+            let shorter = shorter.meaning(format!("Drop a follower after {}\u{a0}ms", ms(lag)));
+            remedies.push(shorter.costing("a follower that is only slow is dropped too"));
+        }
+        if acks > 0 {
+            let fewer = self.waiting_for(acks - 1).costing("a crash can lose more");
+            remedies.push(Remedy { principle: FEWER_FOLLOWERS, ..fewer });
+        }
+        remedies
+    }
+
     fn failover_rule(&self) -> &'static str {
         if !self.has_failover {
             "Failover is off, so no follower takes over."
-        } else if self.failover.majority {
+        } else if self.failover.majority && !self.has_controller() {
             "Requests go to the old leader until a majority of the servers has elected a new one."
         } else {
             "Requests go to the old leader until a new one has been elected."
@@ -114,9 +171,9 @@ impl LeaderConfig {
         });
         match needs? {
             Needs::OwnCopy => Some("Asynchronous replication acknowledges a write that only the leader has."),
-            Needs::InSync(min) if min <= self.majority_acks() && has_election(case) => Some(
-                "The lab’s election can choose a replica that was out of sync, which Kafka calls an unclean election.",
-            ),
+            Needs::InSync(_) if !self.has_controller() && has_election(case) => {
+                Some("This election can choose a replica that was out of sync, which Kafka calls an unclean election.")
+            }
             Needs::Followers(acks) if acks < self.majority_acks() && has_election(case) => {
                 Some("Only a write that a majority has stored is sure to survive an election.")
             }
@@ -131,11 +188,13 @@ impl LeaderConfig {
         match self.kafka {
             None => synchronous(n_followers),
             Some(ProducerAcks::Leader) => {
-                Remedy::new("kafka", "all", "acks=all", "every write waits for the in-sync replicas")
+                let all = Remedy::new("kafka", "all", "acks=all", MORE_COPIES).meaning("Wait for the in-sync replicas");
+                all.costing("every write takes a round trip more")
             }
             Some(_) => {
                 let name = format!("A minimum of {}", pluralise(min.into(), "in-sync replica"));
-                Remedy::new("minisr", min, name, "with fewer, writes are refused")
+                let minimum = Remedy::new("minisr", min, name, MORE_COPIES).meaning("With fewer, writes are refused");
+                minimum.costing("writes stop when too many replicas have failed")
             }
         }
     }
@@ -144,7 +203,19 @@ impl LeaderConfig {
 fn synchronous(acks: u8) -> Remedy {
     let name =
         if acks == 0 { "Asynchronous replication".to_owned() } else { pluralise(acks.into(), "synchronous follower") };
-    Remedy::new("acks", acks, name, format!("every write waits for {}", pluralise(acks.into(), "follower")))
+    let followers = if acks == 0 { "no follower".to_owned() } else { pluralise(acks.into(), "follower") };
+    let remedy = Remedy::new("acks", acks, name, MORE_COPIES).meaning(format!("A write waits for {followers}"));
+    remedy.costing("every write takes a round trip more, and fails without its followers")
+}
+
+/// Returns whether a write timed out while it waited for an in-sync replica.
+fn waits_for_in_sync_set(case: &Case) -> bool {
+    case.fact_list().any(|fact| match fact {
+        Fact::Failed { replies, shortfall: Shortfall::TooFewReplies, .. } => {
+            matches!(replies.needs, Needs::InSync(min) if replies.servers.count_ones() >= min.into())
+        }
+        _ => false,
+    })
 }
 
 fn has_election(case: &Case) -> bool {

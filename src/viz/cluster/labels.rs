@@ -10,6 +10,7 @@ use crate::viz::shapes::{Point, bezier_point, coord, translate};
 
 pub const STALE_READ: Term = Term { text: "stale read", id: "stale-read", tone: Tone::Anomaly };
 pub const STALE_BALANCE: Term = Term { text: "stale balance", ..STALE_READ };
+pub const MISSED_OWN_WRITE: Term = Term { text: "missed own write", id: "read-your-writes", tone: Tone::Anomaly };
 pub const LOST_WRITE: Term = Term { text: "lost write", id: "lost-write", tone: Tone::Anomaly };
 pub const TIMEOUT: Term = Term { text: "timeout", id: "time-out", tone: Tone::Failure };
 pub const REFUSAL: Term = Term { text: "refusal", id: "refused-request", tone: Tone::Failure };

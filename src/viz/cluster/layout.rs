@@ -150,6 +150,11 @@ impl Bubble {
 }
 
 impl ClusterLayout {
+    /// Returns whether a client has a ring that fills while it waits. A mere head has no room for one.
+    pub fn has_ring(&self, slot: &ClientSlot) -> bool {
+        self.has_rings && slot.scale > super::seats::HEAD_SCALE
+    }
+
     /// Returns the display name of a client or server.
     pub fn name(&self, participant: Participant) -> &'static str {
         name_among(self.server_names, participant)

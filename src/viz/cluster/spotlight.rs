@@ -44,6 +44,8 @@ const CONFIRMED: Term = tag("confirmed");
 const REPLIED: Term = tag("replied");
 const ASKED: Term = tag("asked");
 const ELECTED: Term = tag("new leader");
+const CANDIDATE: Term = tag("candidate");
+const DEPOSED: Term = tag("stepped down");
 const DISCARDED: Term = tag("discarded it");
 const LAST_COPY: Term = tag("last copy");
 
@@ -59,13 +61,19 @@ fn tag_of(fact: &Fact) -> &'static Term {
             &UNHEARD
         }
         Fact::Missed(misses) if misses.iter().all(|miss| miss.reason == Reason::Erased) => &ERASED,
-        Fact::Missed(misses) if misses.iter().all(|miss| miss.reason == Reason::Unapplied) => &UNAPPLIED,
+        Fact::Missed(misses)
+            if misses.iter().all(|miss| matches!(miss.reason, Reason::Unapplied | Reason::NotKept)) =>
+        {
+            &UNAPPLIED
+        }
         Fact::Missed(misses) if misses.iter().all(|miss| miss.reason == Reason::Outranked) => &DISCARDED,
         Fact::Missed(_) => &MISSED,
         Fact::Acknowledged(_) => &CONFIRMED,
         Fact::Failed { replies, .. } | Fact::Answered { replies, .. } if is_alone(replies) => &ASKED,
         Fact::Failed { .. } | Fact::Answered { .. } => &REPLIED,
         Fact::Elected { .. } => &ELECTED,
+        Fact::Candidacy { .. } => &CANDIDATE,
+        Fact::Deposed { .. } => &DEPOSED,
         Fact::Overwritten { .. } => &DISCARDED,
         _ => &LAST_COPY,
     }
@@ -78,6 +86,9 @@ impl Spotlight {
             Fact::Missed(misses) => misses.iter().filter_map(|miss| miss.peer).map(to_participant).collect(),
             Fact::Acknowledged(replies) | Fact::Failed { replies, .. } | Fact::Answered { replies, .. } => {
                 replies.coordinator.map(Participant::Server).into_iter().chain([client]).collect()
+            }
+            Fact::Candidacy { leader: peer, .. } | Fact::Deposed { candidate: peer, .. } => {
+                vec![Participant::Server(*peer)]
             }
             _ => vec![client],
         };

@@ -1,6 +1,8 @@
 //! A result and its cause in one or two sentences, for captions, logs and reports.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Miss, Moment, Reason, Replies, Shortfall};
+use faultline_model::explain::{
+    Anomaly, AnomalyKind, Discard, Fact, Miss, Moment, Reason, Replacement, Replies, Shortfall, Skew,
+};
 use faultline_model::history::Command;
 use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
@@ -63,13 +65,19 @@ impl Wording<'_> {
             return format!("{answer_clause}, but the {written} had been lost.");
         }
 
-        match misses {
-            [miss] => format!(
-                "{answer_clause}, but had missed the {written} because {}.",
-                self.reason(miss, Voice::Impersonal)
-            ),
-            _ => format!("{answer_clause}, but had missed the {written}."),
+        if self.facts.discard_on_arrival(write).is_some() {
+            return format!(
+                "{answer_clause}, but the {written} had been discarded for a write with a later timestamp."
+            );
         }
+
+        // A follower's miss may be that of its leader.
+        let reason = match misses {
+            [miss] if miss.servers & replies.servers != 0 => self.reason(miss, Voice::Impersonal),
+            _ => None,
+        };
+        let because = reason.map(|reason| format!(" because {reason}")).unwrap_or_default();
+        format!("{answer_clause}, but had missed the {written}{because}.")
     }
 
     fn loss(&self, anomaly: &Anomaly, moments: &[Moment], misses: &[Miss]) -> String {
@@ -83,9 +91,11 @@ impl Wording<'_> {
         if let Some((leader, _)) = loss.election {
             return self.loss_by_election(anomaly, &server, leader, misses);
         }
-        match loss.last_copy.and_then(|last| last.replaced_by) {
-            Some(winner) => self.loss_by_timestamp(anomaly.op, winner, misses),
-            None => self.statement(anomaly),
+        match moments.iter().find_map(|moment| moment.replacement) {
+            Some(Replacement::Timestamp { discard, skew }) => {
+                self.loss_by_timestamp(anomaly.op, &discard, skew, misses)
+            }
+            _ => self.statement(anomaly),
         }
     }
 
@@ -106,27 +116,29 @@ impl Wording<'_> {
     }
 
     /// Explains a write that lost to one with a later timestamp.
-    fn loss_by_timestamp(&self, write: OpId, winner: OpId, misses: &[Miss]) -> String {
+    fn loss_by_timestamp(&self, write: OpId, discard: &Discard, skew: Option<Skew>, misses: &[Miss]) -> String {
+        let winner = discard.kept;
         let client = self.client(write);
         let written = self.written(write);
         let rival = self.client(winner);
         let kept = self.written(winner);
 
         let [write, winner] = [write, winner].map(|op| self.facts.operation(op));
-        let was_winner_received_first = winner.received < write.received;
-        if was_winner_received_first {
+        if skew.is_some() {
             return format!(
                 "{rival}’s {kept} is older than {client}’s {written}. Clock skew gave it the later timestamp, so the \
                  {written} is lost."
             );
         }
 
-        let cause = if winner.invoked < write.invoked {
+        let cause = if winner.invoked < write.invoked && winner.received > write.received {
             format!("{rival} sent the {kept} first, but it was delayed.")
         } else if matches!(misses, [Miss { reason: Reason::Partition | Reason::Cut(_) | Reason::Down, .. }]) {
             self.misses(write.id, misses, Voice::Impersonal)
-        } else {
+        } else if discard.is_concurrent {
             format!("{client} and {rival} wrote concurrently.")
+        } else {
+            format!("{rival}’s {kept} has the later timestamp.")
         };
         format!("{cause} The last write wins, so {client}’s {written} is lost.")
     }

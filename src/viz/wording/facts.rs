@@ -1,12 +1,12 @@
 //! The sentence for each moment of an explanation.
 
-use faultline_model::explain::{Fact, Miss, Moment, Needs, Reason, Replies, Shortfall};
+use faultline_model::explain::{Fact, Miss, Moment, Needs, Reason, Replacement, Replies, Shortfall};
 use faultline_model::history::{Command, Outcome};
 use faultline_model::ids::OpId;
 use faultline_model::quorum_system::members;
 
 use super::{Wording, agreeing, noun};
-use crate::ui::format::{join_words, pluralise};
+use crate::ui::format::{capitalised, join_words, pluralise};
 
 /// How a sentence tells of a fault.
 #[derive(Clone, Copy, PartialEq)]
@@ -25,17 +25,21 @@ impl Wording<'_> {
     pub fn moment(&self, moment: &Moment) -> String {
         let op = moment.op;
         let written = self.written(op);
+        let voice = if self.is_live { Voice::SecondPerson } else { Voice::Impersonal };
         match &moment.fact {
-            Fact::Missed(misses) => {
-                let voice = if self.is_live { Voice::SecondPerson } else { Voice::Impersonal };
-                self.misses(op, misses, voice)
-            }
+            Fact::Missed(misses) => match moment.replacement {
+                Some(Replacement::Timestamp { discard, skew }) => {
+                    format!("{} {}", self.misses(op, misses, voice), self.timestamps(&discard, skew))
+                }
+                _ => self.misses(op, misses, voice),
+            },
             Fact::Acknowledged(replies) => self.acknowledgement(op, replies),
             Fact::Failed { replies, shortfall, is_refused, kept_by } => {
                 let failure = self.failure(op, replies, *shortfall, *is_refused);
                 let is_stored = *kept_by != 0;
                 if is_stored {
-                    format!("{failure} The {written} stays on {}.", self.servers(*kept_by))
+                    let stays = self.agreeing_with(op, ["stays", "stay"]);
+                    format!("{failure} The {written} {stays} on {}.", self.servers(*kept_by))
                 } else {
                     failure
                 }
@@ -45,14 +49,13 @@ impl Wording<'_> {
                 format!("{} was elected leader without the {written}.", self.names.server(*leader))
             }
             Fact::Elected { leader, .. } => format!("{} was elected leader.", self.names.server(*leader)),
-            Fact::Overwritten { server, by: Some(winner) } => format!(
-                "{} kept the {}, which has the later timestamp, and discarded the {written}.",
-                self.names.server(*server),
-                self.kept(*winner)
+            Fact::Overwritten { server, by } => self.overwritten(op, *server, *by, moment.replacement),
+            Fact::Candidacy { candidate, leader, silence } => self.candidacy(*candidate, *leader, *silence, voice),
+            Fact::Deposed { leader, candidate } => format!(
+                "{} learnt of {}’s newer term and stepped down, before there was a new leader.",
+                self.names.server(*leader),
+                self.names.server(*candidate)
             ),
-            Fact::Overwritten { server, .. } => {
-                format!("{} discarded the {written} to follow the new leader.", self.names.server(*server))
-            }
             Fact::Crashed { server } => {
                 format!("{} crashed, and no running server has the {written}.", self.names.server(*server))
             }
@@ -62,21 +65,20 @@ impl Wording<'_> {
 
     /// Returns the sentence that follows the last moment of a lost write.
     pub fn conclusion(&self, write: OpId) -> String {
-        format!("The {} {} lost.", self.written(write), self.agreeing_with(write, ["is", "are"]))
+        format!("{} {} lost.", capitalised(self.the_write(write)), self.agreeing_with(write, ["is", "are"]))
     }
 
-    /// Names the value that won against another.
-    pub(super) fn kept(&self, winner: OpId) -> String {
-        match self.facts.operation(winner).action {
-            Command::Write(_) => self.written(winner),
-            _ => format!("version with {}’s {}", self.client(winner), self.written(winner)),
-        }
+    fn candidacy(&self, candidate: u8, leader: u8, silence: Option<Miss>, voice: Voice) -> String {
+        let [candidate, leader] = [candidate, leader].map(|server| self.names.server(server));
+        let Some(miss) = silence else { return format!("{candidate} stood for election while {leader} was leader.") };
+        let reason = self.reason(&miss, voice).map(|reason| format!(", because {reason}")).unwrap_or_default();
+        format!("{candidate} did not hear from {leader}{reason}. It stood for election.")
     }
 
     /// Says who missed a request and why.
     pub(super) fn misses(&self, op: OpId, misses: &[Miss], voice: Voice) -> String {
         let is_read = self.facts.operation(op).action == Command::Read;
-        let subject = if is_read { self.request(op) } else { format!("the {}", self.written(op)) };
+        let subject = if is_read { self.request(op) } else { self.the_write(op) };
 
         let sentences = misses.iter().enumerate().map(|(nth, miss)| {
             if miss.is_reply {
@@ -85,36 +87,38 @@ impl Wording<'_> {
             let is_named_before = nth > 0 && !misses[0].is_reply;
             self.missed_request(miss, if is_named_before { "it" } else { &subject }, voice)
         });
-        sentences.collect::<Vec<_>>().join(" ")
+        sentences.map(capitalised).collect::<Vec<_>>().join(" ")
     }
 
     fn missed_reply(&self, miss: &Miss, voice: Voice) -> String {
         let servers = self.servers(miss.servers);
         let reply = agreeing(miss.servers, ["reply", "replies"]);
-        if miss.reason == Reason::Late {
-            return format!("The {reply} from {servers} came too late.");
+        match (miss.reason, self.reason(miss, voice)) {
+            (Reason::Late, _) => format!("The {reply} from {servers} came too late."),
+            (_, Some(reason)) => format!("The {reply} from {servers} did not arrive, because {reason}."),
+            (_, None) => format!("The {reply} from {servers} did not arrive."),
         }
-        format!("The {reply} from {servers} did not arrive, because {}.", self.reason(miss, voice))
     }
 
     fn missed_request(&self, miss: &Miss, subject: &str, voice: Voice) -> String {
         let servers = self.servers(miss.servers);
-        let reason = self.reason(miss, voice);
-        match miss.reason {
-            Reason::Late => format!("{servers} had not received {subject} yet."),
-            Reason::Unconfirmed => format!("{servers} received {subject}, but did not confirm it."),
-            Reason::Unapplied => format!("{servers} had received {subject}, but not applied it yet."),
-            Reason::Outranked => format!("{servers} had received {subject}, but kept a write with a later timestamp."),
-            Reason::Erased => format!("{servers} lost {subject}, because {reason}."),
-            _ => format!("{servers} missed {subject}, because {reason}."),
+        match (miss.reason, self.reason(miss, voice)) {
+            (Reason::Late, _) => format!("{servers} had not received {subject} yet."),
+            (Reason::Unconfirmed, _) => format!("{servers} received {subject}, but did not confirm it."),
+            (Reason::Unapplied, _) => format!("{servers} had received {subject}, but not applied it yet."),
+            (Reason::Outranked, _) => format!("{servers} had received {subject}, but discarded it."),
+            (Reason::NotKept, _) => format!("{servers} had received {subject}, but did not serve it."),
+            (Reason::Erased, Some(reason)) => format!("{servers} lost {subject}, because {reason}."),
+            (_, Some(reason)) => format!("{servers} missed {subject}, because {reason}."),
+            (_, None) => format!("{servers} had not received {subject}."),
         }
     }
 
-    /// Returns the clause that follows "because".
-    pub(super) fn reason(&self, miss: &Miss, voice: Voice) -> String {
+    /// Returns the clause that follows "because", or `None` if the trace shows no reason.
+    pub(super) fn reason(&self, miss: &Miss, voice: Voice) -> Option<String> {
         let is_addressed = voice == Voice::SecondPerson;
         let agree = |forms| agreeing(miss.servers, forms);
-        match miss.reason {
+        Some(match miss.reason {
             Reason::Cut(peer) if is_addressed => {
                 format!("you cut {} to {}", agree(["its link", "their links"]), self.names.name(peer))
             }
@@ -143,8 +147,9 @@ impl Wording<'_> {
                 agree(["it had not applied the write yet", "they had not applied the write yet"]).to_owned()
             }
             Reason::Outranked => format!("{} kept a write with a later timestamp", agree(["it", "they"])),
-            _ => "the message was still on its way".to_owned(),
-        }
+            Reason::Late => "the message was still on its way".to_owned(),
+            _ => return None,
+        })
     }
 
     /// Names the servers that replied, with the replicas for which they stood in and with their votes.
@@ -170,9 +175,9 @@ impl Wording<'_> {
     }
 
     /// Names R, W or the consistency level.
-    fn threshold(&self, op: OpId, needs: Needs) -> Option<String> {
-        let letter = if self.facts.operation(op).action.is_write() { "W" } else { "R" };
-        match needs {
+    fn threshold(&self, replies: &Replies) -> Option<String> {
+        let letter = if replies.is_read { "R" } else { "W" };
+        match replies.needs {
             Needs::Replicas(size) | Needs::Votes(size) => Some(format!("{letter}\u{a0}=\u{a0}{size}")),
             Needs::Level(level) => Some(level.name().to_owned()),
             _ => None,
@@ -180,10 +185,11 @@ impl Wording<'_> {
     }
 
     /// Says that the replies are enough, as a predicate of "That".
-    fn enough(&self, op: OpId, needs: Needs) -> String {
-        match self.threshold(op, needs) {
+    fn enough(&self, replies: &Replies) -> String {
+        let needs = replies.needs;
+        match self.threshold(replies) {
             Some(threshold) => format!("meets {threshold}"),
-            None if needs == Needs::Sets => format!("is a {} quorum", noun(self.facts.operation(op))),
+            None if needs == Needs::Sets => format!("is a {} quorum", quorum_kind(replies)),
             None if matches!(needs, Needs::InSync(_)) => "covers every in-sync replica".to_owned(),
             None => "is a majority".to_owned(),
         }
@@ -205,14 +211,21 @@ impl Wording<'_> {
                 "{} confirmed the {written}, so the leader, {server}, told {client} that it was saved.",
                 self.servers(followers(replies))
             ),
-            needs @ Needs::Level(_) if replies.servers == 0 => format!(
+            Needs::Level(_) if replies.servers == 0 => format!(
                 "The coordinator kept the {written} as a hint. That {}, so {client} was told “Saved”.",
-                self.enough(op, needs)
+                self.enough(replies)
             ),
-            needs => format!(
-                "{} confirmed the {written}. That {}, so {client} was told “Saved”.",
+            // Its coordinator has sent them the write that it kept.
+            _ if self.facts.discard_on_arrival(op).is_some() => format!(
+                "{} confirmed the request all the same. That {}, so {client} was told “Saved”.",
                 self.repliers(replies),
-                self.enough(op, needs)
+                self.enough(replies)
+            ),
+            _ => format!(
+                "{} confirmed {}. That {}, so {client} was told “Saved”.",
+                self.repliers(replies),
+                self.the_write(op),
+                self.enough(replies)
             ),
         }
     }
@@ -242,7 +255,7 @@ impl Wording<'_> {
         match replies.needs {
             Needs::OwnCopy | Needs::Followers(_) => format!("{source}{without}, so {result}."),
             _ if operation.action != Command::Read => format!("{source}{without}, so {result}."),
-            needs => format!("{source}{without}. That {}, so {result}.", self.enough(op, needs)),
+            _ => format!("{source}{without}. That {}, so {result}.", self.enough(replies)),
         }
     }
 
@@ -254,7 +267,7 @@ impl Wording<'_> {
             Shortfall::NotReceived => "No answer came".to_owned(),
             Shortfall::Crashed => format!("{server} crashed before it could answer"),
             Shortfall::NotServed => format!("{server} could not serve the request or pass it to a leader in time"),
-            Shortfall::Unreachable => match self.threshold(op, replies.needs) {
+            Shortfall::Unreachable => match self.threshold(replies) {
                 Some(threshold) => format!("Too few replicas could be reached for {threshold}"),
                 None if matches!(replies.needs, Needs::InSync(_)) => "Too few replicas were in sync".to_owned(),
                 None => "No quorum could be reached".to_owned(),
@@ -266,7 +279,8 @@ impl Wording<'_> {
                 format!("{server} had fallen behind, had to ask the others again and ran out of time")
             }
             Shortfall::AnswerMissed => format!("{server} answered, but the answer did not arrive in time"),
-            _ => self.too_few(op, replies),
+            Shortfall::TooFewReplies => self.too_few(op, replies),
+            _ => format!("{server} did not answer in time"),
         };
 
         let request = format!("{}’s {}", self.client(op), noun(operation));
@@ -285,27 +299,24 @@ impl Wording<'_> {
         let server = self.coordinator(replies);
         let replied = match operation.action {
             Command::Write(_) => format!("confirmed the {}", self.written(op)),
+            Command::Add(_) if replies.is_read => "replied to the read that comes first".to_owned(),
             _ => "replied".to_owned(),
         };
         let has_no_replies = replies.servers == 0;
         let few_replicas =
             if has_no_replies { "No replica".to_owned() } else { format!("Only {}", self.repliers(replies)) };
-        let threshold = self.threshold(op, replies.needs).unwrap_or_default();
+        let threshold = self.threshold(replies).unwrap_or_default();
 
         match replies.needs {
             Needs::Level(_) => format!("{few_replicas} {replied}, which does not meet {threshold}"),
             Needs::Replicas(_) | Needs::Votes(_) => format!("{few_replicas} {replied}, but {threshold}"),
             Needs::Sets => {
-                format!("{few_replicas} {replied}, which is not a {} quorum", noun(operation))
+                format!("{few_replicas} {replied}, which is not a {} quorum", quorum_kind(replies))
             }
             Needs::InSync(min) => {
                 format!(
                     "{few_replicas} {replied}, but {server} waits for every in-sync replica, with a minimum of {min}"
                 )
-            }
-            // A follower's reply may have told the leader that it was deposed.
-            Needs::Followers(n) if followers(replies).count_ones() >= n.into() => {
-                format!("{server} could not commit the {} in time", self.written(op))
             }
             Needs::Followers(n) => {
                 let few_followers = match followers(replies) {
@@ -317,6 +328,10 @@ impl Wording<'_> {
             _ => format!("{server} could not reach a [majority](term:majority) in time"),
         }
     }
+}
+
+fn quorum_kind(replies: &Replies) -> &'static str {
+    if replies.is_read { "read" } else { "write" }
 }
 
 /// Returns the set of servers that replied, without their leader.

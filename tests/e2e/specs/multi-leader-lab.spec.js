@@ -56,9 +56,9 @@ test("the keyboard loses the milk, and “Why?” names the rival write", async 
   await expect(lab.cluster.getByText("discarded")).toBeVisible();
   await lab.button("Why?").click();
   const guide = page.getByRole("region", { name: "Why?" });
-  await expect(guide).toContainText("B missed the milk");
+  await expect(guide).toContainText("Rome missed the milk");
   await expect(lab.cluster.getByText("missed it")).toBeVisible();
-  for (const sentence of ["A told Ana that the milk was saved", "B told Ben that the eggs were saved"]) {
+  for (const sentence of ["Oslo told Ana that the milk was saved", "Rome told Ben that the eggs were saved"]) {
     await lab.button("Next").click();
     await expect(guide).toContainText(sentence);
   }

@@ -86,9 +86,15 @@ test.describe("without motion", () => {
       await page.keyboard.press("Enter");
     }
     await expect(guide(page)).toContainText("Your cut caused it.");
-    await expect(change(page, /^Background read repair/)).toContainText("Not enough");
-    await change(page, /^W\s=\s3 Guaranteed/).press("Enter");
-    await expect(guide(page)).toContainText("No stale read, but 3 writes time out.");
+    await expect(guide(page).getByRole("listitem")).toHaveCount(3);
+    await expect(guide(page)).not.toContainText(/Guaranteed|Not enough/);
+    await change(page, /^Background read repair/).press("Enter");
+    await expect(guide(page)).toContainText("Not enough");
+    await expect(button(page, "Try another")).toBeFocused();
+    await page.keyboard.press("Enter");
+    await change(page, /^W\s=\s3/).press("Enter");
+    await expect(guide(page)).toContainText("every read overlaps every saved write");
+    await expect(guide(page)).toContainText("The price: Ana cannot save while the cut lasts.");
     await lab.expectParameter("w", "3");
     await expect(page.locator(".felt")).toContainText("3 timeouts");
     await expect(page.locator(".paper .aside .wrong")).toHaveCount(3);
@@ -96,7 +102,7 @@ test.describe("without motion", () => {
     await expect(change(page, /^W\s=\s3/)).toBeFocused();
     await lab.expectParameter("w", null);
     await change(page, /^R\s=\s2/).click();
-    await button(page, "Keep this").click();
+    await change(page, /^Keep R\s=\s2/).click();
     await expect(page.getByRole("slider", { name: /Read quorum/ })).toHaveValue("2");
   });
 
@@ -112,7 +118,7 @@ test.describe("without motion", () => {
   for (const [name, query, first, remedy] of [
     ["cap", "live=120ms&workload=value&lat=3ms&timeout=14ms&do=49 partition r0 r1 | r2", "S3 missed the 2", /^CP/],
     ["single_leader", "live=260ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=205 crash r0", "A told Ana", /^1 synchronous/],
-    ["multi_leader", "live=260ms&followers=0&between=0ms&lat=10ms&set=180ms gap=2ms&do=", "B had not received the 11", /^Keep siblings/],
+    ["multi_leader", "live=260ms&followers=0&between=0ms&lat=10ms&set=180ms gap=2ms&do=", "Oslo told Ana", /^Keep siblings/],
     ["store", "w=ONE&r=ONE&at=100ms", "A confirmed the 1", /^Read at ALL/],
     ["quorum", "r=1&lat=2ms&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 x=2;40 restart r2;41 read c1 r2 x", "C missed the 2", /^R\s=\s2/],
   ]) {
@@ -121,9 +127,10 @@ test.describe("without motion", () => {
       await button(page, "Why?").click();
       await expect(guide(page)).toContainText(first);
       await button(page, "Changes").click();
-      await expect(change(page, remedy)).toContainText("Guaranteed");
       await change(page, remedy).click();
-      await button(page, "Undo and try another").click();
+      await expect(guide(page)).toContainText("Guaranteed");
+      await expect(guide(page)).toContainText("The price:");
+      await button(page, "Try another").click();
       await expect(change(page, remedy)).toBeVisible();
     });
   }
@@ -144,7 +151,7 @@ test.describe("in an embed", () => {
     await expect(page.getByRole("slider", { name: /Write quorum/ })).toBeInViewport({ ratio: 1 });
     await button(page, "Why?").click();
     await button(page, "Changes").click();
-    await expect(change(page, /^W\s=\s3/)).toContainText("Guaranteed");
+    await expect(change(page, /^W\s=\s3/)).toBeInViewport({ ratio: 1 });
     await expect(change(page, /^R\s=/)).toHaveCount(0);
   });
 });

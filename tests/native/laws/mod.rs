@@ -56,8 +56,13 @@ fn n_cases<C: LabSpec>() -> usize {
     }
 }
 
+/// Returns how many times the usual number of cases are run.
+pub fn factor() -> usize {
+    std::env::var("FAULTLINE_LAW_FACTOR").map_or(1, |factor| factor.parse().expect("a whole number"))
+}
+
 fn check<C: LabSpec>(live: Option<LiveControls<C>>) {
-    let factor = std::env::var("FAULTLINE_LAW_FACTOR").map_or(1, |factor| factor.parse().expect("a whole number"));
+    let factor = factor();
     let laws: Vec<&Law> = all().filter(|law| law.labs.contains(&C::LAB)).collect();
     assert!(!laws.is_empty(), "the lab states no law");
     let mut untested: BTreeSet<&str> = laws.iter().map(|law| law.statement).collect();
@@ -97,7 +102,7 @@ fn check<C: LabSpec>(live: Option<LiveControls<C>>) {
 }
 
 /// Lists the shortest counterexamples of a law.
-fn describe(lab: &str, law: &str, mut queries: Vec<String>) -> String {
+pub fn describe(lab: &str, law: &str, mut queries: Vec<String>) -> String {
     queries.sort_by_key(String::len);
     let links: String = queries.iter().take(LISTED_MAX).map(|query| format!("\n    labs/{lab}/?{query}")).collect();
     format!("{law} (counterexamples: {}){links}", queries.len())

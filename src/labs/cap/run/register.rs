@@ -128,7 +128,8 @@ fn run_system<P: Explainable<Message: Essential>>(
         servers[usize::from(snapshot.replica)].push(snapshot.at, server);
     });
     let trace = Rc::new(run.trace);
-    let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
+    let facts = RunFacts::from_live(trace.clone(), &phases, Elections::default());
+    let facts = Rc::new(facts.with_discards::<P>(&run.replicas));
 
     let refusal = Speech { term: Some(&UNAVAILABLE), ..Speech::from_text("Refused", Expression::Bad) };
     let history = client_history(&facts, index, n_clients, |client| client, refusal);

@@ -2,13 +2,17 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{AnomalyKind, Fact, Needs, RunFacts, Shortfall};
+use faultline_model::explain::{Fact, Needs, RunFacts, Shortfall};
+use faultline_model::history::Command;
 
 use crate::lab_kit::live::live_facts;
-use crate::lab_kit::why::{Case, Explained, Remedy};
+use crate::lab_kit::why::{Case, Explained, Remedy, conflicts};
 use crate::labs::cap::picture::layout::SERVER_NAMES;
 use crate::labs::cap::settings::{CapConfig, Show, Side};
 use crate::viz::names::Names;
+
+const MAJORITIES: &str = "Under CP, every request goes through a majority, and any two majorities share a server.";
+const OWN_COPY: &str = "Under AP, a running server answers every request that reaches it, from its own copy.";
 
 impl Explained for CapConfig {
     const NAMES: Names = Names(SERVER_NAMES);
@@ -22,35 +26,32 @@ impl Explained for CapConfig {
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
-        let is_ap = case
-            .fact_list()
-            .any(|fact| matches!(fact, Fact::Failed { replies, .. } if replies.needs == Needs::OwnCopy));
-        match case.anomaly.kind {
-            AnomalyKind::FailedWrite | AnomalyKind::FailedRead if is_ap => Vec::new(),
-            AnomalyKind::FailedWrite | AnomalyKind::FailedRead => {
-                vec![Remedy::new("side", "ap", "AP: always answer", "a read can be stale")]
-            }
-            _ => vec![Remedy::new("side", "cp", "CP: refuse if unsure", "every request waits for a majority")],
+        if case.anomaly.kind.is_failure() {
+            let is_ap = |fact: &Fact| matches!(fact, Fact::Failed { replies, .. } if replies.needs == Needs::OwnCopy);
+            return if case.fact_list().any(is_ap) { Vec::new() } else { vec![always_answer()] };
         }
+
+        let can_merge = case.facts.operations().iter().any(|it| matches!(it.action, Command::Add(_)));
+        let mut remedies = vec![refuse_if_unsure()];
+        remedies.extend(conflicts::remedies(case, "merge", can_merge));
+        remedies
     }
 
     fn theorem(&self, case: &Case) -> Option<String> {
-        let theorem = match (self.show, case.anomaly.kind.is_failure()) {
-            (Show::Only(Side::Cp), false) => {
-                "Every request goes through a majority, and any two majorities share a server."
-            }
-            (Show::Only(Side::Ap), true) => {
-                "A running server answers from its own copy, so it never waits for another."
-            }
-            _ => return None,
-        };
-        Some(theorem.to_owned())
+        match (self.show, case.anomaly.kind.is_failure()) {
+            (Show::Only(Side::Cp), false) => Some(MAJORITIES.to_owned()),
+            (Show::Only(Side::Ap), true) => Some(OWN_COPY.to_owned()),
+            _ => conflicts::theorem(case, self.merge),
+        }
     }
 
     fn rule(&self, case: &Case) -> Option<&'static str> {
+        if let Some(rule) = conflicts::rule(case) {
+            return Some(rule);
+        }
         match case.fact_list().last()? {
             Fact::Answered { replies, .. } if replies.needs == Needs::OwnCopy && case.anomaly.witness.is_some() => {
-                Some("An AP server answers from its own copy, which may be out of date.")
+                Some("A server that answers from its own copy may be out of date.")
             }
             Fact::Failed { replies, shortfall: Shortfall::TooFewReplies, .. } if replies.needs == Needs::Majority => {
                 Some("A CP server answers only after it has heard from a majority.")
@@ -58,10 +59,17 @@ impl Explained for CapConfig {
             Fact::Failed { shortfall: Shortfall::NotReceived | Shortfall::Crashed, .. } => {
                 Some("CAP’s availability counts only the requests that reach a running server.")
             }
-            Fact::Overwritten { .. } => {
-                Some("Last write wins keeps one of two concurrent writes and discards the other.")
-            }
             _ => None,
         }
     }
+}
+
+fn always_answer() -> Remedy {
+    Remedy::new("side", "ap", "AP", OWN_COPY).meaning("Always answer").costing("a read can be stale")
+}
+
+fn refuse_if_unsure() -> Remedy {
+    Remedy::new("side", "cp", "CP", MAJORITIES)
+        .meaning("Refuse if unsure")
+        .costing("every request waits for a majority")
 }

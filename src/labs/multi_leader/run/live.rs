@@ -76,7 +76,8 @@ impl LiveRun for MultiConfig {
         });
 
         let trace = Rc::new(run.trace);
-        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, Elections::default()));
+        let facts = RunFacts::from_live(trace.clone(), &phases, Elections::default());
+        let facts = Rc::new(facts.with_discards::<MultiLeader>(&run.replicas));
         let record = recorder.finish(&trace, facts.clone());
         view_model(trace, facts, servers, record)
     }

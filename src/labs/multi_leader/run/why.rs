@@ -2,72 +2,68 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{AnomalyKind, Fact, Moment, RunFacts};
-use faultline_model::protocols::multi_leader::Conflicts;
+use faultline_model::explain::{AnomalyKind, Replacement, RunFacts};
+use faultline_model::history::{Command, Value};
+use faultline_model::scenario::ms;
+use faultline_model::tick::Tick;
 
 use crate::lab_kit::live::live_facts;
 use crate::lab_kit::sim::live_params::phases;
-use crate::lab_kit::why::{Case, Explained, Remedy, Rerun};
+use crate::lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts};
 use crate::labs::multi_leader::settings::MultiConfig;
+use crate::labs::multi_leader::strings::REPLICA_NAMES;
+use crate::viz::names::Names;
+
+const ONE_AT_A_TIME: &str = "Two writes conflict only if the second is made before the first has reached its leader.";
 
 impl Explained for MultiConfig {
+    fn names_in_picture(&self) -> Names {
+        let n_followers = if self.is_live() { 0 } else { self.followers };
+        Names(REPLICA_NAMES[usize::from(n_followers)])
+    }
+
     fn facts(&self) -> Vec<Rc<RunFacts>> {
         live_facts(self).unwrap_or_else(|| vec![Rc::new(RunFacts::from_scenario(&self.protocol(), &self.setup()))])
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
         if case.anomaly.kind == AnomalyKind::Conflict {
-            return vec![Remedy::new(
-                "conflicts",
-                "lww",
-                "Last write wins",
-                "one of two concurrent writes is discarded",
-            )];
+            return vec![conflicts::last_write_wins("conflicts")];
         }
-        if !has_overwrite(case) {
-            return Vec::new();
+
+        let is_mergeable = |action: &Command| !matches!(action, Command::Read | Command::Write(Value::Number(_)));
+        let can_merge = case.facts.operations().iter().any(|operation| is_mergeable(&operation.action));
+        let mut remedies = conflicts::remedies(case, "conflicts", can_merge);
+        if self.is_live() && !remedies.is_empty() {
+            let later = Remedy::new("gap", "12ms", "Cleo writes later", ONE_AT_A_TIME);
+            remedies.push(later.meaning("She waits 12\u{a0}ms after Ana").costing("the writers must never overlap"));
         }
-        let other = if self.is_live() {
-            Remedy::new("gap", "12ms", "Cleo writes 12\u{a0}ms after Ana", "the writers must never overlap")
-        } else {
-            Remedy::new("conflicts", "merge", "Merge", "only carts and counters can merge")
-        };
-        vec![Remedy::new("conflicts", "siblings", "Keep siblings", "clients must resolve conflicts"), other]
+        remedies
     }
 
     fn theorem(&self, case: &Case) -> Option<String> {
-        let always = |conflicts| phases(self).iter().all(|(_, phase)| phase.conflicts == conflicts);
-        let theorem = match case.anomaly.kind {
-            AnomalyKind::LostWrite if always(Conflicts::Siblings) => {
-                "Both of two concurrent writes are kept until a writer has read them."
-            }
-            AnomalyKind::Conflict if always(Conflicts::LastWriteWins) => {
-                "Each leader keeps only the write with the later timestamp."
-            }
-            _ => return None,
-        };
-        Some(theorem.to_owned())
-    }
-
-    fn extra_moment(&self, case: &Case) -> Option<Moment> {
-        let rival = case.facts.loss_of(case.anomaly.op)?.last_copy?.replaced_by?;
-        case.facts.result(case.facts.operation(rival)).filter(|moment| moment.at <= case.anomaly.at)
+        let is_constant = phases(self).iter().all(|(_, phase)| phase.conflicts == self.conflicts);
+        conflicts::theorem(case, self.conflicts).filter(|_| is_constant)
     }
 
     fn rule(&self, case: &Case) -> Option<&'static str> {
-        match case.anomaly.kind {
-            _ if has_overwrite(case) => {
-                Some("Last write wins keeps one of two concurrent writes and discards the other.")
-            }
+        conflicts::rule(case).or(match case.anomaly.kind {
             AnomalyKind::Conflict => Some("Neither writer had read the other’s value, so the leaders keep both."),
             AnomalyKind::StaleRead | AnomalyKind::LostWrite => {
-                Some("A leader acknowledges a write before the other leaders have it.")
+                Some("A leader acknowledges a write before any other server has it.")
             }
             _ => None,
-        }
+        })
     }
-}
 
-fn has_overwrite(case: &Case) -> bool {
-    case.fact_list().any(|fact| matches!(fact, Fact::Overwritten { .. }))
+    fn inherent_cause(&self, case: &Case) -> Option<String> {
+        let Replacement::Timestamp { discard, .. } = case.replacement()? else { return None };
+        let [kept, dropped] = [discard.kept, discard.dropped].map(|write| case.facts.operation(write).invoked);
+        let gap = Tick(kept.0.abs_diff(dropped.0));
+
+        let is_too_close = discard.is_concurrent && !self.is_live() && gap < self.wan_latency;
+        let [gap, latency] = [gap, self.wan_latency].map(ms);
+        is_too_close
+            .then(|| format!("The writes were {gap}\u{a0}ms apart, and replication takes over {latency}\u{a0}ms."))
+    }
 }

@@ -64,7 +64,7 @@ impl LiveRun for QuorumConfig {
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
         let trace = Rc::new(run.trace);
         let facts = RunFacts::from_live(trace.clone(), &phases, Elections::default());
-        let facts = Rc::new(facts.with_initial_value(config.initial));
+        let facts = Rc::new(facts.with_discards::<WithOptions>(&run.replicas).with_initial_value(config.initial));
         let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases: &quorums, facts: &facts };
         let rounds = rounds.rounds();
 

@@ -15,6 +15,7 @@ mod live_words;
 pub mod load;
 pub mod numbers;
 pub mod prices;
+mod remedies;
 pub mod report;
 pub mod rounds;
 mod stored;

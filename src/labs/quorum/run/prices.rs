@@ -117,7 +117,7 @@ impl Situation {
             return false;
         }
         if config.counts_replicas() {
-            return config.r + config.w > config.n;
+            return config.sizes_overlap();
         }
         let analysis = Analysis::of(config);
         analysis.writes.first_disjoint(&analysis.reads).is_none()

@@ -58,6 +58,11 @@ impl QuorumConfig {
         }
     }
 
+    /// Returns whether R + W exceeds their total. That says nothing about sets, or about a sloppy quorum's stand-ins.
+    pub fn sizes_overlap(&self) -> bool {
+        self.total().is_some_and(|total| self.r + self.w > total)
+    }
+
     /// Returns the read and write quorums.
     pub fn quorums(&self) -> QuorumSystem {
         let sizes = [self.r, self.w].map(u32::from);

@@ -1,4 +1,4 @@
-//! The changes that "Why?" tries in the Raft lab: each safety rule that is off, switched on.
+//! The changes that "Why?" tries in the Raft lab: pre-vote, and each safety rule that is off.
 
 use std::rc::Rc;
 
@@ -10,16 +10,37 @@ use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::why::{Case, Explained, Remedy};
 use crate::labs::raft::settings::{RULES, RaftConfig};
 
+const PRE_VOTE: &str = "With [pre-vote](term:pre-vote), a server raises its term only if a majority would vote for it. \
+                        A server that still hears its leader says no.";
+const STICKY: &str = "A server that still hears its leader ignores requests for votes. A candidate’s newer term can \
+                      reach the leader in other messages all the same.";
+const ALL_RULES: &str = "Raft’s guarantees hold only with all of its safety rules.";
+
 impl Explained for RaftConfig {
     fn facts(&self) -> Vec<Rc<RunFacts>> {
         live_facts(self)
             .unwrap_or_else(|| vec![Rc::new(RunFacts::from_scenario(&self.protocol_with_logs(), &self.setup()))])
     }
 
-    fn remedies(&self, _: &Case) -> Vec<Remedy> {
-        let rules =
-            Self::SETTINGS.iter().filter(|setting| RULES.contains(&setting.key) && !self.is_always_on(setting.key));
-        rules.map(|rule| Remedy::new(rule.key, "on", format!("Switch on “{}”", rule.label), cost(rule.key))).collect()
+    fn remedies(&self, case: &Case) -> Vec<Remedy> {
+        if !case.anomaly.kind.is_failure() {
+            let rules = Self::SETTINGS.iter().filter(|setting| RULES.contains(&setting.key));
+            return rules
+                .filter(|rule| !self.is_always_on(rule.key))
+                .map(|rule| switch_on(rule.key, rule.label))
+                .collect();
+        }
+        if !is_deposed(case) {
+            return Vec::new();
+        }
+
+        let pre_vote = Remedy::new("prevote", "on", "Pre-vote", PRE_VOTE).meaning("Ask before starting an election");
+        let sticky =
+            Remedy::new("sticky", "on", "A sticky leader", STICKY).meaning("Ignore candidates while it is heard");
+        vec![
+            pre_vote.costing("every election takes one more round trip"),
+            sticky.costing("a leader that has failed is replaced a little later"),
+        ]
     }
 
     fn theorem(&self, case: &Case) -> Option<String> {
@@ -30,6 +51,9 @@ impl Explained for RaftConfig {
     }
 
     fn rule(&self, case: &Case) -> Option<&'static str> {
+        if is_deposed(case) {
+            return Some("A newer term deposes a leader, even if its candidate cannot win.");
+        }
         match case.fact_list().last()? {
             Fact::Failed { shortfall: Shortfall::TooFewReplies, .. } => {
                 Some("A leader answers only after a majority has stored the entry.")
@@ -38,7 +62,7 @@ impl Explained for RaftConfig {
                 Some("Raft serves a request only through a running leader. Waiting for one loses no committed write.")
             }
             Fact::Failed { .. } => Some("Raft serves a request only through a running leader."),
-            _ => Some("Raft’s guarantees hold only with all of its safety rules."),
+            _ => RULES.iter().any(|key| !self.is_always_on(key)).then_some(ALL_RULES),
         }
     }
 }
@@ -48,6 +72,14 @@ impl RaftConfig {
         let rule = Self::SETTINGS.iter().find(|setting| setting.key == key);
         rule.is_none_or(|rule| phases(self).iter().all(|(_, phase)| rule.value.write(phase) == "on"))
     }
+}
+
+fn is_deposed(case: &Case) -> bool {
+    case.fact_list().any(|fact| matches!(fact, Fact::Deposed { .. }))
+}
+
+fn switch_on(key: &'static str, label: &'static str) -> Remedy {
+    Remedy::new(key, "on", label, ALL_RULES).meaning("Switch this rule on").costing(cost(key))
 }
 
 fn cost(key: &str) -> &'static str {

@@ -12,7 +12,12 @@ use crate::lab_kit::why::{Case, Explained, Fault, Remedy, Rerun};
 use crate::labs::store::settings::query::{LEVELS, TIME_MAX};
 use crate::labs::store::settings::{StoreConfig, Test};
 use crate::labs::store::strings;
+use crate::ui::format::pluralise;
 use crate::viz::names::Names;
+
+const STRONGER: &str = "A read is sure to see a saved write only if their two levels share a replica.";
+const WEAKER: &str =
+    "A request succeeds if its level’s replicas can be reached, so a weaker level survives more faults.";
 
 /// Where a scenario has a fault.
 enum Source {
@@ -64,7 +69,7 @@ impl StoreConfig {
         })
     }
 
-    fn level_remedy(&self, client: Client, level: Level) -> Remedy {
+    fn level_remedy(&self, client: Client, level: Level, principle: &'static str) -> Remedy {
         let key = if client == Client::Writer { "w" } else { "r" };
         let before = self.scenario.cluster();
         let after = self.with_level(client, level).scenario.cluster();
@@ -77,10 +82,12 @@ impl StoreConfig {
         } else if after.overlap().is_guaranteed() {
             "it reaches fewer replicas".to_owned()
         } else {
-            "in general a read can be stale".to_owned()
+            "a read can be stale".to_owned()
         };
         let name = format!("{} at {}", if client == Client::Writer { "Write" } else { "Read" }, level.name());
-        Remedy::new(key, level.name(), name, cost)
+        let replicas =
+            if new.n_needed() == 0 { "a hint".to_owned() } else { pluralise(new.n_needed().into(), "replica") };
+        Remedy::new(key, level.name(), name, principle).meaning(format!("Wait for {replicas}")).costing(cost)
     }
 
     /// Returns the weakest level at which a client's quorums overlap the other's.
@@ -238,7 +245,8 @@ impl Explained for StoreConfig {
             AnomalyKind::NonMonotonicRead => vec![(Client::Reader, Level::All)],
             _ => self.stronger_levels(),
         };
-        levels.into_iter().map(|(client, level)| self.level_remedy(client, level)).collect()
+        let principle = if case.anomaly.kind.is_failure() { WEAKER } else { STRONGER };
+        levels.into_iter().map(|(client, level)| self.level_remedy(client, level, principle)).collect()
     }
 
     fn theorem(&self, case: &Case) -> Option<String> {
@@ -257,7 +265,7 @@ impl Explained for StoreConfig {
                 format!("Reads and writes both need a majority in {}, so they overlap there.", strings::region(region))
             }
             None => format!(
-                "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N ({}\u{a0}+\u{a0}{}\u{a0}>\u{a0}{}), so every read overlaps every completed write.",
+                "When R\u{a0}+\u{a0}W\u{a0}>\u{a0}N ({}\u{a0}+\u{a0}{}\u{a0}>\u{a0}{}), every read overlaps every saved write.",
                 overlap.r, overlap.w, overlap.n
             ),
         })

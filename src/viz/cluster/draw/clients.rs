@@ -42,7 +42,7 @@ pub fn clients_saying(layout: &ClusterLayout, utterances: &[Utterance]) -> Html 
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
     let avatars = slots.map(|(client, slot)| {
         let utterance = utterances.get(usize::from(client)).cloned().unwrap_or_default();
-        let has_ring = layout.has_rings && slot.scale > HEAD_SCALE;
+        let has_ring = layout.has_ring(&slot);
         let seat = Seat { slot, has_ring, name_size_min, max_y: layout.size.1 };
         memo((client, seat, utterance), |(client, seat, utterance)| client_avatar(*client, *seat, utterance))
     });

@@ -5,14 +5,13 @@ use yew::prelude::*;
 
 use crate::ui::format::fixed;
 use crate::viz::cluster::layout::{ClusterLayout, RING_RADIUS};
-use crate::viz::cluster::seats::HEAD_SCALE;
 use crate::viz::cluster::view_model::Panel;
 use crate::viz::shapes::{Point, coord, translate};
 
 /// Renders a ring around each client, filled as far as its latest request has waited.
 pub fn rings(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
-    let ringed = slots.filter(|(_, slot)| layout.has_rings && slot.scale > HEAD_SCALE);
+    let ringed = slots.filter(|(_, slot)| layout.has_ring(slot));
 
     let views = ringed.map(|(client, slot)| {
         let request = panel.requests.latest_of(client, at);

@@ -1,0 +1,211 @@
+//! The changes that "Why?" offers in the quorum lab, each with its price.
+
+use faultline_model::explain::{AnomalyKind, Fact, Reason, Shortfall};
+use faultline_model::history::Command;
+use faultline_model::scenario::ms;
+use faultline_model::tick::Tick;
+
+use super::prices::{Prices, Situation};
+use crate::lab_kit::why::{Case, Remedy, conflicts};
+use crate::labs::quorum::settings::QuorumConfig;
+use crate::ui::format::{counted, fixed, pluralise};
+
+const OVERLAP: &str =
+    "Only R\u{a0}+\u{a0}W\u{a0}>\u{a0}N makes every read hear from a replica that confirmed the write.";
+const MORE_REPLICAS: &str = "While R\u{a0}+\u{a0}W\u{a0}≤\u{a0}N, a read can miss every replica that confirmed the write. \
+                             More replicas survive more crashes, but they do not rule out stale reads.";
+const READ_ALL: &str = "A read that hears from every replica sees all that an earlier read saw.";
+const MORE_COPIES: &str = "A saved write survives as long as one of the replicas that confirmed it does.";
+const FEWER_REPLIES: &str =
+    "A request succeeds if its quorum can be reached, so a smaller quorum survives more faults.";
+const MORE_TIME: &str = "A longer timeout waits for slow replies. It cannot bring back lost ones.";
+const STRICT: &str = "A strict quorum counts only a key’s own replicas, so reads and writes meet on the same servers.";
+const READ_REPAIR: &str = "[Read repair](term:read-repair) updates stale replicas after the read has been answered, so \
+                           it can help only later reads.";
+const WRITE_BACK: &str = "With write-back, a read returns a value only once a write quorum has it.";
+pub const CAUSAL: &str = "With causal versions, a write replaces every value that its writer had seen, whatever the \
+                          clocks say. Timestamps still decide between concurrent writes.";
+
+/// One of the two quorums.
+#[derive(Clone, Copy, PartialEq)]
+enum Quorum {
+    Read,
+    Write,
+}
+
+/// Proposes changes for a case. `config` has the settings of its request.
+pub fn propose(config: &QuorumConfig, case: &Case) -> Vec<Remedy> {
+    let proposer = Proposer { config, case };
+    let has_conflict = conflicts::rule(case).is_some();
+    match case.anomaly.kind {
+        AnomalyKind::Conflict => vec![conflicts::last_write_wins("conflicts")],
+        kind if has_conflict && !kind.is_failure() => proposer.against_conflict(),
+        AnomalyKind::StaleRead if config.is_sloppy() => vec![strict_quorum()],
+        AnomalyKind::StaleRead => proposer.against_stale_read(),
+        AnomalyKind::NonMonotonicRead => proposer.against_non_monotonic_read(),
+        AnomalyKind::LostWrite => proposer.against_crash(),
+        _ => proposer.against_failure(),
+    }
+}
+
+/// Returns the remedy that has these quorums for the whole run.
+pub fn keep_from_start(config: &QuorumConfig) -> Remedy {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let name = format!("N\u{a0}=\u{a0}{n}, W\u{a0}=\u{a0}{w} and R\u{a0}=\u{a0}{r}");
+    let remedy = Remedy::new("n", n, name, OVERLAP).and("w", w).and("r", r);
+    remedy.meaning("From the start of the run").costing("changing the quorums safely means copying the data first")
+}
+
+struct Proposer<'a> {
+    config: &'a QuorumConfig,
+    case: &'a Case<'a>,
+}
+
+impl Proposer<'_> {
+    fn against_conflict(&self) -> Vec<Remedy> {
+        let can_merge = self.case.facts.operations().iter().any(|it| matches!(it.action, Command::Add(_)));
+        let mut remedies = conflicts::remedies(self.case, "conflicts", can_merge);
+        if conflicts::has_wrong_order(self.case) {
+            let causal = Remedy::new("causal", "on", "Causal versions", CAUSAL);
+            remedies.insert(
+                0,
+                causal.meaning("A write records what it had seen").costing("each value carries a version vector"),
+            );
+        }
+        remedies
+    }
+
+    /// Proposes the smallest R and the smallest W that overlap, and something that looks cheaper.
+    fn against_stale_read(&self) -> Vec<Remedy> {
+        let config = self.config;
+        let Some(total) = config.total() else { return vec![read_repair()] };
+        let r = (total + 1 - config.w).max(config.r);
+        let w = (total + 1 - config.r).max(config.w);
+        let larger_r = self.resize(Quorum::Read, r, OVERLAP);
+        let larger_w = self.resize(Quorum::Write, w, OVERLAP);
+
+        if config.has_read_outs() {
+            return vec![self.two_more_replicas(), larger_w, larger_r, read_repair()];
+        }
+        let cheaper = if config.r + 1 == r { read_repair() } else { self.resize(Quorum::Read, config.r + 1, OVERLAP) };
+        vec![larger_r, larger_w, cheaper, read_repair()]
+    }
+
+    fn two_more_replicas(&self) -> Remedy {
+        let n = self.config.n + 2;
+        let remedy = Remedy::new("n", n, format!("N\u{a0}=\u{a0}{n}"), MORE_REPLICAS);
+        remedy.meaning("Add two replicas").costing("every write is stored twice more")
+    }
+
+    fn against_non_monotonic_read(&self) -> Vec<Remedy> {
+        let timeout = self.config.timeout;
+        let write_back = Remedy::new("repair", "write-back", "Write-back", WRITE_BACK)
+            .and("timeout", (timeout + timeout).compact())
+            .meaning("A read stores its result before it answers")
+            .costing("a read can take a second round trip, so the timeout must double");
+        let read_all = self.config.total().map(|total| self.resize(Quorum::Read, total, READ_ALL));
+        [Some(write_back), read_all, Some(read_repair())].into_iter().flatten().collect()
+    }
+
+    fn against_crash(&self) -> Vec<Remedy> {
+        let majority = self.config.total().map(|total| (total / 2 + 1).max(self.config.w + 1));
+        Vec::from_iter(majority.map(|w| self.resize(Quorum::Write, w, MORE_COPIES)))
+    }
+
+    /// Proposes a quorum that the replies would have met, and a longer timeout if they were only late.
+    fn against_failure(&self) -> Vec<Remedy> {
+        let mut remedies = Vec::from_iter(self.case.fact_list().find_map(|fact| self.smaller_quorum(fact)));
+        if self.case.fact_list().any(is_only_late) {
+            let timeout = Tick(4 * self.config.timeout.0);
+            let longer = Remedy::new("timeout", timeout.compact(), "A longer timeout", MORE_TIME);
+            let longer = longer.meaning(format!("Wait for {}\u{a0}ms", ms(timeout)));
+            remedies.push(longer.costing("a real failure takes longer to notice"));
+        }
+        remedies
+    }
+
+    /// Returns the remedy that lowers R or W to the replies received, if `fact` is a failure for too few of them.
+    fn smaller_quorum(&self, fact: &Fact) -> Option<Remedy> {
+        let Fact::Failed { replies, shortfall: Shortfall::TooFewReplies, .. } = fact else { return None };
+        let n_replies = replies.n_votes.unwrap_or(replies.servers.count_ones()) as u8;
+        if n_replies == 0 || self.config.total().is_none() {
+            return None;
+        }
+        let quorum = if replies.is_read { Quorum::Read } else { Quorum::Write };
+        Some(self.resize(quorum, n_replies, FEWER_REPLIES))
+    }
+
+    /// Returns the remedy that sets R or W.
+    fn resize(&self, quorum: Quorum, size: u8, principle: &'static str) -> Remedy {
+        let mut changed = self.config.clone();
+        let (key, request, own_size) = match quorum {
+            Quorum::Read => ("r", "read", &mut changed.r),
+            Quorum::Write => ("w", "write", &mut changed.w),
+        };
+        let is_larger = size >= *own_size;
+        *own_size = size;
+
+        let awaited = self.awaited(quorum, size);
+        let cost = if is_larger {
+            self.longer_wait(quorum, &changed).unwrap_or_else(|| format!("every {request} waits for {awaited}"))
+        } else if changed.sizes_overlap() {
+            "the quorums overlap less".to_owned()
+        } else {
+            "reads can be stale".to_owned()
+        };
+
+        let name = format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase());
+        Remedy::new(key, size, name, principle).meaning(format!("A {request} waits for {awaited}")).costing(cost)
+    }
+
+    /// Names what a request with a quorum of `size` waits for: `2 replies`.
+    fn awaited(&self, quorum: Quorum, size: u8) -> String {
+        match quorum {
+            _ if !self.config.counts_replicas() => pluralise(size.into(), "vote"),
+            Quorum::Read => counted(size.into(), "reply", "replies"),
+            Quorum::Write => pluralise(size.into(), "confirmation"),
+        }
+    }
+
+    /// Says how much longer a larger quorum takes, if the read-outs have a formula for that.
+    fn longer_wait(&self, quorum: Quorum, changed: &QuorumConfig) -> Option<String> {
+        let before = self.prices(self.config)?;
+        let after = self.prices(changed)?;
+        let (client, pronoun, [old, new]) = match quorum {
+            Quorum::Read => ("Ben", "him", [before.read_wait?, after.read_wait?]),
+            Quorum::Write => ("Ana", "her", [before.write_wait?, after.write_wait?]),
+        };
+        if new <= old {
+            return None;
+        }
+
+        let [old, new] = [old, new].map(|wait| fixed(wait.0 as f64 / 1_000.0, 0));
+        let is_fragile = after.n_crashes == Some(0) && before.n_crashes > Some(0);
+        let fragility = if is_fragile { format!(", and one crash can stop {pronoun}") } else { String::new() };
+        Some(format!("{client} waits about {new}\u{a0}ms instead of {old}{fragility}"))
+    }
+
+    fn prices(&self, config: &QuorumConfig) -> Option<Prices> {
+        let situation = Situation::at(config, self.case.anomaly.at).filter(|_| config.has_read_outs())?;
+        situation.has_formula().then(|| situation.estimate())
+    }
+}
+
+fn strict_quorum() -> Remedy {
+    let remedy = Remedy::new("hints", "off", "A strict quorum", STRICT).meaning("No server stands in");
+    remedy.costing("a request fails if too few of its own replicas can be reached")
+}
+
+fn read_repair() -> Remedy {
+    let remedy = Remedy::new("repair", "async", "Background read repair", READ_REPAIR);
+    remedy.meaning("A read updates stale replicas").costing("more messages are sent")
+}
+
+/// Returns whether a fact shows that a request lacked nothing but time.
+fn is_only_late(fact: &Fact) -> bool {
+    match fact {
+        Fact::Missed(misses) => misses.iter().all(|miss| miss.reason == Reason::Late),
+        Fact::Failed { shortfall, .. } => *shortfall == Shortfall::FurtherRound,
+        _ => false,
+    }
+}

@@ -150,8 +150,11 @@ mod tests {
               R + W ≤ N, so a read can miss every replica that confirmed a write.
               Your cut caused it.
               R = 2 (guaranteed): No stale read, but every read waits for 2 replies.
-              W = 3 (guaranteed): No stale read, but 3 writes time out.
+                When R + W > N (2 + 2 > 3), every read overlaps every saved write.
+              W = 3 (guaranteed): No stale read, but Ana cannot save while the cut lasts.
+                When R + W > N (1 + 3 > 3), every read overlaps every saved write.
               Background read repair (not enough): It still happens.
+                Read repair updates stale replicas after the read has been answered, so it can help only later reads.
               Without your cut (works here): No stale read."#]]
         .assert_eq(&text);
     }

@@ -9,11 +9,6 @@ use super::narrated::Narrated;
 /// Display names of the clients, by number.
 const CLIENT_NAMES: [&str; 10] = ["Ana", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gita", "Hugo", "Iris", "Jon"];
 
-/// Returns whether a word is a client's name, in any case.
-pub fn is_client_name(word: &str) -> bool {
-    CLIENT_NAMES.iter().any(|name| name.eq_ignore_ascii_case(word))
-}
-
 /// A lab's own server names. Servers beyond them have letters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Names(pub &'static [&'static str]);

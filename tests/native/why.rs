@@ -8,7 +8,7 @@ use faultline::lab_kit::why::{Explained, Question, Subject, explain_query, inqui
 use faultline::labs::{self, LabSpec};
 use faultline::platform::query::encode_query;
 use faultline_model::checks::{WriteOrder, monotonic_reads, stale_read};
-use faultline_model::explain::{AnomalyKind, Fact, Needs, RunFacts};
+use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Needs, RunFacts};
 use faultline_model::history::Command;
 use faultline_model::ids::OpId;
 use faultline_model::{job, prng};
@@ -117,19 +117,24 @@ fn check_changes<C: LabSpec + Explained>() {
             for change in &explanation.changes {
                 let rerun = C::from_query(&encode_query(&change.query)).0.facts();
                 let facts = rerun.get(system).unwrap_or(&rerun[0]);
-                // In a script, a fault is blamed for one request.
-                if is_script && change.notation.starts_with("without ") {
+                // A timeout is no return of a refusal, unless it takes the refusal's place under a setting.
+                let is_moved = change.notation.starts_with("without ") || change.verdict.timing() > 0;
+                let needs_refusal = explanation.name == "Refusal" && is_moved;
+                let is_alike = |it: &&Anomaly| it.counts_as(explanation.kind) && (it.is_refused || !needs_refusal);
+
+                // In a script, a fault or a failure is judged by one request.
+                if is_script && (change.notation.starts_with("without ") || explanation.kind.is_failure()) {
                     let anomaly = systems[system]
                         .anomalies()
                         .iter()
                         .find(|it| (it.kind, it.at) == (explanation.kind, explanation.at));
                     let place = place_of(&systems[system], anomaly.unwrap().op);
-                    let mut recurring = facts.anomalies().iter().filter(|it| it.counts_as(explanation.kind));
-                    assert!(recurring.all(|it| place_of(facts, it.op) != place), "{query}: {}", change.query);
+                    let recurs = facts.anomalies().iter().filter(is_alike).any(|it| place_of(facts, it.op) == place);
+                    assert_eq!(recurs, !change.verdict.prevents(), "{query}: {}", change.query);
                     n_changes += 1;
                     continue;
                 }
-                let occurs = facts.anomalies().iter().any(|anomaly| anomaly.counts_as(explanation.kind));
+                let occurs = facts.anomalies().iter().any(|anomaly| is_alike(&anomaly));
                 let is_first = systems[system]
                     .anomalies()
                     .iter()

@@ -7,7 +7,7 @@ use super::dispatch::{ActionTime, live_actions, next_tenth, record_time, story_m
 use super::page::Page;
 use crate::lab_kit::live::{LiveLab, LiveRun, LiveViewModel, standing_faults};
 use crate::lab_kit::page_state::{self, Mode, PageState, Phase};
-use crate::lab_kit::sim::live_params::{LiveParams, config_at, phases};
+use crate::lab_kit::sim::live_params::{LiveParams, config_at, phases, set};
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::browser;
 use crate::viz::cluster::actions::UserActionKind;
@@ -49,7 +49,9 @@ pub fn actions_on_run<C: LiveRun>(
     let is_for_whole_run = is_restarting(state, &kind);
     match kind {
         UserActionKind::Set(key, value) if is_for_whole_run => {
-            let change = move |config: &mut C| set(config, key, &value);
+            let change = move |config: &mut C| {
+                set(config, key, &value);
+            };
             vec![page_state::Action::Edit { is_gesture, change: Box::new(change) }]
         }
         kind => live_actions(state, time, kind, is_gesture),
@@ -95,13 +97,6 @@ pub fn restart_actions<C: LiveRun>(
         page_state::Action::UpdateView(Box::new(move |config| record_time(config, time))),
         page_state::Action::Rerun { is_gesture, change: Box::new(change) },
     ]
-}
-
-fn set<C: SimConfig>(config: &mut C, key: &str, value: &str) {
-    if let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) {
-        // The control has already validated the text.
-        let _ = setting.value.read(config, value);
-    }
 }
 
 /// Lets a new run advance to the result of its first read, for a user whose runs do not play by themselves.

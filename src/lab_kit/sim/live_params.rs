@@ -157,8 +157,13 @@ pub fn applied_changes<C: SimConfig>(config: &C) -> Vec<&SettingChange> {
 
 /// Applies a change, unless the other settings do not allow its value. Returns whether it did.
 fn apply<C: SimConfig>(config: &mut C, change: &SettingChange) -> bool {
-    let setting = C::SETTINGS.iter().find(|setting| setting.key == change.key);
-    setting.is_some_and(|setting| setting.value.read(config, &change.value).is_ok())
+    set(config, change.key, &change.value)
+}
+
+/// Gives a setting a value, and returns whether there is such a setting and it has accepted the value.
+pub fn set<C: SimConfig>(config: &mut C, key: &str, value: &str) -> bool {
+    let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
+    setting.is_some_and(|setting| setting.value.read(config, value).is_ok())
 }
 
 /// Returns the lab's initial live configuration.

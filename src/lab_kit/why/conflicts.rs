@@ -34,6 +34,10 @@ pub fn has_wrong_order(case: &Case) -> bool {
 /// Returns the ways to keep both writes. `key` is the lab's setting for conflicts.
 pub fn remedies(case: &Case, key: &'static str, can_merge: bool) -> Vec<Remedy> {
     let is_by_timestamp = matches!(case.replacement(), Some(Replacement::Timestamp { .. }));
+    // Siblings of a sum can be equal, and then hide that both have counted.
+    let is_sum = |action: &Command| matches!(action, Command::Increment(_) | Command::Withdraw(_));
+    let has_sums = case.moments.iter().any(|moment| is_sum(&case.facts.operation(moment.op).action));
+
     let siblings = Remedy::new(key, "siblings", "Keep siblings", SIBLINGS)
         .meaning("A read returns every conflicting value")
         .costing("clients must resolve conflicts");
@@ -42,7 +46,7 @@ pub fn remedies(case: &Case, key: &'static str, can_merge: bool) -> Vec<Remedy> 
         .costing("only some types can merge, and a removed item can come back");
 
     let mut remedies = Vec::new();
-    remedies.extend(is_by_timestamp.then_some(siblings));
+    remedies.extend((is_by_timestamp && !has_sums).then_some(siblings));
     remedies.extend((can_merge && rule(case).is_some()).then_some(merge));
     remedies
 }

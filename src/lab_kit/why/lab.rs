@@ -76,12 +76,14 @@ pub struct Remedy {
     pub cost: String,
     /// What the change does in general. It is shown unless a theorem applies, so it must hold whatever the result.
     pub principle: &'static str,
+    /// What its theorem promises, without a full stop, if that is less than the absence of the anomaly.
+    pub promise: Option<&'static str>,
 }
 
 impl Remedy {
     pub fn new(key: &'static str, value: impl ToString, name: impl Into<String>, principle: &'static str) -> Remedy {
         let [meaning, cost] = Default::default();
-        Remedy { settings: vec![(key, value.to_string())], name: name.into(), meaning, cost, principle }
+        Remedy { settings: vec![(key, value.to_string())], name: name.into(), meaning, cost, principle, promise: None }
     }
 
     pub fn meaning(self, meaning: impl Into<String>) -> Remedy {

@@ -58,7 +58,7 @@ fn Panel(props: &PanelProps) -> Html {
     let (words, moves) = match (props.view, reruns, &props.lesson) {
         (InquiryView::Moment(nth), ..) => (moments_so_far(&props.inquiry, nth), moment_buttons(props, nth)),
         (InquiryView::Watch(_), _, Some(taught)) => lesson(props, taught),
-        (_, Some(reruns), _) => (choices(props, reruns, findings), Vec::new()),
+        (_, Some(reruns), _) => (choices(props, reruns, findings), way_out(props, reruns)),
         (_, None, _) => Default::default(),
     };
     let is_busy = props.view == InquiryView::Changes && findings.is_none();
@@ -138,6 +138,12 @@ fn moment_buttons(props: &PanelProps, nth: usize) -> Vec<Html> {
         props.button("primary", KEEP_PLAYING, || Press::Leave(true))
     };
     vec![back, onwards]
+}
+
+/// Renders the button that ends an inquiry which has no change to offer.
+fn way_out(props: &PanelProps, reruns: &Reruns) -> Vec<Html> {
+    let is_dead_end = reruns.settings().next().is_none();
+    Vec::from_iter(is_dead_end.then(|| props.button("primary", "Back to the run", || Press::Leave(true))))
 }
 
 fn steps(props: &PanelProps) -> Html {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Findings, Outcome, Trial, Variation};
+use faultline_model::explain::{Findings, Trial, Variation};
 use yew::prelude::*;
 
 use super::open_inquiry::{Press, Watched};
@@ -23,7 +23,8 @@ pub fn choices(props: &PanelProps, reruns: &Rc<Reruns>, findings: Option<&Rc<Fin
     let rows: Vec<Html> = reruns.settings().map(|index| choice(props, reruns, index, findings)).collect();
     let has_choices = !rows.is_empty();
     let cause = findings.and_then(|findings| words::cause(reruns, findings));
-    let no_remedy = findings.and_then(|findings| words::no_remedy(reruns, findings));
+    // That none of the choices helps is for the student to find out.
+    let no_remedy = findings.filter(|_| !has_choices).and_then(|findings| words::no_remedy(reruns, findings));
     let asides = [cause, no_remedy.map(str::to_owned)].into_iter().flatten().collect::<Vec<_>>().join(" ");
 
     html! {
@@ -46,7 +47,7 @@ fn choice(props: &PanelProps, reruns: &Rc<Reruns>, index: usize, findings: Optio
     let on_press = props.on_press.clone();
     let onclick = move |_| {
         if let Some(findings) = &findings {
-            on_press.emit(Press::Watch(watched(&reruns, index, &findings.outcomes[index])));
+            on_press.emit(Press::Watch(watched(&reruns, index, findings)));
         }
     };
 
@@ -61,17 +62,18 @@ fn choice(props: &PanelProps, reruns: &Rc<Reruns>, index: usize, findings: Optio
 }
 
 /// Returns the run that shows a change's verdict, with the unchanged run's results in the same timing.
-fn watched(reruns: &Reruns, index: usize, outcome: &Outcome) -> Watched {
-    let timing = outcome.verdict.timing();
+fn watched(reruns: &Reruns, index: usize, findings: &Findings) -> Watched {
+    let verdict = findings.outcomes[index].verdict;
+    let timing = verdict.timing();
     let unchanged = reruns.runs.facts(Trial::new(Variation::Unchanged, timing));
     let before = unchanged.map(|facts| marks_of_client(&facts, reruns.client)).unwrap_or_default();
     Watched {
         index,
         query: reruns.runs.query(Trial::new(Variation::Candidate(index), timing), reruns.from),
         from: reruns.from,
-        until: reruns.runs.is_live().then(|| reruns.runs.end(timing)),
+        until: reruns.runs.is_live().then(|| reruns.telling_time(index, verdict)),
         before: Rc::new(Aside::Before(before)),
-        lesson: Rc::new(Lesson::new(reruns, index, outcome)),
+        lesson: Rc::new(Lesson::new(reruns, index, findings)),
     }
 }
 

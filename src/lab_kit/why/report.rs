@@ -1,6 +1,6 @@
 //! The explanations of a whole run, for `faultline report --why`.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Outcome, RunFacts, Trial, Variation, Verdict};
+use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Findings, RunFacts, Trial, Variation, Verdict};
 use faultline_model::history::{Command, Value};
 use faultline_model::job;
 use faultline_model::quorum_system::members;
@@ -103,7 +103,7 @@ fn explain<C: Explained>(question: &Question<C>) -> Option<Explanation> {
         cause: findings.cause.name(),
         cause_sentence: words::cause(reruns, &findings).as_deref().map(plain),
         necessary: blamed.iter().map(|index| reruns.changes[*index].notation.clone()).collect(),
-        changes: listed.map(|index| change(reruns, index, &findings.outcomes[index])).collect(),
+        changes: listed.map(|index| change(reruns, index, &findings)).collect(),
         no_remedy: words::no_remedy(reruns, &findings),
     })
 }
@@ -131,11 +131,12 @@ fn value(facts: &RunFacts, anomaly: &Anomaly, is_live: bool) -> Option<Value> {
     }
 }
 
-fn change(reruns: &Reruns, index: usize, outcome: &Outcome) -> ChangeReport {
+fn change(reruns: &Reruns, index: usize, findings: &Findings) -> ChangeReport {
     let change = &reruns.changes[index];
+    let outcome = &findings.outcomes[index];
     let count = |kind| (kind, outcome.price.iter().filter(|anomaly| anomaly.kind == kind).count());
     let timing = outcome.verdict.timing();
-    let lesson = Lesson::new(reruns, index, outcome);
+    let lesson = Lesson::new(reruns, index, findings);
     ChangeReport {
         notation: if change.candidate == Candidate::Removal {
             format!("without {}", change.notation)

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Cause, Findings, RunFacts, Trial, Trials, Variation};
+use faultline_model::explain::{
+    Anomaly, AnomalyKind, Candidate, Cause, Findings, RunFacts, Trial, Trials, Variation, Verdict,
+};
 use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
 
@@ -28,6 +30,7 @@ pub struct Change {
     pub cost: String,
     pub principle: &'static str,
     pub theorem: Option<String>,
+    pub promise: Option<&'static str>,
     /// Whether it removes a fault that is evidence in the explanation.
     is_cited: bool,
 }
@@ -38,7 +41,7 @@ pub struct Reruns {
     pub client: u8,
     pub names: Names,
     /// Says that the anomaly does not occur, without a full stop.
-    pub absence: &'static str,
+    pub absence: String,
     /// Says why the anomaly needs no fault, in case it turns out not to.
     pub inherent_cause: Option<String>,
     /// Where the replay of a change starts.
@@ -69,13 +72,36 @@ impl Change {
 
     fn removal(Fault { notation, name, .. }: Fault, is_cited: bool) -> Change {
         let [meaning, cost] = Default::default();
-        Change { candidate: Candidate::Removal, notation, name, meaning, cost, principle: "", theorem: None, is_cited }
+        Change {
+            candidate: Candidate::Removal,
+            notation,
+            name,
+            meaning,
+            cost,
+            principle: "",
+            theorem: None,
+            promise: None,
+            is_cited,
+        }
     }
 
-    fn setting(Remedy { settings, name, meaning, cost, principle }: Remedy, theorem: Option<String>) -> Change {
+    fn setting(
+        Remedy { settings, name, meaning, cost, principle, promise }: Remedy,
+        theorem: Option<String>,
+    ) -> Change {
         let pairs: Vec<String> = settings.iter().map(|(key, value)| format!("{key}={value}")).collect();
         let candidate = Candidate::Setting { has_theorem: theorem.is_some() };
-        Change { candidate, notation: pairs.join("&"), name, meaning, cost, principle, theorem, is_cited: false }
+        Change {
+            candidate,
+            notation: pairs.join("&"),
+            name,
+            meaning,
+            cost,
+            principle,
+            theorem,
+            promise,
+            is_cited: false,
+        }
     }
 }
 
@@ -98,7 +124,7 @@ impl Reruns {
             anomaly,
             client: case.operation().client,
             names: config.names_in_picture(),
-            absence: words::absence(case),
+            absence: words::absence(case, config.names_in_picture(), config.is_live()),
             inherent_cause: config.inherent_cause(case),
             from: if config.is_live() { first_cause(case) } else { Tick::ZERO },
             changes,
@@ -122,25 +148,49 @@ impl Reruns {
         if cited.is_empty() { necessary.clone() } else { cited }
     }
 
+    /// Returns when the replay of a change shows its verdict: at the anomaly if that comes back, and otherwise at the
+    /// client's last result.
+    pub fn telling_time(&self, index: usize, verdict: Verdict) -> Tick {
+        let end = self.runs.end(verdict.timing());
+        let trial = Trial::new(Variation::Candidate(index), verdict.timing());
+        let Some(facts) = self.runs.facts(trial) else {
+            return end;
+        };
+
+        let is_recurrence =
+            |other: &&Anomaly| other.counts_as(self.anomaly.kind) && other.at >= self.since.max(self.from);
+        let recurrence = self.counted(&facts, trial).iter().find(is_recurrence).map(|other| other.at);
+        let own_requests = facts.operations().iter().filter(|request| request.client == self.client);
+        let last_result = own_requests.filter_map(|request| request.returned).max();
+        recurrence.or(last_result).filter(|at| *at > self.from).unwrap_or(end)
+    }
+
     /// Returns the job that tries every change.
     pub fn trials(self: &Rc<Self>) -> Trials<impl FnMut(Trial) -> Vec<Anomaly> + use<>> {
         let candidates = self.changes.iter().map(|change| change.candidate).collect();
         let reruns = self.clone();
-        Trials::new(self.anomaly.kind, self.since, candidates, move |trial| reruns.anomalies(trial))
+        let rerun =
+            move |trial| reruns.runs.facts(trial).map(|facts| reruns.counted(&facts, trial)).unwrap_or_default();
+        Trials::new(self.anomaly.kind, self.since, candidates, rerun)
     }
 
     /// Returns the anomalies that count in a trial.
-    fn anomalies(&self, trial: Trial) -> Vec<Anomaly> {
-        let Some(facts) = self.runs.facts(trial) else { return Vec::new() };
+    fn counted(&self, facts: &RunFacts, trial: Trial) -> Vec<Anomaly> {
         let mut anomalies = facts.anomalies().to_vec();
 
-        // A script makes the same requests in every rerun, so its faults can be judged by the one in question.
         let removes_faults = match trial.variation {
             Variation::Candidate(index) => self.changes[index].candidate == Candidate::Removal,
             variation => variation == Variation::WithoutFaults,
         };
-        if removes_faults && !self.runs.is_live() {
-            anomalies.retain(|other| self.is_in_question(&facts, other));
+        let is_of_kind = |other: &Anomaly| other.counts_as(self.anomaly.kind);
+
+        // A script makes the same requests in every rerun, so a fault or a failure is judged by the one in question.
+        if !self.runs.is_live() && (removes_faults || self.anomaly.kind.is_failure()) {
+            anomalies.retain(|other| !is_of_kind(other) || self.is_in_question(facts, other));
+        }
+        // In another timing, a crash can hit a request in flight. That timeout is no return of a refusal.
+        if self.anomaly.is_refused && (removes_faults || trial.timing > 0) {
+            anomalies.retain(|other| !is_of_kind(other) || other.is_refused);
         }
         anomalies
     }

@@ -4,11 +4,14 @@ use faultline_model::explain::{
     Anomaly, AnomalyKind, Candidate, Cause, Findings, N_TIMINGS, Outcome, Trial, Variation, Verdict,
 };
 
+use faultline_model::ids::Endpoint;
+
 use super::conflicts;
 use super::lab::Case;
 use super::price;
 use super::reruns::Reruns;
 use crate::ui::format::{capitalised, join_words};
+use crate::viz::names::Names;
 use crate::viz::wording::Wording;
 
 const NEVER_SAVED: &str = "A read may still get the old value. That is not stale, because the new one was never saved.";
@@ -29,15 +32,17 @@ pub struct Lesson {
 
 impl Lesson {
     /// Words the outcome of the change with this index. It reruns that change once.
-    pub fn new(reruns: &Reruns, index: usize, outcome: &Outcome) -> Lesson {
+    pub fn new(reruns: &Reruns, index: usize, findings: &Findings) -> Lesson {
         let change = &reruns.changes[index];
+        let outcome = &findings.outcomes[index];
         let verdict = outcome.verdict;
         let result = match verdict {
             Verdict::NotEnough => "It still happens".to_owned(),
             Verdict::Luck { recurs, .. } => format!("It comes back in {recurs} of {N_TIMINGS} other timings"),
             // In a script, a fault is judged by the one request. Others may still go wrong without it.
             _ if change.candidate == Candidate::Removal && !reruns.runs.is_live() => "It does not happen".to_owned(),
-            _ => reruns.absence.to_owned(),
+            Verdict::Guaranteed => change.promise.unwrap_or(&reruns.absence).to_owned(),
+            _ => reruns.absence.clone(),
         };
         let theorem = change.theorem.clone().filter(|_| verdict == Verdict::Guaranteed);
 
@@ -52,7 +57,7 @@ impl Lesson {
             result,
             rule: theorem.unwrap_or_else(|| change.principle.to_owned()),
             price,
-            remark: hides_staleness.then_some(NEVER_SAVED),
+            remark: if hides_staleness { Some(NEVER_SAVED) } else { no_remedy(reruns, findings) },
         }
     }
 
@@ -68,7 +73,9 @@ impl Lesson {
     pub fn trust(&self) -> Option<String> {
         match self.verdict {
             Verdict::Guaranteed => None,
-            Verdict::Held => Some(format!("{} here, or in {N_TIMINGS} other timings. That is no proof.", self.result)),
+            Verdict::Held => {
+                Some(format!("{}, in this run and in {N_TIMINGS} other timings. That is no proof.", self.result))
+            }
             Verdict::Luck { .. } => Some(format!("{}. You are watching one of them.", self.result)),
             _ => Some(format!("{}.", self.result)),
         }
@@ -93,9 +100,14 @@ pub fn verdict(verdict: Verdict) -> &'static str {
 }
 
 /// Says that a case does not occur, in words that are no wider than the theorems about it.
-pub fn absence(case: &Case) -> &'static str {
+pub fn absence(case: &Case, names: Names, is_live: bool) -> String {
     let Anomaly { kind, is_refused, .. } = *case.anomaly;
-    match kind {
+    if kind.is_failure() && !is_live {
+        let client = names.name(Endpoint::Client(case.operation().client));
+        return format!("{client}’s {} is answered", if kind == AnomalyKind::FailedRead { "read" } else { "write" });
+    }
+
+    let absence = match kind {
         AnomalyKind::LostWrite if conflicts::has_wrong_order(case) => "No write loses to one that it had seen",
         AnomalyKind::LostWrite if conflicts::rule(case).is_some() => "No conflict loses a write",
         AnomalyKind::LostWrite => "No lost write",
@@ -107,7 +119,8 @@ pub fn absence(case: &Case) -> &'static str {
         AnomalyKind::FailedWrite => "No write times out",
         _ if is_refused => "No read is refused",
         _ => "No read times out",
-    }
+    };
+    absence.to_owned()
 }
 
 /// Says which faults are to blame. Returns `None` if that is not known, because some were not tested.
@@ -116,7 +129,8 @@ pub fn cause(reruns: &Reruns, findings: &Findings) -> Option<String> {
     match (&findings.cause, &blamed[..]) {
         (Cause::NoFault, _) => {
             let reason = reruns.inherent_cause.as_ref().map(|reason| format!(" {reason}")).unwrap_or_default();
-            Some(format!("This can happen without any fault.{reason}"))
+            let even = if reruns.settings().count() < reruns.changes.len() { "even " } else { "" };
+            Some(format!("This can happen {even}without any fault.{reason}"))
         }
         (_, [only]) => Some(format!("{} caused it.", capitalised(only.clone()))),
         (_, []) if reruns.has_untested_faults => None,

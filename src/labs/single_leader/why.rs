@@ -23,6 +23,8 @@ const FEWER_FOLLOWERS: &str = "A write succeeds only if the followers that it wa
 const MORE_COPIES: &str = "A write is sure to survive a failover only if every server that can be elected has it.";
 const CLEAN_ELECTION: &str =
     "With acks=all, every in-sync replica has each saved write, and only one of those is elected.";
+const ONE_ACKNOWLEDGER: &str = "An old leader that waits for followers cannot acknowledge a write while it is cut off \
+                                from them. Once it reaches them again, only fencing stops it.";
 const MAJORITY: &str = "Only one side of a partition can have a majority, so only one can elect a leader.";
 const FENCING: &str =
     "Fencing deposes an old leader once it hears of the new one. Until then, it still accepts writes.";
@@ -131,7 +133,10 @@ impl LeaderConfig {
         }
 
         let candidates = [self.majority_acks(), self.followers, acks + 1].into_iter();
-        remedies.extend(candidates.filter(|more| *more >= acks).map(|more| self.waiting_for(more)));
+        let principle = if case.anomaly.kind == AnomalyKind::TwoLeaders { ONE_ACKNOWLEDGER } else { MORE_COPIES };
+        for more in candidates.filter(|more| *more >= acks) {
+            remedies.push(Remedy { principle, ..self.waiting_for(more) });
+        }
         remedies
     }
 
@@ -146,7 +151,10 @@ impl LeaderConfig {
             let shorter = shorter.meaning(format!("Drop a follower after {}\u{a0}ms", ms(lag)));
             remedies.push(shorter.costing("a follower that is only slow is dropped too"));
         }
-        if acks > 0 {
+        let lacks_followers = |fact: &Fact| {
+            matches!(fact, Fact::Failed { shortfall: Shortfall::TooFewReplies | Shortfall::Unreachable, .. })
+        };
+        if acks > 0 && case.fact_list().any(lacks_followers) {
             let fewer = self.waiting_for(acks - 1).costing("a crash can lose more");
             remedies.push(Remedy { principle: FEWER_FOLLOWERS, ..fewer });
         }
@@ -193,7 +201,8 @@ impl LeaderConfig {
             }
             Some(_) => {
                 let name = format!("A minimum of {}", pluralise(min.into(), "in-sync replica"));
-                let minimum = Remedy::new("minisr", min, name, MORE_COPIES).meaning("With fewer, writes are refused");
+                let minimum =
+                    Remedy::new("minisr", min, name, MORE_COPIES).meaning("A write needs that many, with the leader");
                 minimum.costing("writes stop when too many replicas have failed")
             }
         }

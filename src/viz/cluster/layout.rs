@@ -5,6 +5,7 @@ use faultline_model::scenario::Links;
 use super::draw::name_among;
 use super::labels::Anchor;
 use super::rift::Rift;
+use super::seats::HEAD_SCALE;
 use super::view_model::Participant;
 use crate::viz::shapes::{LEGIBLE_FONT_SIZE, Point, Rect, between, bezier_point};
 
@@ -152,7 +153,7 @@ impl Bubble {
 impl ClusterLayout {
     /// Returns whether a client has a ring that fills while it waits. A mere head has no room for one.
     pub fn has_ring(&self, slot: &ClientSlot) -> bool {
-        self.has_rings && slot.scale > super::seats::HEAD_SCALE
+        self.has_rings && slot.scale > HEAD_SCALE
     }
 
     /// Returns the display name of a client or server.

@@ -71,7 +71,7 @@ impl Wording<'_> {
             );
         }
 
-        // A follower's miss may be that of its leader.
+        // The miss may be that of a server which should have passed the write on.
         let reason = match misses {
             [miss] if miss.servers & replies.servers != 0 => self.reason(miss, Voice::Impersonal),
             _ => None,

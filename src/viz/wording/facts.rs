@@ -280,6 +280,9 @@ impl Wording<'_> {
             }
             Shortfall::AnswerMissed => format!("{server} answered, but the answer did not arrive in time"),
             Shortfall::TooFewReplies => self.too_few(op, replies),
+            _ if matches!(replies.needs, Needs::Followers(_)) => {
+                format!("{server} could not commit the {} in time", self.written(op))
+            }
             _ => format!("{server} did not answer in time"),
         };
 

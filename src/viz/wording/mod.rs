@@ -13,7 +13,7 @@ use faultline_model::quorum_system::members;
 
 pub use self::captions::{Narrate, narrate};
 use crate::ui::format::join_words;
-use crate::viz::names::{Names, is_client_name};
+use crate::viz::names::Names;
 
 /// Words the facts of one run.
 #[derive(Clone, Copy)]
@@ -37,8 +37,9 @@ impl Wording<'_> {
     /// Names what a write stores, for use after "the": `7`, `bread`, `withdrawal of 80`.
     fn written(&self, op: OpId) -> String {
         match &self.facts.operation(op).action {
-            // A seat that is booked for `ana` must not read as "Ana’s ana".
-            Command::Write(Value::Word(word)) if is_client_name(word.as_str()) => format!("value “{word}”"),
+            // Without quotes, a seat that is booked for `ana` would read as "Ana’s ana".
+            Command::Write(Value::Word(word)) => format!("“{word}”"),
+            Command::Write(Value::Set(items)) if items.is_empty() => format!("empty {}", self.facts.operation(op).key),
             Command::Write(value) => value.to_string(),
             Command::Add(item) => item.to_string(),
             Command::Withdraw(amount) => format!("withdrawal of {amount}"),
@@ -50,7 +51,9 @@ impl Wording<'_> {
     /// Names a write: `the 7`, or `Ben’s withdrawal of 80` if another client has made the same one.
     fn the_write(&self, op: OpId) -> String {
         let write = self.facts.operation(op);
-        let is_twin = |other: &Operation| other.action == write.action && other.client != write.client;
+        let is_twin = |other: &Operation| {
+            (other.key, &other.action) == (write.key, &write.action) && other.client != write.client
+        };
         let is_ambiguous = !self.is_live && self.facts.operations().iter().any(is_twin);
         if is_ambiguous {
             format!("{}’s {}", self.client(op), self.written(op))

@@ -130,3 +130,26 @@ fn a_replica_in_another_region_is_a_replica() {
     let stale = explain("store", "w=local_quorum&r=local_quorum&cut=eu&at=400ms", StaleRead);
     assert_says(&stale, "H and J missed the 1, because you partitioned the network.");
 }
+
+#[test]
+fn a_broken_ring_is_named() {
+    let steps = "0 write c0 title=trip;60 crash r0;65 write c2 title=sea;100 read c1 title";
+    let stale =
+        explain("multi_leader", &format!("sites=3&followers=0&between=20ms&topology=ring&do={steps}"), StaleRead);
+    assert_says(&stale, "Oslo missed the “sea”, because it was down.");
+    assert!(verdict(&stale, "topology=all").prevents());
+}
+
+#[test]
+fn a_timeout_in_another_timing_is_no_return_of_a_refusal() {
+    let refused = explain("store", "regions=1&nodes=6&do=1.8 crash C;3 crash E&at=13ms", FailedRead);
+    assert_eq!(refused.necessary.len(), 2);
+    assert!(verdict(&refused, "r=ONE").prevents());
+}
+
+#[test]
+fn another_clients_timeout_is_no_return_of_a_failure_in_a_script() {
+    let steps = "10 partition r0 r1 c0 | r2 r3 r4 c1;60 write c0 r0 seat=ana;80 write c1 r2 seat=ben;100 heal";
+    let failed = explain("single_leader", &format!("followers=4&acks=2&lag=0s&do={steps}"), FailedWrite);
+    assert_says(&failed, "Ana’s write is answered, but 1 write is lost");
+}

@@ -126,10 +126,10 @@ impl RunFacts {
             return Some(timed);
         }
 
-        // A follower gets every write from the leader of its own site.
-        let leader = replica - replica % exchange.rules.site_size;
-        if leader != replica && self.received(leader, write, exchange, at).is_none() {
-            return self.missed_write(leader, write, exchange, at);
+        if let Some((_, relay)) = exchange.rules.relays.iter().find(|(relayed, _)| *relayed == replica)
+            && self.received(*relay, write, exchange, at).is_none()
+        {
+            return self.missed_write(*relay, write, exchange, at);
         }
         self.unsent(replica, write, exchange, at)
     }

@@ -6,7 +6,7 @@ use crate::ids::{OpId, REPLICAS_MAX};
 use crate::protocol::Protocol;
 use crate::protocols::caspaxos::{self, Ballot, CasPaxos};
 use crate::protocols::leaderless::{self, Leaderless};
-use crate::protocols::multi_leader::{self, MultiLeader};
+use crate::protocols::multi_leader::{self, MultiLeader, Topology};
 use crate::protocols::raft::{self, AppendResult, RaftWithLogs, SafetyRule};
 use crate::protocols::single_leader::{self, Batched, ProducerAcks, SingleLeader};
 use crate::quorum_system::Quorum;
@@ -193,8 +193,10 @@ where
 }
 
 impl Explainable for MultiLeader {
-    fn rules(&self, _: &Operation) -> Rules {
-        Rules { site_size: 1 + self.followers, ..Rules::new(Needs::OwnCopy, self.n_replicas()) }
+    fn rules(&self, operation: &Operation) -> Rules {
+        let origin = self.leader_of(operation.replica);
+        let relayed = (0..self.n_replicas()).filter_map(|replica| Some((replica, relay(self, origin, replica)?)));
+        Rules { relays: relayed.collect(), ..Rules::new(Needs::OwnCopy, self.n_replicas()) }
     }
 
     fn role(message: &multi_leader::Message, operation: &Operation) -> Option<Role> {
@@ -213,6 +215,18 @@ impl Explainable for MultiLeader {
     fn discards(replica: &multi_leader::Replica) -> &[Discard] {
         replica.discards.as_slice()
     }
+}
+
+/// Returns the leader that passes the writes of the leader `origin` on to a replica, unless it gets them directly.
+fn relay(protocol: &MultiLeader, origin: u8, replica: u8) -> Option<u8> {
+    let site_size = 1 + protocol.followers;
+    let sender = match protocol.topology {
+        _ if !protocol.is_leader(replica) => protocol.leader_of(replica),
+        Topology::Ring => (replica + protocol.n_replicas() - site_size) % protocol.n_replicas(),
+        Topology::Star if replica != 0 => 0,
+        _ => origin,
+    };
+    (sender != origin && replica != origin).then_some(sender)
 }
 
 impl Explainable for RaftWithLogs {

@@ -124,8 +124,8 @@ pub struct Rules {
     pub has_fencing: bool,
     /// Whether a crash erases a server's log.
     pub erases_logs: bool,
-    /// The number of consecutive replicas that form a site. The first passes writes on to the others.
-    pub site_size: u8,
+    /// Each replica that gets a write only through another, with that relay. The coordinator is nobody's relay.
+    pub relays: Vec<(u8, u8)>,
 }
 
 impl Rules {
@@ -140,7 +140,7 @@ impl Rules {
             servers: all,
             has_fencing: true,
             erases_logs: false,
-            site_size: 1,
+            relays: Vec::new(),
         }
     }
 }

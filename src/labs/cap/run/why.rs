@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Fact, Needs, RunFacts, Shortfall};
+use faultline_model::explain::{AnomalyKind, Fact, Needs, RunFacts, Shortfall};
 use faultline_model::history::Command;
 
 use crate::lab_kit::live::live_facts;
@@ -34,6 +34,9 @@ impl Explained for CapConfig {
         let can_merge = case.facts.operations().iter().any(|it| matches!(it.action, Command::Add(_)));
         let mut remedies = vec![refuse_if_unsure()];
         remedies.extend(conflicts::remedies(case, "merge", can_merge));
+        if case.anomaly.kind == AnomalyKind::Conflict {
+            remedies.push(conflicts::last_write_wins("merge"));
+        }
         remedies
     }
 
@@ -65,7 +68,8 @@ impl Explained for CapConfig {
 }
 
 fn always_answer() -> Remedy {
-    Remedy::new("side", "ap", "AP", OWN_COPY).meaning("Always answer").costing("a read can be stale")
+    let remedy = Remedy::new("side", "ap", "AP", OWN_COPY).meaning("Always answer").costing("a read can be stale");
+    Remedy { promise: Some("Every running server answers"), ..remedy }
 }
 
 fn refuse_if_unsure() -> Remedy {

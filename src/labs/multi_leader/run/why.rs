@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{AnomalyKind, Replacement, RunFacts};
+use faultline_model::explain::{AnomalyKind, Fact, Replacement, RunFacts};
 use faultline_model::history::{Command, Value};
+use faultline_model::protocols::multi_leader::Topology;
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 
@@ -15,6 +16,9 @@ use crate::labs::multi_leader::strings::REPLICA_NAMES;
 use crate::viz::names::Names;
 
 const ONE_AT_A_TIME: &str = "Two writes conflict only if the second is made before the first has reached its leader.";
+
+const RELAYED: &str = "In a ring or a star, some writes pass through a third leader, which can hold them up.";
+const DIRECT: &str = "If every leader sends to every other, no write waits for a third leader.";
 
 impl Explained for MultiConfig {
     fn names_in_picture(&self) -> Names {
@@ -34,7 +38,12 @@ impl Explained for MultiConfig {
         let is_mergeable = |action: &Command| !matches!(action, Command::Read | Command::Write(Value::Number(_)));
         let can_merge = case.facts.operations().iter().any(|operation| is_mergeable(&operation.action));
         let mut remedies = conflicts::remedies(case, "conflicts", can_merge);
-        if self.is_live() && !remedies.is_empty() {
+        if self.is_held_up(case) {
+            let direct =
+                Remedy::new("topology", "all", "All to all", DIRECT).meaning("Every leader sends to every other");
+            remedies.push(direct.costing("there are more links, and updates can arrive out of order"));
+        }
+        if self.is_live() && conflicts::rule(case).is_some() {
             let later = Remedy::new("gap", "12ms", "Cleo writes later", ONE_AT_A_TIME);
             remedies.push(later.meaning("She waits 12\u{a0}ms after Ana").costing("the writers must never overlap"));
         }
@@ -48,6 +57,7 @@ impl Explained for MultiConfig {
 
     fn rule(&self, case: &Case) -> Option<&'static str> {
         conflicts::rule(case).or(match case.anomaly.kind {
+            _ if self.is_held_up(case) => Some(RELAYED),
             AnomalyKind::Conflict => Some("Neither writer had read the other’s value, so the leaders keep both."),
             AnomalyKind::StaleRead | AnomalyKind::LostWrite => {
                 Some("A leader acknowledges a write before any other server has it.")
@@ -65,5 +75,25 @@ impl Explained for MultiConfig {
         let [gap, latency] = [gap, self.wan_latency].map(ms);
         is_too_close
             .then(|| format!("The writes were {gap}\u{a0}ms apart, and replication takes over {latency}\u{a0}ms."))
+    }
+}
+
+impl MultiConfig {
+    /// Returns whether a read missed a write that has to pass through a third leader to reach the reader's data centre.
+    fn is_held_up(&self, case: &Case) -> bool {
+        let Some(write) = case.anomaly.witness.filter(|_| !self.is_live() && self.sites > 2) else { return false };
+        let protocol = self.protocol();
+        let [from, to] = [write, case.anomaly.op].map(|op| protocol.site_of(case.facts.operation(op).replica));
+        let is_relayed = match self.topology {
+            Topology::AllToAll => false,
+            Topology::Ring => to != (from + 1) % self.sites,
+            Topology::Star => from != 0 && to != 0,
+        };
+        let is_missed = case.fact_list().any(|fact| matches!(fact, Fact::Missed(_)));
+        case.anomaly.kind == AnomalyKind::StaleRead
+            && from != to
+            && is_relayed
+            && is_missed
+            && case.replacement().is_none()
     }
 }

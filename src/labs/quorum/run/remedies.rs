@@ -51,9 +51,9 @@ pub fn propose(config: &QuorumConfig, case: &Case) -> Vec<Remedy> {
 /// Returns the remedy that has these quorums for the whole run.
 pub fn keep_from_start(config: &QuorumConfig) -> Remedy {
     let QuorumConfig { n, w, r, .. } = *config;
-    let name = format!("N\u{a0}=\u{a0}{n}, W\u{a0}=\u{a0}{w} and R\u{a0}=\u{a0}{r}");
+    let name = format!("N\u{a0}=\u{a0}{n}, W\u{a0}=\u{a0}{w} and R\u{a0}=\u{a0}{r} from the start");
     let remedy = Remedy::new("n", n, name, OVERLAP).and("w", w).and("r", r);
-    remedy.meaning("From the start of the run").costing("changing the quorums safely means copying the data first")
+    remedy.meaning("No change during a round").costing("changing the quorums safely means copying the data first")
 }
 
 struct Proposer<'a> {

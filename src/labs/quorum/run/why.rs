@@ -115,6 +115,11 @@ impl Explained for QuorumConfig {
         }
     }
 
+    fn inherent_cause(&self, case: &Case) -> Option<String> {
+        let is_race = case.anomaly.kind == AnomalyKind::StaleRead && self.has_read_outs() && !self.sizes_overlap();
+        is_race.then(|| "A read can overtake a write.".to_owned())
+    }
+
     fn remark(&self, case: &Case) -> Option<&'static str> {
         let has_head_start = self.is_live() && self.has_head_start() && case.anomaly.kind == AnomalyKind::StaleRead;
         has_head_start.then_some(strings::WORST_CASE)

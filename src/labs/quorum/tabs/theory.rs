@@ -5,7 +5,7 @@ use faultline_model::maths::wars::{Evaluated, Samples};
 use yew::prelude::*;
 
 use super::scene_theory::Scene;
-use super::theory_figures::{StalenessPlot, overlap_figure, stale_percent, stale_share};
+use super::theory_figures::{StalenessPlot, overlap_figure, sampled_percent, stale_share};
 use crate::lab_kit::layout::Tab;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::lab_kit::sections::theory::{Chapter, bar, chapters, figure_width, main_idea};
@@ -187,7 +187,7 @@ fn never_stale(config: &QuorumConfig, fastest: &Evaluated) -> Vec<String> {
     } else {
         format!(
             "With W\u{a0}=\u{a0}R\u{a0}=\u{a0}1, {} of immediate reads would be stale.",
-            stale_percent(fastest, 0.0)
+            sampled_percent(fastest, 0.0)
         )
     };
     vec![answer, comparison]
@@ -196,8 +196,8 @@ fn never_stale(config: &QuorumConfig, fastest: &Evaluated) -> Vec<String> {
 /// Returns the paragraphs for quorums that need not overlap.
 fn sometimes_stale(config: &QuorumConfig, own: &Evaluated) -> Vec<String> {
     let Hardware { name, later_ms, .. } = hardware(config);
-    let at_once = stale_percent(own, 0.0);
-    let later = stale_percent(own, later_ms.into());
+    let at_once = sampled_percent(own, 0.0);
+    let later = sampled_percent(own, later_ms.into());
     vec![
         format!(
             "With your N, W and R on servers with {name}, *{at_once}* of reads straight after a write are stale. \

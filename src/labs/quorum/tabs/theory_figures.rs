@@ -101,7 +101,7 @@ pub fn stale_share(trials: &Evaluated, after_ms: f64) -> f64 {
 }
 
 /// Formats the share of reads that are stale `after_ms` after a write.
-pub fn stale_percent(trials: &Evaluated, after_ms: f64) -> String {
+pub fn sampled_percent(trials: &Evaluated, after_ms: f64) -> String {
     rough_percent(stale_share(trials, after_ms))
 }
 

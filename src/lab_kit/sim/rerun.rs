@@ -70,6 +70,15 @@ impl<C: SimConfig> Rerun for C {
         })
     }
 
+    fn without_requests_after(&self, at: Tick) -> C {
+        let is_request = |step: &Step| matches!(step.deed, Action::Ask(_));
+        edited(self, |scenario| {
+            scenario.steps.retain(|step| !is_request(step) || step.at <= at);
+            let repeats = scenario.steps.iter_mut().filter(|step| is_request(step)).flat_map(|step| &mut step.repeat);
+            repeats.for_each(|repeat| repeat.until = repeat.until.min(at));
+        })
+    }
+
     fn with_moves_delayed(&self, delay: Tick) -> C {
         let later = |at: &mut Tick| *at = (*at + delay).min(AT_MAX);
         edited(self, |scenario| {

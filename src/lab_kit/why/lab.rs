@@ -30,6 +30,10 @@ pub trait Rerun: Config {
     fn without_faults(&self) -> Self;
     /// Drops the user's moves after `at`. A finite scenario keeps its script.
     fn without_moves_after(&self, at: Tick) -> Self;
+    /// Drops a script's requests after `at`.
+    fn without_requests_after(&self, _: Tick) -> Self {
+        self.clone()
+    }
     /// Delays every move.
     fn with_moves_delayed(&self, delay: Tick) -> Self;
     /// Adds to the seed, if the run has one.

@@ -114,12 +114,16 @@ impl Reruns {
         base.clear_fingerprint();
 
         let mut tried = settings(&base, case, locked);
-        let (removals, has_untested_faults) = removals(&base, case, system);
+        let trimmed = without_sequel(&base, &anomaly, system);
+        let has_later_faults = trimmed.is_none();
+        let trimmed = trimmed.unwrap_or_else(|| base.clone());
+        let (removals, has_older_faults) = removals(&trimmed, case);
         tried.extend(removals);
         let (changes, changed) = tried.into_iter().unzip();
 
         let end = anomaly.at + base.horizon();
-        let runs = TypedRuns { end, base, changed, system, are_moves_fixed, is_seed_fixed: locked.contains(&"seed") };
+        let runs =
+            TypedRuns { end, base, trimmed, changed, system, are_moves_fixed, is_seed_fixed: locked.contains(&"seed") };
         Reruns {
             anomaly,
             client: case.operation().client,
@@ -128,7 +132,7 @@ impl Reruns {
             inherent_cause: config.inherent_cause(case),
             from: if config.is_live() { first_cause(case) } else { Tick::ZERO },
             changes,
-            has_untested_faults,
+            has_untested_faults: has_older_faults || has_later_faults,
             runs: Rc::new(runs),
             since: since(case),
             n_earlier_requests: n_earlier_requests(case.facts, anomaly.op),
@@ -250,8 +254,7 @@ fn settings<C: Explained>(base: &C, case: &Case, locked: &[&str]) -> Vec<(Change
 }
 
 /// Returns the removal of each fault that the explanation cites and of the latest others, and whether there are more.
-fn removals<C: Explained>(base: &C, case: &Case, system: usize) -> (Vec<(Change, C)>, bool) {
-    let base = without_later_faults(base, case.anomaly, system);
+fn removals<C: Explained>(base: &C, case: &Case) -> (Vec<(Change, C)>, bool) {
     let cited = case.facts.cited_faults(case.moments);
     let faults = base.faults(base.names_in_picture());
 
@@ -267,21 +270,25 @@ fn removals<C: Explained>(base: &C, case: &Case, system: usize) -> (Vec<(Change,
     (removals, n_uncited > UNCITED_MAX)
 }
 
-/// Removes the faults after an anomaly. They stay if a write counts as lost only because of them.
-fn without_later_faults<C: Explained>(base: &C, anomaly: &Anomaly, system: usize) -> C {
+/// Removes the faults after an anomaly. Returns `None` if a write counts as lost only because of them.
+fn without_sequel<C: Explained>(base: &C, anomaly: &Anomaly, system: usize) -> Option<C> {
     let faults = base.faults(Names::LETTERS);
     let later = (0..faults.len()).rev().filter(|index| faults[*index].at > anomaly.at);
     let trimmed = later.fold(base.clone(), |config, index| config.without_fault(index));
-    if anomaly.kind != AnomalyKind::LostWrite || trimmed == *base {
-        return trimmed;
+    if anomaly.kind != AnomalyKind::LostWrite {
+        return Some(trimmed);
     }
 
-    let is_still_lost = trimmed.facts().get(system).is_some_and(|facts| facts.loss_of(anomaly.op).is_some());
-    if is_still_lost { trimmed } else { base.clone() }
+    // A later write of the same client, once it succeeds, would count as the lost write's successor.
+    let trimmed = trimmed.without_requests_after(anomaly.at);
+    let is_still_lost = || trimmed.facts().get(system).is_some_and(|facts| facts.loss_of(anomaly.op).is_some());
+    (trimmed == *base || is_still_lost()).then_some(trimmed)
 }
 
 struct TypedRuns<C> {
     base: C,
+    /// The run without what followed the anomaly, in which its cause is looked for.
+    trimmed: C,
     /// One for each change.
     changed: Vec<C>,
     system: usize,
@@ -294,7 +301,7 @@ impl<C: Explained> TypedRuns<C> {
     fn config(&self, Trial { variation, timing, .. }: Trial) -> C {
         let mut config = match variation {
             Variation::Candidate(index) => self.changed[index].clone(),
-            Variation::WithoutFaults => self.base.without_faults(),
+            Variation::WithoutFaults => self.trimmed.without_faults(),
             _ => self.base.clone(),
         };
         if !self.are_moves_fixed {

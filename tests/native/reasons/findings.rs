@@ -153,3 +153,9 @@ fn another_clients_timeout_is_no_return_of_a_failure_in_a_script() {
     let failed = explain("single_leader", &format!("followers=4&acks=2&lag=0s&do={steps}"), FailedWrite);
     assert_says(&failed, "Ana’s write is answered, but 1 write is lost");
 }
+
+#[test]
+fn a_conflict_needs_no_fault_although_a_later_crash_stops_its_successor() {
+    let query = "side=ap&do=1 write c1 x=1;1 write c2 x=2;151 write c1 x=5;152 crash r1";
+    assert_eq!(explain("cap", query, LostWrite).cause, "no_fault");
+}

@@ -103,6 +103,9 @@ fn occurs_without_faults<C: Explained>(config: &C, explanation: &Explanation) ->
     // A write that an election has lost can come back, so a live run must end where the lab's reruns do.
     let end = |offset: u64| explanation.at + config.horizon() + Tick::from_millis(2 * offset);
     let runs = (0..=20).flat_map(|offset| perfect.with_seed_offset(offset).paused_at(end(offset)).facts());
+    // A later write can make up for a lost one, so the script up to the anomaly counts too.
+    let start = perfect.without_requests_after(explanation.at);
+    let runs = runs.chain((0..=20).flat_map(|offset| start.with_seed_offset(offset).paused_at(end(offset)).facts()));
     runs.into_iter().any(|facts| facts.anomalies().iter().any(|anomaly| anomaly.counts_as(explanation.kind)))
 }
 
@@ -120,7 +123,9 @@ fn judge_causes<C: Explained>(query: &str) -> Vec<Judgement> {
         let n_earlier = steps.iter().filter(|step| is_fault(step) && step.at <= explanation.at).count();
         match explanation.cause {
             "no_fault" => ("What needs no fault occurs without any", occurs_without_faults(&config, &explanation)),
-            "redundant" => ("Faults are redundant only if several came first", n_earlier + n_network_faults >= 2),
+            "redundant" if explanation.cause_sentence.is_some() => {
+                ("Faults are redundant only if several came first", n_earlier + n_network_faults >= 2)
+            }
             _ => {
                 let is_later = |blamed: &String| parse_steps(blamed).0.iter().any(|step| step.at > explanation.at);
                 ("A fault that is blamed came first", !explanation.necessary.iter().any(is_later))

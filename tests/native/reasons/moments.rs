@@ -14,6 +14,9 @@ use faultline_model::trace::DeliveryStatus;
 
 use super::raw::{Message, RawRun, Span};
 
+/// The longest round of a live run in which the way to resolve conflicts can change.
+const ROUND_MAX: Tick = Tick::from_millis(80);
+
 /// An explanation beside the run that it is about.
 pub struct Claims<'a> {
     pub lab: &'static str,
@@ -68,7 +71,9 @@ impl Claims<'_> {
     fn has_last_write_wins(&self, during: &Span) -> bool {
         let key = if self.lab == "cap" { "merge" } else { "conflicts" };
         let is_on = |at: &Tick| (self.settings)(*at).get(key).is_some_and(|value| value == "lww");
-        is_on(during.start()) || is_on(during.end())
+        // A change applies only from the next round on.
+        let previous_round = Tick(during.start().0.saturating_sub(ROUND_MAX.0));
+        is_on(&previous_round) || is_on(during.start()) || is_on(during.end())
     }
 
     fn judge_moment(&self, moment: &Moment, sentence: &str) -> Vec<Judgement> {
@@ -270,7 +275,8 @@ impl Claims<'_> {
             Fact::Overwritten { by, .. } => Some((self.operation(step.moment.op), by?)),
             _ => None,
         })?;
-        let had_seen = loser.after.contains(&winner);
+        // An update's version records only what its server had, whatever its client had seen.
+        let had_seen = matches!(loser.action, Command::Write(_)) && loser.after.contains(&winner);
         self.says("concurrent").then_some(("Of concurrent writes, neither had seen the other", !had_seen))
     }
 

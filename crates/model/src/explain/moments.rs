@@ -250,6 +250,12 @@ impl RunFacts {
                 moments.push(self.missed_by(write, lacking.map(|replica| (replica, loss.at))));
             }
         }
+
+        // The last copy may have gone for a write that had seen it, and that did not last either.
+        let is_unexplained = |end: &Moment| matches!(end.fact, Fact::Overwritten { .. }) && end.replacement.is_none();
+        if end.as_ref().is_some_and(is_unexplained) {
+            moments.push(self.first_discarded(write.id));
+        }
         moments.push(end);
         moments
     }

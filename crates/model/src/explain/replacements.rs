@@ -88,10 +88,18 @@ impl RunFacts {
 
     /// Returns the moment at which a write's coordinator discarded it at once, if it did.
     pub(super) fn discarded_on_arrival(&self, write: &Operation) -> Option<Moment> {
-        let discard = self.discard_on_arrival(write.id)?;
+        self.discarded(self.discard_on_arrival(write.id)?)
+    }
+
+    /// Returns the moment at which a server first discarded a write, if one did.
+    pub(super) fn first_discarded(&self, write: OpId) -> Option<Moment> {
+        self.discarded(self.discards.iter().filter(|it| it.dropped == write).min_by_key(|it| it.at)?)
+    }
+
+    fn discarded(&self, discard: &Discard) -> Option<Moment> {
         let fact = Fact::Overwritten { server: self.source.server(discard.replica)?, by: Some(discard.kept) };
         let (replacement, evidence) = self.by_timestamp(discard);
-        Some(Moment { replacement: Some(replacement), ..Moment::new(discard.at, write.id, fact, evidence) })
+        Some(Moment { replacement: Some(replacement), ..Moment::new(discard.at, discard.dropped, fact, evidence) })
     }
 
     /// Returns the moment at which a lost write's `last` copy ended.

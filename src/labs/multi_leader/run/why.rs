@@ -59,7 +59,7 @@ impl Explained for MultiConfig {
         conflicts::rule(case).or(match case.anomaly.kind {
             _ if self.is_held_up(case) => Some(RELAYED),
             AnomalyKind::Conflict => Some("Neither writer had read the other’s value, so the leaders keep both."),
-            AnomalyKind::StaleRead | AnomalyKind::LostWrite => {
+            AnomalyKind::StaleRead | AnomalyKind::LostWrite if has_miss(case) => {
                 Some("A leader acknowledges a write before any other server has it.")
             }
             _ => None,
@@ -89,11 +89,14 @@ impl MultiConfig {
             Topology::Ring => to != (from + 1) % self.sites,
             Topology::Star => from != 0 && to != 0,
         };
-        let is_missed = case.fact_list().any(|fact| matches!(fact, Fact::Missed(_)));
         case.anomaly.kind == AnomalyKind::StaleRead
             && from != to
             && is_relayed
-            && is_missed
+            && has_miss(case)
             && case.replacement().is_none()
     }
+}
+
+fn has_miss(case: &Case) -> bool {
+    case.fact_list().any(|fact| matches!(fact, Fact::Missed(_)))
 }

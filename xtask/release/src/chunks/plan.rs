@@ -20,6 +20,8 @@ const LAB_RESERVE: u64 = 60_000;
 const CARDS_RESERVE: u64 = 95_000;
 /// The same for the notes and the glossary, which have the most.
 const READING_RESERVE: u64 = 108_000;
+/// The same for the pages for teachers, which have two style sheets of their own.
+const TEACHING_RESERVE: u64 = 77_000;
 /// The same for the remaining pages.
 const PAGE_RESERVE: u64 = 72_000;
 /// The chunks whose pages have the same ceiling as the labs.
@@ -114,6 +116,7 @@ fn allowance(name: &str, main_size: u64) -> Option<u64> {
     let reserve = match name {
         "studying" | "daily" => CARDS_RESERVE,
         "reading" => READING_RESERVE,
+        "teaching" => TEACHING_RESERVE,
         _ if chunk_table::is_lab(name) => LAB_RESERVE,
         _ => PAGE_RESERVE,
     };

@@ -270,7 +270,7 @@ fn removals<C: Explained>(base: &C, case: &Case) -> (Vec<(Change, C)>, bool) {
     (removals, n_uncited > UNCITED_MAX)
 }
 
-/// Removes the faults after an anomaly. Returns `None` if a write counts as lost only because of them.
+/// Removes the faults after an anomaly. Returns `None` if a write counts as lost only because of what followed.
 fn without_sequel<C: Explained>(base: &C, anomaly: &Anomaly, system: usize) -> Option<C> {
     let faults = base.faults(Names::LETTERS);
     let later = (0..faults.len()).rev().filter(|index| faults[*index].at > anomaly.at);
@@ -281,8 +281,9 @@ fn without_sequel<C: Explained>(base: &C, anomaly: &Anomaly, system: usize) -> O
 
     // A later write of the same client, once it succeeds, would count as the lost write's successor.
     let trimmed = trimmed.without_requests_after(anomaly.at);
-    let is_still_lost = || trimmed.facts().get(system).is_some_and(|facts| facts.loss_of(anomaly.op).is_some());
-    (trimmed == *base || is_still_lost()).then_some(trimmed)
+    let systems = trimmed.paused_at(anomaly.at + base.horizon()).facts();
+    let is_still_lost = systems.get(system).is_some_and(|facts| facts.loss_of(anomaly.op).is_some());
+    is_still_lost.then_some(trimmed)
 }
 
 struct TypedRuns<C> {

@@ -145,5 +145,5 @@ pub fn no_remedy(reruns: &Reruns, findings: &Findings) -> Option<&'static str> {
         return Some("No single setting that you can change here is known to prevent it.");
     }
     let prevents = |index: usize| findings.outcomes[index].verdict.prevents();
-    (!reruns.settings().any(prevents)).then_some("None of these settings prevents it.")
+    (!reruns.settings().any(prevents)).then_some("None of these settings is enough by itself.")
 }

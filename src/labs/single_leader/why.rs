@@ -136,6 +136,10 @@ impl LeaderConfig {
         let principle = if case.anomaly.kind == AnomalyKind::TwoLeaders { ONE_ACKNOWLEDGER } else { MORE_COPIES };
         for more in candidates.filter(|more| *more >= acks) {
             remedies.push(Remedy { principle, ..self.waiting_for(more) });
+            if case.anomaly.kind == AnomalyKind::TwoLeaders && !self.failover.fencing && more > acks {
+                let both = self.waiting_for(more).and("fencing", "on");
+                remedies.push(Remedy { name: format!("{} and fencing", both.name), principle, ..both });
+            }
         }
         remedies
     }

@@ -96,7 +96,7 @@ test.describe("without motion", () => {
     await expect(guide(page)).toContainText("every read overlaps every saved write");
     await expect(guide(page)).toContainText("The price: Ana cannot save while the cut lasts.");
     await lab.expectParameter("w", "3");
-    await expect(page.locator(".felt")).toContainText("3 timeouts");
+    await expect(page.locator(".felt")).toContainText("2 timeouts");
     await expect(page.locator(".paper .aside .wrong")).toHaveCount(3);
     await button(page, "Undo").click();
     await expect(change(page, /^W\s=\s3/)).toBeFocused();
@@ -118,7 +118,7 @@ test.describe("without motion", () => {
   for (const [name, query, first, remedy] of [
     ["cap", "live=120ms&workload=value&lat=3ms&timeout=14ms&do=49 partition r0 r1 | r2", "S3 missed the 2", /^CP/],
     ["single_leader", "live=260ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=205 crash r0", "A told Ana", /^1 synchronous/],
-    ["multi_leader", "live=260ms&followers=0&between=0ms&lat=10ms&set=180ms gap=2ms&do=", "Oslo told Ana", /^Keep siblings/],
+    ["multi_leader", "live=260ms&followers=0&between=0ms&lat=10ms&set=180ms gap=2ms&do=", "Rome had not received the 11", /^Keep siblings/],
     ["store", "w=ONE&r=ONE&at=100ms", "A confirmed the 1", /^Read at ALL/],
     ["quorum", "r=1&lat=2ms&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 x=2;40 restart r2;41 read c1 r2 x", "C missed the 2", /^R\s=\s2/],
   ]) {

@@ -159,3 +159,26 @@ fn a_conflict_needs_no_fault_although_a_later_crash_stops_its_successor() {
     let query = "side=ap&do=1 write c1 x=1;1 write c2 x=2;151 write c1 x=5;152 crash r1";
     assert_eq!(explain("cap", query, LostWrite).cause, "no_fault");
 }
+
+#[test]
+fn a_failed_write_that_a_new_leader_lacks_is_not_said_to_stay() {
+    let steps = "10 partition r0 r1 c0 | r2 r3 r4 c1;60 write c0 r0 seat=ana;80 write c1 r2 seat=ben;100 heal";
+    let failed = explain("single_leader", &format!("followers=4&acks=2&lag=0s&do={steps}"), FailedWrite);
+    assert!(failed.moments.last().unwrap().sentence.ends_with("so Ana’s write timed out."));
+}
+
+#[test]
+fn a_split_brain_takes_fencing_and_a_synchronous_follower() {
+    let steps = "0 write c0 r0 x=7;5 partition r0 c0 | r1 r2 c1;60 write c0 r0 x=8;62 write c1 r1 x=9;70 heal";
+    let split = explain("single_leader", &format!("fencing=off&lag=0ms&do={steps}"), AnomalyKind::TwoLeaders);
+    assert_eq!(verdict(&split, "fencing=on"), Verdict::NotEnough);
+    assert!(verdict(&split, "acks=1&fencing=on").prevents());
+}
+
+#[test]
+fn the_first_leader_is_not_the_one_that_was_elected() {
+    let settings = "followers=1&lag=0s&ping=5ms&timeout=1ms&majority=off&fencing=off&rivals=ignore&lat=4ms";
+    let query = format!("{settings}&do=0 partition r0 | r1;40 write c0 r0 x=1;40 write c1 r1 x=2");
+    let split = explain("single_leader", &query, AnomalyKind::TwoLeaders);
+    assert_says(&split, "B was elected leader");
+}

@@ -220,7 +220,10 @@ impl Claims<'_> {
     fn is_replica(&self, server: u8, moment: &Moment) -> bool {
         let write = self.operation(moment.op);
         match self.lab {
-            "quorum" => server < (self.settings)(write.invoked)["n"].parse().expect("a count"),
+            // A change in the instant of a request comes after it.
+            "quorum" => {
+                server < (self.settings)(Tick(write.invoked.0.saturating_sub(1)))["n"].parse().expect("a count")
+            }
             "store" => self.raw.replicas_of_requests[moment.op.0 as usize].contains(&server),
             _ => true,
         }

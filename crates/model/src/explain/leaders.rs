@@ -29,7 +29,9 @@ impl RunFacts {
         if let Some((leader, at)) = self.elections.later_of([one, two], now) {
             let of_old_leader = if leader == one { other } else { write };
             moments.insert(0, Some(self.elected(write.id, leader, at, false)));
-            moments.insert(0, self.missed_by(of_old_leader, [(leader, now)]));
+            if self.received(leader, of_old_leader, &self.exchange(of_old_leader), now).is_none() {
+                moments.insert(0, self.missed_by(of_old_leader, [(leader, now)]));
+            }
         }
         moments
     }

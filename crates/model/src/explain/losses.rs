@@ -97,9 +97,17 @@ impl Elections {
         self.0.iter().rfind(|election| election.at < at).map(|election| election.leader)
     }
 
+    /// Returns whether by `at` the leader of a write has a successor that lacks it, and will have its copies discarded.
+    pub(super) fn has_doomed(&self, write: &Operation, leader: u8, at: Tick) -> bool {
+        let latest = self.0.iter().rfind(|election| election.at <= at);
+        latest.is_some_and(|election| election.leader != leader && election.lacks(write))
+    }
+
     /// Returns the later of the elections by which two servers led at `at`.
     pub(super) fn later_of(&self, leaders: [u8; 2], at: Tick) -> Option<(u8, Tick)> {
-        let election = &self.0[leaders.into_iter().filter_map(|leader| self.latest_of(leader, at)).max()?];
+        // The first leader is observed only at its first event, which can follow a rival's election.
+        let indices = leaders.into_iter().filter_map(|leader| self.latest_of(leader, at));
+        let election = &self.0[indices.max_by_key(|index| (self.0[*index].rank, *index))?];
         Some((election.leader, election.at))
     }
 }

@@ -87,15 +87,22 @@ impl RunFacts {
         Moment::new(at, operation.id, Fact::Failed { replies, shortfall, is_refused, kept_by }, evidence)
     }
 
-    /// Returns the set of servers that store a failed write at `at`.
+    /// Returns the set of servers that are known to store a failed write at `at`.
     fn holders(&self, write: &Operation, exchange: &Exchange, at: Tick) -> u32 {
         if exchange.is_read || !write.outcome.may_have_effect() || !exchange.was_attempted {
             return 0;
         }
-        let arrivals = self.carriers(write, at).filter(|message| message.has_arrived_by(at));
         let own = exchange.coordinator.map(|(replica, _)| replica);
+        if own.is_some_and(|leader| self.elections.has_doomed(write, leader, at)) {
+            return 0;
+        }
+
+        let is_erased =
+            |replica| exchange.rules.erases_logs && self.crash_between(replica, write.invoked, at).is_some();
+        let is_kept = |replica: &u8| self.discard_of(write.id, *replica, at).is_none() && !is_erased(*replica);
+        let arrivals = self.carriers(write, at).filter(|message| message.has_arrived_by(at));
         let reached = arrivals.filter_map(|message| message.to.replica()).chain(own);
-        self.servers_of(reached.filter(|replica| self.discard_of(write.id, *replica, at).is_none()))
+        self.servers_of(reached.filter(is_kept))
     }
 
     /// Returns the arrival of each reply that counted, and the result itself.

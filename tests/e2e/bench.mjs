@@ -406,7 +406,7 @@ async function why() {
     const explanation = performance.now() - start;
     document.querySelector(".why-steps [aria-label=Changes]").click();
     let task = 0;
-    while (!document.querySelector(".why-changes [aria-disabled=false]")) {
+    while (!document.querySelector(".why-words[aria-busy=false] h2")) {
       const before = performance.now();
       await frame();
       task = Math.max(task, performance.now() - before);

@@ -117,6 +117,19 @@ fn check_changes<C: LabSpec + Explained>() {
             for change in &explanation.changes {
                 let rerun = C::from_query(&encode_query(&change.query)).0.facts();
                 let facts = rerun.get(system).unwrap_or(&rerun[0]);
+                let is_first = systems[system]
+                    .anomalies()
+                    .iter()
+                    .all(|it| !it.counts_as(explanation.kind) || it.at >= explanation.at);
+                for (kind, n) in change.price.iter().filter(|_| is_first && change.verdict.prevents()) {
+                    assert_eq!(
+                        facts.anomalies().iter().filter(|anomaly| anomaly.kind == *kind).count(),
+                        *n,
+                        "{}",
+                        change.query
+                    );
+                }
+
                 // A timeout is no return of a refusal, unless it takes the refusal's place under a setting.
                 let is_moved = change.notation.starts_with("without ") || change.verdict.timing() > 0;
                 let needs_refusal = explanation.name == "Refusal" && is_moved;
@@ -135,24 +148,12 @@ fn check_changes<C: LabSpec + Explained>() {
                     continue;
                 }
                 let occurs = facts.anomalies().iter().any(|anomaly| is_alike(&anomaly));
-                let is_first = systems[system]
-                    .anomalies()
-                    .iter()
-                    .all(|it| !it.counts_as(explanation.kind) || it.at >= explanation.at);
                 assert!(
                     occurs != change.verdict.prevents() || !is_first,
                     "{query}: {} is {:?}",
                     change.query,
                     change.verdict
                 );
-                for (kind, n) in change.price.iter().filter(|_| is_first && change.verdict.prevents()) {
-                    assert_eq!(
-                        facts.anomalies().iter().filter(|anomaly| anomaly.kind == *kind).count(),
-                        *n,
-                        "{}",
-                        change.query
-                    );
-                }
                 n_changes += 1;
             }
         }

@@ -13,6 +13,7 @@
 //! replicated = component | "(" parallel ")"
 //! component  = name { word } [ value ]        `load balancer` is the name `load_balancer`
 //! value    = number "%" [repair] | number "nines" [repair] | "down" duration "/" period [repair]
+//!          | "fails" number "%" [repair]                                   a probability of failure
 //!          | ("mttf" | "mtbf") duration [repair] | "rate" number "/" ("h" | "d" | period) [repair]
 //!          | "down" duration { ("," | "and") duration } "in" duration      a log; `1, 2 and 5h` share a unit
 //! repair   = "mttr" duration
@@ -23,7 +24,7 @@
 //! `Display` writes it at the first, and is canonical: its output parses to an equal diagram.
 //!
 //! `standby`, `bridge`, `mttf` and `rate` are keywords only where they cannot be part of a name: `error rate 99%` is a
-//! component.
+//! component. `fails` is one between a name and a number.
 //!
 //! Error spans count characters, not bytes, so that the UI can underline them.
 
@@ -256,7 +257,7 @@ impl Parser {
     fn is_at_standby(&self) -> bool {
         let Some(number) = self.after_word(self.pos, "standby") else { return false };
         let unit = self.skip(self.skip(number, |c| c.is_ascii_digit()), char::is_whitespace);
-        let is_value = is_reserved(&self.word_at(unit)) || self.is_lifetime_at(unit);
+        let is_value = is_reserved(&self.word_at(unit)) || self.is_rating_keyword_at(unit);
         self.is_digit_at(number) && self.chars.get(unit).is_some_and(|&c| c == '(' || is_name_start(c)) && !is_value
     }
 
@@ -338,6 +339,8 @@ impl Parser {
             Rating::Log(self.outage_log(list)?)
         } else if self.eat_word("rate") {
             self.failure_rate()?
+        } else if self.eat_word("fails") {
+            self.failure_probability()?
         } else {
             return Ok(self.spec()?.map(Rating::Spec));
         };
@@ -362,11 +365,12 @@ impl Parser {
     /// Parses a log such as `down 1h, 2h in 200h`. `list` is the range of characters that holds its outages.
     fn outage_log(&mut self, list: Range<usize>) -> ParseResult<OutageLog> {
         const COMMAS: &str = "commas between the outages, such as `down 1h, 2h, 5h in 200h`";
+        const OUTAGE: &str = "a log with at least one outage above 0 (a component that never fails is `100%`)";
         const OBSERVED: &str = "an observed time that is longer than all the outages together";
 
         // Backwards, because an outage without a unit takes that of the next.
         let text: String = self.chars[list.clone()].iter().collect();
-        let mut outages = Vec::new();
+        let mut outages: Vec<Span> = Vec::new();
         let mut next_unit = String::new();
         for item in split_outages(&text).iter().rev() {
             let units: Vec<&str> = item.split(|c: char| !c.is_alphabetic()).filter(|it| !it.is_empty()).collect();
@@ -385,11 +389,27 @@ impl Parser {
             }
         }
 
+        if outages.iter().all(|outage| *outage == Tick::ZERO.into()) {
+            return Err(expected_instead_of(&text, list, OUTAGE));
+        }
+
         self.pos = self.after_in(list.end).unwrap_or(list.end);
         let (observed_at, observed) = self.duration_text()?;
         let observed_time =
             observed.parse().map_err(|error| error_at(observed_at.clone(), NotationErrorKind::Duration(error)))?;
         OutageLog::new(outages, observed_time).ok_or_else(|| expected_instead_of(&observed, observed_at, OBSERVED))
+    }
+
+    /// Parses what follows `fails`.
+    fn failure_probability(&mut self) -> ParseResult<Rating> {
+        let invalid = self.expected_here("a probability of failure from 0% to 100%, such as `fails 2%`");
+        let percent = self.take_while(is_number_part).parse().ok().filter(|_| self.eat('%'));
+        let rating = percent.and_then(Rating::from_failure).ok_or(invalid)?;
+
+        Ok(match self.repair()? {
+            Some(mttr) => rating.with_mttr(mttr),
+            None => rating,
+        })
     }
 
     /// Parses what follows `rate`.
@@ -413,14 +433,15 @@ impl Parser {
         Ok(Rating::Rate { failures, per, mttr: self.repair()? })
     }
 
-    /// Returns whether `mttf` or `rate` stands at a position, and is followed by something that no name can be.
-    fn is_lifetime_at(&self, at: usize) -> bool {
+    /// Returns whether `fails`, `mttf` or `rate` stands at a position, and is followed by its kind of value.
+    fn is_rating_keyword_at(&self, at: usize) -> bool {
         let after_number = |keyword: &str, accepts: fn(char) -> bool| {
             let number = self.after_word(at, keyword).filter(|number| self.is_digit_at(*number))?;
             Some(self.skip(self.skip(number, accepts), char::is_whitespace))
         };
         let is_unit = |at: usize| Some(self.word_at(at)).is_some_and(|word| !word.is_empty() && !is_reserved(&word));
-        after_number("mttf", is_number_part).is_some_and(is_unit)
+        after_number("fails", is_number_part).is_some()
+            || after_number("mttf", is_number_part).is_some_and(is_unit)
             || after_number("rate", is_rate_part).is_some_and(|at| self.chars.get(at) == Some(&'/'))
     }
 
@@ -595,14 +616,14 @@ impl Parser {
         let rest = &self.chars[self.pos + space..];
         let n_word = rest.iter().take_while(|&&c| is_name_part(c)).count();
         let word: String = rest[..n_word].iter().collect();
-        if space == 0 || word.is_empty() || is_reserved(&word) || self.is_lifetime_at(self.pos + space) {
+        if space == 0 || word.is_empty() || is_reserved(&word) || self.is_rating_keyword_at(self.pos + space) {
             return false;
         }
         let after: String = rest[n_word..].iter().skip_while(|c| c.is_whitespace()).collect();
         let is_before_value = after.starts_with(|c: char| c.is_ascii_digit())
             || after.starts_with("down ")
             || after.starts_with("mtbf ")
-            || self.is_lifetime_at(self.skip(self.pos + space + n_word, char::is_whitespace));
+            || self.is_rating_keyword_at(self.skip(self.pos + space + n_word, char::is_whitespace));
         word.starts_with(is_name_start) || word.chars().all(|c| c.is_ascii_digit()) && is_before_value
     }
 

@@ -48,7 +48,8 @@ impl OutageLog {
     }
 }
 
-/// Splits the outages of a log at commas and at `and`. A comma between two digits belongs to its number.
+/// Splits the outages of a log at commas, semicolons, line breaks, tabs and `and`. A comma between two digits belongs to
+/// its number.
 pub fn split_outages(list: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut chars = list.chars().peekable();
@@ -57,6 +58,7 @@ pub fn split_outages(list: &str) -> Vec<String> {
             spaced.ends_with(|c: char| c.is_ascii_digit()) && chars.peek().is_some_and(char::is_ascii_digit);
         match c {
             ',' if !is_in_number => spaced += " and ",
+            ';' | '\n' | '\r' | '\t' => spaced += " and ",
             _ => spaced.push(c),
         }
     }

@@ -1,5 +1,5 @@
-//! Everything that can follow a component's name in the notation: a [`Spec`], a mean time to failure, a failure rate or
-//! a log of outages.
+//! Everything that can follow a component's name in the notation: a [`Spec`], a probability of failure, a mean time
+//! to failure, a failure rate or a log of outages.
 
 use std::fmt;
 use std::str::FromStr;
@@ -45,6 +45,14 @@ pub enum Rating {
     },
     /// A log of outages: `down 1h, 2h, 5h in 200h`.
     Log(OutageLog),
+    /// A probability of failure: `fails 2%`.
+    #[non_exhaustive]
+    Fails {
+        /// In percent, from 0 to 100.
+        down: Decimal,
+        /// The rest of 100 %.
+        up: Decimal,
+    },
 }
 
 impl Rating {
@@ -59,6 +67,13 @@ impl Rating {
         if typed.to_string() == plain.to_string() { plain } else { typed }
     }
 
+    /// Creates the rating of a component that fails with this probability in percent. Returns `None` above 100, or if
+    /// the availability has too many digits.
+    pub(super) fn from_failure(down: Decimal) -> Option<Rating> {
+        let up = Decimal::new(down.complement(100)?.try_into().ok()?, down.scale())?;
+        Some(Rating::Fails { down, up })
+    }
+
     /// Returns the mean time to repair, if it was given.
     pub fn mttr(&self) -> Option<Tick> {
         match self {
@@ -66,6 +81,7 @@ impl Rating {
             Rating::Mttf { mttr, .. } | Rating::Rate { mttr, .. } => *mttr,
             Rating::Spans { mttr, .. } => mttr.map(|mttr| mttr.length(Calendar::Average)),
             Rating::Log(log) => log.to_spec(Calendar::Average).mttr(),
+            Rating::Fails { .. } => None,
         }
     }
 
@@ -77,6 +93,7 @@ impl Rating {
             | Rating::Mttf { mttr, .. }
             | Rating::Rate { mttr, .. } => *mttr = Some(time),
             Rating::Spans { is_mtbf, life, .. } => return Rating::from_spans(*is_mtbf, *life, Some(time.into())),
+            Rating::Fails { up, .. } => return Rating::Spec(Spec::Percent { up: *up, mttr: Some(time) }),
             Rating::Log(_) => {}
         }
         self
@@ -100,6 +117,7 @@ impl Rating {
             Rating::Spans { life, mttr: own, .. } => {
                 Spec::Mtbf { mtbf: life.length(calendar), mttr: own.map_or(default_mttr, |own| own.length(calendar)) }
             }
+            Rating::Fails { up, .. } => Spec::Percent { up, mttr: None },
             Rating::Log(ref log) => log.to_spec(calendar),
             Rating::Rate { failures, per, .. } => Spec::Mtbf { mtbf: mean_life(failures, per, calendar), mttr },
         }
@@ -127,6 +145,7 @@ impl fmt::Display for Rating {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Rating::Spec(spec) => return spec.fmt(f),
+            Rating::Fails { down, .. } => return write!(f, "fails {down}%"),
             Rating::Log(log) => return write!(f, "down {log}"),
             Rating::Spans { is_mtbf, life, mttr } => {
                 write!(f, "{} {life}", if *is_mtbf { "mtbf" } else { "mttf" })?;

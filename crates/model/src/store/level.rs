@@ -1,6 +1,7 @@
 //! Consistency levels, and the plan that a coordinator makes for a request.
 
 use super::cluster::Cluster;
+use super::demand::Demand;
 use super::faults::Faults;
 use super::topology::set_of;
 use crate::quorum_system::Quorum;
@@ -160,23 +161,15 @@ impl Cluster {
     /// Returns the replies that a level needs from `replicas`. Each `pending` node among them raises its quota by one.
     fn quotas(&self, level: Level, home: u8, replicas: u32, pending: u32) -> Vec<Quota> {
         let topology = self.topology();
-        let quota = |region: Option<u8>, needed: u8| {
+        let factors = vec![u32::from(self.replication().n); topology.n_regions().into()];
+        let quota = |demand: Demand| {
+            let region = demand.site.map(|site| site as u8);
             let among = replicas & region.map_or(u32::MAX, |region| topology.in_region(region));
-            Quota { region, needed: needed + (among & pending).count_ones() as u8, among }
+            // A hint is enough for ANY, whoever is joining.
+            let n_pending = if level == Level::Any { 0 } else { (among & pending).count_ones() };
+            Quota { region, needed: (demand.needed + n_pending) as u8, among }
         };
-        let local_majority = |region| quota(Some(region), self.replication().n / 2 + 1);
-
-        match level {
-            Level::One => vec![quota(None, 1)],
-            Level::LocalQuorum => vec![local_majority(home)],
-            Level::Quorum => vec![quota(None, self.n_replicas() / 2 + 1)],
-            Level::EachQuorum => (0..topology.n_regions()).map(local_majority).collect(),
-            Level::All => vec![quota(None, self.n_replicas())],
-            Level::LocalOne => vec![quota(Some(home), 1)],
-            Level::Two => vec![quota(None, 2)],
-            Level::Three => vec![quota(None, 3)],
-            Level::Any => vec![Quota { region: None, needed: 0, among: replicas }],
-        }
+        level.demands(&factors, home.into()).into_iter().map(quota).collect()
     }
 
     /// Returns the set of the reachable replicas nearest to the region `home`, as many as `quota` needs.

@@ -30,6 +30,7 @@
 mod analysis;
 mod chord;
 mod cluster;
+mod demand;
 mod departure;
 mod faults;
 mod level;
@@ -41,11 +42,13 @@ mod run;
 mod scenario;
 #[cfg(test)]
 mod tests;
+mod token_ring;
 mod topology;
 
 pub use analysis::{Outage, Overlap};
 pub use chord::Finger;
 pub use cluster::{Cluster, Handover, KeyRange, Placement, REPLICAS_PER_REGION_MAX, Replication, WalkStep};
+pub use demand::Demand;
 pub use departure::Departure;
 pub use faults::{FaultKind, Faults, Part};
 pub use level::{
@@ -56,4 +59,5 @@ pub use protocol::{TIMEOUT, WRITE_DELAY};
 pub use requirement::{Failure, NODE_CAPACITY_GB, Requirement};
 pub use run::{Hop, RequestRecord, Status, StoreRun, StoredWrite};
 pub use scenario::{Change, EVENTS_MAX, Epoch, KEYS_MAX, Key, N_BATCHES, Scenario};
+pub use token_ring::{RingArc, Token, TokenRing, Visit};
 pub use topology::{NewNode, Node, Positions, REGIONS_MAX, Topology, ZONES_MAX, node_name, nodes_max, set_of};

@@ -26,8 +26,8 @@
       // The system's theme it is.
     }
   }
-  // The prerendered page is not the one that a link to a lecturer's own material opens.
-  if (/[?&]edit=|(#|%23)(story|deck|course)(=|%3D)/i.test(location.href)) root.own = "";
+  // The prerendered page is not the one that a link to a lecturer's own material, or to an exercise, opens.
+  if (/[?&]edit=|\/solve\/[a-z-]+\/\?|(#|%23)(story|deck|course)(=|%3D)/i.test(location.href)) root.own = "";
   if (/^(light|dark|projector)$/.test(theme)) root.theme = theme;
   // If this small file was slow to arrive, the fonts would delay the app. boot.js loads them afterwards.
   // On a 404 page, this file can arrive after the app has started.

@@ -109,6 +109,9 @@ impl Chunk {
             Route::Lab(lab) => Chunk::Lab(lab.id),
             Route::Study => Chunk::Daily,
             Route::Cards | Route::TopicCards(_) | Route::InterviewPrep => Chunk::Studying,
+            Route::Sheet(sheet) if sheet.lab == "availability" => Chunk::DiagramSheets,
+            Route::Sheet(sheet) if matches!(sheet.lab, "history" | "clocks") => Chunk::TimelineSheets,
+            Route::Solve | Route::Sheet(_) => Chunk::Solve,
             Route::Quiz => Chunk::Quiz,
             Route::Exam | Route::Practice => Chunk::Assessment,
             Route::CapacityCalculator => Chunk::CapacityCalculator,
@@ -130,6 +133,9 @@ impl Chunk {
             Chunk::Home => vec![PAGE_STYLES, "home"],
             Chunk::Studying | Chunk::Daily | Chunk::Assessment => vec![PAGE_STYLES, "studying"],
             Chunk::Catalogue | Chunk::Quiz | Chunk::Teaching => vec![PAGE_STYLES, self.name()],
+            Chunk::Solve => vec![PAGE_STYLES, "solving"],
+            Chunk::DiagramSheets => vec![PAGE_STYLES, "availability", "solving"],
+            Chunk::TimelineSheets => vec![PAGE_STYLES, "history", "clocks", "solving"],
             _ => vec![PAGE_STYLES],
         }
     }

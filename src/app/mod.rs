@@ -259,7 +259,7 @@ fn use_history(router: Router) {
     });
 }
 
-/// Renders the site header. On a phone it is one row, and the theme picker is behind a menu button.
+/// Renders the site header. On a phone it is one row, and Teach and the theme picker are behind a menu button.
 ///
 /// `menu_opened_at` is the navigation during which the menu was opened, so the next one closes it.
 fn header(site: &Site, menu_opened_at: UseStateHandle<Option<u32>>) -> Html {
@@ -273,14 +273,22 @@ fn header(site: &Site, menu_opened_at: UseStateHandle<Option<u32>>) -> Html {
                 { crate::ui::brand::logo() }
                 <span>{ "Faultline" }</span>
             </Link>
-            <nav aria-label="Main">{ for Route::MAIN.map(nav_link) }</nav>
+            <nav aria-label="Main">{ for Route::MAIN.map(main_link) }</nav>
             <button type="button" class="more" aria-label="Menu" aria-expanded={expanded} {onclick}>
                 { icon(icon::MENU) }
             </button>
             // Keyed, because a lab's menu may have changed the theme.
-            <div class="site-tools"><ThemePicker key={navigation_id} /></div>
+            <div class="site-tools">
+                <Link to={Route::Teachers} class="in-menu" is_nav=true>{ Route::Teachers.title() }</Link>
+                <><ThemePicker key={navigation_id} /></>
+            </div>
         </header>
     }
+}
+
+fn main_link(route: Route) -> Html {
+    let class = if route == Route::Teachers { "moves-to-menu" } else { "" };
+    html! { <Link to={route.clone()} {class} is_nav=true>{ route.title() }</Link> }
 }
 
 fn nav_link(route: Route) -> Html {

@@ -62,7 +62,7 @@ pub fn text_bundles(route: &Route) -> Vec<TextBundle> {
         Route::Home | Route::Lab(_) | Route::NotFound(_) => Vec::new(),
         Route::Progress | Route::Exam | Route::Practice | Route::Deck | Route::CapacityCalculator => Vec::new(),
         Route::Labs | Route::Course | Route::CardExport | Route::ProtocolEditor | Route::Play => Vec::new(),
-        Route::Quiz | Route::OwnCourse | Route::Accessibility => Vec::new(),
+        Route::Solve | Route::Sheet(_) | Route::Quiz | Route::OwnCourse | Route::Accessibility => Vec::new(),
         Route::Teachers | Route::ClassResults | Route::EmbedBuilder | Route::Embedding => Vec::new(),
         Route::Topic(topic) => vec![TextBundle::Concept(topic)],
         Route::TopicCards(topic) => vec![TextBundle::Cards(topic)],
@@ -102,9 +102,11 @@ async fn prefetch(route: Route) {
     }
 }
 
-/// Returns the routes likely to be opened next: the topic's lesson, labs and cards.
+/// Returns the routes likely to be opened next: a list's sheets, a sheet's lab, or the topic's lesson, labs and cards.
 fn likely_next(route: &Route) -> Vec<Route> {
     let topic = match route {
+        Route::Solve => return content::SHEETS.iter().map(Route::Sheet).collect(),
+        Route::Sheet(sheet) => return vec![Route::lab(sheet.lab)],
         Route::Topic(topic) | Route::TopicCards(topic) => Some(*topic),
         Route::Lab(lab) => content::topic_of_lab(lab.id),
         Route::Home | Route::Labs => content::topic_of_lab(content::rows::QUORUM.id),

@@ -7,6 +7,7 @@ mod bundles;
 mod card_tiers;
 mod exercises;
 mod files;
+mod sheets;
 mod user_topics;
 
 use std::cell::Cell;
@@ -28,6 +29,7 @@ pub use self::bundles::{Feedback, TextBundle, card, feedback_for, misconception_
 pub use self::card_tiers::{essential_cards, extra_cards, is_in_edition};
 pub use self::exercises::{OwnStory, exercises, loaded_exercises, register_exercises};
 pub use self::files::text_files;
+pub use self::sheets::{SHEETS, Sheet, sheet};
 use self::user_topics::USER_TOPICS;
 pub use self::user_topics::{UserTopic, is_user_topic, register_user_topics};
 

@@ -9,7 +9,7 @@
 //! - [`guide`], [`frame`]: the story and the challenges, and the page into which a lab puts its parts
 //! - [`sections`], [`run_pages`]: parts of tabs, and the pages of labs that play a run without the simulator
 //! - [`why`]: the pause at an anomaly, its causes, and the changes that would have prevented it
-//! - [`problem`]: exam problems and their working
+//! - [`problem`], [`solve`]: exam problems and their working, and what the solvers of exercises share
 //! - [`clip`], [`descriptor`]: a lab's interfaces to cards and to the app
 //! - [`sim`]: finite scenarios, for the labs that run the simulator
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
@@ -34,4 +34,5 @@ pub mod run_pages;
 pub mod sections;
 pub mod settings;
 pub mod sim;
+pub mod solve;
 pub mod why;

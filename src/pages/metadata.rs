@@ -2,6 +2,7 @@
 
 use crate::content;
 use crate::platform::route::Route;
+use crate::study::solve::catalogue;
 
 /// Returns what follows a lab's title where it could be mistaken for the title of its lesson.
 pub fn lab_suffix(lab: &content::Lab) -> &'static str {
@@ -15,6 +16,8 @@ impl Route {
             Route::Home => "Faultline: a playground for reliable distributed systems".to_owned(),
             Route::Labs => "Labs".to_owned(),
             Route::Course => "Course".to_owned(),
+            Route::Solve => "Solve".to_owned(),
+            Route::Sheet(sheet) => sheet.title.to_owned(),
             Route::Quiz => "Quiz".to_owned(),
             Route::Topic(topic) => topic.title.to_owned(),
             Route::Lab(lab) => lab.title.to_owned(),
@@ -48,6 +51,7 @@ impl Route {
         match self {
             Route::Home => self.title(),
             Route::Lab(lab) => format!("{}{} · Faultline", lab.title, lab_suffix(lab)),
+            Route::Sheet(sheet) => format!("Solve: {} · Faultline", sheet.title),
             _ => format!("{} · Faultline", self.title()),
         }
     }
@@ -58,6 +62,10 @@ impl Route {
             Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),
             Route::Labs => "Small distributed systems to break: quorums, CAP, Raft, sharding and more.".to_owned(),
             Route::Course => "Every topic in order: play the story, read the lesson, then answer the cards.".to_owned(),
+            Route::Solve => "Enter your own exercise or homework, and get the answer with its working.".to_owned(),
+            Route::Sheet(sheet) => {
+                format!("{} Enter your own exercise, and read the working.", catalogue::kind(sheet.id).question)
+            }
             Route::Quiz => "Revise the topics you choose with flashcards, problems or an exam. Your settings and backups are here too.".to_owned(),
             Route::Topic(topic) => content::outline(topic).summary.to_owned(),
             Route::Lab(lab) => lab.question.to_owned(),

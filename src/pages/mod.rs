@@ -13,6 +13,7 @@ mod not_found;
 pub mod omitted;
 mod quiz;
 mod search;
+mod solve;
 pub mod teach;
 mod write;
 
@@ -20,6 +21,7 @@ use yew::prelude::*;
 
 use self::teach::work_backup::WorkBackupReminder;
 use crate::content::TextBundle;
+use crate::labs::exercises;
 use crate::platform::route::Route;
 use crate::study::progress::{ProgressProvider, StorageBanner};
 use crate::ui::storage_warning::storage_warnings;
@@ -86,6 +88,24 @@ pub fn assessment_page(route: &Route) -> Option<Html> {
         _ => return None,
     };
     Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}>{ page }</ProgressProvider> })
+}
+
+/// Renders the list of Solve, or one of the sheets that draw their own pictures.
+pub fn solve_page(route: &Route) -> Option<Html> {
+    match route {
+        Route::Solve => Some(html! { <solve::SolvePage /> }),
+        _ => solve::sheet_page(route, exercises::OTHERS),
+    }
+}
+
+/// Renders a sheet about availability or reliability.
+pub fn diagram_sheet_page(route: &Route) -> Option<Html> {
+    solve::sheet_page(route, exercises::OF_DIAGRAMS)
+}
+
+/// Renders the sheet about a history, or the one about clocks.
+pub fn timeline_sheet_page(route: &Route) -> Option<Html> {
+    solve::sheet_page(route, exercises::OF_TIMELINES)
 }
 
 /// Renders the capacity calculator.

@@ -3,7 +3,7 @@
 //! Every route has its own HTML file, so that deep links work on any static host and under any base path. Paths are
 //! relative to the site root and end in a slash.
 
-use crate::content::{self, Lab, Topic};
+use crate::content::{self, Lab, Sheet, Topic};
 use crate::platform::query;
 
 /// The query key and the file name through which `faultline play` passes a run to [`Route::Play`].
@@ -32,6 +32,10 @@ pub enum Route {
     Labs,
     /// All topics as one numbered path.
     Course,
+    /// The list of the kinds of exercise that can be solved.
+    Solve,
+    /// The sheet for one of them.
+    Sheet(&'static Sheet),
     /// The overview of the quiz cards.
     Quiz,
     Topic(&'static Topic),
@@ -82,7 +86,8 @@ pub enum Route {
 
 impl Route {
     /// The pages that the site's header and a lab's menu link to.
-    pub const MAIN: [Route; 5] = [Route::Labs, Route::Course, Route::Quiz, Route::Teachers, Route::Search];
+    pub const MAIN: [Route; 6] =
+        [Route::Labs, Route::Course, Route::Solve, Route::Quiz, Route::Teachers, Route::Search];
 
     /// Returns the path relative to the site root. It is empty for the home page, and otherwise ends in a slash.
     pub fn path(&self) -> String {
@@ -90,6 +95,8 @@ impl Route {
             Route::Home => String::new(),
             Route::Labs => "labs/".to_owned(),
             Route::Course => "course/".to_owned(),
+            Route::Solve => "solve/".to_owned(),
+            Route::Sheet(sheet) => format!("solve/{}/", sheet.id),
             Route::Quiz => "quiz/".to_owned(),
             Route::Topic(topic) => format!("topics/{}/", topic.id),
             Route::Lab(lab) => format!("labs/{}/", lab.id),
@@ -127,6 +134,8 @@ impl Route {
             [""] => Some(Route::Home),
             ["labs"] => Some(Route::Labs),
             ["course"] => Some(Route::Course),
+            ["solve"] => Some(Route::Solve),
+            ["solve", id] => content::sheet(id).map(Route::Sheet),
             ["quiz"] => Some(Route::Quiz),
             ["topics", id] => published_topic(id).map(Route::Topic),
             ["labs", id] => content::lab(id).map(Route::Lab),
@@ -162,6 +171,7 @@ impl Route {
             Route::Home,
             Route::Labs,
             Route::Course,
+            Route::Solve,
             Route::Quiz,
             Route::Study,
             Route::Cards,
@@ -189,6 +199,7 @@ impl Route {
             routes.push(Route::TopicCards(topic));
         }
         routes.extend(content::LABS.iter().map(Route::Lab));
+        routes.extend(content::SHEETS.iter().map(Route::Sheet));
         routes
     }
 

@@ -27,3 +27,4 @@ pub mod question;
 pub mod round;
 pub mod scheduler;
 pub mod shuffle;
+pub mod solve;

@@ -2,6 +2,7 @@
 
 pub mod brand;
 pub mod dialog;
+pub mod digits;
 pub mod evidence_link;
 pub mod format;
 pub mod icon;

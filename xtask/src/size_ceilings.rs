@@ -22,7 +22,7 @@ const CORE_ROUTES: [&str; 5] = ["labs/", "cards/", "quiz/", "study/", "tonight/"
 /// The first-load ceiling of all other pages.
 pub const DEFAULT_CEILING: u64 = 450_000;
 /// The ceiling of everything that the service worker precaches, excluding fonts.
-const PRECACHE_CEILING: u64 = 2_600_000;
+const PRECACHE_CEILING: u64 = 2_800_000;
 const FONTS_CEILING: u64 = 80_000;
 
 /// The script that embedding sites load.

@@ -20,6 +20,12 @@ chunk_table! {
         Daily: daily, pages::daily_page, precached: true;
         /// The Quiz page.
         Quiz: quiz, pages::quiz_page, precached: true;
+        /// The list of Solve, and the sheets that draw their own pictures.
+        Solve: solving, pages::solve_page, precached: true;
+        /// The sheets about availability and reliability.
+        DiagramSheets: solving_diagrams, pages::diagram_sheet_page, precached: true;
+        /// The sheets about histories and clocks.
+        TimelineSheets: solving_timelines, pages::timeline_sheet_page, precached: true;
         /// Exams and problems.
         Assessment: examining, pages::assessment_page, precached: false;
         /// The capacity calculator.
@@ -34,7 +40,7 @@ chunk_table! {
     // Lazy views without an owner: chunk name, and the page chunks that may load it.
     shared {
         definition: _, precached: true;
-        sharing: Chunk::Lab(_), precached: true;
+        sharing: Chunk::Lab(_) | Chunk::Solve | Chunk::DiagramSheets | Chunk::TimelineSheets, precached: true;
         own_material: Chunk::Lab(_) | Chunk::Studying, precached: false;
         story_editor: Chunk::Lab(_), precached: false;
         presenter: Chunk::Lab(_), precached: true;

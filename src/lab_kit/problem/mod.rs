@@ -23,7 +23,7 @@ use super::page_state::{scene, scene_in_link};
 use super::problem_link::{BACK_KEY, KEY, THIS};
 use super::settings::setting::Config;
 use crate::platform::query::{Query, QueryParams, QueryWarning, key_of, truncate};
-pub use crate::study::problem::{Expected, Figure, Mistake, Part, Problem, SetQuestion, names};
+pub use crate::study::problem::{Expected, Figure, Mistake, Part, Problem, SetQuestion, mistakes, names};
 use crate::study::problem::{LETTERS, NUMBER_MAX};
 
 /// The query key of the student's answers so far.

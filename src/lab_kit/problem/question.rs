@@ -53,6 +53,7 @@ impl Question<'_> {
             _ if self.attempt.is_done => Html::default(),
             Expected::Probability(..) => field("such as 0.123456"),
             Expected::Time { unit, .. } | Expected::Count { unit, .. } => field(unit),
+            Expected::Amount { .. } | Expected::List(_) | Expected::Sets(_) => field(""),
             Expected::Set(set) => self.toggles(set),
             Expected::Choice { options, .. } => {
                 let option = |(nth, (text, _)): (usize, &(String, String))| {
@@ -150,5 +151,5 @@ impl Question<'_> {
 
 /// Renders a part's working.
 pub fn working(part: &Part) -> Html {
-    html! { <div class="worked">{ for part.working.iter().map(|line| html! { <p>{ line.view() }</p> }) }</div> }
+    html! { <div class="worked">{ for part.working.iter().map(|line| html! { <div>{ line.view() }</div> }) }</div> }
 }

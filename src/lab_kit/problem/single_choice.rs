@@ -15,7 +15,7 @@ pub struct SingleChoice<C> {
     /// Index into `choices`.
     pub correct: usize,
     /// Shown after the answer.
-    pub why: String,
+    pub working: Vec<Equation>,
     pub scene: C,
     /// The parts of the picture that the question is about, or `None` if the picture would give the answer away.
     pub marked: Option<Vec<usize>>,
@@ -35,8 +35,8 @@ impl<C: Config> SingleChoice<C> {
     /// Returns the question as a problem of one part, with its scene.
     pub fn into_problem(self, statement: &str, picture: fn(&Self, &Figure) -> Html) -> (C, Posed) {
         let options = self.choices.iter().map(|choice| (choice.clone(), String::new())).collect();
-        let working = Equation::new(self.why.clone(), String::new(), self.choices[self.correct].clone());
-        let part = Part::new(self.text.clone(), Expected::Choice { options, right: self.correct }, vec![working]);
+        let part =
+            Part::new(self.text.clone(), Expected::Choice { options, right: self.correct }, self.working.clone());
         let scene = self.scene.clone();
         let query = problem_link::scene_query(&scene);
         let problem = Problem {

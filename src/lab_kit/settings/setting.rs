@@ -125,8 +125,8 @@ pub trait SettingValue<C> {
     }
 }
 
-/// Non-generic, so that it is not duplicated for every `SettingValue` implementation.
-fn fallback_message(error: String, fallback: &str) -> String {
+/// Adds the value that is used instead to an error. Non-generic, so that it is not duplicated for every `SettingValue`.
+pub fn fallback_message(error: String, fallback: &str) -> String {
     if fallback.is_empty() { format!("{error}; ignored") } else { format!("{error}; used {fallback} instead") }
 }
 

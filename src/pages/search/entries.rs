@@ -1,4 +1,4 @@
-//! Lists what can be found: topics, labs, pages, terms, lesson sections, challenges, exercises and cards.
+//! Lists what can be found: topics, labs, pages, terms, Solve's unknowns, lesson sections, challenges, exercises and cards.
 
 use crate::content::{self, Lab, ListEntry, Passage, Place, Term, TextBundle, Texts, Topic, plain};
 use crate::pages::course::topic::section_query;
@@ -6,6 +6,7 @@ use crate::pages::quiz::cards;
 use crate::pages::write::exercises::{EXERCISES, WriteExercise};
 use crate::platform::query;
 use crate::platform::route::{Route, term_query};
+use crate::study::solve::catalogue::{self, FindEntry, KINDS};
 
 /// What an entry is. Equally good results are listed in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -14,6 +15,7 @@ pub enum Kind {
     Lab,
     Term,
     Page,
+    Solve,
     Lesson,
     Challenge,
     Exercise,
@@ -27,6 +29,7 @@ impl Kind {
             Kind::Lab => "Lab",
             Kind::Term => "Term",
             Kind::Page => "Page",
+            Kind::Solve => "Solve",
             Kind::Lesson => "Lesson",
             Kind::Challenge => "Challenge",
             Kind::Exercise => "Exercise",
@@ -72,10 +75,11 @@ pub fn entries() -> Vec<Entry> {
     let labs = content::LABS.iter().map(lab_entry);
     let terms = content::terms().iter().map(term_entry);
     let pages = Route::all().into_iter().filter_map(page_entry);
+    let unknowns = KINDS.iter().flat_map(|kind| kind.finds.iter().map(move |find| solve_entry(kind, find)));
     let passages = TextBundle::Search.texts().into_iter().flat_map(|texts| &texts.passages).filter_map(passage_entry);
     let exercises = EXERCISES.iter().map(exercise_entry);
     let cards = content::prompts().iter().filter_map(card_entry);
-    topics.chain(labs).chain(terms).chain(pages).chain(passages).chain(exercises).chain(cards).collect()
+    topics.chain(labs).chain(terms).chain(pages).chain(unknowns).chain(passages).chain(exercises).chain(cards).collect()
 }
 
 /// Returns the texts that one of the search bundle's lists has for `id`.
@@ -108,11 +112,28 @@ fn term_entry(term: &Term) -> Entry {
 
 fn page_entry(route: Route) -> Option<Entry> {
     let is_unlisted = matches!(route, Route::Home | Route::Search | Route::Myths | Route::Cards);
-    let is_of_other_kind = matches!(route, Route::Topic(_) | Route::TopicCards(_) | Route::Lab(_));
+    let is_of_other_kind = matches!(route, Route::Topic(_) | Route::TopicCards(_) | Route::Lab(_) | Route::Sheet(_));
     if is_unlisted || is_of_other_kind {
         return None;
     }
-    Some(Entry::new(Kind::Page, &route.title(), &route.description(), route))
+    let keywords = match route {
+        Route::Solve => "homework exercise solver calculator worked solution",
+        Route::CapacityCalculator => "capacity calculator",
+        _ => "",
+    };
+    Some(Entry { keywords: keywords.to_owned(), ..Entry::new(Kind::Page, &route.title(), &route.description(), route) })
+}
+
+fn solve_entry(kind: &catalogue::Kind, find: &FindEntry) -> Entry {
+    let sheet = kind.sheet();
+    // The words of the whole kind lead to its first unknown, so that one search does not list them all.
+    let is_first = find.id == kind.finds[0].id;
+    let keywords =
+        if is_first { format!("{} {} {}", find.words, kind.terms, kind.words) } else { find.words.to_owned() };
+
+    let title = format!("{}: {}", sheet.title, find.label);
+    let entry = Entry::new(Kind::Solve, &title, "Enter your own exercise, and read the working", Route::Sheet(sheet));
+    Entry { keywords, query: query::write(&[("find", find.id.to_owned())]), ..entry }
 }
 
 fn exercise_entry(exercise: &WriteExercise) -> Entry {

@@ -1,7 +1,7 @@
 //! The search index and its ranking. Results are the entries that match the most query words, with labs first.
 //!
 //! A query that is phrased as a question puts the card that asks it before them. Cards far outnumber everything
-//! else, so the best lab, term, section and challenge always follow the first result.
+//! else, so the best lab, term, section, challenge and sheet always follow the first result.
 
 use std::cmp::Reverse;
 
@@ -265,10 +265,10 @@ fn widen<'a>(mut exact: SearchResults<'a>, subject: SearchResults<'a>, is_asking
     exact
 }
 
-/// Moves the best lab, term, section and challenge up behind the first result.
+/// Moves the best lab, term, section, challenge and sheet up behind the first result.
 fn lead_with_each_kind(entries: &mut [&Entry]) {
     let mut n_leading = 1;
-    for kind in [Kind::Lab, Kind::Term, Kind::Lesson, Kind::Challenge] {
+    for kind in [Kind::Lab, Kind::Term, Kind::Lesson, Kind::Challenge, Kind::Solve] {
         if let Some(at) = entries.iter().position(|entry| entry.kind == kind).filter(|at| *at > 0) {
             entries[n_leading..=at].rotate_right(1);
             n_leading += 1;

@@ -1,9 +1,10 @@
 //! Searches of the whole course.
 
-use super::entries::Kind;
+use super::entries::{Entry, Kind};
 use super::index::Index;
 use crate::content;
 use crate::platform::route::Route;
+use crate::study::solve::catalogue;
 
 /// Describes a query's top result and any corrections.
 fn first(index: &Index, typed: &str) -> String {
@@ -49,6 +50,32 @@ fn lesson_headings_and_compounds_written_apart_are_found() {
     let index = Index::new();
     let finds = |typed, kind| index.find(typed).entries.iter().take(10).any(|entry| entry.kind == kind);
     assert!(finds("R+W>N", Kind::Lesson) && finds("hot spot", Kind::Card));
+}
+
+#[test]
+fn every_unknown_of_solve_is_found_by_its_label_and_by_each_of_its_words() {
+    let index = Index::new();
+    for kind in &catalogue::KINDS {
+        let is_found = |typed: &str, query: &str, n_results: usize| {
+            let is_wanted =
+                |entry: &&Entry| entry.route == Route::Sheet(kind.sheet()) && entry.query.starts_with(query);
+            index.find(typed).entries.iter().take(n_results).any(|entry| is_wanted(entry))
+        };
+        for word in kind.words.split(' ') {
+            assert!(is_found(&format!("{word} {}", kind.sheet().title), "", 10), "{}: {word}", kind.id);
+        }
+
+        for find in kind.finds {
+            let query = format!("find={}", find.id);
+            assert!(
+                is_found(&format!("{} {}", kind.sheet().title, find.label), &query, 5),
+                "{}: {}",
+                kind.id,
+                find.label
+            );
+            assert!(is_found(find.words, &query, 5), "{}: {}", kind.id, find.words);
+        }
+    }
 }
 
 #[test]

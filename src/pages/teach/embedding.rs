@@ -55,7 +55,7 @@ fn section(id: &'static str, platform: HostPlatform, example: &EmbedConfig, root
     html! {
         <section key={id}>
             <h2 {id}>{ platform.name() }</h2>
-            <ol>{ for platform.steps().iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }</ol>
+            <ol>{ for platform.steps(example).iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }</ol>
             { for platform.snippets(example, root).into_iter().map(text) }
         </section>
     }

@@ -51,6 +51,11 @@ pub enum NumberError {
 /// # Errors
 /// Fails if the text is not a number of this quantity, or could mean two different numbers.
 pub fn normalise(text: &str, quantity: Quantity, label: &str) -> Result<String, NumberError> {
+    let n_cells = text.split(['\n', '\r', '\t']).filter(|cell| cell.contains(|c: char| c.is_ascii_digit())).count();
+    if n_cells > 1 && quantity != Quantity::Custom {
+        return Err(NumberError::Ambiguous("A line break or a tab separates several numbers. Enter one.".to_owned()));
+    }
+
     let text: String = text.chars().map(to_ascii).collect();
     let text = text.trim();
     // A trailing separator is a number that is still being typed.

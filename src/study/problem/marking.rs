@@ -3,8 +3,9 @@
 //! A right first answer earns the mark. A wrong one gets its mistake named and one more try, except in a choice. Input
 //! that cannot be read, or is rounded too much, costs no try.
 
+use faultline_model::calendar::Calendar;
 use faultline_model::quorum_system::first;
-use faultline_model::tick::Tick;
+use faultline_model::tick::{Period, Tick};
 
 use super::{Expected, Mistake, names};
 use crate::content::Unit;
@@ -15,6 +16,8 @@ use crate::study::question::{Response, has_same_words};
 
 /// How far a time may be from the right one, and a probability p in proportion to min(p, 1 − p).
 const TOLERANCE: f64 = 0.01;
+/// Typed numbers are read to six decimals.
+const SMALLEST_READ: f64 = 1e-6;
 const ROUNDED: &str = "That is rounded too much to mark.";
 
 /// Allowances for floating-point error.
@@ -73,7 +76,7 @@ impl Expected {
         }
     }
 
-    /// Returns whether the answer is a number.
+    /// Returns whether the answer is typed, rather than picked.
     pub fn is_typed(&self) -> bool {
         !matches!(self, Expected::Choice { .. } | Expected::Set(_))
     }
@@ -85,16 +88,30 @@ impl Expected {
     pub fn readings(&self, text: &str) -> Result<Vec<f64>, String> {
         let text = without_working(text);
         // `8:45` and `2 hours` have their own units, whereas a bare number is in the unit of the question.
-        let has_unit = text.contains(|c: char| c == ':' || c.is_alphabetic() && !matches!(c, 'e' | 'E' | 'x'));
+        let has_unit =
+            |text: &str| text.contains(|c: char| c == ':' || c.is_alphabetic() && !matches!(c, 'e' | 'E' | 'x'));
         match self {
             Expected::Probability(..) => numbers(text, Unit::Percent, 1.0),
             Expected::Time { unit, .. } => {
                 let length = match *unit {
                     "h" => Tick::HOUR,
                     "ms" => Tick::MILLISECOND,
+                    "µs" => Tick(1),
+                    "s" => Tick::SECOND,
+                    "days" => Tick::DAY,
+                    "weeks" => Tick::WEEK,
+                    "months" => Calendar::ThirtyDays.length(Period::Month),
+                    "years" => Calendar::ThirtyDays.length(Period::Year),
                     _ => Tick::MINUTE,
                 };
-                numbers(text, if has_unit { Unit::Duration } else { Unit::Count }, length.0 as f64)
+                // A duration is read to the microsecond, which is too coarse for a fraction of a millisecond.
+                let text = text
+                    .trim()
+                    .strip_suffix(unit)
+                    .map(str::trim_end)
+                    .filter(|bare| *unit == "ms" && !has_unit(bare))
+                    .unwrap_or(text);
+                numbers(text, if has_unit(text) { Unit::Duration } else { Unit::Count }, length.0 as f64)
             }
             _ => numbers(text, Unit::Count, 1.0),
         }
@@ -163,6 +180,8 @@ pub fn judge(expected: &Expected, response: &Response) -> PartVerdict {
         (_, Response::Text(text)) if text.trim().is_empty() => {
             PartVerdict::Unmarked("Enter your answer first.".to_owned())
         }
+        (Expected::List(list), Response::Text(text)) => list.judge(text),
+        (Expected::Sets(list), Response::Text(text)) => list.judge(text),
         (_, Response::Text(text)) => judge_typed(expected, text).unwrap_or_else(|it| PartVerdict::Unmarked(it + ".")),
         _ => PartVerdict::Wrong(None),
     }
@@ -180,7 +199,9 @@ fn judge_typed(expected: &Expected, text: &str) -> Result<PartVerdict, String> {
         Expected::Probability(right, mistakes) => {
             compare(text, &values, right.up, mistakes, |p| TOLERANCE * p.min(1.0 - p))
         }
-        Expected::Time { right, mistakes, .. } => compare(text, &values, *right, mistakes, |time| TOLERANCE * time),
+        Expected::Time { right, mistakes, .. } | Expected::Amount { right, mistakes } => {
+            compare(text, &values, *right, mistakes, |amount| (TOLERANCE * amount).max(SMALLEST_READ))
+        }
         Expected::Count { right, mistakes, .. } => match compare(text, &values, f64::from(*right), mistakes, |_| 0.0) {
             PartVerdict::Wrong(None) | PartVerdict::Unmarked(_) if values.iter().all(|value| value.fract() != 0.0) => {
                 PartVerdict::Unmarked("The answer is a whole number.".to_owned())
@@ -188,7 +209,7 @@ fn judge_typed(expected: &Expected, text: &str) -> Result<PartVerdict, String> {
             PartVerdict::Unmarked(_) => PartVerdict::Wrong(None),
             verdict => verdict,
         },
-        Expected::Choice { .. } | Expected::Set(_) => PartVerdict::Wrong(None),
+        Expected::Choice { .. } | Expected::Set(_) | Expected::List(_) | Expected::Sets(_) => PartVerdict::Wrong(None),
     })
 }
 

@@ -1,8 +1,9 @@
 //! Problems in up to four parts, each with its answer and its working. Labs set them, and exams ask them too.
 //!
-//! `kinds` lists what the labs set, [`marking`] judges an answer, and [`results`] says what to practise next.
+//! `kinds` lists what the labs set, [`marking`] judges an answer, [`lists`] one with several items, and [`results`] says what to practise next.
 
 mod kinds;
+pub mod lists;
 pub mod marking;
 pub mod results;
 
@@ -13,6 +14,7 @@ use faultline_model::quorum_system::members;
 use yew::{Callback, Html};
 
 pub use self::kinds::{KINDS, NUMBER_MAX, ProblemKind, any_number, next_number};
+use self::lists::{ItemList, SetList};
 use crate::ui::format::join_words;
 
 /// The letters of the parts.
@@ -42,10 +44,15 @@ pub struct Part {
 /// A wrong number, and the sentence that says how it comes about.
 pub type Mistake = (f64, String);
 
+/// Turns wrong numbers with their sentences into mistakes.
+pub fn mistakes<const N: usize>(list: [(f64, &str); N]) -> Vec<Mistake> {
+    list.map(|(value, text)| (value, text.to_owned())).into()
+}
+
 /// The kind of a part's answer, the right one, and the usual mistakes.
 pub enum Expected {
     Probability(Probability, Vec<Mistake>),
-    /// A time in `unit`, which is `h`, `min` or `ms`.
+    /// A time in `unit`, which is the symbol of a unit from `µs` to `years`.
     Time {
         right: f64,
         unit: &'static str,
@@ -57,12 +64,19 @@ pub enum Expected {
         unit: &'static str,
         mistakes: Vec<Mistake>,
     },
+    /// A number that need not be whole.
+    Amount {
+        right: f64,
+        mistakes: Vec<Mistake>,
+    },
     /// Each option with the reason why it is wrong, which may be empty.
     Choice {
         options: Vec<(String, String)>,
         right: usize,
     },
     Set(SetQuestion),
+    List(ItemList),
+    Sets(SetList),
 }
 
 /// A question that is answered by pressing servers or components. A set is a bitmask over `options`.
@@ -93,24 +107,64 @@ pub struct Figure {
     pub is_narrow: bool,
 }
 
-/// A calculation in words and numbers.
-#[derive(Debug, Clone, PartialEq)]
+/// One step of a working. In all its texts, exponents are written `e^(−x)` and subscripts `A_(web)`.
+#[derive(Debug, Clone, PartialEq, Default)]
 pub struct Equation {
     pub title: String,
-    /// Exponents are written `e^(−x)`. Empty if there is nothing to calculate.
+    /// The formula in symbols or in words. It may be empty.
+    pub rule: String,
+    /// Rows of cases, each of which starts with its name. There may be none.
+    pub table: Vec<Vec<String>>,
+    /// The formula in numbers. Empty if there is nothing to calculate.
     pub formula: String,
+    /// Whether the result is concluded from the formula, rather than equal to it.
+    pub is_conclusion: bool,
     pub result: String,
 }
 
 impl Equation {
     /// Creates an equation, leaving out a formula that only repeats the result.
     pub fn new(title: String, formula: String, result: String) -> Equation {
-        Equation { title, formula: if formula == result { String::new() } else { formula }, result }
+        let formula = if formula == result { String::new() } else { formula };
+        Equation { title, formula, result, ..Equation::default() }
     }
 
-    /// Returns what stands before the result: the formula and an equals sign, or nothing.
+    /// Creates a step that gives a rule and then applies it.
+    pub fn by_rule(
+        title: impl Into<String>,
+        rule: impl Into<String>,
+        formula: String,
+        result: impl ToString,
+    ) -> Equation {
+        Equation::new(title.into(), formula, result.to_string()).with_rule(rule)
+    }
+
+    /// Creates a step that gives a rule, compares numbers by it, and draws a conclusion.
+    pub fn concluding(
+        title: impl Into<String>,
+        rule: impl Into<String>,
+        reason: String,
+        result: impl ToString,
+    ) -> Equation {
+        Equation { is_conclusion: true, ..Equation::by_rule(title, rule, reason, result) }
+    }
+
+    /// Creates a step that applies a rule to several cases.
+    pub fn tabulated(title: impl Into<String>, rule: impl Into<String>, table: Vec<Vec<String>>) -> Equation {
+        Equation { title: title.into(), rule: rule.into(), table, ..Equation::default() }
+    }
+
+    pub fn with_rule(self, rule: impl Into<String>) -> Equation {
+        Equation { rule: rule.into(), ..self }
+    }
+
+    /// Returns what stands before the result: the formula and an equals sign or "so", or nothing.
     pub fn left_side(&self) -> String {
-        if self.formula.is_empty() { String::new() } else { format!("{} = ", self.formula) }
+        match (self.formula.as_str(), self.is_conclusion) {
+            ("", _) => String::new(),
+            (formula, true) => format!("{formula}, so "),
+            (formula, false) => format!("{formula} = "),
+        }
     }
 }
 

@@ -60,6 +60,18 @@ pub fn with_terms(text: &str) -> Html {
     html! { <>{ for split_terms(text).map(piece) }</> }
 }
 
+/// Returns a text of [`with_terms`] with only the words of each term.
+pub fn without_terms(text: &str) -> String {
+    let mut plain = String::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once("](term:") {
+        let (opening, words) = before.rsplit_once('[').unwrap_or((before, ""));
+        plain.extend([opening, words]);
+        rest = after.split_once(')').map_or("", |(_, rest)| rest);
+    }
+    plain + rest
+}
+
 /// Like [`with_terms`], and sets the text between asterisks in bold. Not for users' text.
 pub fn with_emphasis(text: &str) -> Html {
     let piece = |(nth, piece): (usize, &str)| match nth % 2 {

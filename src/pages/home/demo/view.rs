@@ -92,6 +92,9 @@ pub fn HomeDemo() -> Html {
             <p class="pitch">
                 { "Faultline is a playground for distributed systems. " }
                 <span>{ "Break a small one, watch what happens, and find out why." }</span>
+                <span class="to-solve">
+                    { " Have an exercise? " }<Link to={Route::Solve}>{ "Solve it step by step" }</Link>
+                </span>
             </p>
         </section>
     }

@@ -113,6 +113,7 @@ pub fn part_controls(
             field(if *unit == "ms" { Unit::Ms } else { Unit::Duration }, hint)
         }
         Expected::Count { .. } => field(Unit::Count, "Write a whole number.".to_owned()),
+        Expected::Amount { .. } | Expected::List(_) | Expected::Sets(_) => field(Unit::Count, String::new()),
         Expected::Choice { options, .. } => choices(options, response, on_change),
         Expected::Set(question) => toggles(question, response, on_change),
     }

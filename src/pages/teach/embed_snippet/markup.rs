@@ -34,6 +34,8 @@ fn attributes(config: &EmbedConfig) -> String {
         EmbedContent::Card { .. } if config.route() == Route::Cards => {}
         EmbedContent::Card { topic, .. } => pairs.push(("topic", topic.id.to_owned())),
         EmbedContent::Task { challenge, .. } => pairs.push(("write", challenge.clone())),
+        // A sheet is embedded as an iframe.
+        EmbedContent::Sheet { .. } => {}
     }
 
     pairs.extend(config.story.as_ref().map(|story| (attachment::STORY, story.link.clone())));
@@ -87,7 +89,7 @@ fn url(config: &EmbedConfig, root: &str, query: &str) -> String {
 
 /// Returns the URL for the `src` of an iframe of fixed height.
 pub fn iframe_url(config: &EmbedConfig, root: &str) -> String {
-    let fit = if matches!(config.content, EmbedContent::Task { .. }) {
+    let fit = if matches!(config.content, EmbedContent::Task { .. } | EmbedContent::Sheet { .. }) {
         String::new()
     } else {
         format!("&fit={}", config.height)
@@ -106,6 +108,7 @@ pub fn title(config: &EmbedConfig) -> String {
         return story.title.clone();
     }
     match &config.content {
+        EmbedContent::Sheet { sheet, .. } => format!("Solve: {}", sheet.title),
         EmbedContent::Task { .. } => "A programming task".to_owned(),
         EmbedContent::Card { .. } if config.route() == Route::Cards => "Quiz cards".to_owned(),
         EmbedContent::Lab { lab, .. } => format!("{}: {}", lab.title, lab.question),

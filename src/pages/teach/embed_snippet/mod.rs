@@ -13,9 +13,9 @@ pub mod platforms;
 
 use std::rc::Rc;
 
-use crate::content::{self, Lab, OwnStory, Topic};
+use crate::content::{self, Lab, OwnStory, Sheet, Topic};
 use crate::labs::{self, EmbedOption};
-use crate::platform::query::{self, QueryParams, QueryWarning};
+use crate::platform::query::{self, Query, QueryParams, QueryWarning, key_of};
 use crate::platform::query_values::{Choices, choice_name, take_choice};
 use crate::platform::route::{CHOSEN_KEY, Route};
 use crate::platform::share_request::ShareRequest;
@@ -84,6 +84,11 @@ pub enum EmbedContent {
         challenge: String,
         /// What the lecturer has changed in it, decoded.
         changes: Vec<(String, String)>,
+    },
+    Sheet {
+        sheet: &'static Sheet,
+        /// The exercise's query parameters, decoded.
+        givens: Vec<(String, String)>,
     },
 }
 
@@ -177,7 +182,7 @@ impl EmbedConfig {
     pub fn lab(&self) -> Option<&'static Lab> {
         match self.content {
             EmbedContent::Lab { lab, .. } => Some(lab),
-            EmbedContent::Card { .. } | EmbedContent::Task { .. } => None,
+            EmbedContent::Card { .. } | EmbedContent::Task { .. } | EmbedContent::Sheet { .. } => None,
         }
     }
 
@@ -248,8 +253,8 @@ impl EmbedConfig {
                 pairs.push(("lab", lab.id.to_owned()));
                 pairs.extend(scenario.iter().map(|(key, value)| (key.as_str(), value.clone())));
             }
-            // The address `embed/` has no form for a task.
-            EmbedContent::Task { .. } => {}
+            // The address `embed/` has no form for a task or a sheet.
+            EmbedContent::Task { .. } | EmbedContent::Sheet { .. } => {}
         }
 
         // An option that has its default is empty, and is left out.
@@ -275,7 +280,7 @@ impl EmbedConfig {
 
     fn default_height(&self) -> u32 {
         match self.content {
-            EmbedContent::Lab { .. } => HEIGHT_DEFAULT,
+            EmbedContent::Lab { .. } | EmbedContent::Sheet { .. } => HEIGHT_DEFAULT,
             EmbedContent::Card { .. } => CARD_HEIGHT,
             EmbedContent::Task { .. } => TASK_HEIGHT,
         }
@@ -291,6 +296,7 @@ impl EmbedConfig {
         match &self.content {
             EmbedContent::Lab { scenario, preset, .. } if preset.is_empty() => scenario,
             EmbedContent::Task { changes, .. } => changes,
+            EmbedContent::Sheet { givens, .. } => givens,
             _ => &[],
         }
     }
@@ -303,6 +309,7 @@ impl EmbedConfig {
             EmbedContent::Card { .. } if matches!(self.card_set, CardSet::Chosen(_)) => Route::Cards,
             EmbedContent::Card { topic, .. } => Route::TopicCards(topic),
             EmbedContent::Task { .. } => Route::ProtocolEditor,
+            EmbedContent::Sheet { sheet, .. } => Route::Sheet(sheet),
         }
     }
 
@@ -337,6 +344,7 @@ impl EmbedConfig {
                 CardSet::Chosen(ids) => (CHOSEN_KEY, ids.as_str()),
             },
             EmbedContent::Task { challenge, .. } => ("c", challenge.as_str()),
+            EmbedContent::Sheet { .. } => return None.into_iter(),
         };
         Some(named).filter(|(_, value)| !value.is_empty()).into_iter()
     }
@@ -365,6 +373,10 @@ impl EmbedConfig {
                 let keys: Vec<&str> = lab_keys(lab.id).collect();
                 let scenario = if challenge.is_empty() { params.take_all(&keys) } else { challenge };
                 Self::new(EmbedContent::Lab { lab, preset: String::new(), scenario })
+            }
+            Route::Sheet(sheet) => {
+                let keys: Vec<&str> = Query::new(query).pairs().map(key_of).collect();
+                Self::new(EmbedContent::Sheet { sheet, givens: params.take_all(&keys) })
             }
             Route::ProtocolEditor => {
                 let challenge = params.take_text("c").unwrap_or_default();

@@ -3,7 +3,7 @@
 //! The Share dialogue and the embedding guide both use these, so any embed can be generated for any platform.
 
 use super::markup::{element, escape_html, escape_markdown, iframe, iframe_url, link_url, markdown, script, title};
-use super::{CARD_HEIGHT, EmbedConfig};
+use super::{CARD_HEIGHT, EmbedConfig, EmbedContent};
 use crate::platform::query_values::Choices;
 
 /// An LMS or site generator that hosts the embed.
@@ -78,8 +78,18 @@ impl HostPlatform {
         EmbedConfig { height: config.height.min(height_max), ..config.clone() }
     }
 
+    /// Returns whether the platform would use the element, which cannot show a sheet of Solve.
+    fn needs_iframe_instead(self, config: &EmbedConfig) -> bool {
+        let uses_element =
+            matches!(self, HostPlatform::Html | HostPlatform::MkDocs | HostPlatform::MdBook | HostPlatform::Docusaurus);
+        uses_element && matches!(config.content, EmbedContent::Sheet { .. })
+    }
+
     /// Returns step-by-step instructions for using the snippets.
-    pub fn steps(self) -> &'static [&'static str] {
+    pub fn steps(self, config: &EmbedConfig) -> &'static [&'static str] {
+        if self.needs_iframe_instead(config) {
+            return &["Paste the iframe into your page, with an empty line before and after it."];
+        }
         match self {
             HostPlatform::Html => &[
                 "Paste the element where you want the lab. A page needs the script only once, however many labs it has.",
@@ -137,6 +147,9 @@ impl HostPlatform {
         let frame = || iframe(config, root);
         let url = || format!("{}\n", iframe_url(config, root));
 
+        if self.needs_iframe_instead(config) {
+            return vec![snippet("iframe", frame())];
+        }
         match self {
             HostPlatform::Html => vec![snippet("element", element(config, root)), snippet("iframe", frame())],
             HostPlatform::Moodle => vec![snippet("iframe", frame()), snippet("address", url())],
@@ -290,7 +303,7 @@ mod tests {
     fn every_platform_has_steps_and_snippets() {
         for (_, platform) in PLATFORMS {
             let texts = platform.snippets(&EmbedConfig::default(), ROOT);
-            assert!(!platform.steps().is_empty() && !texts.is_empty(), "{platform:?}");
+            assert!(!platform.steps(&EmbedConfig::default()).is_empty() && !texts.is_empty(), "{platform:?}");
             for Snippet { name, text } in texts {
                 assert!(text.ends_with('\n') && !text.contains("\n\n"), "{platform:?}, {name}");
             }

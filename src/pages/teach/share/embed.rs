@@ -60,7 +60,7 @@ pub fn embed(
     let builder_fields =
         builder.map(|builder| html! { <>{ query_warnings(&builder.warnings) }{ lab_choice(&config, &change) }</> });
     let snippets = platform.snippets(&config, &root).into_iter().chain(oembed(site, &config));
-    let steps = platform.steps().iter().map(|step| html! { <li key={*step}>{ *step }</li> });
+    let steps = platform.steps(&config).iter().map(|step| html! { <li key={*step}>{ *step }</li> });
     let form = html! {
         <>
             { for builder_fields }

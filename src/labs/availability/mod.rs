@@ -5,12 +5,14 @@
 //!   `report`
 //! - `picture` draws the `sheet`: the `scene` with its `diagram`, and the `year_strip`
 //! - `view` is the page, with its `controls` and the state of `editing`. Its `rest` lists what loads later
-//! - `tabs` has the theory, the results and the sections of Working, and `problems` sets exam problems
+//! - `tabs` has the theory and the results, `solve` the sheets of Solve and the Working tab, and `problems` sets exam
+//!   problems
 
 mod picture;
 mod problems;
 mod run;
 mod settings;
+pub mod solve;
 mod strings;
 mod tabs;
 mod view;

@@ -1,8 +1,8 @@
 //! UI strings of the availability lab.
 
-use faultline_model::block_diagram::{Block, DiagramError, Name, NotationError, NotationErrorKind, Rating, Spec};
+use faultline_model::block_diagram::{Block, Name, Rating, Spec};
 use faultline_model::calendar::Calendar;
-use faultline_model::maths::availability::{ComponentResult, Evaluation, ReplicasNeeded};
+use faultline_model::maths::availability::{ComponentResult, Evaluation};
 use faultline_model::maths::confidence::Interval;
 use faultline_model::maths::mtbf::at_repair_time;
 use faultline_model::maths::outages::{OutageTimeline, Simulation};
@@ -14,10 +14,10 @@ use super::run::crashes::{instance_ids, is_single_point_of_failure, survives};
 use super::run::working;
 use super::run::working::Dependence;
 use super::run::{AvailabilityRun, MissionRun, reference_component};
-use super::settings::digits::{in_hours, precise_percent};
 use super::settings::input_mode::InputMode;
 use super::settings::{AvailabilityConfig, Panel};
 use crate::lab_kit::goals::ConditionText;
+use crate::ui::digits::{in_hours, precise_percent};
 use crate::ui::format::{self, fixed, join_words, pluralise, significant};
 
 pub const SIDE_PANEL: &str = "Beside the diagram";
@@ -120,6 +120,7 @@ fn name_with_rating(config: &AvailabilityConfig, name: &Name) -> String {
 fn entered_spec<'a>(config: &'a AvailabilityConfig, name: &Name) -> Option<&'a Spec> {
     match config.diagram.rating(name)? {
         Rating::Spec(spec) if config.mission.is_none() || config.life(name).mttf().is_none() => Some(spec),
+        Rating::Fails { .. } => config.diagram.spec(name),
         _ => None,
     }
 }
@@ -251,28 +252,6 @@ pub fn agreement(exact: Probability, simulation: &Simulation) -> &'static str {
         }
         Interval::NoOutageSeen { .. } => "Outages are too rare for a simulation. Trust the formula.",
         Interval::OneYearOnly => "",
-    }
-}
-
-/// Formats the replica calculator's answer.
-pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &AvailabilityConfig) -> String {
-    let target = config.target_or_default();
-    let name = component_label(name);
-    match needed {
-        ReplicasNeeded::Enough(n) if n == k => {
-            format!("The {name} stage alone reaches {target}\u{a0}% without redundancy: {k} of {n}.")
-        }
-        ReplicasNeeded::Enough(n) => {
-            format!("For the {name} stage alone, {target}\u{a0}% needs {n} replicas, of which {k} must be up.")
-        }
-        ReplicasNeeded::Never { ceiling } => format!(
-            "No number of replicas reaches {target}\u{a0}%. With β = {}\u{a0}%, common causes alone limit the availability to {}.",
-            config.beta,
-            format::probability(ceiling)
-        ),
-        ReplicasNeeded::TooMany => {
-            format!("Even 64 replicas of {name} do not reach {target}\u{a0}%.")
-        }
     }
 }
 
@@ -550,7 +529,9 @@ pub fn mission_caption(config: &AvailabilityConfig, mission: &MissionRun, select
 /// Says how an open panel works together with the picture.
 pub fn panel_caption(panel: Panel) -> &'static str {
     match panel {
-        Panel::Working => "Point at a step, or press it, to see its part of the diagram.",
+        Panel::Replicas => "Press a component to count its replicas.",
+        Panel::Mttf | Panel::Time | Panel::Fleet => "The working is about the diagram as it is drawn.",
+        Panel::Working | Panel::Downtime => "Point at a step, or press it, to see its part of the diagram.",
         Panel::Cuts => "Press a component to crash it. The system is down once a whole [cut set](term:cut-set) is.",
         Panel::Solve => "Press a component to solve for it.",
     }
@@ -756,24 +737,13 @@ pub fn same_as(config: &AvailabilityConfig, name: &Name, spec: &Spec) -> String 
 }
 
 /// Formats a notation error with its position.
-pub fn notation_error(at: usize, error: &NotationError) -> String {
-    format!("Character {}: {}. The picture shows the last valid diagram.", at + 1, notation_problem(error))
-}
-
-/// Describes a notation error. For too many replicas, it names the way to a large fleet.
-pub fn notation_problem(error: &NotationError) -> String {
-    match error.kind {
-        NotationErrorKind::Diagram(DiagramError::TooManyReplicas(_)) => {
-            format!("{error}; to count the failures of more, enter one component and a fleet size under Solve")
-        }
-        _ => error.to_string(),
-    }
+pub fn notation_error(at: usize, problem: &str) -> String {
+    format!("Character {}: {problem}. The picture shows the last valid diagram.", at + 1)
 }
 
 pub const RESULT: &str = "Result";
-pub const DETAILS: &str = "Detailed tables: importance, replicas, nines and reliability";
+pub const DETAILS: &str = "Detailed tables: importance, nines and reliability";
 pub const AVAILABILITY: &str = "Availability";
-pub const OF_THE_STAGE: &str = "Availability of this stage";
 pub const PERIOD: &str = "Period";
 pub const DOWNTIME: &str = "Expected downtime";
 pub const IMPROVE: &str = "Which component to improve first";
@@ -788,7 +758,6 @@ pub const YEAR_TABLE: &str = "The first year as a table";
 pub const OUTAGES: &str = "Outages";
 pub const DOWN: &str = "Total downtime";
 pub const REPLICAS: &str = "How many replicas do you need?";
-pub const REACHED: &str = "✓ reached";
 pub const TARGET: &str = "Target";
 pub const TARGET_HINT: &str = "Such as 99.99. Leave it empty for no target.";
 pub const FAILURES: &str = "Failures and repairs";
@@ -923,29 +892,6 @@ pub fn closed_form(run: &AvailabilityRun) -> String {
         Ok(exact) => format!("The formula gives {} (rounded).", format::probability(exact.system)),
         Err(error) => error.to_string(),
     }
-}
-
-/// Formats `2 of 3`.
-pub fn k_of_n(k: u8, n: u8) -> String {
-    format!("{k} of {n}")
-}
-
-/// Says whether a row of the replica table reaches the target, or by how little it misses.
-pub fn replicas_verdict(availability: Probability, target: Probability) -> String {
-    match hidden_shortfall(availability, target) {
-        Some(shortfall) => format!("missed by {shortfall}"),
-        None if availability.reaches(target) => REACHED.to_owned(),
-        None => String::new(),
-    }
-}
-
-/// States the replica calculator's assumption about independence.
-pub fn replicas_hint(config: &AvailabilityConfig) -> String {
-    let assumption = match config.beta.digits() {
-        0 => "This assumes that the replicas fail independently.".to_owned(),
-        _ => format!("Common causes make up {}\u{a0}% of each replica’s unavailability (β).", config.beta),
-    };
-    format!("{assumption} Set your own target and the common cause β under Settings.")
 }
 
 /// Introduces the reliability table.

@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use crate::labs::availability::run::{MissionRun, reference_component};
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::{in_hours, precise};
 use crate::labs::availability::strings;
 use crate::labs::availability::view::context::{EditorContext, PlayProps};
 use crate::labs::availability::view::mission_controls::{N_STEPS, on_time_step};
+use crate::ui::digits::{in_hours, precise};
 use crate::ui::widgets::placeholder;
 use crate::viz::shapes::{circle, coord, path, spaced_text};
 

@@ -13,9 +13,9 @@ use crate::labs::availability::run::crashes::{instance_ids, is_single_point_of_f
 use crate::labs::availability::run::working::{WorkingStep, dependence, steps};
 use crate::labs::availability::run::{common_cause, shared_components};
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::in_hours;
 use crate::labs::availability::strings;
 use crate::labs::availability::strings::component_label;
+use crate::ui::digits::in_hours;
 use crate::ui::format::{self, capitalised, counted, join_words};
 
 /// Describes the structure, each component's figure and the crashes, without anything that follows from them.

@@ -130,9 +130,9 @@ fn on_press(context: &EditorContext, block: &BlockBox) -> Callback<MouseEvent> {
     context.on_select.reform(move |_| next_selection.clone())
 }
 
-/// Returns what a press on a component does in place of selecting it, while the cut sets or Solve are open.
+/// Returns what a press on a component does in place of selecting it, while the working is about components.
 fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<MouseEvent>> {
-    let panel = context.panel().filter(|panel| *panel != Panel::Working)?;
+    let panel = context.panel().filter(|panel| matches!(panel, Panel::Solve | Panel::Replicas | Panel::Cuts))?;
     let Block::Component(name) = context.session.config.diagram.block(&block.path)?.clone() else { return None };
     let replica = replica_id(block, &context.session.config);
     let context = context.clone();
@@ -142,6 +142,7 @@ fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<Mou
         let replica = replica.clone();
         context.change(false, move |config| match (panel, replica) {
             (Panel::Solve, _) => config.solve = Some(name),
+            (Panel::Replicas, _) => config.part = Some(name),
             (_, Some(id)) if config.crashed.contains(&id) => config.crashed.retain(|other| *other != id),
             (_, Some(id)) => config.crashed.push(id),
             (_, None) => crash_or_restart(config, &name),
@@ -153,14 +154,15 @@ fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<Mou
 fn is_lit(context: &EditorContext, block: &BlockBox) -> bool {
     let config = &context.session.config;
     let Some(Block::Component(name)) = config.diagram.block(&block.path) else { return false };
-    if context.panel() == Some(Panel::Solve) {
-        return *name == config.solved_component();
+    match context.panel() {
+        Some(Panel::Solve) => return *name == config.solved_component(),
+        Some(Panel::Replicas) => return *name == config.replicated_component(),
+        _ => {}
     }
 
-    let Some(Highlight { group, components, instances, .. }) = context.highlights.current() else { return false };
-    let is_left_out = replica_id(block, config).is_some_and(|id| !instances.is_empty() && !instances.contains(&id));
+    let Some(Highlight { group, components, .. }) = context.highlights.current() else { return false };
     let is_in_group = group.as_ref().is_some_and(|group| block.path.0.starts_with(&group.0));
-    !is_left_out && (components.contains(name) || is_in_group)
+    components.contains(name) || is_in_group
 }
 
 /// Returns a block's accessible name, which begins with its visible text.

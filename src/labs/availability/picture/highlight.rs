@@ -1,4 +1,4 @@
-//! The part of the diagram that a step of the working or a cut set is about. Pointing shows it, and pressing pins it.
+//! The part of the diagram that a step of the working is about. Pointing shows it, and pressing pins it.
 
 use faultline_model::block_diagram::{BlockPath, Name};
 use yew::prelude::*;
@@ -11,8 +11,6 @@ use crate::labs::availability::settings::AvailabilityConfig;
 pub struct Highlight {
     pub group: Option<BlockPath>,
     pub components: Vec<Name>,
-    /// The ids of those components’ instances that are meant, or none if all are.
-    pub instances: Vec<String>,
     /// The components that are assumed to work (`true`) or to have failed.
     pub given: Vec<(Name, bool)>,
     /// The calculation to show under the diagram.

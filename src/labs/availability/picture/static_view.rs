@@ -8,11 +8,13 @@ use yew::prelude::*;
 use super::description::describe_diagram;
 use super::draw::{block_shape, cause_boxes, wires};
 use super::view_model::{BlockBox, Metrics, Replicas, ViewModel, view_model};
+use crate::lab_kit::solve::drawing::framed;
 use crate::labs::availability::run::causes::causes;
 use crate::labs::availability::run::common_cause;
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::{in_hours, precise_percent};
 use crate::labs::availability::strings;
+use crate::study::problem::Figure;
+use crate::ui::digits::{in_hours, precise_percent};
 use crate::ui::format;
 use crate::viz::avatar::{Expression, avatar};
 use crate::viz::shapes::spaced_text;
@@ -63,14 +65,37 @@ pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, [result
         >
             { wires(&vm, config) }
             { ana(vm.ends[0]) }
-            <g>{ for vm.blocks.iter().chain(&vm.copies).map(|block| block_with_header(block, &vm, config)) }</g>
-            { cause_boxes(&vm) }
-            <g>{ for vm.folds.iter().map(|(centre, n)| fold(*centre, *n)) }</g>
+            { blocks(&vm, config) }
             <g class="outcome">
                 { spaced_text("up", (middle, height - 2 * font_size), font_size * 3 / 2, result) }
                 { spaced_text("down", (middle, height - font_size / 2), font_size, detail) }
             </g>
         </svg>
+    }
+}
+
+/// Renders the diagram alone, for a sheet of Solve.
+pub fn sheet_picture(config: &AvailabilityConfig, figure: &Figure) -> Html {
+    const MARGIN: i32 = 6;
+    let vm =
+        view_model(&config.diagram, if figure.is_narrow { NARROW } else { WIDE }, Replicas::Chained, &causes(config));
+    let view_box = [-MARGIN, -MARGIN, vm.width + 2 * MARGIN, vm.height + 2 * MARGIN];
+    framed(
+        figure,
+        "diagram",
+        view_box,
+        describe_diagram(config),
+        html! { <>{ wires(&vm, config) }{ blocks(&vm, config) }</> },
+    )
+}
+
+fn blocks(vm: &ViewModel, config: &AvailabilityConfig) -> Html {
+    html! {
+        <>
+            <g>{ for vm.blocks.iter().chain(&vm.copies).map(|block| block_with_header(block, vm, config)) }</g>
+            { cause_boxes(vm) }
+            <g>{ for vm.folds.iter().map(|(centre, n)| fold(*centre, *n)) }</g>
+        </>
     }
 }
 

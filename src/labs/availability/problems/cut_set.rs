@@ -5,13 +5,10 @@ use std::rc::Rc;
 use faultline_model::block_diagram::Structure;
 use faultline_model::quorum_system::members;
 
-use crate::lab_kit::problem::equation::Equation;
 use crate::lab_kit::problem::{Expected, Part, SetQuestion, names};
+use crate::labs::availability::solve::results::{as_masks, cut_sets_step};
 use crate::labs::availability::strings::instance_label;
 use crate::ui::format::pluralise;
-
-/// The most cut sets that the working lists.
-const LISTED_MAX: usize = 6;
 
 pub fn cut_set_part(structure: &Structure) -> Option<Part> {
     // If only the failure of every component stops the system, there is nothing to choose.
@@ -22,8 +19,7 @@ pub fn cut_set_part(structure: &Structure) -> Option<Part> {
     let size = example.count_ones() as usize;
 
     let options: Vec<String> = structure.instances.iter().map(|instance| instance_label(&instance.id)).collect();
-    let title = "The sets whose failure stops the system, with no component to spare".to_owned();
-    let working = vec![Equation::new(title, String::new(), list_cuts(&cuts, &options))];
+    let working = vec![cut_sets_step(&cuts, &options)];
 
     let labels = options.clone();
     let judge = Rc::new(move |set| objection(set, size, &paths, &labels));
@@ -32,10 +28,6 @@ pub fn cut_set_part(structure: &Structure) -> Option<Part> {
         Expected::Set(SetQuestion { options, example, is_only: false, may_be_empty: false, judge }),
         working,
     ))
-}
-
-fn as_masks(sets: &[Vec<usize>]) -> Vec<u32> {
-    sets.iter().map(|set| set.iter().fold(0, |mask, nth| mask | 1_u32 << nth)).collect()
 }
 
 /// Says why `set` is not a minimal cut set of this size, or returns `None` if it is.
@@ -51,17 +43,4 @@ fn objection(set: u32, size: usize, paths: &[u32], labels: &[String]) -> Option<
 
     let n = set.count_ones() as usize;
     (n != size).then(|| format!("That is a minimal cut set of {}. Find one of {size}.", pluralise(n, "component")))
-}
-
-/// Lists the first cut sets: `{a, b} {c}`.
-fn list_cuts(cuts: &[u32], labels: &[String]) -> String {
-    let mut listed = Vec::new();
-    for cut in cuts.iter().take(LISTED_MAX) {
-        let members: Vec<&str> = members(*cut).map(|nth| labels[usize::from(nth)].as_str()).collect();
-        listed.push(format!("{{{}}}", members.join(", ")));
-    }
-    if cuts.len() > LISTED_MAX {
-        listed.push("…".to_owned());
-    }
-    listed.join(" ")
 }

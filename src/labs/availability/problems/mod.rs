@@ -1,7 +1,6 @@
 //! Exam problems about a block diagram: a part of it, the whole system, its downtime or MTTF, and a minimal cut set.
 
 mod cut_set;
-mod mistakes;
 mod picture;
 
 use std::rc::Rc;
@@ -19,15 +18,17 @@ use yew::prelude::*;
 use self::cut_set::cut_set_part;
 use self::picture::picture;
 use super::picture::highlight::Highlight;
-use super::run::full_working::{downtime_step, month, mttf_step, probability_steps};
+use super::run::full_working::{month, mttf_step, probability_steps};
 use super::run::working::{has_common_cause, k_of_n};
 use super::run::{AvailabilityRun, is_redundant, is_replicated, reference_component, shared_components};
-use super::settings::digits::{in_hours, precise_percent};
 use super::settings::input_mode::InputMode;
 use super::settings::{AvailabilityConfig, Panel};
+use super::solve::{downtime, mistakes};
 use super::strings::{self, component_label};
 use crate::lab_kit::problem::{self, Expected, Part, Posed, Problem, ProblemSource};
 use crate::lab_kit::settings::setting::Config;
+use crate::study::solve::read::{MINUTE, Time};
+use crate::ui::digits::{in_hours, precise_percent, to_digits};
 use crate::ui::lazy::lazy_view;
 
 pub const SOURCE: ProblemSource<AvailabilityConfig> = ProblemSource { numbered, ask };
@@ -313,10 +314,12 @@ fn time_part(config: &AvailabilityConfig, run: &AvailabilityRun, system: Probabi
         let (minutes, month) = month(config);
         let days = if config.calendar == Calendar::Average { " of 30.44 days" } else { "" };
         let right = system.down * minutes;
-        let mistakes = mistakes::downtime(system, minutes);
         let question = format!("How much downtime do you expect in {month}{days}?");
-        let expected = Expected::Time { right, unit: "min", mistakes };
-        return (right >= 0.001).then(|| Part::new(question, expected, vec![downtime_step(config, system)]));
+        let period = Time { amount: minutes, unit: MINUTE };
+        let working = downtime::share_of_period("Downtime", "(1 − A) × period", system, period, Some(MINUTE)).steps;
+        let expected = Expected::Time { right, unit: "min", mistakes: mistakes::downtime(system, minutes) };
+        let answer = format!("{}\u{a0}min", to_digits(right, if right < 1e3 { 4 } else { 6 }));
+        return (right >= 0.001).then_some(Part { question, expected, answer, working });
     };
     let expected = Expected::Time { right: mission.mttf?, unit: "h", mistakes: mistakes::mttf(config) };
     Some(Part::new("What is the system’s mean time to failure?", expected, vec![mttf_step(config, mission)?]))

@@ -9,7 +9,7 @@ use faultline_model::maths::probability::Probability;
 use super::working::{WorkingStep, at_least, has_common_cause, k_of_n};
 use super::{common_cause, shared_components};
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::Digits;
+use crate::ui::digits::Digits;
 
 /// The common causes of one redundant group.
 #[derive(Debug, Clone, PartialEq)]
@@ -106,7 +106,7 @@ mod tests {
 
     use super::*;
     use crate::lab_kit::page_state::scene;
-    use crate::labs::availability::settings::digits::decimal;
+    use crate::ui::digits::decimal;
 
     fn config(diagram: &str) -> AvailabilityConfig {
         scene::parse(&format!("d={diagram}&beta=5"))

@@ -9,8 +9,8 @@ use faultline_model::tick::Tick;
 use super::is_replicated;
 use crate::lab_kit::problem::equation::Equation;
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::{in_hours, precise, six_digits};
 use crate::labs::availability::strings::component_label;
+use crate::ui::digits::{in_hours, precise, six_digits};
 
 /// Returns the steps that turn a component's rating into a probability.
 pub fn component_steps(config: &AvailabilityConfig, name: &Name) -> Vec<Equation> {
@@ -109,6 +109,10 @@ impl ComponentWorking<'_> {
                 let period = self.config.calendar.length(*per);
                 let [down, period] = [*down, period].map(|time| six_digits(hours(time) * 60.0));
                 self.add("1 − downtime / period", format!("1 − {down} min / {period} min"), result);
+            }
+            (Rating::Fails { .. }, _) => {
+                let failure = Probability::from_spec(self.spec).inverted();
+                self.add("1 − P(failure)", format!("1 − {}", precise(failure)), result);
             }
             (_, Spec::Nines { nines, .. }) => self.add("from its nines", format!("1 − 10^(−{nines})"), result),
             _ if self.config.mission.is_some() => self.add("a fixed probability", String::new(), result),

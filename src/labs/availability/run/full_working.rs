@@ -1,4 +1,4 @@
-//! The complete working, from the components' ratings to the downtime or the MTTF, for its panel and the report. Pure.
+//! The complete working, from the components' ratings to the downtime or the MTTF, for the solvers and the report. Pure.
 
 use faultline_model::block_diagram::{Block, Diagram, Name};
 use faultline_model::calendar::Calendar;
@@ -15,8 +15,8 @@ use super::{AvailabilityRun, MissionRun};
 use crate::lab_kit::problem::equation::Equation;
 use crate::labs::availability::picture::highlight::Highlight;
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::{count, in_hours, precise, six_digits, to_digits};
-use crate::labs::availability::strings::component_label;
+use crate::labs::availability::strings::{component_label, symbol};
+use crate::ui::digits::{count, in_hours, precise, six_digits, to_digits};
 use crate::ui::format::join_words;
 
 /// R(t) is written as a sum of exponentials if it has at most this many.
@@ -68,11 +68,49 @@ fn not_written(why: &str, system: Probability) -> Highlight {
 fn derivation_step(config: &AvailabilityConfig, step: Step) -> Highlight {
     let equation = Equation::new(title(&config.diagram, &step), formula(config, &step, precise), precise(step.value));
     Highlight {
-        equation: Some(equation),
+        equation: Some(equation.with_rule(rule(config, &step))),
         components: step.given.iter().map(|(name, _)| name.clone()).collect(),
         group: step.given.is_empty().then_some(step.path),
         given: step.given,
-        instances: Vec::new(),
+    }
+}
+
+/// Writes a step's formula in symbols. A case of a shared component has none, because its groups are not the diagram's.
+fn rule(config: &AvailabilityConfig, step: &Step) -> String {
+    let x = symbol(config);
+    let block = match (&step.rule, config.diagram.block(&step.path)) {
+        (Rule::Cases { pivot, .. }, _) => {
+            let own = format!("{x}_({})", component_label(pivot));
+            return format!("{own} × {x}_(if it works) + (1 − {own}) × {x}_(if not)");
+        }
+        (Rule::Standby { .. }, _) if config.mission.is_some() => {
+            return "e^(−x) × Σ x^(i) / i!, for i below n, with x = t / MTTF".to_owned();
+        }
+        (Rule::Standby { .. }, _) => {
+            return "1 − (x^(n) / n!) / Σ x^(i) / i!, for i up to n, with x = MTTR / MTTF".to_owned();
+        }
+        (_, Some(block)) if step.given.is_empty() => block,
+        _ => return String::new(),
+    };
+
+    let (k, n) = k_of_n(block);
+    let members: Vec<String> = block.children().iter().map(|member| format!("{x}_({})", subscript(member))).collect();
+    match block {
+        Block::Replicas { .. } if k == 1 => format!("1 − (1 − {x})^(n)"),
+        Block::Replicas { .. } => format!("Σ C(n, i) {x}^(i) (1 − {x})^(n − i), for i from {k} to {n}"),
+        _ if k == n => members.join(" × "),
+        _ if k == 1 => format!("1 − (1 − {})", members.join(")(1 − ")),
+        _ => (k..=n).rev().map(|n_up| format!("P({n_up} up)")).collect::<Vec<_>>().join(" + "),
+    }
+}
+
+/// Names a block in a subscript.
+fn subscript(block: &Block) -> String {
+    let names: Vec<String> = block.drawn_components().iter().map(component_label).collect();
+    match (block, &names[..]) {
+        (Block::Replicas { .. }, [name]) => format!("{name} group"),
+        (_, [first, _, _, ..]) => format!("{first}…"),
+        _ => names.join(", "),
     }
 }
 
@@ -239,7 +277,7 @@ fn exponential(coefficient: u32, rate: String) -> String {
 }
 
 /// Writes the sum of all components' failure rates per hour: `20 × 0.00001 + 0.0005`.
-fn rate_sum(config: &AvailabilityConfig) -> String {
+pub fn rate_sum(config: &AvailabilityConfig) -> String {
     let term = |name: &Name| {
         let rate = six_digits(1.0 / config.life(name).mttf()?);
         Some(match instance_ids(&config.diagram, name).len() {
@@ -262,7 +300,7 @@ pub fn month(config: &AvailabilityConfig) -> (f64, &'static str) {
 }
 
 /// Returns the step that finds the downtime of a month.
-pub fn downtime_step(config: &AvailabilityConfig, system: Probability) -> Equation {
+fn downtime_step(config: &AvailabilityConfig, system: Probability) -> Equation {
     let (minutes, month) = month(config);
     Equation::new(
         format!("Downtime in {month}"),

@@ -10,7 +10,8 @@ use faultline_model::maths::probability::Probability;
 use super::full_working::year_hours;
 use crate::lab_kit::problem::equation::Equation;
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::{count, in_hours, precise, six_digits};
+use crate::labs::availability::solve::downtime::{fleet_failures, longest_mttr, shortest_mttf};
+use crate::study::solve::read::{HOUR, Time};
 
 /// A repaired component's present mean times.
 #[derive(Clone, Copy)]
@@ -59,31 +60,22 @@ impl NeededTimes {
         needed_mttf(self.present.mttr, self.availability)
     }
 
-    pub fn working(&self) -> [Equation; 2] {
-        let up = precise(self.availability);
-        let down = precise(self.availability.inverted());
-        let mttf = six_digits(self.present.mttf);
-        let mttr = six_digits(self.present.mttr);
-        [
-            Equation::new(
-                "The longest MTTR at this MTTF: MTTF × (1 − A) / A".to_owned(),
-                format!("{mttf} × {down} / {up}"),
-                in_hours(self.mttr()),
-            ),
-            Equation::new(
-                "Or the shortest MTTF at this MTTR: MTTR × A / (1 − A)".to_owned(),
-                format!("{mttr} × {up} / {down}"),
-                in_hours(self.mttf()),
-            ),
-        ]
+    pub fn working(&self) -> Vec<Equation> {
+        let mttr = longest_mttr(time(self.present.mttf), self.availability);
+        let mttf = shortest_mttf(time(self.present.mttr), self.availability);
+        [mttr.steps, mttf.steps].concat()
     }
+}
+
+fn time(hours: f64) -> Time {
+    Time { amount: hours, unit: HOUR }
 }
 
 /// The failures among many units of the component to solve for.
 pub struct FleetFailures {
-    size: u32,
+    pub size: u32,
     /// An MTTR of 0 means that a unit is replaced at once.
-    unit: MeanHours,
+    pub unit: MeanHours,
     year: f64,
 }
 
@@ -116,38 +108,9 @@ impl FleetFailures {
         self.fleet().mean_time_between_failures()
     }
 
-    /// Returns the steps to the fleet's failures per year, its mean time between failures and, with repairs, its
-    /// units down.
+    /// Returns the steps to the fleet's failures per year.
     pub fn working(&self) -> Vec<Equation> {
-        let size = self.size;
-        let year = six_digits(self.year);
-        let mttf = six_digits(self.unit.mttf);
-        let mttr = six_digits(self.unit.mttr);
-
-        let is_repaired = self.unit.mttr > 0.0;
-        let assumption = if is_repaired { "repaired" } else { "replaced at once" };
-        let cycle_name = if is_repaired { "(MTTF + MTTR)" } else { "MTTF" };
-        let cycle = if is_repaired { format!("({mttf} + {mttr})") } else { mttf };
-
-        let mut steps = vec![
-            Equation::new(
-                format!("Failures per year, if each unit is {assumption}: units × year / {cycle_name}"),
-                format!("{size} × {year} / {cycle}"),
-                count(self.per_year()),
-            ),
-            Equation::new(
-                format!("Mean time between failures in the fleet: {cycle_name} / units"),
-                format!("{cycle} / {size}"),
-                in_hours(self.mean_time_between()),
-            ),
-        ];
-        if is_repaired {
-            steps.push(Equation::new(
-                format!("Units down on average: units × MTTR / {cycle_name}"),
-                format!("{size} × {mttr} / {cycle}"),
-                count(self.fleet().mean_units_down()),
-            ));
-        }
-        steps
+        let mttr = (self.unit.mttr > 0.0).then(|| time(self.unit.mttr));
+        fleet_failures(self.size, time(self.unit.mttf), mttr, time(self.year)).steps
     }
 }

@@ -6,10 +6,10 @@ mod component_working;
 pub mod crashes;
 pub mod full_working;
 pub mod mean_times;
+pub mod needed;
 pub mod numbers;
 pub mod redundancy_prompts;
 pub mod report;
-pub mod solution;
 pub mod working;
 
 use std::cell::OnceCell;
@@ -46,7 +46,8 @@ pub struct MissionRun {
 }
 
 impl MissionRun {
-    fn new(config: &AvailabilityConfig) -> Option<MissionRun> {
+    /// Returns `None` without a mission, or if the diagram cannot be evaluated.
+    pub fn new(config: &AvailabilityConfig) -> Option<MissionRun> {
         let hours = hours(config.mission?);
         let model = Mission::new(&config.diagram).ok()?;
         Some(MissionRun { reliability: model.reliability(hours), mttf: model.mttf(), model, hours })

@@ -10,12 +10,12 @@ use faultline_model::tick::Period;
 use super::crashes::survives;
 use super::full_working::{full_working, year_hours};
 use super::mean_times::{FleetFailures, MeanHours};
-use super::solution::{ErrorBudget, Solution};
+use super::needed::{ErrorBudget, Needed};
 use super::{AvailabilityRun, MissionRun, reference_component, shared_components};
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::{precise_percent, six_digits};
 use crate::labs::availability::strings;
 use crate::labs::availability::strings::{component_label, hidden_shortfall, interval, is_met, nines, target, weakest};
+use crate::ui::digits::{precise_percent, six_digits};
 use crate::ui::format::{self, pluralise, significant};
 
 /// A named result: a line of the report, or a row of a table.
@@ -154,7 +154,7 @@ fn list_sets(structure: &Structure, sets: &[Vec<usize>]) -> String {
     braced.collect::<Vec<_>>().join(" ")
 }
 
-fn solution_figures(config: &AvailabilityConfig, name: &Name, solution: &Solution) -> Vec<Figure> {
+fn solution_figures(config: &AvailabilityConfig, name: &Name, solution: &Needed) -> Vec<Figure> {
     let needed = match solution.requirement.needed {
         Some(needed) => precise_percent(needed),
         None => format!("impossible; the system reaches at most {}", precise_percent(solution.requirement.best)),
@@ -182,9 +182,9 @@ fn fleet_figures(config: &AvailabilityConfig) -> [Figure; 2] {
 }
 
 /// Returns the component that the user has chosen to solve for, with its solution.
-fn solved(config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<(Name, Solution)> {
+fn solved(config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<(Name, Needed)> {
     let name = Some(config.solved_component()).filter(|name| config.solve.as_ref() == Some(name))?;
-    let solution = Solution::new(config, run, &name)?;
+    let solution = Needed::new(config, run.mission.as_ref(), &name)?;
     Some((name, solution))
 }
 

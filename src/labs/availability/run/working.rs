@@ -8,7 +8,7 @@ use faultline_model::maths::probability::Probability;
 
 use super::{common_cause, shared_components};
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::digits::{Digits, decimal, precise, six_digits};
+use crate::ui::digits::{Digits, decimal, precise, six_digits};
 
 /// A longer sum of binomial terms is written with Σ.
 const TERMS_MAX: usize = 4;

@@ -8,9 +8,9 @@ use faultline_model::maths::mtbf;
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
-use super::digits::six_digits;
 use super::typed_notation::normalise;
 use crate::platform::number::is_ambiguous;
+use crate::ui::digits::six_digits;
 use crate::ui::format::fixed;
 
 /// The form in which a component's availability is entered.
@@ -39,7 +39,7 @@ impl InputMode {
     /// Returns the mode in which `rating` is written.
     pub fn from_rating(rating: &Rating) -> InputMode {
         match rating {
-            Rating::Spec(Spec::Percent { .. }) => InputMode::Percent,
+            Rating::Spec(Spec::Percent { .. }) | Rating::Fails { .. } => InputMode::Percent,
             Rating::Spec(Spec::Nines { .. }) => InputMode::Nines,
             Rating::Spec(Spec::Down { .. }) => InputMode::Downtime,
             Rating::Spec(Spec::Mtbf { .. }) | Rating::Spans { is_mtbf: true, .. } => InputMode::Mtbf,

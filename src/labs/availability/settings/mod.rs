@@ -1,8 +1,10 @@
 //! The availability lab's settings and their URL parameters.
 
-pub mod digits;
 pub mod examples;
 pub mod input_mode;
+pub mod outage_list;
+mod rating_words;
+pub mod read_as;
 pub mod typed_notation;
 
 use faultline_model::block_diagram::rating::compact_hours;
@@ -10,13 +12,14 @@ use faultline_model::block_diagram::{Diagram, Name, Rating};
 use faultline_model::calendar::{Calendar, Span};
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::mission::Life;
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{DurationError, Tick, parse_duration};
 
-use self::typed_notation::normalise;
+use self::typed_notation::TypedDiagram;
 use super::strings;
 use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, Lens, SeedSetting, Setting, SettingValue, TextSetting,
-    fingerprint_field, lens, row, state_row,
+    fallback_message, fingerprint_field, lens, row, state_row,
 };
 use crate::platform::number::{self, NumberError, Quantity};
 use crate::platform::query::truncate;
@@ -25,19 +28,36 @@ use crate::platform::query_values::{Choices, parse_builtin, parse_count, parse_p
 /// The choices for the number of replicas that must be up.
 const COUNTS: [&str; 5] = ["1", "2", "3", "4", "5"];
 const MTTR_DEFAULT: Tick = Tick::HOUR;
-const FLEET_MAX: u32 = 10_000_000;
+pub const FLEET_MAX: u32 = 10_000_000;
 const DIAGRAM: &str = "lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%)";
 
 const CALENDARS: Choices<Calendar> = &[("average", Calendar::Average), ("30d", Calendar::ThirtyDays)];
-const PANELS: Choices<Option<Panel>> =
-    &[("none", None), ("working", Some(Panel::Working)), ("cuts", Some(Panel::Cuts)), ("solve", Some(Panel::Solve))];
+const PANELS: Choices<Option<Panel>> = &[
+    ("none", None),
+    ("working", Some(Panel::Working)),
+    ("downtime", Some(Panel::Downtime)),
+    ("replicas", Some(Panel::Replicas)),
+    ("solve", Some(Panel::Solve)),
+    ("cuts", Some(Panel::Cuts)),
+    ("mttf", Some(Panel::Mttf)),
+    ("time", Some(Panel::Time)),
+    ("fleet", Some(Panel::Fleet)),
+];
 
-/// A panel of Play mode.
+/// The unknown that the Working tab finds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Panel {
+    /// The availability, or the reliability on a mission.
     Working,
-    Cuts,
+    Downtime,
+    Replicas,
+    /// What one component must reach.
     Solve,
+    Cuts,
+    Mttf,
+    /// The time for which a mission meets the target.
+    Time,
+    Fleet,
 }
 
 /// The lab's configuration.
@@ -65,7 +85,7 @@ pub struct AvailabilityConfig {
     pub target: Option<Decimal>,
     /// The ids of the instances that the user has crashed. They affect the picture, not the availability.
     pub crashed: Vec<String>,
-    /// The component for the replica calculator. It is kept when an edit removes the component, so that undo restores
+    /// The component whose replicas are counted. It is kept when an edit removes the component, so that undo restores
     /// it.
     pub part: Option<Name>,
     /// How many of its replicas must be up: one of [`COUNTS`].
@@ -98,7 +118,7 @@ impl Default for AvailabilityConfig {
 }
 
 impl AvailabilityConfig {
-    /// Returns the target in percent. The report and the replica calculator assume four nines if there is none.
+    /// Returns the target in percent. The report and the Working tab assume four nines if there is none.
     pub fn target_or_default(&self) -> Decimal {
         self.target.unwrap_or_else(|| parse_builtin("99.99"))
     }
@@ -197,25 +217,19 @@ impl AvailabilityConfig {
         Ok(())
     }
 
-    /// Returns the replica calculator's component, if the diagram still has it.
-    pub fn chosen_component(&self) -> Option<Name> {
-        self.existing(self.part.as_ref())
+    /// Returns the component whose replicas are counted: the chosen one if the diagram still has it, or else the least
+    /// available.
+    pub fn replicated_component(&self) -> Name {
+        let down = |name: &Name| self.diagram.spec(name).map_or(0.0, |spec| Probability::from_spec(spec).down);
+        let weakest = || self.diagram.names().into_iter().rev().max_by(|one, other| down(one).total_cmp(&down(other)));
+        self.existing(self.part.as_ref()).or_else(weakest).expect("a diagram has a component")
     }
 }
 
 impl Config for AvailabilityConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row(
-            "d",
-            strings::NOTATION_LABEL,
-            &TextSetting {
-                lens: Lens { get: |config: &Self| config.diagram.clone(), set: Self::set_diagram },
-                parse: parse_diagram,
-                format: Diagram::to_string,
-                control: Control::Hidden,
-            },
-        ),
+        row("d", strings::NOTATION_LABEL, &DiagramValue),
         row(
             "t",
             strings::MISSION_TIME,
@@ -279,16 +293,17 @@ impl Config for AvailabilityConfig {
             &TextSetting {
                 lens: Lens {
                     get: |config: &Self| config.fleet,
-                    set: |config, size| (config.fleet, config.panel) = (size, Some(Panel::Solve)),
+                    set: |config, size| (config.fleet, config.panel) = (size, Some(Panel::Fleet)),
                 },
                 parse: |text| if text.trim().is_empty() { Ok(None) } else { parse_fleet(text).map(Some) },
                 format: |size| size.as_ref().map(u32::to_string).unwrap_or_default(),
                 control: Control::Number(Quantity::Integer),
             },
         )
-        .hint(strings::FLEET_HINT),
+        .hint(strings::FLEET_HINT)
+        .link_only("play-panels"),
         row("part", strings::COMPONENT, &ComponentValue(lens!(part))),
-        row("need", strings::NEEDED, &NeededValue),
+        row("need", strings::NEEDED, &NeededValue).link_only("replicas"),
         row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }).advanced("year"),
         state_row("down", &CrashedValue),
         state_row("show", &ChoiceSetting { lens: lens!(panel), choices: PANELS, name: |_| "" }),
@@ -297,11 +312,39 @@ impl Config for AvailabilityConfig {
     fingerprint_field!(trace);
 }
 
-/// Parses a diagram, unless a number in it is ambiguous. Text that is valid as it stands is not rewritten, so released
-/// links keep their meaning.
-fn parse_diagram(text: &str) -> Result<Diagram, String> {
-    let plain = normalise(text).map_err(as_clause)?;
-    text.parse().or_else(|_| plain.parse()).map_err(|error| strings::notation_problem(&error))
+/// The `d` setting.
+struct DiagramValue;
+
+impl SettingValue<AvailabilityConfig> for DiagramValue {
+    /// Text that is valid as it stands is not rewritten without need, so that released links keep their runs.
+    fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
+        let typed = TypedDiagram::new(text).map_err(as_clause)?;
+        let as_it_stands = if typed.changes_meaning() { None } else { text.parse().ok() };
+        let diagram = match as_it_stands {
+            Some(diagram) => diagram,
+            None => typed.plain().parse().map_err(|error| typed.describe(&error))?,
+        };
+        config.set_diagram(diagram);
+        Ok(())
+    }
+
+    /// A link cannot be asked what it means, so a doubtful name keeps its reading and gets a warning.
+    fn read_lenient(&self, config: &mut AvailabilityConfig, text: &str, warn: &mut dyn FnMut(String)) {
+        if let Err(error) = self.read(config, text) {
+            return warn(fallback_message(error, &self.write(config)));
+        }
+        if let Some(doubt) = TypedDiagram::new(text).ok().and_then(|typed| typed.doubt()) {
+            warn(doubt);
+        }
+    }
+
+    fn write(&self, config: &AvailabilityConfig) -> String {
+        config.diagram.to_string()
+    }
+
+    fn control(&self, _: &AvailabilityConfig) -> Control {
+        Control::Hidden
+    }
 }
 
 fn parse_fleet(text: &str) -> Result<u32, String> {
@@ -511,8 +554,9 @@ mod tests {
 
     #[test]
     fn a_diagram_in_a_link_takes_numbers_as_the_fields_do() {
-        let typed = parse_diagram("a 99,95 % > b mtbf 1,000,000 h mttr 4 hours").expect("the numbers are clear");
-        assert_eq!(Ok(typed), parse_diagram("a 99.95% > b mtbf 1000000h mttr 4h"));
-        assert!(parse_diagram("a mtbf 1,000 h mttr 1h").is_err_and(|question| question.contains("1000 or 1.")));
+        let parse = |text: &str| AvailabilityConfig::from_query(&query::write(&[("d", text.to_owned())]));
+        let (typed, warnings) = parse("a 99,95 % > b mtbf 1,000,000 h mttr 4 hours");
+        assert_eq!((typed, warnings), (parse("a 99.95% > b mtbf 1000000h mttr 4h").0, Vec::new()));
+        assert!(parse("a mtbf 1,000 h mttr 1h").1[0].message.contains("1000 or 1."));
     }
 }

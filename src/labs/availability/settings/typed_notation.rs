@@ -1,8 +1,10 @@
 //! Rewrites a diagram as people type it in the strict notation of the model, and asks about whatever is ambiguous.
 
-use faultline_model::block_diagram::outage_log::split_outages;
+use faultline_model::block_diagram::{Diagram, DiagramError, NotationError, NotationErrorKind};
 use faultline_model::decimal::Decimal;
 
+use super::outage_list;
+use super::rating_words::{self, Meaning, ReadComponent};
 use crate::platform::number::{self, NumberError, Numeral, Quantity};
 
 /// Other names of a failure rate. They may also name a component, as in `lambda 99.95`.
@@ -10,13 +12,105 @@ const LAMBDA: [&str; 2] = ["lambda", "λ"];
 /// One FIT (failure in time) is one failure in 10⁹ hours.
 const FIT_POWER: i32 = -9;
 
-/// Rewrites the numbers in typed notation as the parser expects them: `web 99,9` becomes `web 99.9%`, and `mtbf 1,000,000
-/// hours` becomes `mtbf 1000000 h`. Anything else is left for the parser to report.
+/// The highest number that ends a name, as in `zone 3`, when a tab follows it.
+const NAME_NUMBER_MAX: u32 = 20;
+
+/// A typed diagram, piece by piece.
+pub struct TypedDiagram {
+    pieces: Vec<Piece>,
+}
+
+/// A word, a delimiter, a phrase or a list of outages.
+struct Piece {
+    typed: String,
+    /// The same in the strict notation.
+    plain: String,
+    kind: PieceKind,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum PieceKind {
+    Word,
+    Phrase(Meaning),
+    Outages,
+}
+
+/// Rewrites typed notation as the parser expects it: `web 99,9` becomes `web 99.9%`, and `disk AFR 2%` becomes
+/// `disk rate 0.02/year`. Anything else is left for the parser to report.
 ///
 /// # Errors
 /// Returns the question to ask about an ambiguous number.
 pub fn normalise(text: &str) -> Result<String, String> {
-    Ok(rewrite(text)?.into_iter().map(|(_, plain)| plain).collect())
+    Ok(TypedDiagram::new(text)?.plain())
+}
+
+impl TypedDiagram {
+    /// Splits and rewrites a text.
+    ///
+    /// # Errors
+    /// Returns the question to ask about an ambiguous number.
+    pub fn new(text: &str) -> Result<TypedDiagram, String> {
+        outage_list::reject_dates(text)?;
+        let pieces = rewrite(text)?;
+        reject_column(&pieces)?;
+        Ok(TypedDiagram { pieces })
+    }
+
+    /// Returns the text in the strict notation.
+    pub fn plain(&self) -> String {
+        self.pieces.iter().map(|piece| piece.plain.as_str()).collect()
+    }
+
+    /// Returns whether the strict parser could accept the text as it stands, and give it another meaning.
+    pub fn changes_meaning(&self) -> bool {
+        self.pieces.iter().any(|piece| !matches!(piece.kind, PieceKind::Word | PieceKind::Phrase(Meaning::Success)))
+    }
+
+    /// Returns the question about the first component whose name may hold a word that was not meant as a name.
+    pub fn doubt(&self) -> Option<String> {
+        let mut components = self.pieces.split(|piece| matches!(piece.plain.as_str(), ">" | "|" | "(" | ")"));
+        components.find_map(|pieces| {
+            let plain: String = pieces.iter().map(|piece| piece.plain.as_str()).collect();
+            let typed: String = pieces.iter().map(|piece| piece.typed.as_str()).collect();
+            let is_explicit = pieces.iter().any(|piece| matches!(piece.kind, PieceKind::Phrase(_)));
+
+            let alone: Diagram = plain.parse().ok()?;
+            let name = &alone.names()[0];
+            rating_words::doubt(&ReadComponent { name, rating: alone.rating(name)?, typed: &typed, is_explicit })
+        })
+    }
+
+    /// Describes an error in [`Self::plain`], with the way round a limit.
+    pub fn describe(&self, error: &NotationError) -> String {
+        let has_log = self.pieces.iter().any(|piece| piece.kind == PieceKind::Outages);
+        match error.kind {
+            NotationErrorKind::Diagram(DiagramError::TooManyReplicas(_)) => {
+                format!("{error}; to count the failures of a larger fleet, open “Downtime and error budgets” under Solve")
+            }
+            NotationErrorKind::Diagram(DiagramError::TooLong(_)) if has_log => {
+                "this log is too long for a diagram; paste it into “Downtime and error budgets” under Solve, and enter the \
+                 MTTF and MTTR from there"
+                    .to_owned()
+            }
+            _ => error.to_string(),
+        }
+    }
+
+    /// Converts a character position in [`Self::plain`] to one in the typed text.
+    pub fn typed_position(&self, position: usize) -> usize {
+        let mut at = 0;
+        let mut left = position;
+        for Piece { typed, plain, .. } in &self.pieces {
+            let n_typed = typed.chars().count();
+            let n_plain = plain.chars().count();
+            if left < n_plain {
+                return at + left.min(n_typed);
+            }
+            at += n_typed;
+            left -= n_plain;
+        }
+        at
+    }
 }
 
 /// A word or a single delimiter, with its context.
@@ -29,45 +123,104 @@ struct Word<'a> {
     next: &'a str,
 }
 
-/// Splits the text into words and single delimiters, and returns each as typed and as rewritten.
-fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
-    let text = text.chars().map(number::to_ascii).collect::<String>().replace("->", " >").replace('→', ">");
+fn is_break(c: char) -> bool {
+    matches!(c, '\n' | '\r' | '\t')
+}
+
+/// Splits the text into its pieces, and rewrites each.
+fn rewrite(text: &str) -> Result<Vec<Piece>, String> {
+    let text: String = text.chars().map(|c| if is_break(c) { c } else { number::to_ascii(c) }).collect();
+    let text = text.replace("->", " >").replace('→', ">");
     let lower = text.to_ascii_lowercase();
     let mut pieces = Vec::new();
     let mut previous = String::new();
     let mut follows_amount = false;
+    let mut has_name = false;
     let mut start = 0;
 
     while start < text.len() {
-        // A list of outages is rewritten as a whole.
-        if previous == "down"
-            && let Some(length) = outage_list_length(&lower[start..])
-        {
-            let list = &text[start..start + length];
-            pieces.push((list.to_owned(), rewrite_outages(list)?));
-            start += length;
+        if let Some(piece) = take_whole(&text[start..], &lower[start..], &previous, has_name)? {
+            start += piece.typed.len();
+            pieces.push(piece);
             previous.clear();
+            follows_amount = false;
             continue;
         }
 
         let end = start + word_length(&text[start..], &previous);
         let word =
             Word { text: &text[start..end], previous: &previous, follows_amount, next: lower[end..].trim_start() };
-        let rewritten = match word.rewritten() {
+        let plain = match word.rewritten() {
             Ok(rewritten) => rewritten,
-            Err(NumberError::Invalid) => word.text.to_owned(),
+            Err(NumberError::Invalid) => word.text.replace(is_break, " "),
             Err(NumberError::Ambiguous(question)) => return Err(question),
         };
 
-        if rewritten != " " {
+        if plain != " " {
             // In `2 of 3 days`, the last word is a name.
-            follows_amount = word.numeral().is_some() && !matches!(word.previous, "of" | "standby");
-            previous = rewritten.to_ascii_lowercase();
+            let is_count = matches!(word.previous, "of" | "standby");
+            follows_amount = word.numeral().is_some() && !is_count;
+            let precedes_name = word.next.starts_with(char::is_alphabetic);
+            previous = plain.to_ascii_lowercase();
+
+            let is_delimiter = matches!(previous.as_str(), ">" | "|" | "(" | ")" | "of");
+            let is_standby_count = is_count && precedes_name && previous.parse::<u8>().is_ok();
+            has_name = !is_delimiter && !is_standby_count && (has_name || previous.starts_with(char::is_alphabetic));
         }
-        pieces.push((text[start..end].to_owned(), rewritten));
+        pieces.push(Piece { typed: text[start..end].to_owned(), plain, kind: PieceKind::Word });
         start = end;
     }
     Ok(pieces)
+}
+
+/// Reads the list of outages or the phrase that a text starts with. `lower` is the same text in lower case.
+fn take_whole(text: &str, lower: &str, previous: &str, has_name: bool) -> Result<Option<Piece>, String> {
+    if previous == "down"
+        && let Some(length) = outage_list_length(&lower.replace(is_break, " "))
+    {
+        let typed = text[..length].to_owned();
+        return Ok(Some(Piece { plain: outage_list::split(&typed)?.join(", "), typed, kind: PieceKind::Outages }));
+    }
+
+    let phrase = if has_name { rating_words::take(lower)? } else { None };
+    Ok(phrase.map(|phrase| Piece {
+        typed: text[..phrase.length].to_owned(),
+        plain: phrase.plain,
+        kind: PieceKind::Phrase(phrase.meaning),
+    }))
+}
+
+/// Fails if only a line break or a tab stands between two numbers, which the parser would join.
+fn reject_column(pieces: &[Piece]) -> Result<(), String> {
+    let is_number = |text: &str| text.starts_with(|c: char| c.is_ascii_digit());
+    let mut number: Option<&str> = None;
+    let mut has_break = false;
+
+    for piece in pieces {
+        let word = piece.typed.as_str();
+        if word.trim().is_empty() {
+            has_break |= word.contains(is_break);
+            continue;
+        }
+
+        if let Some(first) = number.filter(|_| has_break && is_number(word)) {
+            let ends_name = first.parse().is_ok_and(|number: u32| number <= NAME_NUMBER_MAX);
+            let is_availability = piece.plain.ends_with('%');
+            if !(ends_name && is_availability) {
+                return Err(format!(
+                    "a line break or a tab stands between `{first}` and `{word}`; give each component a name, and put `>` \
+                     or `|` between them"
+                ));
+            }
+        }
+
+        let is_unit = number.is_some() && number::time_unit(word).is_some();
+        if !is_unit {
+            number = is_number(word).then_some(word);
+        }
+        has_break = false;
+    }
+    Ok(())
 }
 
 /// Returns the length in bytes of the outages that `text` starts with, if `in` or `within` follows them as in a log.
@@ -79,18 +232,6 @@ fn outage_list_length(text: &str) -> Option<usize> {
     value.find(" in ").or_else(|| value.find(" within "))
 }
 
-fn rewrite_outages(list: &str) -> Result<String, String> {
-    let mut outages = split_outages(list);
-    for outage in &mut outages {
-        match number::normalise(outage, Quantity::Duration, "") {
-            Ok(plain) => *outage = plain,
-            Err(NumberError::Invalid) => {}
-            Err(NumberError::Ambiguous(question)) => return Err(question),
-        }
-    }
-    Ok(outages.join(", "))
-}
-
 fn takes_amount(keyword: &str) -> bool {
     matches!(keyword, "mtbf" | "mttf" | "mttr" | "down" | "rate") || LAMBDA.contains(&keyword)
 }
@@ -100,7 +241,7 @@ fn word_length(text: &str, previous: &str) -> usize {
     // Only a number after a keyword can have spaces in it. Elsewhere, `web 1 100` is a name and a value.
     let numeral = if takes_amount(previous) { Numeral::take(text) } else { None };
     let from = numeral.map_or(0, |(numeral, _)| numeral.text.len());
-    text[from..].find([' ', '>', '|', '(', ')', '/', '=']).map_or(text.len(), |at| from + at).max(1)
+    text[from..].find([' ', '\n', '\r', '\t', '>', '|', '(', ')', '/', '=']).map_or(text.len(), |at| from + at).max(1)
 }
 
 fn ends_value(next: &str) -> bool {
@@ -193,26 +334,8 @@ impl Word<'_> {
     }
 }
 
-/// Converts a character position in `normalise(text)` to one in `text`.
-pub fn typed_position(text: &str, position: usize) -> usize {
-    let mut at = 0;
-    let mut left = position;
-    for (typed, plain) in rewrite(text).unwrap_or_default() {
-        let n_typed = typed.chars().count();
-        let n_plain = plain.chars().count();
-        if left < n_plain {
-            return at + left.min(n_typed);
-        }
-        at += n_typed;
-        left -= n_plain;
-    }
-    at
-}
-
 #[cfg(test)]
 mod tests {
-    use faultline_model::block_diagram::Diagram;
-
     use super::*;
 
     #[test]
@@ -253,7 +376,8 @@ mod tests {
     #[test]
     fn an_error_is_located_in_the_typed_text() {
         let text = "a 99 > b 99 > & c";
-        let error = normalise(text).expect("unambiguous").parse::<Diagram>().expect_err("a stray character");
-        assert_eq!(Some(typed_position(text, error.at.start)), text.find('&'));
+        let typed = TypedDiagram::new(text).expect("unambiguous");
+        let error = typed.plain().parse::<Diagram>().expect_err("a stray character");
+        assert_eq!(Some(typed.typed_position(error.at.start)), text.find('&'));
     }
 }

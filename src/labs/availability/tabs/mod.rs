@@ -4,10 +4,8 @@ mod downtime_days;
 mod mission_theory;
 mod notation;
 mod panels;
-pub mod play_panels;
 mod results;
 mod simulated_year;
-mod solve_panel;
 mod theory;
 
 use std::rc::Rc;
@@ -16,7 +14,7 @@ use yew::prelude::*;
 
 use self::mission_theory::mission_theory;
 use self::notation::notation_panel;
-use self::panels::{failure_settings, improve, nines, reliability_panel, replicas, target_panel};
+use self::panels::{failure_settings, improve, nines, reliability_panel, target_panel};
 use self::results::{analysis, results};
 use self::simulated_year::simulated_year;
 use self::theory::theory;
@@ -76,7 +74,6 @@ fn details(AvailabilityTabProps { context, run, .. }: &AvailabilityTabProps) -> 
     html! {
         <>
             { improve(run, calendar) }
-            { replicas(context) }
             { nines(run, calendar) }
             { reliability_panel(run, calendar) }
         </>

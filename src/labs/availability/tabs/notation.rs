@@ -8,7 +8,8 @@ use yew::prelude::*;
 use crate::lab_kit::controls::lockable::{Lockable, lockable};
 use crate::lab_kit::frame::STAGE_ID;
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::typed_notation::{normalise, typed_position};
+use crate::labs::availability::settings::read_as::read_as;
+use crate::labs::availability::settings::typed_notation::TypedDiagram;
 use crate::labs::availability::strings;
 use crate::labs::availability::view::context::EditorContext;
 use crate::platform::browser;
@@ -17,12 +18,13 @@ use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{hint, panel};
 
 /// Examples of the notation, with what each shows.
-const EXAMPLES: [(&str, &str); 9] = [
+const EXAMPLES: [(&str, &str); 10] = [
     ("web 99% > db 99%", "in series"),
     ("web1 99% | web2 99%", "in parallel"),
     ("web 99% > (db1 99% | db2 99%)", "both, with brackets"),
     ("2 of 3 server 99%", "three replicas, of which two are needed"),
     ("2 of (a 90% | b 95% | c 99%)", "three different parts, of which two are needed"),
+    ("disk fails 2% | spare fails 2%", "probabilities of failure"),
     ("pump rate 0.0002/h > valve mttf 2000h", "a failure rate and a mean time to failure"),
     ("server down 1h, 2h, 5h in 200h", "a log of three outages"),
     ("standby 3 unit mttf 1000h", "one active unit and two cold spares"),
@@ -38,7 +40,8 @@ pub fn notation_panel(context: &EditorContext) -> Html {
             </ul>
         </Lockable>
     };
-    let parts = vec![lockable("d", notation_field(context)), examples, hint(strings::DIAGRAM_HINT)];
+    let reading = hint(format!("Read as: {}.", read_as(&context.session.config.diagram, None)));
+    let parts = vec![lockable("d", notation_field(context)), reading, examples, hint(strings::DIAGRAM_HINT)];
     panel("notation", strings::NOTATION, parts)
 }
 
@@ -47,8 +50,12 @@ fn notation_field(context: &EditorContext) -> Html {
     let config = context.session.config.clone();
     let value = config.diagram.to_string();
     let validate: Validator = Rc::new(move |text| {
-        let plain = normalise(text).map_err(error_sentence)?;
-        let diagram: Diagram = plain.parse().map_err(|error| error_excerpt(text, &error))?;
+        let typed = TypedDiagram::new(text).map_err(error_sentence)?;
+        let diagram: Diagram = typed.plain().parse().map_err(|error| error_excerpt(text, &typed, &error))?;
+        if let Some(doubt) = typed.doubt() {
+            return Err(error_sentence(doubt));
+        }
+
         let next = AvailabilityConfig { diagram, ..config.clone() };
         next.check().map(|()| next.diagram.to_string()).map_err(error_sentence)
     });
@@ -87,11 +94,11 @@ fn example(context: &EditorContext, text: &'static str, meaning: &'static str) -
 }
 
 /// Renders an excerpt with the error highlighted, and the error message.
-fn error_excerpt(text: &str, error: &NotationError) -> Html {
+fn error_excerpt(text: &str, typed: &TypedDiagram, error: &NotationError) -> Html {
     const AROUND: usize = 24;
     let chars: Vec<char> = text.chars().collect();
-    let from = typed_position(text, error.at.start);
-    let to = typed_position(text, error.at.end);
+    let from = typed.typed_position(error.at.start);
+    let to = typed.typed_position(error.at.end);
     let first = from.saturating_sub(AROUND);
     let last = (to + AROUND).min(chars.len());
     let part = |range: std::ops::Range<usize>| chars[range].iter().collect::<String>().replace('\n', " ");
@@ -103,7 +110,7 @@ fn error_excerpt(text: &str, error: &NotationError) -> Html {
             <code class="excerpt">
                 { format!("{before}{}", part(first..from)) }<mark>{ marked }</mark>{ format!("{}{after}", part(to..last)) }
             </code>
-            <span>{ strings::notation_error(from, error) }</span>
+            <span>{ strings::notation_error(from, &typed.describe(error)) }</span>
         </>
     }
 }
@@ -115,7 +122,10 @@ mod tests {
     #[test]
     fn valid_notation_is_unchanged() {
         for (text, _) in EXAMPLES {
-            assert_eq!(parse_builtin::<Diagram>(&normalise(text).expect("unambiguous")).to_string(), text);
+            assert_eq!(
+                parse_builtin::<Diagram>(&TypedDiagram::new(text).expect("unambiguous").plain()).to_string(),
+                text
+            );
         }
     }
 }

@@ -1,24 +1,22 @@
-//! The tab panels: component importance, replicas needed, reliability versus availability, the table of nines, and
-//! the settings.
+//! The tab panels: component importance, reliability versus availability, the table of nines, and the settings.
 
-use faultline_model::block_diagram::Name;
 use faultline_model::calendar::Calendar;
-use faultline_model::maths::availability::{ComponentResult, replicas_for_target};
+use faultline_model::maths::availability::ComponentResult;
 use faultline_model::maths::mtbf::{reliability, same_availability};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::controls::lockable::lockable;
-use crate::lab_kit::controls::{field, fields};
-use crate::labs::availability::run::{AvailabilityRun, common_cause};
+use crate::labs::availability::run::AvailabilityRun;
 use crate::labs::availability::strings;
 use crate::labs::availability::view::context::EditorContext;
 use crate::platform::query_values::parse_percent;
 use crate::ui::format::{self, significant};
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{Row, head, row, table, text};
-use crate::ui::widgets::{hint, panel, paragraph, placeholder, select, status};
+use crate::ui::widgets::{hint, panel, paragraph, placeholder};
 
 /// The last row of the table of nines.
 const NINES_MAX: u32 = 6;
@@ -83,50 +81,6 @@ fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
             { lockable("beta", slider(beta, &context.session.drag, on_slide)) }
             { hint(strings::beta_hint(n_groups)) }
         </>
-    }
-}
-
-/// Renders how many replicas of a component reach the target, or why no number does.
-pub fn replicas(context: &EditorContext) -> Html {
-    let config = &context.session.config;
-    let names = config.diagram.names();
-    let Some(name) = config.chosen_component().or_else(|| names.first().cloned()) else {
-        return placeholder();
-    };
-    let component = config.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
-    let target = strings::target(config);
-    let answer = replicas_for_target(component, config.needed, common_cause(config), target);
-    let count = |(n, availability): &(u8, Probability)| {
-        let verdict = strings::replicas_verdict(*availability, target);
-        row(strings::k_of_n(config.needed, *n), vec![format::probability(*availability), verdict])
-    };
-    let columns = head(&[strings::N_REPLICAS, strings::OF_THE_STAGE, strings::TARGET]);
-    panel(
-        "replicas",
-        strings::REPLICAS,
-        vec![
-            replicas_fields(context, &name, names),
-            status(strings::replicas_needed(answer.needed, &name, config.needed, config)),
-            table(strings::REPLICAS, &columns, answer.table.iter().map(count).collect()),
-            hint(strings::replicas_hint(config)),
-        ],
-    )
-}
-
-fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Html {
-    let options = names.iter().map(|name| (name.to_string(), name.to_string())).collect();
-    let on_select = {
-        let context = context.clone();
-        Callback::from(move |value: String| {
-            let part = names.iter().find(|name| name.as_str() == value).cloned();
-            context.change(false, move |config| config.part = part);
-        })
-    };
-    html! {
-        <div class="fields inline">
-            { lockable("part", select(strings::COMPONENT, options, name.as_str(), on_select)) }
-            { field(&context.session, "need") }
-        </div>
     }
 }
 

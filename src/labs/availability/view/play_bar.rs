@@ -14,7 +14,7 @@ use crate::lab_kit::controls::lockable::{Lockable, lockable};
 use crate::lab_kit::controls::switch_field::switch_field;
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::settings::examples::{EXAMPLES, Example, current_example};
-use crate::labs::availability::tabs::play_panels::play_panels;
+use crate::labs::availability::solve::tab::working_tab;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{placeholder, select};
 
@@ -33,7 +33,7 @@ pub fn add_play_parts(props: &PlayProps, controls: &mut Controls) -> Html {
         // The story teaches only availability, so a mission is a second step.
         controls.settings = html! { <>{ switch }{ examples }</> };
     }
-    controls.working = Some(play_panels(props));
+    controls.working = Some(working_tab(props));
     controls.opens_working = config.panel.is_some();
 
     if let Some(note) = conversion_note(context) {

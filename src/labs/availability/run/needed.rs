@@ -9,12 +9,12 @@ use faultline_model::maths::requirement::Requirement;
 use faultline_model::tick::{Period, Tick};
 
 use super::mean_times::NeededTimes;
-use super::{AvailabilityRun, common_cause};
+use super::{MissionRun, common_cause};
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::strings;
 
 /// What the target demands of one component.
-pub struct Solution {
+pub struct Needed {
     pub requirement: Requirement,
     /// The MTTF in hours that gives the needed reliability, on a mission and unless the component has a fixed probability.
     pub mttf: Option<f64>,
@@ -22,14 +22,14 @@ pub struct Solution {
     pub times: Option<NeededTimes>,
 }
 
-impl Solution {
+impl Needed {
     /// Solves for a component. Returns `None` without a target, or if the diagram cannot be evaluated.
-    pub fn new(config: &AvailabilityConfig, run: &AvailabilityRun, name: &Name) -> Option<Solution> {
+    pub fn new(config: &AvailabilityConfig, mission: Option<&MissionRun>, name: &Name) -> Option<Needed> {
         let target = strings::entered_target(config)?;
-        let Some(mission) = &run.mission else {
+        let Some(mission) = mission else {
             let requirement = requirement(&config.diagram, common_cause(config), name, target).ok()?;
             let times = requirement.needed.and_then(|needed| NeededTimes::new(config, name, needed));
-            return Some(Solution { requirement, mttf: None, times });
+            return Some(Needed { requirement, mttf: None, times });
         };
 
         let requirement = mission.model.requirement(name, mission.hours, target);
@@ -37,7 +37,7 @@ impl Solution {
             Some(needed) if !config.life(name).is_fixed() => Life::from_reliability(needed, mission.hours).mttf(),
             _ => None,
         };
-        Some(Solution { requirement, mttf, times: None })
+        Some(Needed { requirement, mttf, times: None })
     }
 
     /// Returns a rating that is just enough, to replace `old`. It is rounded towards the better value.
@@ -82,6 +82,7 @@ impl ErrorBudget {
 mod tests {
     use super::*;
     use crate::lab_kit::page_state::scene;
+    use crate::labs::availability::run::AvailabilityRun;
 
     #[test]
     fn the_offered_rating_meets_the_target() {
@@ -94,7 +95,7 @@ mod tests {
         ] {
             let mut config: AvailabilityConfig = scene::parse(query);
             let name = config.solved_component();
-            let solution = Solution::new(&config, &AvailabilityRun::new(&config), &name).expect(query);
+            let solution = Needed::new(&config, MissionRun::new(&config).as_ref(), &name).expect(query);
             config.rate(std::slice::from_ref(&name), |old| solution.rating(old));
             assert_eq!(config.diagram.rating(&name).expect(query).to_string(), expected);
             assert!(strings::is_met(AvailabilityRun::new(&config).system().expect(query), &config), "{query}");

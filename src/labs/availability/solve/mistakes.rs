@@ -1,11 +1,11 @@
-//! The wrong answers that students usually give to a problem, each with the sentence that names its cause. Pure.
+//! The wrong answers that students usually give, each with the sentence that names its cause. Pure.
 
 use faultline_model::block_diagram::{Block, BlockPath, Name};
 use faultline_model::maths::derivation::{self, Step};
 use faultline_model::maths::mission::hours;
 use faultline_model::maths::probability::Probability;
 
-use crate::lab_kit::problem::Mistake;
+use crate::lab_kit::problem::{Mistake, mistakes};
 use crate::labs::availability::run::working::k_of_n;
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::strings::component_label;
@@ -14,29 +14,25 @@ const INVERTED: &str = "That is the probability of failure. Subtract it from 1."
 
 const MINUTES_PER_DAY: f64 = 1_440.0;
 
-fn owned<const N: usize>(mistakes: [(f64, &str); N]) -> Vec<Mistake> {
-    mistakes.map(|(value, text)| (value, text.to_owned())).into()
-}
-
 /// Returns the mistakes in the probability of a block, given the steps of the diagram's derivation.
 pub fn of_block(config: &AvailabilityConfig, steps: &[Step], path: &BlockPath) -> Vec<Mistake> {
     let Some(block) = config.diagram.block(path) else { return Vec::new() };
     let Some(right) = value_at(config, steps, path) else { return Vec::new() };
-    let mut mistakes = owned([(1.0 - right, INVERTED)]);
+    let mut wrong = mistakes([(1.0 - right, INVERTED)]);
 
     let naive_steps = derivation::derive_ignoring_shared(&config.diagram, config.mission);
     if let Some(naive) = naive_steps.iter().rfind(|step| step.path == *path) {
-        mistakes.push((naive.value.up, "You treated the places of a shared component as independent.".to_owned()));
+        wrong.push((naive.value.up, "You treated the places of a shared component as independent.".to_owned()));
     }
 
     if let Block::Component(name) = block {
-        mistakes.extend(of_component(config, name));
+        wrong.extend(of_component(config, name));
     } else if let Some([.., middle]) = block.as_bridge() {
-        mistakes.extend(of_bridge(steps, &middle));
+        wrong.extend(of_bridge(steps, &middle));
     } else if let Some(members) = member_values(config, steps, block, path) {
-        mistakes.extend(of_group(config, block, &members, right));
+        wrong.extend(of_group(config, block, &members, right));
     }
-    mistakes
+    wrong
 }
 
 /// Returns the probability that the block at `path` works, if the derivation has it without any assumption.
@@ -76,7 +72,7 @@ fn of_group(config: &AvailabilityConfig, group: &Block, members: &[f64], right: 
 
     if diagram.as_standby(group).is_some() {
         let text = "You used the parallel formula, but a cold spare cannot fail while it is switched off.";
-        owned([(any(members), text)])
+        mistakes([(any(members), text)])
     } else if let Block::Series(_) = group {
         let names = group.drawn_components();
         series(members, names.iter().map(|name| derivation::component(diagram, name, config.mission).up).product())
@@ -102,7 +98,7 @@ fn mean(members: &[f64]) -> f64 {
 }
 
 fn series(stages: &[f64], all_components: f64) -> Vec<Mistake> {
-    owned([
+    mistakes([
         (stages.iter().copied().fold(1.0, f64::min), "You took the weakest stage, but the other stages can fail too."),
         (all_components, "You multiplied the components, but a redundant group counts as one stage."),
         (any(stages), "You used the parallel formula, but these stages are in series: all are needed."),
@@ -111,7 +107,7 @@ fn series(stages: &[f64], all_components: f64) -> Vec<Mistake> {
 }
 
 fn parallel(branches: &[f64]) -> Vec<Mistake> {
-    owned([
+    mistakes([
         (all(branches), "You multiplied, but these are in parallel. The group fails only if every branch fails."),
         (
             branches.iter().copied().fold(0.0, f64::max),
@@ -133,13 +129,13 @@ fn at_least(k: usize, members: &[f64], right: f64) -> Vec<Mistake> {
 
 /// Returns the mistakes in the probability that a bridge works, given that its middle does.
 pub fn assumed(right: Probability, system: Probability) -> Vec<Mistake> {
-    owned([(right.down, INVERTED), (system.up, "That allows for the middle component to fail, but here it works.")])
+    mistakes([(right.down, INVERTED), (system.up, "That allows for the middle component to fail, but here it works.")])
 }
 
 /// Returns the mistakes in the minutes of downtime in a month of this many minutes.
 pub fn downtime(system: Probability, month: f64) -> Vec<Mistake> {
     let right = system.down * month;
-    owned([
+    mistakes([
         (right / 60.0, "That is in hours. Give it in minutes."),
         (system.down * 365.0 * MINUTES_PER_DAY, "That is the downtime of a year."),
         (month - right, "That is the uptime. Use 1 − A."),
@@ -152,13 +148,13 @@ pub fn downtime(system: Probability, month: f64) -> Vec<Mistake> {
 pub fn mttf(config: &AvailabilityConfig) -> Vec<Mistake> {
     let lives: Vec<f64> = config.diagram.instances().iter().filter_map(|it| config.life(&it.name).mttf()).collect();
     let first_failure = 1.0 / lives.iter().map(|life| 1.0 / life).sum::<f64>();
-    let mut mistakes = owned([
+    let mut wrong = mistakes([
         (lives.iter().sum(), "You added the lifetimes, but these components all age at the same time."),
         (
             first_failure,
             "That is the mean time to the first failure if all are running, but the system can survive a failure.",
         ),
     ]);
-    mistakes.extend(lives.iter().map(|life| (*life, "That is the MTTF of one component.".to_owned())));
-    mistakes
+    wrong.extend(lives.iter().map(|life| (*life, "That is the MTTF of one component.".to_owned())));
+    wrong
 }

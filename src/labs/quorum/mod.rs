@@ -6,11 +6,13 @@
 //! - `picture` lays out the shared cluster picture, adds the hints to it, and has the `read_outs`
 //! - `view` is the page, with its `controls` and with what `play` adds
 //! - `tabs` has the `theory` and the sampled `metrics`, and `problems` sets exam problems
+//! - `solve` works out a student's own quorums, and those of the scene under Working
 
 mod picture;
 mod problems;
 mod run;
 mod settings;
+pub mod solve;
 mod strings;
 mod tabs;
 mod view;

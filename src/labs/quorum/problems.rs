@@ -3,29 +3,30 @@
 
 use std::rc::Rc;
 
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::quorum::availability;
 use faultline_model::prng::{SimRng, between, pick};
 use faultline_model::quorum_system::{Family, Quorum, first, letters, members};
 use faultline_model::scenario::Action;
 use yew::prelude::*;
 
-use super::run::analysis::{Analysis, summands};
-use super::run::report;
-use super::run::{ClosedForm, node_availability};
+use super::run::analysis::Analysis;
+use super::run::node_availability;
 use super::settings::counting::{Counting, SetsSetting};
 use super::settings::{OpenPanel, QuorumConfig};
+use super::solve::Op;
+use super::solve::equal::Sizes;
+use super::solve::sizes::Total;
+use super::solve::system::System;
+use super::solve::weighted::{self, Listing};
 use super::strings::{GRID_NOTATION, NUMBERED_SETS};
 use super::view::play::scenes::with_crashed;
-use crate::lab_kit::problem::equation::Equation;
 use crate::lab_kit::problem::tiles::{self, Tile};
-use crate::lab_kit::problem::{self, Expected, Figure, Part, Posed, Problem, ProblemSource, SetQuestion, names};
+use crate::lab_kit::problem::{self, Expected, Figure, Part, Posed, Problem, ProblemSource, SetQuestion};
 use crate::lab_kit::settings::setting::{Config, SettingValue};
 use crate::lab_kit::sim::live_params::config_at;
 use crate::ui::format::{self, pluralise, with_percent_sign};
 use crate::ui::lazy::lazy_view;
 
-/// The most minimal quorums that the working lists.
+/// The most minimal quorums that the statement lists.
 const LISTED_MAX: usize = 10;
 
 pub const SOURCE: ProblemSource<QuorumConfig> = ProblemSource { numbered, ask };
@@ -102,14 +103,12 @@ fn ask(config: &QuorumConfig) -> Posed {
     let writes = &analysis.writes;
     let blocking_set = writes.smallest_blocking().unwrap_or(0);
 
+    let system = System::of(&config);
     let mut parts: Vec<Part> = smallest_read_quorum(&config).into_iter().collect();
-    parts.push(minimal_write_quorum(&config, writes));
+    parts.push(minimal_write_quorum(&config, &system, writes));
     let crashes_part_index = parts.len();
-    parts.push(crashes_survived(&config, writes, blocking_set));
-    let (_, writes_available) = ClosedForm::new(&config).availability;
-    if problem::is_markable(writes_available) {
-        parts.push(write_availability(&config, writes, writes_available));
-    }
+    parts.push(crashes_survived(&config, &system));
+    parts.extend(write_availability(&config, &system));
 
     let has_faults =
         config.scenario.steps.iter().any(|step| matches!(step.deed, Action::Crash(_) | Action::Partition(_)));
@@ -181,24 +180,16 @@ fn statement(config: &QuorumConfig) -> String {
 }
 
 fn smallest_read_quorum(config: &QuorumConfig) -> Option<Part> {
-    let total = u32::from(config.total()?);
-    let w = u32::from(config.w);
-    let n = f64::from(config.n);
-    let right = total + 1 - w;
-    let mistakes = vec![
-        (f64::from(total - w), format!("That makes R + W equal to {total}. The sum must be greater than the total.")),
-        (n + 1.0 - f64::from(w), "You counted replicas, but these quorums count votes.".to_owned()),
-        (f64::from(total / 2 + 1), "That is a majority, but R depends on W.".to_owned()),
-    ];
-    let title = format!("R + W must exceed the total of {}", pluralise(total as usize, unit(config)));
-    Some(Part::new(
-        "By the quorum rule, what is the smallest R for which every read overlaps every write?",
-        Expected::Count { right, unit: if config.counts_replicas() { "replicas" } else { "votes" }, mistakes },
-        vec![Equation::new(title, format!("R = {total} − {w} + 1"), right.to_string())],
-    ))
+    let total = match &config.counting {
+        Counting::Replicas => Total::of_replicas(config.n),
+        Counting::Votes(votes) => Total::of_votes(votes),
+        Counting::Sets(_) => return None,
+    };
+    let question = "By the quorum rule, what is the smallest R for which every read overlaps every write?";
+    Some(total.smallest(Op::Read, config.w).into_part(question))
 }
 
-fn minimal_write_quorum(config: &Rc<QuorumConfig>, writes: &Family) -> Part {
+fn minimal_write_quorum(config: &Rc<QuorumConfig>, system: &System, writes: &Family) -> Part {
     // With the heaviest replica, a quorum is too easy to find.
     let has_votes = !config.votes().is_empty();
     let without_a = writes.minimal().iter().copied().find(|set| has_votes && set & REPLICA_A == 0);
@@ -214,16 +205,10 @@ fn minimal_write_quorum(config: &Rc<QuorumConfig>, writes: &Family) -> Part {
         judge: Rc::new(move |set| objection(&own, &quorum, set, forbids_a)),
     };
 
-    let mut listed: Vec<String> = writes.minimal().iter().take(LISTED_MAX).map(|set| letters(*set)).collect();
-    if writes.minimal().len() > LISTED_MAX {
-        listed.push("…".to_owned());
-    }
-    let title = "The sets that can write, with no replica to spare".to_owned();
-
     Part::new(
         format!("Select a minimal write quorum{}.", if forbids_a { " that does not include A" } else { "" }),
         Expected::Set(question),
-        vec![Equation::new(title, String::new(), listed.join(", "))],
+        weighted::quorums(system, Op::Write, Listing::Minimal).steps,
     )
 }
 
@@ -245,66 +230,23 @@ fn objection(config: &QuorumConfig, quorum: &Quorum, set: u32, forbids_a: bool) 
     Some(format!("That is only {}, but a write needs {}.", pluralise(weight(config, set), unit(config)), config.w))
 }
 
-fn crashes_survived(config: &QuorumConfig, writes: &Family, blocking: u32) -> Part {
-    let right = u32::from(writes.n_crashes_survived());
-    let smallest = writes.minimal().first().map_or(0, |set| set.count_ones());
-    let best_case = u32::from(config.n) - smallest;
-
-    let mut mistakes = vec![
-        (f64::from(best_case), "That is the best case. Crash the most important replicas first.".to_owned()),
-        (f64::from(right + 1), "That many crashes can already stop writes.".to_owned()),
-    ];
-    if let Some(total) = config.total() {
-        let votes = "That is how many votes can be lost, but one crash can take several votes.";
-        mistakes.push((f64::from(total - config.w), votes.to_owned()));
-    }
-
-    let survived = if right == 0 { "no crash".to_owned() } else { format!("any {}", report::crashes(right as u8)) };
-    Part {
-        question: "How many crashes can writes survive, whichever replicas crash?".to_owned(),
-        expected: Expected::Count { right, unit: "crashes", mistakes },
-        answer: right.to_string(),
-        working: vec![Equation::new(worst_case(config, blocking), String::new(), format!("Writes survive {survived}"))],
-    }
-}
-
-/// Says what is left once the replicas in `blocking` have crashed.
-fn worst_case(config: &QuorumConfig, blocking: u32) -> String {
-    let lost = names(&replica_names(config), blocking);
-    let left = if config.total().is_some() {
-        let survivors = first(config.n) & !blocking;
-        format!("{}, fewer than {}", pluralise(weight(config, survivors), unit(config)), config.w)
-    } else {
-        "no write quorum".to_owned()
+fn crashes_survived(config: &QuorumConfig, system: &System) -> Part {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let worked = match config.counting {
+        Counting::Replicas => Sizes { n, w, r }.crashes_survived(Op::Write),
+        _ => weighted::crashes_survived(system, Op::Write),
     };
-    format!("The worst case: losing {lost} leaves {left}")
+    worked.into_part("How many crashes can writes survive, whichever replicas crash?")
 }
 
-fn write_availability(config: &QuorumConfig, writes: &Family, right: Probability) -> Part {
-    let node = node_availability(config);
-    let n = config.n;
-    let all_of = |size: u8| availability(size, size, node).up;
-    let smallest = writes.minimal().first().map_or(n, |set| set.count_ones() as u8);
-    let mistakes = [
-        (right.down, "That is the probability that writes are blocked."),
-        (all_of(n), "You required every replica, but a quorum is enough."),
-        (all_of(smallest), "You counted one quorum, but any quorum will do."),
-        (
-            availability(n, n / 2 + 1, node).up,
-            "You counted a majority of the replicas, but that is not the write quorum here.",
-        ),
-    ];
-
-    let (counts, formulas): (Vec<String>, Vec<String>) = summands(config, writes)
-        .into_iter()
-        .map(|it| (format!("{} with {} up", it.n_quorums, it.n_up), it.formula))
-        .unzip();
-    let title = format!("Count the sets that can write: {}", counts.join(", "));
-    Part::new(
-        "What is the probability that a write quorum is up?",
-        Expected::Probability(right, mistakes.map(|(value, text)| (value, text.to_owned())).into()),
-        vec![Equation::new(title, formulas.join(" + "), format::probability(right))],
-    )
+fn write_availability(config: &QuorumConfig, system: &System) -> Option<Part> {
+    let chances = weighted::chances(system, Op::Write, node_availability(config));
+    if !problem::is_markable(chances.availability) {
+        return None;
+    }
+    let part = chances.worked(Op::Write).into_part("What is the probability that a write quorum is up?");
+    // Released exam reports have these digits.
+    Some(Part { answer: format::probability(chances.availability), ..part })
 }
 
 /// Draws the replicas in one or two rows. Those in `down` have crashed.

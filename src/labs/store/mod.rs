@@ -9,12 +9,14 @@
 //! - In `run`, `playable` simulates it, `frame` is one instant, and `brief` has the drills of a design
 //! - `picture` draws a frame, with its `caption` and the `scorecard`
 //! - `view` is the page, with its `controls` and its `playback`
-//! - `tabs` has the working of the `levels` and the `ring_form`, and `problems` sets exam problems
+//! - `tabs` has the tabs, and `problems` sets exam problems
+//! - `solve` works out a student's own levels or ring, and those of the scene under Working
 
 mod picture;
 mod problems;
 mod run;
 mod settings;
+pub mod solve;
 mod strings;
 mod tabs;
 #[cfg(test)]
@@ -42,7 +44,7 @@ impl LabSpec for StoreConfig {
         ("beside", view::CONTROLS),
         ("design-score", picture::scorecard::TITLE),
         ("log-panel", tabs::LOG),
-        ("own-ring", tabs::ring_form::TITLE),
+        ("own-ring", tabs::WORKING),
         ("failure-rates", tabs::RATES),
         labs::PREDICTIONS,
         labs::CHALLENGES,

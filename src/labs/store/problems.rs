@@ -4,15 +4,16 @@ use std::rc::Rc;
 
 use faultline_model::prng::{SimRng, between, pick};
 use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Cluster, Faults, Key, Level, Node, Overlap, Placement, node_name, set_of};
+use faultline_model::store::{Client, Cluster, Faults, Key, Level, Node, Placement, node_name, set_of};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::picture::rings;
 use super::settings::StoreConfig;
+use super::solve::levels::{self, Request, Sites};
+use super::solve::placement::{self, Handover};
+use super::solve::ring::{self, Placed, Ring};
 use super::strings;
-use super::tabs::working;
-use crate::lab_kit::problem::equation::Equation;
 use crate::lab_kit::problem::{self, Expected, Part, Posed, Problem, ProblemSource, SetQuestion};
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::format::{join_words, pluralise};
@@ -177,12 +178,12 @@ fn replicas(cluster: &Cluster, key: Key) -> Part {
         judge: Rc::new(move |chosen| answer.mistake(chosen)),
     };
 
-    let walk = working::walk(cluster, 0, key.position);
-    let title = format!("Walk clockwise from {}: {walk}", strings::position(key.position));
+    let placed = Placed { name: key.name.to_string(), positions: vec![key.position.into()], zone: None };
+    let worked = placement::replicas(&Ring::of(cluster, 0), &placed, cluster.replication().n.into());
     Part::new(
         format!("Which nodes{} store “{}”{}?", in_europe(cluster), key.name, before_join(cluster)),
         Expected::Set(question),
-        vec![Equation::new(title, String::new(), strings::listed(replicas.iter().copied()))],
+        worked.steps,
     )
 }
 
@@ -216,130 +217,51 @@ impl ReplicaAnswer {
     }
 }
 
-fn sum(widths: impl Iterator<Item = u32>) -> (String, u32) {
-    let widths: Vec<u32> = widths.collect();
-    (widths.iter().map(u32::to_string).collect::<Vec<_>>().join(" + "), widths.iter().sum())
-}
-
-/// Neighbouring positions that one node stores.
-struct StoredStretch {
-    /// The position before the first.
-    after: i32,
-    width: u32,
-}
-
-fn stored_stretches(cluster: &Cluster, node: u8) -> Vec<StoredStretch> {
-    let ring = cluster.topology().positions();
-    let mut stretches: Vec<StoredStretch> = Vec::new();
-    for range in cluster.ranges().iter().filter(|range| range.replicas.contains(&node)) {
-        let after = ring.advance(range.last, ring.count() - range.width);
-        match stretches.last_mut() {
-            Some(last) if ring.advance(last.after, last.width) == after => last.width += range.width,
-            _ => stretches.push(StoredStretch { after, width: range.width }),
-        }
-    }
-    stretches
-}
-
 fn load(cluster: &Cluster, key: Key) -> Part {
-    let node = cluster.replicas_in(0, key.position)[0];
-    let name = node_name(node);
-    let ring = cluster.topology().positions();
-    let stretches = stored_stretches(cluster, node);
-    let (formula, right) = sum(stretches.iter().map(|stretch| stretch.width));
-
-    let spans = stretches.iter().map(|&StoredStretch { after, width }| {
-        format!("({}, {}]", strings::position(after), strings::position(ring.advance(after, width)))
-    });
-    let spans = join_words(&spans.collect::<Vec<_>>(), "and");
-    let elsewhere = if cluster.n_stored(node) == ring.count() {
-        ""
-    } else if spreads_over_zones(cluster) {
-        ". Any other walk ends before it, or has used its zone"
-    } else {
-        ". Any other walk ends before it"
-    };
-    let title = format!("Node {name} stores the hashes in {spans}{elsewhere}");
-
-    let primary = cluster.n_positions(|range| range.replicas[0] == node);
-    let mistake =
-        (primary.into(), "That is only its primary range. It is also a further replica of others.".to_owned());
-    Part::new(
-        format!("For how many positions is {name} a replica{}?", before_join(cluster)),
-        Expected::Count { right, unit: "positions", mistakes: vec![mistake] },
-        vec![Equation::new(title, formula, right.to_string())],
-    )
+    let ring = Ring::of(cluster, 0);
+    let node = ring.tokens.successor(key.position.into()).node;
+    let question = format!("For how many positions is {} a replica{}?", ring.names[node], before_join(cluster));
+    placement::stored(&ring, node, cluster.replication().n.into()).into_part(question)
 }
 
 fn positions_taken(cluster: &Cluster, joiner: &Node) -> Part {
+    let before = Ring::of(cluster, joiner.region);
+    let joined = before.with(&ring::placed(cluster, joiner)).expect("the model has admitted the joining node");
+    let worked = Handover::joining(before, joined, cluster.replication().n.into()).primary_positions();
+
     let name = node_name(joiner.id);
-    let handovers = cluster.primary_handovers();
-    let ranges: Vec<String> =
-        handovers.iter().map(|it| format!("{} from {}", working::range(it), node_name(it.from))).collect();
-    let (formula, right) = sum(handovers.iter().map(|it| it.width));
-    let mistakes = vec![
-        (
-            cluster.n_positions(|it| it.leaving.is_some()).into(),
-            "That also counts the ranges of which it is a further replica.".to_owned(),
-        ),
-        ((right + 1).into(), "The previous token stays with its own node.".to_owned()),
-    ];
-    let place = if cluster.topology().n_regions() > 1 {
-        format!(" in {}", strings::region(joiner.region))
-    } else {
-        String::new()
-    };
-    Part::new(
-        format!("{name} joins at {}{place}. For how many positions does it become the first replica?", tokens(joiner)),
-        Expected::Count { right, unit: "positions", mistakes },
-        vec![Equation::new(format!("It takes {}", join_words(&ranges, "and")), formula, right.to_string())],
-    )
+    let has_regions = cluster.topology().n_regions() > 1;
+    let place = if has_regions { format!(" in {}", strings::region(joiner.region)) } else { String::new() };
+    worked.into_part(format!(
+        "{name} joins at {}{place}. For how many positions does it become the first replica?",
+        tokens(joiner)
+    ))
+}
+
+fn request(cluster: &Cluster, client: Client) -> Request {
+    Request { level: cluster.level(client), home: client.home(cluster.topology().n_regions()).into() }
 }
 
 /// Asks how many confirmations Ana's write of `key` waits for.
 fn confirmations(cluster: &Cluster, key: Key) -> Part {
-    let plan = cluster.plan(Client::Writer, key.position, &Default::default());
-    let overlap = cluster.overlap();
+    let joiner = cluster.topology().joiner();
+    let pending = joiner.filter(|_| cluster.pending(key.position) != 0);
+    let sites = Sites { joining: pending.map(|node| node.region.into()), ..Sites::of(cluster) };
+
     let level = cluster.level(Client::Writer).name();
-    let right = u32::from(plan.n_needed());
-    let is_raised_by_joiner = plan.n_needed() > overlap.w;
-
-    let mistakes = vec![
-        (overlap.w.into(), "The joining node will store this key, so the write needs one more.".to_owned()),
-        (overlap.n.into(), "The write is sent to all replicas, but it does not wait for all.".to_owned()),
-        ((cluster.replication().n / 2 + 1).into(), "That is a majority in one region.".to_owned()),
-        ((overlap.n / 2 + 1).into(), "That is a majority of all replicas, which is QUORUM.".to_owned()),
-    ];
-
-    let joiner = cluster.topology().joiner().map(|it| node_name(it.id));
-    let meanwhile = joiner.map(|name| format!(" while {name} is joining")).unwrap_or_default();
+    let meanwhile = joiner.map(|node| format!(" while {} is joining", node_name(node.id))).unwrap_or_default();
     let rule = if joiner.is_some() { " A joining replica adds one to what the level needs." } else { "" };
     let question =
         format!("Ana writes “{}” at {level}{meanwhile}.{rule} How many confirmations does she wait for?", key.name);
 
-    let joiner_remark = match joiner {
-        Some(name) if is_raised_by_joiner => format!(". {name} will store the key, which adds one"),
-        Some(name) => format!(". {name} does not count for this write"),
-        None => String::new(),
-    };
-    let title = format!("{level} waits for {} of {}{joiner_remark}", overlap.w, counted_replicas(cluster));
-    let formula = if is_raised_by_joiner { format!("{} + 1", overlap.w) } else { String::new() };
-
-    Part::new(
-        question,
-        Expected::Count { right, unit: "confirmations", mistakes },
-        vec![Equation::new(title, formula, right.to_string())],
-    )
-}
-
-/// Names the replicas whose confirmations count for Ana's write.
-fn counted_replicas(cluster: &Cluster) -> String {
-    let is_local = matches!(cluster.level(Client::Writer), Level::LocalQuorum | Level::LocalOne);
-    if is_local && cluster.topology().n_regions() > 1 {
-        format!("Europe’s {}", pluralise(cluster.replication().n.into(), "replica"))
-    } else {
-        pluralise(cluster.overlap().n.into(), "replica")
+    let mut part = request(cluster, Client::Writer).replies(&sites).into_part(question);
+    if let Expected::Count { unit, .. } = &mut part.expected {
+        *unit = "confirmations";
     }
+    if let (Some(node), None, Some(step)) = (joiner, pending, part.working.first_mut()) {
+        step.rule += &format!(". {} will not store this key, so it does not count", node_name(node.id));
+    }
+    part
 }
 
 fn stale_reads(cluster: &Cluster) -> Part {
@@ -352,26 +274,11 @@ fn stale_reads(cluster: &Cluster) -> Part {
     ];
     let options: Vec<(String, String)> = options.map(|(text, why)| (text.to_owned(), why.to_owned())).into();
 
-    let is_fresh = cluster.overlap().is_guaranteed();
-    let conclusion = if is_fresh { "Never stale" } else { "Can be stale" };
+    let [write, read] = Client::BOTH.map(|client| request(cluster, client));
+    let (can_be_stale, steps) = levels::can_be_stale(&Sites::of(cluster), write, read);
     Part::new(
-        format!("Ben then reads at {}. Can his read be stale?", cluster.level(Client::Reader).name()),
-        Expected::Choice { options, right: is_fresh.into() },
-        vec![Equation::new(explain_overlap(cluster), String::new(), conclusion.to_owned())],
+        format!("Ben then reads at {}. Can his read be stale?", read.level.name()),
+        Expected::Choice { options, right: usize::from(!can_be_stale) },
+        steps,
     )
-}
-
-fn explain_overlap(cluster: &Cluster) -> String {
-    let overlap = cluster.overlap();
-    let Overlap { n, w, r, shared_w, shared_r, .. } = overlap;
-    match overlap.shared_region {
-        Some(region) => format!(
-            "R + W = {} is not more than N = {n}, but in {}, {shared_r} + {shared_w} is more than {}",
-            r + w,
-            strings::region(region),
-            cluster.replication().n
-        ),
-        None if overlap.is_guaranteed() => format!("R + W = {r} + {w} is more than N = {n}"),
-        None => format!("R + W = {r} + {w} is not more than N = {n}, so they can miss each other"),
-    }
 }

@@ -68,11 +68,6 @@ pub fn part(part: Part, topology: &Topology) -> String {
     }
 }
 
-/// Lists nodes by their letters, in the order given: `C, E and A`.
-pub fn listed(ids: impl IntoIterator<Item = u8>) -> String {
-    join_words(&ids.into_iter().map(|id| node_name(id).to_owned()).collect::<Vec<_>>(), "and")
-}
-
 /// Lists nodes by their names, in the order given: `n3, n5 and n1`, or `nodes 20 and 27`.
 pub fn named(topology: &Topology, ids: impl IntoIterator<Item = u8>) -> String {
     let names: Vec<String> = ids.into_iter().map(|id| topology.name(id).to_owned()).collect();

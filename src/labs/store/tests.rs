@@ -9,7 +9,6 @@ use super::run::frame::StoreFrame;
 use super::run::playable::Playable;
 use super::run::report;
 use super::settings::StoreConfig;
-use super::tabs::{ring_form, working};
 use super::{LAB, problems};
 use crate::content;
 use crate::lab_kit::descriptor::LabSpec;
@@ -149,39 +148,31 @@ fn invalid_values_are_named_and_the_rest_is_kept() {
     }
 }
 
+/// Parses a link that has no fault.
+fn linked(query: &str) -> StoreConfig {
+    let (config, warnings) = StoreConfig::from_query(&encode_query(query));
+    assert_eq!(warnings, [], "{query}");
+    config
+}
+
 #[test]
-fn a_textbook_exercise_can_be_entered_as_it_is_printed() {
-    let texts =
-        ["−8..23", "A: 5 8; B: 11 15; C: −2 12; D: −5 20", "position", "3", "−1", "9, −4", ""].map(str::to_owned);
-    let entered = ring_form::entered(&config("down=H&cut=eu"), &texts).unwrap();
-    let cluster = entered.scenario.cluster();
+fn a_link_takes_a_textbook_exercise_as_it_is_printed() {
+    let entered = linked("ring=−8..23&tokens=A: 5 8; B: 11 15; C: −2 12; D: −5 20&n=3&keys=−1&join=9, −4&at=0s");
     assert!(report::report(&entered).contains("Key -1 at -1: A B C; pending E"));
-    assert_eq!(working::walk(&cluster, 0, -1), "5 (A) → 8 (A again: skip) → 11 (B) → 12 (C)");
-    assert_eq!(cluster.primary_handovers().iter().map(working::range).collect::<Vec<_>>(), ["(−5, −4]", "(8, 9]"]);
     let joined = StoreConfig { at: Some(Tick::SECOND), ..entered };
     assert!(report::report(&joined).contains("Key -1 at -1: A E B\n"));
 }
 
 #[test]
-fn the_sample_keys_follow_a_smaller_ring() {
-    let sample = super::settings::query::value(&config(""), "keys");
-    let texts = ["32", "3, 11, 20, 27", "position", "3", &sample, "", ""].map(str::to_owned);
-    let keys = ring_form::entered(&config(""), &texts).unwrap().scenario.keys;
-    assert_eq!(keys.len(), config("").scenario.keys.len());
-    assert!(keys.iter().all(|key| key.position < 32));
-}
-
-#[test]
-fn the_ring_of_the_chord_paper_can_be_entered_with_its_joining_node() {
-    let enter = |texts: [&str; 7]| ring_form::entered(&config(""), &texts.map(str::to_owned));
+fn a_link_takes_the_ring_of_the_chord_paper_with_its_joining_node() {
     let chord =
-        enter(["2^6", "N1, N8, N14, N21, N32, N38, N42, N48, N51, N56", "letters", "1", "K10, K24, x=54", "N26", ""])
-            .unwrap();
+        linked("ring=2^6&tokens=N1, N8, N14, N21, N32, N38, N42, N48, N51, N56&n=1&keys=K10, K24, x=54&join=N26&at=0s");
     assert!(report::report(&chord).contains("Key 24 at 24: N32; pending N26"));
     assert!(report::report(&StoreConfig { at: Some(Tick::SECOND), ..chord }).contains("Key 24 at 24: N26\n"));
-    let spaced = |join| enter(["64", "8 14 21", "letters", "1", "10", join, ""]).map(|it| it.to_query());
-    assert_eq!(spaced("D: 50"), enter(["0-63", "8,14,21", "letters", "1", "10", "50", ""]).map(|it| it.to_query()));
-    assert!(spaced("B: 50").unwrap_err().1.contains("a name that no other node has"));
+
+    assert_eq!(linked("ring=64&tokens=8 14 21&join=D: 50"), linked("ring=0-63&tokens=8,14,21&join=50"));
+    let (_, warnings) = StoreConfig::from_query(&encode_query("ring=64&tokens=8 14 21&join=B: 50"));
+    assert!(warnings[0].message.contains("a name that no other node has"));
 }
 
 #[test]
@@ -193,11 +184,9 @@ fn links_refer_to_nodes_by_their_names() {
         let (config, warnings) = StoreConfig::from_query(query);
         assert_eq!((config.to_query(), warnings), (query.to_owned(), Vec::new()));
     }
-    let enter = |texts: [&str; 7]| ring_form::entered(&config(""), &texts.map(str::to_owned)).unwrap_err();
-    assert!(
-        matches!(enter(["32", "3 11 20", "position", "3", "15", "", "20"]), ("leave", it) if it.contains("too few"))
-    );
-    assert!(matches!(enter(["32", "3 11 20", "position", "1", "15", "", "21"]), ("leave", it) if it.contains("`21`")));
+    let ring = "ring=32&tokens=3,11,20&names=position";
+    assert!(report::report(&linked(&format!("{ring}&n=3&leave=20"))).contains("too few"));
+    assert!(StoreConfig::from_query(&format!("{ring}&leave=21")).1[0].message.contains("`21`"));
 }
 
 #[test]

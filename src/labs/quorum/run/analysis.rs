@@ -2,11 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::maths::quorum::probability_of_sets;
 use faultline_model::protocols::leaderless::Repair;
 use faultline_model::quorum_system::{Family, Quorum, QuorumSystem, VotingRules, letters};
 
-use super::node_availability;
 use super::report::strict;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::labs::quorum::settings::QuorumConfig;
@@ -40,32 +38,6 @@ impl Analysis {
             })
         })
     }
-}
-
-/// The part of an availability that comes from the quorums of one size.
-pub struct Summand {
-    pub n_up: u8,
-    pub n_quorums: u32,
-    /// Such as `2 × 0.99^(2) × 0.01`.
-    pub formula: String,
-    pub value: f64,
-}
-
-/// Returns the summands of a family's availability, from the largest quorums down.
-pub fn summands(config: &QuorumConfig, family: &Family) -> Vec<Summand> {
-    let QuorumConfig { n, node, .. } = *config;
-    let n_places = node.scale() as usize + 2;
-    let up = decimal_text(node.digits().into(), n_places);
-    let down = decimal_text(node.complement(100).unwrap_or(0), n_places);
-
-    let sizes = (0..=n).zip(family.counts_by_size()).rev().filter(|(_, n_quorums)| *n_quorums > 0);
-    let summands = sizes.map(|(n_up, n_quorums)| {
-        let factors = [(n_quorums > 1).then(|| n_quorums.to_string()), power(&up, n_up), power(&down, n - n_up)];
-        let formula = factors.into_iter().flatten().collect::<Vec<_>>().join(" × ");
-        let value = probability_of_sets(n_quorums, n_up, n, node_availability(config));
-        Summand { n_up, n_quorums, formula, value }
-    });
-    summands.collect()
 }
 
 /// Formats `digits` with `n_places` of them after the decimal point, without trailing zeros.
@@ -140,8 +112,17 @@ fn overlap(config: &QuorumConfig, writes: &Family, other: &Family) -> String {
     }
 }
 
-/// Formats a family's availability as a sum.
+/// Formats a family's availability as a sum, from the largest quorums down: `0.99^(3) + 2 × 0.99^(2) × 0.01`.
 fn working(config: &QuorumConfig, family: &Family) -> String {
-    let formulas: Vec<String> = summands(config, family).into_iter().map(|summand| summand.formula).collect();
-    formulas.join(" + ")
+    let QuorumConfig { n, node, .. } = *config;
+    let n_places = node.scale() as usize + 2;
+    let up = decimal_text(node.digits().into(), n_places);
+    let down = decimal_text(node.complement(100).unwrap_or(0), n_places);
+
+    let sizes = (0..=n).zip(family.counts_by_size()).rev().filter(|(_, n_quorums)| *n_quorums > 0);
+    let summands = sizes.map(|(n_up, n_quorums)| {
+        let factors = [(n_quorums > 1).then(|| n_quorums.to_string()), power(&up, n_up), power(&down, n - n_up)];
+        factors.into_iter().flatten().collect::<Vec<_>>().join(" × ")
+    });
+    summands.collect::<Vec<_>>().join(" + ")
 }

@@ -1,6 +1,6 @@
 //! The size and the load of the quorums, with the working.
 
-use faultline_model::quorum_system::{Family, Load, letters};
+use faultline_model::quorum_system::{Family, Load, letters, members};
 
 use super::analysis::Analysis;
 use super::report::strict;
@@ -11,11 +11,33 @@ use crate::ui::format::{join_words, percent_number, pluralise, with_percent_sign
 pub struct Figures<'a> {
     family: &'a Family,
     load: Load,
+    names: Vec<String>,
+}
+
+/// Formats a set of named replicas as one word: `AB` or `Oslo+Rome`.
+pub fn set_name(names: &[String], set: u32) -> String {
+    let are_letters = names.iter().all(|name| name.len() == 1 && name.starts_with(char::is_alphabetic));
+    let members: Vec<&str> = members(set).map(|replica| names[usize::from(replica)].as_str()).collect();
+    members.join(if are_letters { "" } else { "+" })
 }
 
 impl Figures<'_> {
     pub fn new(family: &Family) -> Figures<'_> {
-        Figures { family, load: Load::new(family).expect("the lab's quorums exist, and need a replica") }
+        let names = (0..family.n_replicas()).map(|replica| letters(1 << replica)).collect();
+        Figures { family, names, load: Load::new(family).expect("the lab's quorums exist, and need a replica") }
+    }
+
+    pub fn with_names(self, names: &[String]) -> Self {
+        Figures { names: names.to_vec(), ..self }
+    }
+
+    fn name(&self, set: u32) -> String {
+        set_name(&self.names, set)
+    }
+
+    /// Formats the load as a fraction: `7 / 16`.
+    pub fn fraction(&self) -> String {
+        format!("{} / {}", self.load.n_busiest(), self.load.n_requests())
     }
 
     /// Returns the number of replicas in the smallest quorum.
@@ -49,7 +71,7 @@ impl Figures<'_> {
         let load = self.percent();
         let in_all = self.family.minimal().iter().fold(u32::MAX, |shared, quorum| shared & quorum);
         if in_all != 0 {
-            let name = letters(1 << in_all.trailing_zeros());
+            let name = self.name(1 << in_all.trailing_zeros());
             return format!("{name} is in every quorum, so the load is {load} under any strategy.");
         }
         let result = format!("The busiest replica serves {n_busiest} of every {n_requests} requests, or {load}.");
@@ -70,7 +92,7 @@ impl Figures<'_> {
             return format!("Choose each of the {n_requests} smallest quorums equally often.");
         }
         let shares: Vec<String> =
-            strategy.iter().map(|(quorum, n_uses)| format!("{n_uses} to {}", letters(*quorum))).collect();
+            strategy.iter().map(|(quorum, n_uses)| format!("{n_uses} to {}", self.name(*quorum))).collect();
         format!("Of every {n_requests} requests, send {}.", join_words(&shares, "and"))
     }
 
@@ -82,11 +104,11 @@ impl Figures<'_> {
         let premise = if weights.iter().all(|weight| *weight == 1) {
             format!("every quorum has at least {lightest} of the {total} replicas")
         } else if weights.iter().all(|weight| *weight <= 1) {
-            let names: Vec<String> = weighted.map(|(replica, _)| letters(1 << replica)).collect();
+            let names: Vec<String> = weighted.map(|(replica, _)| self.name(1 << replica)).collect();
             format!("every quorum has at least {lightest} of {}", join_words(&names, "and"))
         } else {
             let each: Vec<String> =
-                weighted.map(|(replica, weight)| format!("{}={weight}", letters(1 << replica))).collect();
+                weighted.map(|(replica, weight)| format!("{}={weight}", self.name(1 << replica))).collect();
             format!("with the weights {}, every quorum weighs at least {lightest} of {total}", each.join(", "))
         };
         format!("No strategy does better: {premise}, so some replica serves at least {lightest}/{total}.")

@@ -10,7 +10,7 @@ use crate::platform::query::QueryParams;
 use crate::platform::query_values::{parse_count, steps_param};
 
 /// Maximum number of votes of one replica.
-const VOTES_MAX: u8 = 9;
+pub const VOTES_MAX: u8 = 9;
 
 /// What makes a set of replicas a quorum.
 #[derive(Debug, Clone, PartialEq)]

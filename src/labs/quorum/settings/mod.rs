@@ -26,7 +26,8 @@ use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::number::Quantity;
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::{
-    Choices, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_percent, parse_sync, steps_param,
+    Choices, choice_name, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_percent, parse_sync,
+    steps_param,
 };
 
 /// Maximum replication factor N.
@@ -49,7 +50,9 @@ const PANELS: Choices<OpenPanel> = &[
     ("off", OpenPanel::None),
     ("pairs", OpenPanel::Pairs),
     ("quorums", OpenPanel::MinimalSets),
+    ("crashes", OpenPanel::Crashes),
     ("working", OpenPanel::Availability),
+    ("load", OpenPanel::Load),
 ];
 
 const LATENCIES: Control = Control::Examples {
@@ -89,23 +92,16 @@ const fn quorum_size(lens: Lens<QuorumConfig, u8>) -> SizeSetting {
     }
 }
 
-/// The panel that is open in Play.
+/// The unknown that is chosen under Working.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum OpenPanel {
+    /// The tab starts with the overlap, and a link does not open it.
     None,
     Pairs,
     MinimalSets,
+    Crashes,
     Availability,
-}
-
-/// Returns the name of a panel in Play.
-pub fn panel_name(panel: OpenPanel) -> &'static str {
-    match panel {
-        OpenPanel::None => "None",
-        OpenPanel::Pairs => "Legal pairs",
-        OpenPanel::MinimalSets => "Minimal sets",
-        OpenPanel::Availability => "Availability",
-    }
+    Load,
 }
 
 /// The quorum sizes chosen before N was reduced, or 0 if the current size was chosen since. They are not part of the
@@ -409,7 +405,10 @@ impl Config for QuorumConfig {
         )
         .advanced("network"),
         state_row("initial", &InitialSetting),
-        state_row("show", &ChoiceSetting { lens: lens!(open_panel), choices: PANELS, name: panel_name }),
+        state_row(
+            "show",
+            &ChoiceSetting { lens: lens!(open_panel), choices: PANELS, name: |panel| choice_name(panel, PANELS) },
+        ),
         scenario::seed().advanced("network"),
         scenario::steps(),
         scenario::at(),

@@ -2,6 +2,7 @@
 
 pub mod brief;
 pub mod frame;
+mod level_words;
 pub mod playable;
 pub mod report;
 mod why;

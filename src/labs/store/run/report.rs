@@ -5,12 +5,11 @@ use faultline_model::quorum_system::members;
 use faultline_model::store::{Client, Cluster, Departure, Epoch, FaultKind, Finger, Handover, Key, Node, Topology};
 use faultline_model::tick::Tick;
 
+use super::level_words;
 use super::playable::Playable;
 use crate::labs::Numbers;
 use crate::labs::store::settings::StoreConfig;
 use crate::labs::store::strings;
-use crate::labs::store::tabs::levels;
-use crate::labs::store::tabs::working;
 use crate::ui::format::capitalised;
 use crate::ui::format::fixed;
 
@@ -85,7 +84,10 @@ fn departure_lines(departure: &Departure, keys: &[Key]) -> Vec<String> {
     let name = strings::subject(departure.name());
     let after = departure.after();
     let moves = |handovers: Vec<Handover>| {
-        let each = |it: &Handover| format!("{} to {}", working::range(it), strings::named(after.topology(), [it.from]));
+        let each = |it: &Handover| {
+            let range = format!("({}, {}]", strings::position(it.after), strings::position(it.last));
+            format!("{range} to {}", strings::named(after.topology(), [it.from]))
+        };
         handovers.iter().map(each).collect::<Vec<_>>().join("; ")
     };
     let when = format!(" after {name} leaves");
@@ -141,7 +143,7 @@ fn client_lines(config: &StoreConfig, epoch: &Epoch, client: Client) -> [String;
     let latency = strings::latency(cluster, client).unwrap_or_else(|| "always refused".to_owned());
     [
         format!("{} can {operation}: {served}", strings::client(client)),
-        format!("{noun} level: {}", levels::working(epoch, client)),
+        format!("{noun} level: {}", level_words::working(epoch, client)),
         format!("{noun} availability: {percent} %"),
         format!("{noun} latency: {latency}"),
     ]

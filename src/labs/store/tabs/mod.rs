@@ -1,10 +1,7 @@
 //! Lazy-loaded chunk of the lab: the tabs, and the open brief.
 
 mod history;
-pub mod levels;
-pub mod ring_form;
 mod theory;
-pub mod working;
 
 use std::rc::Rc;
 
@@ -14,11 +11,11 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use self::history::history;
-use self::ring_form::RingForm;
 use super::run::brief::{condition, measures};
 use super::run::playable::Playable;
 use super::run::report;
 use super::settings::StoreConfig;
+use super::solve::tab::offers;
 use super::view::brief_view::open_brief;
 use super::view::exhibit::Testing;
 use super::{LAB, strings};
@@ -30,6 +27,7 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::history_link;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::solve::tab::WorkingTab;
 use crate::lab_kit::why::Why;
 use crate::ui::format::capitalised;
 use crate::ui::format::time_in_ms;
@@ -40,6 +38,7 @@ use crate::viz::playback::Playhead;
 
 pub const LOG: &str = "Log";
 pub const RATES: &str = "Failure rates and latency";
+pub const WORKING: &str = "The working of the levels and the ring";
 const DATA: &str = "Data on each node";
 const UNTESTED: &str = "The results appear once you press “Test my design”.";
 /// The number of lines that the log keeps.
@@ -99,11 +98,9 @@ static TABS: TabSet<StoreTabProps> = TabSet {
         }),
         section(Tab::Theory, "", |props| props.once_tested(theory::AVAILABILITY, theory::availability)),
         dynamic_section(Tab::Run, LOG, log),
-        section(Tab::Run, levels::TITLE, |props| props.once_tested(levels::TITLE, |epoch, _| levels::view(epoch))),
         section(Tab::Run, DATA, |props| props.once_tested(DATA, |epoch, _| data(epoch))),
-        section(Tab::Settings, ring_form::TITLE, own_ring),
         section(Tab::Settings, RATES, rates),
-        section(Tab::Working, "", ring_working),
+        section(Tab::Working, "", working),
     ],
     condition: |props, name, value| condition(name, value, &props.moment()),
     vocabulary: || measures().vocabulary,
@@ -165,24 +162,15 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
     panel("held", DATA, vec![table(DATA, &columns, rows.collect()), hint(note)])
 }
 
-fn own_ring(props: &StoreTabProps) -> Html {
-    let form = match props.session.mode().goal() {
-        Some(_) => hint("A brief spaces the tokens evenly. To enter your own ring, open Play."),
-        None => html! { <RingForm session={props.session.clone()} /> },
-    };
-    // The working would answer an open question.
-    let working =
-        (!props.layout.is_asking()).then(|| working::view(&props.latest_join().cluster, &props.session.config));
-    panel("own-ring", ring_form::TITLE, vec![form, html! { <div>{ for working }</div> }])
-}
-
-/// Repeats the tables under the ring's form while Working is open, because students look for them there too.
-fn ring_working(props: &StoreTabProps) -> Html {
+fn working(props: &StoreTabProps) -> Html {
     if !props.layout.is_open(Tab::Working) || props.layout.is_asking() {
         return placeholder();
     }
-    let tables = working::view(&props.latest_join().cluster, &props.session.config);
-    panel("own-ring", "The ring", vec![tables, hint("To enter a ring from an exercise, open Settings.")])
+    if props.awaits_test() {
+        return hint(UNTESTED);
+    }
+    let offers = offers(&props.session.config, props.epoch(), &props.latest_join().cluster);
+    html! { <div class="own-ring"><WorkingTab {offers} /></div> }
 }
 
 fn rates(props: &StoreTabProps) -> Html {

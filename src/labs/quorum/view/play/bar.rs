@@ -52,7 +52,7 @@ static EXAMPLES: [Example; 7] = [
         title: "Row and column",
         query: "reads=grid 4x4&writes=grid 4x4",
         prompt: "Sixteen replicas stand in four rows, A to D first. A quorum is one row and one column, so any two quorums \
-                 overlap. Its size and load are under Working, in Minimal sets.",
+                 overlap. Its size and load are under Working, in Load.",
     },
     Example {
         title: "Near and far replicas",

@@ -1,16 +1,13 @@
-//! What Play adds to the controls: the choice of what a quorum counts, examples, three panels and the two rules.
+//! What Play adds to the controls: the choice of what a quorum counts, examples, the working and the two rules.
 //!
 //! It loads with the tabs.
 
 mod bar;
 mod latency;
-mod minimal_sets;
 mod pair_map;
-mod pairs;
 mod priced;
 mod rules;
 pub mod scenes;
-mod working;
 
 use yew::prelude::*;
 
@@ -22,12 +19,11 @@ use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::labs::quorum::settings::counting::Counting;
-use crate::labs::quorum::settings::panel_name;
 use crate::labs::quorum::settings::{OpenPanel, QuorumConfig};
+use crate::labs::quorum::solve::tab::working_tab;
 use crate::labs::quorum::strings::{GRID_NOTATION, NUMBERED_SETS, SETS_HINT};
-use crate::ui::icon::{self, icon};
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{hint, placeholder};
+use crate::ui::widgets::hint;
 
 type QuorumSession = Session<QuorumConfig>;
 
@@ -108,47 +104,14 @@ fn PlayPart(PlayPartProps { session, part }: &PlayPartProps) -> Html {
         }
         Part::Analysis => {
             // Beside the read-outs, there is room for only the rule about reads.
-            let lacks_write_rule = config.has_read_outs() && config.open_panel != OpenPanel::None;
-            let write_rule = lacks_write_rule.then(|| rules::write_rule(session));
+            let write_rule = config.has_read_outs().then(|| rules::write_rule(session));
             html! {
                 <>
-                    { openers(session) }
-                    <div>{ analysis(session) }</div>
+                    { working_tab(session) }
                     <div>{ for write_rule }</div>
                     <div>{ latency::working(config) }</div>
                 </>
             }
         }
-    }
-}
-
-fn analysis(session: &QuorumSession) -> Html {
-    let content = match session.config.open_panel {
-        OpenPanel::None => return placeholder(),
-        OpenPanel::Pairs => pairs::panel(session),
-        OpenPanel::MinimalSets => minimal_sets::panel(session),
-        OpenPanel::Availability => working::panel(session),
-    };
-    let name = panel_name(session.config.open_panel);
-    html! { <section key={name} class="quorum-panel open" aria-label={name}>{ content }</section> }
-}
-
-/// Renders a button for each panel. At most one is open.
-fn openers(session: &QuorumSession) -> Html {
-    let panels = [OpenPanel::Pairs, OpenPanel::MinimalSets, OpenPanel::Availability];
-    let buttons = panels.map(|panel| opener(session, panel));
-    html! { <div class="quorum-openers" role="group" aria-label="Analysis">{ for buttons }</div> }
-}
-
-fn opener(session: &QuorumSession, panel: OpenPanel) -> Html {
-    let is_open = session.config.open_panel == panel;
-    let next = if is_open { OpenPanel::None } else { panel };
-    let session = session.clone();
-    let onclick = Callback::from(move |_| session.update_view_state(move |config| config.open_panel = next));
-
-    html! {
-        <button type="button" aria-expanded={is_open.to_string()} {onclick}>
-            { panel_name(panel) }{ icon(if is_open { icon::UP } else { icon::DOWN }) }
-        </button>
     }
 }

@@ -42,7 +42,7 @@ fn rule(session: &QuorumSession, overlap: Overlap) -> Html {
     };
     let play = disjoint.map(|quorums| {
         let scene = move |config: &QuorumConfig| scenes::with_disjoint(config, quorums, is_for_writes);
-        scenes::play_button(session, "Play that case".to_owned(), 0, None, scene)
+        scenes::play_button(session, "Play that case", scene)
     });
 
     let name = if is_for_writes { "Write-write overlap" } else { "Read-write overlap" };

@@ -1,7 +1,7 @@
 //! The live runs that Play's buttons open: one that keeps only some replicas, and one with two disjoint quorums.
 
 use faultline_model::ids::Endpoint;
-use faultline_model::quorum_system::{first, letters, members};
+use faultline_model::quorum_system::{first, members};
 use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -49,17 +49,14 @@ fn last_anomaly(scene: &QuorumConfig) -> Option<Tick> {
     so_far.iter().rfind(|result| result.status == OpStatus::Anomaly).map(|result| result.returned)
 }
 
-/// Renders a button that plays a scene, and highlights the replicas in `lit` while it is pointed at.
+/// Renders a button that plays a scene.
 pub fn play_button(
     session: &QuorumSession,
-    name: String,
-    lit: u32,
-    is_pressed: Option<bool>,
+    name: &'static str,
     scene: impl Fn(&QuorumConfig) -> QuorumConfig + 'static,
 ) -> Html {
     let disabled = !session.access.can_inject_faults;
     let session = session.clone();
-    let key = name.clone();
     let onclick = Callback::from(move |_| {
         let mut scene = scene(&session.config);
         // Without motion, the run stays paused, so it opens after its first rounds, on a stale read if it has one.
@@ -68,31 +65,5 @@ pub fn play_button(
         session.restart(scene);
         reveal_picture();
     });
-    html! {
-        <button {key} type="button" data-lit={letters(lit)} aria-pressed={is_pressed.map(|it| it.to_string())}
-            {disabled} {onclick}>{ name }</button>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lab_kit::live::live_report;
-    use crate::lab_kit::page_state::scene::parse;
-    use crate::labs::quorum::run::analysis::Analysis;
-
-    #[test]
-    fn disjoint_quorums_give_a_stale_read_or_two_independent_writes() {
-        for query in ["n=12&r=6&w=6", "votes=3 2 1 1 0&r=2&w=3", "r=AB | CD&w=AB | CD"] {
-            let config: QuorumConfig = parse(query);
-            let Analysis { reads, writes, .. } = &*Analysis::of(&config);
-            for (other, ben_writes, expected) in
-                [(reads, false, "a stale read"), (writes, true, "Both writes are saved")]
-            {
-                let scene = with_disjoint(&config, writes.first_disjoint(other).expect(query), ben_writes);
-                let report = live_report(&scene).expect("a live run");
-                assert!(report.contains(expected) && !report.contains("timed out"), "{query}: {report}");
-            }
-        }
-    }
+    html! { <button type="button" {disabled} {onclick}>{ name }</button> }
 }

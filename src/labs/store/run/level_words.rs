@@ -1,15 +1,9 @@
-//! The working of a consistency level: what it needs, which replicas can be reached, and whether those are enough.
+//! Says in a sentence whether a consistency level is met, for the report.
 
 use faultline_model::quorum_system::members;
 use faultline_model::store::{Client, Epoch, Level, Quota};
-use yew::prelude::*;
 
 use crate::labs::store::strings;
-use crate::ui::format::capitalised;
-use crate::ui::table::{row, table};
-use crate::ui::widgets::{hint, panel};
-
-pub const TITLE: &str = "Can the levels be met?";
 
 /// Works out whether a client's request for the selected key is served under the faults in force.
 pub fn working(epoch: &Epoch, client: Client) -> String {
@@ -46,11 +40,4 @@ fn step(Epoch { cluster, key, .. }: &Epoch, client: Client, quota: &Quota, reach
     };
     let name = strings::client(client);
     format!("{level} needs {needed} of “{}”{place}, and {name} can reach {reached}.", key.name)
-}
-
-pub fn view(epoch: &Epoch) -> Html {
-    let of_client = |client| row(capitalised(strings::operation(client).to_owned()), vec![working(epoch, client)]);
-    let note = "A level with LOCAL in its name counts only the replicas in the client’s own region. A request whose level \
-                cannot be met is refused.";
-    panel("level-working", TITLE, vec![table(TITLE, &[], Client::BOTH.map(of_client).into()), hint(note)])
 }

@@ -3,7 +3,7 @@
 //!
 //! `settings` maps the configuration to the query string, `edit` changes a diagram, and `view_model` analyses it.
 //! `svg` draws it, `sheet` and `inspector` add the input, and `view` is the page. The lazily loaded chunks are `tabs`
-//! and `problem`.
+//! and `problem`. `solve` works out a student's own exercise.
 
 mod challenge;
 mod delivery_svg;
@@ -13,6 +13,7 @@ mod problem;
 mod report;
 mod settings;
 mod sheet;
+pub mod solve;
 mod strings;
 mod svg;
 mod tabs;

@@ -2,13 +2,15 @@
 //!
 //! The answer is drawn first, so that all answers are equally likely. Diagrams are then drawn until one fits.
 
-use faultline_model::logical_time::{DeliveryOrder, Diagram, EventKind, Relation, Timestamp, random_diagram};
+use faultline_model::logical_time::{DeliveryOrder, Diagram, Relation, Timestamp, random_diagram};
 use faultline_model::prng::{self, SimRng, between, pick};
 use yew::prelude::*;
 
 use super::settings::{ClocksConfig, ClocksView, Stamp};
+use super::solve::Stamped;
 use super::view_model::{DiagramScene, Geometry};
 use super::{strings, svg};
+use crate::lab_kit::problem::equation::Equation;
 use crate::lab_kit::problem::single_choice::{SingleChoice, only_numbered};
 use crate::lab_kit::problem::{self, Figure, Posed, Problem, ProblemSource};
 use crate::ui::lazy::lazy_view;
@@ -89,7 +91,7 @@ impl Pair {
         &self,
         stamp: Stamp,
         n_marked: usize,
-        [text, why]: [String; 2],
+        (text, working): (String, Vec<Equation>),
         choices: Vec<String>,
         correct: usize,
     ) -> SingleChoice<ClocksConfig> {
@@ -99,7 +101,7 @@ impl Pair {
             text,
             choices,
             correct,
-            why,
+            working,
             scene,
             marked: (n_marked > 0).then(|| self.events[..n_marked].to_vec()),
         }
@@ -110,46 +112,16 @@ fn relation(rng: &mut SimRng, answer: usize) -> Draft {
     let pair = Pair::draw(rng)?;
     let correct = answer % 3;
     let [a, b] = &pair.names;
-    let [first, second] = pair.stamps.each_ref().map(|it| strings::vector(&it.vector));
-    let path = match correct {
-        0 => format!("Lines and messages lead from {a} to {b}."),
-        1 => format!("Lines and messages lead from {b} to {a}."),
-        _ => "No lines and messages lead from either to the other.".to_owned(),
-    };
-    let words = [
-        format!("How are {a} and {b} related?"),
-        format!("{path} To check, compare {first} with {second}, entry by entry."),
-    ];
+    let words = (format!("How are {a} and {b} related?"), Stamped::new(&pair.diagram).order_steps(pair.events));
     let choices = vec![format!("{a} → {b}"), format!("{b} → {a}"), "They are concurrent".to_owned()];
     let fits = pair.stamps[0].relation_to(&pair.stamps[1])
         == [Relation::Before, Relation::After, Relation::Concurrent][correct];
     fits.then(|| pair.ask(Stamp::Vector, 2, words, choices, correct))
 }
 
-/// Derives an event's Lamport timestamp from the last receive at which its process's counter jumps.
-fn lamport_working(diagram: &Diagram, event: usize) -> Option<String> {
-    let stamps = diagram.timestamps();
-    let first = diagram.lane(diagram.events()[event].process).start;
-    let before = |event: usize| if event == first { 0 } else { stamps[event - 1].lamport };
-    let jump = (first..=event).rfind(|it| stamps[*it].lamport > before(*it) + 1)?;
-
-    let receiver = diagram.name(jump);
-    let message = &diagram.events()[jump].message;
-    let result = stamps[jump].lamport;
-    let working = format!("{receiver} receives {message}: max({}, {}) + 1 = {result}.", before(jump), result - 1);
-    if jump == event {
-        return Some(working);
-    }
-
-    let name = diagram.name(event);
-    let lamport = stamps[event].lamport;
-    let has_later_receive = diagram.events()[jump + 1..=event].iter().any(|it| it.kind == EventKind::Receive);
-    let rest = if has_later_receive {
-        format!("Up to {name}, no later message is ahead of this counter, so each event adds 1: {name} has {lamport}.")
-    } else {
-        format!("Each later event adds 1, so {name} has {lamport}.")
-    };
-    Some(format!("{working} {rest}"))
+/// Returns the working of a question that follows from one reason.
+fn because(reason: String, answer: &str) -> Vec<Equation> {
+    vec![Equation::new(reason, String::new(), answer.to_owned())]
 }
 
 fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
@@ -161,10 +133,10 @@ fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
     if *lamport <= 3 || *lamport == vector[pair.diagram.events()[pair.events[0]].process] {
         return None;
     }
-    let words = [
+    let words = (
         format!("What is the Lamport timestamp of {name}? Counters start at 0, and every event adds 1."),
-        lamport_working(&pair.diagram, pair.events[0])?,
-    ];
+        vec![Stamped::new(&pair.diagram).lamport_step(&pair.events[..1])],
+    );
     Some(pair.ask(
         Stamp::Lamport,
         1,
@@ -187,10 +159,10 @@ fn vector(rng: &mut SimRng, answer: usize) -> Draft {
         }
         strings::vector(&vector)
     };
-    let words = [
+    let words = (
         format!("What is the vector timestamp of {name}, in the order A, B, C? Every event adds 1."),
-        format!("Count the shaded past on each line, and {name} itself."),
-    ];
+        vec![Stamped::new(&pair.diagram).vector_step(&pair.events[..1])],
+    );
     Some(pair.ask(Stamp::Vector, 1, words, (0..4).map(choice).collect(), correct))
 }
 
@@ -199,7 +171,7 @@ fn inference(rng: &mut SimRng, answer: usize) -> Draft {
     let is_tie = answer % 2 == 1;
     let [a, b] = &pair.names;
     let [first, second] = pair.stamps.each_ref().map(|it| it.lamport);
-    let words = [
+    let [text, reason] = [
         format!(
             "All you know is that two events on different processes have the Lamport timestamps L({a}) = {first} and L({b}) = {second}. What is the most that you can conclude?"
         ),
@@ -218,7 +190,8 @@ fn inference(rng: &mut SimRng, answer: usize) -> Draft {
         "Nothing at all".to_owned(),
     ];
     let (fits, correct) = if is_tie { (first == second, 1) } else { (first + 1 < second, 2) };
-    fits.then(|| pair.ask(Stamp::Lamport, 0, words, choices, correct))
+    let working = because(reason, &choices[correct]);
+    fits.then(|| pair.ask(Stamp::Lamport, 0, (text, working), choices, correct))
 }
 
 fn cut(rng: &mut SimRng, answer: usize) -> Draft {
@@ -234,7 +207,10 @@ fn cut(rng: &mut SimRng, answer: usize) -> Draft {
         text: "Is this cut consistent?".to_owned(),
         choices: vec!["Yes".to_owned(), "No".to_owned()],
         correct,
-        why: "A message may cross the cut from inside to outside, but never the other way.".to_owned(),
+        working: because(
+            "A message may cross the cut from inside to outside, but never the other way.".to_owned(),
+            ["Yes", "No"][correct],
+        ),
         scene: ClocksConfig { view: ClocksView::Cut, messages: diagram.into(), cut, ..ClocksConfig::default() },
         marked: Some(Vec::new()),
     })
@@ -276,7 +252,7 @@ fn delivery_order(rng: &mut SimRng, answer: usize) -> Draft {
         ),
         choices: choices.map(str::to_owned).to_vec(),
         correct,
-        why,
+        working: because(why, choices[correct]),
         scene: ClocksConfig { view: ClocksView::Broadcast, broadcasts, order, ..ClocksConfig::default() },
         marked: Some(Vec::new()),
     })
@@ -323,11 +299,10 @@ mod tests {
 
     #[test]
     fn the_lamport_working_shows_the_jump() {
-        let diagram: Diagram = "A: local recv(m) local; B: local send(m)".parse().unwrap();
-        assert_eq!(
-            lamport_working(&diagram, 2).unwrap(),
-            "a2 receives m: max(1, 2) + 1 = 3. Each later event adds 1, so a3 has 4."
-        );
-        assert!(question(770_234).why.contains("no later message is ahead"));
+        let diagram: Diagram = "A: local recv(m) local; B: local send(m) local".parse().unwrap();
+        let rows: Vec<String> =
+            Stamped::new(&diagram).lamport_step(&[2]).table.iter().map(|row| row.join(": ")).collect();
+        assert!(rows.ends_with(&["a2: max(1, 2) + 1 = 3".to_owned(), "a3: 3 + 1 = 4".to_owned()]), "{rows:?}");
+        assert!(!rows.iter().any(|row| row.starts_with("b3")), "b3 is not in the past of a3");
     }
 }

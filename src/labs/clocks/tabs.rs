@@ -19,6 +19,7 @@ use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::solve::tab::WorkingTab;
 use crate::platform::browser;
 use crate::ui::table::{head, row, table};
 use crate::ui::text_field::InputValue;
@@ -43,6 +44,7 @@ static TABS: TabSet<ClocksTabProps> = TabSet {
             let terms = table(strings::DEFINITIONS, &head(&["Term", "Definition", "Source"]), rows.to_vec());
             panel("definitions", strings::DEFINITIONS, vec![terms, hint(RULES)])
         }),
+        section(Tab::Working, "", working),
         section(Tab::Run, strings::EVENTS, |props| {
             panel("timestamps", strings::EVENTS, vec![events(&props.session.config)])
         }),
@@ -60,6 +62,13 @@ static TABS: TabSet<ClocksTabProps> = TabSet {
     vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config),
 };
+
+fn working(props: &ClocksTabProps) -> Html {
+    let is_shown =
+        props.layout.is_open(Tab::Working) && props.session.config.shows_results && !props.layout.is_asking();
+    let offer = is_shown.then(|| super::solve::offer(&props.session.config)).flatten();
+    html! { <div>{ for offer.map(|offer| html! { <WorkingTab offers={vec![offer]} /> }) }</div> }
+}
 
 pub fn render_tabs(props: &ClocksTabProps) -> Html {
     props.layout.render_tabs(props, &TABS, &props.session.memo_key(), |props| {

@@ -4,7 +4,7 @@
 //! `settings` maps the configuration to the query string, `edit` changes a history, and `view_model` lays it out.
 //! `svg` draws it, `sheet` adds the input and the verdicts, and `view` is the page. The lazily loaded chunks are `tabs`,
 //! `problem`, `opener` with `file_panel` (files and samples) and `long` (the search in a long
-//! history).
+//! history). `solve` works out a student's own exercise.
 
 mod arrows;
 mod challenge;
@@ -18,6 +18,7 @@ mod report;
 mod results;
 mod settings;
 mod sheet;
+pub mod solve;
 mod strings;
 mod svg;
 mod tabs;

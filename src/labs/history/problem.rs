@@ -8,8 +8,8 @@ use faultline_model::prng::{self, SimRng, between, pick};
 use yew::prelude::*;
 
 use super::settings::HistoryConfig;
-use super::svg;
-use super::view_model::{self, HistoryScene, Window};
+use super::solve;
+use crate::lab_kit::problem::equation::Equation;
 use crate::lab_kit::problem::single_choice::{SingleChoice, only_numbered};
 use crate::lab_kit::problem::{self, Figure, Posed, Problem, ProblemSource};
 use crate::ui::format::join_words;
@@ -40,13 +40,8 @@ fn numbered(number: u32) -> (HistoryConfig, Posed) {
 
 /// Draws the whole history, with its witness or its conflict once the question has been answered.
 fn picture(question: &SingleChoice<HistoryConfig>, figure: &Figure) -> Html {
-    let HistoryConfig { history, model, .. } = &question.scene;
-    let drawn = view_model::drawn(history);
-    let assessment = figure.is_done.then(|| assess_short(view_model::judged(history, &drawn), *model, QUICK_BUDGET));
-    let is_interactive = false;
-    let scene = HistoryScene::new(&drawn, assessment.as_ref(), Window::whole(&drawn), figure.is_narrow, is_interactive);
-    let blank = if figure.is_done { None } else { question.marked.iter().flatten().copied().next() };
-    svg::render(&scene, &svg::Interaction { blank, ..svg::Interaction::default() })
+    let blank = question.marked.iter().flatten().copied().next();
+    solve::picture(&question.scene.history, question.scene.model, blank, figure)
 }
 
 pub fn question(number: u32) -> SingleChoice<HistoryConfig> {
@@ -81,10 +76,10 @@ fn asking(
     text: &str,
     choices: Vec<String>,
     correct: usize,
-    why: &str,
+    working: Vec<Equation>,
     scene: HistoryConfig,
 ) -> SingleChoice<HistoryConfig> {
-    SingleChoice { text: text.to_owned(), choices, correct, why: why.to_owned(), scene, marked: Some(Vec::new()) }
+    SingleChoice { text: text.to_owned(), choices, correct, working, scene, marked: Some(Vec::new()) }
 }
 
 fn strongest_model(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
@@ -99,13 +94,10 @@ fn strongest_model(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
     };
     let choices =
         Model::ALL[..4].iter().map(|model| model.name()).chain(["None of these"]).map(str::to_owned).collect();
-    let why = if correct == 0 {
-        "The picture shows a linearization."
-    } else {
-        "The picture shows what the next stronger model forbids."
-    };
+    let tried = Model::ALL[..4].iter().take(correct + 1);
+    let working = tried.map(|model| solve::verdict_step(&history, *model).1).collect();
     let scene = HistoryConfig::of(history, Model::ALL[correct.saturating_sub(1)]);
-    asking("Which is the strongest model that allows this history?", choices, correct, why, scene)
+    asking("Which is the strongest model that allows this history?", choices, correct, working, scene)
 }
 
 fn is_linearizable(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
@@ -119,8 +111,14 @@ fn is_linearizable(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
         }
     };
     let text = "Is this history linearizable? CAS(x)1→2 sets x to 2 if it holds 1, and fails otherwise.";
-    let why = ["The picture shows a linearization.", "The picture shows the conflict in red."][correct];
-    asking(text, vec!["Yes".to_owned(), "No".to_owned()], correct, why, HistoryConfig::of(history, Model::Linearizable))
+    let working = vec![solve::verdict_step(&history, Model::Linearizable).1];
+    asking(
+        text,
+        vec!["Yes".to_owned(), "No".to_owned()],
+        correct,
+        working,
+        HistoryConfig::of(history, Model::Linearizable),
+    )
 }
 
 fn possible_values(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
@@ -132,12 +130,11 @@ fn possible_values(rng: &mut SimRng) -> SingleChoice<HistoryConfig> {
     let text = format!("Which values can the read marked “?” return if the history is {property}?");
     let choices = VALUE_SETS.map(value_set_name).to_vec();
 
-    let objections: String = (0..3).filter_map(|value| objection(&history, blank, value, model)).collect();
-    let why = format!("{objections}{} is allowed.", history.describe(blank));
+    let (_, working) = solve::allowed_values(&history, blank, model).unwrap_or_default();
 
     SingleChoice {
         marked: Some(vec![blank]),
-        ..asking(&text, choices, correct, &why, HistoryConfig::of(history, model))
+        ..asking(&text, choices, correct, working, HistoryConfig::of(history, model))
     }
 }
 
@@ -170,14 +167,6 @@ fn value_set_name(values: &[u8]) -> String {
         [only] => format!("Only {only}"),
         _ => join_words(&values.iter().map(u8::to_string).collect::<Vec<_>>(), "or"),
     }
-}
-
-/// Explains why `model` forbids `read` to return `value`, if it does.
-fn objection(history: &History, read: usize, value: u8, model: Model) -> Option<String> {
-    let mut changed = history.clone();
-    changed.ops[read].value = value.to_string();
-    let assessment = assess_short(&changed, model, QUICK_BUDGET);
-    Some(format!("With {value}: {} ", assessment.conflict()?.sentence))
 }
 
 #[cfg(test)]

@@ -23,6 +23,7 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::history_link::LINK_OPS_MAX;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::setting::Config;
+use crate::lab_kit::solve::tab::WorkingTab;
 use crate::platform::browser;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
@@ -47,6 +48,7 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |_| theory()),
         section(Tab::Theory, strings::DEFINITIONS, |_| definitions()),
+        section(Tab::Working, "", working),
         section(Tab::Run, strings::OPERATIONS, |props| operations(&props.session.config)),
         section(Tab::Settings, strings::SETTINGS, |props| {
             panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results"])])
@@ -62,6 +64,13 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
     vocabulary: || measures().vocabulary,
     report: |props| report::report(&props.session.config),
 };
+
+fn working(props: &HistoryTabProps) -> Html {
+    let is_shown =
+        props.layout.is_open(Tab::Working) && props.session.config.shows_verdicts && !props.layout.is_asking();
+    let offer = is_shown.then(|| super::solve::offer(&props.session.config)).flatten();
+    html! { <div>{ for offer.map(|offer| html! { <WorkingTab offers={vec![offer]} /> }) }</div> }
+}
 
 pub fn render_tabs(props: &HistoryTabProps) -> Html {
     let no_link = notation(&props.session.config.history, ";").is_none().then_some(strings::NO_LINK);

@@ -5,7 +5,7 @@
 //! - `run` runs the scenario, and for comparison the same workload with a single remote leader and with the other
 //!   topologies. `live` and `finite` each make a `record` of their run
 //! - `picture` draws a record, and its `captions` narrate it
-//! - `view` is the page with its controls, and `tabs` has the conflicts and the `version_vectors`
+//! - `view` is the page with its controls, and `tabs` has the conflicts
 
 mod picture;
 mod run;

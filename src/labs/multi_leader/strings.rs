@@ -5,7 +5,7 @@ use faultline_model::ids::{Endpoint, OpId, ShortStr};
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
-use faultline_model::version::{CausalOrder, VersionVector};
+use faultline_model::version::VersionVector;
 use faultline_model::world::Routing;
 
 use super::run::{AcceptedWrite, LostWrite, MultiLeaderRun, PropagationStats, single_leader_stats, write_latencies};
@@ -63,13 +63,9 @@ pub const MORE: &str = "Requests and leaders";
 pub const FINITE_ONLY: &str = "The live run always has two leaders and one number. A scenario can have carts, counters, followers and more data centres.";
 pub const AS_SCENARIO: &str = "Open the shopping cart";
 pub const COMPARING: &str = "Comparing version vectors";
-pub const COMPARING_HINT: &str = "Choose how many writes of each leader the versions A and B contain.";
-pub const COMPARED: [&str; 4] = ["Writes", "A", "is", "B"];
+pub const COMPARING_RULE: &str = "Compare two vectors entry by entry. If only one is ahead anywhere, it replaces the other. If each is ahead somewhere, they are concurrent: a conflict.";
 pub const VERSION_A: &str = "Version A to compare";
 pub const VERSION_B: &str = "Version B to compare";
-pub const BEFORE_B: &str = "before B";
-pub const AFTER_B: &str = "after B";
-pub const CONCURRENT_B: &str = "concurrent";
 
 pub const GOAL_CONVERGED: &str = "The replicas have converged at the end";
 pub const GOAL_ANY_CONFLICT: &str = "Two writes conflict";
@@ -212,51 +208,6 @@ fn clock_skews(write: &[&AcceptedWrite]) -> String {
     sentence + "."
 }
 
-/// Explains the causal order of versions A and B.
-pub fn order(order: CausalOrder) -> &'static str {
-    match order {
-        CausalOrder::Before => "A is before B: B has all that A has, and more. B replaces A.",
-        CausalOrder::After => "A is after B: A has all that B has, and more. A replaces B.",
-        CausalOrder::Equal => "A and B are equal: the same writes.",
-        CausalOrder::Concurrent => "A and B are concurrent: each has a write that the other lacks. A conflict.",
-    }
-}
-
-/// Labels a leader's row in the vector table.
-pub fn row_label(leader: &str) -> String {
-    format!("of {leader}")
-}
-
-/// Labels a leader's axis in the vector plot.
-pub fn writes_of(leader: &str) -> String {
-    format!("writes of {leader}")
-}
-
-/// Returns the accessible name of a decrement button.
-pub fn fewer(name: &str, leader: &str) -> String {
-    format!("{name}: one fewer write of {leader}")
-}
-
-/// Returns the accessible name of an increment button.
-pub fn more(name: &str, leader: &str) -> String {
-    format!("{name}: one more write of {leader}")
-}
-
-/// Describes the vector plot for screen readers.
-pub fn describe_plot(config: &MultiConfig, order: CausalOrder) -> String {
-    let [a, b] = config.compared_vectors();
-    format!("A is {a}, B is {b}. {}", self::order(order))
-}
-
-/// Returns the comparison operator that holds between two counters.
-pub fn sign(a: u8, b: u8) -> &'static str {
-    match a.cmp(&b) {
-        std::cmp::Ordering::Less => "<",
-        std::cmp::Ordering::Equal => "=",
-        std::cmp::Ordering::Greater => ">",
-    }
-}
-
 /// Formats propagation statistics as table cells.
 pub fn propagation_cells(stats: &PropagationStats) -> Vec<String> {
     let PropagationStats { n_sent, n_forwarded, n_out_of_order, is_converged } = stats;
@@ -371,43 +322,6 @@ mod tests {
             [r2:1] and [r4:1]: concurrent"#]],
         );
         check("do=0 write c0 x=1;100 write c1 x=2", expect![[""]]);
-    }
-
-    #[test]
-    fn plot_description_covers_all_four_orders() {
-        let check = |query: &str, expect: Expect| {
-            let config = MultiConfig::from_query(query).0;
-            let (a, b) = config.compared;
-            let order = a.vector(2, 2).compare(&b.vector(2, 2));
-            expect.assert_eq(&describe_plot(&config, order).replace(". ", ".\n"));
-        };
-        check(
-            "",
-            expect![[r#"
-            A is [r0:2 r2:1], B is [r0:1 r2:2].
-            A and B are concurrent: each has a write that the other lacks.
-            A conflict."#]],
-        );
-        check(
-            "a=1.1&b=1.2",
-            expect![[r#"
-            A is [r0:1 r2:1], B is [r0:1 r2:2].
-            A is before B: B has all that A has, and more.
-            B replaces A."#]],
-        );
-        check(
-            "a=3.2&b=1.2",
-            expect![[r#"
-            A is [r0:3 r2:2], B is [r0:1 r2:2].
-            A is after B: A has all that B has, and more.
-            A replaces B."#]],
-        );
-        check(
-            "a=1.2&b=1.2",
-            expect![[r#"
-            A is [r0:1 r2:2], B is [r0:1 r2:2].
-            A and B are equal: the same writes."#]],
-        );
     }
 
     #[test]

@@ -4,6 +4,7 @@
 //! It has two kinds of run. An `example` is one second of requests, which `presses` and `drag` change. The long `run` is
 //! a simulation with its closed forms. Each has a picture (`example_svg`, `long_run_svg`) and its text (`example_text`,
 //! `caption` and `strings`). `view` is the page, and the lazy-loaded `tabs` show the `panels`.
+//! `solve` works out a student's own exercise.
 
 mod caption;
 mod challenge;
@@ -17,6 +18,7 @@ mod panels;
 mod presses;
 mod run;
 mod settings;
+pub mod solve;
 mod strings;
 mod tabs;
 mod theory;

@@ -5,10 +5,12 @@
 //!   words
 //! - `picture` lays out the shared cluster picture, and its `overlay` adds the terms and the timers
 //! - `view` is the page, whose `log_editor` is "Set up the logs". `tabs` has the 1,000 fault-injection `trials`
+//! - `solve` works out the logs of a student's own exercise
 
 mod picture;
 mod run;
 mod settings;
+pub mod solve;
 mod strings;
 mod tabs;
 mod view;

@@ -10,10 +10,12 @@
 //!   drags
 //! - `view` is the page with its controls. `tabs` has the `curves` that `sampling` computes, and `overload`, which has
 //!   a separate simulation
+//! - `solve` works out a student's own exercise about hash mod N
 
 mod picture;
 mod run;
 mod settings;
+pub mod solve;
 mod strings;
 mod tabs;
 mod view;

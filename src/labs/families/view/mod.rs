@@ -214,5 +214,5 @@ fn controls(session: &Session<FamiliesConfig>, case_list: Option<Html>, fault_bu
         controls = controls.with("do", html! { <span class="act">{ button }</span> });
     }
     let result = html! { <p class="working"><span>{ with_terms(&strings::reads(&session.config)) }</span></p> };
-    controls.basic_fields(session, &["acks", "w", "r"]).with_result(result)
+    Controls { lacks_working: true, ..controls.basic_fields(session, &["acks", "w", "r"]).with_result(result) }
 }

@@ -225,6 +225,11 @@ impl MultiConfig {
         MultiConfig { compared: COMPARED, workload: Workload::Register, ..self.without_playhead() }
     }
 
+    /// Returns whether a link has given the vectors to compare.
+    pub fn compares_own_vectors(&self) -> bool {
+        self.compared != COMPARED
+    }
+
     /// Returns how many entries of the compared vectors count: one for each leader, and any further one that is set.
     pub fn n_compared(&self) -> u8 {
         let (VectorCounts([.., a]), VectorCounts([.., b])) = self.compared;

@@ -2,7 +2,6 @@
 
 mod panels;
 mod theory;
-mod version_vectors;
 
 use std::rc::Rc;
 
@@ -12,7 +11,6 @@ use yew::prelude::*;
 
 use self::panels::{conflicts, single_leader_comparison, topologies};
 use self::theory::theory;
-use self::version_vectors::comparison_panel;
 use super::run::challenge::measures;
 use super::run::{MultiLeaderRun, search_spec};
 use super::settings::MultiConfig;
@@ -20,16 +18,18 @@ use super::settings::Workload;
 use super::strings;
 use super::view::controls::{more, network};
 use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
-use crate::lab_kit::frame::tabs::{TabSet, goal_section, section};
+use crate::lab_kit::frame::tabs::{TabSet, goal_section, optional_section, section};
 use crate::lab_kit::layout::Tab;
 use crate::lab_kit::sections::last_result::LastResult;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::sim::counterexample::goal::shorter_run;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
+use crate::lab_kit::solve::tab::{Offer, WorkingTab, solve_link};
+use crate::lab_kit::solve::versions;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
-use crate::ui::widgets::{client_only, placeholder};
+use crate::ui::widgets::{client_only, panel, paragraph, placeholder};
 use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 
 thread_local! {
@@ -59,7 +59,8 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
         section(Tab::Run, "Guarantees", guarantees),
         goal_section(|page| shorter_run(page, &SEARCH)),
         section(Tab::Run, strings::CONFLICTS_PANEL, conflicts_tab),
-        section(Tab::Theory, "Version vectors", |page| comparison_panel(&page.session)),
+        section(Tab::Theory, "Version vectors", |page| comparing(page.config())),
+        optional_section(Tab::Working, "", |page| page.config().compares_own_vectors(), |page| working(page.config())),
         section(Tab::Theory, "Topologies", |page: &SimPage<MultiConfig>| client_only(|| topologies(page.config())))
             .finite_only(),
         section(
@@ -76,6 +77,23 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
 
 pub fn render_tabs(page: &SimPage<MultiConfig>) -> Html {
     page.tabs(page.clone(), &TABS)
+}
+
+/// Returns the comparison of the vectors `a` and `b`.
+fn comparison(config: &MultiConfig) -> Offer {
+    let n_entries = usize::from(config.n_compared());
+    let (a, b) = config.compared;
+    versions::offer(&a.0[..n_entries], &b.0[..n_entries])
+}
+
+fn comparing(config: &MultiConfig) -> Html {
+    let link = solve_link(&comparison(config).sheet, "Compare two vectors in Solve");
+    panel("comparing", strings::COMPARING, vec![paragraph(strings::COMPARING_RULE), link])
+}
+
+fn working(config: &MultiConfig) -> Html {
+    let offer = comparison(config).with_note("These two vectors come from the link, and not from the run.");
+    html! { <div class="comparing"><WorkingTab offers={vec![offer]} /></div> }
 }
 
 fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {

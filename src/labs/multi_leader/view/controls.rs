@@ -20,7 +20,7 @@ type MultiLeaderSession = Session<MultiConfig>;
 /// Renders the main controls: the timing of a live run's writes or a finite scenario's data centres, and conflict
 /// resolution.
 pub fn main_controls(session: &MultiLeaderSession) -> Controls {
-    match session.config.scenario().live.until {
+    let mut controls = match session.config.scenario().live.until {
         Some(_) => timed_controls(session, field),
         None => {
             // With two data centres, all topologies are the same.
@@ -28,7 +28,12 @@ pub fn main_controls(session: &MultiLeaderSession) -> Controls {
                 if session.config.sites > 2 { ["topology", "between"] } else { ["between", "topology"] };
             Controls::default().fields(session, &["conflicts", "sites", third, fourth])
         }
-    }
+    };
+
+    // The working itself loads with the tabs.
+    controls.opens_working = session.config.compares_own_vectors();
+    controls.working = controls.opens_working.then(Html::default);
+    controls
 }
 
 /// Renders the settings for the workload, followers and request routing.

@@ -74,6 +74,13 @@ pub fn comparison(logs: &InitialLogs, voter: u8, candidate: u8) -> String {
 
 /// Explains why Raft cannot produce the logs.
 pub fn impossibility(logs: &InitialLogs, problem: ImpossibleLogs) -> String {
+    let names: Vec<String> = (0..logs.n_servers()).map(|server| name(server).to_owned()).collect();
+    impossibility_of(logs, problem, &names)
+}
+
+/// Like [`impossibility`], for servers with these names.
+pub fn impossibility_of(logs: &InitialLogs, problem: ImpossibleLogs, names: &[String]) -> String {
+    let name = |server: u8| &names[usize::from(server)];
     let term_at = |server, index: u32| logs.log(server)[index as usize - 1];
     match problem {
         ImpossibleLogs::TermDecreases { server, index } => format!(
@@ -83,8 +90,9 @@ pub fn impossibility(logs: &InitialLogs, problem: ImpossibleLogs) -> String {
             term_at(server, index - 1)
         ),
         ImpossibleLogs::LogMatching { servers, differs, shared } => format!(
-            "{} both have term {} at index {shared}, yet they differ at index {differs}. By the log matching property, logs that share an entry are identical up to that entry.",
-            server_list(&servers),
+            "{} and {} both have term {} at index {shared}, yet they differ at index {differs}. By the log matching property, logs that share an entry are identical up to that entry.",
+            name(servers[0]),
+            name(servers[1]),
             term_at(servers[0], shared)
         ),
         ImpossibleLogs::TermStartsTwice { term, servers, indexes } => format!(

@@ -29,14 +29,9 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::jobs::Offload;
-use crate::platform::navigation::Link;
-use crate::platform::query::encode_query;
-use crate::platform::route::Route;
 use crate::ui::memo::memo;
 use crate::ui::memo::{Identity, MemoKey};
-use crate::ui::widgets::{client_only, panel, paragraph};
-
-const OWN_RING: &str = "Your own ring";
+use crate::ui::widgets::{client_only, panel};
 
 type RebalancingSession = Session<RebalancingConfig>;
 
@@ -68,7 +63,6 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
         section(Tab::Settings, "Keys and servers", |props| {
             client_only(|| panel("more", strings::MORE, vec![more(&props.session)]))
         }),
-        section(Tab::Settings, OWN_RING, |_| own_ring()),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.session)),
     ],
     condition: |props, name, value| {
@@ -90,17 +84,6 @@ pub fn render_tabs(props: &RebalancingTabProps) -> Html {
     props
         .layout
         .render_tabs(props, &TABS, &memo_key, |props| props.displayed.to_permalink_query(&props.run.fingerprint()))
-}
-
-/// Renders the way to the store lab, which takes a ring with given positions.
-fn own_ring() -> Html {
-    const EXAMPLE: &str = "ring=-8..23&tokens=5/8,11/15,-2/12,-5/20&keys=-1&join=eu:9/-4&at=0s";
-    let text = "You cannot set every position in this lab. For an exercise with given positions, a replication factor and a \
-                joining node, use “Your own ring” under Settings in the store lab.";
-    let link = html! {
-        <Link class="button" to={Route::lab("store")} query={encode_query(EXAMPLE)}>{ "Open a textbook ring" }</Link>
-    };
-    panel("textbook-ring", OWN_RING, vec![paragraph(text), html! { <p class="actions">{ link }</p> }])
 }
 
 fn comparison_tab(RebalancingTabProps { session, displayed, run, .. }: &RebalancingTabProps) -> Html {

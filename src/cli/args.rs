@@ -24,11 +24,12 @@ struct Cli {
 pub enum Command {
     /// Serve the playground and open it in your browser (the default)
     Serve(ServeArgs),
-    /// Run a lab and print the result
+    /// Run a lab or solve an exercise, and print the result
     #[command(after_help = "Examples:\n  faultline report --strict quorum \"r=1&do=0 write c0 x=1;9 read c1 x\"\n  \
-                            faultline report --strict \"http://127.0.0.1:8080/labs/quorum/?r=1\"")]
+                            faultline report --strict \"http://127.0.0.1:8080/labs/quorum/?r=1\"\n  \
+                            faultline report solve/quorums \"find=r&n=8&w=6\"")]
     Report {
-        /// A lab's id, such as `quorum`, or the URL of a lab
+        /// A lab's id, such as `quorum`, a sheet such as `solve/ring`, or the URL of either
         lab: String,
         /// The lab's settings and steps, as a query string: plain, or encoded as in a link
         #[arg(allow_hyphen_values = true)]

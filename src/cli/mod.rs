@@ -10,6 +10,7 @@ mod play;
 mod report;
 mod serve;
 mod site;
+mod solve;
 mod why;
 
 use std::io::{self, Write};

@@ -1,12 +1,12 @@
 //! `faultline report` and `faultline embed-options`: a lab's results and embed options.
 
 use faultline::content::LABS;
-use faultline::labs::{self, LabDescriptor};
+use faultline::labs::{self};
 use faultline::platform::query::{self, QueryParams};
 use faultline::platform::{attachment, link_repair, permalink};
 use serde_json::{Value, json};
 
-use super::why;
+use super::{solve, why};
 
 /// The flags of `faultline report`.
 #[derive(Clone, Copy)]
@@ -19,13 +19,18 @@ pub struct Options {
 
 /// Runs a lab and returns its report. Notes about the query go to stderr, or into the JSON.
 ///
-/// Without a `query`, `lab` may also be the URL of a lab.
+/// Without a `query`, `lab` may also be the URL of a lab. It may also name a sheet of Solve.
 pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String, String> {
     let link = link_repair::repair(lab);
     let (url, fragment) = link.split_once('#').unwrap_or((&link, ""));
+    if let Some((sheet, linked_query)) = solve::split_url(url) {
+        return solve::report(sheet, linked_query, query, options);
+    }
+
     let (lab, linked_query) = if query.is_some() { (lab, "") } else { split_url(url) };
     let descriptor = labs::descriptor(lab).ok_or_else(|| unknown_lab(lab))?;
-    let query = &query.map_or_else(|| linked_query.to_owned(), |query| encoded(descriptor, query));
+    let n_warnings = |query: &str| (descriptor.report)(query).warnings.len();
+    let query = &query.map_or_else(|| linked_query.to_owned(), |query| encoded(query, n_warnings));
 
     let report = (descriptor.report)(query);
     let mut notes: Vec<String> = report.warnings.iter().map(ToString::to_string).collect();
@@ -33,12 +38,7 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
     if attachment::value(fragment, attachment::STORY).is_some() {
         notes.push("story: a link’s own story is not run here; give the `scenario` of one of its steps".to_owned());
     }
-    if options.strict && !notes.is_empty() {
-        return Err(format!(
-            "the query cannot be run as given. Without --strict, it would run with these notes:\n  {}",
-            notes.join("\n  ")
-        ));
-    }
+    check_notes(&notes, options)?;
 
     let explanations = if options.why { Some(why::explain(descriptor, query)?) } else { None };
     if !options.json {
@@ -63,6 +63,17 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
     Ok(object.to_string())
 }
 
+/// Fails if there are notes, and the options make them errors.
+pub(super) fn check_notes(notes: &[String], options: Options) -> Result<(), String> {
+    if options.strict && !notes.is_empty() {
+        return Err(format!(
+            "the query cannot be run as given. Without --strict, it would run with these notes:\n  {}",
+            notes.join("\n  ")
+        ));
+    }
+    Ok(())
+}
+
 /// Returns a note if the query is a permalink to a run with another fingerprint.
 fn mismatch_note(query: &str, fingerprint: &str) -> Option<String> {
     let linked = QueryParams::parse(query).take_text("trace").filter(|trace| !trace.is_empty())?;
@@ -74,13 +85,12 @@ fn mismatch_note(query: &str, fingerprint: &str) -> Option<String> {
 ///
 /// A space or a bare `%` shows that it is plain, and an escape that it is encoded. A `+` alone could be either, so it
 /// stands for a space only if the lab then understands more.
-fn encoded(descriptor: &LabDescriptor, text: &str) -> String {
+pub(super) fn encoded(text: &str, n_warnings: impl Fn(&str) -> usize) -> String {
     let as_plain = query::encode_query(text);
     let is_escape = |after: &str| after.bytes().take_while(u8::is_ascii_hexdigit).count() >= 2;
     if text.contains(char::is_whitespace) || !text.split('%').skip(1).all(is_escape) {
         return as_plain;
     }
-    let n_warnings = |query: &str| (descriptor.report)(query).warnings.len();
     let is_encoded = text.contains('%') || text.contains('+') && n_warnings(text) < n_warnings(&as_plain);
     if is_encoded { text.to_owned() } else { as_plain }
 }

@@ -33,6 +33,7 @@ mod reasons;
 mod report_labels;
 mod reports;
 mod seeds;
+mod solve;
 mod source;
 mod store_cases;
 mod syllabus;

@@ -15,13 +15,13 @@ use xtask::size_ceilings::{CORE_CEILING, DEFAULT_CEILING};
 /// The part of a lab's ceiling that is left for its HTML, styles, scripts and text, with a margin, in gzipped bytes.
 ///
 /// All reserves need about the same margin, because an excess that cannot be avoided is shared out evenly.
-const LAB_RESERVE: u64 = 60_000;
+const LAB_RESERVE: u64 = 64_500;
 /// The same for the pages of cards, which have more text.
 const CARDS_RESERVE: u64 = 95_000;
 /// The same for the notes and the glossary, which have the most.
 const READING_RESERVE: u64 = 108_000;
-/// The same for the pages for teachers, which have two style sheets of their own.
-const TEACHING_RESERVE: u64 = 77_000;
+/// The same for exams and most sheets of Solve, which have little text.
+const EXERCISE_RESERVE: u64 = 67_000;
 /// The same for the remaining pages.
 const PAGE_RESERVE: u64 = 72_000;
 /// The chunks whose pages have the same ceiling as the labs.
@@ -116,7 +116,7 @@ fn allowance(name: &str, main_size: u64) -> Option<u64> {
     let reserve = match name {
         "studying" | "daily" => CARDS_RESERVE,
         "reading" => READING_RESERVE,
-        "teaching" => TEACHING_RESERVE,
+        "examining" | "solving" => EXERCISE_RESERVE,
         _ if chunk_table::is_lab(name) => LAB_RESERVE,
         _ => PAGE_RESERVE,
     };

@@ -79,7 +79,7 @@ xflags::xflags! {
             /// bytes       First-load sizes
             /// start       Time to interactive, navigation latency and embeds
             /// labs        Input latency, frame rates and long-running jobs
-            /// problems    Edits of the largest quorum and reliability problems
+            /// problems    Edits of large exercises, in the labs and in Solve
             /// store       The store with 18 nodes
             /// why         The explanation of an anomaly, and the search for changes that prevent it
             /// model       Simulator throughput

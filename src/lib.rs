@@ -16,7 +16,7 @@ pub mod app;
 pub mod content;
 pub mod lab_kit;
 pub mod labs;
-mod pages;
+pub mod pages;
 pub mod platform;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod ssg;

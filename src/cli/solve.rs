@@ -1,7 +1,7 @@
 //! `faultline report solve/<kind>`: an exercise's answer with its working.
 
 use faultline::content::SHEETS;
-use faultline::labs::exercises;
+use faultline::pages::solve::exercises;
 use faultline::study::solve::{Answer, Exercise, Worksheet};
 use serde_json::{Value, json};
 

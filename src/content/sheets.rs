@@ -15,14 +15,14 @@ pub static SHEETS: [Sheet; 12] = [
     Sheet { id: "availability", title: "Availability of a system", lab: "availability" },
     Sheet { id: "downtime", title: "Downtime and error budgets", lab: "availability" },
     Sheet { id: "reliability", title: "Reliability over time", lab: "availability" },
-    Sheet { id: "quorums", title: "Quorums (N, W, R)", lab: "quorum" },
+    Sheet { id: "quorums", title: "Quorum sizes (N, W, R)", lab: "quorum" },
     Sheet { id: "votes", title: "Votes, sets and partitions", lab: "quorum" },
     Sheet { id: "levels", title: "Consistency levels", lab: "store" },
     Sheet { id: "ring", title: "A hash ring", lab: "store" },
     Sheet { id: "mod-n", title: "Hash mod N", lab: "rebalancing" },
     Sheet { id: "queue", title: "A queue", lab: "queues" },
     Sheet { id: "history", title: "Consistency of a history", lab: "history" },
-    Sheet { id: "clocks", title: "Logical clocks", lab: "clocks" },
+    Sheet { id: "clocks", title: "Timestamps of events", lab: "clocks" },
     Sheet { id: "raft", title: "Raft logs", lab: "raft" },
 ];
 

@@ -17,7 +17,6 @@ pub mod cap;
 pub mod clocks;
 #[cfg(any(lab = "all", lab = "commit"))]
 pub mod commit;
-pub mod exercises;
 #[cfg(any(lab = "all", lab = "families"))]
 pub mod families;
 #[cfg(any(lab = "all", lab = "flips"))]

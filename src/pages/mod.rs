@@ -13,15 +13,15 @@ mod not_found;
 pub mod omitted;
 mod quiz;
 mod search;
-mod solve;
+pub mod solve;
 pub mod teach;
 mod write;
 
 use yew::prelude::*;
 
+use self::solve::exercises;
 use self::teach::work_backup::WorkBackupReminder;
 use crate::content::TextBundle;
-use crate::labs::exercises;
 use crate::platform::route::Route;
 use crate::study::progress::{ProgressProvider, StorageBanner};
 use crate::ui::storage_warning::storage_warnings;

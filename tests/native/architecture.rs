@@ -303,7 +303,7 @@ fn the_source_follows_the_architecture_rules() {
 }
 
 /// The modules of a large lab. Each is a file or a folder.
-const LAB_PARTS: [&str; 8] = ["settings", "run", "picture", "tabs", "problems", "view", "strings", "tests"];
+const LAB_PARTS: [&str; 9] = ["settings", "run", "picture", "tabs", "problems", "solve", "view", "strings", "tests"];
 /// The most source files that a lab may have without being sorted into [`LAB_PARTS`].
 const SMALL_LAB_FILES_MAX: usize = 20;
 

@@ -1,13 +1,14 @@
-//! The tables in the manuals that have a row for each lab, law or URL key. `UPDATE_EXPECT=1` rewrites them.
+//! The tables in the manuals that have a row for each lab, sheet, law or URL key. `UPDATE_EXPECT=1` rewrites them.
 
 use std::collections::BTreeMap;
 use std::fs;
 
 use expect_test::expect_file;
-use faultline::content::LABS;
+use faultline::content::{LABS, SHEETS};
 use faultline::lab_kit::goals::Example;
 use faultline::lab_kit::settings::setting::{Config, Control, Setting};
 use faultline::labs;
+use faultline::pages::solve::exercises;
 
 use crate::evidence::report;
 use crate::project;
@@ -33,6 +34,16 @@ fn the_list_of_labs_is_complete() {
         format!("| `{id}` | {} | {} | {is_live} |", lab.title, lab.teaches)
     });
     check_table("docs/labs.md", "| Id | Title | What it teaches | Takes `live=on` |", rows);
+}
+
+#[test]
+fn the_manual_lists_the_keys_of_every_sheet() {
+    let rows = SHEETS.iter().map(|sheet| {
+        let exercise = exercises::exercise(sheet.id).expect(sheet.id);
+        let finds: Vec<&str> = exercise.finds.iter().map(|find| find.id).collect();
+        format!("| `{}` | `{}` | `{}` |", sheet.id, finds.join("`, `"), exercise.keys().join("`, `"))
+    });
+    check_table("docs/solve.md", "| Kind | `find` | Givens |", rows);
 }
 
 #[test]

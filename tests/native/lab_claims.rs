@@ -105,7 +105,7 @@ const CLAIMS: &[Claim] = &[
             "Needed MTTR of a: 0.646465 h",
             "Needed MTTF of a: 264 h",
             "(200 − 8) / 3 = 64 h",
-            "64 × 0.01 / 0.99 = 0.6465 h",
+            "64 × 0.01 / 0.99 = 0.646465 h",
         ],
     },
     Claim {

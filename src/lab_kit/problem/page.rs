@@ -265,12 +265,8 @@ fn part_view(question: &Question, at: usize, n_parts: usize, on_go: &Callback<us
 /// Renders the marks, the mistakes that were made, and the ways on.
 fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> GuideContent {
     let marks = format!("{} of {} right first time. ", n_marks(attempts), attempts.len());
-    let mistakes = LETTERS.into_iter().zip(attempts).filter_map(|(letter, attempt)| {
-        let mistake = attempt.wrong.iter().find_map(|(_, mistake)| mistake.as_ref())?;
-        Some(hint(format!("({letter}) {mistake}")))
-    });
-    let workings = LETTERS.into_iter().zip(&problem.parts).map(|(letter, part)| {
-        html! { <div class="lettered"><b>{ format!("({letter})") }</b>{ working(part) }</div> }
+    let reviews = LETTERS.into_iter().zip(problem.parts.iter().zip(attempts)).map(|(letter, (part, attempt))| {
+        html! { <div class="lettered"><b>{ format!("({letter})") }</b><div>{ review(part, attempt) }</div></div> }
     });
 
     let picked = attempts.iter().fold(0, |set, attempt| set | attempt.picked);
@@ -280,9 +276,17 @@ fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> GuideConte
         words: html! {
             <p class="say"><b>{ marks }</b>{ "Now run this system in the lab, and watch what happens." }</p>
         },
-        feedback: html! { <>{ for mistakes }{ for workings }</> },
+        feedback: reviews.collect(),
         moves: html! { <>{ run_link }{ links.another("button") }</> },
     }
+}
+
+/// Renders a finished part: its question, the student's wrong answers, and the working.
+fn review(part: &Part, attempt: &Attempt) -> Html {
+    let wrong = attempt.wrong.iter().map(|(answer, mistake)| {
+        hint(format!("✗ You answered {answer}. {}", mistake.as_deref().unwrap_or_default()).trim_end().to_owned())
+    });
+    html! { <>{ hint(part.question.clone()) }<>{ for wrong }</>{ working(part) }</> }
 }
 
 /// Renders the numbers that earlier parts have found, for the layouts that have no list of parts.

@@ -33,9 +33,10 @@ pub fn answers(solution: &Solution, verdict: Html) -> Html {
 }
 
 fn answer(answer: &Answer) -> Html {
+    let separator = if answer.label.is_empty() { "" } else { ": " };
     html! {
         <p>
-            <small hidden={answer.label.is_empty()}>{ dynamic_text(answer.label.clone()) }<span class="hidden-name">{ ": " }</span></small>
+            <small hidden={answer.label.is_empty()}>{ dynamic_text(answer.label.clone()) }<span class="hidden-name">{ dynamic_text(separator) }</span></small>
             <strong>{ dynamic_text(answer.text.clone()) }</strong>
         </p>
     }

@@ -160,7 +160,7 @@ impl Stamped<'_> {
             _ => vec![self.stamps[event].lamport],
         };
         let shown = |event: usize| {
-            format!("{}\u{a0}{}", self.diagram.name(event), super::strings::timestamp(&self.stamps[event], kind))
+            format!("{}\u{a0}=\u{a0}{}", self.diagram.name(event), super::strings::timestamp(&self.stamps[event], kind))
         };
         let text = lane.clone().map(shown).collect::<Vec<_>>().join(", ");
 

@@ -55,8 +55,16 @@ fn names_in(text: &str) -> Vec<&str> {
     names
 }
 
+/// Puts a colon after the name in a table's row, or in the paper's `(a) 1 1 4`.
+fn with_colon(line: &str) -> String {
+    let row = line.split_once('\t').or_else(|| line.trim_start().split_once(' '));
+    let named = row.filter(|(name, _)| !line.contains(':') && name.contains(char::is_alphabetic));
+    named.map_or_else(|| line.to_owned(), |(name, terms)| format!("{}: {terms}", name.trim_matches(['(', ')'])))
+}
+
 impl Servers {
     fn parse(text: &str) -> Result<Servers, Refusal> {
+        let text = &text.lines().map(with_colon).collect::<Vec<_>>().join("\n");
         let logs: InitialLogs = text.parse().map_err(|error: ParseLogsError| {
             let is_limit = matches!(error, ParseLogsError::TooManyEntries(_) | ParseLogsError::ServerCount(8..));
             Refusal { message: error.to_string(), is_limit }

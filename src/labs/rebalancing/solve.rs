@@ -110,9 +110,10 @@ fn share(givens: &Givens) -> Solved {
     let solution = Solution::new("What share of the keys moves?", [Answer::probability(moved, wrong).after(steps)]);
 
     let first_hashes = move |figure: &Figure| {
-        let n_shown = period.min((room(figure) as u32 - 70) / 34);
+        let n_shown = period.min((room(figure) as u32 - 100) / 34);
         let keys: Vec<HashedKey> = (0..n_shown).map(|hash| HashedKey { name: hash.to_string(), hash }).collect();
-        picture(resize, &keys, figure)
+        let has_more = n_shown < period;
+        picture(resize, &keys, has_more, figure)
     };
     Ok(solution.with_remark(remark).with_run(resize.run()).with_picture(first_hashes))
 }
@@ -152,11 +153,14 @@ fn keys(givens: &Givens) -> Solved {
 
     let remark = format!("That is {} of {}.", moved.len(), pluralise(keys.len(), "key"));
     let solution = Solution::new("Which keys move to another server?", [Answer::list(text, list).after(vec![step])]);
-    Ok(solution.with_remark(remark).with_run(resize.run()).with_picture(move |figure| picture(resize, &keys, figure)))
+    Ok(solution
+        .with_remark(remark)
+        .with_run(resize.run())
+        .with_picture(move |figure| picture(resize, &keys, false, figure)))
 }
 
 /// Draws each key's server before and after. A server that has changed is filled.
-fn picture(resize: Resize, keys: &[HashedKey], figure: &Figure) -> Html {
+fn picture(resize: Resize, keys: &[HashedKey], has_more: bool, figure: &Figure) -> Html {
     const LEFT: i32 = 76;
     let pitch = keys.iter().map(|key| name_width(&key.name) - 4).max().unwrap_or_default().max(34);
 
@@ -178,8 +182,13 @@ fn picture(resize: Resize, keys: &[HashedKey], figure: &Figure) -> Html {
     let n_moved = keys.iter().filter(|key| resize.moves(key.hash)).count();
     let outcome = if figure.is_done { format!(" Of these, {n_moved} change their server.") } else { String::new() };
     let description = format!("The servers of {}, before and after.{outcome}", pluralise(keys.len(), "key"));
+    let right = LEFT + pitch * keys.len() as i32;
     let content = html! {
-        <>{ for headings.map(|(y, heading)| text("soft", [LEFT / 2, y], 15, heading)) }{ for (0..).zip(keys).map(column) }</>
+        <>
+            { for headings.map(|(y, heading)| text("soft", [LEFT / 2, y], 15, heading)) }
+            { for (0..).zip(keys).map(column) }
+            { for has_more.then(|| text("", [right + 12, 62], 20, "…")) }
+        </>
     };
-    drawing(figure, [LEFT + pitch * keys.len() as i32, 94], description, content)
+    drawing(figure, [right + 24, 94], description, content)
 }

@@ -26,7 +26,10 @@ pub fn main_controls(session: &LeaderSession) -> Controls {
     // An in-sync set takes the place of a fixed number of synchronous followers.
     keys.extend(session.config.kafka.is_none().then_some("acks"));
     keys.extend((!is_live(session)).then_some("reads"));
-    Controls { lacks_working: true, ..Controls::default().basic_fields(session, &keys).with_result(result) }
+    Controls {
+        lacks_working: session.config.kafka.is_none(),
+        ..Controls::default().basic_fields(session, &keys).with_result(result)
+    }
 }
 
 /// Renders the settings for replication lag and read routing.

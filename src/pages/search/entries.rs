@@ -15,8 +15,8 @@ pub enum Kind {
     Lab,
     Term,
     Page,
-    Solve,
     Lesson,
+    Solve,
     Challenge,
     Exercise,
     Card,
@@ -117,7 +117,7 @@ fn page_entry(route: Route) -> Option<Entry> {
         return None;
     }
     let keywords = match route {
-        Route::Solve => "homework exercise solver calculator worked solution",
+        Route::Solve => "homework exercise solver calculator worked solution example",
         Route::CapacityCalculator => "capacity calculator",
         _ => "",
     };

@@ -324,6 +324,8 @@ impl Ranking {
             Kind::Lesson => stems.title.starts_with(&self.words),
             // Stemming would not tell “partitioning” from a network partition.
             Kind::Lab => [&entry.title, &entry.keywords].iter().any(|text| text.to_lowercase().contains(&self.phrase)),
+            // A sheet's unknowns share its title, and end with their own label.
+            Kind::Solve => entry.title.to_lowercase().replace(':', "").ends_with(&self.phrase),
             _ => false,
         }
     }

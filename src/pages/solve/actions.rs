@@ -46,7 +46,7 @@ pub fn actions(site: &Site, sheet: &Worksheet, evaluation: &Evaluation, is_hidde
         <div class="sheet-actions">
             <div hidden={embed::is_embedded()}>
                 <>{ watch }</>
-                <button type="button" onclick={practise(site, sheet)}>{ "Practise one like it" }</button>
+                { practise_button(site, sheet) }
                 <small>{ dynamic_text(note) }</small>
             </div>
             <div class="take-away">
@@ -58,12 +58,13 @@ pub fn actions(site: &Site, sheet: &Worksheet, evaluation: &Evaluation, is_hidde
     }
 }
 
-/// Returns the handler that opens a numbered problem like the exercise, or else the cards of its topic.
-fn practise(site: &Site, sheet: &Worksheet) -> Callback<MouseEvent> {
+/// Renders the button that opens a numbered problem like the exercise, or else the cards of its topic.
+fn practise_button(site: &Site, sheet: &Worksheet) -> Html {
     let kind = catalogue::kind(sheet.exercise.id);
     let problem_id = kind.find(sheet.find.id).problem;
+    let problem = KINDS.iter().find(|problem| problem.id == problem_id);
 
-    site.push.reform(move |_| match KINDS.iter().find(|problem| problem.id == problem_id) {
+    let onclick = site.push.reform(move |_: MouseEvent| match problem {
         Some(problem) => {
             let number = problem.number(browser::new_seed().unwrap_or_default());
             Location { route: Route::lab(problem.lab), query: problem_link::numbered(number) }
@@ -72,5 +73,7 @@ fn practise(site: &Site, sheet: &Worksheet) -> Callback<MouseEvent> {
             let route = content::topic_of_lab(kind.sheet().lab).map_or(Route::Quiz, Route::TopicCards);
             Location { route, query: String::new() }
         }
-    })
+    });
+    let label = if problem.is_some() { "Practise one like it" } else { "Try this topic’s cards" };
+    html! { <button type="button" {onclick}>{ dynamic_text(label) }</button> }
 }

@@ -16,6 +16,7 @@ pub struct Form<'a> {
     pub evaluation: &'a Evaluation,
     /// Whether the student is still typing, so that an error may be only half a word.
     pub is_typing: bool,
+    pub can_undo_reset: bool,
     pub on_edit: &'a Callback<Edit>,
 }
 
@@ -53,16 +54,14 @@ impl Form<'_> {
     }
 
     fn example_note(&self) -> Html {
-        let on_edit = self.on_edit.clone();
-        let onclick = Callback::from(move |_| {
-            on_edit.emit(Edit::Reset);
-            browser::focus(".solve-sheet h2 + div :checked");
-        });
+        let onclick = self.on_edit.reform(|_| Edit::Reset);
         let is_own = self.sheet.is_own();
+        let has_button = is_own || self.can_undo_reset;
+        let label = if is_own { "Back to the example" } else { "Back to my exercise" };
         html! {
             <small class="example-note">
-                <span hidden={is_own}>{ "Example: type over it" }</span>
-                <button type="button" class="plain" hidden={!is_own} {onclick}>{ "Back to the example" }</button>
+                <span hidden={has_button}>{ "Example: type over it" }</span>
+                <button type="button" class="plain" hidden={!has_button} {onclick}>{ dynamic_text(label) }</button>
             </small>
         }
     }

@@ -68,7 +68,7 @@ fn card(Hit { kind, find }: &Hit) -> Html {
     let terms = find.map_or_else(|| kind.terms.to_owned(), |find| format!("Find: {}", find.label));
     html! {
         <Link key={kind.id} to={Route::Sheet(kind.sheet())} {query}>
-            <span class="squared" aria-hidden="true">{ thumbnail(kind.id) }</span>
+            <span class="squared">{ thumbnail(kind.id) }</span>
             <span><b>{ kind.question }</b>{ " " }<small>{ dynamic_text(terms) }</small></span>
         </Link>
     }

@@ -4,6 +4,7 @@
 
 mod actions;
 mod answer;
+pub mod exercises;
 mod form;
 mod list;
 mod sheet;

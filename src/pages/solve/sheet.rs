@@ -17,7 +17,7 @@ use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{QUERY_MAX, Query};
 use crate::platform::route::Route;
 use crate::study::problem::Figure;
-use crate::study::solve::{Evaluation, Exercise, Sequel, Solution, Worksheet, catalogue};
+use crate::study::solve::{Evaluation, Exercise, Inputs, Sequel, Solution, Worksheet, catalogue};
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{hint, placeholder};
 
@@ -35,6 +35,7 @@ pub enum Edit {
     Find(usize),
     Form(usize),
     Check(bool),
+    /// Returns to the example, or from there to the givens that it has replaced.
     Reset,
     Continue,
 }
@@ -42,6 +43,8 @@ pub enum Edit {
 /// What the page holds besides its worksheet's evaluation.
 struct State {
     sheet: Worksheet,
+    /// The givens that "Back to the example" has replaced.
+    replaced: Option<Inputs>,
     /// The timer that runs until typing has paused.
     typing: Option<Timeout>,
     /// Whether the hidden answer has been shown, and if so whether the student got it right.
@@ -56,7 +59,7 @@ impl State {
         if !Query::new(query).has("check") {
             sheet.is_checking = storage::read(CHECK_STORAGE_KEY).is_ok_and(|value| value.as_deref() == Some("on"));
         }
-        State { sheet, typing: None, revealed: None, last_solved: None }
+        State { sheet, replaced: None, typing: None, revealed: None, last_solved: None }
     }
 
     fn apply(&mut self, edit: Edit) {
@@ -66,7 +69,8 @@ impl State {
             Edit::Type(key, text) | Edit::Set(key, text) => sheet.inputs.set(key, text),
             Edit::Find(nth) => sheet.find = sheet.exercise.finds[nth],
             Edit::Form(nth) => sheet.chosen_form = Some(sheet.find.forms[nth].id),
-            Edit::Reset => sheet.inputs = Default::default(),
+            Edit::Reset if sheet.is_own() => self.replaced = Some(std::mem::take(&mut sheet.inputs)),
+            Edit::Reset => sheet.inputs = self.replaced.take().unwrap_or_default(),
             Edit::Check(is_on) => {
                 sheet.is_checking = is_on;
                 // Without storage, the choice lasts as long as the address.
@@ -128,11 +132,13 @@ fn OpenSheet(&SheetProps { exercise }: &SheetProps) -> Html {
         })
     };
 
-    let State { typing, revealed, last_solved, .. } = &*state.borrow();
+    let State { replaced, typing, revealed, last_solved, .. } = &*state.borrow();
     let is_hidden = sheet.is_checking && revealed.is_none();
     let is_invalid = evaluation.result.is_err();
     let shown = last_solved.as_ref().and_then(|evaluation| evaluation.result.as_ref().ok());
-    let form = Form { sheet: &sheet, evaluation: &evaluation, is_typing: typing.is_some(), on_edit: &on_edit };
+    let can_undo_reset = replaced.is_some();
+    let form =
+        Form { sheet: &sheet, evaluation: &evaluation, is_typing: typing.is_some(), can_undo_reset, on_edit: &on_edit };
 
     let result = match &evaluation.result {
         Err(error) => answer::blocked(&sheet, error),

@@ -90,7 +90,7 @@ pub fn thumbnail(id: &str) -> Html {
             chips("", [26, 64], "111"),
         ],
     };
-    html! { <svg class="people-picture drawing" viewBox="0 0 116 84">{ for parts }</svg> }
+    html! { <svg class="people-picture drawing" viewBox="0 0 116 84" aria-hidden="true">{ for parts }</svg> }
 }
 
 fn line(class: &'static str, data: &str) -> Html {

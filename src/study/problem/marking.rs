@@ -17,7 +17,7 @@ use crate::study::question::{Response, has_same_words};
 /// How far a time may be from the right one, and a probability p in proportion to min(p, 1 − p).
 const TOLERANCE: f64 = 0.01;
 /// Typed numbers are read to six decimals.
-const SMALLEST_READ: f64 = 1e-6;
+pub const SMALLEST_READ: f64 = 1e-6;
 const ROUNDED: &str = "That is rounded too much to mark.";
 
 /// Allowances for floating-point error.
@@ -244,7 +244,7 @@ fn compare(text: &str, values: &[f64], right: f64, mistakes: &[Mistake], toleran
 
     if may_be_rounded {
         let n_digits = n_digits(right, tolerance(right));
-        return PartVerdict::Unmarked(format!("{ROUNDED} Give up to {n_digits} significant digits."));
+        return PartVerdict::Unmarked(format!("{ROUNDED} Give at least {n_digits} significant digits."));
     }
     PartVerdict::Wrong(None)
 }

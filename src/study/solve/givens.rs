@@ -97,6 +97,15 @@ impl Given {
     }
 }
 
+/// Removes the `N =` of `N = 3`, if that is the symbol in the given's label.
+fn without_symbol(given: &Given, text: String) -> String {
+    let is_own = |symbol: &str| given.label.to_lowercase().ends_with(&format!("({})", symbol.trim().to_lowercase()));
+    match text.split_once('=') {
+        Some((symbol, value)) if is_own(symbol) => value.to_owned(),
+        _ => text,
+    }
+}
+
 /// The givens that a sheet shows, for a solver to read.
 pub struct Givens {
     texts: Vec<(&'static str, String)>,
@@ -105,7 +114,7 @@ pub struct Givens {
 
 impl Givens {
     pub(super) fn new(shown: &[&'static Given], inputs: &Inputs) -> Givens {
-        let texts = shown.iter().map(|given| (given.key, inputs.text(given))).collect();
+        let texts = shown.iter().map(|given| (given.key, without_symbol(given, inputs.text(given)))).collect();
         Givens { texts, readings: RefCell::default() }
     }
 

@@ -34,6 +34,10 @@ const FILLERS: [&str; 22] = [
     "hashes",
     "site",
 ];
+/// Nouns that may begin a name such as `Site 1`.
+const NUMBERED_NOUNS: [&str; 5] = ["node", "server", "replica", "key", "site"];
+/// What may stand between such a name and its numbers.
+const NAME_ENDS: [&str; 8] = [":", "=", "\t", "(", "at ", "has ", "is ", "with "];
 /// Words for a range or a repetition, which must be written out.
 const SHORTHANDS: [&str; 8] = ["to", "through", "until", "each", "times", "every", "all", "of"];
 
@@ -61,7 +65,7 @@ pub fn parse(text: &str) -> Result<Vec<Entry>, Refusal> {
     reject_thousands(text)?;
 
     let mut entries: Vec<Entry> = Vec::new();
-    let mut tokens = tokenise(text)?.into_iter();
+    let mut tokens = tokenise(&join_numbered_names(text)?)?.into_iter();
     while let Some(token) = tokens.next() {
         match (token, entries.last_mut()) {
             (Token::Word(name), _) => entries.push(Entry { name: Some(name), ..Entry::default() }),
@@ -131,6 +135,42 @@ fn reject_thousands(text: &str) -> Result<(), Refusal> {
         }
     }
     Ok(())
+}
+
+/// Writes `Site 1: 2` as `Site1: 2`, so that the number of a name is not taken for data.
+fn join_numbered_names(text: &str) -> Result<String, Refusal> {
+    let mut joined = String::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once(' ') {
+        let word = before.rsplit(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
+        joined += before;
+        if !is_numbered_name(word, after)? {
+            joined.push(' ');
+        }
+        rest = after;
+    }
+    Ok(joined + rest)
+}
+
+/// Returns whether `word` and the number that `after` starts with are one name.
+fn is_numbered_name(word: &str, after: &str) -> Result<bool, Refusal> {
+    let lower = word.to_lowercase();
+    let is_noun = NUMBERED_NOUNS.contains(&lower.as_str());
+    let is_other_word = word.starts_with(char::is_alphabetic) && !FILLERS.contains(&lower.as_str());
+    let (number, rest) = after.split_at(after.find(|c: char| !c.is_ascii_digit()).unwrap_or(after.len()));
+    if number.is_empty() || !(is_noun || is_other_word) {
+        return Ok(false);
+    }
+
+    let rest = rest.trim_start_matches(' ');
+    let starts_with_number = |text: &str| text.starts_with(|c: char| c.is_ascii_digit() || c == '-');
+    if is_noun && starts_with_number(rest) {
+        let advice = format!("write `{word} {number}:` if it is, and otherwise leave out `{word}`");
+        return Err(format!("`{word} {number}` could be a name; {advice}").into());
+    }
+
+    let Some(data) = NAME_ENDS.iter().find_map(|end| rest.strip_prefix(end)) else { return Ok(false) };
+    Ok(is_noun || starts_with_number(data.trim_start()))
 }
 
 fn tokenise(text: &str) -> Result<Vec<Token>, Refusal> {

@@ -7,6 +7,7 @@ use yew::Html;
 
 use super::Inputs;
 use crate::study::problem::lists::ItemList;
+use crate::study::problem::marking::SMALLEST_READ;
 use crate::study::problem::{Equation, Expected, Figure, Mistake, Part};
 use crate::ui::digits::{precise_percent, six_digits};
 
@@ -110,14 +111,14 @@ impl Answer {
     /// Creates a time in `unit`, which is one of those of [`Expected::Time`].
     pub fn time(right: f64, unit: &'static str, mistakes: Vec<Mistake>) -> Answer {
         let noun = if six_digits(right) == "1" && unit.len() > 3 { singular(unit) } else { unit };
-        Answer::new(format!("{}\u{a0}{noun}", six_digits(right)), Expected::Time { right, unit, mistakes })
+        Answer::new(format!("{}\u{a0}{noun}", readable(right)), Expected::Time { right, unit, mistakes })
             .with_hint(unit)
     }
 
     /// Creates a number that need not be whole, such as a mean.
     pub fn amount(right: f64, unit: &'static str, mistakes: Vec<Mistake>) -> Answer {
         let noun = if six_digits(right) == "1" { singular(unit) } else { unit };
-        Answer::new(format!("{} {noun}", six_digits(right)), Expected::Amount { right, mistakes }).with_hint(unit)
+        Answer::new(format!("{} {noun}", readable(right)), Expected::Amount { right, mistakes }).with_hint(unit)
     }
 
     /// Creates the choice of one of the `options`. `advice` follows any other.
@@ -160,6 +161,11 @@ impl Answer {
             _ => None,
         }
     }
+}
+
+/// Formats an amount. One that is too small to be typed or marked shows as 0, and the working keeps its digits.
+fn readable(amount: f64) -> String {
+    six_digits(if amount.abs() < SMALLEST_READ { 0.0 } else { amount })
 }
 
 fn singular(plural: &str) -> &str {

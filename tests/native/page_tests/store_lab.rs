@@ -12,7 +12,7 @@ fn a_brief_shows_its_verdicts_only_while_its_design_is_the_tested_one() {
         ("design-score", "Never"),
         ("working", "overlap"),
         ("drawer", "98.89"),
-        ("drawer", "The level is met"),
+        ("drawer", "Replicas up"),
         ("drawer", "of 360 positions"),
     ];
     let shown = |state: &PageState<Spec>| {

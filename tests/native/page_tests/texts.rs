@@ -45,7 +45,8 @@ fn a_spare_is_named_for_each_replica_that_it_stands_in_for_and_is_drawn_in_a_liv
     let sloppy = "w=3&spares=1&hints=on&lat=2ms&show=quorums&do=0 crash r1;0 crash r2";
     let check = check::<quorum::Spec>;
     check(&format!("{sloppy};1 write c0 r0 x=1&at=30ms"), CAPTION, &["A and D (for B and C) confirmed the 1"]);
-    check(sloppy, &["quorum-panel"], &["describe strict quorums", "Without stand-ins, writes can stop after 1 crash"]);
+    check(sloppy, &["drawer"], &["describe strict quorums"]);
+    check(&sloppy.replace("show=quorums", "show=crashes"), &["answers"], &["0 crashes"]);
     check(&format!("live=on&{sloppy}"), &["replica-column"], &["spare", "hint for B", "hint for C"]);
 }
 

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use faultline::content::SHEETS;
-use faultline::labs::{self, exercises};
+use faultline::labs;
+use faultline::pages::solve::exercises;
 use faultline::study::problem::marking::{PartVerdict, judge};
 use faultline::study::problem::{Equation, Expected, Figure, KINDS};
 use faultline::study::question::Response;

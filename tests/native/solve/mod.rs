@@ -10,7 +10,7 @@ mod laws;
 mod notation;
 mod oracles;
 
-use faultline::labs::exercises;
+use faultline::pages::solve::exercises;
 use faultline::platform::query::encode_query;
 use faultline::study::solve::{Solution, Worksheet};
 

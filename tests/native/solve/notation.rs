@@ -70,7 +70,19 @@ fn a_doubtful_diagram_is_questioned_on_the_sheet_and_in_the_lab() {
 #[test]
 fn givens_are_read_as_textbooks_print_them() {
     for (kind, typed, plain) in [
-        ("quorums", "n=5&w=majority&r=all", "n=5&w=3&r=5"),
+        ("availability", "d=0.9 > 0.95", "d=a 90% > b 95%"),
+        ("availability", "d=2 of 3 0.9", "d=2 of 3 a 90%"),
+        ("availability", "d=A=0.9 > (B: 0.8 || C (0.7))", "d=a 90% > (b 80% | c 70%)"),
+        ("availability", "d=2 of (A 0.9, B 0.8, C 0.7)", "d=2 of (a 90% | b 80% | c 70%)"),
+        ("reliability", "d=rate 0.001/h | mttf 1000h", "d=a mttf 1000h | b mttf 1000h"),
+        ("quorums", "n=N = 5&w=majority&r=all", "n=5&w=3&r=5"),
+        ("votes", "find=crashes&votes=Site 1: 2, Site 2: 1, Site 3: 1&w=3&r=2", "find=crashes&votes=2 1 1&w=3&r=2"),
+        ("votes", "find=crashes&votes=Server 1\t3\nServer 2\t2\nServer 3\t1", "find=crashes&votes=3 2 1"),
+        ("levels", "replicas=DC 1: 3, DC 2: 3", "replicas=3, 3"),
+        ("ring", "tokens=Node 1: 10, Node 2 at 30&keys=key 1: 12", "tokens=Node1: 10, Node2: 30&keys=12"),
+        ("mod-n", "find=keys&keys=key 1: 12\nkey 2: 17", "find=keys&keys=key1: 12, key2: 17"),
+        ("queue", "load=λ = 30/hour&s=μ = 40/hour", "load=30/h&s=40/h"),
+        ("raft", "logs=S1\t1\t1\nS2\t1\n(S3) 1 2", "logs=S1: 1 1; S2: 1; S3: 1 2"),
         ("votes", "votes=A has 2 votes, B has 1 and C has 1&w=3&r=2", "votes=2 1 1&w=3&r=2"),
         ("votes", "votes=2\n1\t1&w=3&r=2", "votes=2 1 1&w=3&r=2"),
         ("votes", "writes={A, B}\n{A, C}&reads=", "writes=AB | AC&reads=A | BC"),
@@ -100,6 +112,7 @@ fn givens_are_read_as_textbooks_print_them() {
 fn what_could_be_read_in_two_ways_is_questioned() {
     for (kind, query, question) in [
         ("quorums", "n=1\n0", "several numbers"),
+        ("votes", "votes=Server 1 3, Server 2 2", "`Server 1` could be a name"),
         ("votes", "votes=3 x 1", "before every number"),
         ("votes", "find=sides&sides=A, B, C, D", "put `|` between the sides"),
         ("votes", "find=sides&sides=A B | B C", "appears twice"),
@@ -116,6 +129,21 @@ fn what_could_be_read_in_two_ways_is_questioned() {
     ] {
         assert!(refusal(kind, query).contains(question), "{query}: {}", refusal(kind, query));
     }
+}
+
+#[test]
+fn a_repeated_name_is_pointed_out_beside_the_answer() {
+    let remark = |diagram: &str| sheet("availability", &format!("d={diagram}")).evaluate().result.unwrap().remark;
+    assert!(remark("server 99% | server 99%").starts_with("Each “server” is the same component."));
+    assert_eq!(remark("bridge(a 90% | b 90% | c 90% | d 90% | e 90%)"), "");
+}
+
+#[test]
+fn a_join_with_several_replicas_tells_the_first_from_the_copies() {
+    let query = "find=join&ring=100&tokens=A 10 50, B 30 70, C 90&keys=5,50,95&n=3&join=D 60";
+    let solution = sheet("ring", query).evaluate().result.unwrap();
+    assert_eq!(solution.answers[2].label, "Keys of which any replica changes");
+    assert!(solution.remark.ends_with("10\u{a0}% as the first replica."), "{}", solution.remark);
 }
 
 #[test]

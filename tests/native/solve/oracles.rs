@@ -469,9 +469,9 @@ fn timestamps_agree_with_the_chains_of_causes() {
             list((0..3).map(|process| on(process).iter().filter(|it| pasts[nth].0 >> *it & 1 == 1).count()), ",")
         };
         let lamports =
-            (0..3).map(|process| list(on(process).iter().map(|nth| format!("e{nth} {}", pasts[*nth].1)), ", "));
+            (0..3).map(|process| list(on(process).iter().map(|nth| format!("e{nth} = {}", pasts[*nth].1)), ", "));
         let vectors =
-            (0..3).map(|process| list(on(process).iter().map(|nth| format!("e{nth} [{}]", vector(*nth))), ", "));
+            (0..3).map(|process| list(on(process).iter().map(|nth| format!("e{nth} = [{}]", vector(*nth))), ", "));
         assert_eq!(answers("clocks", &query), lamports.chain(vectors).collect::<Vec<_>>(), "{query}");
 
         let last = events.len() - 1;

@@ -117,7 +117,7 @@ impl Diagram {
         unsorted_labels: &[String],
     ) -> Result<Diagram, String> {
         if !(2..=4).contains(&processes.len()) || unsorted.iter().any(|event| event.process >= processes.len()) {
-            return Err("a diagram needs two to four processes, as in `A: local@1 ; B: local@2`".to_owned());
+            return Err("a diagram needs two to four processes, as in `A: local ; B: local`".to_owned());
         }
         if let Some(at) = processes.iter().position(|it| it.skew_ms.unsigned_abs() > SKEW_MAX_MS as u32) {
             return Err(format!("{}’s clock can be off by at most {SKEW_MAX_MS} ms", names[at]));
@@ -177,7 +177,7 @@ impl Diagram {
                     "never arrives; add its `recv`, or write a lost message as `local`, which has the same timestamps",
                 ),
                 1 => Ok(()),
-                _ => Err("arrives twice; send one message to each receiver, or use `bcast`"),
+                _ => Err("arrives twice; send a separate message to each receiver"),
             };
         }
 

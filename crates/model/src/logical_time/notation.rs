@@ -45,7 +45,7 @@ impl FromStr for Diagram {
 
         for line in text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty()) {
             let Some((head, rest)) = line.split_once(':') else {
-                return Err(format!("`{}` needs a process and a colon in front, as in `A: local@1`", quote(line)));
+                return Err(format!("`{}` needs a process and a colon in front, as in `A: local`", quote(line)));
             };
             let (name, skew_ms) = process(head)?;
             if names.contains(&name) {
@@ -80,7 +80,7 @@ impl FromStr for Diagram {
 
 fn not_an_event(word: &str) -> String {
     format!(
-        "`{}` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to {NAME_MAX} characters for a \
+        "`{}` is not an event; try `local`, `send(m1)` or `recv(m1)`, with up to {NAME_MAX} characters for a \
          message and {LABEL_MAX} for an event’s name, as in `b=send(m1)`",
         quote(word)
     )

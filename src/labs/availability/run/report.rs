@@ -15,6 +15,7 @@ use super::{AvailabilityRun, MissionRun, reference_component, shared_components}
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::strings;
 use crate::labs::availability::strings::{component_label, hidden_shortfall, interval, is_met, nines, target, weakest};
+use crate::study::problem::Equation;
 use crate::ui::digits::{precise_percent, six_digits};
 use crate::ui::format::{self, pluralise, significant};
 
@@ -82,7 +83,12 @@ fn working_lines(config: &AvailabilityConfig, run: &AvailabilityRun) -> Vec<Stri
     if let Some(fleet) = FleetFailures::new(config) {
         equations.extend(fleet.working());
     }
-    (1..).zip(equations).map(|(n, it)| format!("Step {n}: {}; {}{}", it.title, it.left_side(), it.result)).collect()
+    (1..).zip(&equations).map(|(number, step)| step_line(number, step)).collect()
+}
+
+fn step_line(number: usize, step: &Equation) -> String {
+    let rule = if step.rule.is_empty() { String::new() } else { format!(": {}", step.rule) };
+    format!("Step {number}: {}{rule}; {}{}", step.title, step.left_side(), step.result)
 }
 
 fn hours_or_none(hours: Option<f64>) -> String {

@@ -13,8 +13,14 @@ const OUTAGES_MAX: usize = 6;
 
 /// Describes a diagram with each component's rating. That of an `unknown` component is left open.
 pub fn read_as(diagram: &Diagram, unknown: Option<&Name>) -> String {
-    let mut reader = Reader { diagram, unknown, mentioned: Vec::new() };
-    reader.block(diagram.root())
+    Reader::new(diagram, unknown).block(diagram.root())
+}
+
+/// Returns the names that a diagram's text has more than once, each of which is one shared component.
+pub fn repeated_names(diagram: &Diagram) -> Vec<Name> {
+    let mut reader = Reader::new(diagram, None);
+    reader.block(diagram.root());
+    reader.repeated
 }
 
 /// Describes outages: `2 outages, of 25 min and 2 h`.
@@ -41,9 +47,14 @@ struct Reader<'a> {
     diagram: &'a Diagram,
     unknown: Option<&'a Name>,
     mentioned: Vec<Name>,
+    repeated: Vec<Name>,
 }
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
+    fn new(diagram: &'a Diagram, unknown: Option<&'a Name>) -> Reader<'a> {
+        Reader { diagram, unknown, mentioned: Vec::new(), repeated: Vec::new() }
+    }
+
     fn block(&mut self, block: &Block) -> String {
         if let Some([a, b, c, d, e]) = block.as_bridge().map(|names| names.map(|name| self.component(&name))) {
             return format!("a bridge of the lines {a} to {c} and {b} to {d}, joined by {e}");
@@ -74,6 +85,7 @@ impl Reader<'_> {
     fn component(&mut self, name: &Name) -> String {
         let label = component_label(name);
         if self.mentioned.contains(name) {
+            self.repeated.push(name.clone());
             return format!("the same {label}");
         }
         self.mentioned.push(name.clone());

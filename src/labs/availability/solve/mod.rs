@@ -9,6 +9,7 @@ pub mod results;
 mod system;
 pub mod tab;
 mod targets;
+mod textbook_forms;
 
 pub use self::downtime::DOWNTIME;
 use self::system::{Measure, component_options, depends_on_time, lacks_repair_time};

@@ -7,13 +7,13 @@ use faultline_model::maths::mission::{Life, Mission, hours};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 
-use super::{BETA, COMPONENT, MISSION_SYSTEM, MONTH, REPAIR, SYSTEM, TIME};
+use super::{BETA, COMPONENT, MISSION_SYSTEM, MONTH, REPAIR, SYSTEM, TIME, textbook_forms};
 use crate::lab_kit::problem_link::scene_query;
 use crate::labs::availability::picture::static_view::sheet_picture;
 use crate::labs::availability::run::common_cause;
 use crate::labs::availability::run::full_working::probability_steps;
 use crate::labs::availability::settings::AvailabilityConfig;
-use crate::labs::availability::settings::read_as::read_as;
+use crate::labs::availability::settings::read_as::{read_as, repeated_names};
 use crate::labs::availability::settings::typed_notation::TypedDiagram;
 use crate::labs::availability::strings::component_label;
 use crate::platform::number::{self, Quantity};
@@ -42,6 +42,10 @@ pub struct System {
 }
 
 fn parse(text: &str) -> Result<Diagram, Refusal> {
+    parse_notation(text).or_else(|refusal| parse_notation(&textbook_forms::rewrite(text)).map_err(|_| refusal))
+}
+
+fn parse_notation(text: &str) -> Result<Diagram, Refusal> {
     let typed = TypedDiagram::new(text)?;
     let refusal = |error: NotationError| Refusal { message: typed.describe(&error), is_limit: is_past_limit(&error) };
     let diagram = typed.plain().parse().map_err(refusal)?;
@@ -138,7 +142,9 @@ impl System {
         let calendar = if givens.text(&MONTH) == "average" { Calendar::Average } else { Calendar::ThirtyDays };
         let mut reading = read_as(&diagram, unknown) + ".";
         if givens.text(&BETA).is_empty() {
-            reading += " Failures are independent.";
+            let is_shared = !repeated_names(&diagram).is_empty();
+            reading +=
+                if is_shared { " Different components fail independently." } else { " Failures are independent." };
         }
         if depends_on_calendar(&diagram) && !givens.has(&MONTH) {
             reading += " A month has 30 days, and a year 365.";
@@ -211,9 +217,14 @@ impl System {
         Run { lab: crate::labs::availability::LAB.id, query: scene_query(&config), adds }
     }
 
-    /// Adds the system's picture and its run to a solution.
-    pub fn illustrate(&self, solution: Solution) -> Solution {
+    /// Adds the system's picture and its run to a solution, and a warning if a name is repeated.
+    pub fn illustrate(&self, mut solution: Solution) -> Solution {
         let config = self.config.clone();
+        if let Some(name) = repeated_names(&config.diagram).first().map(component_label) {
+            let warning =
+                format!("Each “{name}” is the same component. For separate ones, name them “{name}1” and “{name}2”.");
+            solution.remark = format!("{warning} {}", solution.remark).trim_end().to_owned();
+        }
         solution.with_run(Ok(self.run())).with_picture(move |figure| sheet_picture(&config, figure))
     }
 }

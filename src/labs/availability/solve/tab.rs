@@ -105,6 +105,13 @@ fn target_note(config: &AvailabilityConfig) -> &'static str {
     if config.target.is_some() { "" } else { "You can set your own target under Settings." }
 }
 
+fn year_note(config: &AvailabilityConfig) -> &'static str {
+    match config.calendar {
+        Calendar::Average => "This is an average year. For 365 days, choose months of 30 days under Settings.",
+        _ => "",
+    }
+}
+
 fn repair_offers(config: &AvailabilityConfig, mut inputs: Inputs) -> Vec<(Panel, Offer)> {
     if inputs.shows(&REPAIR) {
         inputs = inputs.with(&REPAIR, config.mttr.compact());
@@ -122,7 +129,7 @@ fn repair_offers(config: &AvailabilityConfig, mut inputs: Inputs) -> Vec<(Panel,
     let offer = |find, inputs: &Inputs| Offer::new(&AVAILABILITY, find, inputs.clone());
     vec![
         (Panel::Working, offer(&FIND_AVAILABILITY, &inputs)),
-        (Panel::Downtime, offer(&FIND_DOWNTIME, &inputs)),
+        (Panel::Downtime, offer(&FIND_DOWNTIME, &inputs).with_note(year_note(config))),
         (Panel::Replicas, offer(&FIND_REPLICAS, &replicated).with_note(target_note(config))),
         (Panel::Solve, offer(&FIND_COMPONENT, &targeted).with_note(target_note(config))),
         (Panel::Cuts, offer(&FIND_CUTS, &inputs)),

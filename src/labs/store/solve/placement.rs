@@ -165,6 +165,28 @@ impl Handover {
         self.with.tokens.tokens().iter().copied().filter(|token| token.node == self.node).collect()
     }
 
+    /// Returns the labels of the range, the other node and the keys. With further replicas, more than that range is copied.
+    fn labels(&self) -> [&'static str; 3] {
+        if self.n == 1 {
+            return ["Range that moves", if self.is_join { "From" } else { "To" }, "Keys that move"];
+        }
+        let other = if self.is_join { "Its first replica until now" } else { "Its new first replica" };
+        ["Range whose first replica changes", other, "Keys of which any replica changes"]
+    }
+
+    /// Says how much of the ring the node with this name takes or gives.
+    fn remark(&self, name: &str) -> String {
+        let share = |n: usize| {
+            let n_positions = self.with.tokens.arcs_stored(self.node, n).iter().map(|arc| arc.width).sum();
+            percent_of_ring(&self.with, n_positions)
+        };
+        let verb = if self.is_join { "takes over" } else { "hands over" };
+        capitalised(match self.n {
+            1 => format!("{name} {verb} {} of the ring.", share(1)),
+            n => format!("{name} {verb} a copy of {} of the ring, and {} as the first replica.", share(n), share(1)),
+        })
+    }
+
     /// Finds the range of one of the node's tokens, and the other node that holds it before or afterwards.
     fn of_token(&self, token: Token, suffix: &str) -> [Worked; 2] {
         let arc = self.with.tokens.arc_of(token.position);
@@ -183,10 +205,11 @@ impl Handover {
                 [arc.after + 1, arc.last],
                 "Those are the right positions. Write them as (predecessor, own position].",
             );
+        let [range_label, label, _] = self.labels();
         let range_answer =
-            Answer::list(range(arc), ends).with_hint("such as (8, 14]").labelled(format!("Range that moves{suffix}"));
+            Answer::list(range(arc), ends).with_hint("such as (8, 14]").labelled(format!("{range_label}{suffix}"));
 
-        let (label, title) = if self.is_join { ("From", "Its owner until now") } else { ("To", "Its new owner") };
+        let title = if self.is_join { "Its owner until now" } else { "Its new owner" };
         let rule = format!("The next other node clockwise from {}", number(token.position));
         let owner_step = Equation::by_rule(title, rule, String::new(), self.without.placed(other));
         let owner = ItemList::ordered([self.without.name(other)]).or_mistake([self.with.name(previous)], CLOCKWISE);
@@ -242,7 +265,8 @@ impl Handover {
 
         let text = if moved.is_empty() { "None".to_owned() } else { moved.join(", ") };
         let step = Equation::tabulated("Each key, before and after", "", rows);
-        Answer::list(text, ItemList::unordered(moved)).labelled("Keys that move").after(vec![step])
+        let [.., label] = self.labels();
+        Answer::list(text, ItemList::unordered(moved)).labelled(label).after(vec![step])
     }
 
     fn solve(self, keys: &[Placed]) -> Solution {
@@ -262,12 +286,7 @@ impl Handover {
             solution.steps.extend(moved.steps);
         }
 
-        let arcs = self.with.tokens.arcs_stored(self.node, 1);
-        let share = percent_of_ring(&self.with, arcs.iter().map(|arc| arc.width).sum());
-        solution.remark = capitalised(format!(
-            "{name} {} {share} of the ring.",
-            if self.is_join { "takes over" } else { "hands over" }
-        ));
+        solution.remark = self.remark(&name);
 
         let (before, after) = self.rings();
         let inputs = Inputs::default().with(&NODES, ring::notation(&after.nodes()));
@@ -276,7 +295,7 @@ impl Handover {
         solution.run =
             run(before, keys, self.n, if self.is_join { Change::Join(changed) } else { Change::Leave(changed) });
 
-        let arcs = arcs.iter().map(|arc| (arc.after, arc.last)).collect();
+        let arcs = self.with.tokens.arcs_stored(self.node, 1).iter().map(|arc| (arc.after, arc.last)).collect();
         let marks = Marks { arcs, lit: vec![self.node], changing: Some(self.node), ..Marks::default() };
         ring_picture::illustrate(solution, self.with, keys, marks)
     }

@@ -1,41 +1,42 @@
 //! The exercises that the labs solve, in one list for each chunk of Solve's sheets.
 
+use crate::labs;
 use crate::study::solve::Exercise;
 
 /// Those that need the availability lab's block diagrams.
 pub static OF_DIAGRAMS: &[&Exercise] = &[
     #[cfg(any(lab = "all", lab = "availability"))]
-    &super::availability::solve::AVAILABILITY,
+    &labs::availability::solve::AVAILABILITY,
     #[cfg(any(lab = "all", lab = "availability"))]
-    &super::availability::solve::DOWNTIME,
+    &labs::availability::solve::DOWNTIME,
     #[cfg(any(lab = "all", lab = "availability"))]
-    &super::availability::solve::RELIABILITY,
+    &labs::availability::solve::RELIABILITY,
 ];
 
 /// Those that need the timelines of the clocks and history labs.
 pub static OF_TIMELINES: &[&Exercise] = &[
     #[cfg(any(lab = "all", lab = "history"))]
-    &super::history::solve::HISTORY,
+    &labs::history::solve::HISTORY,
     #[cfg(any(lab = "all", lab = "clocks"))]
-    &super::clocks::solve::CLOCKS,
+    &labs::clocks::solve::CLOCKS,
 ];
 
 /// Those that draw their own pictures.
 pub static OTHERS: &[&Exercise] = &[
     #[cfg(any(lab = "all", lab = "quorum"))]
-    &super::quorum::solve::QUORUMS,
+    &labs::quorum::solve::QUORUMS,
     #[cfg(any(lab = "all", lab = "quorum"))]
-    &super::quorum::solve::VOTES,
+    &labs::quorum::solve::VOTES,
     #[cfg(any(lab = "all", lab = "store"))]
-    &super::store::solve::LEVELS,
+    &labs::store::solve::LEVELS,
     #[cfg(any(lab = "all", lab = "store"))]
-    &super::store::solve::RING,
+    &labs::store::solve::RING,
     #[cfg(any(lab = "all", lab = "rebalancing"))]
-    &super::rebalancing::solve::MOD_N,
+    &labs::rebalancing::solve::MOD_N,
     #[cfg(any(lab = "all", lab = "queues"))]
-    &super::queues::solve::QUEUE,
+    &labs::queues::solve::QUEUE,
     #[cfg(any(lab = "all", lab = "raft"))]
-    &super::raft::solve::RAFT,
+    &labs::raft::solve::RAFT,
 ];
 
 /// Returns the exercise of the sheet with this id. Only unsplit builds may call it, because it links in every solver.

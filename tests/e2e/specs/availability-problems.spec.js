@@ -1,5 +1,7 @@
 // The availability lab's Play mode: entering a reliability problem through the controls, and reading its working.
 import { availabilityLab } from "../pages/availability.js";
+import { enter } from "../pages/lab.js";
+import { openWorking } from "../pages/solve.js";
 import { expect, parameter, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations, expectToFit } from "../support/look.js";
 
@@ -8,12 +10,7 @@ test.use({ ...STILL, ...WARM });
 async function play(page, query) {
   const lab = availabilityLab(page);
   await lab.open(query);
-  const panel = async (name) => {
-    await lab.tabs.open("Working");
-    await lab.button(name, { exact: true }).click();
-    return page.getByRole("group", { name: `Panel: ${name}` });
-  };
-  return { ...lab, panel, lit: lab.stage.locator(".block.lit") };
+  return { ...lab, lit: lab.stage.locator(".block.lit") };
 }
 
 test("three failure rates in series give R(t), the MTTF and the time to a target", async ({ page }) => {
@@ -29,9 +26,10 @@ test("three failure rates in series give R(t), the MTTF and the time to a target
   await expect(time).toHaveAccessibleDescription(/duration with its unit/);
   await time.fill("150");
   await expect(lab.result).toContainText(/88\.692\s%.*1,250\sh/);
-  const solve = await lab.panel("Solve");
-  await solve.getByLabel("Target reliability").fill("95");
-  await expect(solve).toContainText(/R falls to 95\s% at 64\.12\sh/);
+  await lab.tabs.open("Settings");
+  await enter(page.getByLabel("Target, in percent"), "95");
+  const working = await openWorking(lab, "Time to a target");
+  await expect(working.answers).toHaveText(/^64\.1166\sh$/);
   await expectNoViolations(page);
 });
 
@@ -51,23 +49,20 @@ test("Stays down is a setting, whose caption names the new measure, and which a 
   await expect(lab.controls.getByRole("button", { name: "Stays down", pressed: true })).toBeVisible();
 });
 
-test("a bridge is built with one press, and its steps and cut sets act on the diagram", async ({ page }) => {
+test("a bridge is built with one press, and its steps light up the diagram", async ({ page }) => {
   const lab = await play(page, "d=a 90%");
   await lab.openFields(/^a, /);
   await lab.tool("Make it a bridge").click();
   await expect(lab.result).toContainText(/97\.848\s%/);
 
-  const working = await lab.panel("Steps");
-  await working.getByRole("button", { name: /^If a5 has failed/ }).focus();
+  const working = await openWorking(lab);
+  await working.steps.getByRole("button", { name: /^If a5 has failed/ }).focus();
   await expect(lab.lit).toHaveCount(1);
   await expect(lab.calculation).toContainText("= 0.9639");
   await expectNoViolations(page);
 
-  const cut = (await lab.panel("Cut sets")).getByRole("button", { name: "a, a2", exact: true });
-  await cut.click();
-  await expect(lab.stage).toContainText("It’s down");
-  await cut.click();
-  await expect(lab.stage).toContainText("It works");
+  await working.find("Cut sets");
+  await expect(working.answers.first()).toHaveText("{a, a2} {a3, a4} {a, a4, a5} {a2, a3, a5}");
 });
 
 test("a cold spare adds a lifetime, and a common cause is refused with it", async ({ page }) => {
@@ -94,27 +89,27 @@ test("an example is solved for one component on a phone", async ({ page }) => {
   const lab = await play(page, "mode=play");
   await lab.tabs.open("Settings");
   await page.getByRole("combobox", { name: "Examples" }).selectOption("Composite SLA of a web app");
-  const solve = await lab.panel("Solve");
-  await solve.getByLabel("Target availability").fill("99.97");
-  await expect(solve).toContainText("8 min 38.7 s over");
-  await solve.getByRole("button", { name: "Use this availability" }).click();
+  await enter(page.getByLabel("Target, in percent"), "99.97");
+  const working = await openWorking(lab, "One component");
+  await expect(working.answers).toHaveText("99.97001 %");
+
+  await working.edit.click();
+  await page.getByRole("link", { name: "Watch it run" }).click();
   await expect(lab.result).toContainText("Meets the target");
   await expect.poll(() => parameter(page, "d")).toContain("app 99.97001%");
   await expectToFit(page);
 });
 
-test("a log of outages is solved for its MTTR, and a fleet's failures are counted", async ({ page }) => {
-  const lab = await play(page, "d=server 99%&month=30d");
+test("a log of outages gives its mean times, with which a fleet's failures are counted", async ({ page }) => {
+  const lab = await play(page, "d=server 99%&month=30d&fleet=100");
+  await lab.tabs.open("Guide");
   await lab.openFields("server, 99 %");
   await lab.editor.getByLabel("Enter as").selectOption("Log of outages");
   await lab.editor.getByLabel("Value").fill("1, 2 and 5 h in 200 h");
   await expect.poll(() => parameter(page, "d")).toBe("server down 1h, 2h, 5h in 200h");
-  const solve = await lab.panel("Solve");
-  await solve.getByLabel("Target availability").fill("99");
-  await expect(solve).toContainText(/64 × 0\.01 \/ 0\.99 = 0\.6465\sh/);
-  await solve.getByLabel("Fleet size").fill("100");
-  await solve.getByLabel("Fleet size").press("Enter");
-  await expect(solve).toContainText("100 × 8760 / (64 + 2.66667) = 13,140");
+  const working = await openWorking(lab, "Fleet failures");
+  await expect(working.steps).toContainText("64 + 2.66667");
+  await expect(working.answers.first()).toHaveText("13,140 failures");
 });
 
 test("dragging along the curve changes the mission time in one undo step", async ({ page }) => {

@@ -1,5 +1,6 @@
 // The multi-leader lab.
 import { enter, openLab, openLabWithAllTabs } from "../pages/lab.js";
+import { openWorking, sheetPage } from "../pages/solve.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
 
 test.use({ ...STILL, ...WARM });
@@ -76,14 +77,17 @@ test("a live run takes a cut in the picture, and a crash from a leader's menu", 
   await lab.expectParameter("do", expect.stringContaining("crash r1"));
 });
 
-test("version vectors are compared by keyboard", async ({ page }) => {
-  const lab = await openLabWithAllTabs(page, "multi_leader", "a=3.3&b=3.3");
-  const panel = lab.region("Comparing version vectors");
-  await expect(panel.locator("[data-announce]")).toContainText("A and B are equal");
-  await lab.button("A: one more write of r0").press("Enter");
-  await expect(panel.locator("[data-announce]")).toContainText("A is after B");
-  await lab.button("B: one more write of r2").press("Enter");
-  await expect(panel.locator("[data-announce]")).toContainText("concurrent");
-  await expect(panel.getByRole("img", { name: /A is \[r0:4 r2:3\], B is \[r0:3 r2:4\]/ })).toBeVisible();
-  await lab.expectParameter("b", "3.4.0");
+test("a link's version vectors are compared, and are edited in Solve", async ({ page }) => {
+  const lab = await openLab(page, "multi_leader", "a=3.3&b=3.3");
+  const working = await openWorking(lab);
+  await expect(working.answers).toHaveText(["Equal", "6 updates"]);
+
+  await working.edit.click();
+  const sheet = sheetPage(page);
+  await sheet.enter({ a: "4, 3" });
+  await expect(sheet.answers.first()).toHaveText("B is older");
+  await sheet.enter({ b: "3, 4" });
+  await expect(sheet.answers.first()).toHaveText("Concurrent");
+  await sheet.watch.click();
+  await lab.expectParameter("b", "3.4");
 });

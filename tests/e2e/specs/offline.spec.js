@@ -188,6 +188,10 @@ test("after one visit every page works offline", async ({ page, host, complaints
       await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
       await expect(page.getByRole("alert")).toHaveCount(0);
     }
+    for (const kind of ["availability", "ring", "clocks"]) {
+      await visit(page, `${host.address}solve/${kind}/`);
+      await expect(page.locator("#answer .answers")).toBeVisible();
+    }
     const missing = await page.evaluate(
       async ([root, routes]) => {
         const answers = await Promise.all(routes.map((route) => fetch(root + route).then((answer) => answer.ok)));

@@ -1,5 +1,6 @@
-// The quorum lab's Play: votes, sets, the three panels, and its recordings of Riak.
+// The quorum lab's Play: votes, sets, their working, and its recordings of Riak.
 import { enter, openLab } from "../pages/lab.js";
+import { openWorking } from "../pages/solve.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
 
@@ -19,30 +20,24 @@ test("a weighted voting exercise is entered through the controls", async ({ page
   await lab.expectParameter("votes", "2 1 1");
   await expect(lab.stage).toContainText("2 votes");
 
-  await lab.tabs.open("Working");
-  await lab.button("Availability", { exact: true }).click();
-  await expect(lab.tabs.panel("Working")).toContainText("Probability of blocking: 0.0101");
-  await lab.button("Minimal sets").click();
-  const reads = page.getByRole("group", { name: "Minimal read quorums" });
-  const quorum = reads.getByRole("button", { name: "BC", exact: true });
-  await quorum.hover();
-  await expect(lab.stage.locator(".server > .fill").nth(1)).toHaveCSS("stroke-width", "12px");
-  await quorum.click();
-  await lab.expectParameter("do", "0 crash r0");
-  await expect(quorum).toHaveAttribute("aria-pressed", "true");
+  const working = await openWorking(lab, "Availability");
+  await expect(working.answers).toHaveText(["98.9901 %", "99.9801 %"]);
+  await working.find("Minimal quorums");
+  await expect(working.answers).toHaveText(["AB, AC", "A, BC"]);
   await expectNoViolations(page);
 });
 
-test("the table of pairs is used by keyboard, and disjoint quorums can be played", async ({ page }) => {
+test("the unknown is chosen by keyboard, and disjoint quorums can be played", async ({ page }) => {
   const lab = await openLab(page, "quorum", "mode=play");
   await lab.tabs.open("Settings");
   await page.getByRole("combobox", { name: "Examples" }).selectOption("Twelve replicas");
+  const working = await openWorking(lab);
+  await working.unknowns.first().press("ArrowRight");
+  await expect(working.answers).toHaveText("57 pairs");
+  await lab.expectParameter("show", "pairs");
+  await lab.tabs.open("Guide");
+  await lab.sliderOf("r").fill("6");
   await lab.tabs.open("Working");
-  await lab.button("Legal pairs").click();
-  await expect(lab.tabs.panel("Working")).toContainText("57 legal");
-  await lab.button(/^R = 7, W = 6:/).press("ArrowLeft");
-  await expect(lab.button(/^R = 6, W = 6:/)).toBeFocused();
-  await expect(lab.sliderOf("r")).toHaveValue("6");
   await expectNoViolations(page);
   const play = (name) => page.getByRole("group", { name }).getByRole("button", { name: "Play that case" }).click();
   await play("Read-write overlap");
@@ -80,10 +75,9 @@ test("a grid has a size and a load, and each replica may have its own latency", 
   await lab.tabs.open("Settings");
   await page.getByRole("combobox", { name: "Examples" }).selectOption("Row and column");
   await lab.expectParameter("writes", "grid 4x4");
-  await lab.tabs.open("Working");
-  await lab.button("Minimal sets").click();
-  const writes = page.getByRole("group", { name: "Minimal write quorums" });
-  await expect(writes).toContainText("Size: 7 replicas. Load: 43.75 %");
+  const working = await openWorking(lab, "Load");
+  await expect(working.answers.first()).toHaveText("43.75 %");
+  await expect(working.steps).toContainText("7 / 16");
 });
 
 test("a refusal on Riak leads to the same steps in the simulator", async ({ page }) => {

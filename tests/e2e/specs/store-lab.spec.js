@@ -1,5 +1,6 @@
 // The store lab: pressing its picture, meeting a brief, entering a textbook's ring, and its links to other labs.
 import { enter, labPage, openLab } from "../pages/lab.js";
+import { openSheet, openWorking } from "../pages/solve.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations, smallLetters } from "../support/look.js";
 
@@ -39,13 +40,15 @@ test("with Ben's region down, ONE crosses the ocean and LOCAL_ONE is refused", a
   const lab = await openStore(page, "nodes=3&r=one&down=us");
   await lab.tabs.open("Settings");
   await enter(lab.setting("Round trip between regions"), "140ms");
-  await lab.tabs.open("This run");
-  const working = lab.region("Can the levels be met?");
-  await expect(working).toContainText(/Ben can reach 3 .*met after 140\sms/);
+  const working = await openWorking(lab, "Ben’s read");
+  await expect(working.answers).toHaveText("Yes");
+  await expect(working.root).toContainText("It needs 1 reply, and 3 replicas are up.");
+  await expect(lab.score).toContainText(/140\sms/);
   await lab.tabs.open("Settings");
   await lab.setting("Read level").selectOption("LOCAL_ONE");
-  await lab.tabs.open("This run");
-  await expect(working).toContainText("in America, and Ben can reach none. The level cannot be met.");
+  await openWorking(lab, "Ben’s read");
+  await expect(working.answers).toHaveText("No");
+  await expect(working.root).toContainText("in America, and 0 replicas are up.");
 });
 
 test("the picture is one tab stop, whose arrow keys reach the other nodes", async ({ page }) => {
@@ -94,31 +97,23 @@ test("the impossible brief is answered with its reason", async ({ page }) => {
   await expect(lab.challenges.region).toContainText("1 of 8 solved");
 });
 
-test("a textbook's ring is entered in the form, which keeps what it cannot read", async ({ page }) => {
-  const rebalancing = await openLab(page, "rebalancing", "seed=1");
-  await rebalancing.tabs.open("Settings");
-  await page.locator("#tab-settings a[href*='labs/store/']").click();
-  await expect(page).toHaveURL(/labs\/store\//);
+test("a textbook's ring comes from Solve, which keeps what it cannot read", async ({ page }) => {
+  const sheet = await openSheet(page, "ring", { find: "join" });
+  await sheet.enter({ ring: "-8..23", join: "9/-4", keys: "-1", n: "3", tokens: "5/8, 11/15, -2/12, -5/40" });
+  await expect(sheet.given("tokens")).toHaveAccessibleDescription(/40/);
+  await sheet.enter({ tokens: "5/8, 11/15, -2/12, -5/20" });
+  await sheet.watch.click();
   const lab = await openStore(page);
-  await lab.tabs.open("Settings");
-  const panel = lab.region("Your own ring");
-  const fill = async (values) => {
-    for (const [label, text] of Object.entries(values)) await panel.getByLabel(label, { exact: true }).fill(text);
-    await lab.pressAll("Use this ring");
-  };
-  await panel.getByLabel("Replication factor").selectOption("3");
-  await fill({ Positions: "-8..23", Tokens: "5/8, 11/15, -2/12, -5/40", Keys: "-1" });
-  await expect(panel.getByLabel("Tokens", { exact: true })).toBeFocused();
-  await expect(panel.getByLabel("Tokens", { exact: true })).toHaveAccessibleDescription(/40/);
-  await fill({ Tokens: "5/8, 11/15, -2/12, -5/20", "Joining node": "9/-4" });
   await lab.expectParameter("ring", "-8..23");
-  await expect(panel).toContainText("(8, 9]");
-  await expect(panel).toContainText("(−5, −4]");
+  const joining = await openWorking(lab, "Node joins");
+  await expect(joining.root).toContainText("(8, 9]");
+  await expect(joining.root).toContainText("(−5, −4]");
 
-  await panel.getByLabel("Node names").selectOption("Their positions");
-  await fill({ Positions: "32", Tokens: "3, 11, 20, 27", Keys: "15", "Joining node": "", "Leaving node": "20" });
-  await expect(lab.region("Finger tables (table)").getByRole("row", { name: /^11 / })).toContainText(/19\s→\s20\s*27\s→\s27/);
-  await expect(lab.region("Primary ranges that node 20 hands over (table)")).toContainText(/\(11, 20\]\s*9\s*27/);
+  await lab.reopen("regions=1&ring=32&tokens=3, 11, 20, 27&names=position&keys=5&leave=20");
+  const working = await openWorking(lab, "Finger table");
+  await expect(working.answers).toHaveText("20, 20, 20, 20, 27");
+  await working.find("Node leaves");
+  await expect(working.root).toContainText("(11, 20]");
   await expectNoViolations(page);
 });
 

@@ -9,8 +9,8 @@ use std::{array::from_fn, mem};
 
 /// The cost of one more file, in uncompressed bytes: its request, and the compression that is lost by packing it apart.
 const REQUEST_COST: u64 = 5_500;
-/// The number of times that each heuristic runs.
-const PASSES: usize = 3;
+/// The part of that which is the lost compression.
+const SEPARATION_COST: u64 = 1_600;
 
 /// A bit set of chunks, indexed by their position in the list of names.
 pub type ChunkSet = FixedBitSet;
@@ -48,10 +48,37 @@ impl<'a> ModuleGroup<'a> {
     }
 }
 
+/// A number for each chunk, which can be summed over a set of chunks quickly.
+///
+/// That is needed millions of times, so each byte of each block of a set has a lookup table.
+struct SumTable(Vec<[[u64; 256]; size_of::<Block>()]>);
+
+impl SumTable {
+    fn new(chunks: &[u64]) -> SumTable {
+        let sum_of_byte = |byte: usize, bits: usize| -> u64 {
+            let numbers = chunks.iter().skip(8 * byte).take(8).enumerate();
+            numbers.filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, number)| number).sum()
+        };
+        let first_bytes = (0..chunks.len().div_ceil(8)).step_by(size_of::<Block>());
+        SumTable(first_bytes.map(|first| from_fn(|byte| from_fn(|bits| sum_of_byte(first + byte, bits)))).collect())
+    }
+
+    /// Sums over the union of `sets`.
+    fn sum<const N: usize>(&self, sets: [&ChunkSet; N]) -> u64 {
+        let mut sum = 0;
+        for (index, tables) in self.0.iter().enumerate() {
+            let block = sets.iter().fold(0, |block, set| block | set.as_slice().get(index).unwrap_or(&0));
+            sum += (0..tables.len()).map(|byte| tables[byte][block >> (8 * byte) & 0xff]).sum::<u64>();
+        }
+        sum
+    }
+}
+
 /// The chunks' weights, which are all positive.
 pub struct Weights {
-    /// The weight of a set is needed millions of times, so each byte of each block has a lookup table.
-    tables: Vec<[[u64; 256]; size_of::<Block>()]>,
+    chunks: SumTable,
+    /// What the bytes of each chunk weigh besides, because it is near its allowance. Requests do not count there.
+    pressures: SumTable,
     /// The weight of the offline cache, which requests every file.
     cache: u64,
     /// The chunks whose requests count for more than their bytes, and the weight that each adds to a request.
@@ -60,13 +87,11 @@ pub struct Weights {
 
 impl Weights {
     pub fn new(chunks: &[u64], cache: u64) -> Weights {
-        let weight_of_byte = |byte: usize, bits: usize| -> u64 {
-            let weights = chunks.iter().skip(8 * byte).take(8).enumerate();
-            weights.filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, weight)| weight).sum()
-        };
-        let first_bytes = (0..chunks.len().div_ceil(8)).step_by(size_of::<Block>());
-        let tables = first_bytes.map(|first| from_fn(|byte| from_fn(|bits| weight_of_byte(first + byte, bits))));
-        Weights { tables: tables.collect(), cache, request_averse: (Vec::new(), 0) }
+        Weights { chunks: SumTable::new(chunks), pressures: SumTable::new(&[]), cache, request_averse: (Vec::new(), 0) }
+    }
+
+    pub fn with_pressures(self, pressures: &[u64]) -> Weights {
+        Weights { pressures: SumTable::new(pressures), ..self }
     }
 
     /// Adds `weight` to every request of each of these chunks.
@@ -76,11 +101,7 @@ impl Weights {
 
     /// Returns the cost of a file that the union of `sets` loads. A file that no chunk loads does not exist.
     fn cost<const N: usize>(&self, sets: [&ChunkSet; N], bytes: u64) -> u64 {
-        let mut weight = 0;
-        for (index, tables) in self.tables.iter().enumerate() {
-            let block = sets.iter().fold(0, |block, set| block | set.as_slice().get(index).unwrap_or(&0));
-            weight += (0..tables.len()).map(|byte| tables[byte][block >> (8 * byte) & 0xff]).sum::<u64>();
-        }
+        let weight = self.chunks.sum(sets);
         if weight == 0 {
             return 0;
         }
@@ -88,18 +109,15 @@ impl Weights {
         let (averse, added_weight) = &self.request_averse;
         let n_averse = averse.iter().filter(|chunk| sets.iter().any(|set| set.contains(**chunk))).count();
         let request_weight = weight + self.cache + added_weight * n_averse as u64;
-        weight * bytes + request_weight * REQUEST_COST
+        weight * bytes + request_weight * REQUEST_COST + self.pressures.sum(sets) * (bytes + SEPARATION_COST)
     }
 }
 
-/// Groups the modules.
-pub fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'a>> {
-    let mut groups = modules.iter().map(|module| ModuleGroup::new(vec![module.clone()])).collect();
-    for _ in 0..PASSES {
-        groups = merge_greedily(groups, weights);
-        while move_modules(&mut groups, weights) {}
-        groups.retain(|group| !group.modules.is_empty());
-    }
+/// Runs each heuristic once on an existing grouping.
+pub fn improve<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<ModuleGroup<'a>> {
+    let mut groups = merge_greedily(groups, weights);
+    while move_modules(&mut groups, weights) {}
+    groups.retain(|group| !group.modules.is_empty());
     groups.iter_mut().for_each(ModuleGroup::sort);
     groups
 }
@@ -221,6 +239,10 @@ fn move_modules(groups: &mut [ModuleGroup], weights: &Weights) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'a>> {
+        improve(modules.iter().map(|module| ModuleGroup::new(vec![module.clone()])).collect(), weights)
+    }
 
     fn module(name: &str, bits: Block, bytes: u64) -> Module<'_> {
         Module { name, chunks: ChunkSet::with_capacity_and_blocks(3, [bits]), bytes }

@@ -1,14 +1,17 @@
 //! Measures what each chunk loads under a grouping, and lowers the largest excess over an allowance.
 //!
 //! A grouping minimises a weighted sum, so it may leave any one chunk far over its allowance. Which chunk that is
-//! changes with the smallest edit. [`Loads::level`] therefore splits and joins the files of whichever is worst.
+//! changes with the smallest edit. [`Loads::level`] therefore splits and joins the files of those that are over.
 
-use super::grouping::{ChunkSet, ModuleGroup};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use super::grouping::{ChunkSet, Module, ModuleGroup};
 
 /// The packed bytes that joining two files saves, because they then compress together.
 const JOINING_GAIN: u64 = 700;
 /// The most files that are split or joined in one grouping.
-const CHANGES_MAX: usize = 100;
+const CHANGES_MAX: usize = 300;
 
 /// A group of modules, with the packed size of its file.
 #[derive(Clone)]
@@ -26,92 +29,170 @@ pub struct Loads<'a, 'b> {
     pub precached: &'b ChunkSet,
 }
 
-/// A change to a grouping: the indices of the files that go, and the files that come.
-struct Change<'a> {
-    removed: Vec<usize>,
-    added: Vec<File<'a>>,
+/// Which of a file's modules a [`Piece`] has.
+#[derive(Clone, Copy)]
+enum Selection {
+    All,
+    NeededBy(usize),
+    UnneededBy(usize),
+}
+
+/// A file or a part of one. A change is judged by these, because copying its modules would be slow.
+#[derive(Clone)]
+struct Piece {
+    file: usize,
+    selection: Selection,
+    chunks: ChunkSet,
+    size: u64,
+}
+
+/// A change to a grouping: the files that come, each as its pieces. The files from which those are taken go.
+struct Change(Vec<Vec<Piece>>);
+
+impl Selection {
+    fn has(self, module: &Module) -> bool {
+        match self {
+            Selection::All => true,
+            Selection::NeededBy(chunk) => module.chunks.contains(chunk),
+            Selection::UnneededBy(chunk) => !module.chunks.contains(chunk),
+        }
+    }
+}
+
+impl Change {
+    /// Returns the indices of the files that go, in ascending order.
+    fn removed(&self) -> BTreeSet<usize> {
+        self.0.iter().flatten().map(|piece| piece.file).collect()
+    }
+}
+
+fn joined_size(pieces: &[Piece]) -> u64 {
+    let apart: u64 = pieces.iter().map(|piece| piece.size).sum();
+    apart.saturating_sub(JOINING_GAIN * (pieces.len() as u64 - 1))
 }
 
 impl<'a> Loads<'a, '_> {
     /// Returns by how many bytes each chunk exceeds its allowance.
     pub fn excesses(&self) -> Vec<u64> {
-        self.excesses_of(self.files.iter())
+        self.excesses_of(&self.loaded()).collect()
     }
 
-    fn excesses_of<'f>(&self, files: impl Iterator<Item = &'f File<'f>>) -> Vec<u64> {
+    /// Returns the bytes that each chunk loads.
+    pub fn loaded(&self) -> Vec<u64> {
         let mut loaded = vec![0; self.allowances.len()];
-        for file in files {
+        for file in &self.files {
             file.group.chunks.ones().for_each(|chunk| loaded[chunk] += file.size);
         }
-
-        let pairs = loaded.into_iter().zip(self.allowances);
-        pairs.map(|(bytes, allowance)| allowance.map_or(0, |allowance| bytes.saturating_sub(allowance))).collect()
+        loaded
     }
 
-    /// Changes the files of the chunk with the largest excess, for as long as that helps.
+    fn excesses_of(&self, loaded: &[u64]) -> impl Iterator<Item = u64> {
+        let pairs = loaded.iter().zip(self.allowances);
+        pairs.map(|(bytes, allowance)| allowance.map_or(0, |allowance| bytes.saturating_sub(allowance)))
+    }
+
+    /// Sums the squares of the excesses, so that one large excess is worse than several small ones.
+    fn badness(&self, loaded: &[u64]) -> u64 {
+        self.excesses_of(loaded).map(|excess| excess * excess).sum()
+    }
+
+    /// Changes the files of the chunks that exceed their allowances, the worst first, for as long as that helps.
     pub fn level(&mut self) {
         for _ in 0..CHANGES_MAX {
-            let Some(Change { removed, added }) = self.best_change() else { return };
-            for index in removed.into_iter().rev() {
-                self.files.remove(index);
-            }
-            self.files.extend(added);
+            let excesses = self.excesses();
+            let mut exceeding: Vec<usize> = (0..excesses.len()).filter(|chunk| excesses[*chunk] > 0).collect();
+            exceeding.sort_by_key(|chunk| Reverse(excesses[*chunk]));
+
+            // A chunk that needs all that it loads must not keep the others from being helped.
+            let Some(change) = exceeding.into_iter().find_map(|chunk| self.best_change(chunk)) else { return };
+            self.apply(&change);
         }
     }
 
-    fn best_change(&self) -> Option<Change<'a>> {
-        let excesses = self.excesses();
-        let chunk = (0..excesses.len()).max_by_key(|chunk| excesses[*chunk])?;
-        let loaded: Vec<usize> =
-            (0..self.files.len()).filter(|index| self.files[*index].group.chunks.contains(chunk)).collect();
-
-        let mut changes: Vec<Change> = loaded.iter().filter_map(|index| self.split(*index, chunk)).collect();
-        for (nth, first) in loaded.iter().enumerate() {
-            changes.extend(loaded[nth + 1..].iter().filter_map(|second| self.join(*first, *second)));
-        }
-
-        let ranked = changes.into_iter().map(|change| (largest_first(self.excesses_after(&change)), change));
-        let (after, change) = ranked.min_by(|(one, _), (other, _)| one.cmp(other))?;
-        (after < largest_first(excesses)).then_some(change)
-    }
-
-    fn excesses_after(&self, change: &Change) -> Vec<u64> {
-        let kept = self.files.iter().enumerate().filter(|(index, _)| !change.removed.contains(index));
-        self.excesses_of(kept.map(|(_, file)| file).chain(&change.added))
-    }
-
-    /// Moves the modules that `chunk` does not need into a file of their own, if there are any.
-    fn split(&self, index: usize, chunk: usize) -> Option<Change<'a>> {
-        let whole = &self.files[index];
-        let modules = whole.group.modules.iter().cloned();
-        let (needed, unneeded): (Vec<_>, Vec<_>) = modules.partition(|module| module.chunks.contains(chunk));
-        if unneeded.is_empty() {
-            return None;
-        }
-
-        let parts = [needed, unneeded].map(ModuleGroup::new).map(|group| {
-            let size = whole.size * group.bytes / whole.group.bytes + JOINING_GAIN / 2;
-            File { group, size }
+    fn best_change(&self, chunk: usize) -> Option<Change> {
+        let before = self.loaded();
+        let ranked = self.changes(chunk).into_iter().map(|change| {
+            let after = self.loaded_after(&before, &change);
+            ((self.badness(&after), after.iter().sum::<u64>()), change)
         });
-        Some(Change { removed: vec![index], added: parts.into() })
+        let ((badness, _), change) = ranked.min_by_key(|(rank, _)| *rank)?;
+        (badness < self.badness(&before)).then_some(change)
     }
 
-    fn join(&self, first: usize, second: usize) -> Option<Change<'a>> {
-        let [one, other] = [first, second].map(|index| &self.files[index]);
-        if one.group.chunks.is_disjoint(self.precached) != other.group.chunks.is_disjoint(self.precached) {
-            return None;
+    /// Lists the changes after which `chunk` loads fewer files, or fewer modules that it does not need.
+    fn changes(&self, chunk: usize) -> Vec<Change> {
+        let wholes = (0..self.files.len()).filter_map(|file| self.piece(file, Selection::All));
+        let (loaded, others): (Vec<Piece>, Vec<Piece>) = wholes.partition(|whole| whole.chunks.contains(chunk));
+
+        let mut changes = Vec::new();
+        for whole in &loaded {
+            let later = loaded.iter().filter(|other| other.file > whole.file);
+            changes.extend(later.filter_map(|other| Some(Change(vec![self.join(whole, other)?]))));
+
+            let Some(needed) = self.piece(whole.file, Selection::NeededBy(chunk)) else { continue };
+            let Some(unneeded) = self.piece(whole.file, Selection::UnneededBy(chunk)) else { continue };
+            changes.push(Change(vec![vec![needed.clone()], vec![unneeded.clone()]]));
+
+            // A split costs every chunk that needs both halves a file more, unless one half joins a file that it has.
+            let moves = others.iter().filter_map(|other| Some([vec![needed.clone()], self.join(&unneeded, other)?]));
+            changes.extend(moves.map(|files| Change(files.into())));
+            let kept = loaded.iter().filter(|other| other.file != whole.file);
+            let moves = kept.filter_map(|other| Some([vec![unneeded.clone()], self.join(&needed, other)?]));
+            changes.extend(moves.map(|files| Change(files.into())));
+        }
+        changes
+    }
+
+    /// Returns some of a file's modules, unless there are none.
+    fn piece(&self, file: usize, selection: Selection) -> Option<Piece> {
+        let File { group, size } = &self.files[file];
+        if let Selection::All = selection {
+            return Some(Piece { file, selection, chunks: group.chunks.clone(), size: *size });
         }
 
-        let group = ModuleGroup::new([&one.group.modules[..], &other.group.modules].concat());
-        let size = (one.size + other.size).saturating_sub(JOINING_GAIN);
-        Some(Change { removed: vec![first, second], added: vec![File { group, size }] })
+        let mut chunks = ChunkSet::new();
+        let mut bytes = 0;
+        for module in group.modules.iter().filter(|module| selection.has(module)) {
+            chunks |= &module.chunks;
+            bytes += module.bytes;
+        }
+        (bytes > 0).then(|| Piece { file, selection, chunks, size: size * bytes / group.bytes + JOINING_GAIN / 2 })
     }
-}
 
-/// Orders excesses so that comparing two lists compares their worst chunks first.
-fn largest_first(mut excesses: Vec<u64>) -> Vec<u64> {
-    excesses.sort_unstable_by(|a, b| b.cmp(a));
-    excesses
+    fn join(&self, one: &Piece, other: &Piece) -> Option<Vec<Piece>> {
+        let is_allowed = one.chunks.is_disjoint(self.precached) == other.chunks.is_disjoint(self.precached);
+        is_allowed.then(|| vec![one.clone(), other.clone()])
+    }
+
+    fn loaded_after(&self, before: &[u64], change: &Change) -> Vec<u64> {
+        let mut loaded = before.to_vec();
+        for file in change.removed().into_iter().map(|index| &self.files[index]) {
+            file.group.chunks.ones().for_each(|chunk| loaded[chunk] -= file.size);
+        }
+        for pieces in &change.0 {
+            let chunks = pieces.iter().fold(ChunkSet::new(), |all, piece| &all | &piece.chunks);
+            let size = joined_size(pieces);
+            chunks.ones().for_each(|chunk| loaded[chunk] += size);
+        }
+        loaded
+    }
+
+    fn apply(&mut self, change: &Change) {
+        let modules_of = |piece: &Piece| {
+            let all = self.files[piece.file].group.modules.iter();
+            all.filter(|module| piece.selection.has(module)).cloned().collect::<Vec<_>>()
+        };
+        let file = |pieces: &Vec<Piece>| File {
+            group: ModuleGroup::new(pieces.iter().flat_map(modules_of).collect()),
+            size: joined_size(pieces),
+        };
+        let added: Vec<File<'a>> = change.0.iter().map(file).collect();
+
+        for index in change.removed().into_iter().rev() {
+            self.files.remove(index);
+        }
+        self.files.extend(added);
+    }
 }
 
 #[cfg(test)]

@@ -7,16 +7,18 @@
 //!
 //! The splitter's own loader fetches every module separately, so `xtask/tools/parts.js` replaces it.
 
+mod estimate;
 mod grouping;
 mod loads;
 mod null_elements;
 mod pack;
 mod plan;
+mod search;
 
 use anyhow::{Result, ensure};
 use grouping::ModuleGroup;
 use pack::Packer;
-use std::{collections::BTreeMap, fmt::Write as _, path::Path};
+use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
 use xtask::{
     bundle_tools, chunk_table,
     files::{self, file_name},
@@ -54,7 +56,7 @@ pub fn merge(dir: &Path) -> Result<String> {
     let read_module = |module: &str| files::read(&dir.join(module));
     let mut packer = Packer::default();
     let main_size = pack_main_module(dir, &mut packer)?;
-    let (names, groups) = plan::plan(&module_list, read_module, main_size)?;
+    let (names, groups) = plan::plan(&module_list, read_module, main_size, |groups| measure(dir, groups, &packer))?;
     chunk_table::check_owners(&names)?;
 
     let all_files: Vec<String> =
@@ -69,6 +71,23 @@ pub fn merge(dir: &Path) -> Result<String> {
     let template = files::read_to_string(&xtask::root().join(LOADER_TEMPLATE))?;
     files::write(&loader, decoder_script(&packer)? + &loader_script(&template, &all_files, &files_by_chunk)?)?;
     Ok(files_by_chunk.iter().map(|(name, files)| format!("{name} {}\n", files.join(" "))).collect())
+}
+
+/// Merges and packs copies of the groups' modules, and returns the size of each file. `packer` has packed the main module.
+fn measure(dir: &Path, groups: &[ModuleGroup], packer: &Packer) -> Result<Vec<u64>> {
+    let scratch = dir.with_extension("trial");
+    files::recreate_dir(&scratch)?;
+    for module in groups.iter().flat_map(|group| &group.modules) {
+        files::copy(&dir.join(module.name), &scratch.join(module.name))?;
+    }
+
+    let names: Vec<String> = (0..groups.len()).map(|index| format!("{index}.bin")).collect();
+    merge_groups(&scratch, groups, &names)?;
+    let mut packer = packer.clone();
+    let sizes = names.iter().map(|name| Ok(packer.pack(&files::read(&scratch.join(name))?)?.len() as u64)).collect();
+
+    fs::remove_dir_all(&scratch)?;
+    sizes
 }
 
 /// Names the file of the group with this index. `names` are those of all chunks.

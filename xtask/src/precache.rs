@@ -106,7 +106,13 @@ fn is_deferred_chunk(stem: &str) -> bool {
 
 /// Returns whether a file is of use only to a lab whose code is deferred.
 fn belongs_to_deferred_lab(name: &str) -> bool {
+    // The sheets of Solve draw these labs' diagrams.
+    const USED_BY_SOLVE: [&str; 2] = ["looks-history", "looks-clocks"];
     let stem = name.split('.').next().unwrap_or_default();
+    if USED_BY_SOLVE.contains(&stem) {
+        return false;
+    }
+
     LAB_FILE_PREFIXES
         .iter()
         .filter_map(|prefix| stem.strip_prefix(prefix))

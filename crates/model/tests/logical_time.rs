@@ -158,14 +158,14 @@ fn mistakes_in_a_diagram_are_named() {
         "A: recv(b) send(a); B: recv(a) send(b)",
     ];
     expect![[r#"
-        a diagram needs two to four processes, as in `A: local@1 ; B: local@2`
-        `local@1` needs a process and a colon in front, as in `A: local@1`
+        a diagram needs two to four processes, as in `A: local ; B: local`
+        `local@1` needs a process and a colon in front, as in `A: local`
         `1` is not a name for a process; start with a letter and use up to 12 letters and digits, as in `P1` or `Alice`
         `A(2s)` needs a skew in whole milliseconds, as in `B(-40)` or `B(40ms)`
         Alice has two events at time 1; move one of them
         A has two lines; join them
         A’s clock can be off by at most 50 ms
-        `jump@1` is not an event; try `local@1`, `send(m1)@2` or `recv(m1)@5`, with up to 4 characters for a message and 3 for an event’s name, as in `b=send(m1)`
+        `jump@1` is not an event; try `local`, `send(m1)` or `recv(m1)`, with up to 4 characters for a message and 3 for an event’s name, as in `b=send(m1)`
         times run from 1 to 15
         A has two events at time 1; move one of them
         nobody sends m1; add `send(m1)` to another process
@@ -175,7 +175,7 @@ fn mistakes_in_a_diagram_are_named() {
         m1 is sent twice; give each message its own name
         m1 needs one `recv` at every other process
         a diagram with `bcast` can have only `bcast` and `recv` events
-        m arrives twice; send one message to each receiver, or use `bcast`
+        m arrives twice; send a separate message to each receiver
         `recv(m)` has no tick; give one such as `@2` to all events or to none
         the messages form a cycle, so one would arrive before it is sent; move its `recv` later"#]]
     .assert_eq(&texts.map(|text| text.parse::<Diagram>().unwrap_err()).join("\n"));

@@ -59,7 +59,7 @@ fn every_unknown_of_solve_is_found_by_its_label_and_by_each_of_its_words() {
         let is_found = |typed: &str, query: &str, n_results: usize| {
             let is_wanted =
                 |entry: &&Entry| entry.route == Route::Sheet(kind.sheet()) && entry.query.starts_with(query);
-            index.find(typed).entries.iter().take(n_results).any(|entry| is_wanted(entry))
+            index.find(typed).entries.iter().take(n_results).any(is_wanted)
         };
         for word in kind.words.split(' ') {
             assert!(is_found(&format!("{word} {}", kind.sheet().title), "", 10), "{}: {word}", kind.id);

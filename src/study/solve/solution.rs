@@ -11,6 +11,8 @@ use crate::study::problem::marking::SMALLEST_READ;
 use crate::study::problem::{Equation, Expected, Figure, Mistake, Part};
 use crate::ui::digits::{precise_percent, six_digits};
 
+pub type DrawFigure = Rc<dyn Fn(&Figure) -> Html>;
+
 /// Everything that follows from the givens.
 pub struct Solution {
     pub question: String,
@@ -19,7 +21,7 @@ pub struct Solution {
     pub remark: String,
     pub steps: Vec<Equation>,
     /// Draws the givens, and the answer's marks if the figure is done.
-    pub picture: Option<Rc<dyn Fn(&Figure) -> Html>>,
+    pub picture: Option<DrawFigure>,
     /// Whether the picture is about as high as it is wide, and so stands beside the working.
     pub is_square: bool,
     /// The run of the exercise in a lab, or why there is none.

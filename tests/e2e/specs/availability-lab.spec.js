@@ -1,5 +1,6 @@
 // The availability lab: the diagram editor, the results, and its links.
 import { availabilityLab, openAvailabilityLab } from "../pages/availability.js";
+import { openWorking } from "../pages/solve.js";
 import { expect, follow, open, parameter, STILL, test, WARM } from "../support/faultline.js";
 import { expectToFit } from "../support/look.js";
 
@@ -340,7 +341,9 @@ test("the settings drive the results", async ({ page }) => {
     await target.fill("99.9999999");
     await page.keyboard.press("Tab");
     await expect(result).toContainText("Misses the target of 99.9999999 %");
-    await expect(page.getByText("For the a stage alone, 99.9999999 % needs 3 replicas")).toBeVisible();
+    const working = await openWorking(lab, "How many replicas");
+    await expect(working.answers).toContainText("3");
+    await lab.tabs.open("Guide");
     await lab.expectParameter("target", "99.9999999");
     await target.fill("all");
     await expect(target).toHaveAccessibleDescription(/Enter a number/);

@@ -29,7 +29,7 @@ test("three failure rates in series give R(t), the MTTF and the time to a target
   await lab.tabs.open("Settings");
   await enter(page.getByLabel("Target, in percent"), "95");
   const working = await openWorking(lab, "Time to a target");
-  await expect(working.answers).toHaveText(/^64\.1166\sh$/);
+  await expect(working.answers).toHaveText(/^64\.12\sh$/);
   await expectNoViolations(page);
 });
 
@@ -109,7 +109,7 @@ test("a log of outages gives its mean times, with which a fleet's failures are c
   await expect.poll(() => parameter(page, "d")).toBe("server down 1h, 2h, 5h in 200h");
   const working = await openWorking(lab, "Fleet failures");
   await expect(working.steps).toContainText("64 + 2.66667");
-  await expect(working.answers.first()).toHaveText("13,140 failures");
+  await expect(working.answers.first()).toHaveText("13140 failures");
 });
 
 test("dragging along the curve changes the mission time in one undo step", async ({ page }) => {

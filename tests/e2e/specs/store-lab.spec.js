@@ -1,5 +1,5 @@
 // The store lab: pressing its picture, meeting a brief, entering a textbook's ring, and its links to other labs.
-import { enter, labPage, openLab } from "../pages/lab.js";
+import { enter, labPage } from "../pages/lab.js";
 import { openSheet, openWorking } from "../pages/solve.js";
 import { expect, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations, smallLetters } from "../support/look.js";

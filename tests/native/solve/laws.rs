@@ -141,7 +141,10 @@ fn every_picture_can_be_drawn_with_and_without_its_marks() {
         for (is_done, is_narrow) in [(true, false), (false, true)] {
             let figure =
                 Figure { part: None, is_done, are_earlier_parts_marked: false, picked: 0, on_press: None, is_narrow };
-            n_drawn += solution.picture.iter().map(|draw| draw(&figure)).count();
+            if let Some(draw) = &solution.picture {
+                drop(draw(&figure));
+                n_drawn += 1;
+            }
         }
     });
     assert!(n_drawn > 500, "{n_drawn}");

@@ -74,6 +74,7 @@ fn givens_are_read_as_textbooks_print_them() {
         ("availability", "d=2 of 3 0.9", "d=2 of 3 a 90%"),
         ("availability", "d=A=0.9 > (B: 0.8 || C (0.7))", "d=a 90% > (b 80% | c 70%)"),
         ("availability", "d=2 of (A 0.9, B 0.8, C 0.7)", "d=2 of (a 90% | b 80% | c 70%)"),
+        ("availability", "d=2 of 3 (Site 1: 99%, Site 2: 98%, Site 3: 97%)", "d=2 of (a 99% | b 98% | c 97%)"),
         ("reliability", "d=rate 0.001/h | mttf 1000h", "d=a mttf 1000h | b mttf 1000h"),
         ("quorums", "n=N = 5&w=majority&r=all", "n=5&w=3&r=5"),
         ("votes", "find=crashes&votes=Site 1: 2, Site 2: 1, Site 3: 1&w=3&r=2", "find=crashes&votes=2 1 1&w=3&r=2"),
@@ -157,4 +158,12 @@ fn limits_fit_exercises_and_are_named_at_once() {
     {
         assert!(sheet(kind, query).evaluate().result.is_err_and(|error| error.refusal.is_limit), "{query}");
     }
+}
+
+#[test]
+fn a_plain_list_and_an_arrow_are_told_which_notation_to_use() {
+    let list = refusal("availability", "d=Site 1: 99%, Site 2: 98%");
+    assert!(list.contains("for series"), "{list}");
+    let arrow = refusal("clocks", "d=P1: a b;P2: c d;b -> d");
+    assert!(arrow.contains("send(m1)"), "{arrow}");
 }

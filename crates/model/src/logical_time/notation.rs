@@ -45,6 +45,13 @@ impl FromStr for Diagram {
 
         for line in text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty()) {
             let Some((head, rest)) = line.split_once(':') else {
+                if line.contains("->") || line.contains('→') {
+                    let example = "`A: a=send(m1)` and `B: b=recv(m1)`";
+                    return Err(format!(
+                        "instead of `{}`, name the message at both events, as in {example}",
+                        quote(line)
+                    ));
+                }
                 return Err(format!("`{}` needs a process and a colon in front, as in `A: local`", quote(line)));
             };
             let (name, skew_ms) = process(head)?;

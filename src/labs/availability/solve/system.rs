@@ -41,8 +41,14 @@ pub struct System {
     pub time: Option<Time>,
 }
 
+const PLAIN_LIST: &str = "a comma does not say how components are connected; write `>` for series, or `|` for parallel";
+
 fn parse(text: &str) -> Result<Diagram, Refusal> {
-    parse_notation(text).or_else(|refusal| parse_notation(&textbook_forms::rewrite(text)).map_err(|_| refusal))
+    let parse_rewritten = |text: &str| parse_notation(&textbook_forms::rewrite(text));
+    parse_notation(text).or_else(|refusal| parse_rewritten(text).map_err(|_| refusal)).map_err(|refusal| {
+        let is_plain_list = text.contains(", ") && parse_rewritten(&text.replace(", ", " > ")).is_ok();
+        if is_plain_list { PLAIN_LIST.to_owned().into() } else { refusal }
+    })
 }
 
 fn parse_notation(text: &str) -> Result<Diagram, Refusal> {

@@ -12,7 +12,7 @@ const DELIMITERS: [char; 4] = ['>', '|', '(', ')'];
 /// Returns the text in the lab's notation, with a letter for each component that has no name.
 pub fn rewrite(text: &str) -> String {
     let text = text.replace("||", "|").replace("->", ">").replace('→', ">");
-    let text = with_bars_for_commas(&without_brackets_round_values(&text));
+    let text = with_bars_for_commas(&without_totals(&without_brackets_round_values(&text)));
 
     let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric()).collect();
     let mut free_names = (0..).map(letter).filter(|name| !words.iter().any(|word| word.eq_ignore_ascii_case(name)));
@@ -55,6 +55,18 @@ fn without_brackets_round_values(text: &str) -> String {
 fn ends_with_name(text: &str) -> bool {
     let word = text.trim_end().rsplit(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
     word.starts_with(char::is_alphabetic) && !["of", "bridge"].contains(&word)
+}
+
+/// Writes `2 of 3 (A, B, C)` as `2 of (A, B, C)`, if the list has that many members.
+fn without_totals(text: &str) -> String {
+    let without_total = |piece: &str| {
+        let (before, members) = piece.rsplit_once('(')?;
+        let (start, total) = before.rsplit_once(" of ")?;
+        let n_members = members.replace(", ", "|").split('|').count();
+        let is_list = n_members > 1 && total.trim().parse() == Ok(n_members);
+        is_list.then(|| format!("{start} of ({members}"))
+    };
+    text.split_inclusive(')').map(|piece| without_total(piece).unwrap_or_else(|| piece.to_owned())).collect()
 }
 
 /// Writes `2 of (A 0.9, B 0.8)` as `2 of (A 0.9 | B 0.8)`. The commas of a log of outages stay.

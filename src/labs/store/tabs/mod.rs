@@ -163,7 +163,7 @@ fn data(Epoch { cluster, .. }: &Epoch) -> Html {
 }
 
 fn working(props: &StoreTabProps) -> Html {
-    if !props.layout.is_open(Tab::Working) || props.layout.is_asking() {
+    if props.layout.is_asking() {
         return placeholder();
     }
     if props.awaits_test() {

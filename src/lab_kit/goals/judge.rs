@@ -24,13 +24,23 @@ impl Condition {
 pub enum Judge {
     /// Evaluates a condition on a finished run, from its name and value. The key identifies the settings and the run.
     Finished { memo_key: MemoKey, condition: Rc<ConditionFn>, vocabulary: fn() -> Vocabulary },
-    /// Counts how often something has happened in a live run since the start of a goal, and evaluates the conditions
+    /// Follows what has happened in a live run since the start of a goal, and evaluates the conditions
     /// that depend on its settings alone.
-    Live { count: Rc<CountFn>, condition: Rc<ConditionFn>, vocabulary: fn() -> Vocabulary },
+    Live { attempt: Rc<AttemptFn>, condition: Rc<ConditionFn>, vocabulary: fn() -> Vocabulary },
 }
 
 type ConditionFn = dyn Fn(&str, &str) -> Option<Condition>;
-type CountFn = dyn Fn(&Exercise, &str) -> Option<u32>;
+type AttemptFn = dyn Fn(&Exercise, &str) -> Option<Attempt>;
+
+/// What the student has achieved in a live run, towards a goal that counts.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Attempt {
+    pub count: u32,
+    /// The steps towards the goal, and then the goal.
+    pub checklist: Vec<Condition>,
+    /// What the student's moves have failed to do, as a clause, once they have had time to take effect.
+    pub missed: Option<&'static str>,
+}
 
 /// How far a run is from a goal.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -39,6 +49,7 @@ pub struct Judgement {
     pub conditions: Vec<(Requirement, Condition)>,
     /// In a live run, the count so far and the count that is needed.
     pub count: Option<(u32, u32)>,
+    pub attempt: Option<Attempt>,
 }
 
 impl Judge {
@@ -57,10 +68,12 @@ impl Judge {
         match (self, &goal.answer) {
             (_, Answer::Requirements(requirements)) => {
                 let evaluate = |it: &Requirement| Some((it.clone(), self.condition(&it.name, &it.value)?));
-                Judgement { conditions: requirements.iter().filter_map(evaluate).collect(), count: None }
+                Judgement { conditions: requirements.iter().filter_map(evaluate).collect(), ..Judgement::default() }
             }
-            (Judge::Live { count, .. }, Answer::Count { of, needed }) => {
-                Judgement { conditions: Vec::new(), count: count(goal, of).map(|n| (n.min(*needed), *needed)) }
+            (Judge::Live { attempt, .. }, Answer::Count { of, needed }) => {
+                let attempt = attempt(goal, of);
+                let count = attempt.as_ref().map(|attempt| (attempt.count.min(*needed), *needed));
+                Judgement { conditions: Vec::new(), count, attempt }
             }
             _ => Judgement::default(),
         }

@@ -18,7 +18,7 @@ pub mod values;
 mod vocabulary;
 
 pub use condition_text::ConditionText;
-pub use judge::{Condition, Judge, Judgement};
+pub use judge::{Attempt, Condition, Judge, Judgement};
 pub use table::Table;
 pub use values::Bound;
 pub use vocabulary::{Example, GoalError, Measure, Vocabulary};

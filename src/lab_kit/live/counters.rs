@@ -3,11 +3,53 @@
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
+use crate::lab_kit::goals::{Attempt, Condition};
 use crate::viz::cluster::actions::{UserAction, UserActionKind, is_link_down};
-use crate::viz::cluster::view_model::{ClientResult, LiveViewModel, Participant};
+use crate::viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus, Participant};
 
-/// The name by which a goal's `count` refers to a counter, and the function that counts.
-pub type Counter = (&'static str, fn(&GoalContext) -> u32);
+/// How long a run goes on after a move before the move counts as having missed, for a time scale of 1. That is
+/// about five seconds on screen.
+const GRACE: Tick = Tick::from_millis(50);
+
+/// Something that a goal can count.
+pub struct Counter {
+    /// The name by which a goal's `count` refers to it.
+    pub name: &'static str,
+    pub count: fn(&GoalContext) -> u32,
+    /// What must be true before anything can be counted, in order.
+    pub steps: &'static [GoalStep],
+    /// What is counted, as a line of the checklist.
+    pub wanted: &'static str,
+    /// What has happened instead, as a clause.
+    pub missed: &'static str,
+}
+
+/// A step towards a goal. Its words are like those of a [`Counter`].
+pub struct GoalStep {
+    pub is_done: fn(&GoalContext) -> bool,
+    pub wanted: &'static str,
+    pub missed: &'static str,
+}
+
+impl Counter {
+    /// Evaluates the run so far. `time_scale` is the lab's.
+    pub fn attempt(&self, context: &GoalContext, time_scale: u64) -> Attempt {
+        let count = (self.count)(context);
+        let first_open = self.steps.iter().position(|step| !(step.is_done)(context));
+
+        // With no steps, a checklist would only repeat the goal.
+        let mut checklist: Vec<Condition> =
+            self.steps.iter().map(|step| Condition::new(step.wanted, (step.is_done)(context))).collect();
+        if !checklist.is_empty() {
+            checklist.push(Condition::new(self.wanted, false));
+        }
+
+        let grace = Tick(GRACE.0 * time_scale);
+        let has_missed = count == 0 && context.moves().next_back().is_some_and(|last| last.at + grace <= context.now);
+        let missed = first_open.map_or(self.missed, |step| self.steps[step].missed);
+        Attempt { count, checklist, missed: has_missed.then_some(missed) }
+    }
+}
 
 /// The state that a goal is checked against.
 pub struct GoalContext<'a> {
@@ -24,22 +66,31 @@ impl GoalContext<'_> {
         self.model.results.iter().filter(|result| result.returned <= self.now && result.invoked >= self.since)
     }
 
+    /// Returns the user's faults and setting changes since they took over.
+    pub fn moves(&self) -> impl DoubleEndedIterator<Item = &UserAction> {
+        self.actions.iter().filter(|action| action.at >= self.since && action.at <= self.now)
+    }
+
+    /// Returns whether a read was stale, or an account overdrawn.
+    pub fn has_anomaly(&self) -> bool {
+        self.results().any(|result| result.status == OpStatus::Anomaly)
+    }
+
+    /// Returns when a leader crashed, each time since the user took over.
+    pub fn leader_crashes(&self) -> impl Iterator<Item = Tick> {
+        let leader_before = |at: Tick| self.model.panels[0].leader.at(Tick(at.0.saturating_sub(1))).copied();
+        self.moves().filter_map(move |action| {
+            let crash = UserActionKind::Step(Action::Crash(leader_before(action.at)?));
+            (action.kind == crash).then_some(action.at)
+        })
+    }
+
     /// Returns whether an acknowledged write was found to be lost after `since`.
     pub fn has_lost_write(&self, since: Tick) -> bool {
         self.model
             .results
             .iter()
             .any(|result| result.lost_at.is_some_and(|lost_at| lost_at > since && lost_at <= self.now))
-    }
-
-    /// Returns the time and server of each crash since the user took over.
-    pub fn crashes(&self) -> impl Iterator<Item = (Tick, u8)> {
-        self.actions.iter().filter(|action| action.at >= self.since && action.at <= self.now).filter_map(|action| {
-            match action.kind {
-                UserActionKind::Step(Action::Crash(server)) => Some((action.at, server)),
-                _ => None,
-            }
-        })
     }
 
     /// Returns whether the link between `a` and `b` was partitioned at `at`.
@@ -65,4 +116,44 @@ impl GoalContext<'_> {
 /// Returns the length of the trailing run of `true` values.
 pub fn streak(all: impl Iterator<Item = bool>) -> u32 {
     all.fold(0, |n, holds| if holds { n + 1 } else { 0 })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::content::{Answer, exercises};
+    use crate::lab_kit::live::{LiveLab, user_actions};
+    use crate::lab_kit::page_state::scene;
+    use crate::lab_kit::sim::live_params::phases;
+    use crate::labs::{membership, single_leader};
+
+    /// Plays a goal's scene with further moves, up to `now_ms`.
+    fn attempt<C: LiveLab>(goal: &str, moves: &str, now_ms: u64) -> Attempt {
+        let goal = exercises(C::LAB).goals().find(|it| it.id == goal).unwrap();
+        let Answer::Count { of, .. } = &goal.answer else { panic!("not a live goal") };
+        let config: C = scene::parse(&goal.scene.query.replace("do=", moves));
+        let now = Tick::from_millis(now_ms);
+
+        let (model, actions) = (C::simulate(&phases(&config), now), user_actions(&config));
+        let context =
+            GoalContext { model: &model, actions: &actions, since: scene::end_time(&goal.scene).unwrap(), now };
+        C::COUNTERS.iter().find(|it| it.name == of).unwrap().attempt(&context, config.strings().time_scale)
+    }
+
+    #[test]
+    fn an_attempt_misses_its_first_open_step_once_it_has_had_time() {
+        let missed = |moves, now_ms| attempt::<single_leader::Spec>("safe-failover", moves, now_ms).missed;
+        assert_eq!(missed("do=", 900), None);
+        assert_eq!(missed("do=160 crash r0", 200), None);
+        assert_eq!(missed("do=160 crash r0", 400), Some("replication is still asynchronous"));
+        assert_eq!(missed("set=160ms acks=1&do=", 400), Some("no leader has crashed since that write"));
+        assert_eq!(missed("set=160ms acks=1&do=240 crash r0", 500), None);
+    }
+
+    #[test]
+    fn an_attempt_with_every_step_done_misses_the_goal_itself() {
+        let cut = attempt::<membership::Spec>("late-not-lost", "do=310 partition r1 | r3", 2000);
+        assert_eq!(cut.checklist.iter().map(|step| step.is_met).collect::<Vec<_>>(), [true, false]);
+        assert_eq!(cut.missed, Some("its heartbeats were lost, and not just late"));
+    }
 }

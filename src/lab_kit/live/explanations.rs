@@ -15,13 +15,14 @@ use crate::viz::wording::Wording;
 /// Returns a view model's `explain` for the results `ops`. A lab may word a `success` in its own way.
 pub fn explain_from_facts(
     facts: Rc<RunFacts>,
+    names: Names,
     ops: Vec<CompletedOp>,
     success: impl Fn(&CompletedOp) -> Option<String> + 'static,
 ) -> ExplainResult {
     Rc::new(move |index, narrate| {
         let result = &ops[index];
         let op = OpId(result.op as u32);
-        let wording = Wording { facts: &facts, names: Names::LETTERS, is_live: true };
+        let wording = Wording { facts: &facts, names, is_live: true };
         let own = if wording.has_problem(op) { None } else { result.explain_older_value().or_else(|| success(result)) };
         own.or_else(|| Some(narrate?(&wording, op)))
     })

@@ -33,7 +33,7 @@ mod standing_faults;
 mod unaided;
 mod words;
 
-pub use counters::{Counter, GoalContext, streak};
+pub use counters::{Counter, GoalContext, GoalStep, streak};
 pub use counts::{finite_counts, live_counts};
 pub use essential_hops::{Essential, essential_hops};
 pub use explanations::{explain_from_facts, live_facts};

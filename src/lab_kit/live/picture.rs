@@ -50,6 +50,9 @@ pub trait LivePicture: SimConfig {
         Staging::default()
     }
 
+    /// See [`PageSlots::is_picture_tall`](crate::lab_kit::frame::PageSlots::is_picture_tall).
+    const IS_TALL: bool = false;
+
     /// Renders a sentence under the controls about what the picture shows at a time.
     const RULE: Option<fn(&Canvas, Tick) -> Html> = None;
 

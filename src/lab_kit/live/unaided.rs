@@ -21,7 +21,7 @@ pub fn unaided_counts<C: LiveLab>(config: &C) -> Counts {
     let highest = |count: fn(&GoalContext) -> u32| {
         times().map(|now| count(&GoalContext { model: &model, actions: &actions, since, now })).max()
     };
-    C::COUNTERS.iter().map(|&(name, count)| (name, highest(count).unwrap_or_default())).collect()
+    C::COUNTERS.iter().map(|counter| (counter.name, highest(counter.count).unwrap_or_default())).collect()
 }
 
 #[cfg(test)]

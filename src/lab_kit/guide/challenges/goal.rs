@@ -49,7 +49,7 @@ impl GoalView<'_> {
             <section key="goal" class="guide challenges goal" aria-label={super::CHALLENGES}>
                 { heading(layout, goal) }
                 <p class="say" tabindex="-1">{ with_terms(&goal.prompt) }</p>
-                { checks(self.judgement, self.is_pending) }
+                { checks(self.judgement, self.is_pending, is_reached) }
                 { pips(self.judgement, is_reached) }
                 <div class="words" data-announce="guide">
                     <p class="hint nudge" hidden={hint.is_empty()}>{ with_terms(&hint) }</p>
@@ -83,29 +83,54 @@ impl GoalView<'_> {
     }
 }
 
-/// Renders the conditions that the student must bring about, and then the guards that they have broken.
-pub fn checks(judgement: &Judgement, is_pending: bool) -> Html {
-    let check = |(requirement, condition): &(Requirement, Condition)| {
-        let (class, sign, state) = match (condition.is_met, requirement.is_kept) {
-            _ if is_pending => ("open", "○", "Checking: "),
-            (true, true) => ("kept", "✓", "Still true: "),
-            (true, false) => ("met", "✓", "Done: "),
-            (false, true) => ("broken", "✗", "Must stay true: "),
-            (false, false) => ("open", "○", "To do: "),
-        };
-        html! {
-            <li key={requirement.name.clone()} {class} hidden={requirement.is_kept && condition.is_met} data-condition={requirement.to_option()}>
-                <span aria-hidden="true">{ sign }</span>
-                <span>
-                    <span class={(class != "broken").then_some("hidden-name")}>{ state }</span>
-                    <span class="goal-text">{ dynamic_text(condition.text.wanted.clone()) }</span><span class="measured">{ dynamic_text(condition.text.suffix()) }</span>
-                </span>
-            </li>
-        }
-    };
+/// Renders the conditions that the student must bring about, and then the guards that they have broken. A live run's
+/// goal has its steps instead, and what the attempt has missed.
+pub fn checks(judgement: &Judgement, is_pending: bool, is_reached: bool) -> Html {
     let of_kind = |is_kept| judgement.conditions.iter().filter(move |(it, _)| it.is_kept == is_kept);
+    let conditions = of_kind(false).chain(of_kind(true));
+    let mut rows: Vec<Html> =
+        conditions.map(|(requirement, condition)| check(Some(requirement), condition, is_pending)).collect();
+
+    if let Some(attempt) = &judgement.attempt {
+        let is_pending = false;
+        for step in &attempt.checklist {
+            // The run goes on after its goal, and may undo a step.
+            let step = Condition { is_met: step.is_met || is_reached, ..step.clone() };
+            rows.push(check(None, &step, is_pending));
+        }
+        rows.extend(attempt.missed.filter(|_| !is_reached).map(missed));
+    }
+    html! { <ul class="checks" data-announce="verdict" aria-busy={is_pending.to_string()}>{ for rows }</ul> }
+}
+
+fn check(requirement: Option<&Requirement>, condition: &Condition, is_pending: bool) -> Html {
+    let is_guard = requirement.is_some_and(|requirement| requirement.is_kept);
+    let (class, sign, state) = match (condition.is_met, is_guard) {
+        _ if is_pending => ("open", "○", "Checking: "),
+        (true, true) => ("kept", "✓", "Still true: "),
+        (true, false) => ("met", "✓", "Done: "),
+        (false, true) => ("broken", "✗", "Must stay true: "),
+        (false, false) => ("open", "○", "To do: "),
+    };
+    let key = requirement.map_or(&condition.text.wanted, |requirement| &requirement.name).clone();
+
     html! {
-        <ul class="checks" data-announce="verdict" aria-busy={is_pending.to_string()}>{ for of_kind(false).chain(of_kind(true)).map(check) }</ul>
+        <li {key} {class} hidden={is_guard && condition.is_met} data-condition={requirement.map(Requirement::to_option)}>
+            <span aria-hidden="true">{ sign }</span>
+            <span>
+                <span class={(class != "broken").then_some("hidden-name")}>{ state }</span>
+                <span class="goal-text">{ dynamic_text(condition.text.wanted.clone()) }</span><span class="measured">{ dynamic_text(condition.text.suffix()) }</span>
+            </span>
+        </li>
+    }
+}
+
+fn missed(clause: &str) -> Html {
+    html! {
+        <li key="missed" class="broken missed">
+            <span aria-hidden="true">{ "✗" }</span>
+            <span>{ dynamic_text(format!("Not yet: {clause}.")) }</span>
+        </li>
     }
 }
 

@@ -57,7 +57,7 @@ pub fn use_step_extras(layout: &LabLayout, judgement: &Rc<Judgement>, is_pending
             let help = (!is_reached && layout.own_story.is_some()).then(|| help(step));
             html! {
                 <div key={index}>
-                    { checks(judgement, is_pending) }
+                    { checks(judgement, is_pending, is_reached) }
                     <div>{ for condition }</div>
                     { pips(judgement, is_reached) }
                     <div>{ for advice }</div>

@@ -1,18 +1,16 @@
-//! Live mode of the CAP lab: its strings and goals. [`super::register`] and [`super::bank`] simulate its two workloads.
+//! Live mode of the CAP lab: its strings. [`super::register`] and [`super::bank`] simulate its two workloads.
 
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 
-use super::verdict::{has_cut_link, is_partitioned};
 use super::{bank, register};
 use crate::lab_kit::live::{
-    ClientResult, Counter, GoalContext, Guarantee, LiveRun, LiveStrings, LiveViewModel, LiveWords, OpStatus, Simulate,
-    combined_fingerprint, streak, trace_fingerprint,
+    ClientResult, Counter, Guarantee, LiveRun, LiveStrings, LiveViewModel, LiveWords, OpStatus, Simulate,
+    combined_fingerprint, trace_fingerprint,
 };
 use crate::labs::cap::settings::{CapConfig, LIVE_NODES, Side, Workload};
-use crate::labs::cap::strings;
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 
@@ -50,33 +48,7 @@ fn simulate_register(phases: &[(Tick, CapConfig)], until: Tick) -> LiveViewModel
 }
 
 impl LiveRun for CapConfig {
-    const COUNTERS: &'static [Counter] = &[
-        ("stale_reads", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
-        ("refused_writes", |context| u32::from(context.results().any(|result| result.has_refusal && !result.is_read))),
-        ("cp_answers_in_partition", |context| streak_in_partition(context, strings::heading(Side::Cp), true)),
-        ("cp_successes_in_partition", |context| {
-            let has_cp = panel_index(context, strings::heading(Side::Cp)).is_some();
-            let is_only_cp = has_cp && context.model.panels.len() == 1;
-            streak(context.results().map(|result| {
-                is_only_cp
-                    && result.status == OpStatus::Ok
-                    && is_partitioned(context.actions, result.invoked, LIVE_NODES)
-            }))
-        }),
-        ("overdrafts", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
-        ("ap_months_in_partition", |context| streak_in_partition(context, strings::bank_heading(Side::Ap), false)),
-        ("unanswered_ap_reads", |context| {
-            let row = panel_index(context, strings::heading(Side::Ap)).map(|index| index + 1);
-            let mut reads = context.results().filter(|result| result.is_read && Some(usize::from(result.row)) == row);
-            u32::from(reads.any(|read| read.status == OpStatus::Failed))
-        }),
-        ("refused_reads_without_a_cut", |context| {
-            let is_uncut = |read: &ClientResult| {
-                [read.invoked, read.returned].iter().all(|at| !has_cut_link(context.actions, *at, LIVE_NODES))
-            };
-            u32::from(context.results().any(|result| result.is_read && result.has_refusal && is_uncut(result)))
-        }),
-    ];
+    const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         match phases[0].1.workload {
@@ -190,28 +162,10 @@ fn counters(results: &[ClientResult], tallies: &[Tally], nothing: &str) -> Vec<(
     if parts.is_empty() { vec![(nothing.to_owned(), false)] } else { parts }
 }
 
-/// Returns the index of the system with this title, if it is displayed.
-fn panel_index(context: &GoalContext, title: &str) -> Option<usize> {
-    context.model.panels.iter().position(|panel| panel.title == title)
-}
-
-/// Counts the good results in a row that a system gave during a partition: Ben's reads, or else a bank's months.
-fn streak_in_partition(context: &GoalContext, title: &str, is_read: bool) -> u32 {
-    let Some(index) = panel_index(context, title) else { return 0 };
-    // Ana's writes have a row above those of the reads.
-    let row = usize::from(is_read) + index;
-    let results = context.results().filter(|result| usize::from(result.row) == row && result.is_read == is_read);
-    streak(results.map(|result| {
-        let is_good = result.status == OpStatus::Ok && !result.has_refusal;
-        is_partitioned(context.actions, result.invoked, LIVE_NODES) && is_good
-    }))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::check_run_cache;
-    use crate::lab_kit::live::user_actions;
     use crate::lab_kit::page_state::scene;
     use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::scenario::SimConfig;
@@ -219,15 +173,6 @@ mod tests {
     #[test]
     fn live_view_matches_a_replay_of_its_url() {
         check_run_cache::<CapConfig>();
-    }
-
-    #[test]
-    fn refusals_of_ana_do_not_interrupt_the_answers_to_ben() {
-        let config: CapConfig = scene::parse("live=1s&workload=value&lat=3ms&timeout=14ms&do=49 partition r0 | r1 r2");
-        let (now, actions) = (Tick(250_000), user_actions(&config));
-        let model = CapConfig::simulate(&[(Tick::ZERO, config)], now);
-        let context = GoalContext { model: &model, actions: &actions, since: Tick(48_000), now };
-        assert_eq!(streak_in_partition(&context, strings::heading(Side::Cp), true), 4);
     }
 
     #[test]

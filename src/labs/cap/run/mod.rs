@@ -3,6 +3,7 @@
 pub mod bank;
 pub mod challenge;
 pub mod finite;
+mod goals;
 mod live;
 pub mod numbers;
 pub mod prices;

@@ -8,6 +8,7 @@ use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::Lockable;
 use crate::lab_kit::controls::read_out::ReadOut;
 use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::live::UserActionKind;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
@@ -26,7 +27,7 @@ pub fn controls(session: &Session<CapConfig>) -> Controls {
         .with("network", network_switch(session))
         .basic_fields(session, if has_amount { &["each"] } else { &[] })
         .with_n_main(if session.mode().step_has_view(ViewOption::SystemOnly) { 1 } else { 3 });
-    Controls { lacks_working: true, ..controls }
+    Controls { lacks: &[Tab::Working], ..controls }
 }
 
 /// Like [`controls`], with the price of the chosen system in Play. The story lets the student find that first.

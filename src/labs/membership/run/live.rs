@@ -11,11 +11,11 @@ use faultline_model::trace::Trace;
 use faultline_model::world::{EVENTS_MAX, Setup};
 
 use super::monitor::{self, MONITOR, Monitor};
-use super::observations::{self, LATE, WatchVerdict, downtime_bands, last_transition, name};
+use super::observations::{self, WatchVerdict, downtime_bands, last_transition, name};
 use super::record::ClusterRecord;
 use crate::lab_kit::live::{
-    ClientResult, Counter, GoalContext, LiveRun, LiveStrings, LiveViewModel, LiveWords, Liveness, MessageGlyph,
-    OpStatus, Panel, Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
+    ClientResult, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, Liveness, MessageGlyph, OpStatus, Panel,
+    Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
 };
 use crate::labs::membership::settings::{DetectorKind, MembershipConfig, Watcher};
 use crate::ui::format::milliseconds;
@@ -37,16 +37,7 @@ const ONE_MONITOR: LiveStrings = LiveStrings {
 };
 
 impl LiveRun for MembershipConfig {
-    const COUNTERS: &'static [Counter] = &[
-        ("detected_crashes", |context| u32::from(context.results().any(|result| result.status == OpStatus::Ok))),
-        ("false_positives", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
-        ("false_positives_without_loss", |context| {
-            u32::from(context.results().any(|result| result.caption.ends_with(LATE)))
-        }),
-        ("quick_careful_detections", |context| {
-            u32::from(context.results().any(|result| is_quick_and_careful(context, result)))
-        }),
-    ];
+    const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
@@ -200,13 +191,6 @@ fn summarise(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
     vec![(detection + " · ", false), false_positives]
 }
 
-/// Returns whether a result is a crash that was detected with a timeout of three to four heartbeat intervals.
-fn is_quick_and_careful(context: &GoalContext, result: &ClientResult) -> bool {
-    let Some(monitor) = context.model.panels[0].lab_data.get::<Monitor>() else { return false };
-    let is_right = |timeout: &Tick| timeout.0 / monitor.interval.0 == 3;
-    result.status == OpStatus::Ok && monitor.timeout.at(result.invoked).is_some_and(is_right)
-}
-
 /// Returns when a server is up and when it is down.
 fn server_views(steps: &[Step], server: u8) -> TimeSeries<ServerView> {
     let mut times: Vec<Tick> = steps.iter().map(|step| step.at).chain([Tick::ZERO]).collect();
@@ -224,6 +208,7 @@ mod tests {
     use crate::lab_kit::live::live_summary;
     use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::settings::setting::Config;
+    use crate::labs::membership::run::observations::LATE;
     use crate::platform::query::encode_query;
 
     fn report(query: &str) -> String {

@@ -3,6 +3,7 @@
 pub mod challenge;
 pub mod faults;
 pub mod finite;
+mod goals;
 mod live;
 pub mod monitor;
 pub mod observations;

@@ -2,27 +2,82 @@
 
 use faultline_model::tick::Tick;
 
-use crate::lab_kit::live::{Counter, GoalContext, OpStatus, Participant, streak};
+use crate::lab_kit::live::{Counter, GoalContext, GoalStep, OpStatus, Participant, streak};
 use crate::labs::quorum::settings::N_MAX;
 
 pub const COUNTERS: &[Counter] = &[
-    ("stale_reads", |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly))),
-    ("fresh_reads_despite_a_cut", |context| {
-        streak(context.results().filter(|result| result.is_read).map(|read| {
-            read.status == OpStatus::Ok && has_cut_link(context, read.returned) && has_overlap(context, read.returned)
-        }))
-    }),
-    ("timeouts_after_one_crash", |context| {
-        let mut timeouts = context.results().filter(|result| !result.is_read && result.status == OpStatus::Failed);
-        u32::from(timeouts.any(|write| context.n_down(write.returned) == 1 && !has_cut_link(context, write.returned)))
-    }),
-    ("successes_after_two_crashes", |context| {
-        streak(context.results().map(|result| {
-            let at = result.returned;
-            result.status == OpStatus::Ok && n_replicas_down(context, at) >= 2 && has_overlap(context, at)
-        }))
-    }),
+    Counter {
+        name: "stale_reads",
+        count: |context| u32::from(context.has_anomaly()),
+        steps: &[],
+        wanted: "Ben gets a stale read",
+        missed: "no read has returned an old value",
+    },
+    Counter {
+        name: "fresh_reads_despite_a_cut",
+        count: fresh_reads_despite_a_cut,
+        steps: &[
+            GoalStep {
+                is_done: |context| has_cut_link(context, context.now),
+                wanted: "One of Ana’s links is cut",
+                missed: "all of Ana’s links work",
+            },
+            OVERLAP,
+        ],
+        wanted: "Ben’s reads succeed",
+        missed: "Ben’s latest read did not succeed",
+    },
+    Counter {
+        name: "timeouts_after_one_crash",
+        count: |context| u32::from(times_out_after_one_crash(context)),
+        steps: &[GoalStep {
+            is_done: |context| context.n_down(context.now) == 1 && !has_cut_link(context, context.now),
+            wanted: "One server is down, and no link is cut",
+            missed: "it takes exactly one crash, and no cut link",
+        }],
+        wanted: "A write times out",
+        missed: "no write has timed out",
+    },
+    Counter {
+        name: "successes_after_two_crashes",
+        count: successes_after_two_crashes,
+        steps: &[
+            GoalStep {
+                is_done: |context| n_replicas_down(context, context.now) >= 2,
+                wanted: "Two replicas are down",
+                missed: "fewer than two replicas are down",
+            },
+            OVERLAP,
+        ],
+        wanted: "Requests succeed",
+        missed: "the latest request did not succeed",
+    },
 ];
+
+const OVERLAP: GoalStep = GoalStep {
+    is_done: |context| has_overlap(context, context.now),
+    wanted: "R + W > N",
+    missed: "R + W ≤ N, so a read can miss a write",
+};
+
+fn fresh_reads_despite_a_cut(context: &GoalContext) -> u32 {
+    let reads = context.results().filter(|result| result.is_read);
+    streak(reads.map(|read| {
+        read.status == OpStatus::Ok && has_cut_link(context, read.returned) && has_overlap(context, read.returned)
+    }))
+}
+
+fn times_out_after_one_crash(context: &GoalContext) -> bool {
+    let mut timeouts = context.results().filter(|result| !result.is_read && result.status == OpStatus::Failed);
+    timeouts.any(|write| context.n_down(write.returned) == 1 && !has_cut_link(context, write.returned))
+}
+
+fn successes_after_two_crashes(context: &GoalContext) -> u32 {
+    streak(context.results().map(|result| {
+        let at = result.returned;
+        result.status == OpStatus::Ok && n_replicas_down(context, at) >= 2 && has_overlap(context, at)
+    }))
+}
 
 /// Returns N, W and R at `at`. The defaults are those of the initial live run.
 fn sizes(context: &GoalContext, at: Tick) -> [u8; 3] {

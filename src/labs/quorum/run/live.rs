@@ -24,6 +24,7 @@ use crate::lab_kit::sim::scenario::SimConfig;
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::ui::format::pluralise;
 use crate::viz::cluster::view_model::{AnyTrace, LabData, TextCard};
+use crate::viz::names::Names;
 use crate::viz::time_order::sort_by_time;
 
 /// A message stays in the picture for three times this long, for each unit of the time scale.
@@ -201,7 +202,9 @@ fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) ->
         panels: vec![panel],
         results,
         bands: Vec::new(),
-        explain: explain_from_facts(facts, ops, move |completed| explain_success(&rounds, completed, tells_times)),
+        explain: explain_from_facts(facts, Names::LETTERS, ops, move |completed| {
+            explain_success(&rounds, completed, tells_times)
+        }),
         traces: vec![trace],
     }
 }

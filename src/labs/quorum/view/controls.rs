@@ -93,7 +93,7 @@ pub fn rerunning(session: &QuorumSession) -> QuorumSession {
         // The control has already validated the text.
         change_quorums(&own, input.is_gesture, move |config| drop(setting.value.read(config, &input.text)));
     });
-    session.at_playhead(session.config.clone(), &["votes", "reads", "writes", "w", "r"], on_set)
+    session.at_playhead(session.config.clone(), vec!["votes", "reads", "writes", "w", "r"], on_set)
 }
 
 /// Renders the settings for repair, conflict resolution and the timeout.

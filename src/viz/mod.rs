@@ -12,6 +12,7 @@ pub mod description;
 pub mod event_log;
 pub mod fault_menu;
 pub mod fault_state;
+pub mod goods;
 pub mod hash_ring;
 pub mod message_style;
 pub mod names;

@@ -12,6 +12,7 @@ pub mod dispatch;
 mod earlier_run;
 pub(crate) mod events;
 mod history_strip;
+mod leader_button;
 mod live_diagram;
 mod live_sections;
 mod page;
@@ -31,6 +32,7 @@ use yew::prelude::*;
 
 use self::dispatch::suggestion;
 use self::earlier_run::use_earlier_runs;
+pub use self::leader_button::leader_button;
 pub use self::page::Page;
 use self::playback::{moves_that_keep_progress, use_playback};
 use self::replay_notice::use_replay_notice;
@@ -91,6 +93,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         class: spec.class,
         aria_labels: ["The system", "Guide and controls"],
         fingerprint: fingerprint.as_deref(),
+        is_picture_tall: C::IS_TALL && !page.layout.viewport.is_narrow,
         is_stale: staged.run().is_none(),
         playhead: Some(page.playback.playhead.clone()),
         play_prompt: controls.prompt.or_else(|| staged.play_prompt(&page)),

@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -70,6 +71,12 @@ impl<C: LiveLab> Page<C> {
                 staged.inject(self, action);
                 None
             }
+            Press::CrashLeader => {
+                if let Some(leader) = self.running_leader() {
+                    staged.inject(self, Action::Crash(leader));
+                }
+                None
+            }
         };
 
         // A second press closes the menu.
@@ -79,6 +86,11 @@ impl<C: LiveLab> Page<C> {
             staged.focus_after_selecting(selected);
         }
         self.selection.set(ControlsState { selected, ..*self.selection });
+    }
+
+    fn running_leader(&self) -> Option<u8> {
+        let panel = self.playback.staged.run()?.model.panels.first()?;
+        panel.running_leader(self.playback.playhead.now())
     }
 
     /// Applies a fault, a repair or a changed setting to the live run at the playhead.

@@ -130,9 +130,10 @@ impl Staged {
         let (session, latest) = match self {
             Staged::Live(_) => {
                 let current = config_at(page.config(), at);
-                let restarting = current.restarting_keys();
-                let restarts = !restarting.is_empty() && may_restart(&page.session.state);
-                let keys = if restarts { restarting } else { C::TIMED_KEYS };
+                let mut keys = C::TIMED_KEYS.to_vec();
+                if may_restart(&page.session.state) {
+                    keys.extend_from_slice(current.restarting_keys());
+                }
                 (page.session.at_playhead(current, keys, on_set), at + NEXT_TENTH)
             }
             Staged::Finite(_) | Staged::Loading => (page.session.clone(), at),
@@ -140,7 +141,7 @@ impl Staged {
 
         let actions = self.run().into_iter().flat_map(|run| run.actions.iter());
         let so_far = actions.take_while(|action| action.at <= latest).cloned().collect();
-        session.with_faults(so_far, on_press.reform(Press::Act))
+        session.with_faults(so_far, on_press.clone())
     }
 
     /// Adds a fault, a repair or a request at the playhead.
@@ -236,6 +237,7 @@ impl Staged {
         let mut on_screen = RunOnScreen {
             systems: run.map(|run| run.model.facts()).unwrap_or_default(),
             names: Names(run.map_or(&[], |run| run.model.server_names())),
+            model: run.map(|run| run.model.clone()),
             titles: Vec::new(),
             is_live: false,
             moves: run.iter().flat_map(|run| run.actions.iter()).map(|action| action.at).collect(),

@@ -98,11 +98,13 @@ impl<C: LiveLab> SimPage<C> {
         let condition = move |name: &str, value: &str| {
             vocabulary().is_also_live(name).then(|| of_settings.condition(name, value))?
         };
-        let count = move |goal: &Exercise, name: &str| {
-            let (_, count) = C::COUNTERS.iter().find(|(other, _)| *other == name)?;
-            Some(count(&GoalContext { model: &model, actions: &actions, since: scene::end_time(&goal.scene)?, now }))
+        let time_scale = self.config().strings().time_scale;
+        let attempt = move |goal: &Exercise, name: &str| {
+            let counter = C::COUNTERS.iter().find(|counter| counter.name == name)?;
+            let context = GoalContext { model: &model, actions: &actions, since: scene::end_time(&goal.scene)?, now };
+            Some(counter.attempt(&context, time_scale))
         };
-        Judge::Live { count: Rc::new(count), condition: Rc::new(condition), vocabulary }
+        Judge::Live { attempt: Rc::new(attempt), condition: Rc::new(condition), vocabulary }
     }
 
     /// Returns the permalink query for the playhead at the moment of the call.

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{basic_field, field};
+use crate::lab_kit::page_state::Tab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::memo::{Memo, MemoKey};
@@ -24,8 +25,8 @@ pub struct Controls {
     pub settings: Html,
     /// What follows the result under Working.
     pub working: Option<Html>,
-    /// Whether the lab has nothing to work out, so that its result alone does not earn a Working tab.
-    pub lacks_working: bool,
+    /// The tabs that would only repeat the guide or the picture, and so are not offered.
+    pub lacks: &'static [Tab],
     /// Whether the scene names a part of the working, so that its link opens that tab.
     pub opens_working: bool,
     /// An editor that replaces the guide, and draws into the empty canvas.

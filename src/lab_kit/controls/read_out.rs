@@ -39,9 +39,34 @@ pub enum Glyph {
     /// The share of requests that go wrong.
     Risk(f64),
     NoRisk,
+    /// A share that is neither a wait nor a risk.
+    Share(f64),
+    /// One of the paths in [`icon`].
+    Icon(&'static str),
+}
+
+/// Renders a control with the two figures that it trades against each other.
+pub fn trade_off(control: Html, figures: &[ReadOut; 2]) -> Html {
+    html! {
+        <div class="trade-off">
+            <div>{ control }</div>
+            <div class="figures">{ for figures.iter().map(ReadOut::view) }</div>
+        </div>
+    }
 }
 
 impl ReadOut {
+    /// Creates a read-out that a screen reader speaks as its name and its value.
+    pub fn new(glyph: Glyph, name: &'static str, value: impl Into<String>, qualifier: &'static str) -> ReadOut {
+        let value = value.into();
+        let sentence = format!("{name}: {value}{qualifier}.");
+        ReadOut { glyph, name, value, qualifier, is_bad: false, sentence }
+    }
+
+    pub fn bad_if(self, is_bad: bool) -> ReadOut {
+        ReadOut { is_bad, ..self }
+    }
+
     pub fn view(&self) -> Html {
         // A new value is a new element, which its animation then highlights.
         let value = html! {
@@ -67,6 +92,11 @@ impl ReadOut {
 }
 
 impl Glyph {
+    /// Returns the picture of `n` bad cases among `n_all`.
+    pub fn risk(n: usize, n_all: usize) -> Glyph {
+        if n == 0 { Glyph::NoRisk } else { Glyph::Risk(n as f64 / n_all as f64) }
+    }
+
     fn view(self) -> Html {
         let centre = (0.0, 0.0);
         match self {
@@ -75,6 +105,8 @@ impl Glyph {
             Glyph::WriteWait(share) => ring("write", centre, RING_RADIUS, share),
             Glyph::ReadWait(share) => ring("read", centre, RING_RADIUS, share),
             Glyph::Risk(share) => ring("pie", centre, PIE_RADIUS, share.max(SLICE_MIN)),
+            Glyph::Share(share) => ring("read", centre, RING_RADIUS, share),
+            Glyph::Icon(outline) => path("", outline.to_owned()),
             Glyph::NoRisk => html! { <>{ circle("", centre, 14) }{ path("", icon::TICK.to_owned()) }</> },
         }
     }

@@ -53,6 +53,8 @@ pub struct PageSlots<'a> {
     pub picture: Html,
     /// The run's history. It moves to This run if it does not fit below the picture.
     pub strip: Option<Html>,
+    /// Whether the picture needs a laptop's whole stage, so that the strip goes under This run there.
+    pub is_picture_tall: bool,
     /// Made by [`caption`] or [`caption_of`], and optionally followed by a button.
     pub caption: Html,
     /// The progress bar of a slow run.

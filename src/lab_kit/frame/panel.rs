@@ -52,7 +52,7 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
     let PlacedControls { main, others, has_controls } = placed;
 
     // Where the stage has no room for the strip, the Run tab shows it.
-    let has_strip = !room.has_strip() && layout.is_open(Tab::Run) && shown.picture;
+    let has_strip = !room.has_strip(page.is_picture_tall) && layout.is_open(Tab::Run) && shown.picture;
     let strip = if has_strip { page.strip.clone() } else { None };
     let plays_finished_run =
         page.playhead.as_ref().is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
@@ -170,20 +170,24 @@ fn working(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
 
 pub(super) fn tab_list(layout: &LabLayout, page: &PageSlots) -> Html {
     let controls = &page.controls;
-    let has_content = controls.working.is_some() || controls.result.is_some() || controls.figure.is_some();
-    let has_working = has_content && !controls.lacks_working;
+    let has_working = controls.working.is_some() || controls.result.is_some() || controls.figure.is_some();
+    let is_offered = |tab| match tab {
+        None => true,
+        Some(Tab::Working) if !has_working => false,
+        Some(tab) => !controls.lacks.contains(&tab),
+    };
 
     html! {
         <div class="drawer-names" role="tablist" aria-label="Panel" onkeydown={arrow_keys(layout)}>
-            { for TABS.map(|tab| tab_button(layout, tab, has_working)) }
+            { for TABS.map(|tab| tab_button(layout, tab, is_offered(tab))) }
         </div>
     }
 }
 
-fn tab_button(layout: &LabLayout, tab: Option<Tab>, has_working: bool) -> Html {
+fn tab_button(layout: &LabLayout, tab: Option<Tab>, is_offered: bool) -> Html {
     let room = layout.room.clone();
     let is_selected = room.tab() == tab;
-    let hidden = tab == Some(Tab::Working) && !has_working && !is_selected;
+    let hidden = !is_offered && !is_selected;
     // The guide has the takeaway of a goal that was reached from another tab.
     let has_news = tab.is_none() && !is_selected && layout.mode.is_goal_reached();
 

@@ -32,7 +32,7 @@ pub fn caption_of(content: Html) -> Html {
 pub(super) fn stage(layout: &LabLayout, page: &PageSlots, shown: Shown) -> Html {
     let room = &layout.room;
     let has_run = shown.picture && page.controls.editor.is_none();
-    let strip = if has_run && room.has_strip() { page.strip.clone() } else { None };
+    let strip = if has_run && room.has_strip(page.is_picture_tall) { page.strip.clone() } else { None };
     let is_enlarged = room.is_expanded(Expanded::Picture);
     let (name, path) = if is_enlarged { ("Shrink", icon::SHRINK) } else { ("Enlarge", icon::ENLARGE) };
     html! {

@@ -2,7 +2,6 @@
 
 pub mod room;
 pub mod run_handle;
-pub mod tab;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,9 +11,9 @@ use yew::prelude::*;
 
 use self::room::{Room, use_room};
 use self::run_handle::{EditorView, RunHandle};
-pub use self::tab::Tab;
 use crate::content::{Exercise, LabExercises, OwnStory};
 use crate::lab_kit::controls::BroughtControls;
+pub use crate::lab_kit::page_state::Tab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Access, Cause, Mode, Move};
 use crate::lab_kit::problem_link::ProblemButtons;

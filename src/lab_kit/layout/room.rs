@@ -14,6 +14,7 @@ const WIDE_MIN: f64 = 600.0;
 const WIDEST_MIN: f64 = 800.0;
 /// The height of a picture with its caption in pixels, and that of a strip as a share of its width.
 const PICTURE_HEIGHT: f64 = 372.0;
+const TALL_PICTURE_HEIGHT: f64 = 480.0;
 const STRIP_SHAPE: f64 = 0.15;
 
 /// Escape closes these before it closes a tab.
@@ -31,19 +32,25 @@ pub enum Expanded {
 struct Fit {
     viewport: Viewport,
     has_strip: bool,
+    has_strip_below_tall_picture: bool,
 }
 
 impl Fit {
     fn new([width, height]: [f64; 2]) -> Fit {
         let viewport = Viewport { is_narrow: width < WIDE_MIN, is_medium: width < WIDEST_MIN };
-        Fit { viewport, has_strip: height >= PICTURE_HEIGHT + STRIP_SHAPE * width }
+        let above_strip = height - STRIP_SHAPE * width;
+        Fit {
+            viewport,
+            has_strip: above_strip >= PICTURE_HEIGHT,
+            has_strip_below_tall_picture: above_strip >= TALL_PICTURE_HEIGHT,
+        }
     }
 
     /// Guesses from the window, so that the first render seldom has to be repeated.
     fn guess() -> Fit {
         let is_laptop = !IS_BROWSER || browser::matches_media("(min-width: 75rem)");
         let viewport = Viewport { is_narrow: !is_laptop && browser::is_narrow(), is_medium: !is_laptop };
-        Fit { viewport, has_strip: is_laptop }
+        Fit { viewport, has_strip: is_laptop, has_strip_below_tall_picture: false }
     }
 }
 
@@ -90,8 +97,9 @@ impl Room {
         if self.is_expanded(Expanded::Picture) { Viewport::default() } else { self.fit.viewport }
     }
 
-    pub(crate) fn has_strip(&self) -> bool {
-        self.fit.has_strip && !self.is_expanded(Expanded::Picture)
+    pub(crate) fn has_strip(&self, is_picture_tall: bool) -> bool {
+        let fits = if is_picture_tall { self.fit.has_strip_below_tall_picture } else { self.fit.has_strip };
+        fits && !self.is_expanded(Expanded::Picture)
     }
 
     pub(crate) fn is_expanded(&self, part: Expanded) -> bool {

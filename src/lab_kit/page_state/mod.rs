@@ -13,6 +13,7 @@ mod presses;
 mod revealed;
 pub mod scene;
 pub mod session;
+mod tab;
 mod url;
 
 use std::ops::Range;
@@ -23,6 +24,7 @@ use faultline_model::tick::Tick;
 pub use self::access::{Access, FAULTS_KEY, Shown};
 pub use self::mode::{Help, Mode, Move, Phase};
 pub use self::presses::{PressChange, PressableConfig};
+pub use self::tab::Tab;
 pub use self::url::{KEYS, scene_in_link, scene_query};
 use crate::content::{self, Answer, Exercise, LabExercises, OwnStory};
 use crate::lab_kit::settings::setting::Config;

@@ -18,6 +18,7 @@ use crate::ui::memo::MemoKey;
 use crate::ui::slider::Drag;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::actions::UserAction;
+use crate::viz::cluster::canvas::Press;
 
 /// The page's state as a Yew reducer.
 #[derive(PartialEq)]
@@ -62,9 +63,9 @@ pub struct Session<C: Config> {
     /// The keys of the settings that the current and the next story step change.
     highlighted: Vec<&'static str>,
     /// In a live run, the keys of the settings whose change applies from the playhead on, and its handler.
-    timed: Option<(&'static [&'static str], OnSet)>,
-    /// In a simulator lab, the faults and setting changes up to the playhead, and the handler for a new fault.
-    faults: (Rc<[UserAction]>, Callback<Fault>),
+    timed: Option<(Vec<&'static str>, OnSet)>,
+    /// In a simulator lab, the faults and setting changes up to the playhead, and the handler for a press.
+    faults: (Rc<[UserAction]>, Callback<Press>),
     store: UseReducerDispatcher<Store<C>>,
     /// Cached, because several views ask for it.
     memo_key: OnceCell<MemoKey>,
@@ -146,13 +147,13 @@ impl<C: Config> Session<C> {
 
     /// Returns the session as the controls of a live run see it: `current` has the values at the playhead, and
     /// [`Self::set`] passes changes of the settings `keys` to `on_set`.
-    pub fn at_playhead(&self, current: C, keys: &'static [&'static str], on_set: OnSet) -> Self {
+    pub fn at_playhead(&self, current: C, keys: Vec<&'static str>, on_set: OnSet) -> Self {
         Session { config: current, timed: Some((keys, on_set)), memo_key: OnceCell::new(), ..self.clone() }
     }
 
     /// Returns the session with what [`Self::actions_so_far`] and [`Self::act`] need.
-    pub fn with_faults(self, so_far: Rc<[UserAction]>, on_act: Callback<Fault>) -> Self {
-        Session { faults: (so_far, on_act), ..self }
+    pub fn with_faults(self, so_far: Rc<[UserAction]>, on_press: Callback<Press>) -> Self {
+        Session { faults: (so_far, on_press), ..self }
     }
 
     /// Returns the faults and setting changes up to the playhead.
@@ -162,7 +163,12 @@ impl<C: Config> Session<C> {
 
     /// Injects or repairs a fault at the playhead, as a press in the picture does.
     pub fn act(&self, fault: Fault) {
-        self.faults.1.emit(fault);
+        self.faults.1.emit(Press::Act(fault));
+    }
+
+    /// Crashes the server that leads at the playhead, if one is running.
+    pub fn crash_leader(&self) {
+        self.faults.1.emit(Press::CrashLeader);
     }
 
     /// Sets the setting `key` to a value in its URL form. An invalid value changes nothing.

@@ -6,8 +6,10 @@ use faultline_model::explain::{Anomaly, Fact, Moment, Replacement, RunFacts};
 use faultline_model::history::Operation;
 use faultline_model::tick::Tick;
 
+use super::milestone::Milestone;
 use crate::lab_kit::settings::setting::Config;
 use crate::viz::cluster::labels::Term;
+use crate::viz::cluster::view_model::LiveViewModel;
 use crate::viz::names::Names;
 
 /// A fault of a run.
@@ -140,6 +142,11 @@ pub trait Explained: Rerun {
     /// Returns the anomalies at which Play pauses, if the lab's read-outs announce the others. "Why?" then waits beside those.
     fn surprises(&self, _: &RunFacts) -> Option<Vec<Anomaly>> {
         None
+    }
+
+    /// Returns the lab's own events in a live run, in time order.
+    fn milestones(_: &LiveViewModel) -> Vec<Milestone> {
+        Vec::new()
     }
 
     /// Returns a sentence that the notice of an anomaly must add, because the controls on screen do not explain it.

@@ -14,6 +14,7 @@ pub mod conflicts;
 mod inquiry;
 mod inquiry_view;
 mod lab;
+mod milestone;
 mod notice;
 mod notice_view;
 mod open_inquiry;
@@ -29,6 +30,7 @@ mod words;
 
 pub use self::inquiry::{Inquiry, InquiryStep, Question, Subject, inquire};
 pub use self::lab::{Case, Explained, Fault, Remedy, Rerun};
+pub use self::milestone::Milestone;
 pub use self::page::{RenderWhy, RunOnScreen, Why, WhyContext, use_why};
 pub use self::render::render_why;
 pub use self::report::{ChangeReport, Explain, Explanation, MomentReport, explain_query};

@@ -1,4 +1,4 @@
-//! Pauses Play at an anomaly, and puts its notice on the page.
+//! Pauses Play at an anomaly or a milestone, and puts its notice on the page.
 
 use std::cell::Cell;
 
@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::inquiry::Subject;
 use super::lab::Explained;
+use super::milestone::{self, Milestone};
 use super::notice::{self, Notice};
 use super::open_inquiry::run_identity;
 use super::page::{RunOnScreen, Why, WhyContext};
@@ -34,14 +35,20 @@ pub fn show_notice<C: Explained>(context: &WhyContext<C>, state: &WhyState, on_a
         Some(surprises) => vec![surprises],
         None => run.systems.iter().map(|facts| facts.anomalies()).collect(),
     };
-    let notices = notice::notices(&anomalies, &run.moves);
+    let milestones = pausing_milestones::<C>(run);
+    let mut notices = notice::notices(&anomalies, &run.moves);
+    // Requests time out during any election, and a pause for one would interrupt the vote.
+    for notice in notices.iter_mut().filter(|notice| notice.anomaly.kind.is_failure()) {
+        notice.pauses &= !milestone::follows_same_move(&milestones, &run.moves, notice.anomaly.at);
+    }
 
-    let next = notices.iter().find(|notice| notice.pauses && notice.anomaly.at > run.reached);
+    let anomaly_pauses = notices.iter().filter(|notice| notice.pauses).map(|notice| notice.anomaly.at);
+    let pauses = anomaly_pauses.chain(milestones.iter().map(|milestone| milestone.at));
     if PAUSES_AT_ANOMALIES.get()
-        && let Some(next) = next
+        && let Some(next) = pauses.filter(|at| *at > run.reached).min()
     {
         let drag = session.drag.clone();
-        playhead.pause_at(next.anomaly.at, Callback::from(move |()| !drag.get()));
+        playhead.pause_at(next, Callback::from(move |()| !drag.get()));
     }
 
     let standing = notice::current(&notices, &run.moves, run.reached).map(|notice| {
@@ -54,8 +61,14 @@ pub fn show_notice<C: Explained>(context: &WhyContext<C>, state: &WhyState, on_a
         let own_term = session.config.term(facts, &notice.anomaly);
         StandingNotice { notice, is_paused, is_repeat, caveat, own_term, run, layout, playhead, on_ask }
     });
-    if standing.as_ref().is_some_and(|standing| standing.is_paused) && run.is_live {
+    let is_at_anomaly = standing.as_ref().is_some_and(|standing| standing.is_paused);
+    let reached_milestone = milestones.iter().find(|milestone| !playhead.is_playing && playhead.at == milestone.at);
+    if (is_at_anomaly || reached_milestone.is_some()) && run.is_live {
         state.paused_run.replace(Some(run_identity(&session.config.to_query())));
+    }
+
+    if let Some(milestone) = reached_milestone.filter(|_| !is_at_anomaly) {
+        return milestone_parts(milestone, playhead);
     }
 
     match standing {
@@ -63,6 +76,30 @@ pub fn show_notice<C: Explained>(context: &WhyContext<C>, state: &WhyState, on_a
         Some(standing) if standing.is_paused => standing.brief_parts(),
         _ if surprises.is_some() => Why { beside_result: ask_about_latest(run, on_ask), ..Why::default() },
         _ => Why::default(),
+    }
+}
+
+fn pausing_milestones<C: Explained>(run: &RunOnScreen) -> Vec<Milestone> {
+    let live_model = run.model.as_deref().filter(|_| run.is_live);
+    milestone::pausing(live_model.map(C::milestones).unwrap_or_default(), &run.moves)
+}
+
+/// Renders the notice of a milestone. Its button stands beside the caption, which leaves the controls in view.
+fn milestone_parts(Milestone { term, statement, .. }: &Milestone, playhead: &Playhead) -> Why {
+    let lead_in = format!("[{}](term:{}):", capitalised(term.text.to_owned()), term.id);
+    let notice = html! {
+        <div class="why-notice milestone">
+            <p class="say"><b>{ with_terms(&lead_in) }</b>{ " " }{ with_terms(statement) }</p>
+            <p class="hidden-name">{ "The run is paused." }</p>
+        </div>
+    };
+
+    let is_shown = true;
+    Why {
+        caption: Some(format!("Paused at the {}.", term.text)),
+        offer: Some(resume_button(playhead, is_shown)),
+        notice: Some(notice),
+        ..Why::default()
     }
 }
 

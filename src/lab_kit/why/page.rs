@@ -16,6 +16,7 @@ use crate::lab_kit::settings::setting::Config;
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::history_chart::Aside;
 use crate::viz::cluster::spotlight::Lighting;
+use crate::viz::cluster::view_model::LiveViewModel;
 use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
 use crate::viz::wording::Narrate;
@@ -27,6 +28,8 @@ pub type RenderWhy<C> = fn(&WhyContext<C>) -> Why;
 pub struct RunOnScreen {
     /// The facts of each system that has any.
     pub systems: Vec<Rc<RunFacts>>,
+    /// The view model of a simulator lab's run.
+    pub model: Option<Rc<LiveViewModel>>,
     /// The name of each system, if there are several.
     pub titles: Vec<&'static str>,
     pub names: Names,

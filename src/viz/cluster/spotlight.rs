@@ -1,6 +1,6 @@
 //! Lights the participants of one moment in a picture, and dims the rest.
 
-use faultline_model::explain::{Fact, Moment, Reason, Replies, RunFacts};
+use faultline_model::explain::{Fact, Moment, Needs, Reason, Replies, RunFacts};
 use faultline_model::quorum_system::members;
 use yew::prelude::*;
 
@@ -42,6 +42,7 @@ const UNAPPLIED: Term = tag("not applied");
 const UNHEARD: Term = tag("not heard");
 const CONFIRMED: Term = tag("confirmed");
 const REPLIED: Term = tag("replied");
+const STORED: Term = tag("has it");
 const ASKED: Term = tag("asked");
 const ELECTED: Term = tag("new leader");
 const CANDIDATE: Term = tag("candidate");
@@ -70,6 +71,8 @@ fn tag_of(fact: &Fact) -> &'static Term {
         Fact::Missed(_) => &MISSED,
         Fact::Acknowledged(_) => &CONFIRMED,
         Fact::Failed { replies, .. } | Fact::Answered { replies, .. } if is_alone(replies) => &ASKED,
+        // The leader is among these servers, and it is the one that has not replied.
+        Fact::Failed { replies: Replies { needs: Needs::Followers(_) | Needs::InSync(_), .. }, .. } => &STORED,
         Fact::Failed { .. } | Fact::Answered { .. } => &REPLIED,
         Fact::Elected { .. } => &ELECTED,
         Fact::Candidacy { .. } => &CANDIDATE,

@@ -475,6 +475,22 @@ impl MessageHop {
 }
 
 impl Panel {
+    /// Returns the leader at `at`, unless it is down.
+    pub fn running_leader(&self, at: Tick) -> Option<u8> {
+        let leader = *self.leader.at(at)?;
+        let server = self.servers.get(usize::from(leader))?.at(at)?;
+        (!server.is_down).then_some(leader)
+    }
+
+    /// Returns the server to which a client has sent its latest request by `at`.
+    pub fn server_asked_by(&self, client: u8, at: Tick) -> Option<u8> {
+        let sent = &self.hops[..self.hops.partition_point(|hop| hop.sent <= at)];
+        match sent.iter().rfind(|hop| hop.from == Participant::Client(client))?.to {
+            Participant::Server(server) => Some(server),
+            Participant::Client(_) => None,
+        }
+    }
+
     /// Returns a superset of the messages visible at `at`, with their indices.
     pub fn hops_near(&self, at: Tick, visible_for: Tick) -> impl Iterator<Item = (usize, &MessageHop)> {
         let first = self.hops.partition_point(|hop| hop.sent + visible_for < at);

@@ -63,7 +63,7 @@ pub fn AvailabilityLab() -> Html {
         refusal,
         edit: summary,
         is_year_requested: year.is_requested,
-        has_strip: layout.room.has_strip(),
+        has_strip: layout.room.has_strip(false),
     });
 
     let axis_end_h = use_memo((), |()| Cell::new(0.0));

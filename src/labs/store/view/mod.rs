@@ -79,7 +79,7 @@ pub fn StoreLab() -> Html {
     let epoch = playable.epoch(playhead.at);
     let mut config_at_playhead = session.config.clone();
     config_at_playhead.scenario.topology = epoch.cluster.topology().clone();
-    let current = session.at_playhead(config_at_playhead, DESIGN_KEYS, on_set);
+    let current = session.at_playhead(config_at_playhead, DESIGN_KEYS.to_vec(), on_set);
 
     let picture = page.picture_options(layout.viewport.is_narrow, &why, on_press);
     let description = description(describe(&picture, &playable, playhead.at));
@@ -163,6 +163,7 @@ impl Page {
     fn run_on_screen(&self, playable: &Playable) -> RunOnScreen {
         let scenario = &self.session.config.scenario;
         RunOnScreen {
+            model: None,
             systems: vec![playable.run.facts().clone()],
             titles: Vec::new(),
             names: super::strings::names(&scenario.final_topology()),

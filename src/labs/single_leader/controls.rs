@@ -2,19 +2,18 @@
 
 use yew::prelude::*;
 
-use super::settings::LeaderConfig;
+use super::settings::{LeaderConfig, READERS, Reader};
 use super::strings;
-use crate::lab_kit::controls::Controls;
-use crate::lab_kit::controls::fields;
+use crate::lab_kit::controls::lockable::lockable;
+use crate::lab_kit::controls::{Controls, fields, wrapper_classes};
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::live::LiveWords;
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
-use crate::platform::navigation::Link;
-use crate::platform::query::encode_query;
-use crate::platform::route::Route;
-use crate::ui::widgets::{dynamic_text, hint, panel};
-
-/// A scenario in which the settings for reads decide what Ben gets.
-const FOLLOWER_READS: &str = "failover=off&do=0 write c1 x=1;8 read c1 x&at=10ms";
+use crate::platform::query_values::choice_name;
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::{dynamic_text, hint, panel, placeholder, select};
+use crate::viz::names::Names;
 
 type LeaderSession = Session<LeaderConfig>;
 
@@ -27,27 +26,40 @@ pub fn main_controls(session: &LeaderSession) -> Controls {
     keys.extend(session.config.kafka.is_none().then_some("acks"));
     keys.extend((!is_live(session)).then_some("reads"));
     Controls {
-        lacks_working: session.config.kafka.is_none(),
+        lacks: if session.config.kafka.is_none() { &[Tab::Working] } else { &[] },
         ..Controls::default().basic_fields(session, &keys).with_result(result)
     }
 }
 
 /// Renders the settings for replication lag and read routing.
 pub fn read_settings(session: &LeaderSession) -> Html {
-    let content = if is_live(session) {
-        html! {
-            <p>
-                { "In this run, Ben always reads from the leader. " }
-                <Link to={Route::lab(super::LAB.id)} query={encode_query(FOLLOWER_READS)}>{ "Let him read from a follower" }</Link>
-            </p>
-        }
-    } else {
-        fields(session, "", &["ask", "lag"])
+    let content = match (is_live(session), session.mode()) {
+        (false, _) => fields(session, "", &["ask", "lag"]),
+        // The choice is a main control there.
+        (true, Mode::Play) => return placeholder(),
+        (true, _) => html! { <div class="fields">{ lockable("reader", reader_list(session)) }</div> },
     };
     panel("reading", strings::READING, vec![content])
 }
 
-/// Returns whether the clients ask only the leader, so that the settings for reads would change nothing.
+/// Renders the choice of the server that Ben asks in a live run.
+pub fn reader_list(session: &LeaderSession) -> Html {
+    let config = &session.config;
+    // Any server can become the leader, so the list does not call this one a follower.
+    let last_server = format!("server {}", Names::LETTERS.server(config.followers));
+    let option = |reader: Reader| {
+        let name = if reader == Reader::Follower { last_server.clone() } else { strings::reader(reader).to_owned() };
+        (choice_name(reader, READERS).to_owned(), name)
+    };
+    let options = [Reader::Leader, Reader::Follower, Reader::InTurn].map(option);
+    let selected = choice_name(if config.reader.asks_followers() { config.reader } else { Reader::Leader }, READERS);
+
+    let class = wrapper_classes(session, "reader");
+    let session = session.clone();
+    let on_select = Callback::from(move |text| session.set("reader", InputValue { text, is_gesture: false }));
+    html! { <div {class} data-setting="reader">{ select(strings::READER_LABEL, options.into(), selected, on_select) }</div> }
+}
+
 fn is_live(session: &LeaderSession) -> bool {
     session.config.scenario.live.until.is_some()
 }

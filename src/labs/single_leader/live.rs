@@ -1,5 +1,5 @@
 //! Live mode of the single-leader lab: Ana writes 1, 2, 3 and so on to the current leader, and Ben reads after each
-//! write.
+//! write, from the leader or from a follower.
 //!
 //! With asynchronous replication the leader ships its log in batches, so a crash loses the entries that it has not sent
 //! yet.
@@ -7,27 +7,29 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_model::closed_loop::{Phase, play};
+use faultline_model::closed_loop::{Phase, RequestTarget, Round, play};
 use faultline_model::explain::{Elections, RunFacts};
 use faultline_model::history::Value;
-use faultline_model::protocols::single_leader::{Batched, InSyncHistory, Message, ProducerAcks, Replica, WithOptions};
+use faultline_model::protocols::single_leader::{
+    Batched, InSyncHistory, Message, ProducerAcks, Reads, Replica, WithOptions,
+};
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 use faultline_model::world::Setup;
 
 use super::layout::{N_CARDS, cluster_layout};
-use super::settings::LeaderConfig;
+use super::settings::{LeaderConfig, Reader};
 use super::{description, in_sync};
 use crate::lab_kit::live::{
-    ClientHistory, ClusterLayout, Counter, GoalContext, LivePicture, LiveRun, LiveStrings, LiveViewModel, LiveWords,
-    LogRecorder, LogState, MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ValueCard,
-    ValueStyle, client_history, explain_from_facts, leader_workload, message_hops, participant_name, trace_fingerprint,
-    with_clients,
+    ClientHistory, ClusterLayout, Counter, LivePicture, LiveRun, LiveStrings, LiveViewModel, LiveWords, LogRecorder,
+    LogState, MessageGlyph, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ValueCard, ValueStyle, client_history,
+    explain_from_facts, leader_workload, message_hops, participant_name, trace_fingerprint, with_clients,
 };
 use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::cluster::view_model::AnyTrace;
+use crate::viz::names::Names;
 
 /// Batching interval of asynchronous replication.
 const BATCH: Tick = Tick::from_millis(24);
@@ -37,19 +39,16 @@ const CLIENT_TIMEOUT: Tick = Tick::from_millis(30);
 /// Time between rounds of one write and one read.
 const PERIOD: Tick = Tick::from_millis(30);
 
+/// When Ben reads in a round, unless he waits for Ana: just after a synchronous write has been acknowledged.
+const READ_OFFSET: Tick = Tick::from_millis(21);
+
 /// The role of a follower that is not in the in-sync set.
 pub const OUT_OF_SYNC: &str = "out of sync";
 
-const FAILOVER: Term = Term { text: "failover", id: "failover", tone: Tone::Highlight };
+pub const FAILOVER: Term = Term { text: "failover", id: "failover", tone: Tone::Highlight };
 
 impl LiveRun for LeaderConfig {
-    const COUNTERS: &'static [Counter] = &[
-        ("lost_writes", |attempt| u32::from(attempt.has_lost_write(attempt.since))),
-        ("safe_failovers", |attempt| {
-            u32::from(attempt.crashes().any(|(at, server)| is_safe_failover(attempt, at, server)))
-        }),
-        ("timeouts_with_a_leader", |attempt| u32::from(has_failed_write_with_leader(attempt))),
-    ];
+    const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
@@ -71,29 +70,6 @@ impl LiveRun for LeaderConfig {
     fn hash_traces(traces: &[AnyTrace]) -> String {
         trace_fingerprint::<WithOptions<Batched>>(&*traces[0])
     }
-}
-
-/// Returns whether the crash of `server` at `at` was a leader's, and the synchronous writes before it all survived.
-fn is_safe_failover(attempt: &GoalContext, at: Tick, server: u8) -> bool {
-    let is_synchronous_at = |at| attempt.value_at(at, "acks").is_some_and(|acks| acks != "0");
-    let saved_writes = || attempt.results().filter(|result| !result.is_read && result.status == OpStatus::Ok);
-
-    let was_leader = attempt.model.panels[0].leader.at(Tick(at.0 - 1)) == Some(&server);
-    let has_earlier_write = saved_writes().any(|write| is_synchronous_at(write.invoked) && write.returned <= at);
-    let has_later_write = saved_writes().any(|write| write.invoked > at);
-    was_leader && has_earlier_write && has_later_write && is_synchronous_at(at) && !attempt.has_lost_write(at)
-}
-
-/// Returns whether a write failed although a leader was running both when it was sent and when it ended.
-fn has_failed_write_with_leader(attempt: &GoalContext) -> bool {
-    let panel = &attempt.model.panels[0];
-    let mut failed = attempt.results().filter(|result| !result.is_read && result.status == OpStatus::Failed);
-    failed.any(|write| is_leader_up(panel, write.invoked) && is_leader_up(panel, write.returned))
-}
-
-fn is_leader_up(panel: &Panel, at: Tick) -> bool {
-    let leader = panel.leader.at(at).and_then(|leader| panel.servers.get(usize::from(*leader)));
-    leader.and_then(|server| server.at(at)).is_some_and(|server| !server.is_down)
 }
 
 /// Records each server's role and log during a run.
@@ -149,7 +125,7 @@ fn view_model(trace: Rc<Trace<WithOptions<Batched>>>, facts: Rc<RunFacts>, logs:
 
     let hops = message_hops(&trace, glyph);
     let panel = Panel { hops, requests, speech, facts: Some(facts.clone()), ..logs.into_panel(N_CARDS, &committed_at) };
-    let explain = explain_from_facts(facts, ops, |_| None);
+    let explain = explain_from_facts(facts, Names::LETTERS, ops, |_| None);
     LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
 }
 
@@ -204,7 +180,10 @@ impl LiveWords for LeaderConfig {
         }
     }
 
-    fn describe_change(_: &str, value: &str) -> (String, String) {
+    fn describe_change(key: &str, value: &str) -> (String, String) {
+        if key == "reader" {
+            return describe_reader(value);
+        }
         let sentence = match value {
             "0" => "Replication is now asynchronous: the leader acknowledges each write at once.".to_owned(),
             "1" => "From the next write on, a leader waits for one follower before it acknowledges a write.".to_owned(),
@@ -218,10 +197,21 @@ impl LiveWords for LeaderConfig {
     }
 }
 
+fn describe_reader(value: &str) -> (String, String) {
+    let (sentence, label) = match value {
+        "follower" => ("Ben now reads from the last server, which answers from its own copy.", "Follower reads"),
+        "turn" => ("Ben now reads from each server in turn. Each answers from its own copy.", "Reads in turn"),
+        _ => ("Ben now reads from the leader.", "Leader reads"),
+    };
+    (sentence.to_owned(), label.to_owned())
+}
+
 impl LivePicture for LeaderConfig {
     fn layout(&self, view_model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
-        let leader = view_model.panels[0].leader.at(at).copied().unwrap_or_default();
-        cluster_layout(&Cast::live(self.followers + 1, &[leader; 2]), &[leader], is_tall)
+        let panel = &view_model.panels[0];
+        let leader = panel.leader.at(at).copied().unwrap_or_default();
+        let asked_by_ben = if self.reader == Reader::AfterAna { None } else { panel.server_asked_by(1, at) };
+        cluster_layout(&Cast::live(self.followers + 1, &[leader, asked_by_ben.unwrap_or(leader)]), &[leader], is_tall)
     }
 
     fn describe_settings(&self) -> String {
@@ -235,11 +225,32 @@ impl LeaderConfig {
     }
 
     pub(super) fn phase(&self, from: Tick) -> Phase<WithOptions<Batched>> {
-        let WithOptions { inner, options } = self.protocol();
+        let WithOptions { mut inner, options } = self.protocol();
+        // A follower would otherwise forward Ben's read to the leader.
+        if self.reader.asks_followers() && inner.reads == Reads::Leader {
+            inner.reads = Reads::Any;
+        }
+
         let batch = if self.kafka.is_some() { KAFKA_BATCH } else { BATCH };
         let pause = if self.n_awaited() == 0 { batch } else { Tick::ZERO };
         let inner = Batched { inner, pause };
-        Phase { from, protocol: WithOptions { inner, options }, round: leader_workload(PERIOD) }
+        Phase { from, protocol: WithOptions { inner, options }, round: self.round() }
+    }
+
+    fn round(&self) -> Round {
+        let mut round = leader_workload(PERIOD);
+        let whom = match self.reader {
+            Reader::AfterAna => return round,
+            Reader::Leader => RequestTarget::Leader,
+            Reader::Follower => RequestTarget::Replica(self.followers),
+            Reader::InTurn => RequestTarget::InTurn(self.followers + 1),
+        };
+
+        let read = &mut round.turns[1];
+        read.whom = whom;
+        read.after = None;
+        read.pause = READ_OFFSET;
+        round
     }
 }
 
@@ -282,6 +293,7 @@ fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::live::OpStatus;
     use crate::lab_kit::live::testing::check_run_cache;
     use crate::lab_kit::settings::setting::Config;
     use crate::lab_kit::sim::live_params::phases;

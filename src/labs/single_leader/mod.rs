@@ -3,18 +3,22 @@
 //!
 //! `settings` maps the configuration to the query string. `run` simulates the cluster, measures the cost of failover
 //! and reruns the scenario under other settings. `logs` shows the replicas' logs at the playhead, and `live` implements
-//! live mode. `strings` holds the UI strings and `challenge` checks goals. The rest is Yew: `view`, `controls`, and the
-//! lazy-loaded `tabs` with `failover` and `in_sync`, the working of Kafka's in-sync replicas.
+//! live mode, whose `prices` are the read-outs of `play`. `strings` holds the UI strings, and `challenge` and `goals`
+//! check goals. The rest is Yew: `view`, `controls`, and the lazy-loaded `tabs` with `failover` and `in_sync`, the
+//! working of Kafka's in-sync replicas.
 
 mod challenge;
 mod controls;
 mod description;
 mod failover;
 mod finite;
+mod goals;
 mod in_sync;
 mod layout;
 mod live;
 mod logs;
+mod play;
+mod prices;
 mod run;
 mod settings;
 mod strings;

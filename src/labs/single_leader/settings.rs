@@ -44,6 +44,13 @@ const PRODUCER_ACKS: Choices<Option<ProducerAcks>> =
     &[("off", None), ("1", Some(ProducerAcks::Leader)), ("all", Some(ProducerAcks::All))];
 const ROUTINGS: Choices<Routing> = &[("own", Routing::Own), ("stay", Routing::Sticky), ("turn", Routing::Rotate)];
 
+pub const READERS: Choices<Reader> = &[
+    ("after", Reader::AfterAna),
+    ("leader", Reader::Leader),
+    ("follower", Reader::Follower),
+    ("turn", Reader::InTurn),
+];
+
 /// Query keys that belong to the replication log lab but still appear in old URLs of this one.
 const MOVED_KEYS: [&str; 2] = ["log", "script"];
 /// Lens for the number of followers. It also caps `acks` and `min_in_sync`.
@@ -57,6 +64,23 @@ const KAFKA: Lens<LeaderConfig, Option<ProducerAcks>> = Lens {
         config.scenario.live.changes.retain(|change| kafka.is_none() || change.key != "acks");
     },
 };
+
+/// Where Ben reads in a live run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reader {
+    /// At the leader, once Ana's write has ended. The others read at fixed times, however long she waits.
+    AfterAna,
+    Leader,
+    /// At the last server.
+    Follower,
+    InTurn,
+}
+
+impl Reader {
+    pub fn asks_followers(self) -> bool {
+        matches!(self, Reader::Follower | Reader::InTurn)
+    }
+}
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct LeaderConfig {
@@ -74,6 +98,7 @@ pub struct LeaderConfig {
     pub lag: Latency,
     pub apply: Apply,
     pub reads: Reads,
+    pub reader: Reader,
     pub routing: Routing,
     pub has_failover: bool,
     pub failover: Failover,
@@ -99,6 +124,7 @@ impl Default for LeaderConfig {
             lag: Latency::Constant(Tick::from_millis(10)),
             apply: Apply::InOrder,
             reads: Reads::Any,
+            reader: Reader::AfterAna,
             routing: Routing::Own,
             has_failover: true,
             failover: Failover {
@@ -196,7 +222,7 @@ impl LeaderConfig {
 }
 
 impl SimConfig for LeaderConfig {
-    const TIMED_KEYS: &'static [&'static str] = &["acks"];
+    const TIMED_KEYS: &'static [&'static str] = &["acks", "reader"];
     const LIVE_QUERY: &'static str = "live=156ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=";
 
     scenario_field!(scenario);
@@ -251,6 +277,11 @@ impl Config for LeaderConfig {
         row("apply", strings::APPLY_LABEL, &ChoiceSetting { lens: lens!(apply), choices: APPLY, name: strings::apply })
             .advanced("reading"),
         row("reads", strings::READS_LABEL, &ChoiceSetting { lens: lens!(reads), choices: READS, name: strings::reads }),
+        row(
+            "reader",
+            strings::READER_LABEL,
+            &ChoiceSetting { lens: lens!(reader), choices: READERS, name: strings::reader },
+        ),
         row(
             "visible",
             strings::VISIBILITY_LABEL,
@@ -402,7 +433,7 @@ mod tests {
                 loss: expected a percentage from 0 to 100, such as 99.9, not `101`; used 0 instead
                 do: step 1, `1 explode r2`: expected an action such as `crash r2`, not `explode`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
                 log: the log has a lab of its own now, with these settings: labs/replication_log/?log=tree&script=drop;insert+author=bob
-                color: this page has no such setting and ignored it; it knows live, followers, acks, kafka, minisr, maxlag, lag, apply, reads, visible, ask, failover, ping, timeout, majority, fencing, rivals, standby, service, lat, loss, dup, seed, do, at, set, trace"#]],
+                color: this page has no such setting and ignored it; it knows live, followers, acks, kafka, minisr, maxlag, lag, apply, reads, reader, visible, ask, failover, ping, timeout, majority, fencing, rivals, standby, service, lat, loss, dup, seed, do, at, set, trace"#]],
         );
     }
 

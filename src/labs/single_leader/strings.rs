@@ -8,7 +8,7 @@ use faultline_model::world::Routing;
 use super::in_sync;
 use super::logs::{EntryStatus, EntryView};
 use super::run::{FailoverCost, Variant, closed_form_write_latency, compare_variants};
-use super::settings::LeaderConfig;
+use super::settings::{LeaderConfig, Reader};
 use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::sim::client_stats::Latencies;
 use crate::lab_kit::sim::{Experiment, strings};
@@ -26,6 +26,7 @@ pub const MAX_LAG_LABEL: &str = "Kafka’s maximum lag of an in-sync replica";
 
 pub const READING: &str = "Reading from followers";
 pub const READS_LABEL: &str = "Reads are answered by";
+pub const READER_LABEL: &str = "Ben reads from";
 pub const VISIBILITY_LABEL: &str = "The leader shows a write to readers";
 pub const ROUTING_LABEL: &str = "Clients send requests to";
 pub const LAG_LABEL: &str = "Replication lag: delay before a follower applies an entry";
@@ -66,6 +67,15 @@ pub const REFUSED_OR_TIMED_OUT: &str = "Writes refused or timed out";
 pub const COSTS_HINT: &str = "The same steps run with each setting. A leader works while it reaches the followers that must confirm a write. A lost write was acknowledged, but the new leader does not have it. A write that times out after 100 ms may still take effect. All these settings are active-passive: one server takes the writes. An active-active system has a leader as long as one server is up, but conflicts may lose writes.";
 pub const ACTIVE_ACTIVE: &str = "Run the same steps with multi-leader and leaderless replication";
 pub const NONE: &str = "none";
+
+pub fn reader(reader: Reader) -> &'static str {
+    match reader {
+        Reader::AfterAna => "the leader, after each write",
+        Reader::Leader => "the leader",
+        Reader::Follower => "the last server",
+        Reader::InTurn => "each in turn",
+    }
+}
 
 pub fn reads(reads: Reads) -> &'static str {
     match reads {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::controls::main_controls;
 use super::finite::finite_run;
 use super::settings::LeaderConfig;
-use super::tabs;
+use super::{play, tabs};
 use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
 use crate::lab_kit::descriptor::StaticViewProps;
@@ -20,7 +20,7 @@ pub static PAGE: ClusterSpec<LeaderConfig> =
 
 lazy_rest! {
     static REST: ClusterRest<LeaderConfig> = single_leader_rest(ClusterRest {
-        controls: main_controls,
+        controls: play::controls,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,

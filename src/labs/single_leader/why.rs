@@ -7,10 +7,11 @@ use faultline_model::protocols::single_leader::{ProducerAcks, Reads};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 
+use super::live;
 use super::settings::LeaderConfig;
-use crate::lab_kit::live::live_facts;
+use crate::lab_kit::live::{LiveViewModel, Participant, live_facts, participant_name};
 use crate::lab_kit::sim::live_params::phases;
-use crate::lab_kit::why::{Case, Explained, Remedy, Rerun};
+use crate::lab_kit::why::{Case, Explained, Milestone, Remedy, Rerun};
 use crate::ui::format::pluralise;
 use crate::viz::cluster::labels::{self, Term};
 
@@ -18,6 +19,7 @@ const LEADER_READS: &str =
     "A leader has every write that it has acknowledged, so reading from it avoids replication lag.";
 const WAITING_READS: &str = "A follower that waits for what its client has seen gives read-your-writes and monotonic \
                              reads. It can still miss another client’s write.";
+const EVERY_FOLLOWER: &str = "A follower is sure to have an acknowledged write only if the leader waits for it.";
 const FAILOVER: &str = "A failover replaces a leader that has gone silent. Requests fail until the election is over.";
 const FEWER_FOLLOWERS: &str = "A write succeeds only if the followers that it waits for can be reached.";
 const MORE_COPIES: &str = "A write is sure to survive a failover only if every server that can be elected has it.";
@@ -44,6 +46,12 @@ impl Explained for LeaderConfig {
         (is_own_write && !self.is_live()).then_some(&labels::MISSED_OWN_WRITE)
     }
 
+    fn milestones(model: &LiveViewModel) -> Vec<Milestone> {
+        let leader = &model.panels[0].leader;
+        let changes = leader.times().zip(leader.values()).filter(|(at, _)| *at > Tick::ZERO);
+        changes.map(|(at, new_leader)| failover(model, at, *new_leader)).collect()
+    }
+
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
         let began = case.moments.first().map_or(case.anomaly.at, |first| case.facts.operation(first.op).invoked);
         let acks = self.in_force(began).min_followers();
@@ -51,6 +59,12 @@ impl Explained for LeaderConfig {
         match case.anomaly.kind {
             AnomalyKind::LostWrite | AnomalyKind::TwoLeaders => self.durability_remedies(case, acks),
             AnomalyKind::StaleRead | AnomalyKind::NonMonotonicRead => {
+                if self.is_live()
+                    && self.in_force(case.operation().invoked).reader.asks_followers()
+                    && !has_election(case)
+                {
+                    return self.follower_read_remedies();
+                }
                 if has_election(case) || self.reads == Reads::Leader {
                     return self.durability_remedies(case, acks);
                 }
@@ -116,6 +130,15 @@ impl LeaderConfig {
     /// Returns the fewest followers that make a majority with their leader.
     fn majority_acks(&self) -> u8 {
         self.followers.div_ceil(2)
+    }
+
+    /// Returns the changes that keep Ben from reading behind the leader in a live run.
+    fn follower_read_remedies(&self) -> Vec<Remedy> {
+        let leader = Remedy::new("reader", "leader", "Read from the leader", LEADER_READS);
+        vec![
+            leader.meaning("Followers only keep copies").costing("the leader serves every read"),
+            Remedy { principle: EVERY_FOLLOWER, ..self.waiting_for(self.followers) },
+        ]
     }
 
     /// Returns the changes that help a write to survive a failover, if it now waits for `acks` followers.
@@ -211,6 +234,16 @@ impl LeaderConfig {
             }
         }
     }
+}
+
+fn failover(model: &LiveViewModel, at: Tick, new_leader: u8) -> Milestone {
+    let name = participant_name(Participant::Server(new_leader));
+    let mut statement = format!("{name} is the new leader.");
+    let mut earlier = model.results.iter().filter(|result| result.invoked <= at);
+    if earlier.all(|result| result.lost_at.is_none_or(|lost_at| lost_at < at)) {
+        statement += " No acknowledged write was lost this time.";
+    }
+    Milestone { at, term: &live::FAILOVER, statement }
 }
 
 fn synchronous(acks: u8) -> Remedy {

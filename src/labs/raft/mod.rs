@@ -2,7 +2,7 @@
 //!
 //! - `settings` is the configuration in the URL
 //! - `run` simulates `live` and `finite` runs. Both record a `history` of the servers, which `narration` puts into
-//!   words
+//!   words. `elections` finds the new leaders and split votes, and `breakage` has a run for each rule
 //! - `picture` lays out the shared cluster picture, and its `overlay` adds the terms and the timers
 //! - `view` is the page, whose `log_editor` is "Set up the logs". `tabs` has the 1,000 fault-injection `trials`
 //! - `solve` works out the logs of a student's own exercise

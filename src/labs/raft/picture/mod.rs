@@ -14,18 +14,14 @@ use super::settings::RaftConfig;
 use crate::lab_kit::live::{ClusterLayout, LivePicture, LiveViewModel};
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::description::SystemState;
-use crate::viz::cluster::view_model::Participant;
 
 impl LivePicture for RaftConfig {
+    const IS_TALL: bool = true;
+
     fn layout(&self, model: &LiveViewModel, _: usize, at: Tick, is_narrow: bool) -> ClusterLayout {
         let panel = &model.panels[0];
-        let sent = &panel.hops[..panel.hops.partition_point(|hop| hop.sent <= at)];
         // A client's bubble is about its latest request, which may have gone to an earlier leader.
-        let route =
-            |client: u8| match sent.iter().rfind(|hop| hop.from == Participant::Client(client)).map(|hop| hop.to) {
-                Some(Participant::Server(server)) => Some((client, server)),
-                _ => panel.leader.at(at).map(|leader| (client, *leader)),
-            };
+        let route = |client: u8| Some((client, panel.server_asked_by(client, at).or(panel.leader.at(at).copied())?));
         cluster_layout(panel.servers.len() as u8, 2, &(0..2).filter_map(route).collect::<Vec<_>>(), is_narrow)
     }
 

@@ -17,6 +17,9 @@ use crate::viz::shapes::{Point, coord, rect, text};
 /// How many of the latest overwritten entries can be on screen.
 const OVERWRITTEN_MAX: usize = 40;
 
+/// The narrowest entry that has room for its term and its command side by side.
+const ONE_LINE_WIDTH: f64 = 48.0;
+
 /// Everything that the table shows at one time.
 #[derive(PartialEq)]
 struct LogTable {
@@ -71,14 +74,22 @@ fn entry_text(history: &ClusterHistory, state: &ServerState, index: u32) -> Stri
     appended.map(|entry| entry.text.clone()).unwrap_or_default()
 }
 
+/// Returns the number of columns. On a phone, the short logs of a large cluster get wider ones, to show their commands.
+fn n_columns(history: &ClusterHistory, is_narrow: bool, longest_log: u32) -> u32 {
+    const N_WIDE_COLUMNS: u32 = 5;
+    let has_low_rows = is_narrow && history.n_servers() > 3;
+    if has_low_rows && longest_log < N_WIDE_COLUMNS { N_WIDE_COLUMNS } else { history.n_slots as u32 }
+}
+
 impl LogTable {
     fn new(history: &ClusterHistory, &OverlayContext { layout, snapshot, at, .. }: &OverlayContext) -> LogTable {
         let servers: Vec<_> =
             (0..history.n_servers()).filter_map(|server| history.state(server, at).cloned()).collect();
 
         // The columns scroll with the longest log.
-        let n_slots = history.n_slots as u32;
-        let end = servers.iter().map(|state| state.log_len + 1).max().unwrap_or_default();
+        let longest = servers.iter().map(|state| state.log_len).max().unwrap_or_default();
+        let n_slots = n_columns(history, layout.is_narrow, longest);
+        let end = longest + 1;
         let first = end.saturating_sub(n_slots).max(1);
         let texts = servers
             .iter()
@@ -237,11 +248,17 @@ impl LogTable {
     fn entry(&self, state: &ServerState, index: u32, what: &str, y: f64, height: f64) -> Html {
         let x = self.x(index);
         let width = self.pitch() - 4.0;
-        let (class, term) = match state.entry(index) {
+        let (class, mut term) = match state.entry(index) {
             Some((term, _)) if index <= state.commit_index => ("log-entry committed", term.to_string()),
             Some((term, _)) => ("log-entry", term.to_string()),
             None => ("log-entry free", String::new()),
         };
+        // A low row has no second line, but it may be wide enough for both: `2: x=3`.
+        let is_one_line = height <= 30.0 && width >= ONE_LINE_WIDTH && (1..=4).contains(&what.len());
+        if is_one_line {
+            term = format!("{term}: {what}");
+        }
+
         // Without its key if the whole command is too long.
         let what = if what.len() > 4 { what.rsplit(['=', ' ']).next().unwrap_or(what) } else { what };
         let what: String = what.chars().take(if height > 30.0 && width > 28.0 { 4 } else { 0 }).collect();

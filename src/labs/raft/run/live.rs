@@ -21,6 +21,7 @@ use crate::lab_kit::live::{
 };
 use crate::labs::raft::settings::RaftConfig;
 use crate::viz::cluster::view_model::{AnyTrace, LabData};
+use crate::viz::names::Names;
 
 const CLIENT_TIMEOUT: Tick = Tick::from_millis(40);
 /// The interval between rounds of requests.
@@ -60,6 +61,11 @@ impl LiveRun for RaftConfig {
         let trace = Rc::new(run.trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
         view_model(trace, facts, Rc::new(history))
+    }
+
+    /// A run from empty logs begins with an election, which shows the new timeouts at once.
+    fn restarting_keys(&self) -> &'static [&'static str] {
+        &["spread"]
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
@@ -175,7 +181,7 @@ fn view_model(trace: Rc<Trace<RaftWithLogs>>, facts: Rc<RunFacts>, history: Rc<C
     LiveViewModel {
         results,
         bands,
-        explain: explain_from_facts(facts, ops, move |result| {
+        explain: explain_from_facts(facts, Names::LETTERS, ops, move |result| {
             narration::success(result, &trace.operations[result.op], &history)
         }),
         ..LiveViewModel::new(vec![panel], Vec::new(), traces)

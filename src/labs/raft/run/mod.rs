@@ -1,6 +1,8 @@
 //! Runs and checks a Raft configuration, and computes its election statistics.
 
+pub mod breakage;
 pub mod challenge;
+pub mod elections;
 pub mod finite;
 mod goals;
 pub mod history;

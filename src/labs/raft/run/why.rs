@@ -4,10 +4,12 @@ use std::rc::Rc;
 
 use faultline_model::explain::{Fact, RunFacts, Shortfall};
 
-use crate::lab_kit::live::live_facts;
+use super::elections;
+use super::history::ClusterHistory;
+use crate::lab_kit::live::{LiveViewModel, live_facts};
 use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::live_params::phases;
-use crate::lab_kit::why::{Case, Explained, Remedy};
+use crate::lab_kit::why::{Case, Explained, Milestone, Remedy};
 use crate::labs::raft::settings::{RULES, RaftConfig};
 
 const PRE_VOTE: &str = "With [pre-vote](term:pre-vote), a server raises its term only if a majority would vote for it. \
@@ -20,6 +22,10 @@ impl Explained for RaftConfig {
     fn facts(&self) -> Vec<Rc<RunFacts>> {
         live_facts(self)
             .unwrap_or_else(|| vec![Rc::new(RunFacts::from_scenario(&self.protocol_with_logs(), &self.setup()))])
+    }
+
+    fn milestones(model: &LiveViewModel) -> Vec<Milestone> {
+        ClusterHistory::of(model).map(elections::milestones).unwrap_or_default()
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
@@ -45,8 +51,8 @@ impl Explained for RaftConfig {
 
     fn theorem(&self, case: &Case) -> Option<String> {
         // Logs that were given need not be ones that Raft can reach.
-        let applies =
-            RULES.iter().all(|key| self.is_always_on(key)) && self.logs.is_none() && !case.anomaly.kind.is_failure();
+        let starts_empty = self.logs.as_ref().is_none_or(|logs| logs.highest_term() == 0);
+        let applies = RULES.iter().all(|key| self.is_always_on(key)) && starts_empty && !case.anomaly.kind.is_failure();
         applies.then(|| "With every rule on, each new leader has every committed entry.".to_owned())
     }
 
@@ -58,10 +64,13 @@ impl Explained for RaftConfig {
             Fact::Failed { shortfall: Shortfall::TooFewReplies, .. } => {
                 Some("A leader answers only after a majority has stored the entry.")
             }
-            Fact::Failed { .. } if RULES.iter().all(|key| self.is_always_on(key)) => {
-                Some("Raft serves a request only through a running leader. Waiting for one loses no committed write.")
+            Fact::Failed { .. } if RULES.iter().all(|key| self.is_always_on(key)) => Some(
+                "Raft serves a request only through a running leader. Until an election finds a new one, \
+                     requests fail, but no committed write is lost.",
+            ),
+            Fact::Failed { .. } => {
+                Some("Raft serves a request only through a running leader, and an election takes time.")
             }
-            Fact::Failed { .. } => Some("Raft serves a request only through a running leader."),
             _ => RULES.iter().any(|key| !self.is_always_on(key)).then_some(ALL_RULES),
         }
     }

@@ -13,6 +13,7 @@ use yew::prelude::*;
 use self::trials::TrialsPanel;
 use super::run::challenge::measures;
 use super::settings::RaftConfig;
+use super::view::play::has_play_controls;
 use super::{run, strings};
 use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
 use crate::lab_kit::controls::fields;
@@ -73,7 +74,8 @@ pub fn render_tabs(page: &RaftPage) -> Html {
 /// Renders the settings for timers and the network.
 fn settings(page: &RaftPage) -> Html {
     let session = &page.session;
-    let elections = fields(session, "", &["wait", "spread", "beat"]);
+    let has_slider = page.live().is_some() && has_play_controls(session);
+    let elections = fields(session, "", if has_slider { &["wait", "beat"] } else { &["wait", "spread", "beat"] });
     html! {
         <div class="panels">
             { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::split_vote_hint(page.config()))]) }

@@ -1,22 +1,20 @@
 //! The controls beside the Raft picture: the safety rules, or the log editor while it is open.
 
-use faultline_model::protocols::raft::InitialLogs;
 use yew::prelude::*;
 
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::basic_fields;
-use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
-use crate::labs::raft::settings::{EXAMPLES, RULES, RaftConfig};
+use crate::labs::raft::settings::{RULES, RaftConfig};
 use crate::labs::raft::strings;
 use crate::ui::text_field::InputValue;
-use crate::ui::widgets::{button, placeholder, select};
+use crate::ui::widgets::{placeholder, select};
 
 /// [`RULES`], as the keys of one control.
-const RULE_KEYS: &str = "majority newest own first match log vote";
+pub const RULE_KEYS: &str = "majority newest own first match log vote";
 
-/// Returns the controls. While the logs are set up, [`super::log_editor::controls`] fills in the editor.
+/// Returns the controls. While the logs are set up, [`super::play::controls`] fills in the editor.
 pub fn controls(session: &Session<RaftConfig>) -> Controls {
     let mut controls = Controls::default();
     if session.config.is_setting_up() {
@@ -34,18 +32,20 @@ pub fn controls(session: &Session<RaftConfig>) -> Controls {
     if !RULES.iter().any(|key| session.is_brought(key)) {
         controls = controls.with(RULE_KEYS, rule_list(session));
     }
-    if *session.mode() == Mode::Play {
-        let session = session.clone();
-        controls = controls.with("logs", button(strings::SET_UP, Callback::from(move |_| open_editor(&session))));
-    }
     controls
 }
 
+/// Returns the keys of the rules that are switched off.
+pub fn rules_off(config: &RaftConfig) -> Vec<&'static str> {
+    let is_off =
+        |key: &&str| RaftConfig::SETTINGS.iter().any(|row| row.key == *key && row.value.write(config) == "off");
+    RULES.iter().copied().filter(is_off).collect()
+}
+
 /// Renders the list that switches one rule off and all others on.
-fn rule_list(session: &Session<RaftConfig>) -> Html {
+pub fn rule_list(session: &Session<RaftConfig>) -> Html {
     let rows = RULES.iter().filter_map(|key| RaftConfig::SETTINGS.iter().find(|row| row.key == *key));
-    let off: Vec<&str> =
-        rows.clone().filter(|row| row.value.write(&session.config) == "off").map(|row| row.key).collect();
+    let off = rules_off(&session.config);
     let selected = off.join(" ");
     let mut options = vec![(String::new(), "None".to_owned())];
     options.extend(rows.map(|row| (row.key.to_owned(), row.label.to_owned())));
@@ -63,12 +63,4 @@ fn rule_list(session: &Session<RaftConfig>) -> Html {
         }
     });
     html! { <div {class} data-setting={RULE_KEYS}>{ select("Rule to switch off", options, &selected, on_select) }</div> }
-}
-
-/// Opens the editor with the logs from which the run started, or with the first example.
-fn open_editor(session: &Session<RaftConfig>) {
-    let given = session.config.logs.clone().filter(|logs: &InitialLogs| logs.highest_term() > 0);
-    let mut config = RaftConfig { rules: session.config.rules, ..RaftConfig::default() };
-    config.set_logs(given.or_else(|| EXAMPLES[0].0.parse().ok()));
-    session.edit(config);
 }

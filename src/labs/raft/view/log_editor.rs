@@ -7,7 +7,6 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::room::CANVAS_ID;
 use crate::lab_kit::page_state::session::Session;
@@ -42,16 +41,7 @@ struct Editor {
     draft: UseStateHandle<Option<(u8, String)>>,
 }
 
-/// Returns the lab's controls, with the editor in their place while it is open.
-pub fn controls(session: &Session<RaftConfig>) -> Controls {
-    let mut controls = super::controls::controls(session);
-    if session.config.is_setting_up() {
-        controls.editor = Some(render(session));
-    }
-    controls
-}
-
-fn render(session: &Session<RaftConfig>) -> Html {
+pub fn render(session: &Session<RaftConfig>) -> Html {
     html! { <>{ for session.config.logs.clone().map(|logs| html! { <LogEditor session={session.clone()} {logs} /> }) }</> }
 }
 

@@ -2,6 +2,7 @@
 
 mod controls;
 mod log_editor;
+pub mod play;
 
 use super::run::finite;
 use super::settings::RaftConfig;
@@ -15,7 +16,7 @@ pub static PAGE: ClusterSpec<RaftConfig> =
 
 lazy_rest! {
     static REST: ClusterRest<RaftConfig> = raft_rest(ClusterRest {
-        controls: log_editor::controls,
+        controls: play::controls,
         finite: finite::finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,

@@ -114,7 +114,7 @@ fn a_bad_result_is_blamed_on_its_own_cause() {
     check(
         "multi_leader",
         repaired,
-        &["A missed the 12, because the network was partitioned", "Cleo’s 18 is lost"],
+        &["Oslo missed the 12, because the network was partitioned", "Cleo’s 18 is lost"],
         &["missed the 18"],
     );
     let query = "live=on&workload=value&do=0 crash r0;90 restart r0;90 partition r0 > c0";

@@ -119,7 +119,7 @@ fn leaders_logs_and_beliefs_are_described() {
         &["Every safety rule is on. A is the leader in term 1.", "C is down.", "from term 1, with commit index"],
     );
     let text = page::<multi_leader::Spec>("do=0 write c0 r0 x=1;1 partition r0 | r2&at=500ms").description();
-    assert_has(&text, &["Leader A in Oslo holds 1 for key x (timestamp", "The link between Oslo and Rome is cut."]);
+    assert_has(&text, &["The leader in Oslo holds 1 for key x (timestamp", "The link between Oslo and Rome is cut."]);
     let text = page::<membership::Spec>("do=100 crash r3&at=200ms").description();
     assert_has(&text, &["servers watch each other. D has crashed. It is thought alive by A, B, C, E"]);
 }

@@ -91,7 +91,7 @@ fn presses_reach_the_goals_about_the_cart() {
 
 #[test]
 fn a_change_to_siblings_resolves_them_for_good() {
-    let conflicted = pressed(&set(&open("mode=play"), "conflicts", "siblings"), &CONFLICT);
+    let conflicted = set(&open("mode=play"), "conflicts", "siblings");
     let healed = pressed(&conflicted, &[Repair(LINK)]);
     assert!(Page::new(&healed).has_class("siblings"));
     let changed = pressed(&healed, &[Toggle(ROME, "bread")]);

@@ -11,7 +11,7 @@ use crate::labs::multi_leader::settings::MultiConfig;
 use crate::labs::multi_leader::strings;
 use crate::labs::multi_leader::strings::{city, person};
 use crate::ui::format::join_words;
-use crate::viz::cluster::actions::{UserActionKind, describe_action};
+use crate::viz::cluster::actions::{UserActionKind, describe_action_among};
 use crate::viz::cluster::instant::Instant;
 use crate::viz::names::Names;
 use crate::viz::wording::Wording;
@@ -92,6 +92,10 @@ fn latest_write_if_replicated(record: &RunRecord, at: Tick) -> Option<(Tick, Sub
     Some((time, Subject::Replicated(write)))
 }
 
+fn server_names(record: &RunRecord) -> &'static [&'static str] {
+    strings::REPLICA_NAMES[usize::from(record.protocol().followers)]
+}
+
 fn city_of(record: &RunRecord, request: &Operation) -> &'static str {
     city(record.protocol().site_of(request.replica))
 }
@@ -106,13 +110,13 @@ fn fault(record: &RunRecord, action: &Action, at: Tick) -> String {
         Action::Heal(_) if !record.undelivered(at).is_empty() => {
             "The link works again, so the leaders resend what was not delivered.".to_owned()
         }
-        other => describe_action(other),
+        other => describe_action_among(server_names(record), other),
     }
 }
 
 fn answer(record: &RunRecord, request: &Operation, at: Tick) -> String {
     if let Some(anomaly) = record.facts.anomaly_of(request.id, at) {
-        return Wording { facts: &record.facts, names: Names::LETTERS, is_live: false }.statement(anomaly);
+        return Wording { facts: &record.facts, names: Names(server_names(record)), is_live: false }.statement(anomaly);
     }
     let client = person(request.client);
     let city = city_of(record, request);

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::CityScene;
 use super::layout::{Area, Seat, Site, area};
-use super::values::{GOODS, good, n_letters, placed, wrapped};
+use super::values::{n_letters, wrapped};
 use crate::lab_kit::editing::presses::PressTarget;
 use crate::labs::multi_leader::run::record::{Stored, items};
 use crate::labs::multi_leader::settings::presses::{CART, CartPress};
@@ -17,6 +17,7 @@ use crate::ui::format::join_words;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::cluster::actions::is_link_down;
 use crate::viz::cluster::view_model::{self, Participant, Speech};
+use crate::viz::goods::{GOODS, good, placed};
 use crate::viz::shapes::{SMALL, Tone, pressable, rect, rounded_rect, text};
 
 /// The clients of a live run in each data centre. Ben reads from both leaders in turn.

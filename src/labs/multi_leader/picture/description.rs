@@ -9,7 +9,6 @@ use crate::ui::format::join_words;
 use crate::viz::cluster::instant::UNKNOWN;
 use crate::viz::cluster::view_model::Participant;
 use crate::viz::description::holding;
-use crate::viz::names::Names;
 
 impl CityScene<'_> {
     pub fn description(&self) -> String {
@@ -42,7 +41,7 @@ impl CityScene<'_> {
         let [predicate, _] = holding(&values, state.is_down);
         let is_lit = self.spotlight.is_some_and(|spotlight| spotlight.lights(Participant::Server(leader)));
         let highlight = if is_lit { " It is highlighted." } else { "" };
-        format!("Leader {} in {} {predicate}.{highlight}", Names::LETTERS.server(leader), city(site))
+        format!("The leader in {} {predicate}.{highlight}", city(site))
     }
 
     fn describe_client(&self, client: u8, site: u8) -> Option<String> {

@@ -33,7 +33,7 @@ pub fn leader(scene: &CityScene, site: u8, frame: Area) -> Html {
         <g>
             <g class={scene.dimming(Participant::Server(replica))} aria-hidden="true">
                 <g class={classes!("server", is_down.then_some("down"))}>{ server_box(frame.centre(), frame.size()) }</g>
-                { name(site, replica, header) }
+                { name(site, header) }
                 <g class={classes!("stored", is_down.then_some("faded"))}>{ holdings(scene, site, body) }</g>
             </g>
             <g>{ for menu_button(scene, site, header) }</g>
@@ -43,13 +43,12 @@ pub fn leader(scene: &CityScene, site: u8, frame: Area) -> Html {
     }
 }
 
-fn name(site: u8, replica: u8, header: Area) -> Html {
+fn name(site: u8, header: Area) -> Html {
     let baseline = header.y + 18;
-    let role = format!("leader {}", Names::LETTERS.server(replica));
     html! {
         <>
             { text("start", [header.x + 7, baseline], 16, city(site)) }
-            <g class={Tone::Ghost.class()}>{ text("start toned", [header.x + 53, baseline], SMALL, role) }</g>
+            <g class={Tone::Ghost.class()}>{ text("start toned", [header.x + 53, baseline], SMALL, "leader") }</g>
         </>
     }
 }

@@ -31,7 +31,12 @@ pub fn finite_run(config: &MultiConfig, _: bool) -> FiniteRun {
     let record = Rc::new(RunRecord::from_scenario(config));
     let system = system(config, &record);
     let timeline = PacedTimeline::new(config, &record, vec![system.index.clone()]);
-    let panel = Panel { facts: Some(record.facts.clone()), lab_data: LabData::new(record.clone()), ..Panel::default() };
+    let panel = Panel {
+        server_names: config.server_names(),
+        facts: Some(record.facts.clone()),
+        lab_data: LabData::new(record.clone()),
+        ..Panel::default()
+    };
     let model = LiveViewModel::new(vec![panel], Vec::new(), Vec::new());
     let config = config.clone();
     let caption = Rc::new(move |instant: &Instant| captions::caption(&config, &record, instant));
@@ -41,7 +46,8 @@ pub fn finite_run(config: &MultiConfig, _: bool) -> FiniteRun {
 /// Runs the scenario for the tabs.
 fn system(config: &MultiConfig, record: &RunRecord) -> System {
     let experiment = Experiment::simulate(&config.protocol(), &config.setup(), config.n_replicas());
-    let experiment = experiment.with_merging(config.conflicts == Conflicts::Merge);
+    let experiment =
+        experiment.with_merging(config.conflicts == Conflicts::Merge).with_server_names(config.server_names());
     let config = config.clone();
     let values_at = Rc::new(move |at| MultiLeaderRun::stored_values_at(&config, at));
     System::new(crate::labs::multi_leader::LAB.title, experiment, MULTI_LEADER, values_at)

@@ -11,7 +11,7 @@ use faultline_model::history::Value;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader};
-use faultline_model::scenario::{Action, ms};
+use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 use faultline_model::world::Setup;
@@ -19,12 +19,14 @@ use faultline_model::world::Setup;
 use super::record::{Recorder, RunRecord};
 use crate::lab_kit::live::{
     ClientHistory, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MessageGlyph, Panel, READ_WRITE_GUARANTEES,
-    REFUSED, ServerView, Simulate, TimeSeries, UserActionKind, ValueCard, ValueStyle, client_history,
-    explain_from_facts, message_hops, streak, trace_fingerprint, with_clients,
+    REFUSED, ServerView, Simulate, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops,
+    trace_fingerprint, with_clients,
 };
 use crate::labs::multi_leader::settings::MultiConfig;
+use crate::labs::multi_leader::strings::REPLICA_NAMES;
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::view_model::{AnyTrace, LabData};
+use crate::viz::names::Names;
 
 /// One-way latency between a client and a replica.
 const CLIENT_LATENCY: Tick = Tick::from_millis(5);
@@ -36,23 +38,7 @@ const CLEO: u8 = 2;
 const MERGE_NOTE: &str = "Carts and counters would merge. Overwrites of a number cannot, so both stay as siblings.";
 
 impl LiveRun for MultiConfig {
-    const COUNTERS: &'static [Counter] = &[
-        ("lost_writes_without_faults", |attempt| {
-            let is_fault_free = attempt.actions.iter().all(|action| matches!(action.kind, UserActionKind::Set(..)));
-            u32::from(is_fault_free && attempt.has_lost_write(attempt.since))
-        }),
-        ("conflicts_without_loss", |attempt| {
-            let results = attempt.results().filter(|result| result.is_read || result.lost_at.is_some());
-            streak(results.map(|result| result.lost_at.is_none() && result.values[1].is_some()))
-        }),
-        ("lost_writes_with_skew", |attempt| {
-            let has_skew = attempt.actions.iter().any(|action| match action.kind {
-                UserActionKind::Step(Action::Skew(_, by)) => by != 0 && action.at >= attempt.since,
-                _ => false,
-            });
-            u32::from(has_skew && attempt.has_lost_write(attempt.since))
-        }),
-    ];
+    const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
@@ -112,11 +98,11 @@ impl LiveWords for MultiConfig {
             Latency::Constant(latency) if self.gap < latency => {
                 format!("Replication needs at least {} ms, so the writes are concurrent.", ms(latency))
             }
-            Latency::Constant(_) => "While the link works, Ana’s write reaches B before Cleo writes.".to_owned(),
-            _ => "The writes are concurrent if Cleo’s reaches B before Ana’s.".to_owned(),
+            Latency::Constant(_) => "While the link works, Ana’s write reaches Rome before Cleo writes.".to_owned(),
+            _ => "The writes are concurrent if Cleo’s reaches Rome before Ana’s.".to_owned(),
         };
         let then = match self.conflicts {
-            Conflicts::LastWriteWins if self.gap == Tick::ZERO => "The later timestamp wins, and B wins a tie.",
+            Conflicts::LastWriteWins if self.gap == Tick::ZERO => "The later timestamp wins, and Rome wins a tie.",
             Conflicts::LastWriteWins => "In a conflict, the later timestamp wins.",
             Conflicts::Siblings => "A conflict leaves siblings until a writer has read both.",
             Conflicts::Merge => "Two overwrites cannot be merged, so both are kept.",
@@ -180,8 +166,18 @@ fn view_model(
     let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 3, row, REFUSED);
 
     let lab_data = LabData::new(Rc::new(record));
-    let panel = Panel { hops, servers, requests, speech, facts: Some(facts.clone()), lab_data, ..Panel::default() };
-    let explain = explain_from_facts(facts, ops, |_| None);
+    let server_names = REPLICA_NAMES[0];
+    let panel = Panel {
+        server_names,
+        hops,
+        servers,
+        requests,
+        speech,
+        facts: Some(facts.clone()),
+        lab_data,
+        ..Panel::default()
+    };
+    let explain = explain_from_facts(facts, Names(server_names), ops, |_| None);
     LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
 }
 

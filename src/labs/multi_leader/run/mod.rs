@@ -4,7 +4,9 @@
 pub mod challenge;
 pub mod comparison;
 pub mod finite;
+mod goals;
 mod live;
+pub mod prices;
 pub mod record;
 mod why;
 

@@ -12,7 +12,6 @@ use crate::lab_kit::live::live_facts;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts};
 use crate::labs::multi_leader::settings::MultiConfig;
-use crate::labs::multi_leader::strings::REPLICA_NAMES;
 use crate::viz::names::Names;
 
 const ONE_AT_A_TIME: &str = "Two writes conflict only if the second is made before the first has reached its leader.";
@@ -22,8 +21,7 @@ const DIRECT: &str = "If every leader sends to every other, no write waits for a
 
 impl Explained for MultiConfig {
     fn names_in_picture(&self) -> Names {
-        let n_followers = if self.is_live() { 0 } else { self.followers };
-        Names(REPLICA_NAMES[usize::from(n_followers)])
+        Names(self.server_names())
     }
 
     fn facts(&self) -> Vec<Rc<RunFacts>> {

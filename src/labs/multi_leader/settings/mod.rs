@@ -180,6 +180,12 @@ impl MultiConfig {
         site * (1 + self.followers)
     }
 
+    /// Returns the servers' names on the page. A live run has no followers.
+    pub fn server_names(&self) -> &'static [&'static str] {
+        let n_followers = if self.scenario.live.until.is_some() { 0 } else { self.followers };
+        strings::REPLICA_NAMES[usize::from(n_followers)]
+    }
+
     /// Returns whether this is a finite scenario about the shopping cart.
     pub fn has_cart(&self) -> bool {
         self.workload == Workload::Cart && self.scenario.live.until.is_none()

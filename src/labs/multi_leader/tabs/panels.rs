@@ -17,7 +17,7 @@ use crate::viz::names::Names;
 
 /// Renders the conflicting writes with their version vectors, and the writes that were lost.
 pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
-    let names = Names::of(&*run.stats.experiment.recording);
+    let names = Names(config.server_names());
     let mut children = vec![conflict_list(run, names)];
     if config.conflicts == Conflicts::LastWriteWins {
         children.push(html! { <h3>{ strings::LOST }</h3> });

@@ -41,9 +41,9 @@ fn resolution(conflicts: Conflicts) -> &'static str {
 
 fn crossing_writes() -> Sequence {
     Sequence {
-        description: "Ana writes to A. Before that write reaches B, Cleo writes to B, and the two copies cross."
+        description: "Ana writes in Oslo. Before that write reaches Rome, Ben writes there, and the two copies cross."
             .to_owned(),
-        lanes: ["Ana", "Leader A", "Leader B", "Cleo"].map(str::to_owned).into(),
+        lanes: ["Ana", "Oslo", "Rome", "Ben"].map(str::to_owned).into(),
         messages: vec![
             Sent::new((0, 2), (1, 14), "write"),
             Sent::new((1, 14), (2, 70), ""),
@@ -51,7 +51,7 @@ fn crossing_writes() -> Sequence {
             Sent::new((2, 38), (1, 94), "copies cross"),
         ],
         interval: [14, 70],
-        interval_label: "A write to B is concurrent",
+        interval_label: "A write in Rome is concurrent",
         interval_tone: Tone::Glow,
     }
 }

@@ -1,6 +1,7 @@
 //! The parts of the multi-leader lab's page.
 
 pub mod controls;
+mod play;
 
 use self::controls::main_controls;
 use super::run::finite::finite_run;
@@ -15,7 +16,7 @@ pub static PAGE: ClusterSpec<MultiConfig> =
 
 lazy_rest! {
     static REST: ClusterRest<MultiConfig> = multi_leader_rest(ClusterRest {
-        controls: main_controls,
+        controls: play::controls,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,

@@ -22,8 +22,6 @@ pub const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow 
 pub const MORE_FAULTS: &str = "More faults";
 pub const CUT_OFF: &str = "Cut A off";
 pub const HEAL: &str = "Heal the partition";
-pub const CASE: &str = "Case to run";
-pub const OWN_STEPS: &str = "These requests and faults";
 
 pub const FORK_HINT: &str = "Each of the three data centres has one server and one client. What you do happens at the time shown, in all three systems. Later faults are removed. Later requests still run.";
 pub const WRITE_X: &str = "Write x";

@@ -205,3 +205,16 @@ fn the_caption_says_that_a_failed_write_can_stay_stored() {
     assert!(said("1 crash r2;10 write c0 r0 x=1").contains("yet the data was stored"));
     assert!(!said("1 crash r0;1 crash r1;1 crash r2;10 write c0 r0 x=1").contains("stored"));
 }
+
+#[test]
+fn the_caption_says_why_a_crash_has_kept_both_items() {
+    let comparison = Comparison::new(&with_server(&config("acks=0&run=both"), 1, false), Tick::ZERO);
+    let said = caption(&last_frame(&comparison));
+    assert!(said.contains("Ben went to C instead, and that write follows Ana’s"), "{said}");
+}
+
+#[test]
+fn a_finished_lane_draws_the_request_that_failed_or_else_the_latest() {
+    let comparison = comparison("acks=0&run=crash");
+    assert_eq!(last_frame(&comparison).lanes.map(|lane| lane.followed.map(|op| op.0)), [Some(0), Some(1), Some(1)]);
+}

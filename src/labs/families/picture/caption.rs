@@ -1,5 +1,7 @@
 //! The sentence under the picture: the most important things that the frame shows.
 
+use faultline_model::protocols::versions::Conflicts;
+
 use super::view_model::{Client, ComparisonFrame, LaneFrame, Role, Status, written};
 use super::words::{client_name, server_name, verb};
 use crate::labs::families::run::Family;
@@ -13,8 +15,8 @@ const IDLE: &str = "Each design has one server in each of three data centres.";
 const N_FINDINGS: usize = 2;
 
 /// What can be said about a lane, most important first. Each gives a clause if it applies.
-const FINDINGS: [fn(&LaneFrame) -> Option<String>; 8] =
-    [lost_write, split_brain, stale_read, conflict, failure, failover, ordering, waiting];
+const FINDINGS: [fn(&LaneFrame) -> Option<String>; 9] =
+    [lost_write, split_brain, stale_read, conflict, failure, failover, detour, ordering, waiting];
 
 /// Describes a frame. It may link glossary terms.
 pub fn caption(frame: &ComparisonFrame) -> String {
@@ -120,6 +122,22 @@ fn failover(lane: &LaneFrame) -> Option<String> {
     let Some(leader) = server_with(lane, Role::Leader) else { return Some("there is no current leader".to_owned()) };
     let is_elected = lane.servers[usize::from(leader)].term > Some(1);
     is_elected.then(|| format!("after a [failover](term:failover), {} leads", server_name(leader)))
+}
+
+/// Explains why last write wins has lost nothing: a client turned to a server that had the other client's item.
+fn detour(lane: &LaneFrame) -> Option<String> {
+    if lane.family == Family::SingleLeader || lane.conflicts != Conflicts::LastWriteWins {
+        return None;
+    }
+    let requests = || lane.clients.iter().flatten().map(Client::operation);
+    let later = requests().find(|it| Some(it.id) == lane.last_write && it.replica != it.client % 3)?;
+    let server = lane.servers.iter().find(|server| server.role != Role::Down)?;
+    let is_kept = |write| server.items.iter().any(|item| item.write == write && !item.is_discarded);
+    let earlier = requests().find(|it| it.id != later.id && it.key == later.key && is_kept(it.id))?;
+
+    let [who, other] = [later.client, earlier.client].map(client_name);
+    let server = server_name(later.replica);
+    Some(format!("{who} went to {server} instead, and that write follows {other}’s, so nothing conflicts"))
 }
 
 fn ordering(lane: &LaneFrame) -> Option<String> {

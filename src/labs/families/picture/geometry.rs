@@ -7,6 +7,8 @@ pub const HEAD: i32 = 20;
 pub const LANE_HEIGHT: i32 = 93;
 /// The height of the wide lanes with their headings and their legend.
 pub const HEIGHT: i32 = 320;
+/// The width of the scorecard, which stands before the lanes.
+pub const SCORECARD_WIDTH: i32 = 204;
 pub const SERVER_HEIGHT: i32 = 40;
 /// The servers from left to right. C is in the middle, so that Ana and Ben are at the two ends.
 pub const COLUMNS: [u8; 3] = [0, 2, 1];

@@ -8,8 +8,9 @@ use super::words;
 use crate::labs::families::strings::family;
 use crate::ui::icon;
 use crate::viz::avatar::{Expression, avatar};
+use crate::viz::goods::{good, placed};
 use crate::viz::shapes::{
-    SMALL, Tone, arrow, chip, curve_path, disc, rect, rounded_rect, server_box_with_overshoot, stroke, text,
+    self, SMALL, Tone, arrow, chip, curve_path, disc, rect, rounded_rect, server_box_with_overshoot, stroke, text,
     toned_glyph,
 };
 
@@ -18,6 +19,9 @@ const BAR_WIDTH: i32 = 46;
 const BAR_HOPS: u64 = 6;
 /// The space between two items of a server.
 const ITEM_GAP: i32 = 2;
+/// The size of the milk and the eggs, and their distance from the middle of a server.
+const GOOD_PERCENT: i32 = 68;
+const GOOD_OFFSET: i32 = 15;
 
 /// A lane with its place in the picture.
 pub struct LaneView<'a> {
@@ -69,6 +73,11 @@ impl LaneView<'_> {
         let side = if view.client % 3 == 1 { 1 } else { -1 };
         let lost_x = view.is_lost.then(|| self.geometry.gap_x(self.obstacle(view)));
         let curve = self.geometry.arch([view.from, view.to], middle(self.index), side, lost_x);
+        let dot = view.dot.map(|dot| disc(along(curve, dot), 4, Tone::Pen));
+        if self.lane().followed != Some(view.request) {
+            return html! { <g class="faded">{ for dot }</g> };
+        }
+
         let class = if view.is_awaited { "thick" } else { "thin dashed" };
         let line = match (view.has_ended, view.is_lost) {
             (false, _) => html! { <g class="faded">{ stroke(class, curve_path(curve), Tone::Pen) }</g> },
@@ -80,7 +89,7 @@ impl LaneView<'_> {
             <g>
                 { line }
                 { for view.has_reply.then(|| arrow("", [along(curve, 90), along(curve, 90), back, back], Tone::Pen)) }
-                { for view.dot.map(|dot| disc(along(curve, dot), 4, Tone::Pen)) }
+                { for dot }
             </g>
         }
     }
@@ -172,6 +181,10 @@ struct CartChip {
 
 /// Draws a server's items in a row. Those that do not fit are counted, oldest first.
 fn cart(items: &[Item], [x, y]: [i32; 2], room: i32) -> Html {
+    if items.iter().all(|item| ["milk", "eggs"].contains(&item.label.as_str())) {
+        return items.iter().map(|item| cart_good(item, [x, y])).collect();
+    }
+
     let chips = (0..items.len())
         .map(|n_hidden| cart_chips(items, n_hidden, room))
         .find(|chips| row_width(chips) - ITEM_GAP <= room)
@@ -193,6 +206,17 @@ fn cart(items: &[Item], [x, y]: [i32; 2], room: i32) -> Html {
         draw_chip(chip, [centre, y])
     });
     drawn.collect()
+}
+
+/// Draws the milk on Ana's side of a server, or the eggs on Ben's.
+fn cart_good(item: &Item, [x, y]: [i32; 2]) -> Html {
+    let side = if item.label == "milk" { -1 } else { 1 };
+    let at = [x + side * GOOD_OFFSET, y];
+    let drawn = placed(at, GOOD_PERCENT, good(&item.label));
+    if !item.is_discarded {
+        return html! { <g>{ drawn }</g> };
+    }
+    html! { <g><g class="faded">{ drawn }</g>{ shapes::cross("thick", at, 8, Tone::Bad) }</g> }
 }
 
 /// Returns the chips of a row in which the `n_hidden` oldest items are only counted.

@@ -1,13 +1,14 @@
-//! Draws the scorecard: a column for each case, and a row for each design.
+//! The scorecard: a column for each case, and a row for each design. It is drawn beside the lanes, or else is a table.
 
 use yew::prelude::*;
 
-use super::geometry::{Geometry, HEIGHT, middle};
+use super::geometry::{HEIGHT, SCORECARD_WIDTH, middle};
 use super::words;
 use crate::labs::families::run::FAMILIES;
 use crate::labs::families::run::score::{Grade, Score};
 use crate::labs::families::settings::cases::{CASES, Case};
 use crate::labs::families::strings::family;
+use crate::ui::widgets::dynamic_text;
 use crate::viz::shapes::{SMALL, Tone, chip, pressable, stroke, text};
 
 const COLUMN_WIDTH: i32 = 46;
@@ -24,7 +25,7 @@ pub struct Scorecard {
 }
 
 impl Scorecard {
-    pub fn view(&self, geometry: Geometry) -> Html {
+    pub fn view(&self) -> Html {
         let hint = match (&self.on_run, self.current) {
             (None, _) => "",
             (_, None) => "Other runs: press one to play it",
@@ -32,8 +33,8 @@ impl Scorecard {
         };
         html! {
             <g class="scorecard">
-                { stroke("thin", format!("M{} 0V{HEIGHT}", geometry.width), Tone::Plain) }
-                { text("soft", [586, 315], SMALL, hint) }
+                { stroke("thin", format!("M{SCORECARD_WIDTH} 0V{HEIGHT}"), Tone::Plain) }
+                { text("soft", [SCORECARD_WIDTH / 2, 315], SMALL, hint) }
                 { for CASES.map(|case| self.column(case)) }
             </g>
         }
@@ -41,7 +42,7 @@ impl Scorecard {
 
     fn column(&self, case: Case) -> Html {
         let is_current = self.current == Some(case);
-        let x = 512 + case as i32 * 99 / 2;
+        let x = 28 + case as i32 * 99 / 2;
         let [left, top, width, height] = [x - COLUMN_WIDTH / 2, 3, COLUMN_WIDTH, 286].map(|n| n.to_string());
         let heading_tone = if is_current { Tone::Pen } else { Tone::Wash };
         let content = html! {
@@ -65,6 +66,38 @@ impl Scorecard {
             _ => Tone::Ghost,
         };
         chip([x, middle(row) + 2], [COLUMN_WIDTH, 58], tone, SMALL, &label.replace(' ', "\n"))
+    }
+
+    /// Renders the same as a table, for a picture that has no room for it. Without scores, it only chooses the case.
+    pub fn table(&self, has_scores: bool) -> Html {
+        let row = |(index, design)| {
+            html! { <tr><th scope="row">{ family(design) }</th>{ for CASES.map(|case| self.table_cell(case, index)) }</tr> }
+        };
+        html! {
+            <table class="score-table whole-row" aria-label="Scorecard">
+                <thead><tr><td></td>{ for CASES.map(|case| self.table_heading(case)) }</tr></thead>
+                <tbody hidden={!has_scores}>{ for FAMILIES.into_iter().enumerate().map(row) }</tbody>
+            </table>
+        }
+    }
+
+    fn table_heading(&self, case: Case) -> Html {
+        let name = words::case(case).replace('\n', " ");
+        let Some(on_run) = &self.on_run else { return html! { <th scope="col">{ name }</th> } };
+
+        let is_current = (self.current == Some(case)).to_string();
+        let onclick = on_run.reform(move |_| case);
+        html! { <th scope="col"><button type="button" aria-pressed={is_current} {onclick}>{ name }</button></th> }
+    }
+
+    fn table_cell(&self, case: Case, row: usize) -> Html {
+        let Some(scores) = &self.columns[case as usize] else { return html! { <td>{ "?" }</td> } };
+        let class = match scores[row].grade {
+            Grade::Good => "good",
+            Grade::Cost => "cost",
+            Grade::Harm => "harm",
+        };
+        html! { <td {class}>{ dynamic_text(scores[row].text.clone()) }</td> }
     }
 
     fn describe_column(&self, case: Case) -> String {

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::geometry::{COLUMNS, Geometry, HEIGHT, top};
+use super::geometry::{COLUMNS, Geometry, HEIGHT, SCORECARD_WIDTH, top};
 use super::lane_svg::LaneView;
 use super::scorecard::Scorecard;
 use super::view_model::ComparisonFrame;
@@ -41,23 +41,29 @@ impl Picture {
             Panel::None => Geometry::without_panel(self.is_narrow),
         };
         let lanes = [0, 1, 2].map(|index| LaneView { frame, geometry, index });
-        let (panel, can_run) = match &self.panel {
-            Panel::Scorecard(_) if self.is_narrow => (Html::default(), false),
-            Panel::ThirdClient if self.is_narrow => (lanes.iter().map(LaneView::third_client_line).collect(), false),
-            Panel::Scorecard(scorecard) => (scorecard.view(geometry), scorecard.on_run.is_some()),
-            Panel::ThirdClient => (third_client(&lanes), false),
-            Panel::None => (Html::default(), false),
+        let (scorecard, third_client) = match &self.panel {
+            Panel::Scorecard(scorecard) if !self.is_narrow => (Some(scorecard), Html::default()),
+            Panel::ThirdClient if self.is_narrow => (None, lanes.iter().map(LaneView::third_client_line).collect()),
+            Panel::ThirdClient => (None, third_client(&lanes)),
+            Panel::Scorecard(_) | Panel::None => (None, Html::default()),
         };
+
+        let lanes_left = if scorecard.is_some() { SCORECARD_WIDTH } else { 0 };
         let content = html! {
             <>
-                { for COLUMNS.map(|server| site(frame, geometry, server)) }
-                { for [0, 1].map(|server| rift(frame, geometry, server)) }
-                { for lanes.iter().map(LaneView::view) }
-                { for (!self.is_narrow).then(|| self.legend(geometry)) }
-                { panel }
-                <g>{ for COLUMNS.iter().filter_map(|server| self.site_button(frame, geometry, *server)) }</g>
+                <g>{ for scorecard.map(|scorecard| scorecard.view()) }</g>
+                <g transform={format!("translate({lanes_left} 0)")}>
+                    { for COLUMNS.map(|server| site(frame, geometry, server)) }
+                    { for [0, 1].map(|server| rift(frame, geometry, server)) }
+                    { for lanes.iter().map(LaneView::view) }
+                    { for (!self.is_narrow).then(|| self.legend(geometry)) }
+                    { third_client }
+                    <g>{ for COLUMNS.iter().filter_map(|server| self.site_button(frame, geometry, *server)) }</g>
+                </g>
             </>
         };
+
+        let can_run = scorecard.is_some_and(|scorecard| scorecard.on_run.is_some());
         picture(geometry.size, words::description(frame), can_run || self.on_toggle.is_some(), content)
     }
 
@@ -126,7 +132,9 @@ fn third_client(lanes: &[LaneView; 3]) -> Html {
     let Geometry { width, size, .. } = lanes[0].geometry;
     let client = |lane: &LaneView| {
         let border = stroke("thin", format!("M{width} {}H{}", top(lane.index), size[0]), Tone::Paper);
-        html! { <g>{ border }{ lane.client(2) }</g> }
+        // Before her first request, she would only distract.
+        let has_asked = lane.frame.lanes[lane.index as usize].clients[2].is_some();
+        html! { <g>{ border }{ for has_asked.then(|| lane.client(2)) }</g> }
     };
     html! {
         <g>

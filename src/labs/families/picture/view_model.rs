@@ -26,6 +26,11 @@ pub struct LaneFrame<'a> {
     /// By data centre: the request of a client there to which something happened last.
     pub clients: [Option<Client<'a>>; 3],
     pub arrows: Vec<ArrowFrame>,
+    /// The one request whose arrows are drawn. Of any other, only the messages in flight are.
+    pub followed: Option<OpId>,
+    /// The write that the first running server has stored last.
+    pub last_write: Option<OpId>,
+    pub conflicts: Conflicts,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -86,6 +91,7 @@ pub enum Status {
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct ArrowFrame {
+    pub request: OpId,
     pub client: u8,
     pub from: u8,
     pub to: u8,
@@ -140,16 +146,27 @@ impl<'a> LaneFrame<'a> {
         let mut arrows = Vec::new();
         for request in started {
             let is_shown = clients.iter().flatten().any(|client| std::ptr::eq(client.request, request));
-            let frames = request.arrows.iter().filter_map(|arrow| ArrowFrame::at(arrow, request.operation.client, at));
+            let frames = request.arrows.iter().filter_map(|arrow| ArrowFrame::at(arrow, &request.operation, at));
             arrows.extend(frames.filter(|arrow| is_shown || arrow.dot.is_some()));
         }
         let servers = [0, 1, 2].map(|server| Server::at(lane, server, at, &clients));
-        LaneFrame { family: lane.family, servers, clients, arrows }
+        let followed = followed(&clients, &arrows);
+
+        let running = (0..3).find(|server| !lane.faults_at(at).is_down(*server));
+        let last_write = running.and_then(|server| lane.stores.at(server, at).last()).map(|stored| stored.write);
+        LaneFrame { family: lane.family, servers, clients, arrows, followed, last_write, conflicts: lane.conflicts }
     }
 
     pub fn has_role(&self, role: Role) -> bool {
         self.servers.iter().any(|server| server.role == role)
     }
+}
+
+/// Chooses the latest request with a message in flight, or else the latest that has failed, or else the latest.
+fn followed(clients: &[Option<Client>; 3], arrows: &[ArrowFrame]) -> Option<OpId> {
+    let in_flight = arrows.iter().filter(|arrow| arrow.dot.is_some()).map(|arrow| arrow.request).max();
+    let at_rest = clients.iter().flatten().max_by_key(|client| (client.status.is_failure(), client.operation().id));
+    in_flight.or(at_rest.map(|client| client.operation().id))
 }
 
 /// Returns when something last happened to a request. Of simultaneous news, a loss comes last.
@@ -177,7 +194,7 @@ impl<'a> Client<'a> {
 }
 
 impl ArrowFrame {
-    fn at(arrow: &Arrow, client: u8, at: Tick) -> Option<ArrowFrame> {
+    fn at(arrow: &Arrow, request: &Operation, at: Tick) -> Option<ArrowFrame> {
         let sent = &arrow.trips[..arrow.trips.partition_point(|trip| trip.sent <= at)];
         let latest = sent.last()?;
         let share = |from: Tick, to: Tick| (at - from).0 * 1_000 / (to - from).0;
@@ -188,7 +205,8 @@ impl ArrowFrame {
         };
         let alike = || sent.iter().filter(|trip| trip.is_lost == latest.is_lost);
         Some(ArrowFrame {
-            client,
+            request: request.id,
+            client: request.client,
             from: arrow.from,
             to: arrow.to,
             is_awaited: alike().any(|trip| trip.is_awaited),

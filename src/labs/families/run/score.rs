@@ -15,11 +15,19 @@ pub struct Score {
     /// One or two short words.
     pub text: String,
     pub grade: Grade,
+    pub has_siblings: bool,
+    /// How long Ana waited for her answer.
+    pub ana_waited: Tick,
 }
 
+/// By case, and then by design.
+pub type Scores = [[Score; 3]; 4];
+
 impl Score {
-    fn new(grade: Grade, text: &str) -> Score {
-        Score { text: text.to_owned(), grade }
+    fn new(lane: &LaneFrame, case: Case) -> Score {
+        let (grade, text) = verdict(lane, case);
+        let ana_waited = lane.clients[0].map_or(Tick::ZERO, |ana| ana.waited);
+        Score { text, grade, has_siblings: lane.has_role(Role::Siblings), ana_waited }
     }
 }
 
@@ -36,42 +44,42 @@ pub enum Grade {
 pub fn scores(config: &FamiliesConfig, case: Case) -> [Score; 3] {
     let comparison = Comparison::new(&case.applied_to(config), Tick::ZERO);
     let is_asking = false;
-    ComparisonFrame::at(&comparison, comparison.end(), is_asking).lanes.each_ref().map(|lane| score(lane, case))
+    ComparisonFrame::at(&comparison, comparison.end(), is_asking).lanes.each_ref().map(|lane| Score::new(lane, case))
 }
 
 /// Names the worst thing that a design does in a case.
-fn score(lane: &LaneFrame, case: Case) -> Score {
+fn verdict(lane: &LaneFrame, case: Case) -> (Grade, String) {
     let clients_with = |is_meant: fn(&Client) -> bool| -> Vec<&Client> {
         lane.clients.iter().flatten().filter(|client| is_meant(client)).collect()
     };
 
     match clients_with(|client| client.status.is_anomaly())[..] {
         [] => {}
-        [one] => return Score::new(Grade::Harm, &format!("{} lost", written(one.operation()))),
-        _ => return Score::new(Grade::Harm, "both lost"),
+        [one] => return (Grade::Harm, format!("{} lost", written(one.operation()))),
+        _ => return (Grade::Harm, "both lost".to_owned()),
     }
     match clients_with(|client| client.status.is_failure())[..] {
         [] => {}
-        [one] => return Score::new(Grade::Cost, failure(one.status)),
-        _ => return Score::new(Grade::Cost, "both fail"),
+        [one] => return (Grade::Cost, failure(one.status).to_owned()),
+        _ => return (Grade::Cost, "both fail".to_owned()),
     }
     if lane.clients.iter().flatten().any(|client| client.status == Status::Waiting) {
-        return Score::new(Grade::Cost, "no end");
+        return (Grade::Cost, "no end".to_owned());
     }
 
     if lane.servers.iter().any(|server| server.items != lane.servers[0].items) {
-        return Score::new(Grade::Cost, "carts differ");
+        return (Grade::Cost, "carts differ".to_owned());
     }
     if lane.has_role(Role::Siblings) {
-        return Score::new(Grade::Cost, "two carts");
+        return (Grade::Cost, "two carts".to_owned());
     }
     if case != Case::NoFault {
-        return Score::new(Grade::Good, "both kept");
+        return (Grade::Good, "both kept".to_owned());
     }
 
     match clients_with(|client| client.waits_for_peer)[..] {
-        [] => Score::new(Grade::Good, "no wait"),
-        [one] => Score::new(Grade::Cost, &format!("{} waits", client_name(one.operation().client))),
-        _ => Score::new(Grade::Cost, "both wait"),
+        [] => (Grade::Good, "no wait".to_owned()),
+        [one] => (Grade::Cost, format!("{} waits", client_name(one.operation().client))),
+        _ => (Grade::Cost, "both wait".to_owned()),
     }
 }

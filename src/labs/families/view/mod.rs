@@ -1,6 +1,7 @@
 //! Page component of the lab: the three lanes with the scorecard, the story and controls beside them, and the tabs.
 
 pub mod actions;
+mod play;
 pub mod playback;
 
 use std::rc::Rc;
@@ -14,9 +15,8 @@ use super::picture::caption::{ASKING, caption};
 use super::picture::scorecard::Scorecard;
 use super::picture::svg::{Panel, Picture};
 use super::picture::view_model::ComparisonFrame;
-use super::picture::words;
 use super::run::comparison::Comparison;
-use super::run::score::scores;
+use super::run::score::{Scores, scores};
 use super::settings::FamiliesConfig;
 use super::settings::cases::{CASES, Case};
 use super::strings;
@@ -24,7 +24,7 @@ use super::tabs::{self, FamiliesTabProps};
 use crate::content::Exercise;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::frame::{PageSlots, caption_of};
-use crate::lab_kit::layout::use_layout;
+use crate::lab_kit::layout::{Tab, use_layout};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::page_state::{Mode, scene};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
@@ -33,7 +33,7 @@ use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::embed;
 use crate::ui::memo::memo;
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{button, select};
+use crate::ui::widgets::button;
 use crate::viz::fault_menu::{ControlsState, Selection};
 use crate::viz::playback::transport::finite_transport;
 use crate::viz::playback::{Playhead, animated};
@@ -43,6 +43,7 @@ struct FamiliesRest {
     tabs: fn(&FamiliesTabProps) -> Html,
     action_menu: fn(&FamiliesTabProps) -> Html,
     fingerprint: fn(&FamiliesConfig) -> String,
+    priced: fn(&Session<FamiliesConfig>, &Scores, Controls) -> Controls,
 }
 
 lazy_rest! {
@@ -50,6 +51,7 @@ lazy_rest! {
         tabs: tabs::render_tabs,
         action_menu: tabs::action_menu,
         fingerprint: super::fingerprint,
+        priced: play::with_trade_offs,
     });
 }
 
@@ -70,7 +72,8 @@ pub fn FamiliesLab() -> Html {
 
     let actions = Actions { session: session.clone(), playhead: playhead.clone() };
     let current = session_at_playhead(&actions);
-    let scorecard = use_scorecard(&current, &actions);
+    let scores = use_scores(&current.config);
+    let scorecard = use_scorecard(&current, &actions, &scores);
     let props = FamiliesTabProps {
         config: session.config.clone(),
         session: current.clone(),
@@ -82,7 +85,9 @@ pub fn FamiliesLab() -> Html {
 
     let can_act = can_change_steps(&session) && !embed::hides("act");
     let has_scorecard = !comparison.has_third_client();
-    let case_list = case_list(&scorecard);
+    let is_scorecard_drawn = has_scorecard && !layout.viewport.is_narrow;
+    // A goal needs the room for its checklist.
+    let table = (!is_scorecard_drawn).then(|| scorecard.table(!layout.mode.is_challenges()));
     let picture = Picture {
         is_narrow: layout.viewport.is_narrow,
         panel: if has_scorecard { Panel::Scorecard(Box::new(scorecard)) } else { Panel::ThirdClient },
@@ -90,6 +95,12 @@ pub fn FamiliesLab() -> Html {
         on_toggle: can_act.then(|| actions.handler(Actions::toggle_server)),
     };
     let fault_button = can_act.then(|| fault_button(&comparison, &actions, &props.selection));
+
+    let priced = if layout.mode == Mode::Play { rest.require().map(|rest| rest.priced) } else { None };
+    let choices = |controls: Controls| match priced {
+        Some(priced) => priced(&current, &scores, controls),
+        None => controls.basic_fields(&current, &["conflicts", "acks"]),
+    };
 
     let known_fingerprint = || (*fingerprint).clone().unwrap_or_default();
     let page = PageSlots {
@@ -101,7 +112,7 @@ pub fn FamiliesLab() -> Html {
         clock: Some(finite_transport(&playhead, &[])),
         selection: (can_act && props.selection.is_open()).then(|| rest.view(|rest| (rest.action_menu)(&props))),
         playhead: Some(playhead),
-        controls: controls(&current, case_list, fault_button),
+        controls: controls(&current, table, choices, fault_button),
         tabs: rest.view(|rest| (rest.tabs)(&props)),
         ..PageSlots::default()
     };
@@ -115,7 +126,7 @@ fn session_at_playhead(actions: &Actions) -> Session<FamiliesConfig> {
         return session.clone();
     }
     let config = config_at(&session.config, playhead.at);
-    session.at_playhead(config, FamiliesConfig::TIMED_KEYS, actions.handler(Actions::set_live))
+    session.at_playhead(config, FamiliesConfig::TIMED_KEYS.to_vec(), actions.handler(Actions::set_live))
 }
 
 /// Another run could answer an open question, or would answer a different one.
@@ -123,33 +134,28 @@ fn can_change_steps(session: &Session<FamiliesConfig>) -> bool {
     session.access.can_inject_faults && !session.mode().is_asking()
 }
 
-/// Returns the scorecard with the scores of the cases that have been run to their end.
 #[hook]
-fn use_scorecard(session: &Session<FamiliesConfig>, actions: &Actions) -> Scorecard {
-    let config = &session.config;
+fn use_scores(config: &FamiliesConfig) -> Rc<Scores> {
+    use_memo(Case::NoFault.applied_to(&config.run_key()), |config| CASES.map(|case| scores(config, case)))
+}
+
+/// Returns the scorecard, without the scores that the story has yet to tell or a question asks for.
+#[hook]
+fn use_scorecard(session: &Session<FamiliesConfig>, actions: &Actions, scores: &Scores) -> Scorecard {
     let playhead = &actions.playhead;
     let mode = session.mode();
-    let all = use_memo(Case::NoFault.applied_to(&config.run_key()), |config| CASES.map(|case| scores(config, case)));
-
-    let current = if playhead.is_open_ended() { None } else { Case::of(config) };
-    let shows_result = playhead.at >= playhead.end && !mode.is_asking();
-    let finished = if shows_result { current } else { None };
-    let watched = use_mut_ref(|| [false; 4]);
-    if let Some(case) = finished {
-        watched.borrow_mut()[case as usize] = true;
-    }
+    let current = if playhead.is_open_ended() { None } else { Case::of(&session.config) };
+    let has_finished = playhead.at >= playhead.end && !mode.is_asking();
 
     let told = use_memo((), |()| story_cases(&session.state.exercises().story));
     let columns = CASES.map(|case| {
         let is_known = match *mode {
+            Mode::Story { .. } if mode.is_scripted() && current == Some(case) => has_finished,
             // A step shows what the story has told so far, however the student got there.
-            Mode::Story { index, .. } if mode.is_scripted() => {
-                current != Some(case) && told[..index].contains(&Some(case))
-            }
-            Mode::Summary => true,
-            _ => !mode.is_asking() && watched.borrow()[case as usize],
+            Mode::Story { index, .. } if mode.is_scripted() => told[..index].contains(&Some(case)),
+            _ => !mode.is_asking(),
         };
-        (is_known || finished == Some(case)).then(|| all[case as usize].clone())
+        is_known.then(|| scores[case as usize].clone())
     });
     Scorecard { columns, current, on_run: can_change_steps(session).then(|| actions.handler(Actions::run_case)) }
 }
@@ -189,30 +195,26 @@ fn fault_button(comparison: &Comparison, actions: &Actions, selection: &UseState
     html! { <button type="button" {onclick}>{ if is_partitioned { strings::HEAL } else { strings::CUT_OFF } }</button> }
 }
 
-/// Renders the cases as a list.
-fn case_list(scorecard: &Scorecard) -> Option<Html> {
-    let name = |case: Case| words::case(case).replace('\n', " ");
-    let own = scorecard.current.is_none().then(|| strings::OWN_STEPS.to_owned());
-    let selected = scorecard.current.map_or(strings::OWN_STEPS.to_owned(), name);
-    let options = own.into_iter().chain(CASES.map(name)).map(|name| (name.clone(), name));
-    let on_select =
-        scorecard.on_run.as_ref()?.filter_reform(move |chosen| CASES.into_iter().find(|it| name(*it) == chosen));
-    let on_select = Callback::from(move |chosen| on_select.emit(chosen).unwrap_or_default());
-    Some(select(strings::CASE, options.collect(), &selected, on_select))
-}
-
-fn controls(session: &Session<FamiliesConfig>, case_list: Option<Html>, fault_button: Option<Html>) -> Controls {
-    let mut controls = Controls::default();
+/// Returns the controls. `table` is the scorecard, if the picture lacks it. `choices` adds the story's two settings.
+fn controls(
+    session: &Session<FamiliesConfig>,
+    table: Option<Html>,
+    choices: impl FnOnce(Controls) -> Controls,
+    fault_button: Option<Html>,
+) -> Controls {
+    let mut controls = Controls { lacks: &[Tab::Working], ..Controls::default() };
     if session.mode().is_scripted() {
-        return controls.basic_fields(session, &["conflicts", "acks", "w", "r"]);
+        return Controls { result: table, ..choices(controls).basic_fields(session, &["w", "r"]) };
     }
-    if let Some(list) = case_list {
-        controls = controls.with("run", list);
+
+    if let Some(table) = table {
+        controls = controls.with("run", table);
     }
-    controls = controls.basic_fields(session, &["conflicts"]);
+    controls = choices(controls);
     if let Some(button) = fault_button {
         controls = controls.with("do", html! { <span class="act">{ button }</span> });
     }
-    let result = html! { <p class="working"><span>{ with_terms(&strings::reads(&session.config)) }</span></p> };
-    Controls { lacks_working: true, ..controls.basic_fields(session, &["acks", "w", "r"]).with_result(result) }
+
+    let rule = html! { <p class="working"><span>{ with_terms(&strings::reads(&session.config)) }</span></p> };
+    Controls { settings: rule, ..controls.basic_fields(session, &["w", "r"]) }
 }

@@ -1,16 +1,13 @@
-//! The example's parts of the tabs: the main idea with its figure, and the tables of the run.
+//! The main idea of the Theory tab, with its figure from the example.
 
-use faultline_model::placement::example::{Axis, N_SERVERS, Ranges, Record};
+use faultline_model::placement::example::{Axis, N_SERVERS, Ranges};
 use yew::prelude::*;
 
-use super::super::strings::DETAILS;
 use crate::lab_kit::sections::theory::{self, Chapter};
 use crate::labs::placement::picture::example::strings;
 use crate::labs::placement::picture::example::svg::{Interaction, keys_and_axis};
 use crate::labs::placement::picture::example::view_model::{AXIS_HEIGHT, ExampleScene};
 use crate::labs::placement::settings::example::{ExampleConfig, Requests};
-use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{hint, panel};
 use crate::viz::shapes::{self, picture_size, text};
 
 /// Renders the Theory tab's first chapter. Its figure runs the same range query on key ranges and on hash ranges.
@@ -50,32 +47,5 @@ fn figure_half(scene: &ExampleScene, result: &str, top: i32) -> Html {
             { keys_and_axis(scene, &Interaction::default()) }
             { for names }
         </g>
-    }
-}
-
-/// Renders a table of the servers and one of the keys.
-pub fn run_tables(config: &ExampleConfig) -> Html {
-    let outcome = config.run();
-    let axis = config.ranges.axis();
-    let server = |index: usize| {
-        let load = outcome.servers[index];
-        let [keys, writes, reads] = [load.n_records as u32, load.writes, load.reads].map(|n| n.to_string());
-        row(strings::server(index), vec![strings::range_label(config, index), keys, writes, reads])
-    };
-    let record = |record: &Record| {
-        let place = [strings::position(axis, record.position), strings::server(record.server)];
-        row(
-            record.name.clone(),
-            place.into_iter().chain([record.writes, record.reads].map(|n| n.to_string())).collect(),
-        )
-    };
-    let servers = table(DETAILS, &head(&strings::SERVER_COLUMNS), (0..N_SERVERS).map(server).collect());
-    let records =
-        table(strings::RECORDS, &head(&strings::RECORD_COLUMNS), outcome.records.iter().map(record).collect());
-    html! {
-        <div class="panels">
-            { panel("details", DETAILS, vec![servers, hint(strings::limit_hint())]) }
-            { panel("details", strings::RECORDS, vec![records, hint(if config.is_hashed() { strings::HASH_HINT } else { "" })]) }
-        </div>
     }
 }

@@ -55,7 +55,8 @@ static TABS: TabSet<PlacementTabProps> = TabSet {
         side_section("Shard sizes", |props| SIZING.is_revealed(&props.state.session), sizing_tab),
         section(Tab::Theory, MAIN_IDEA, |props| example_panels::main_idea(props.layout.viewport.is_narrow)),
         dynamic_section(Tab::Theory, strings::STRATEGIES, strategies),
-        section(Tab::Run, "Load per server", |props| details_tab(&props.state)),
+        section(Tab::Run, "Load per server", |props: &PlacementTabProps| details_tab(&props.state))
+            .only_if(|props| !props.state.config().example.is_shown),
         section(Tab::Settings, "Large runs", |props| settings_tab(&props.state)),
         section(Tab::Settings, "Advanced, with your own keys", |props| {
             advanced_with(
@@ -88,9 +89,6 @@ pub fn render_tabs(props: &PlacementTabProps) -> Html {
 }
 
 fn details_tab(state: &PlacementState) -> Html {
-    if state.config().example.is_shown {
-        return example_panels::run_tables(&state.config().example);
-    }
     html! { <div class="panels">{ details(state) }{ fan_out(state) }{ hot_keys(state) }</div> }
 }
 

@@ -2,6 +2,7 @@
 
 pub mod controls;
 pub mod example_controls;
+mod play;
 
 use std::rc::Rc;
 
@@ -16,12 +17,13 @@ use super::settings::PlacementConfig;
 use super::strings;
 use super::tabs::key_import::{is_missing, missing_notice};
 use super::tabs::{self, PlacementTabProps};
+use crate::lab_kit::controls::Controls;
 use crate::lab_kit::frame::{self, PageSlots};
 use crate::lab_kit::layout::{LabLayout, use_layout};
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::platform::jobs::{self, use_job};
-use crate::ui::lazy::RenderFn;
 use crate::ui::memo::Identity;
 use crate::ui::widgets::placeholder;
 
@@ -57,7 +59,15 @@ impl PlacementState {
     }
 }
 
-lazy_rest! { static REST: RenderFn<PlacementTabProps> = placement_rest(tabs::render_tabs); }
+/// What the lab's first screen does without.
+struct PlacementRest {
+    tabs: fn(&PlacementTabProps) -> Html,
+    play_controls: fn(&Session<PlacementConfig>) -> Controls,
+}
+
+lazy_rest! {
+    static REST: PlacementRest = placement_rest(PlacementRest { tabs: tabs::render_tabs, play_controls: play::controls });
+}
 
 /// The lab's root component.
 #[component]
@@ -92,6 +102,12 @@ pub fn PlacementLab() -> Html {
         is_settled: job.is_settled,
         offload: job.offload.clone(),
     });
+    let is_priced = layout.mode == Mode::Play && !shows_large_run;
+    let controls = match is_priced.then(|| rest.require()).flatten() {
+        Some(rest) => (rest.play_controls)(&session),
+        None => settings(&session, active_measure),
+    };
+
     let is_large_run_outdated = || !job.is_settled || is_missing(&session.config);
     let page = PageSlots {
         class: "placement",
@@ -102,8 +118,8 @@ pub fn PlacementLab() -> Html {
         picture,
         caption: frame::caption(&caption),
         progress: if shows_large_run { jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) } else { placeholder() },
-        controls: settings(&session, active_measure),
-        tabs: tab_props.map_or_else(placeholder, |props| rest.render(&props)),
+        controls,
+        tabs: tab_props.map_or_else(placeholder, |props| rest.view(|rest| (rest.tabs)(&props))),
         ..PageSlots::default()
     };
     layout.view(&session, page)

@@ -23,18 +23,31 @@ type RebalancingSession = Session<RebalancingConfig>;
 
 /// Renders the controls for the photos: the scheme, the change and the number of virtual nodes.
 pub fn photo_controls(session: &RebalancingSession) -> Controls {
-    let config = &session.config;
+    Controls::default()
+        .with("scheme", scheme_switch(session))
+        .with("do", change_switch(session))
+        .with("v", vnodes_slider(session))
+}
+
+pub fn scheme_switch(session: &RebalancingSession) -> Html {
     let schemes = photos::SCHEMES.map(|kind| (choice_name(kind, KINDS), strings::scheme_short(kind)));
+    setting_switch(session, ["scheme", strings::SCHEME], &schemes, choice_name(session.config.kind, KINDS))
+}
+
+pub fn change_switch(session: &RebalancingSession) -> Html {
+    let config = &session.config;
     let leaving = if let [Change::Remove(id)] = config.changes[..] { id } else { 1 };
     let changes = [&[][..], &[photos::JOIN], &[Change::Remove(leaving)]].map(write_changes);
     let names = strings::photo_changes(leaving);
     let changes: Vec<(&str, &str)> =
         changes.iter().zip(&names).map(|(value, name)| (value.as_str(), name.as_str())).collect();
-    let change = setting_switch(session, ["do", strings::SERVERS], &changes, &write_changes(&config.changes));
-    Controls::default()
-        .with("scheme", setting_switch(session, ["scheme", strings::SCHEME], &schemes, choice_name(config.kind, KINDS)))
-        .with("do", html! { <div class="deeds">{ change }</div> })
-        .with("v", html! { <fieldset disabled={config.kind != SchemeKind::Ring}>{ field(session, "v") }</fieldset> })
+
+    let switch = setting_switch(session, ["do", strings::SERVERS], &changes, &write_changes(&config.changes));
+    html! { <div class="deeds">{ switch }</div> }
+}
+
+pub fn vnodes_slider(session: &RebalancingSession) -> Html {
+    html! { <fieldset disabled={session.config.kind != SchemeKind::Ring}>{ field(session, "v") }</fieldset> }
 }
 
 /// Returns the controls for generated keys: the scheme, its parameter, the changes and the first number of nodes.

@@ -1,6 +1,7 @@
 //! Page component of the rebalancing lab: the picture, with the story and controls beside it and the tabs.
 
 pub mod controls;
+mod play;
 
 use std::rc::Rc;
 
@@ -20,10 +21,10 @@ use crate::lab_kit::controls::{Controls, field};
 use crate::lab_kit::frame::{self, PageSlots};
 use crate::lab_kit::layout::Tab;
 use crate::lab_kit::layout::{pending_picture, use_layout};
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::platform::jobs::{self, use_job};
-use crate::ui::lazy::RenderFn;
 use crate::ui::memo::Identity;
 use crate::ui::widgets::client_only;
 
@@ -37,7 +38,16 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
 
 type RebalancingSession = Session<RebalancingConfig>;
 
-lazy_rest! { static REST: RenderFn<RebalancingTabProps> = rebalancing_rest(tabs::render_tabs); }
+/// What the lab's first screen does without.
+struct RebalancingRest {
+    tabs: fn(&RebalancingTabProps) -> Html,
+    play_controls: fn(&RebalancingSession, &ViewModel) -> Controls,
+}
+
+lazy_rest! {
+    static REST: RebalancingRest =
+        rebalancing_rest(RebalancingRest { tabs: tabs::render_tabs, play_controls: play::controls });
+}
 
 /// The lab's root component.
 #[component]
@@ -84,13 +94,19 @@ pub fn RebalancingLab() -> Html {
     let picture = interaction.view(&session, vm, frame);
     let class = classes!("key-picture", (!job.is_settled && job.progress.is_slow).then_some("stale"));
 
+    let is_priced = layout.mode == Mode::Play && config.has_photos() && vm.has_photos();
+    let controls = match is_priced.then(|| rest.require()).flatten() {
+        Some(rest) => (rest.play_controls)(&session, vm),
+        None => page_controls(&session, &displayed, vm),
+    };
+
     let page = PageSlots {
         fingerprint: Some(&|| run.fingerprint()),
         is_stale: !job.is_settled,
         picture: html! { <div {class} data-setting={config.has_newcomer().then_some("pos")}>{ picture }</div> },
         caption: frame::caption(&caption(&displayed, run.result(displayed.kind), vm)),
-        controls: page_controls(&session, &displayed, vm),
-        tabs: rest.render(&props),
+        controls,
+        tabs: rest.view(|rest| (rest.tabs)(&props)),
         ..page
     };
     layout.view(&session, page)

@@ -31,10 +31,6 @@ pub const PLACE_BOUNDARY: &str = "Now press the place to which this boundary sho
 pub const SIZE: &str = "Size of the run";
 pub const SIZE_HINT: &str = "With twelve keys you can follow each key to its server. A large run has up to a \
     million keys, 64 servers and five strategies, and draws the load on each server.";
-pub const SERVER_COLUMNS: [&str; 5] = ["Server", "Range", "Keys", "Writes/s", "Reads/s"];
-pub const RECORD_COLUMNS: [&str; 5] = ["Key", "Position", "Server", "Writes/s", "Reads/s"];
-pub const RECORDS: &str = "Position of each key";
-pub const HASH_HINT: &str = "The hash is a 64-bit number, scaled here to the range from 0 to 99.";
 
 pub const IDEA: &str = "A key’s position picks its server";
 pub const IDEA_PARAGRAPHS: [&str; 3] = [
@@ -262,10 +258,6 @@ fn query_caption(config: &ExampleConfig, outcome: &ExampleOutcome, ends: [usize;
 pub fn idea_result(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
     let strategy = if config.is_hashed() { "Hash" } else { "Range" };
     format!("{strategy} partitioning: the query asks {} of {N_SERVERS} servers.", outcome.n_queried())
-}
-
-pub fn limit_hint() -> String {
-    format!("A server is overloaded above {WRITE_LIMIT} writes a second. Reads have no limit in this example.")
 }
 
 /// Returns the report's lines on the settings, which give no result away.

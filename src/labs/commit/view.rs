@@ -10,10 +10,13 @@ use super::view_model::{PictureVm, Reveal};
 use super::{fingerprint, runs, strings};
 use crate::content::ViewOption;
 use crate::lab_kit::controls::Controls;
+use crate::lab_kit::controls::advanced::has_advanced;
 use crate::lab_kit::controls::switch_field::switch_field;
 use crate::lab_kit::editing::crash_drag::use_crash_drag;
 use crate::lab_kit::frame::{PageSlots, caption_of};
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::layout::{LabLayout, use_layout};
+use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
 use crate::ui::lazy::RenderFn;
@@ -90,7 +93,12 @@ fn controls(session: &CommitSession) -> Controls {
     let on_view = Callback::from(move |is_b| for_view.update_view_state(move |config| config.is_view_of_b = is_b));
 
     let config = &session.config;
-    Controls::default()
+    let mut controls = Controls::default();
+    // Four controls fit the guide, and would leave Settings empty.
+    if *session.mode() == Mode::Play && !has_advanced(session) {
+        controls = Controls { lacks: &[Tab::Settings], ..controls.with_n_main(4) };
+    }
+    controls
         .basic_fields(session, &["silence", "keeper"])
         .with("refuse", bool_switch(strings::VOTE_LABEL, strings::vote_of_b, config.plan.has_refusal, on_vote))
         .with("view", bool_switch(strings::VIEW_LABEL, strings::view, config.is_view_of_b, on_view))

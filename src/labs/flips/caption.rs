@@ -57,7 +57,7 @@ fn silent_corruption(config: &FlipsConfig, results: &[CodeResult]) -> Option<Str
 fn detection(config: &FlipsConfig, results: &[CodeResult]) -> String {
     if results.len() < CODES.len() {
         return if corrects(results, Code::Hamming) {
-            "the failed checks add up to the position of the error.".to_owned()
+            "the failed checks add up to its position, which counts the check bits too.".to_owned()
         } else {
             "the check bits differ. They do not say which bit is wrong.".to_owned()
         };

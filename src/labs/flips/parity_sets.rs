@@ -63,7 +63,10 @@ fn sum_text(failed: &[u8], is_narrow: bool) -> String {
         return format!("Sum: position {position}");
     }
     let terms: Vec<String> = failed.iter().map(u8::to_string).collect();
-    format!("Failed checks: {} = position {position}", terms.join(" + "))
+    // The check bits have positions too, so a position cannot be found by counting the message's bits.
+    let bit = hamming::places().position(|place| place == position);
+    let place = bit.map(|bit| format!(": row {}, bit {}", bit / 8 + 1, bit % 8 + 1)).unwrap_or_default();
+    format!("Failed: {} = position {position}{place}", terms.join(" + "))
 }
 
 impl Geometry {

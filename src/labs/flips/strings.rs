@@ -34,7 +34,6 @@ pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flip
     is the 95 % confidence interval of 10,000 random patterns; all other figures are exact.";
 pub const PATTERNS_HEAD: [&str; 5] = ["Code", "Check bits", "Corrected", "Detected only", "Missed or miscorrected"];
 pub const LONG: &str = "Long messages";
-pub const GUARANTEES: &str = "Each code’s verdict";
 
 pub const MESSAGE_LABEL: &str = "Message";
 pub const MESSAGE_HINT: &str = "Up to 8 ASCII characters, padded with spaces.";
@@ -130,7 +129,7 @@ pub fn bits(n: u32) -> String {
 }
 
 /// Returns the symbol of a verdict: the message is right, rejected, or wrong but accepted.
-pub fn symbol(outcome: CheckOutcome) -> &'static str {
+fn symbol(outcome: CheckOutcome) -> &'static str {
     match outcome {
         CheckOutcome::Unchanged | CheckOutcome::Repaired => "✓",
         CheckOutcome::Noticed => "!",
@@ -143,7 +142,7 @@ pub fn verdict_with_symbol(outcome: CheckOutcome) -> String {
 }
 
 /// Describes a code's verdict, the message that the receiver accepts, and the comparison behind them.
-pub fn line(result: &CodeResult) -> String {
+fn line(result: &CodeResult) -> String {
     let &CodeResult { code: used, sent_check, recomputed_check, outcome, .. } = result;
     let recomputed = recomputed_check.map(|check| format!(", recomputed {}", check_bits(used, check)));
     let comparison = format!("check bits: sent {}{}", check_bits(used, sent_check), recomputed.unwrap_or_default());

@@ -15,7 +15,7 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{dynamic_text, hint, panel, paragraph};
+use crate::ui::widgets::{hint, panel};
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -29,7 +29,6 @@ static TABS: TabSet<FlipsTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.layout.viewport.is_narrow)),
         section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.session.config, &props.results)),
-        section(Tab::Run, strings::GUARANTEES, |props| guarantees_tab(&props.session.config, &props.results)),
     ],
     condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &()),
     vocabulary: || measures().vocabulary,
@@ -40,24 +39,6 @@ pub fn render_tabs(props: &FlipsTabProps) -> Html {
     props.layout.render_tabs(props, &TABS, &props.session.memo_key(), |props| {
         props.session.config.to_permalink_query(&fingerprint(&props.session.config))
     })
-}
-
-/// Lists each code's outcome, and marks those that accept a corrupt message.
-fn guarantees_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
-    if config.is_long() {
-        let [heading, detected, missed] = strings::crc_captions(config.length);
-        return panel("guarantees", strings::GUARANTEES, vec![paragraph(format!("{heading}. {detected} {missed}"))]);
-    }
-    let verdict = |result: &CodeResult| {
-        let class = if result.outcome.is_silent_corruption() { "broken" } else { "holds" };
-        let sign = strings::symbol(result.outcome);
-        html! {
-            <li key={strings::code(result.code)} {class}>
-                <span class="sign" aria-hidden="true">{ sign }</span><div>{ dynamic_text(strings::line(result)) }</div>
-            </li>
-        }
-    };
-    panel("guarantees", strings::GUARANTEES, vec![html! { <ul class="verdicts">{ for all.iter().map(verdict) }</ul> }])
 }
 
 /// Renders each code's outcomes over all error patterns with the current number of flipped bits.

@@ -14,6 +14,7 @@ use crate::content::ViewOption;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::frame;
 use crate::lab_kit::frame::PageSlots;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::layout::use_layout;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::{Session, use_session};
@@ -68,10 +69,11 @@ fn picture(session: &Session<FlipsConfig>, shown: &[CodeResult], is_narrow: bool
 }
 
 fn controls(session: &Session<FlipsConfig>) -> Controls {
+    let controls = Controls { lacks: &[Tab::Settings, Tab::Run], ..Controls::default() };
     if session.config.is_long() {
-        Controls::default().fields(session, &["length"]).with("codes", back_button(session))
+        controls.fields(session, &["length"]).with("codes", back_button(session))
     } else {
-        Controls::default().fields(session, &["message", "lost"]).with("flips", restore_button(session))
+        controls.fields(session, &["message", "lost"]).with("flips", restore_button(session))
     }
 }
 

@@ -16,6 +16,7 @@ use crate::content::ViewOption;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use crate::lab_kit::frame::PageSlots;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::ui::widgets::placeholder;
@@ -123,6 +124,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
         })
     });
     let mut controls = Controls::default().with(HISTORY_KEY, tools(props, selected, on_edit.as_ref()));
+    controls.lacks = &[Tab::Run];
     controls.figure = (assessment.is_some() && !history.is_long()).then(|| results::witness(history, assessment));
 
     let inspector = inspector(history, selected, on_edit.as_ref());

@@ -8,7 +8,6 @@ pub const VISUALISATION: &str = "The history and its verdicts";
 pub const CONTROLS: &str = "Story and definitions";
 pub const WITNESS: &str = "Witness or conflict";
 pub const DEFINITIONS: &str = "The six models";
-pub const OPERATIONS: &str = "Operations";
 pub const SETTINGS: &str = "Show or hide verdicts";
 
 pub const HISTORY_LABEL: &str = "History as text";

@@ -20,7 +20,6 @@ use crate::lab_kit::frame::tabs::{TabSet, optional_section, section};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::session::Session;
-use crate::lab_kit::sections::history_link::LINK_OPS_MAX;
 use crate::lab_kit::sections::theory::MAIN_IDEA;
 use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::solve::tab::WorkingTab;
@@ -49,7 +48,6 @@ static TABS: TabSet<HistoryTabProps> = TabSet {
         section(Tab::Theory, MAIN_IDEA, |_| theory()),
         section(Tab::Theory, strings::DEFINITIONS, |_| definitions()),
         section(Tab::Working, "", working),
-        section(Tab::Run, strings::OPERATIONS, |props| operations(&props.session.config)),
         section(Tab::Settings, strings::SETTINGS, |props| {
             panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results"])])
         }),
@@ -90,21 +88,6 @@ fn definitions() -> Html {
     let columns = head(&["Model", "Definition", "Availability", "Source"]);
     let models = table(strings::DEFINITIONS, &columns, Model::ALL.map(model_row).to_vec());
     panel("definitions", strings::DEFINITIONS, vec![models, hint(RULES)])
-}
-
-fn operations(config: &HistoryConfig) -> Html {
-    let history = &config.history;
-    let content = if history.ops.len() > LINK_OPS_MAX {
-        hint("The operations are not listed for a history of more than 200.")
-    } else {
-        let rows = history.ops.iter().map(|op| {
-            let times = if history.is_timed { format!("{} to {}", op.start, op.end) } else { "unknown".to_owned() };
-            let completion = Some(strings::completion(op)).filter(|it| !it.is_empty()).unwrap_or("succeeded");
-            row(history.clients[op.client].clone(), vec![op.to_string(), times, completion.to_owned()])
-        });
-        table(strings::OPERATIONS, &head(&["Client", "Operation", "Time", "Outcome"]), rows.collect())
-    };
-    panel("operations", strings::OPERATIONS, vec![content])
 }
 
 fn random_history() -> History {

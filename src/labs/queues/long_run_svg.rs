@@ -23,6 +23,9 @@ const BAR_WIDTH: i32 = 3;
 /// The least range of the axis of waits, in mean service times, so that short waits look short.
 const AXIS_SERVICES_MIN: u64 = 8;
 
+/// The index in [`LOADS`] of 80 %, the usual rule of thumb.
+const BUSY_COMPARISON: usize = 3;
+
 /// What an open question hides.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Concealed {
@@ -49,7 +52,7 @@ impl LongRunScene {
         LongRunScene { run, sweep: Some(sweep), concealed: Concealed::Nothing, is_narrow, on_load: None }
     }
 
-    /// Returns whether the run is compared with the sweep's first. Several servers need that room for their lanes.
+    /// Returns whether the run is compared with one of the sweep's. Several servers need that room for their lanes.
     fn has_comparison(&self) -> bool {
         n_servers(&self.run) == 1 && self.run.workload().busy_permille() != u64::from(LOADS[0]) * 10
     }
@@ -114,15 +117,18 @@ pub fn render(scene: &LongRunScene, now: Tick) -> Html {
     shapes::picture(picture_size(scene.is_narrow), sentences.join(" "), scene.on_load.is_some(), content)
 }
 
-/// Returns the strip of the run at the lowest utilisation, if it belongs in the picture and has been computed.
+/// Returns the strip of a run at a lower utilisation, if it belongs in the picture and has been computed.
 fn comparison<'a>(scene: &'a LongRunScene, geometry: &'a Geometry) -> Option<Strip<'a>> {
     if !scene.has_comparison() {
         return None;
     }
 
-    let run = scene.sweep.as_ref()?.runs.first()?;
+    // Beside a nearly full server, the waits at the lowest utilisation would be too small to see.
+    let is_nearly_full = scene.run.workload().busy_permille() > u64::from(LOADS[LOADS.len() - 1]) * 10;
+    let nth = if is_nearly_full { BUSY_COMPARISON } else { 0 };
+    let run = scene.sweep.as_ref()?.runs.get(nth)?;
     let now = if scene.concealed == Concealed::Everything { Tick::ZERO } else { run.setup.window_length() };
-    Some(Strip { run, geometry, top: 0, bottom: geometry.comparison_bottom, now, has_details: false })
+    Some(Strip { run, geometry, top: 0, bottom: geometry.comparison_bottom, now, has_details: is_nearly_full })
 }
 
 fn n_servers(run: &QueuesRun) -> u16 {

@@ -2,12 +2,10 @@
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::throughput::scaled;
-use faultline_model::queueing::{Request, SERVERS_MAX, Workload};
+use faultline_model::queueing::{SERVERS_MAX, Workload};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::example::ExampleRun;
-use super::example_text::whole_ms;
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
@@ -29,17 +27,6 @@ fn axis(label: &str, to: f64, decimals: u32) -> Axis {
 
 fn series(name: &str, points: Vec<(f64, f64)>) -> Series {
     Series { name: name.to_owned(), points, band: Vec::new() }
-}
-
-/// Renders each request of an example, with the times that add up to its response time.
-pub fn example_table(example: &ExampleRun) -> Html {
-    let line = |(index, request): (usize, &Request)| {
-        let times = [request.arrived, request.wait(), request.done - request.began, request.done - request.arrived];
-        row(example.name(index), times.map(whole_ms).to_vec())
-    };
-    let rows = example.requests.iter().enumerate().map(line).collect();
-    let table = table(strings::EXAMPLE_REQUESTS, &head(&strings::EXAMPLE_COLUMNS), rows);
-    panel("times", strings::EXAMPLE_REQUESTS, vec![table, hint(strings::EXAMPLE_HINT)])
 }
 
 /// Renders the distribution of response times, as percentiles and as a tail plot.

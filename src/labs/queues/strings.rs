@@ -46,11 +46,6 @@ pub const BY_LOAD: &str = "Mean wait by utilisation";
 pub const FORMULA: &str = "formula";
 pub const SIMULATED: &str = "simulated";
 
-pub const EXAMPLE_REQUESTS: &str = "The requests";
-pub const EXAMPLE_COLUMNS: [&str; 5] = ["Request", "Arrival", "Wait", "Service", "Response time"];
-pub const EXAMPLE_HINT: &str =
-    "Response time = wait + service time. For percentiles and formulae, choose the long run under Arrivals.";
-
 pub const TIMES: &str = "Response time percentiles";
 pub const TIMES_UNBOUNDED: &str =
     "The queue grows without bound, and so does every percentile. Lower the utilisation to see them.";

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::challenge::measures;
 use super::example::ExampleRun;
 use super::example_text;
-use super::panels::{arrangements, example_table, latency_distribution, queue_length, scalability};
+use super::panels::{arrangements, latency_distribution, queue_length, scalability};
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
@@ -29,7 +29,6 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
         section(Tab::Theory, MAIN_IDEA, |props| theory(&props.session.config)),
         optional_section(Tab::Run, GUARANTEES, is_long_run, guarantees_tab),
         optional_section(Tab::Run, "Percentiles", is_long_run, latency_tab),
-        optional_section(Tab::Run, "Requests", |props| !is_long_run(props), requests_tab),
         section(Tab::Theory, "Three designs", |props| arrangements(&props.session.config.workload())),
         section(Tab::Settings, strings::SETTINGS, |props| {
             props.settings(strings::SETTINGS, &["work", "s", "slow", "promise"])
@@ -62,10 +61,6 @@ fn is_long_run(props: &QueuesTabProps) -> bool {
 
 fn guarantees_tab(props: &QueuesTabProps) -> Html {
     props.run.iter().map(|run| props.guarantees(&strings::verdicts(&props.session.config, run))).collect()
-}
-
-fn requests_tab(props: &QueuesTabProps) -> Html {
-    ExampleRun::new(&props.session.config).iter().map(example_table).collect()
 }
 
 fn latency_tab(props: &QueuesTabProps) -> Html {

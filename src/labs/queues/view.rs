@@ -19,6 +19,7 @@ use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::service_form::service_controls;
 use crate::lab_kit::editing::presses::Presses;
 use crate::lab_kit::frame::squared;
+use crate::lab_kit::layout::Tab;
 use crate::lab_kit::page_state::autoplay::use_autoplay;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::rest::lazy_rest;
@@ -128,7 +129,7 @@ impl RunView<'_> {
         let caption = example_text::caption(&example, shown_time(playhead.at));
         let svg = animated(playhead, move |now| example_svg::render(&scene, shown_time(now)));
         let mover = Mover { example, session: session.clone(), playhead: playhead.clone() };
-        let controls = Controls::default().fields(session, &["example", "count"]);
+        let controls = Controls { lacks: &[Tab::Run], ..Controls::default().fields(session, &["example", "count"]) };
         Parts { picture: drag.view(svg, mover, is_narrow), caption, controls, play_prompt: None }
     }
 

@@ -218,6 +218,10 @@ impl Geometry {
         let rule = format!("M{} {}h{}", left + 5, y - if self.is_narrow { NARROW_ROW / 2 } else { 23 }, width - 10);
         let content = match effect {
             Effect::Message(message, mark) => text(text_class(*mark), [left + width / 2, y + 5], 14, message.clone()),
+            // So that the table lists each row once, with its final values.
+            Effect::Row { cells: [(id, _), ..], state: RowState::Replaced, .. } => {
+                text("soft", [left + width / 2, y + 4], SMALL, format!("row {id}: changed below"))
+            }
             Effect::Row { cells, state, note } => {
                 let note = note.as_ref().filter(|note| note.is_essential || !self.is_narrow);
                 let y = if note.is_some() && !self.is_narrow { y - 7 } else { y };
@@ -226,7 +230,7 @@ impl Geometry {
                     <>
                         { for cells.iter().zip(self.columns(side)).map(cell) }
                         { note.map(|note| self.note(side, y, cells, note)).unwrap_or_default() }
-                        if *state != RowState::Current {
+                        if *state == RowState::Deleted {
                             { stroke("thin", format!("M{} {y}h{}", left + 5, width - 10), Tone::Ink) }
                         }
                     </>

@@ -255,16 +255,16 @@ impl Line {
         }
     }
 
-    /// Returns the line of the first of `entries`, with a row struck out if the others visibly change it.
+    /// Returns the line of the first of `entries`, with a row marked as replaced if the others visibly change it.
     fn in_picture(format: LogFormat, run: &Replication, entries: Range<usize>, concealed: Concealed) -> Line {
         let entry = &run.entries[entries.start];
         let mut line = Line::new(format, run, entry);
         let [leader, follower] = compared_changes(entry);
 
         let later = entries.start + 1..entries.end;
-        line.effects[0].strike_out(leader, later.clone().map(|later| &run.entries[later].leader));
+        line.effects[0].mark_if_replaced(leader, later.clone().map(|later| &run.entries[later].leader));
         let revealed = later.filter(|later| !concealed.hides_effect(*later, entries.end));
-        line.effects[1].strike_out(follower, revealed.filter_map(|later| run.entries[later].follower.as_ref()));
+        line.effects[1].mark_if_replaced(follower, revealed.filter_map(|later| run.entries[later].follower.as_ref()));
         line
     }
 
@@ -417,7 +417,7 @@ fn origin(owner: &str, names: impl Iterator<Item = &'static str>, mark: Mark) ->
 
 impl Effect {
     /// Marks the row that `change` has left as replaced if one of the `later` statements changes it again.
-    fn strike_out<'a>(&mut self, change: Option<Change>, later: impl Iterator<Item = &'a Applied>) {
+    fn mark_if_replaced<'a>(&mut self, change: Option<Change>, later: impl Iterator<Item = &'a Applied>) {
         if let (Effect::Row { state: state @ RowState::Current, .. }, Some(change)) = (self, change)
             && later.flat_map(|applied| &applied.changes).any(|other| other.id == change.id)
         {
@@ -494,7 +494,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_that_is_updated_is_struck_out_on_each_server_unless_that_is_the_question() {
+    fn a_row_that_is_updated_is_marked_on_each_server_unless_that_is_the_question() {
         let script = "T1: insert author=ana;T2: insert author=ben;commit T2;commit T1;update likes=1 where id=1";
         let struck = |concealed, side: usize| -> Vec<bool> {
             let is_struck = |line: &Line| matches!(line.effects[side], Effect::Row { state: RowState::Replaced, .. });

@@ -72,7 +72,7 @@ pub fn ProtocolEditorPage() -> Html {
     use_url_sync(&state.params, &site, *state.is_from_link);
     use_run(&state, &worker_state);
     use_other_tabs(edits::on_other_tab(&state));
-    use_scroll_to_counterexample(&state.search, is_narrow);
+    use_scroll_to_counterexample(&state.search);
 
     let results = Results::new(&state, &worker_state, run_column::on_watch(&playhead, is_narrow));
     use_solved(&state, results.is_solved());

@@ -51,12 +51,12 @@ pub fn on_watch(playhead: &Playhead, is_narrow: bool) -> Callback<MouseEvent> {
     })
 }
 
-/// Brings the run into view when the search finds a counterexample.
+/// Brings the run into view when the search finds a counterexample. On a laptop, the verdict beside it comes too.
 #[hook]
-pub fn use_scroll_to_counterexample(search: &SearchState, is_narrow: bool) {
+pub fn use_scroll_to_counterexample(search: &SearchState) {
     let has_counterexample = matches!(search, SearchState::Finished(result) if result.found.is_some());
-    use_effect_with(has_counterexample && is_narrow, |is_below| {
-        if *is_below {
+    use_effect_with(has_counterexample, |is_found| {
+        if *is_found {
             browser::scroll_to(RUN_VIEW_ID);
         }
     });

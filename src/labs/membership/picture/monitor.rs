@@ -180,14 +180,15 @@ fn empty_row(geometry: Geometry, row: u8, timeout: Tick) -> Html {
     let [top, height] = geometry.bar(row);
     let overdue = geometry.x(overdue_after(geometry.interval));
     let end = geometry.x(timeout);
-    let has_label = end - overdue >= 46;
+    // Inside a bar, the word would read as the verdict on that server.
+    let has_label = row == MONITOR - 1 && end - overdue >= 46;
 
     html! {
         <g>
             { stroke("thin", curve_path(straight(from, to)), Tone::Plain) }
             { rect(Tone::Well, [left, top], [right - left, height]) }
             { rect(Tone::Glow, [overdue, top], [end - overdue, height]) }
-            { text("", [overdue.midpoint(end), top + height / 2 + 4], SMALL, if has_label { "suspect" } else { "" }) }
+            { text("end soft", [end - 4, top + height + 12], SMALL, if has_label { "suspect zone" } else { "" }) }
         </g>
     }
 }

@@ -1,5 +1,7 @@
 //! Draws how many servers share the gravest belief, and how the beliefs have changed beside what was true.
 
+use std::ops::RangeInclusive;
+
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -7,6 +9,7 @@ use super::captions::{own_doubts, tally_words};
 use super::focus::Focus;
 use super::tone_of;
 use crate::labs::membership::run::observations::{WatchVerdict, name};
+use crate::ui::format::seconds;
 use crate::ui::memo::memo;
 use crate::viz::shapes::{SMALL, Tone, chip, lines, rect, rounded_rect, text};
 
@@ -54,12 +57,13 @@ struct TallyWords {
 
 fn below_ring(focus: Focus, TallyWords { count, belief, is_wrong, doubts }: TallyWords, n_rows: i32) -> Html {
     let class = if is_wrong { "start red" } else { "start" };
+    let [start, end] = window(focus);
     let grid = Grid { left: 168, bottom: 296, column_width: 13, height: 50, n_rows };
     html! {
         <g class="tally">
             { rounded_rect(Tone::Paper, [0, 241], [358, 59], 6) }
             { text(class, [7, 258], 14, format!("{count} {belief}")) }
-            { text(class, [7, 275], SMALL, if is_wrong { "false positive" } else { "Beliefs over time →" }) }
+            { text(class, [7, 275], SMALL, if is_wrong { "false positive".to_owned() } else { format!("From {start} to {end} →") }) }
             { note([7, 292], doubts) }
             { memo((grid, columns(focus)), |(grid, columns)| history(*grid, columns)) }
         </g>
@@ -68,6 +72,7 @@ fn below_ring(focus: Focus, TallyWords { count, belief, is_wrong, doubts }: Tall
 
 fn beside_ring(focus: Focus, TallyWords { count, belief, is_wrong, doubts }: TallyWords, n_rows: i32) -> Html {
     let class = if is_wrong { "red" } else { "" };
+    let [start, end] = window(focus);
     let grid = Grid { left: 489, bottom: 254, column_width: 13, height: 100, n_rows };
     let chart = memo((grid, columns(focus)), |(grid, columns)| {
         html! { <g>{ history(*grid, columns) }{ truth(*grid, columns) }</g> }
@@ -80,7 +85,9 @@ fn beside_ring(focus: Focus, TallyWords { count, belief, is_wrong, doubts }: Tal
             { text(class, [579, 65], 15, belief) }
             <g>{ for is_wrong.then(|| chip([579, 85], [104, 20], Tone::Red, 13, "false positive")) }</g>
             { text("", [579, 115], 13, doubts) }
-            { note([489, 146], "Count of each belief over time".to_owned()) }
+            { note([489, 134], "Count of each belief over time".to_owned()) }
+            { note([489, 149], start) }
+            { text("end soft", [668, 149], SMALL, end) }
             { note([489, 274], format!("What {} was really doing", name(focus.subject))) }
             { chart }
         </g>
@@ -91,16 +98,28 @@ fn note(start: [i32; 2], label: String) -> Html {
     html! { <g class={Tone::Ghost.class()}>{ text("start toned", start, SMALL, label) }</g> }
 }
 
-/// Returns the beliefs at the end of each half interval. The last column is the present.
-fn columns(focus: Focus) -> Vec<Column> {
+/// Returns the length of a column in microseconds, and the numbers of the columns that are drawn, counted from 1.
+fn spans(focus: Focus) -> (u64, RangeInclusive<u64>) {
     let span = focus.record.protocol.interval.0 / 2;
     let last = focus.at.0.div_ceil(span).max(1);
-    let first = last.saturating_sub(N_COLUMNS as u64) + 1;
+    (span, last.saturating_sub(N_COLUMNS as u64) + 1..=last)
+}
+
+/// Returns the times at the two ends of the grid.
+fn window(focus: Focus) -> [String; 2] {
+    let (span, drawn) = spans(focus);
+    let n_before = drawn.start() - 1;
+    [n_before, n_before + N_COLUMNS as u64].map(|n_columns| seconds(Tick(n_columns * span), 1))
+}
+
+/// Returns the beliefs at the end of each half interval. The last column is the present.
+fn columns(focus: Focus) -> Vec<Column> {
+    let (span, drawn) = spans(focus);
     let column = |nth: u64| {
         let then = focus.moved_to(Tick(nth * span).min(focus.at));
         Column { counts: STACK.map(|verdict| then.count(verdict) as i32), is_subject_down: then.is_subject_down() }
     };
-    (first..=last).map(column).collect()
+    drawn.map(column).collect()
 }
 
 fn history(grid: Grid, columns: &[Column]) -> Html {

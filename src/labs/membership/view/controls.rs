@@ -88,7 +88,10 @@ fn timeout_controls(session: &Session<MembershipConfig>) -> Controls {
     let mut controls = Controls::default().with("silence", timeout_slider(session, n_losses));
 
     let mode = session.mode();
-    if mode.is_story() && mode.shown().is_some_and(|shown| shown.has_view(ViewOption::NoTradeOff)) {
+    // The lab's own story has the same trade-off as a histogram, which is enough for one step.
+    let is_in_lab_story = mode.is_scripted() && session.state.own_story().is_none();
+    if mode.is_story() && (is_in_lab_story || mode.shown().is_some_and(|shown| shown.has_view(ViewOption::NoTradeOff)))
+    {
         return controls;
     }
     controls.figure = Some(trade_off_table(config, n_losses));

@@ -190,7 +190,7 @@ async function checkAllTabsFit(lab) {
   const { page } = lab;
   await lab.reopen(TAB_QUERIES[lab.id] ?? "seed=1");
   await lab.tabs.showAll();
-  await expect(lab.tabs.panel("This run")).toBeVisible();
+  await expect(lab.tabs.panel("Theory")).toBeVisible();
   const { computedTab } = labChecks(lab.id);
   if (computedTab) await lab.tabs.open(computedTab);
   if (CORE_LABS.includes(lab.id)) {

@@ -21,7 +21,7 @@ test("the script drives the comparison, and the share of writes drives the throu
 test("a column runs its case and keeps its scores, and a server can be left out", async ({ page }) => {
   const lab = await openLab(page, "families", "between=20ms&acks=0&run=calm");
   const column = (name) => lab.stage.getByRole("button", { name });
-  await expect(column("A is cut off")).toHaveAccessibleName("A is cut off.");
+  await expect(column("A is cut off")).toHaveAccessibleName(/^A is cut off\. Single-leader: milk lost\./);
   await column("A is cut off").click();
   await lab.expectParameter("run", "cut");
   await expect(column("A is cut off")).toHaveAccessibleName(/Multi-leader: milk lost\. Leaderless: refused\./);

@@ -13,6 +13,8 @@ const SIDEWAYS = { width: 844, height: 390 };
 
 /** The smallest text in a picture, in screen pixels. */
 const MIN_PICTURE_FONT = 12;
+/** The labs whose guide has all their controls. */
+const WITHOUT_SETTINGS = ["commit", "flips"];
 
 for (const id of LAB_IDS) {
   test(`${id}: picture, sentence and main control are on screen together`, async ({ page }) => {
@@ -33,8 +35,9 @@ for (const id of LAB_IDS) {
       await lab.modes.open("Play");
       await lab.modes.expectCurrent("Play");
       await check(size, "Play");
-      await lab.tabs.open("Settings");
-      await check(size, "Settings");
+      const tab = WITHOUT_SETTINGS.includes(id) ? "Theory" : "Settings";
+      await lab.tabs.open(tab);
+      await check(size, tab);
       await lab.challenges.selectGoal(0);
       await expect(lab.challenges.text).toBeVisible();
       await check(size, "goal");

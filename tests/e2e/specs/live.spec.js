@@ -188,6 +188,7 @@ test("the caption says when a setting has rewritten the past", async ({ page }) 
   await page.emulateMedia({ reducedMotion: "reduce" });
   const lab = await openLab(page, "single_leader", "live=on&embed=1");
   await lab.target("Crash A").click();
+  await lab.tabs.open("Settings");
   await lab.sliderOf("followers").press("End");
   await expect(lab.live.region).toContainText("Replayed from the start.");
   await lab.sliderOf("acks").press("ArrowRight");

@@ -9,8 +9,8 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
   const lab = await openLabWithAllTabs(page, "multi_leader", "scene=default");
   const select = (name) => page.getByRole("combobox", { name, exact: true });
   const conflicts = lab.region("Conflicts");
-  await expect(conflicts).toContainText("[A:2] and [A:1 C:1]: concurrent");
-  await expect(conflicts).toContainText("Ana’s “write x=2”, stamped 201@A, gave way to Ben’s “write x=3”, stamped 202@C.");
+  await expect(conflicts).toContainText("[Oslo:2] and [Oslo:1 Rome:1]: concurrent");
+  await expect(conflicts).toContainText("Ana’s “write x=2”, stamped 201@Oslo, gave way to Ben’s “write x=3”, stamped 202@Rome.");
   await select("Conflict resolution").selectOption("siblings");
   await expect(conflicts).toContainText("both are kept as siblings");
   await expect(conflicts).not.toContainText("gave way");
@@ -50,7 +50,7 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
 });
 
 test("the keyboard loses the milk, and “Why?” names the rival write", async ({ page }) => {
-  const lab = await openLab(page, "multi_leader", "mode=play");
+  const lab = await openLab(page, "multi_leader", "story=cart&followers=0&do=0 add c0 cart=bread&at=60ms");
   for (const name of ["Cut the link", "Add milk for Ana", "Add eggs for Ben"]) await lab.press(name);
   await expect(lab.target("Remove eggs for Ben")).toBeFocused();
   await lab.press("Repair the link");

@@ -65,7 +65,7 @@ test("the load and a user's own numbers drive the long run and its verdicts", as
   await expect(lab.working).toContainText("R = 100 ms / (1 − 0.7) = 333 ms");
 
   await test.step("a shared queue solves a challenge", async () => {
-    await lab.challenges.selectGoal(0);
+    await lab.reopen("challenge=queues-slow-machine");
     await expect(queues).toHaveValue("turns");
     await expect(lab.challenges.reached).toBeHidden();
     await queues.selectOption({ label: "One shared queue" });

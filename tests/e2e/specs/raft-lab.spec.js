@@ -76,7 +76,7 @@ test("on a phone, the middle of a server crashes it", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openLab(page, "raft", "mode=play");
   await page.getByRole("button", { name: "Crash A", exact: true }).click({ timeout: 5_000 });
-  await expect(page.getByRole("button", { name: "Restart A", exact: true })).toBeVisible();
+  await expect(page.locator("#picture").getByRole("button", { name: "Restart A", exact: true })).toBeVisible();
 });
 
 for (const [layout, query] of Object.entries({ page: "mode=play", embed: "embed=1&fit=600" })) {

@@ -139,7 +139,7 @@ impl Selection {
         }
     }
 
-    /// Like [`Self::set_cards`], for what the picker has ticked or unticked.
+    /// Like `set_cards`, for what the picker has ticked or unticked.
     pub fn set_picked(&mut self, picked: &[Askable], is_on: bool, all_topics: &[&'static Topic]) {
         let card = |picked: &Askable| if let Askable::Card(topic, card) = *picked { Some((topic, card)) } else { None };
         self.set_cards(&picked.iter().filter_map(card).collect::<Vec<_>>(), is_on, all_topics);

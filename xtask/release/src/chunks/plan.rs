@@ -11,14 +11,8 @@ use std::collections::BTreeMap;
 use xtask::chunk_table;
 use xtask::size_ceilings::{CORE_CEILING, DEFAULT_CEILING};
 
-/// The part of a lab's ceiling that is left for its HTML, styles, scripts and text, in gzipped bytes.
-const LAB_RESERVE: u64 = 46_400;
-/// The same for the pages of cards, which have more text.
-const CARDS_RESERVE: u64 = 75_500;
-/// The same for the notes and the glossary, which have the most.
-const READING_RESERVE: u64 = 89_500;
-/// The same for the remaining pages.
-const PAGE_RESERVE: u64 = 56_000;
+/// The labs of replicated servers, which have the longest stories.
+const CLUSTER_LABS: [&str; 5] = ["quorum", "cap", "single_leader", "multi_leader", "raft"];
 /// The chunks whose pages have the same ceiling as the labs.
 const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "quiz"];
 /// The chunks that nearly every visitor loads just after a first screen.
@@ -96,14 +90,24 @@ pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
 fn allowance(name: &str, main_size: u64) -> Option<u64> {
     let is_core = chunk_table::is_lab(name) || CORE_CHUNKS.contains(&name);
     let ceiling = if is_core { CORE_CEILING } else { DEFAULT_CEILING };
-    let reserve = match name {
-        "studying" | "daily" => CARDS_RESERVE,
-        "reading" => READING_RESERVE,
-        _ if chunk_table::is_lab(name) => LAB_RESERVE,
-        _ => PAGE_RESERVE,
-    };
 
-    chunk_table::is_blocking(name).then(|| ceiling.saturating_sub(reserve + main_size))
+    chunk_table::is_blocking(name).then(|| ceiling.saturating_sub(reserve(name) + main_size))
+}
+
+/// Returns the part of a chunk's ceiling that is left for its pages' HTML, styles, scripts and text, in gzipped bytes.
+///
+/// A reserve that is too generous is not harmless: the search pays for it with the bytes of other pages.
+fn reserve(name: &str) -> u64 {
+    match name {
+        "reading" => 89_500,
+        "studying" => 75_500,
+        "daily" => 66_000,
+        "teaching" | "writing" => 55_500,
+        _ if name.starts_with("solving") => 55_500,
+        _ if CLUSTER_LABS.contains(&name) => 46_800,
+        _ if chunk_table::is_lab(name) => 45_200,
+        _ => 52_500,
+    }
 }
 
 #[cfg(test)]

@@ -14,7 +14,7 @@ use xtask::size_ceilings::{CORE_CEILING, DEFAULT_CEILING};
 /// The labs of replicated servers, which have the longest stories.
 const CLUSTER_LABS: [&str; 5] = ["quorum", "cap", "single_leader", "multi_leader", "raft"];
 /// The chunks whose pages have the same ceiling as the labs.
-const CORE_CHUNKS: [&str; 4] = ["opening", "studying", "daily", "quiz"];
+const CORE_CHUNKS: [&str; 5] = ["opening", "catalogue", "studying", "daily", "quiz"];
 /// The chunks that nearly every visitor loads just after a first screen.
 const CORE_RESTS: [&str; 3] = ["availability_rest", "cap_rest", "quorum_rest"];
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.

@@ -145,6 +145,6 @@ pub fn feedback_for(distractor: &Distractor) -> Option<Feedback<'_>> {
 }
 
 /// Looks up a misconception in the loaded bundles.
-fn misconception(id: &str) -> Option<&'static Misconception> {
+pub fn misconception(id: &str) -> Option<&'static Misconception> {
     loaded_bundles().iter().find_map(|(_, texts)| texts.misconceptions.iter().find(|known| known.id == id))
 }

@@ -19,23 +19,24 @@ pub use faultline_content::exercise::{
 pub use faultline_content::lesson;
 pub use faultline_content::term_links::{split_terms, strip_terms};
 pub use faultline_content::types::{
-    Block, Card, CardKind, Distractor, Draw, Evidence, Figure, FigureControl, Inline, InterviewQuestion, ListEntry,
-    Misconception, Myth, Numeric, Passage, Picture, Place, Target, Term, Texts, TimedOperation, Tolerance, Unit, plain,
-    quoted,
+    Block, Card, CardKind, Distractor, Draw, Evidence, ExamRank, Figure, FigureControl, Inline, InterviewQuestion,
+    ListEntry, Misconception, Myth, Numeric, Passage, Picture, Place, Target, Term, Texts, TimedOperation, Tolerance,
+    Unit, plain, quoted,
 };
 pub use faultline_content::view_option::ViewOption;
 
-pub use self::bundles::{Feedback, TextBundle, card, feedback_for, misconception_names, prompts, term, terms};
-pub use self::card_tiers::{essential_cards, extra_cards, is_in_edition};
+pub use self::bundles::{
+    Feedback, TextBundle, card, feedback_for, misconception, misconception_names, prompts, term, terms,
+};
+pub use self::card_tiers::{LISTING_EDITION, essential_cards, extra_cards, is_in_edition};
 pub use self::exercises::{OwnStory, exercises, loaded_exercises, register_exercises};
 pub use self::files::text_files;
 pub use self::sheets::{SHEETS, Sheet, sheet};
 use self::user_topics::USER_TOPICS;
 pub use self::user_topics::{UserTopic, is_user_topic, register_user_topics};
 
-/// The latest edition of the cards. A link with a seed draws only the cards of its own edition and earlier ones, so new
-/// cards do not change its questions.
-pub const CARD_EDITION: u8 = 4;
+/// The edition that new cards join. `content/editions.toml` lists the cards of the earlier ones.
+pub const CARD_EDITION: u8 = 5;
 
 /// A course topic.
 #[derive(Debug)]
@@ -116,6 +117,15 @@ impl Lab {
     fn position(&self) -> usize {
         LABS.iter().position(|lab| lab == self).unwrap_or_default()
     }
+}
+
+/// What differs when a story's question or goal is on a worksheet. The fields are documented in `content/worksheets.toml`.
+pub struct PaperTask {
+    pub lab: &'static str,
+    pub step: usize,
+    pub text: &'static str,
+    pub gives_away: &'static [usize],
+    pub is_left_out: bool,
 }
 
 /// One of the ten pillars of a reliable distributed system.

@@ -32,6 +32,8 @@ topics = ["reliability"]
     ),
     ("labs.toml", LAB),
     ("doubts.toml", ""),
+    ("editions.toml", ""),
+    ("worksheets.toml", ""),
     ("finds.toml", ""),
     ("tonight.toml", ""),
     ("syllabus.toml", "[[entry]]\nid = \"rp-nines\"\nsource = \"a-note\"\nprompt = \"What are nines?\"\n"),
@@ -164,7 +166,7 @@ fn a_misspelt_key() {
         "distractors =",
         "distractor =",
         expect![[r#"
-            content/reliability/cards.toml:6: unknown field `distractor`, expected one of `id`, `syllabus`, `prompt`, `answer`, `why`, `distractors`, `numeric`, `order`, `predict`, `evidence`, `term`, `picture`, `edition`, `tier`, `studied_in`
+            content/reliability/cards.toml:6: unknown field `distractor`, expected one of `id`, `syllabus`, `prompt`, `answer`, `why`, `distractors`, `numeric`, `order`, `predict`, `evidence`, `term`, `picture`, `tier`, `studied_in`
         "#]],
     );
 }

@@ -1,6 +1,7 @@
 //! Keeps the committed content index up to date. `cargo xtask serve` and `cargo xtask build` also rewrite it.
 
 use expect_test::expect_file;
+use faultline::content;
 
 use crate::{evidence, project};
 
@@ -8,4 +9,13 @@ use crate::{evidence, project};
 fn the_committed_index_matches_the_content() {
     expect_file![project::root().join("src/content/index.rs")]
         .assert_eq(&faultline_content::generate_index(evidence::authored()));
+}
+
+#[test]
+fn every_card_of_a_closed_edition_exists_and_new_cards_join_the_next() {
+    let editions = &evidence::authored().editions;
+    assert_eq!(editions.open(), content::CARD_EDITION);
+    for card in editions.cards() {
+        assert!(content::topic_of_card(card).is_some(), "released exam links need the card {card}");
+    }
 }

@@ -20,7 +20,7 @@ fn every_syllabus_entry_has_an_essential_card_and_a_lesson_section() {
 #[test]
 fn only_released_editions_ask_trivia() {
     let rebalancing = content::TextBundle::Cards(content::topic("rebalancing").unwrap()).texts().unwrap();
-    let card = rebalancing.cards.iter().find(|card| card.id == "bounded-loads").unwrap();
+    let card = rebalancing.cards.iter().find(|card| card.id == "ring-hundred-tokens").unwrap();
     assert_eq!([2, content::CARD_EDITION].map(|edition| content::is_in_edition(card, edition)), [true, false]);
 }
 

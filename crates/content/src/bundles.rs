@@ -236,6 +236,7 @@ mod tests {
             term: String::new(),
             picture: Default::default(),
             edition: 1,
+            released_rank: crate::types::ExamRank::default(),
             section: None,
         };
         TopicText { id: id.into(), concept: vec![Block::Paragraph(text(concept))], cards: vec![card] }

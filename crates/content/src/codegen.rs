@@ -45,6 +45,7 @@ pub fn generate_index(content: &Content) -> String {
     let exercises: Vec<_> = content.labs.iter().map(|lab| lab_exercises(lab.id.get_ref(), content)).collect();
     table("LISTED_CHALLENGES", "&[&str]", list(&exercises, listed_ids));
     table("STORY_LENGTHS", "u8", list(&exercises, |lab| lab.story.len().to_string()));
+    table("PAPER_TASKS", "PaperTask", list(&content.paper_tasks, paper_task));
     out + &lab_rows(&content.labs) + &lab_macros(&content.labs)
 }
 
@@ -133,6 +134,13 @@ fn outline(entry: &TopicContent) -> String {
 
 fn lab_summary(lab: &Lab) -> String {
     format!("LabSummary {{ minutes: {}, key_terms: {:?} }}", lab.guide.minutes, lab.terms.join(", "))
+}
+
+fn paper_task(PaperTask { lab, step, text, gives_away, is_left_out }: &PaperTask) -> String {
+    let lab = lab.get_ref();
+    format!(
+        "PaperTask {{ lab: {lab:?}, step: {step}, text: {text:?}, gives_away: &{gives_away:?}, is_left_out: {is_left_out} }}"
+    )
 }
 
 fn pillar(pillar: &Pillar) -> String {

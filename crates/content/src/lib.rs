@@ -39,6 +39,7 @@ mod codegen;
 mod compile_exercises;
 #[cfg(feature = "compile")]
 mod diagnostic;
+pub mod editions;
 #[cfg(feature = "compile")]
 mod figures;
 #[cfg(feature = "compile")]

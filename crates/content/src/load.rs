@@ -8,6 +8,7 @@ use serde::de::DeserializeOwned;
 use crate::card_kinds;
 use crate::check;
 use crate::diagnostic::{Diagnostic, Diagnostics, line_at};
+use crate::editions::Editions;
 use crate::markdown::{parse_blocks, parse_inline};
 use crate::passages::passages;
 use crate::schema::*;
@@ -36,6 +37,10 @@ pub struct Content {
     pub keywords: Vec<SearchKeywords>,
     /// The interview questions, in the order asked.
     pub interview: Vec<InterviewQuestion>,
+    /// What released exam links draw from.
+    pub editions: Editions,
+    /// What differs between a story and its worksheet.
+    pub paper_tasks: Vec<PaperTask>,
 }
 
 /// A topic and the contents of its folder.
@@ -77,7 +82,7 @@ impl Content {
     /// Converts the content to the types that the app reads.
     pub fn catalog(&self) -> Catalog {
         let published = self.topics.iter().filter(|topic| topic.topic.state == TopicState::Open);
-        let topics: Vec<_> = published.map(TopicContent::catalog).collect();
+        let topics: Vec<_> = published.map(|topic| topic.catalog(&self.editions)).collect();
         Catalog {
             passages: passages(self, &topics),
             topics,
@@ -156,7 +161,8 @@ pub(crate) fn convert_card(card: &Card) -> types::Card {
         evidence: card.evidence.clone(),
         term: card.term.clone().unwrap_or_default(),
         picture: card.picture.clone(),
-        edition: card.edition.unwrap_or(1),
+        edition: 1,
+        released_rank: types::ExamRank::default(),
         section: None,
     };
 
@@ -212,11 +218,16 @@ fn text(source: &str) -> Vec<Inline> {
 }
 
 impl TopicContent {
-    fn catalog(&self) -> TopicText {
+    fn catalog(&self, editions: &Editions) -> TopicText {
+        let convert = |card: &Card| types::Card {
+            edition: editions.first_with(card.id.get_ref()),
+            released_rank: editions.rank(card.id.get_ref()),
+            ..convert_card(card)
+        };
         TopicText {
             id: self.topic.id.get_ref().clone(),
             concept: self.concept.clone(),
-            cards: self.cards.iter().map(convert_card).collect(),
+            cards: self.cards.iter().map(convert).collect(),
         }
     }
 }
@@ -238,6 +249,8 @@ pub fn load(root: &Path) -> Result<Content, Vec<Diagnostic>> {
         syllabus: loader.toml::<Syllabus>("syllabus.toml").entry,
         keywords: loader.toml::<Keywords>("finds.toml").entry,
         interview: loader.toml::<InterviewQuestions>("tonight.toml").question,
+        editions: loader.toml("editions.toml"),
+        paper_tasks: loader.toml::<PaperTasks>("worksheets.toml").task,
         topics: Vec::new(),
     };
     for topic in topics {

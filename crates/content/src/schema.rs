@@ -39,6 +39,8 @@ entries! {
     Keywords.entry: SearchKeywords,
     /// `tonight.toml`
     InterviewQuestions.question: InterviewQuestion,
+    /// `worksheets.toml`
+    PaperTasks.task: PaperTask,
     /// `<topic>/cards.toml`
     Cards.cards: Card,
 }
@@ -65,6 +67,25 @@ pub struct Part {
     pub tagline: String,
     /// The ids of its topics, in course order.
     pub topics: Vec<String>,
+}
+
+/// What differs when a story's question or goal is on a worksheet. The file's header explains the keys.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PaperTask {
+    /// The lab's id.
+    pub lab: Spanned<String>,
+    /// The step's number, from 1.
+    pub step: usize,
+    /// The wording, or empty for that of the screen.
+    #[serde(default)]
+    pub text: String,
+    /// The steps whose answers it tells.
+    #[serde(default)]
+    pub gives_away: Vec<usize>,
+    /// Whether it starts unticked.
+    #[serde(default)]
+    pub is_left_out: bool,
 }
 
 /// A lab.
@@ -310,8 +331,6 @@ pub struct Card {
     /// What is drawn beside the question.
     #[serde(default)]
     pub picture: Picture,
-    /// The edition that added the card, if it is not the first. Exam links of earlier editions never ask it.
-    pub edition: Option<u8>,
     /// How much the card matters for an exam.
     #[serde(default)]
     pub tier: Tier,

@@ -322,8 +322,26 @@ pub struct Card {
     pub picture: Picture,
     /// The edition of the cards that added it, from 1.
     pub edition: u8,
+    /// How soon the exams of closed editions ask it, whatever its tier is today.
+    pub released_rank: ExamRank,
     /// The lesson section that teaches it. Only a card in a text bundle has one.
     pub section: Option<LessonSection>,
+}
+
+/// How soon an exam asks a question.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum ExamRank {
+    /// An essential card that follows one of the topic's stories.
+    Central,
+    /// Any other essential card.
+    #[default]
+    Essential,
+    /// Extra practice.
+    Extra,
+    /// A card that is filed under one topic, but taught in another.
+    Elsewhere,
+    /// A card that only the first two editions ask.
+    Trivia,
 }
 
 /// A section of a topic's lesson.
@@ -562,6 +580,7 @@ mod tests {
                 term,
                 picture,
                 edition: 1,
+                released_rank: ExamRank::default(),
                 section: None,
             }
             .title()

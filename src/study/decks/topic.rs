@@ -3,7 +3,9 @@
 use super::card_draft::{CardDraft, DraftDistractor, DraftKind};
 use super::numeric_card::numeric;
 use super::{PREFIX, UserDeck, answer_position, inline_markdown, printable};
-use crate::content::{self, Card, Distractor, Evidence, Misconception, Texts, Topic, UserTopic, feedback_for};
+use crate::content::{
+    self, Card, Distractor, Evidence, ExamRank, Misconception, Texts, Topic, UserTopic, feedback_for,
+};
 
 /// Converts a deck to a topic, for [`crate::content::register_user_topics`].
 pub fn deck_to_topic(deck: &UserDeck) -> UserTopic {
@@ -48,6 +50,7 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
         term: String::new(),
         picture: content::Picture::default(),
         edition: 1,
+        released_rank: ExamRank::Essential,
         section: None,
     }
 }

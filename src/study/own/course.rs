@@ -19,6 +19,8 @@ pub const TITLE_MAX: usize = 60;
 pub const N_ITEMS_MAX: usize = 60;
 /// The number of different seeds that a course's id gives.
 const N_SEEDS: u64 = 1_000_000;
+/// The edition of a package's exam if the course has saved none. Released courses keep their questions by it.
+const UNSAVED_EXAM_EDITION: u8 = 4;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -141,7 +143,7 @@ impl Course {
             return ExamConfig::from_query(&self.handouts.exam, &[]).0;
         }
         let number = u64::from_str_radix(self.id.get(..7).unwrap_or(&self.id), 36).unwrap_or_default();
-        usual_exam(number % N_SEEDS)
+        ExamConfig { edition: UNSAVED_EXAM_EDITION, ..usual_exam(number % N_SEEDS) }
     }
 
     /// Makes the package score the questions with these ids.

@@ -17,6 +17,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::app::route_deps::{RouteDeps, use_prefetch, use_route_deps};
+use crate::lab_kit::problem_link;
 use crate::pages::teach::own::{self, OwnPageProps};
 use crate::pages::teach::share;
 use crate::platform::loader::LoadState;
@@ -25,6 +26,7 @@ use crate::platform::query::Query;
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::platform::{attachment, browser, embed};
+use crate::ui::follow_up::follow_up_bar;
 use crate::ui::icon::{self, icon};
 use crate::ui::lazy::{lazy_view, use_lazy_if};
 use crate::ui::theme::ThemePicker;
@@ -55,9 +57,12 @@ pub fn App(props: &AppProps) -> Html {
     let site = use_router(props, shared.setter());
     let dialog = use_share_dialog(&shared, site.navigation_id);
     let header = header(&site, use_state(|| None));
+    let is_at_problem = problem_link::requested(&site.location.query).is_some();
+    let follow_up = follow_up_bar(&site, is_at_problem);
     html! {
         <ContextProvider<Site> context={site.clone()}>
             <a class="skip" href="#main" onclick={Callback::from(skip_to_main)}>{ "Skip to the content" }</a>
+            <>{ for follow_up }</>
             { header }
             <main id="main" tabindex="-1"><Page route={site.location.route.clone()} /></main>
             { footer() }

@@ -7,14 +7,16 @@ use yew::prelude::*;
 use crate::content::{self, Lab};
 use crate::lab_kit::page_state::PageState;
 use crate::lab_kit::settings::setting::Config;
+use crate::platform::embed;
 use crate::platform::navigation::{Location, Site};
 use crate::platform::query::{self, DEFAULT_SCENE, QueryParams};
-use crate::platform::{browser, embed};
 
 /// The query key that asks for a problem.
 pub(crate) const KEY: &str = "exam";
 /// The value of [`KEY`] for a problem about the link's own scene.
 pub(crate) const THIS: &str = "this";
+/// The value of [`KEY`] for a new problem at the student's level.
+pub(crate) const NEXT: &str = "next";
 /// The query key of the lab's query at the moment that it was left for a numbered problem.
 pub(crate) const BACK_KEY: &str = "back";
 
@@ -28,9 +30,9 @@ pub fn numbered(number: u32) -> String {
     format!("{KEY}={number}")
 }
 
-/// Returns the query of a problem that a random seed picks.
-pub fn from_seed(seed: Option<u64>) -> String {
-    numbered(seed.unwrap_or_default() as u32 + 1)
+/// Returns the query that leads to a new problem at the student's level.
+pub fn next() -> String {
+    format!("{KEY}={NEXT}")
 }
 
 /// Returns the query of the problem about a scene.
@@ -71,9 +73,7 @@ impl ProblemButtons {
             html! { <button type="button" class="problem-link" {onclick}>{ name }</button> }
         };
         Some(ProblemButtons {
-            random: button("Try an exam problem", |scene| {
-                returning_to(&from_seed(browser::new_seed()), &scene_query(scene))
-            }),
+            random: button("Try an exam problem", |scene| returning_to(&next(), &scene_query(scene))),
             about_scene: takes_own_scenes.then(|| button("Make an exam problem from these settings", about)),
         })
     }

@@ -95,6 +95,9 @@ pub struct LinkProps {
     /// Whether to set `aria-current` when the link's target is the current page.
     #[prop_or_default]
     pub is_nav: bool,
+    /// Called just before the link is followed in this tab.
+    #[prop_or_default]
+    pub on_follow: Option<Callback<()>>,
     pub children: Html,
 }
 
@@ -105,10 +108,14 @@ pub fn Link(props: &LinkProps) -> Html {
     let location = Location { route: props.to.clone(), query: props.query.to_string() };
     let href = site.href(&props.to, &props.query);
     let is_current = props.is_nav && site.location.route == props.to;
+    let on_follow = props.on_follow.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         let has_modifier = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
         if !has_modifier && event.button() == 0 && !event.default_prevented() {
             event.prevent_default();
+            if let Some(on_follow) = &on_follow {
+                on_follow.emit(());
+            }
             site.push.emit(location.clone());
         }
     });

@@ -214,6 +214,16 @@ pub fn myth_query(id: &str) -> String {
     query::write(&[("doubt", id.to_owned())])
 }
 
+/// The query key of the heading at which a lesson opens.
+pub const SECTION_KEY: &str = "section";
+/// The query with which the list of cards is a revision sheet.
+pub const REVISION_SHEET_QUERY: &str = "page=sheet";
+
+/// Returns the query that opens a lesson at the heading with this anchor.
+pub fn section_query(anchor: &str) -> String {
+    query::write(&[(SECTION_KEY, anchor.to_owned())])
+}
+
 /// Returns the query that selects a glossary term.
 pub fn term_query(id: &str) -> String {
     query::write(&[("term", id.to_owned())])

@@ -4,6 +4,7 @@ pub mod brand;
 pub mod dialog;
 pub mod digits;
 pub mod evidence_link;
+pub mod follow_up;
 pub mod format;
 pub mod icon;
 pub mod inline_input;

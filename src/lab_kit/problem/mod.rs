@@ -1,15 +1,22 @@
 //! A lab's problems: their links, and the page on which each part is marked and followed by its working.
 //!
-//! `exam=7` always gives the same problem, and `exam=this` asks about the scene in the link. A lab supplies a
+//! `exam=7` always gives the same problem, `exam=this` asks about the scene in the link, and `exam=next` leads to a
+//! problem at the student's level. A lab supplies a
 //! [`ProblemSource`]. [`entry`] shows the `page` in the place of the lab, `answers` keeps the answers in the address, and
 //! [`tiles`] draws the servers of a problem's picture. Only `entry` is in a lab's first chunk.
 
 mod answers;
 pub mod entry;
 pub mod equation;
+mod for_a_class;
+mod links;
+mod marks;
+mod next;
 mod page;
 mod question;
+pub mod revise;
 pub mod single_choice;
+mod summary;
 #[cfg(test)]
 pub mod testing;
 pub mod tiles;
@@ -20,11 +27,11 @@ use faultline_model::prng::{self, SimRng};
 pub use self::page::page;
 pub use self::question::working;
 use super::page_state::{scene, scene_in_link};
-use super::problem_link::{BACK_KEY, KEY, THIS};
+use super::problem_link::{BACK_KEY, KEY, NEXT, THIS};
 use super::settings::setting::Config;
 use crate::platform::query::{Query, QueryParams, QueryWarning, key_of, truncate};
 pub use crate::study::problem::{Expected, Figure, Mistake, Part, Problem, SetQuestion, mistakes, names};
-use crate::study::problem::{LETTERS, NUMBER_MAX};
+use crate::study::problem::{LETTERS, Level, NUMBER_MAX, ProblemKind};
 
 /// The query key of the student's answers so far.
 const ANSWERS_KEY: &str = "answers";
@@ -61,6 +68,11 @@ pub fn generated<C: Config>(number: u32, generate: fn(u32, &mut SimRng) -> Strin
     (scene, problem)
 }
 
+/// Returns whether a problem asks only what the lab's story teaches.
+pub fn is_from_story<C: Config>(number: u32) -> bool {
+    ProblemKind::of_number(C::LAB, number).is_some_and(|kind| kind.level == Level::Story)
+}
+
 /// Returns whether a probability is far enough from 0 and 1 for a calculator's digits, or else exactly one of them.
 pub fn is_markable(probability: Probability) -> bool {
     let distance = probability.up.min(probability.down);
@@ -78,7 +90,11 @@ impl<C: Config> ProblemSource<C> {
         }
 
         let mut params = QueryParams::parse(&rest);
-        let number = parse_number(&value, &mut params);
+        let number = match ProblemKind::of_lab(C::LAB).next() {
+            // The page chooses by the student's results before it gets here. A report has none to go by.
+            Some(easiest) if value == NEXT => easiest.number(0),
+            _ => parse_number(&value, &mut params),
+        };
 
         // Released links to the labs that have the number as a setting also hold the problem's own scene.
         let keys: Vec<&str> = C::SETTINGS.iter().map(|setting| setting.key).collect();

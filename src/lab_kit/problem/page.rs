@@ -3,28 +3,33 @@
 use std::rc::Rc;
 
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::for_a_class::for_a_class;
+use super::links::{Links, PLAIN_LINK};
+use super::marks::MarkScheme;
+use super::next::NextProblem;
 use super::question::{Press, Question, working};
-use super::{ANSWERS_KEY, BACK_KEY, Expected, Figure, KEY, LETTERS, Part, Problem, ProblemSource, answers};
-use crate::content::{self, Lab};
+use super::summary::{summary, teaching_link};
+use super::{ANSWERS_KEY, BACK_KEY, Expected, Figure, LETTERS, NEXT, Part, Problem, ProblemSource, answers};
 use crate::lab_kit::frame::{Bar, STAGE_ID};
 use crate::lab_kit::problem_link;
 use crate::lab_kit::settings::setting::Config;
-use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::navigation::{Site, use_site};
 use crate::platform::query::{self, QueryParams};
-use crate::platform::route::Route;
 use crate::platform::{browser, embed};
+use crate::study::problem::ProblemKind;
 use crate::study::problem::marking::Attempt;
-use crate::study::problem::{KINDS, ProblemKind, any_number, next_number};
-use crate::ui::format::pluralise;
 use crate::ui::notice::{notice, query_warnings};
 use crate::ui::viewport::use_viewport;
-use crate::ui::widgets::{dynamic_text, hint, message, status};
+use crate::ui::widgets::{dynamic_text, message};
 
 /// Renders the problem that a link asks for.
 pub fn page<C: Config>(source: &ProblemSource<C>, query: &str) -> Html {
+    if problem_link::requested(query).as_deref() == Some(NEXT) {
+        return html! { <NextProblem lab={C::LAB} /> };
+    }
+
     let Some(link) = source.parse(query) else { return Html::default() };
     let mut params = QueryParams::parse(query);
     let answers = params.take_text(ANSWERS_KEY).unwrap_or_default();
@@ -44,37 +49,6 @@ pub fn page<C: Config>(source: &ProblemSource<C>, query: &str) -> Html {
     html! { <div class="lab-view problem" data-mode="problem">{ query_warnings(&link.warnings) }{ content }</div> }
 }
 
-/// A problem's identity, and the queries that its page leads to.
-#[derive(Clone, PartialEq)]
-struct Links {
-    lab: &'static str,
-    number: Option<u32>,
-    own: String,
-    scene: String,
-    /// The scene that the student has left for this problem, if any.
-    back: Option<String>,
-}
-
-impl Links {
-    fn link(&self, class: &'static str, name: &'static str, query: &str) -> Html {
-        html! { <Link to={Route::lab(self.lab)} query={query.to_owned()} {class}>{ name }</Link> }
-    }
-
-    fn another(&self, class: &'static str) -> Html {
-        // A package would score another problem's parts as those of the one that the lecturer has set.
-        let is_locked = embed::locked_keys().is_some_and(|keys| keys.split(',').any(|key| key == KEY));
-        if is_locked || embed::is_in_package() {
-            return Html::default();
-        }
-        let next = self.number.map_or(1, |number| next_number(self.lab, number));
-        self.link(class, "Another problem", &self.keeping_back(problem_link::numbered(next)))
-    }
-
-    fn keeping_back(&self, problem: String) -> String {
-        self.back.as_ref().map_or(problem.clone(), |back| problem_link::returning_to(&problem, back))
-    }
-}
-
 #[derive(Properties)]
 struct SheetProps {
     problem: Rc<Problem>,
@@ -90,9 +64,6 @@ impl PartialEq for SheetProps {
     }
 }
 
-/// The class of a link that does not look like a button.
-const PLAIN_LINK: &str = "";
-
 /// Renders a problem one part at a time, and then its summary. It opens at the first part that is not done.
 #[component]
 fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
@@ -104,6 +75,7 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
     let is_narrow = use_viewport().is_narrow;
     let copy_status = use_state(|| "");
 
+    let marks = MarkScheme::new(links.kind());
     let part_index = *open_part;
     let is_done = attempts.get(part_index).is_none_or(|attempt| attempt.is_done);
     use_part_focus(part_index, is_done);
@@ -126,7 +98,7 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
 
     let question = part.map(|part| Question { part, attempt: &attempts[part_index], field: &field, on_press });
     let GuideContent { words, feedback, moves } = match &question {
-        Some(question) => part_view(question, part_index, problem.parts.len(), &on_go),
+        Some(question) => part_view(question, part_index, problem.parts.len(), links, &on_go),
         None => summary(problem, &attempts, links),
     };
 
@@ -135,9 +107,9 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
             <div class="bench" data-tab="tab-guide">
                 <Bar />
                 <section id={STAGE_ID} class="stage" aria-label="The problem">
-                    { statement(problem, links.number) }
+                    { statement(problem, links) }
                     <div class="canvas"><div class="squared">{ (problem.picture)(&figure) }</div></div>
-                    { solution(&problem.parts, &attempts, part_index) }
+                    { solution(&problem.parts, &attempts, part_index, marks) }
                 </section>
                 <section class="beside" aria-label="Your answers">
                     <div class="panel-body">
@@ -150,11 +122,11 @@ fn Sheet(SheetProps { problem, links, answers }: &SheetProps) -> Html {
                         { for (!embed::is_embedded()).then(|| for_a_class(&site, links, &copy_status)) }
                     </div>
                 </section>
-                <div class="player">{ progress(&attempts, part_index, &on_go) }</div>
+                <div class="player">{ progress(&attempts, part_index, marks, &on_go) }</div>
                 // The lab's Working tab would solve a problem that a package scores.
                 if !embed::is_in_package() {
                     <nav class="elsewhere" aria-label="Problems">
-                        { for (!is_at_summary).then(|| links.another(PLAIN_LINK)) }
+                        { for links.another(PLAIN_LINK).filter(|_| !is_at_summary) }
                         { links.link(PLAIN_LINK, "Back to the lab", links.back.as_deref().unwrap_or("mode=play")) }
                     </nav>
                 }
@@ -186,7 +158,7 @@ fn press_handler(
 ) -> Callback<Press> {
     let own_query = if links.number.is_some() { links.keeping_back(links.own.clone()) } else { links.own.clone() };
     let replace_query = site.replace_query.clone();
-    let kind = links.number.and_then(|number| ProblemKind::of_number(links.lab, number));
+    let kind = links.kind();
 
     Callback::from(move |press| {
         let mut updated = (*attempts).clone();
@@ -214,11 +186,13 @@ fn press_handler(
     })
 }
 
-fn statement(problem: &Problem, number: Option<u32>) -> Html {
-    let title = number.map_or_else(|| "Problem. ".to_owned(), |number| format!("Problem {number}. "));
+fn statement(problem: &Problem, links: &Links) -> Html {
+    let title = links.number.map_or_else(|| "Problem. ".to_owned(), |number| format!("Problem {number}. "));
+    let level = links.kind().map(|kind| html! { <small class="level">{ kind.level.name() }</small> });
+    let remark = (!problem.remark.is_empty()).then(|| html! { <><i>{ problem.remark }</i>{ " " }</> });
     html! {
         <p class="statement">
-            <b>{ title }</b>{ message(&problem.statement) }{ " " }<i>{ problem.remark }</i>
+            <b>{ title }</b>{ message(&problem.statement) }{ " " }{ for remark }{ for level }
         </p>
     }
 }
@@ -242,51 +216,32 @@ fn save_result(kind: &ProblemKind, at: usize, part: &Part, attempt: &Attempt) {
 }
 
 /// What the guide shows, from top to bottom.
-struct GuideContent {
-    words: Html,
-    feedback: Html,
-    moves: Html,
+pub struct GuideContent {
+    pub words: Html,
+    pub feedback: Html,
+    pub moves: Html,
 }
 
 /// Renders a part's question, its feedback and its buttons.
-fn part_view(question: &Question, at: usize, n_parts: usize, on_go: &Callback<usize>) -> GuideContent {
+fn part_view(question: &Question, at: usize, n_parts: usize, links: &Links, on_go: &Callback<usize>) -> GuideContent {
     let next = if at + 1 < n_parts { format!("Next: part ({})", LETTERS[at + 1]) } else { "Finish".to_owned() };
     let moves = if question.attempt.is_done {
         html! { <button type="button" class="primary" onclick={on_go.reform(move |_| at + 1)}>{ next }</button> }
     } else {
         question.moves()
     };
+    let worth = MarkScheme::new(links.kind()).worth(at);
     let words = html! {
-        <><p id="part-question" class="say" tabindex="-1">{ &question.part.question }</p>{ question.controls() }</>
+        <>
+            <p id="part-question" class="say" tabindex="-1">{ &question.part.question }</p>
+            <p class="worth">{ worth }</p>
+            { question.controls() }
+        </>
     };
-    GuideContent { words, feedback: question.feedback(), moves }
-}
 
-/// Renders the marks, the mistakes that were made, and the ways on.
-fn summary(problem: &Problem, attempts: &[Attempt], links: &Links) -> GuideContent {
-    let marks = format!("{} of {} right first time. ", n_marks(attempts), attempts.len());
-    let reviews = LETTERS.into_iter().zip(problem.parts.iter().zip(attempts)).map(|(letter, (part, attempt))| {
-        html! { <div class="lettered"><b>{ format!("({letter})") }</b><div>{ review(part, attempt) }</div></div> }
-    });
-
-    let picked = attempts.iter().fold(0, |set, attempt| set | attempt.picked);
-    let run_link = links.link("button primary", "Run it", &(problem.run)(picked));
-
-    GuideContent {
-        words: html! {
-            <p class="say"><b>{ marks }</b>{ "Now run this system in the lab, and watch what happens." }</p>
-        },
-        feedback: reviews.collect(),
-        moves: html! { <>{ run_link }{ links.another("button") }</> },
-    }
-}
-
-/// Renders a finished part: its question, the student's wrong answers, and the working.
-fn review(part: &Part, attempt: &Attempt) -> Html {
-    let wrong = attempt.wrong.iter().map(|(answer, mistake)| {
-        hint(format!("✗ You answered {answer}. {}", mistake.as_deref().unwrap_or_default()).trim_end().to_owned())
-    });
-    html! { <>{ hint(part.question.clone()) }<>{ for wrong }</>{ working(part) }</> }
+    let is_missed = question.attempt.is_done && !question.attempt.has_mark();
+    let revise = if is_missed { teaching_link(links, at, PLAIN_LINK) } else { None };
+    GuideContent { words, feedback: html! { <>{ question.feedback() }<>{ for revise }</></> }, moves }
 }
 
 /// Renders the numbers that earlier parts have found, for the layouts that have no list of parts.
@@ -296,15 +251,12 @@ fn so_far(parts: &[Part], is_at_summary: bool) -> Html {
     html! { <p class="so-far" hidden={text.is_empty() || is_at_summary}>{ dynamic_text(text) }</p> }
 }
 
-fn n_marks(attempts: &[Attempt]) -> usize {
-    attempts.iter().filter(|attempt| attempt.has_mark()).count()
-}
-
 /// Renders a button for each part, and the marks so far.
-fn progress(attempts: &[Attempt], at: usize, on_go: &Callback<usize>) -> Html {
+fn progress(attempts: &[Attempt], at: usize, marks: MarkScheme, on_go: &Callback<usize>) -> Html {
     let dot = |(nth, (letter, attempt)): (usize, (char, &Attempt))| {
         let class = classes!(attempt.is_done.then_some("seen"), attempt.has_mark().then_some("won"));
-        let name = format!("Part {letter}{}", if attempt.has_mark() { ": 1 mark" } else { "" });
+        let earned = if attempt.has_mark() { format!(": {}", marks.worth(nth)) } else { String::new() };
+        let name = format!("Part {letter}{earned}");
         html! {
             <li>
                 <button type="button" {class} aria-label={name} aria-current={(nth == at).then_some("step")}
@@ -317,25 +269,26 @@ fn progress(attempts: &[Attempt], at: usize, on_go: &Callback<usize>) -> Html {
     html! {
         <div class="where">
             <ol class="story-steps">{ for LETTERS.into_iter().zip(attempts).enumerate().map(dot) }</ol>
-            { dynamic_text(format!("{} of {}", n_marks(attempts), pluralise(attempts.len(), "mark"))) }
+            { dynamic_text(marks.total(attempts)) }
         </div>
     }
 }
 
 /// Renders every part: with its working if it is done, and otherwise as its question.
-fn solution(parts: &[Part], attempts: &[Attempt], at: usize) -> Html {
+fn solution(parts: &[Part], attempts: &[Attempt], at: usize, marks: MarkScheme) -> Html {
     let rows = parts.iter().zip(attempts).enumerate();
-    let rows = rows.map(|(nth, (part, attempt))| solution_row(LETTERS[nth], part, attempt, nth == at));
+    let rows =
+        rows.map(|(nth, (part, attempt))| solution_row(LETTERS[nth], part, attempt, nth == at, &marks.worth(nth)));
     html! { <ol class="solution" aria-label="The working">{ for rows }</ol> }
 }
 
-fn solution_row(letter: char, part: &Part, attempt: &Attempt, is_current: bool) -> Html {
+fn solution_row(letter: char, part: &Part, attempt: &Attempt, is_current: bool, worth: &str) -> Html {
     let mark = if attempt.has_mark() {
-        "✓ 1 mark"
+        format!("✓ {worth}")
     } else if attempt.is_solved {
-        "second try"
+        "second try".to_owned()
     } else {
-        "0 marks"
+        "0 marks".to_owned()
     };
     let stand_in = if is_current { "The working appears here when you have answered." } else { &part.question };
 
@@ -348,63 +301,5 @@ fn solution_row(letter: char, part: &Part, attempt: &Attempt, is_current: bool) 
                 <p>{ dynamic_text(stand_in.to_owned()) }</p>
             }
         </li>
-    }
-}
-
-/// Renders the problem's link, for a teacher to hand out.
-fn for_a_class(site: &Site, links: &Links, copied: &UseStateHandle<&'static str>) -> Html {
-    let url = browser::absolute_url(&site.href(&Route::lab(links.lab), &links.own));
-    let onclick = copy_handler(url.clone(), copied.setter());
-    let takes_own_scenes = content::PROBLEM_LABS.iter().any(|lab| lab.id == links.lab);
-
-    html! {
-        <>
-            <details class="for-a-class" open={links.number.is_none()}>
-                <summary>{ "Set this problem for a class" }</summary>
-                <p>
-                    <input type="text" readonly=true aria-label="Link to this problem" value={url} />
-                    <button type="button" {onclick}>{ "Copy link" }</button>
-                </p>
-                { status(**copied) }
-                <p class="hint">
-                    { "Everyone gets the same problem. " }
-                    <span hidden={!takes_own_scenes}>
-                        { "To set your own, " }
-                        { links.link(PLAIN_LINK, "edit it in the lab", &links.scene) }
-                        { " and make a problem from it under Working. " }
-                    </span>
-                    { "The lab shows the answers, so use it for practice." }
-                </p>
-            </details>
-            { other_topics(links) }
-        </>
-    }
-}
-
-/// Returns the handler that copies `url`, and says in `status` whether that worked.
-fn copy_handler(url: String, status: UseStateSetter<&'static str>) -> Callback<MouseEvent> {
-    Callback::from(move |_| {
-        let url = url.clone();
-        let status = status.clone();
-        spawn_local(async move {
-            let is_copied = browser::copy(&url).await.is_ok();
-            status.set(if is_copied { "Link copied" } else { "Copying is not allowed here. Select the link above." });
-        });
-    })
-}
-
-/// Renders a link to a problem in each other lab that sets some.
-fn other_topics(links: &Links) -> Html {
-    let sets_problems = |lab: &&Lab| lab.id != links.lab && KINDS.iter().any(|kind| kind.lab == lab.id);
-    let others = content::LABS.iter().filter(sets_problems).map(|lab| {
-        let number = any_number(lab.id, links.number.unwrap_or_default().into());
-        html! { <Link to={Route::lab(lab.id)} query={problem_link::numbered(number)}>{ lab.title }</Link> }
-    });
-
-    html! {
-        <details class="other-topics">
-            <summary>{ "Problems on other topics" }</summary>
-            <p>{ for others }</p>
-        </details>
     }
 }

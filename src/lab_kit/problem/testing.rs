@@ -23,8 +23,14 @@ pub fn mistake<C: Config>(source: &ProblemSource<C>, query: &str, part: usize, t
     }
 }
 
-/// Checks the problems up to a number, and passes each to `check` with its scene.
+/// Checks the problems up to a number, and passes each to `check` with its scene. Checks as many of the first level too.
 pub fn check_generated<C: Config>(source: &ProblemSource<C>, last: u32, check: impl Fn(&C, &Problem)) {
+    let easiest = ProblemKind::of_lab(C::LAB).next().expect("the lab sets problems");
+    for seed in 0..last {
+        let (_, problem) = check_numbered(source, easiest.number(seed.into()));
+        assert_eq!(problem.parts.len(), easiest.n_parts);
+    }
+
     for number in 1..=last {
         let (scene, problem) = check_numbered(source, number);
         check(&scene, &problem);

@@ -168,7 +168,7 @@ mod tests {
             from: expected the id of a lab, such as quorum, not `nowhere`; ignored
             h: `W(x)` is not an operation; try `W(x)1`, `R(x)0` or `CAS(x)0>1`; used Ana: W(x)1@1..8;Ben: R(x)0@2..6;Cleo: R(x)1@7..12 instead
             model: expected linearizable, sequential, causal, pram, ryw, mr, not `strong`; used linearizable instead
-            exam: expected a whole number from 0 to 19999999, not `-1`; used 0 instead"#]],
+            exam: expected a whole number from 0 to 29999999, not `-1`; used 0 instead"#]],
         );
     }
 

@@ -48,7 +48,48 @@ fn for_exams(number: &u32) -> Option<Problem> {
 }
 
 fn numbered(number: u32) -> (QuorumConfig, Posed) {
-    problem::generated(number, generate, ask)
+    if problem::is_from_story::<QuorumConfig>(number) {
+        problem::generated(number, generate_sizes, ask_about_sizes)
+    } else {
+        problem::generated(number, generate, ask)
+    }
+}
+
+/// Draws equal replicas, any W that survives a crash, and the smallest R that overlaps it.
+fn generate_sizes(_: u32, rng: &mut SimRng) -> String {
+    let n = between(rng, 4, 9);
+    let w = between(rng, 2, n - 1);
+    format!("live=on&n={n}&w={w}&r={}", n + 1 - w)
+}
+
+/// Asks only what the story teaches: the rule R + W > N, and its price.
+fn ask_about_sizes(config: &QuorumConfig) -> Posed {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let sizes = Sizes { n, w, r };
+    let parts = vec![
+        Total::of_replicas(n).smallest(Op::Read, w).into_part("What is the smallest R with which no read is stale?"),
+        sizes.crashes_survived(Op::Write).into_part("How many replicas can crash without stopping writes?"),
+        sizes.crashes_survived(Op::Read).into_part("With the R from (a), how many can crash without stopping reads?"),
+    ];
+
+    let drawn = config.clone();
+    let query = config.to_query();
+    Ok(Problem {
+        statement: format!(
+            "A value is kept on N = {n} replicas. A write waits for W = {w} confirmations, and a read for R replies."
+        ),
+        remark: "",
+        parts,
+        picture: Box::new(move |figure| {
+            let n_crashed = match figure.part {
+                Some(1) if figure.is_done => n - w,
+                Some(2) if figure.is_done => n - r,
+                _ => 0,
+            };
+            picture(&drawn, figure, first(n_crashed))
+        }),
+        run: Box::new(move |_| query.clone()),
+    })
 }
 
 /// Draws weighted votes for odd numbers, and otherwise equal replicas and a grid in turn.

@@ -33,7 +33,32 @@ fn for_exams(number: &u32) -> Option<Problem> {
 }
 
 fn numbered(number: u32) -> (StoreConfig, Posed) {
-    problem::generated(number, generate, ask)
+    if problem::is_from_story::<StoreConfig>(number) {
+        problem::generated(number, plain_ring, ask_without_load)
+    } else {
+        problem::generated(number, generate, ask)
+    }
+}
+
+/// Draws a ring like the story's, with a write at QUORUM.
+fn plain_ring(_: u32, rng: &mut SimRng) -> String {
+    let n_nodes = 6;
+    let width = 100 / n_nodes;
+    let tokens: Vec<String> = (0..n_nodes).map(|nth| (nth * width + between(rng, 3, width - 3)).to_string()).collect();
+    let n = pick(rng, &[3, 3, 4, 5]);
+    let key = between(rng, 0, 99);
+    let r = pick(rng, &["one", "quorum"]);
+    format!("ring=100&tokens={}&n={n}&keys=cart:{key}&w=quorum&r={r}", tokens.join(","))
+}
+
+fn ask_without_load(config: &StoreConfig) -> Posed {
+    let cluster = config.scenario.cluster();
+    let key = config.scenario.selected_key();
+    let parts = vec![replicas(&cluster, key), confirmations(&cluster, key), stale_reads(&cluster)];
+
+    let problem = ask(config)?;
+    let statement = format!("{} QUORUM means more than half of a key’s replicas.", problem.statement);
+    Ok(Problem { statement, parts, ..problem })
 }
 
 /// Draws a plain ring with a joining node for odd numbers, and otherwise two regions with zones.

@@ -66,7 +66,10 @@ impl Expected {
     pub fn response_for(&self, said: &str) -> Option<Response> {
         match self {
             Expected::Choice { options, .. } => {
-                options.iter().position(|(option, _)| has_same_words(option, said)).map(Response::Choice)
+                // Released reports say "The old 30" for the option that is now "30".
+                let bare = ["The old ", "The new "].iter().find_map(|start| said.strip_prefix(start)).unwrap_or(said);
+                let is_said = |option: &str| has_same_words(option, said) || has_same_words(option, bare);
+                options.iter().position(|(option, _)| is_said(option)).map(Response::Choice)
             }
             Expected::Set(question) => {
                 let mut sets = 0..=first(question.options.len() as u8);

@@ -1,11 +1,14 @@
 //! Problems in up to four parts, each with its answer and its working. Labs set them, and exams ask them too.
 //!
-//! `kinds` lists what the labs set, [`marking`] judges an answer, [`lists`] one with several items, and [`results`] says what to practise next.
+//! `kinds` lists what the labs set, [`marking`] judges an answer, [`lists`] one with several items, and [`results`]
+//! says what to practise next. Each kind has a `level`, and each of its parts a place where it is taught (`teaching`).
 
 mod kinds;
+mod level;
 pub mod lists;
 pub mod marking;
 pub mod results;
+mod teaching;
 
 use std::rc::Rc;
 
@@ -13,8 +16,10 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::quorum_system::members;
 use yew::{Callback, Html};
 
-pub use self::kinds::{KINDS, NUMBER_MAX, ProblemKind, any_number, next_number};
+pub use self::kinds::{KINDS, NUMBER_MAX, ProblemKind};
+pub use self::level::Level;
 use self::lists::{ItemList, SetList};
+pub use self::teaching::Teaching;
 use crate::ui::format::join_words;
 
 /// The letters of the parts.

@@ -1,6 +1,6 @@
 //! A student's latest results in problems and calculations, and what to practise next. The activity log stores them.
 
-use super::ProblemKind;
+use super::{Level, ProblemKind};
 use crate::content::{self, Topic};
 use crate::study::progress::activity::{self, Activity};
 
@@ -9,6 +9,8 @@ use crate::study::progress::activity::{self, Activity};
 pub struct Score {
     pub n_right: usize,
     pub n_wrong: usize,
+    /// The marks of the parts that are right.
+    pub marks: usize,
     /// The time of the latest answer, in Unix milliseconds.
     pub at: u64,
 }
@@ -30,10 +32,26 @@ impl ProblemKind {
     /// Returns the latest result of each part, or `None` if none has been answered.
     pub fn score(&self, activity: &Activity) -> Option<Score> {
         let result = |part: usize| activity.result(self.topic().id, &self.part_id(part));
-        let results: Vec<_> = (0..self.n_parts).filter_map(result).collect();
-        let n_right = results.iter().filter(|result| result.is_right).count();
-        let at = results.iter().map(|result| result.at).max()?;
-        Some(Score { n_right, n_wrong: results.len() - n_right, at })
+        let at = (0..self.n_parts).filter_map(result).map(|result| result.at).max()?;
+
+        let parts_with =
+            |is_right| (0..self.n_parts).filter(move |part| result(*part).is_some_and(|it| it.is_right == is_right));
+        let marks = parts_with(true).map(|part| self.marks(part)).sum();
+        Some(Score { n_right: parts_with(true).count(), n_wrong: parts_with(false).count(), marks, at })
+    }
+
+    /// Returns whether it is at a student's level, or below it.
+    pub fn is_within_reach(&self, activity: &Activity) -> bool {
+        self.level <= Level::reached(activity, self.lab)
+    }
+
+    fn is_missed(&self, activity: &Activity) -> bool {
+        self.score(activity).is_some_and(|score| score.n_wrong > 0)
+    }
+
+    /// Returns whether it is within a student's reach, and no easier than what they have solved.
+    fn suits(&self, activity: &Activity) -> bool {
+        self.is_within_reach(activity) && Some(self.level) >= Level::solved(activity, self.lab)
     }
 }
 
@@ -59,13 +77,28 @@ pub fn missed(activity: &Activity, topics: &[&'static Topic]) -> Vec<Drill> {
     found.into_iter().map(|(_, drill)| drill).collect()
 }
 
-/// Returns the kind of problem to work on next, apart from the missed ones: a new kind from the topic that has had the
-/// least practice, or else the kind that was solved longest ago.
+/// Returns the kind of problem to work on next, apart from the missed ones. It is at the student's level: a new kind
+/// from the topic that has had the least practice, or else the kind that was solved longest ago.
 pub fn next_kind(activity: &Activity, topics: &[&'static Topic]) -> Option<&'static ProblemKind> {
-    let n_tried = |topic| ProblemKind::of_topic(topic).filter(|kind| kind.score(activity).is_some()).count();
     let kinds = topics.iter().flat_map(|topic| ProblemKind::of_topic(topic));
-    let not_missed = kinds.filter(|kind| kind.score(activity).is_none_or(|score| score.n_wrong == 0));
-    not_missed.min_by_key(|kind| (kind.score(activity).map(|score| score.at), n_tried(kind.topic())))
+    least_practised(activity, kinds.filter(|kind| kind.suits(activity) && !kind.is_missed(activity)))
+}
+
+/// Returns the kind of problem that a lab sets a student next: the latest one that they missed, or else one of their level.
+pub fn next_in_lab(activity: &Activity, lab: &str) -> Option<&'static ProblemKind> {
+    let missed = ProblemKind::of_lab(lab).filter(|kind| kind.is_within_reach(activity) && kind.is_missed(activity));
+    let latest_missed = missed.max_by_key(|kind| kind.score(activity).map(|score| score.at));
+
+    let level = Level::reached(activity, lab);
+    latest_missed.or_else(|| least_practised(activity, ProblemKind::of_lab(lab).filter(|kind| kind.level == level)))
+}
+
+fn least_practised(
+    activity: &Activity,
+    kinds: impl Iterator<Item = &'static ProblemKind>,
+) -> Option<&'static ProblemKind> {
+    let n_tried = |topic| ProblemKind::of_topic(topic).filter(|kind| kind.score(activity).is_some()).count();
+    kinds.min_by_key(|kind| (kind.score(activity).map(|score| score.at), n_tried(kind.topic()), kind.level))
 }
 
 #[cfg(test)]
@@ -97,9 +130,20 @@ mod tests {
     #[test]
     fn new_kinds_come_first_and_the_topics_take_turns() {
         let next = |entries: &str| next_kind(&activity(entries), &topics()).map(|kind| kind.id);
-        assert_eq!(next(""), Some("problem-votes"));
-        assert_eq!(next("wrong,quorums,problem-votes-a,1"), Some("problem-partition"));
+        assert_eq!(next(""), Some("problem-overlap"));
+        assert_eq!(next("wrong,quorums,problem-overlap-a,1"), Some("problem-cut-off"));
         let consensus = [content::topic("consensus").expect("a topic")];
         assert_eq!(next_kind(&Activity::default(), &consensus), None);
+    }
+
+    #[test]
+    fn a_lab_starts_with_its_story_and_moves_on_only_after_a_wholly_right_answer() {
+        let next = |entries: &str| next_in_lab(&activity(entries), "cap").map(|kind| kind.id);
+        let solved = "right,cap,problem-cut-off-a,1 right,cap,problem-cut-off-b,2";
+        assert_eq!(next(""), Some("problem-cut-off"));
+        assert_eq!(next("right,cap,problem-cut-off-a,1"), Some("problem-cut-off"));
+        assert_eq!(next("wrong,cap,problem-healing-a,1"), Some("problem-cut-off"));
+        assert_eq!(next(solved), Some("problem-partition"));
+        assert_eq!(next(&format!("{solved} wrong,cap,problem-pacelc-b,3")), Some("problem-pacelc"));
     }
 }

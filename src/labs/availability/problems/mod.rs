@@ -45,7 +45,28 @@ fn for_exams(number: &u32) -> Option<Problem> {
 }
 
 fn numbered(number: u32) -> (AvailabilityConfig, Posed) {
-    problem::generated(number, generate, ask)
+    if problem::is_from_story::<AvailabilityConfig>(number) {
+        problem::generated(number, generate_with_spare, ask_without_cut_set)
+    } else {
+        problem::generated(number, generate, ask)
+    }
+}
+
+/// Draws a shop like the story's: one of its two tiers has a spare.
+fn generate_with_spare(_: u32, rng: &mut SimRng) -> String {
+    let single = pick(rng, &["98", "99", "99.5", "99.9"]);
+    let doubled = pick(rng, &[80, 90, 95, 96, 98]);
+    if pick(rng, &[true, false]) {
+        format!("d=web {single}% > (db1 {doubled}% | db2 {doubled}%)&month=30d")
+    } else {
+        format!("d=(web1 {doubled}% | web2 {doubled}%) > database {single}%&month=30d")
+    }
+}
+
+fn ask_without_cut_set(config: &AvailabilityConfig) -> Posed {
+    let mut problem = ask(config)?;
+    problem.parts.retain(|part| !matches!(part.expected, Expected::Set(_)));
+    Ok(problem)
 }
 
 /// Draws five kinds of system in turn.

@@ -29,9 +29,6 @@ use crate::ui::format::pluralise;
 use crate::ui::lazy::lazy_view;
 use crate::viz::avatar::Expression;
 
-/// The indices of the parts about Ben's read.
-const CP_READ: usize = 2;
-const AP_READ: usize = 3;
 /// The moment in [`Split::query`] that the problem's picture shows.
 const JUST_PARTITIONED: Tick = Tick::from_millis(45);
 
@@ -53,6 +50,7 @@ fn numbered(number: u32) -> (CapConfig, Posed) {
     match ProblemKind::of_number(CapConfig::LAB, number).map(|kind| kind.id) {
         Some("problem-pacelc") => latency::pose(rng),
         Some("problem-healing") => healing::pose(rng),
+        Some("problem-cut-off") => problem::generated(number, generate_cut_off, ask_about_reads),
         _ => problem::generated(number, generate, ask),
     }
 }
@@ -76,6 +74,12 @@ pub struct SplitOutcome {
 
 fn generate(_: u32, rng: &mut SimRng) -> String {
     Split::draw(rng).query()
+}
+
+/// Draws three servers, of which either Ana's or Ben's is cut off.
+fn generate_cut_off(_: u32, rng: &mut SimRng) -> String {
+    let anas = pick(rng, &[0b001, 0b011]);
+    Split { n: 3, sides: [anas, 0b111 & !anas], ..Split::draw(rng) }.query()
 }
 
 /// Returns the number that a read has returned, if it has.
@@ -166,11 +170,27 @@ impl Split {
 }
 
 fn ask(config: &CapConfig) -> Posed {
+    pose(config, |split| vec![majority(split), writable(split)])
+}
+
+/// Asks only what the story teaches: what Ben reads.
+fn ask_about_reads(config: &CapConfig) -> Posed {
+    let problem = pose(config, |_| Vec::new())?;
+    let statement = format!("{} A CP system serves a request only if two servers confirm it.", problem.statement);
+    Ok(Problem { statement, ..problem })
+}
+
+/// Poses a problem with some `first_parts`, which are followed by Ben's two reads.
+fn pose(config: &CapConfig, first_parts: fn(Split) -> Vec<Part>) -> Posed {
     let split = Split::from_config(config)
         .ok_or("Its partition has more than two sides. Repair links until two sides are left.")?;
     let Split { n, old, new, .. } = split;
     let [cp, ap] = [Side::Cp, Side::Ap].map(|side| split.outcome(side));
     let servers = if n == 2 { "Both servers".to_owned() } else { format!("All {n} servers") };
+
+    let mut parts = first_parts(split);
+    let cp_part = parts.len();
+    parts.extend([cp_read(split, cp), ap_read(split, ap)]);
 
     Ok(Problem {
         statement: format!(
@@ -178,11 +198,11 @@ fn ask(config: &CapConfig) -> Posed {
              on her side. Afterwards, Ben reads x on his side."
         ),
         remark: remark(config),
-        parts: vec![majority(split), writable(split), cp_read(split, cp), ap_read(split, ap)],
+        parts,
         picture: Box::new(move |figure| {
             let outcome = match figure.part {
-                Some(CP_READ) if figure.is_done => Some(cp),
-                Some(AP_READ) if figure.is_done => Some(ap),
+                Some(part) if figure.is_done && part == cp_part => Some(cp),
+                Some(part) if figure.is_done && part > cp_part => Some(ap),
                 _ => None,
             };
             picture([0, 1].map(|client| client_side(split, client, outcome)), Between::Partition, figure)
@@ -271,8 +291,8 @@ fn objection(split: Split, right: u32, set: u32) -> Option<String> {
 
 fn cp_read(Split { old, new, .. }: Split, outcome: SplitOutcome) -> Part {
     let options = vec![
-        (format!("The old {old}"), "Ben’s side cannot tell whether its value is still the latest.".to_owned()),
-        (format!("The new {new}"), "Ana’s write cannot cross the partition.".to_owned()),
+        (old.to_string(), "Ben’s side cannot tell whether its value is still the latest.".to_owned()),
+        (new.to_string(), "Ana’s write cannot cross the partition.".to_owned()),
         ("A refusal".to_owned(), "Ben’s side has a majority, so it can answer.".to_owned()),
     ];
     let right = if outcome.read.is_some() { 0 } else { 2 };
@@ -358,6 +378,13 @@ mod tests {
         for number in 10_000_001..10_000_013 {
             check_numbered(&SOURCE, number);
         }
+    }
+
+    #[test]
+    fn a_released_report_s_wording_of_an_option_is_still_understood() {
+        let expected = &numbered(1).1.unwrap().parts.remove(2).expected;
+        let responses = ["20", "The old 20", "The new 30"].map(|said| expected.response_for(said));
+        assert_eq!(responses, [0, 0, 1].map(|at| Some(crate::study::question::Response::Choice(at))));
     }
 
     #[test]

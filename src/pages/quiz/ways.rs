@@ -14,8 +14,8 @@ use crate::platform::browser;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::exam::ExamConfig;
-use crate::study::problem::results::{Drill, missed};
-use crate::study::problem::{ProblemKind, any_number};
+use crate::study::problem::ProblemKind;
+use crate::study::problem::results::{Drill, missed, next_in_lab};
 use crate::study::progress::activity::{Activity, use_activity};
 use crate::study::progress::{Mastery, Progress, use_progress};
 use crate::study::round::ROUND_LENGTH;
@@ -110,7 +110,7 @@ pub fn Ways(WaysProps { scope, now, has_topics }: &WaysProps) -> Html {
         Menu { label: "Which problems", offers: problem_offers(scope, &activity, seed), chosen: chosen_problems };
     let exams = Menu {
         label: "Which exam",
-        offers: exam_offers(scope, seed, &saved_exams, &custom_exam.borrow()),
+        offers: exam_offers(scope, &saved_exams, &custom_exam.borrow()),
         chosen: chosen_exam,
     };
 
@@ -187,7 +187,7 @@ impl Menu {
 fn problem_offers(scope: &StudyScope, activity: &Activity, seed: Option<u64>) -> Vec<Offer> {
     let seed = seed.unwrap_or_default();
     let mut offers = vec![calculations_offer(scope)];
-    offers.extend(content::LABS.iter().filter_map(|lab| lab_offer(lab, seed)));
+    offers.extend(content::LABS.iter().filter_map(|lab| lab_offer(lab, activity)));
 
     // The first offer is the default, so it should be one that the ticked topics can fill.
     let ticked_labs = || scope.active.iter().flat_map(|topic| topic.labs).filter_map(|id| content::lab(id));
@@ -215,12 +215,10 @@ fn calculations_offer(scope: &StudyScope) -> Offer {
 }
 
 /// Returns a lab's offer, if it sets problems.
-fn lab_offer(lab: &Lab, seed: u64) -> Option<Offer> {
-    let about = match ProblemKind::of_lab(lab.id).next()?.n_parts {
-        1 => "Exam problems about a diagram, one at a time.",
-        _ => "One exam problem in several parts. Your mistakes are named, and then you run the system.",
-    };
-    let query = problem_link::numbered(any_number(lab.id, seed));
+fn lab_offer(lab: &Lab, activity: &Activity) -> Option<Offer> {
+    let kind = next_in_lab(activity, lab.id)?;
+    let about = &format!("{}. {}.", kind.title, kind.level.name());
+    let query = problem_link::next();
     Some(Offer { needs_topics: false, ..Offer::new(lab.title.to_owned(), about, Route::lab(lab.id), query) })
 }
 
@@ -237,12 +235,9 @@ fn n_exam_questions(topic: &'static Topic) -> usize {
 }
 
 /// Lists a new exam of each length, the `custom` one, and the `saved` ones.
-///
-/// Prerendering has no `seed`.
-fn exam_offers(scope: &StudyScope, seed: Option<u64>, saved: &[SavedExam], custom: &ExamConfig) -> Vec<Offer> {
+fn exam_offers(scope: &StudyScope, saved: &[SavedExam], custom: &ExamConfig) -> Vec<Offer> {
     let n_gradable = scope.active.iter().map(|topic| n_exam_questions(topic)).sum();
-    let new =
-        |name, config| new_exam_offer(name, ExamConfig { topics: scope.exam_topics(), ..config }, seed, n_gradable);
+    let new = |name, config| new_exam_offer(name, &ExamConfig { topics: scope.exam_topics(), ..config }, n_gradable);
     let sized = exam_sizes(n_gradable).into_iter().map(|(n, minutes)| {
         let name = format!("{}, {minutes} min", pluralise(n.into(), "question"));
         new(name, ExamConfig { n, minutes: Some(minutes), ..ExamConfig::default() })
@@ -255,9 +250,8 @@ fn exam_offers(scope: &StudyScope, seed: Option<u64>, saved: &[SavedExam], custo
     first.iter().map(saved_offer).chain(sized).chain([custom]).chain(rest.iter().map(saved_offer)).collect()
 }
 
-fn new_exam_offer(name: String, config: ExamConfig, seed: Option<u64>, n_gradable: usize) -> Offer {
-    let config = ExamConfig { seed: seed.unwrap_or_default(), ..config };
-    let query = if seed.is_some() { config.to_query() } else { config.to_unseeded_query() };
+fn new_exam_offer(name: String, config: &ExamConfig, n_gradable: usize) -> Offer {
+    let query = config.to_unseeded_query();
     let about = match n_gradable {
         0 => "The ticked cards have no choices, so an exam cannot mark them.",
         _ => "Against the clock, and marked only when you hand in.",

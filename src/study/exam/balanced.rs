@@ -1,36 +1,58 @@
 //! Draws a balanced exam: enough worked questions, and then each topic's essentials before its extra practice.
 //!
-//! A link's `edition` promises that this draw stays the same, so a change needs a new edition.
+//! Links of edition 4 rely on this draw, with their own ranks and no reluctance. Later links list their questions.
 
 use faultline_model::prng;
 use rand::seq::SliceRandom;
 
 use super::askable::Askable;
-use crate::content::{self, Card, Topic};
+use super::history::PracticeHistory;
+use crate::content::{self, Card, ExamRank, LISTING_EDITION, Topic};
 
 /// The share of the marks, in per cent, that is for worked questions if the topics have enough.
 const WORKED_PERCENT: usize = 40;
 
-/// How soon a question is asked.
+/// Why a question is asked only if the others run out, from the weakest reason to the strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Priority {
-    /// An essential card that follows one of the topic's stories.
-    Central,
-    Essential,
-    Extra,
-    /// A card that is filed under this topic, but taught in another.
-    Elsewhere,
+pub enum Reluctance {
+    None,
+    /// A card of the last few days, or a problem below the student's level.
+    Familiar,
+    JustSeen,
+    /// A problem above the student's level, or a card that another topic teaches.
+    Untaught,
+}
+
+/// A question, with how soon it is asked.
+#[derive(Clone, Copy)]
+pub struct Candidate {
+    question: Askable,
+    rank: ExamRank,
+    reluctance: Reluctance,
+}
+
+impl Candidate {
+    /// Ranks a question for an exam of this edition. Without a `history`, the exam is for a whole class.
+    pub fn new(question: Askable, edition: u8, history: Option<PracticeHistory>) -> Candidate {
+        let rank = rank(question, edition);
+        let reluctance = match history {
+            None => Reluctance::None,
+            Some(_) if rank == ExamRank::Elsewhere => Reluctance::Untaught,
+            Some(history) => history.reluctance(question),
+        };
+        Candidate { question, rank, reluctance }
+    }
 }
 
 /// The questions of one topic.
 struct Pool {
     /// The questions that have not been drawn, in a seeded order.
-    left: Vec<Askable>,
+    left: Vec<Candidate>,
     n_drawn: usize,
 }
 
 /// Draws up to `n` questions from one list for each topic. They are returned as they are asked, with the problems last.
-pub fn draw(seed: u64, n: usize, by_topic: Vec<Vec<Askable>>) -> Vec<Askable> {
+pub fn draw(seed: u64, n: usize, by_topic: Vec<Vec<Candidate>>) -> Vec<Askable> {
     let mut rng = prng::stream(seed, "exam-balanced", "");
     let mut pools: Vec<Pool> = by_topic.into_iter().map(|left| Pool { left, n_drawn: 0 }).collect();
     pools.iter_mut().for_each(|pool| pool.left.shuffle(&mut rng));
@@ -61,61 +83,62 @@ fn lacks_worked_marks(worked: &[Askable], n: usize) -> bool {
 
 /// Takes a problem in several parts, or else a calculation, from the topic with the fewest questions so far.
 fn take_worked(pools: &mut [Pool], may_repeat: bool) -> Option<Askable> {
-    take_first(pools, |pool, question| {
-        let priority = priority(question);
+    take_first(pools, |pool, Candidate { question, rank, reluctance }| {
         let is_topic_available = may_repeat || pool.n_drawn == 0;
-        let is_wanted = question.is_worked() && priority != Priority::Elsewhere && is_topic_available;
-        // The lowest rank is taken, so a calculation, which has one mark, comes after every problem.
-        let is_calculation = question.n_marks() == 1;
-        is_wanted.then_some((usize::from(is_calculation), pool.n_drawn, priority))
+        let is_taught = rank != ExamRank::Elsewhere && reluctance != Reluctance::Untaught;
+        let is_wanted = question.is_worked() && is_taught && is_topic_available;
+
+        // The lowest key is taken, so a calculation, which has one part, comes after every problem. So does an easy problem.
+        let is_second_choice = question.n_marks() == 1 || reluctance != Reluctance::None;
+        is_wanted.then_some((is_second_choice, reluctance, pool.n_drawn, rank))
     })
 }
 
 /// Takes the most central question of the topic with the fewest so far. No topic moves on to extra practice while
-/// another has essentials left.
+/// another has essentials left, nor to a repeat while another has new questions.
 fn take_essential(pools: &mut [Pool]) -> Option<Askable> {
-    take_first(pools, |pool, question| {
-        let priority = priority(question);
-        let round = if pool.n_drawn == 0 { Priority::Essential } else { priority.max(Priority::Essential) };
-        Some((round as usize, pool.n_drawn, priority))
+    take_first(pools, |pool, Candidate { rank, reluctance, .. }| {
+        let round = match pool.n_drawn {
+            0 => (Reluctance::None, ExamRank::Essential),
+            _ => (reluctance, rank.max(ExamRank::Essential)),
+        };
+        Some((round, pool.n_drawn, reluctance, rank))
     })
 }
 
-/// Takes the question with the lowest rank. Those without a rank stay.
-fn take_first(
-    pools: &mut [Pool],
-    rank: impl Fn(&Pool, Askable) -> Option<(usize, usize, Priority)>,
-) -> Option<Askable> {
-    let mut ranked = Vec::new();
+/// Takes the question with the lowest key. Those without a key stay.
+fn take_first<K: Ord>(pools: &mut [Pool], key: impl Fn(&Pool, Candidate) -> Option<K>) -> Option<Askable> {
+    let mut keyed = Vec::new();
     for (topic, pool) in pools.iter().enumerate() {
-        ranked.extend(pool.left.iter().enumerate().filter_map(|(at, it)| Some((rank(pool, *it)?, topic, at))));
+        keyed.extend(pool.left.iter().enumerate().filter_map(|(at, it)| Some((key(pool, *it)?, topic, at))));
     }
-    let (_, topic, at) = ranked.into_iter().min()?;
+    let (_, topic, at) = keyed.into_iter().min()?;
     pools[topic].n_drawn += 1;
-    Some(pools[topic].left.remove(at))
+    Some(pools[topic].left.remove(at).question)
 }
 
-fn priority(question: Askable) -> Priority {
+fn rank(question: Askable, edition: u8) -> ExamRank {
     match question {
         // Further long problems would not fit the time.
-        Askable::Problem(kind) if kind.n_parts > 1 => Priority::Extra,
-        Askable::Problem(_) => Priority::Essential,
-        Askable::Card(topic, card) => card_priority(topic, card),
+        Askable::Problem(kind) if kind.n_parts > 1 => ExamRank::Extra,
+        Askable::Problem(_) => ExamRank::Essential,
+        Askable::Card(_, card) if edition < LISTING_EDITION => card.released_rank,
+        Askable::Card(topic, card) => rank_by_tier(topic, card),
     }
 }
 
-fn card_priority(topic: &'static Topic, card: &Card) -> Priority {
+fn rank_by_tier(topic: &'static Topic, card: &Card) -> ExamRank {
     let id = card.id.as_str();
     let follows_story =
         || topic.labs.iter().filter_map(|lab| content::lab(lab)).any(|lab| lab.story_cards().contains(&id));
     if content::is_user_topic(topic) {
-        Priority::Essential
+        ExamRank::Essential
     } else if content::essential_cards(topic).contains(&id) {
-        if follows_story() { Priority::Central } else { Priority::Essential }
+        if follows_story() { ExamRank::Central } else { ExamRank::Essential }
     } else if content::extra_cards(topic).contains(&id) {
-        Priority::Extra
+        ExamRank::Extra
     } else {
-        Priority::Elsewhere
+        ExamRank::Elsewhere
     }
 }
 
@@ -126,7 +149,16 @@ mod tests {
     use super::*;
 
     fn exam(seed: u64, n: usize, topics: &[&'static Topic]) -> Vec<Askable> {
-        draw(seed, n, topics.iter().map(|topic| Askable::in_topics(&[topic])).collect())
+        let candidate = |question| Candidate::new(question, content::CARD_EDITION, None);
+        draw(
+            seed,
+            n,
+            topics.iter().map(|topic| Askable::in_topics(&[topic]).into_iter().map(candidate).collect()).collect(),
+        )
+    }
+
+    fn priority(question: Askable) -> ExamRank {
+        rank(question, content::CARD_EDITION)
     }
 
     fn topics(ids: &[&str]) -> Vec<&'static Topic> {
@@ -145,13 +177,14 @@ mod tests {
             let exam = exam(seed, n, &core);
             assert_eq!(exam.len(), n);
             assert!(worked_percent(&exam) >= WORKED_PERCENT, "{seed}, {n}");
-            assert!(exam.iter().all(|it| it.is_worked() || priority(*it) <= Priority::Essential), "{seed}, {n}");
+            assert!(exam.iter().all(|it| it.is_worked() || priority(*it) <= ExamRank::Essential), "{seed}, {n}");
         }
     }
 
     #[test]
     fn an_exam_on_quorums_tests_whether_reads_overlap_writes() {
-        let overlap = ["quorum-half-and-half", "number-smallest-quorum", "problem-votes", "problem-n-r-w"];
+        let overlap =
+            ["quorum-half-and-half", "number-smallest-quorum", "problem-overlap", "problem-votes", "problem-n-r-w"];
         for seed in 0..50 {
             for exam in
                 [exam(seed, 6, &topics(&["quorums"])), exam(seed, 20, &topics(&["reliability", "quorums", "cap"]))]
@@ -172,7 +205,7 @@ mod tests {
             prop_assert!(exam.iter().enumerate().all(|(at, it)| !exam[..at].contains(it)));
             let n_covered = topics.iter().filter(|topic| exam.iter().any(|it| it.topic() == **topic)).count();
             prop_assert_eq!(n_covered, n.min(topics.len()));
-            let is_spare = |it: &Askable| it.is_worked() && priority(*it) != Priority::Elsewhere && !exam.contains(it);
+            let is_spare = |it: &Askable| it.is_worked() && priority(*it) != ExamRank::Elsewhere && !exam.contains(it);
             if n >= 2 * topics.len() && available.iter().any(is_spare) {
                 prop_assert!(worked_percent(&exam) >= WORKED_PERCENT);
             }

@@ -6,7 +6,7 @@
 //! ```
 
 use super::askable::Askable;
-use crate::content::{self, CARD_EDITION, CardKind, Topic};
+use crate::content::{self, CARD_EDITION, CardKind, LISTING_EDITION, Topic};
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::{Choices, choice_name, parse_count, parse_seed, take_choice};
 use crate::study::decks::{PREFIX as OWN_PREFIX, printable};
@@ -78,6 +78,12 @@ impl ExamConfig {
     /// Returns whether a lecturer has set it, and so expects its report.
     pub fn is_homework(&self) -> bool {
         !self.title.is_empty()
+    }
+
+    /// Returns whether a part of a problem earns marks for its work. Otherwise it earns one, as in a gradebook, which
+    /// counts right answers.
+    pub fn weighs_parts(&self) -> bool {
+        self.edition >= LISTING_EDITION && !self.is_homework()
     }
 
     /// Returns the page's heading.
@@ -162,9 +168,13 @@ impl ExamConfig {
             QuestionFilter::Predictions => card.is_some_and(|card| matches!(card.kind, CardKind::Predict(_))),
             QuestionFilter::Calculations => question.is_worked(),
         };
-        let can_be_asked =
-            |card| content::is_in_edition(card, self.edition) && QuestionKind::from_card(card, self.seed).is_some();
-        is_wanted && card.is_none_or(can_be_asked)
+        let can_be_asked = match question {
+            Askable::Card(_, card) => {
+                content::is_in_edition(card, self.edition) && QuestionKind::from_card(card, self.seed).is_some()
+            }
+            Askable::Problem(kind) => kind.is_in_edition(self.edition),
+        };
+        is_wanted && can_be_asked
     }
 
     /// Returns the time limit in milliseconds, or `u64::MAX` if there is none.
@@ -279,7 +289,7 @@ mod tests {
             assert_eq!(ExamConfig::from_query(&config.to_query(), &known()).0, config, "{query}");
         }
         let (config, _) = ExamConfig::from_query("topics=quorums,cap", &known());
-        assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap&edition=4");
+        assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap&edition=5");
         assert_eq!(config.to_unseeded_query(), "n=20&minutes=20&topics=quorums,cap");
         assert_eq!([config.to_query(), config.to_unseeded_query()].map(|it| ExamConfig::has_seed(&it)), [true, false]);
     }

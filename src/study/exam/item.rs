@@ -1,4 +1,4 @@
-//! One mark's worth of an exam: a card, or one part of a problem.
+//! What an exam marks as right or wrong: a card, or one part of a problem.
 
 use std::rc::Rc;
 
@@ -31,6 +31,7 @@ pub struct ProblemPart {
     pub problem: Rc<Problem>,
     /// The part's position, from 0.
     pub index: usize,
+    pub marks: usize,
 }
 
 impl ProblemPart {
@@ -80,6 +81,10 @@ impl Item {
             ExamTask::Card(question) => question.topic,
             ExamTask::Part(part) => part.kind.topic(),
         }
+    }
+
+    pub fn marks(&self) -> usize {
+        if let ExamTask::Part(part) = &self.task { part.marks } else { 1 }
     }
 
     pub fn card(&self) -> Option<&Question> {

@@ -5,10 +5,9 @@
 //!  └─────▶ exam id ──▶ Attempt (answers, clock) ┴─▶ Sitting ──submit──▶ Report
 //! ```
 //!
-//! The questions depend only on the URL and the cards, never on a student's history. The seed determines which cards
-//! and problems are asked, unless the link lists them, and the order of their choices. `balanced` draws them, and
-//! `sampling` does so for links of the first three editions. Each card and each part of a problem is an [`Item`] worth one
-//! mark.
+//! A link with a seed fixes its questions. A new exam is drawn once, with regard to the student's `history`, and its link
+//! then lists what was drawn. `balanced` draws the questions, and `sampling` does so for links of the first three editions.
+//! The seed also determines the numbers and the order of the choices. Each card and each part of a problem is an [`Item`].
 //!
 //! Each exam has an id (`identity`), by which its [`Attempt`] is found among those in localStorage. A corrected homework
 //! keeps its id, so the attempt continues under the new link.
@@ -27,6 +26,7 @@ mod attempts;
 mod balanced;
 mod clock;
 mod config;
+mod history;
 mod identity;
 mod item;
 mod question_set;
@@ -41,6 +41,7 @@ pub use askable::Askable;
 pub use attempt::{Attempt, AttemptId, NAME_MAX, Paper};
 pub use attempts::{Attempts, ImportOutcome, Imported};
 pub use config::{ExamConfig, KINDS, QuestionFilter, edition_param, take_edition, take_topics, topics_param};
+pub use history::PracticeHistory;
 pub use identity::exam_id;
 pub use item::{ExamTask, Item, ProblemPart};
 #[cfg(test)]

@@ -6,12 +6,13 @@ use faultline_model::prng::{self, Fnv1a};
 
 use super::askable::Askable;
 use super::attempt::Attempt;
-use super::balanced;
+use super::balanced::{self, Candidate};
 use super::config::ExamConfig;
+use super::history::PracticeHistory;
 use super::item::{ExamTask, Item, ProblemPart, question_id};
 use super::received_link::cards_in_link;
 use super::sampling::{Pool, sample};
-use crate::content::{TextBundle, Topic};
+use crate::content::{LISTING_EDITION, TextBundle, Topic};
 use crate::study::problem::{LETTERS, Problem, ProblemKind};
 use crate::study::question::{Question, QuestionKind};
 
@@ -40,6 +41,22 @@ impl ExamConfig {
 
     /// Like [`Self::questions`], but draws none of the `excluded`.
     pub fn questions_without(&self, excluded: &[Askable]) -> Vec<Askable> {
+        self.draw(excluded, None)
+    }
+
+    /// Returns the exam with its questions listed, so that its link asks the same of anybody, whatever is added to the
+    /// course. A link of an earlier edition does so as it is.
+    #[must_use]
+    pub fn with_listed_questions(&self, history: Option<PracticeHistory>) -> ExamConfig {
+        if self.edition < LISTING_EDITION || !self.chosen.is_empty() {
+            return self.clone();
+        }
+
+        let chosen = self.draw(&[], history).iter().map(|question| question.id().to_owned()).collect();
+        ExamConfig { chosen, ..self.clone() }
+    }
+
+    fn draw(&self, excluded: &[Askable], history: Option<PracticeHistory>) -> Vec<Askable> {
         if !self.chosen.is_empty() {
             let all = self.in_topics();
             return self.chosen.iter().filter_map(|id| all.iter().copied().find(|it| it.id() == id)).collect();
@@ -51,7 +68,9 @@ impl ExamConfig {
         }
 
         if self.edition >= BALANCED_EDITION {
-            return balanced::draw(self.seed, self.n.into(), by_topic);
+            let candidate = |question: &Askable| Candidate::new(*question, self.edition, history);
+            let candidates = by_topic.iter().map(|questions| questions.iter().map(candidate).collect());
+            return balanced::draw(self.seed, self.n.into(), candidates.collect());
         }
         let pool = |(topic, questions): (&&'static Topic, &Vec<Askable>)| Pool {
             topic: topic.id,
@@ -98,7 +117,7 @@ impl QuestionSet {
     /// Draws the questions for `config`, and their numbers.
     pub fn new(config: &ExamConfig, pose: PoseProblem) -> QuestionSet {
         let questions = config.questions();
-        let items = items(&questions, config.seed, &|_| config.seed, pose);
+        let items = items(&questions, config, &|_| config.seed, pose);
         let fingerprint = fingerprint(&items, config.minutes);
         QuestionSet { items, fingerprint, varies: questions.iter().any(|it| it.varies()) }
     }
@@ -110,7 +129,11 @@ impl QuestionSet {
 
     /// Returns whether any question is worth several marks.
     pub fn has_parts(&self) -> bool {
-        self.n_questions() < self.items.len()
+        self.n_questions() < self.n_marks()
+    }
+
+    pub fn n_marks(&self) -> usize {
+        self.items.iter().map(Item::marks).sum()
     }
 
     /// Returns the fingerprint that these questions have with another time limit.
@@ -147,34 +170,35 @@ impl QuestionSet {
 fn items_of_attempt(questions: &[Askable], config: &ExamConfig, attempt: &Attempt, pose: PoseProblem) -> Vec<Item> {
     let usual = attempt.usual_numbers(config);
     let unusual = attempt.unusual_numbers(config);
-    items(questions, config.seed, &|id| unusual.get(id).copied().unwrap_or(usual), pose)
+    items(questions, config, &|id| unusual.get(id).copied().unwrap_or(usual), pose)
 }
 
-/// Instantiates the questions. The options' order depends on `seed`, and `numbers_of` seeds a question's numbers.
-fn items(questions: &[Askable], seed: u64, numbers_of: &dyn Fn(&str) -> u64, pose: PoseProblem) -> Vec<Item> {
+/// Instantiates the questions. The options' order depends on the exam's seed, and `numbers_of` seeds a question's numbers.
+fn items(questions: &[Askable], config: &ExamConfig, numbers_of: &dyn Fn(&str) -> u64, pose: PoseProblem) -> Vec<Item> {
     let mut items = Vec::new();
     for (nth, question) in (1..).zip(questions) {
         let numbers = numbers_of(question.id());
         match *question {
             Askable::Card(topic, card) => {
                 let own = question.is_worked().then(|| QuestionKind::from_card(card, numbers)).flatten();
-                let kind = own.or_else(|| QuestionKind::from_card(card, seed));
+                let kind = own.or_else(|| QuestionKind::from_card(card, config.seed));
                 let task = kind.map(|kind| ExamTask::Card(Question { topic, card, kind }));
                 items.extend(task.map(|task| Item { label: nth.to_string(), task, numbers }));
             }
-            Askable::Problem(kind) => items.extend(parts(kind, nth, numbers, pose)),
+            Askable::Problem(kind) => items.extend(parts(kind, nth, numbers, config, pose)),
         }
     }
     items
 }
 
 /// Returns the parts of a problem that is an exam's `nth` question.
-fn parts(kind: &'static ProblemKind, nth: usize, seed: u64, pose: PoseProblem) -> Vec<Item> {
+fn parts(kind: &'static ProblemKind, nth: usize, seed: u64, config: &ExamConfig, pose: PoseProblem) -> Vec<Item> {
     let number = kind.number(prng::uniform_53(&mut prng::stream(seed, "exam-problem", kind.id)));
     let Some(problem) = pose(kind.lab, number).map(Rc::new) else { return Vec::new() };
+    let marks = |index| if config.weighs_parts() { kind.marks(index) } else { 1 };
     let item = |index: usize| Item {
         label: if kind.n_parts > 1 { format!("{nth}{}", LETTERS[index]) } else { nth.to_string() },
-        task: ExamTask::Part(ProblemPart { kind, number, problem: problem.clone(), index }),
+        task: ExamTask::Part(ProblemPart { kind, number, problem: problem.clone(), index, marks: marks(index) }),
         numbers: seed,
     };
     (0..kind.n_parts.min(problem.parts.len())).map(item).collect()
@@ -279,7 +303,6 @@ pub mod tests {
         }
     }
 
-    /// If this fails after adding a card, give that card the latest `edition`.
     #[test]
     fn a_released_link_keeps_its_cards() {
         const N_RELEASED_TOPICS: usize = 17;
@@ -290,7 +313,6 @@ pub mod tests {
         expect_test::expect!["rk06xnz"].assert_eq(&prng::base32_id(hash.finalize()));
     }
 
-    /// If this fails after a change to the cards' tiers or to the problems, that change needs a new edition.
     #[test]
     fn a_balanced_link_keeps_its_questions() {
         let questions = question_set("seed=7&n=8&topics=reliability,quorums,cap&edition=4");
@@ -312,6 +334,36 @@ pub mod tests {
             8d problem-votes-d
         "#]]
         .assert_eq(&ids.concat());
+    }
+
+    /// This fails if a released card has been removed or moved, or if `content/editions.toml` has been edited.
+    #[test]
+    fn the_links_of_every_closed_edition_keep_their_questions() {
+        let hashes = [1, 2, 3, 4].map(|edition| {
+            let mut hash = Fnv1a::default();
+            for topic in content::published_topics().take(18) {
+                let drawn = config(&format!("seed=7&n=100&topics={}&edition={edition}", topic.id)).questions();
+                drawn.iter().for_each(|question| hash.bytes(question.id().as_bytes()));
+            }
+            prng::base32_id(hash.finalize())
+        });
+        expect_test::expect![""].assert_eq(&hashes.join(" "));
+    }
+
+    #[test]
+    fn a_new_link_lists_its_questions() {
+        let drawn = config("n=8&topics=quorums,cap");
+        let query = drawn.with_listed_questions(None).to_query();
+        assert_eq!(config(&query).chosen.len(), 8);
+        assert_eq!(question_set(&query), QuestionSet::new(&drawn, pose));
+        assert!(config("seed=7&edition=4").with_listed_questions(None).chosen.is_empty());
+    }
+
+    #[test]
+    fn only_a_new_mock_exam_gives_more_marks_for_more_work() {
+        let marks =
+            |rest: &str| question_set(&format!("seed=7&topics=quorums&questions=problem-votes&{rest}")).n_marks();
+        assert_eq!(["edition=5", "edition=4", "edition=5&title=Week+3"].map(marks), [7, 4, 4]);
     }
 
     #[test]

@@ -37,9 +37,16 @@ impl<'a> Report<'a> {
         Report { config: &version.config, questions: &version.questions, attempt, answers, grades: grades.collect() }
     }
 
-    /// Returns (marks earned, marks).
+    /// Returns (right answers, answers asked for).
     pub fn score(&self) -> (usize, usize) {
         (self.grades.iter().filter(|grade| grade.is_right).count(), self.grades.len())
+    }
+
+    /// Returns (marks earned, marks), in one topic or in all.
+    pub fn marks(&self, topic: Option<&Topic>) -> (usize, usize) {
+        let items = || self.items().filter(|(item, _)| topic.is_none_or(|topic| item.topic() == topic));
+        let earned = items().filter(|(_, grade)| grade.is_right).map(|(item, _)| item.marks()).sum();
+        (earned, items().map(|(item, _)| item.marks()).sum())
     }
 
     /// Iterates over the questions with their grades.
@@ -71,7 +78,8 @@ impl<'a> Report<'a> {
     pub fn conditions(&self) -> String {
         let ExamConfig { seed, minutes, .. } = self.config;
         let questions = pluralise(self.questions.n_questions(), "question");
-        let marks = if self.questions.has_parts() { format!(", {} marks", self.grades.len()) } else { String::new() };
+        let marks =
+            if self.questions.has_parts() { format!(", {} marks", self.questions.n_marks()) } else { String::new() };
         let limit = minutes.map_or("no time limit".to_owned(), |minutes| format!("{minutes} min"));
         format!("Exam {}, seed {seed}, {questions}{marks}, {limit}", self.questions.fingerprint)
     }

@@ -10,11 +10,11 @@ use yew::prelude::*;
 use super::player::{self, RunProps};
 use super::{CardPhase, timeline};
 use crate::content::{self, Card, Evidence, Inline, plain};
-use crate::pages::course::topic::section_query;
 use crate::pages::labs::card_origin;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query;
 use crate::platform::route::Route;
+use crate::platform::route::section_query;
 use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::widgets::placeholder;
 

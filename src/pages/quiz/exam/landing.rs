@@ -9,7 +9,7 @@ use super::storage::AttemptHandle;
 use crate::platform::browser;
 use crate::platform::course_path::in_course_order;
 use crate::platform::navigation::{Link, Site};
-use crate::platform::query::QueryWarning;
+use crate::platform::query::{QueryWarning, value_of};
 use crate::platform::route::Route;
 use crate::study::exam::{ExamConfig, Mismatch, Paper, QuestionFilter, QuestionSet};
 use crate::ui::format::pluralise;
@@ -69,7 +69,8 @@ impl ExamSetup {
 pub fn landing_page(setup: &ExamSetup, warnings: &[QueryWarning], loading: Html) -> Html {
     let config = &setup.config;
     let topics: Vec<&str> = in_course_order(&config.topics).iter().map(|topic| topic.title).collect();
-    let shortage = setup.n_questions().map_or("", |n| shortage(config, n));
+    let is_drawn_here = value_of(&setup.site.location.query, "questions").is_none();
+    let shortage = setup.n_questions().map_or("", |n| shortage(config, n, is_drawn_here));
 
     html! {
         <div class="exam-door">
@@ -103,7 +104,7 @@ fn lead(config: &ExamConfig, questions: &QuestionSet) -> Html {
         QuestionFilter::Predictions => "prediction",
         QuestionFilter::Calculations => "calculation",
     };
-    let marks = if questions.has_parts() { format!(", {} marks", questions.items.len()) } else { String::new() };
+    let marks = if questions.has_parts() { format!(", {} marks", questions.n_marks()) } else { String::new() };
     let limit = match config.minutes {
         Some(minutes) => pluralise(minutes.into(), "minute"),
         None => "no time limit".to_owned(),
@@ -148,7 +149,7 @@ fn for_teachers(setup: &ExamSetup) -> Html {
     html! {
         <details>
             <summary>{ "For teachers" }</summary>
-            { client_only(|| exam_link(&setup.site, &setup.config)) }
+            <div>{ for setup.questions().map(|_| client_only(|| exam_link(&setup.site, &setup.config))) }</div>
             <p>
                 { "Students see the answers after handing in, and can also find them in the page’s code. Use it for \
                    practice or for a supervised exam, and not to grade work done at home. Set your own exam in " }
@@ -159,12 +160,14 @@ fn for_teachers(setup: &ExamSetup) -> Html {
 }
 
 /// Says so if the exam has only `n` of the questions that its link asks for.
-fn shortage(config: &ExamConfig, n: usize) -> &'static str {
+fn shortage(config: &ExamConfig, n: usize, is_drawn_here: bool) -> &'static str {
     match config.chosen.len() {
-        0 if (1..config.n.into()).contains(&n) => " No more questions are available.",
         n_chosen if (1..n_chosen).contains(&n) => {
             " Some questions of this link are missing. Ask your teacher for the whole link."
         }
+        // A lecturer may choose fewer questions than the link's `n`.
+        n_chosen if n_chosen > 0 && !is_drawn_here => "",
+        _ if (1..config.n.into()).contains(&n) => " No more questions are available.",
         _ => "",
     }
 }

@@ -37,7 +37,8 @@ use crate::platform::navigation::{Location, Site, current_location, use_site};
 use crate::platform::query::Query;
 use crate::platform::route::Route;
 use crate::study::decks::{DecksHandle, use_decks};
-use crate::study::exam::{ExamConfig, QuestionSet, Report, received_link};
+use crate::study::exam::{ExamConfig, PracticeHistory, QuestionSet, Report, received_link};
+use crate::study::progress::activity::use_activity;
 use crate::study::progress::{self, use_progress};
 use crate::study::question::AnswerText;
 use crate::ui::widgets::dynamic_text;
@@ -54,11 +55,13 @@ pub fn ExamPage() -> Html {
     if query.is_empty() {
         config.topics = scope.exam_topics();
     }
-    if let Some(seed) = use_random_seed(ExamConfig::has_seed(&site.location.query)) {
+    let has_seed = ExamConfig::has_seed(&site.location.query);
+    if let Some(seed) = use_random_seed(has_seed) {
         config.seed = seed;
     }
 
-    let (questions, loading) = use_questions(&config, &decks, scope.is_loaded);
+    let (is_ready, loading) = use_material(&config, scope.is_loaded);
+    let (config, questions) = use_questions(config, &decks, is_ready, !has_seed);
     let attempt = use_attempt(&config, questions.clone());
     use_record_reviews(&attempt);
     use_focus(&attempt, reviewed_position);
@@ -86,19 +89,46 @@ pub fn ExamPage() -> Html {
     }
 }
 
-/// Loads an exam's cards and problems, and then draws its questions. Also returns the state of what is loading.
+/// Loads an exam's cards and problems. Returns whether all have loaded, and the state of what is loading.
 #[hook]
-fn use_questions(config: &ExamConfig, decks: &DecksHandle, is_loaded: bool) -> (Rc<Option<QuestionSet>>, LoadState) {
+fn use_material(config: &ExamConfig, is_loaded: bool) -> (bool, LoadState) {
     let loading_cards = use_text_bundles(config.topics.iter().map(|topic| TextBundle::Cards(topic)).collect());
     let has_all_cards = is_loaded && config.topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
     let (has_problems, loading_problems) = use_problem_code(if is_loaded { config.problem_labs() } else { Vec::new() });
 
-    // User decks can change while the page is open, so they are a dependency of the question set.
-    let dependencies = (config.clone(), has_all_cards && has_problems, decks.collection.clone());
-    let questions = use_memo(dependencies, |(config, is_ready, _)| is_ready.then(|| QuestionSet::new(config, pose)));
-
     let loading = if has_all_cards { loading_problems } else { loading_cards };
-    (questions, loading)
+    (has_all_cards && has_problems, loading)
+}
+
+/// Draws the questions once their material `is_ready`, and lists them in the config. Only an exam that `is_new` depends
+/// on what the student has practised.
+#[hook]
+fn use_questions(
+    config: ExamConfig,
+    decks: &DecksHandle,
+    is_ready: bool,
+    is_new: bool,
+) -> (ExamConfig, Rc<Option<QuestionSet>>) {
+    let progress = use_progress().progress;
+    let activity = use_activity();
+
+    // User decks can change while the page is open, so they are a dependency.
+    let drawn = use_memo((config, is_ready, decks.collection.clone()), |(config, is_ready, _)| {
+        if !is_ready {
+            return (config.clone(), Rc::new(None));
+        }
+
+        let is_personal = is_new && browser::IS_BROWSER;
+        let history = is_personal.then(|| PracticeHistory {
+            progress: &progress,
+            activity: &activity,
+            now: browser::now_ms() as u64,
+        });
+        let config = config.with_listed_questions(history);
+        let questions = QuestionSet::new(&config, pose);
+        (config, Rc::new(Some(questions)))
+    });
+    (*drawn).clone()
 }
 
 /// Returns the absolute URL of an exam, with the decks that came in its link.

@@ -3,7 +3,9 @@
 use yew::prelude::*;
 
 use crate::content::Unit;
+use crate::lab_kit::problem::revise::revise_link;
 use crate::lab_kit::problem::working;
+use crate::lab_kit::problem_link;
 use crate::pages::quiz::card_view::{NumberField, choice_button};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
@@ -11,6 +13,7 @@ use crate::study::exam::ProblemPart;
 use crate::study::problem::marking::{PartVerdict, judge};
 use crate::study::problem::{Expected, Figure, LETTERS, Part, SetQuestion};
 use crate::study::question::Response;
+use crate::ui::format::pluralise;
 use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{hint, message};
 
@@ -34,10 +37,11 @@ pub fn PartFrame(PartFrameProps { part, response, on_change, name, actions, chil
 
     let is_marked = on_change.is_none();
     let class = classes!("card", "card-view", "problem", is_marked.then_some("answered"));
-    let place = match part.kind.n_parts {
-        1 => format!("Problem · {}", part.kind.topic().title),
-        n => format!("Problem in {n} parts · {}", part.kind.topic().title),
+    let name_of_kind = match part.kind.n_parts {
+        1 => "Problem".to_owned(),
+        n => format!("Problem in {n} parts"),
     };
+    let place = format!("{name_of_kind} · {} · {}", part.kind.topic().title, pluralise(part.marks, "mark"));
     let letter = if part.kind.n_parts > 1 { format!("({}) ", LETTERS[part.index]) } else { String::new() };
 
     html! {
@@ -176,11 +180,18 @@ pub fn marked_part(posed: &ProblemPart, response: Option<&Response>) -> Html {
         _ => None,
     };
     let run = (posed.problem.run)(valid_set(part, response));
+
+    let is_right = response.is_some_and(|response| judge(&part.expected, response) == PartVerdict::Right);
+    let retry = problem_link::numbered(posed.kind.number_after(posed.number));
+    let revise = if is_right { None } else { revise_link(posed.kind, posed.index, retry, "") };
     html! {
         <>
             { part_rows(part, response) }
             <div class="feedback">{ for note }{ working(part) }</div>
-            <div class="card-links"><Link to={Route::lab(posed.kind.lab)} query={run}>{ "Run it in the lab" }</Link></div>
+            <div class="card-links">
+                { for revise }
+                <Link to={Route::lab(posed.kind.lab)} query={run}>{ "Run it in the lab" }</Link>
+            </div>
         </>
     }
 }

@@ -26,7 +26,7 @@ pub fn heading(config: &ExamConfig) -> String {
 
 /// Renders the result of a submitted attempt.
 pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
-    let (n_right, n) = report.score();
+    let (n_right, n) = report.marks(None);
     let is_perfect = n_right == n;
     let unit = if report.questions.has_parts() { "marks" } else { "correct" };
     let is_homework = report.config.is_homework();
@@ -50,7 +50,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                         <Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
                     </p>
                     <ul class="by-topic" aria-label="Score by topic">
-                        { for report.by_topic().into_iter().map(topic_row) }
+                        { for report.by_topic().into_iter().map(|(topic, ..)| topic_row(report, topic)) }
                     </ul>
                     { sharing(site, report, handle) }
                     { attempts_at_this_exam(site, handle) }
@@ -66,7 +66,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
 
 /// Gives the percentage and the time, and says what becomes of the answers.
 fn lead(report: &Report) -> String {
-    let (n_right, n) = report.score();
+    let (n_right, n) = report.marks(None);
     let percent = (100 * n_right + n / 2).checked_div(n).unwrap_or_default();
     let mut text = format!("{percent}\u{a0}%, in {}.", report.time());
 
@@ -117,17 +117,13 @@ fn whose(name: &str) -> String {
 
 /// Renders the button that opens a similar exam with other questions.
 fn another_exam(site: &Site, config: &ExamConfig, is_primary: bool) -> Html {
-    let config = config.clone();
-    let onclick = site.push.reform(move |_: MouseEvent| {
-        let seed = browser::new_seed().unwrap_or(config.seed.wrapping_add(1));
-        let edition = content::CARD_EDITION;
-        let similar = ExamConfig { seed, edition, chosen: Vec::new(), homework_id: String::new(), ..config.clone() };
-        Location { route: Route::Exam, query: similar.to_query() }
-    });
+    let similar = Location { route: Route::Exam, query: config.to_unseeded_query() };
+    let onclick = site.push.reform(move |_: MouseEvent| similar.clone());
     html! { <button type="button" class={classes!(is_primary.then_some("primary"))} {onclick}>{ "Take another exam" }</button> }
 }
 
-fn topic_row((topic, n_right, n): (&'static Topic, usize, usize)) -> Html {
+fn topic_row(report: &Report, topic: &'static Topic) -> Html {
+    let (n_right, n) = report.marks(Some(topic));
     let marks: Vec<ProgressMark> = (0..n).map(|nth| ProgressMark::from_result(nth < n_right)).collect();
     html! {
         <li key={topic.id}>

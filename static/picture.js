@@ -7,8 +7,9 @@ import { drawn, inLight, pictures, withCaption } from "./capture.js";
 import { settings } from "./print.js";
 import { element, made, pageHeading, source, taken, wantAllTabs, withAllTabs } from "./sheet.js";
 
-/** @typedef {{ title: string, shows: string, src: string, name: string }} Picture */
-/** @typedef {{ action: "draw", url?: string | null, isWhite: boolean, hasCaption: boolean, isSilent?: boolean }} DrawRequest */
+/** @typedef {{ title: string, shows: string, src: string, name: string, paperWidth: number }} Picture */
+/** @typedef {{ url?: string | null, isSilent?: boolean, isNarrow?: boolean }} FrameOptions */
+/** @typedef {{ action: "draw", isWhite: boolean, hasCaption: boolean } & FrameOptions} DrawRequest */
 /** @typedef {{ action: "svg" | "png" | "copy", picture: Picture }} SaveRequest */
 
 /** The pixels of a PNG file for each pixel of the page, so that it is sharp on a slide. */
@@ -17,6 +18,12 @@ const SCALE = 2;
 const PIXELS_MAX = 8_192;
 /** The size of a hidden frame, which gives a lab its wide picture on any device. */
 const FRAME = { width: 1_280, height: 800 };
+/** That of a frame which gives a lab its narrow picture. */
+const NARROW_FRAME = { width: 400, height: 660 };
+/** The smallest type on paper, in CSS pixels. A wide fallback font is condensed, and 8.5 pt then still looks like 7 pt. */
+const PAPER_TYPE_MIN = (8.5 * 96) / 72;
+/** The width in pixels at which a picture is printed, if its labels need no more. */
+const PAPER_WIDTH = 340;
 const FRAME_TIMEOUT_MS = 30_000;
 const NO_FRAME = "the lab did not open in a frame, which needs a web server that does not send X-Frame-Options: DENY";
 const POLL_MS = 150;
@@ -81,6 +88,29 @@ function distinct(titles) {
   });
 }
 
+/**
+ * Returns whether an element shows text of its own.
+ * @param {Element} part
+ */
+function isLabel(part) {
+  const hasText = [...part.childNodes].some((node) => node instanceof Text && node.data.trim());
+  return hasText && part.getBoundingClientRect().width > 1;
+}
+
+/**
+ * Returns the width at which a picture's smallest label is large enough for paper.
+ * @param {Element} box
+ */
+function paperWidth(box) {
+  const width = Number(drawn(box).getAttribute("width"));
+  const labels = [box, ...box.querySelectorAll("*")].filter(isLabel);
+  const sizes = labels.map((label) => {
+    const { a, b } = (label instanceof SVGGraphicsElement && label.getScreenCTM()) || new DOMMatrix();
+    return Number.parseFloat(getComputedStyle(label).fontSize) * Math.hypot(a, b);
+  });
+  return Math.max(PAPER_WIDTH, Math.ceil((width * PAPER_TYPE_MIN) / Math.min(...sizes)));
+}
+
 /** @param {DrawRequest} request */
 function drawPage({ isWhite, hasCaption }) {
   const link = taken("link") || location.href;
@@ -94,7 +124,7 @@ function drawPage({ isWhite, hasCaption }) {
     found.map(({ box, shows: own }, at) => {
       const [title, shows] = [titles[at], own || beginning];
       const text = hasCaption ? withCaption({ box, title, shows }, origin).text : bare({ box, title });
-      return { title, shows, src: SVG_PREFIX + encodeURIComponent(text), name: fileName(link, title) };
+      return { title, shows, src: SVG_PREFIX + encodeURIComponent(text), name: fileName(link, title), paperWidth: paperWidth(box) };
     });
   const checks = [...document.querySelectorAll(".checks .goal-text")].map((text) => text.textContent);
   return { pictures: isWhite ? onWhite(drawAll) : drawAll(), settings: settings(".beside :is(.controls, .more-controls)"), checks };
@@ -126,8 +156,9 @@ async function settled(frame) {
  * @param {DrawRequest} request
  * @returns {Promise<string>}
  */
-async function drawElsewhere({ url, isSilent, ...options }) {
-  const frame = element("iframe", { ...FRAME, src: url, class: "hidden-frame", inert: "", "aria-hidden": "true" });
+async function drawElsewhere({ url, isSilent, isNarrow, ...options }) {
+  const size = isNarrow ? NARROW_FRAME : FRAME;
+  const frame = element("iframe", { ...size, src: url, class: "hidden-frame", inert: "", "aria-hidden": "true" });
   document.body.append(frame);
   try {
     const page = await settled(frame);

@@ -26,6 +26,9 @@ pub struct Picture {
     pub src: String,
     /// The file's name without its extension.
     pub name: String,
+    /// The least width at which its labels are legible in print, in CSS pixels.
+    #[serde(rename = "paperWidth")]
+    pub paper_width: u32,
 }
 
 /// What the script has read off a page.
@@ -68,9 +71,11 @@ pub async fn draw(url: Option<String>, is_white: bool, has_caption: bool) -> Res
     ask_to_draw(&json!({ "action": "draw", "url": url, "isWhite": is_white, "hasCaption": has_caption })).await
 }
 
-/// Like [`draw`], on white and without anything that the clients say.
-pub async fn draw_silent(url: &str) -> Result<Drawn, String> {
-    ask_to_draw(&json!({ "action": "draw", "url": url, "isWhite": true, "hasCaption": false, "isSilent": true })).await
+/// Like [`draw`], on white and in the narrow layout, whose labels stay legible in half a page's width. A picture that
+/// `is_silent` lacks what the clients say.
+pub async fn draw_for_paper(url: &str, is_silent: bool) -> Result<Drawn, String> {
+    let request = json!({ "action": "draw", "url": url, "isWhite": true, "hasCaption": false, "isSilent": is_silent, "isNarrow": true });
+    ask_to_draw(&request).await
 }
 
 async fn ask_to_draw(request: &Value) -> Result<Drawn, String> {

@@ -1,11 +1,10 @@
 //! Lists what can be found: topics, labs, pages, terms, Solve's unknowns, lesson sections, challenges, exercises and cards.
 
 use crate::content::{self, Lab, ListEntry, Passage, Place, Term, TextBundle, Texts, Topic, plain};
-use crate::pages::course::topic::section_query;
 use crate::pages::quiz::cards;
 use crate::pages::write::exercises::{EXERCISES, WriteExercise};
 use crate::platform::query;
-use crate::platform::route::{Route, term_query};
+use crate::platform::route::{REVISION_SHEET_QUERY, Route, section_query, term_query};
 use crate::study::solve::catalogue::{self, FindEntry, KINDS};
 
 /// What an entry is. Equally good results are listed in this order.
@@ -74,7 +73,7 @@ pub fn entries() -> Vec<Entry> {
     let topics = content::published_topics().map(topic_entry);
     let labs = content::LABS.iter().map(lab_entry);
     let terms = content::terms().iter().map(term_entry);
-    let pages = Route::all().into_iter().filter_map(page_entry);
+    let pages = Route::all().into_iter().filter_map(page_entry).chain([revision_sheet_entry()]);
     let unknowns = KINDS.iter().flat_map(|kind| kind.finds.iter().map(move |find| solve_entry(kind, find)));
     let passages = TextBundle::Search.texts().into_iter().flat_map(|texts| &texts.passages).filter_map(passage_entry);
     let exercises = EXERCISES.iter().map(exercise_entry);
@@ -122,6 +121,15 @@ fn page_entry(route: Route) -> Option<Entry> {
         _ => "",
     };
     Some(Entry { keywords: keywords.to_owned(), ..Entry::new(Kind::Page, &route.title(), &route.description(), route) })
+}
+
+fn revision_sheet_entry() -> Entry {
+    let text = "Definitions, formulas, traps and your own mistakes, to print as a cheat sheet";
+    Entry {
+        keywords: "cheat sheet cheatsheet crib formula sheet study guide summary printable".to_owned(),
+        query: REVISION_SHEET_QUERY.to_owned(),
+        ..Entry::new(Kind::Page, "Revision sheet", text, Route::Cards)
+    }
 }
 
 fn solve_entry(kind: &catalogue::Kind, find: &FindEntry) -> Entry {

@@ -6,10 +6,13 @@ mod header;
 mod interview;
 mod list;
 mod player;
+mod revision;
 mod selection;
 mod state;
 mod summary;
 mod topic_list;
+
+use yew::prelude::*;
 
 pub use self::daily::{DailyCards, DailySet};
 pub use self::header::{ProgressMark, progress_line};
@@ -18,12 +21,28 @@ pub use self::player::{RoundKind, RoundPlayer};
 pub use self::state::{RoundHandle, use_round};
 pub use self::summary::Ending;
 use crate::content::{self, Topic};
+use crate::platform::navigation::use_site;
 use crate::platform::query;
-use crate::platform::route::Route;
+use crate::platform::route::{REVISION_SHEET_QUERY, Route};
 use crate::study::decks;
+use crate::ui::lazy::{lazy_view, use_lazy_if};
 
 /// The value of `page=` that shows the summary of a round.
 pub const SUMMARY: &str = "summary";
+
+lazy_view! { static REVISION: () = studying_revision::load_revision_sheet(revision::render); }
+
+/// The cards of all topics or of a deck, or the revision sheet if the URL asks for it.
+#[component]
+pub fn AllCards() -> Html {
+    let is_sheet = query::Query::new(&use_site().location.query).pairs().any(|pair| pair == REVISION_SHEET_QUERY);
+    let sheet = use_lazy_if(&REVISION, is_sheet);
+    if is_sheet {
+        sheet.render(&())
+    } else {
+        html! { <CardList route={Route::Cards} texts={None} /> }
+    }
+}
 
 /// Returns the route and query of the cards of a topic or user deck.
 pub fn cards_location(topic: &'static Topic) -> (Route, String) {

@@ -10,7 +10,7 @@ use crate::content::{self, Lab, ListEntry};
 use crate::platform::embed;
 use crate::platform::navigation::{Link, Location};
 use crate::platform::query::{self, QueryParams, QueryWarning};
-use crate::platform::route::{CHOSEN_KEY, ROUND_KEY, Route};
+use crate::platform::route::{CHOSEN_KEY, REVISION_SHEET_QUERY, ROUND_KEY, Route};
 use crate::study::progress::{Mastery, Progress};
 use crate::study::round::{ROUND_LENGTH, round_around};
 use crate::ui::format::pluralise;
@@ -199,6 +199,9 @@ impl CardSelection {
             <details class="all-cards">
                 <summary>{ summary }</summary>
                 <ol>
+                    <li hidden={embed::is_embedded()}>
+                        <Link to={Route::Cards} query={REVISION_SHEET_QUERY}>{ "Print a revision sheet" }</Link>
+                    </li>
                     { for rows }
                     if let Some(link) = self.other_tier_link("") {
                         <li>{ link }</li>

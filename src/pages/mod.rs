@@ -67,7 +67,7 @@ pub fn daily_page(_: &Route) -> Option<Html> {
 pub fn card_list_page(route: &Route) -> Option<Html> {
     let list = |texts| html! { <quiz::cards::CardList route={route.clone()} {texts} /> };
     let page = match route {
-        Route::Cards => list(None),
+        Route::Cards => html! { <quiz::cards::AllCards /> },
         Route::TopicCards(topic) => list(Some(TextBundle::Cards(topic).texts()?)),
         Route::InterviewPrep => list(Some(TextBundle::InterviewPrep.texts()?)),
         _ => return None,

@@ -16,7 +16,7 @@ use crate::study::scheduler::forecast::reviews_per_day;
 use crate::study::scheduler::{LocalTime, Schedule};
 use crate::ui::format::pluralise;
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{hint, placeholder};
+use crate::ui::widgets::{dynamic_text, hint, placeholder};
 use crate::viz::chart::heatmap::{days_of_weeks, heatmap};
 use crate::viz::chart::review_forecast::review_forecast;
 
@@ -39,11 +39,17 @@ fn CardProgress() -> Html {
         use_effect_with((), move |()| now.set(Some(browser::local_time())));
     }
     let scope = use_study_scope();
-    let topics = in_course_order(&scope.all_topics);
+    let mut topics = in_course_order(&scope.all_topics);
+    topics.retain(|topic| handle.counts(topic));
+    let n_left_out = scope.all_topics.len() - topics.len();
     let schedule = now.map(|now| scope.schedule(&handle.progress, now));
     html! {
         <div class="progress">
             { overview(&handle.progress, schedule.as_ref(), &topics) }
+            <p hidden={n_left_out == 0}>
+                { dynamic_text(format!("This counts your {}. ", pluralise(topics.len(), "ticked topic"))) }
+                <Link to={Route::Quiz}>{ "Choose topics" }</Link>
+            </p>
             <p id="settings">
                 <Link to={Route::Quiz} query={SETTINGS_QUERY}>{ "Settings and backup" }</Link>{ " are on the Quiz page." }
             </p>

@@ -110,7 +110,7 @@ fn step_text(title: &'static str, note: String) -> Html {
 /// Renders the links to a topic's exam problems and programming exercises, if it has any.
 fn optional_steps(topic: &'static Topic) -> Option<Html> {
     let problem = |lab: &'static Lab| {
-        html! { <Link to={Route::Lab(lab)} query={problem_link::from_seed(None)}>{ "Solve an exam problem" }</Link> }
+        html! { <Link to={Route::Lab(lab)} query={problem_link::next()}>{ "Solve an exam problem" }</Link> }
     };
     let exercise = |exercise: &WriteExercise| {
         let text = format!("Write it yourself: {}", exercise.title);

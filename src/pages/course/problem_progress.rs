@@ -18,7 +18,8 @@ pub fn ProblemProgress() -> Html {
     let row = |kind: &'static ProblemKind| {
         let score = kind.score(&activity)?;
         let is_unfinished = score.n_right + score.n_wrong < kind.n_parts;
-        let marks = format!("{} of {}{}", score.n_right, kind.n_parts, if is_unfinished { ", unfinished" } else { "" });
+        let n_marks: usize = (0..kind.n_parts).map(|part| kind.marks(part)).sum();
+        let marks = format!("{} of {n_marks}{}", score.marks, if is_unfinished { ", unfinished" } else { "" });
         let name = html! { <Link to={Route::lab(kind.lab)} query={problem_link::numbered(kind.number(seed))}>{ kind.title }</Link> };
         Some(Row { name, cells: vec![text(kind.topic().title), text(marks)], ..Row::default() })
     };

@@ -10,13 +10,11 @@ use crate::content::lesson::{minutes, sections};
 use crate::content::{self, Block, Texts, Topic, plain};
 use crate::pages::quiz::cards::card_query;
 use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::{self, QueryParams};
-use crate::platform::route::Route;
+use crate::platform::query::QueryParams;
+use crate::platform::route::{Route, SECTION_KEY};
 use crate::platform::{browser, course_path};
 use crate::ui::next_link::next_link;
 use crate::ui::rich_text::definitions;
-
-const SECTION_KEY: &str = "section";
 
 /// Renders a topic's lesson with its contents, myths and cards.
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
@@ -89,11 +87,6 @@ fn cards_section(topic: &'static Topic) -> Html {
             </p>
         </section>
     }
-}
-
-/// Returns the query that opens a lesson at the heading with this anchor.
-pub fn section_query(anchor: &str) -> String {
-    query::write(&[(SECTION_KEY, anchor.to_owned())])
 }
 
 #[derive(Properties, PartialEq)]

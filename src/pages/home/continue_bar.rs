@@ -3,18 +3,22 @@
 use yew::prelude::*;
 
 use super::due_today::DUE_TODAY;
-use crate::content::{self, LABS, Lab};
+use crate::content::{LABS, Lab};
 use crate::platform::navigation::Link;
-use crate::study::progress::Progress;
 use crate::study::progress::activity::Activity;
+use crate::study::progress::{CardCounts, Progress};
 use crate::ui::icon::{self, icon};
 use crate::ui::lazy::use_lazy;
 use crate::ui::widgets::{dynamic_text, placeholder};
 
 /// Renders the bar, or a placeholder on a first visit. `thumbnail` draws a lab's small picture.
-pub fn continue_bar(activity: &Activity, progress: &Progress, thumbnail: fn(&'static Lab) -> Html) -> Html {
+pub fn continue_bar(
+    activity: &Activity,
+    progress: &Progress,
+    cards: CardCounts,
+    thumbnail: fn(&'static Lab) -> Html,
+) -> Html {
     let Some(point) = activity.resume_point(progress) else { return placeholder() };
-    let cards = progress.count(content::TOPICS.iter().flat_map(content::essential_cards).copied());
     let n_finished = activity.n_labs_finished();
     let n_labs = LABS.len();
     let totals = format!(

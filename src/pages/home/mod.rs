@@ -24,14 +24,14 @@ const MORE_LABS: [&Lab; 6] = [&rows::STORE, &rows::RAFT, &rows::REBALANCING, &ro
 
 #[component]
 pub fn Home() -> Html {
-    let progress = use_progress().progress;
+    let handle = use_progress();
     let activity = use_activity();
-    let card_counts =
-        progress.count(content::TOPICS.iter().flat_map(|topic| content::essential_cards(topic).iter().copied()));
+    let topics = content::TOPICS.iter().filter(|topic| handle.counts(topic));
+    let card_counts = handle.progress.count(topics.flat_map(content::essential_cards).copied());
     let is_current = false;
     html! {
         <div class="page home">
-            { continue_bar(&activity, &progress, thumbnail) }
+            { continue_bar(&activity, &handle.progress, card_counts, thumbnail) }
             <HomeDemo />
             <header class="shelf-head" id="map">
                 <h2>{ "Start here" }</h2>

@@ -50,7 +50,7 @@ fn use_scope(decks: Option<Vec<&'static Topic>>) -> StudyScope {
 impl StudyScope {
     /// Uses the selected topics. Until some are selected, it uses those whose lesson or story the student has finished,
     /// or else those of the core labs. A plan for an exam without topics covers all of them.
-    fn new(
+    pub(super) fn new(
         all_topics: Vec<&'static Topic>,
         selected_ids: &[String],
         activity: &Activity,

@@ -29,7 +29,7 @@ use crate::pages::common::fold::use_lazy_fold;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::value_of;
-use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route, SETTINGS_QUERY};
+use crate::platform::route::{EXAM_DATE, FROM_TEACHER, REVISION_SHEET_QUERY, Route, SETTINGS_QUERY};
 use crate::study::progress::{CardCounts, Progress, ProgressHandle, use_progress};
 use crate::study::scheduler::Day;
 use crate::ui::format::pluralise;
@@ -96,6 +96,7 @@ fn Overview() -> Html {
             <section id="topics">{ picker.view() }</section>
             <div class="quiz-more">
                 <RevisionPlan scope={ticked_scope} {now} />
+                <Link to={Route::Cards} query={REVISION_SHEET_QUERY}>{ "Revision sheet" }</Link>
                 <Link to={Route::Progress}>{ "Your progress" }</Link>
                 <Link to={Route::Deck}>{ "Your own decks" }</Link>
             </div>

@@ -1,10 +1,11 @@
-//! "Plan my revision": a dialog for the date of the exam. The plan covers the topics that the Quiz page has ticked.
+//! "Plan my revision": a dialog for the date of the exam and its topics, which the Quiz page then has ticked.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::due::StudyScope;
 use super::study_settings::{select_topics, update_settings};
+use super::topic_picker::{TopicPicker, toggled};
 use crate::content::{self, Topic};
 use crate::platform::navigation::use_site;
 use crate::platform::query::Query;
@@ -19,7 +20,7 @@ const OPEN_QUERY: &str = "plan=1";
 /// Total answers per new card, including its later reviews.
 const ANSWERS_PER_NEW_CARD: usize = 5;
 const BESIDES_CARDS: &str =
-    "It brings back the problems that you get wrong, and keeps the last day for reviews and a mock exam.";
+    "The plan sends you back to the story or the lesson after several misses, and keeps the last day for a mock exam.";
 
 #[derive(Properties, PartialEq)]
 pub struct RevisionPlanProps {
@@ -84,7 +85,7 @@ struct PlanFormProps {
     n_started: usize,
 }
 
-/// The form for the exam's date, with the daily workload that follows from it.
+/// The form for the exam's date and topics, with the daily workload that follows from them.
 #[component]
 fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
     let handle = use_progress();
@@ -93,14 +94,26 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
         handle.progress.settings.exam.filter(|exam| *exam > today).map_or_else(String::new, |exam| exam.to_string())
     });
 
-    let selected = &scope.active;
+    let ticked = use_state(|| scope.active.clone());
+
+    let selected = &*ticked;
     let mut workload = workload(&handle.progress, selected, &typed_date, today, *n_started);
     let is_after_midnight = today != now.calendar_day();
     if is_after_midnight && !typed_date.is_empty() {
         workload += " Tonight, until 04:00, counts as a study day.";
     }
-    let coverage =
-        format!("The plan covers the {} ticked on this page. {BESIDES_CARDS}", pluralise(selected.len(), "topic"));
+
+    let picker = TopicPicker {
+        topics: &scope.all_topics,
+        selected,
+        note: format!("{} in the plan", selected.len()),
+        detail: &|topic| dynamic_text(pluralise(topic.n_essential, "card")),
+        on_change: {
+            let all = scope.all_topics.clone();
+            let ticked = ticked.clone();
+            Callback::from(move |change| ticked.set(toggled(&all, &ticked, &change)))
+        },
+    };
 
     let onsubmit = {
         let exam = Day::parse(&typed_date);
@@ -124,9 +137,10 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
                     <span>{ "Date of the exam" }</span>
                     <input type="date" min={today.plus(1).to_string()} value={(*typed_date).clone()} {oninput} />
                 </label>
-                <p data-announce="">{ dynamic_text(workload) }</p>
-                <div hidden={selected.is_empty()}>{ hint(coverage) }</div>
+                { picker.view() }
+                { hint(BESIDES_CARDS) }
             </form>
+            <p class="workload" data-announce="">{ dynamic_text(workload) }</p>
             <form method="dialog" class="actions">
                 <button form="plan" class="primary" disabled={selected.is_empty()}>{ "Save the plan" }</button>
                 <button>{ "Cancel" }</button>
@@ -138,7 +152,7 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
 /// Describes the daily workload for these topics and the exam date in `typed`. `n_started` cards were new today.
 fn workload(progress: &Progress, topics: &[&'static Topic], typed: &str, today: Day, n_started: usize) -> String {
     if topics.is_empty() {
-        return "Close this, and tick at least one topic.".to_owned();
+        return "Tick at least one topic.".to_owned();
     }
     let exam = Day::parse(typed).filter(|day| *day > today);
     if exam.is_none() && !typed.is_empty() {

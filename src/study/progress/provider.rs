@@ -19,6 +19,7 @@ use super::storage::{LocalStorage, StorageStatus, StoredDocument};
 use super::storage_events::use_storage_refresh;
 use super::tab_sync::{Quarantined, TabState};
 use super::{activity, backup_reminder};
+use crate::content::Topic;
 use crate::platform::browser::{self, storage};
 
 /// File name of a backup.
@@ -39,6 +40,11 @@ pub struct ProgressHandle {
 }
 
 impl ProgressHandle {
+    /// Returns whether progress counts a topic: the student has chosen it, or has chosen none.
+    pub fn counts(&self, topic: &Topic) -> bool {
+        self.selected_topics.is_empty() || self.selected_topics.iter().any(|id| id == topic.id)
+    }
+
     /// Records a review and saves it.
     pub fn record(&self, review: Review) {
         if self.progress.reviews().len() + 1 == backup_reminder::PERSIST_AFTER_ANSWERS {

@@ -64,6 +64,13 @@ impl Activity {
         LabProgress { is_finished, step, n_steps, n_solved, n_challenges: listed.len() }
     }
 
+    /// Returns when the student last finished one of a topic's stories or read in its lesson, in Unix milliseconds.
+    pub fn taught_at(&self, topic: &Topic) -> Option<u64> {
+        let stories = topic.labs.iter().map(|lab| self.entry(Kind::Story, lab, ""));
+        let lesson = [Kind::Reading, Kind::Lesson].map(|kind| self.entry(kind, topic.id, ""));
+        stories.chain(lesson).flatten().map(|entry| entry.at).max()
+    }
+
     /// Returns the number of labs whose story has been finished.
     pub fn n_labs_finished(&self) -> usize {
         LABS.iter().filter(|lab| self.contains(Kind::Story, lab.id, "")).count()

@@ -1,0 +1,165 @@
+//! Notices a topic that is going badly, and chooses the story or the lesson's section that teaches it.
+
+use crate::content::{self, Lab, TextBundle, Topic};
+use crate::platform::course_path;
+use crate::platform::local_date::DAY_MS;
+use crate::platform::navigation::Location;
+use crate::platform::route::{Route, section_query};
+use crate::study::problem::ProblemKind;
+use crate::study::progress::Progress;
+use crate::study::progress::activity::Activity;
+
+/// A topic is judged by so many of its latest answers.
+const N_JUDGED: usize = 8;
+/// It is going badly if at least half of those, and at least this many, are wrong.
+const N_MISSES_MIN: usize = 3;
+
+/// The teaching that the plan prescribes for a topic.
+#[derive(Debug, PartialEq)]
+pub struct Remedy {
+    pub topic: &'static Topic,
+    pub n_missed: usize,
+    pub n_answered: usize,
+    pub source: Source,
+}
+
+/// Where a topic is taught.
+#[derive(Debug, PartialEq)]
+pub enum Source {
+    /// Its first story, which the student has not finished.
+    Story(&'static Lab),
+    /// The lesson, at the section with the most misses if that is known.
+    Lesson(Option<&'static str>),
+}
+
+struct Answer {
+    /// Unix milliseconds.
+    at: u64,
+    is_right: bool,
+    subject: Subject,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Subject {
+    Card(&'static str),
+    /// A kind of problem, and the index of its part.
+    Part(&'static ProblemKind, usize),
+}
+
+impl Remedy {
+    pub fn location(&self) -> Location {
+        match self.source {
+            Source::Story(lab) => Location { route: Route::Lab(lab), query: "step=1".to_owned() },
+            Source::Lesson(anchor) => {
+                Location { route: Route::Topic(self.topic), query: anchor.map(section_query).unwrap_or_default() }
+            }
+        }
+    }
+}
+
+/// Returns a remedy if the student has missed several of a topic's questions since they were last taught it.
+pub fn remedy(topic: &'static Topic, progress: &Progress, activity: &Activity) -> Option<Remedy> {
+    if content::is_user_topic(topic) {
+        return None;
+    }
+
+    let taught_at = activity.taught_at(topic);
+    let mut answers = card_answers(topic, progress);
+    answers.extend(problem_answers(topic, activity));
+    answers.retain(|answer| Some(answer.at) > taught_at);
+    answers.sort_by_key(|answer| answer.at);
+
+    let judged = &answers[answers.len().saturating_sub(N_JUDGED)..];
+    let missed: Vec<Subject> = judged.iter().filter(|answer| !answer.is_right).map(|answer| answer.subject).collect();
+    if missed.len() < N_MISSES_MIN || 2 * missed.len() < judged.len() {
+        return None;
+    }
+
+    let source = match course_path::labs_of(topic).next() {
+        Some(lab) if !activity.lab(lab).is_finished => Source::Story(lab),
+        _ => Source::Lesson(most_missed_section(topic, &missed)),
+    };
+    Some(Remedy { topic, n_missed: missed.len(), n_answered: judged.len(), source })
+}
+
+/// Lists the answers to a topic's cards. A card that is repeated soon after its answer was shown proves nothing.
+fn card_answers(topic: &'static Topic, progress: &Progress) -> Vec<Answer> {
+    const REPEAT_MS: u64 = DAY_MS as u64 / 4;
+    let cards = [content::essential_cards(topic), content::extra_cards(topic)].concat();
+
+    let mut answers: Vec<Answer> = Vec::new();
+    for review in progress.reviews().iter().filter(|review| review.rating.is_some()) {
+        let Some(card) = cards.iter().find(|card| **card == review.card) else { continue };
+        let subject = Subject::Card(card);
+        let mut just_before = answers.iter().rev().take_while(|earlier| earlier.at + REPEAT_MS > review.at);
+        if !just_before.any(|earlier| earlier.subject == subject) {
+            answers.push(Answer { at: review.at, is_right: review.is_right(), subject });
+        }
+    }
+    answers
+}
+
+/// Lists the latest answer to each of a topic's calculations and parts of problems.
+fn problem_answers(topic: &'static Topic, activity: &Activity) -> Vec<Answer> {
+    let answer = |id: &str, subject| {
+        activity.result(topic.id, id).map(|result| Answer { at: result.at, is_right: result.is_right, subject })
+    };
+
+    let calculations = content::card_ids(topic.id).iter().filter_map(|card| answer(card, Subject::Card(card)));
+    let mut answers: Vec<Answer> = calculations.collect();
+    for kind in ProblemKind::of_topic(topic) {
+        answers.extend((0..kind.n_parts).filter_map(|part| answer(&kind.part_id(part), Subject::Part(kind, part))));
+    }
+    answers
+}
+
+/// Returns the anchor of the section that teaches most of what was `missed`. It needs the topic's cards to have loaded.
+fn most_missed_section(topic: &'static Topic, missed: &[Subject]) -> Option<&'static str> {
+    let cards = TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
+    let section = |subject: &Subject| match *subject {
+        Subject::Card(id) => {
+            let section = cards.iter().find(|card| card.id == id)?.section.as_ref()?;
+            (section.topic == topic.id).then_some(section.anchor.as_str())
+        }
+        Subject::Part(kind, part) => kind.teaching(part)?.own_section(),
+    };
+
+    let sections: Vec<&str> = missed.iter().filter_map(section).collect();
+    sections.iter().copied().max_by_key(|anchor| sections.iter().filter(|other| *other == anchor).count())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::progress::Review;
+    use crate::study::progress::activity::activity;
+
+    /// Answers the essential cards on quorums, one a second from 1000 ms, with a card's position and its rating.
+    fn source(answers: &[(usize, &str)], entries: &str) -> Option<Source> {
+        let topic = content::topic("quorums").unwrap();
+        let cards = content::essential_cards(topic);
+        let mut progress = Progress::default();
+        for (nth, (card, rating)) in (1..).zip(answers) {
+            progress.merge(&[Review::parse(&format!("{},{nth}000,{rating},choice,,0", cards[*card])).unwrap()]);
+        }
+        remedy(topic, &progress, &activity(entries)).map(|remedy| remedy.source)
+    }
+
+    const THREE_MISSES: [(usize, &str); 3] = [(0, "again"), (1, "again"), (2, "again")];
+
+    #[test]
+    fn several_misses_lead_to_the_story_and_then_to_the_lesson_until_it_is_read() {
+        assert_eq!(source(&THREE_MISSES[..2], ""), None);
+        assert_eq!(source(&THREE_MISSES, ""), Some(Source::Story(&content::rows::QUORUM)));
+        assert_eq!(source(&THREE_MISSES, "story,quorum,,1"), Some(Source::Lesson(Some("leaderless"))));
+        assert_eq!(source(&THREE_MISSES, "story,quorum,,9000"), None);
+        assert_eq!(source(&THREE_MISSES, "story,quorum,,1 reading,quorums,,9000"), None);
+    }
+
+    #[test]
+    fn new_right_answers_lift_it_but_repeating_the_missed_cards_does_not() {
+        let then_right = |cards: [usize; 4]| [&THREE_MISSES[..], &cards.map(|card| (card, "good"))].concat();
+        assert!(source(&then_right([0, 1, 2, 0]), "").is_some());
+        assert_eq!(source(&then_right([3, 4, 5, 6]), ""), None);
+    }
+}

@@ -276,6 +276,6 @@ test("a revision plan needs a ticked topic", async ({ page }) => {
   await page.getByRole("button", { name: "None", exact: true }).click();
   await page.getByRole("button", { name: "Plan my revision" }).click();
   const plan = page.getByRole("dialog", { name: "Plan my revision" });
-  await expect(plan.locator("[data-announce]")).toHaveText("Close this, and tick at least one topic.");
+  await expect(plan.locator("[data-announce]")).toHaveText("Tick at least one topic.");
   await expect(plan.getByRole("button", { name: "Save the plan" })).toBeDisabled();
 });

@@ -18,8 +18,10 @@ const SCALE = 2;
 const PIXELS_MAX = 8_192;
 /** The size of a hidden frame, which gives a lab its wide picture on any device. */
 const FRAME = { width: 1_280, height: 800 };
-/** That of a frame which gives a lab its narrow picture. */
+/** That of a frame which gives a story its narrow picture. */
 const NARROW_FRAME = { width: 400, height: 660 };
+/** That of a narrow frame for Play, whose controls take more room. */
+const NARROW_PLAY_FRAME = { width: 400, height: 860 };
 /** The smallest type on paper, in CSS pixels. A wide fallback font is condensed, and 8.5 pt then still looks like 7 pt. */
 const PAPER_TYPE_MIN = (8.5 * 96) / 72;
 /** The width in pixels at which a picture is printed, if its labels need no more. */
@@ -157,7 +159,8 @@ async function settled(frame) {
  * @returns {Promise<string>}
  */
 async function drawElsewhere({ url, isSilent, isNarrow, ...options }) {
-  const size = isNarrow ? NARROW_FRAME : FRAME;
+  const narrowSize = url?.includes("mode=play") ? NARROW_PLAY_FRAME : NARROW_FRAME;
+  const size = isNarrow ? narrowSize : FRAME;
   const frame = element("iframe", { ...size, src: url, class: "hidden-frame", inert: "", "aria-hidden": "true" });
   document.body.append(frame);
   try {

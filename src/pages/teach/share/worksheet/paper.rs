@@ -55,19 +55,19 @@ fn task_view(task: &WorksheetTask, drawn: Option<&Drawn>, has_answers: bool) -> 
                     <p class="answer-line" />
                 </div>
             </div>
-            { for drawn.and_then(figure) }
+            { for drawn.and_then(|drawn| figure(drawn, task.shows_settings)) }
         </li>
     }
 }
 
-/// Renders the main picture, with its settings as the caption.
-fn figure(drawn: &Drawn) -> Option<Html> {
+/// Renders the main picture, whose caption may list its settings.
+fn figure(drawn: &Drawn, shows_settings: bool) -> Option<Html> {
     let Picture { title, shows, src, paper_width, .. } = drawn.pictures.first()?;
     let settings: Vec<String> = drawn.settings.iter().map(|(label, value)| format!("{label}: {value}")).collect();
     Some(html! {
         <figure>
             <img src={src.clone()} width={paper_width.to_string()} alt={format!("{title}. {shows}")} />
-            <figcaption>{ settings.join(" · ") }</figcaption>
+            { for shows_settings.then(|| html! { <figcaption>{ settings.join(" · ") }</figcaption> }) }
         </figure>
     })
 }

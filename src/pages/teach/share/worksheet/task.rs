@@ -25,6 +25,8 @@ pub struct WorksheetTask {
     pub is_left_out: bool,
     /// Whether its picture is drawn without speech bubbles.
     pub is_silent: bool,
+    /// Whether the settings are printed below its picture.
+    pub shows_settings: bool,
     /// The sentence steps since the task before.
     pub lead_in: String,
     pub text: String,
@@ -68,6 +70,8 @@ pub fn tasks(site: &Site, request: &ShareRequest) -> Vec<WorksheetTask> {
             task.lead_in = last_sentences(&steps[..index]);
         } else {
             task.adapt_to_paper(lab.id);
+            // Our wording states what is needed, and a setting such as "A bank in doubt: waits" is the answer.
+            task.shows_settings = false;
             // A task or a goal starts from a run that has ended, whose result may answer an earlier question.
             task.is_silent = !step.is_question();
         }
@@ -139,7 +143,8 @@ impl WorksheetTask {
         let text = strip_terms(&step.prompt) + &locks_sentence(lab, step);
         let count = content::exercises(lab).count_condition(step);
         let goal = step.is_goal().then(|| Goal { count, hint: step.hint.clone() });
-        WorksheetTask { text, goal, choices, answer: answer_text(step, next), ..WorksheetTask::default() }
+        let answer = answer_text(step, next);
+        WorksheetTask { text, goal, choices, answer, shows_settings: true, ..WorksheetTask::default() }
     }
 
     /// Creates the task that asks about the run on screen.
@@ -148,6 +153,7 @@ impl WorksheetTask {
             text: "What happens, and why?".to_owned(),
             answer: request.run.as_ref().map(|run| run.report.clone()).unwrap_or_default(),
             url: question_url(site, request),
+            shows_settings: true,
             ..WorksheetTask::default()
         }
     }

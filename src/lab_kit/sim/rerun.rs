@@ -100,8 +100,7 @@ impl<C: SimConfig> Rerun for C {
 
     fn with_setting(&self, key: &str, value: &str) -> Option<C> {
         let mut changed = edited(self, |scenario| scenario.live.changes.retain(|change| change.key != key));
-        C::SETTINGS.iter().find(|setting| setting.key == key)?.value.read(&mut changed, value).ok()?;
-        Some(changed)
+        super::live_params::set(&mut changed, key, value).then_some(changed)
     }
 
     fn paused_at(&self, end: Tick) -> C {

@@ -47,7 +47,7 @@ pub fn remedies(case: &Case, key: &'static str, can_merge: bool) -> Vec<Remedy> 
 
     let mut remedies = Vec::new();
     remedies.extend((is_by_timestamp && !has_sums).then_some(siblings));
-    remedies.extend((can_merge && rule(case).is_some()).then_some(merge));
+    remedies.extend((can_merge && case.has_conflict()).then_some(merge));
     remedies
 }
 
@@ -60,7 +60,7 @@ pub fn last_write_wins(key: &'static str) -> Remedy {
 
 /// Returns the theorem by which a way to resolve conflicts rules a case out. None of them covers a crash.
 pub fn theorem(case: &Case, conflicts: Conflicts) -> Option<String> {
-    let is_lost_in_conflict = case.anomaly.kind == AnomalyKind::LostWrite && rule(case).is_some();
+    let is_lost_in_conflict = case.anomaly.kind == AnomalyKind::LostWrite && case.has_conflict();
     let mut writes = case.facts.operations().iter().map(|it| &it.action).filter(|action| action.is_write());
     let is_of_set = |action: &Command| matches!(action, Command::Add(_) | Command::Write(Value::Set(_)));
 

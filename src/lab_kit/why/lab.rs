@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::explain::{Anomaly, Fact, Moment, Replacement, RunFacts};
-use faultline_model::history::Operation;
+use faultline_model::history::{Command, Operation};
 use faultline_model::tick::Tick;
 
 use super::milestone::Milestone;
@@ -69,9 +69,23 @@ impl Case<'_> {
     pub fn replacement(&self) -> Option<Replacement> {
         self.moments.iter().find_map(|moment| moment.replacement)
     }
+
+    /// Returns whether a conflicting write replaced the one in question.
+    pub fn has_conflict(&self) -> bool {
+        matches!(
+            self.replacement(),
+            Some(Replacement::Timestamp { .. } | Replacement::OneSibling | Replacement::Unread)
+        )
+    }
+
+    /// Returns whether the run adds items to a set, whose versions can be merged.
+    pub fn adds_items(&self) -> bool {
+        self.facts.operations().iter().any(|operation| matches!(operation.action, Command::Add(_)))
+    }
 }
 
 /// A change of settings that might prevent an anomaly.
+#[derive(Default)]
 pub struct Remedy {
     /// The keys with their values, in the order in which they are applied.
     pub settings: Vec<(&'static str, String)>,
@@ -88,8 +102,7 @@ pub struct Remedy {
 
 impl Remedy {
     pub fn new(key: &'static str, value: impl ToString, name: impl Into<String>, principle: &'static str) -> Remedy {
-        let [meaning, cost] = Default::default();
-        Remedy { settings: vec![(key, value.to_string())], name: name.into(), meaning, cost, principle, promise: None }
+        Remedy { settings: vec![(key, value.to_string())], name: name.into(), principle, ..Remedy::default() }
     }
 
     pub fn meaning(self, meaning: impl Into<String>) -> Remedy {

@@ -54,8 +54,8 @@ fn choice(props: &PanelProps, reruns: &Rc<Reruns>, index: usize, findings: Optio
     html! {
         <li key={index}>
             <button type="button" data-change={index.to_string()} aria-disabled={is_waiting.to_string()} {onclick}>
-                <b>{ dynamic_text(change.name.clone()) }</b>{ " " }
-                <span>{ dynamic_text(change.meaning.clone()) }</span>
+                <b>{ dynamic_text(change.remedy.name.clone()) }</b>{ " " }
+                <span>{ dynamic_text(change.remedy.meaning.clone()) }</span>
             </button>
         </li>
     }
@@ -71,7 +71,7 @@ fn watched(reruns: &Reruns, index: usize, findings: &Findings) -> Watched {
         index,
         query: reruns.runs.query(Trial::new(Variation::Candidate(index), timing), reruns.from),
         from: reruns.from,
-        until: reruns.runs.is_live().then(|| reruns.telling_time(index, verdict)),
+        until: reruns.runs.is_live().then(|| reruns.verdict_time(index, verdict)),
         before: Rc::new(Aside::Before(before)),
         lesson: Rc::new(Lesson::new(reruns, index, findings)),
     }

@@ -6,7 +6,7 @@ use faultline_model::ids::Endpoint;
 use faultline_model::tick::Tick;
 
 use crate::ui::format::join_words;
-use crate::viz::wording::Wording;
+use crate::viz::wording::{Wording, agreeing};
 
 /// The fewest requests in a row that show that a client is stuck.
 const N_IN_A_ROW: usize = 2;
@@ -37,7 +37,7 @@ pub fn harm(wording: &Wording, anomalies: &[Anomaly]) -> Option<String> {
 fn lasting(wording: &Wording, anomalies: &[&Anomaly]) -> Option<String> {
     let facts = wording.facts;
     let first = facts.operation(anomalies.first()?.op);
-    let plight = match anomalies[0].kind {
+    let symptom = match anomalies[0].kind {
         AnomalyKind::FailedWrite => "cannot save",
         AnomalyKind::FailedRead => "cannot read",
         AnomalyKind::StaleRead => "gets old values",
@@ -61,11 +61,10 @@ fn lasting(wording: &Wording, anomalies: &[&Anomaly]) -> Option<String> {
     let duration = match obstacle {
         Obstacle::Cut => "the cut lasts".to_owned(),
         Obstacle::Partition => "the partition lasts".to_owned(),
-        Obstacle::Down(servers) if servers.count_ones() == 1 => format!("{} is down", wording.servers(servers)),
-        Obstacle::Down(servers) => format!("{} are down", wording.servers(servers)),
+        Obstacle::Down(servers) => format!("{} {} down", wording.servers(servers), agreeing(servers, ["is", "are"])),
         Obstacle::Several => "the faults last".to_owned(),
     };
-    Some(format!("{client} {plight} while {duration}"))
+    Some(format!("{client} {symptom} while {duration}"))
 }
 
 /// Returns the fault that an anomaly's explanation cites, and when it ends.

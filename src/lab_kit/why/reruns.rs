@@ -24,13 +24,9 @@ pub struct Change {
     pub candidate: Candidate,
     /// A query fragment, or the step of the fault that is removed.
     pub notation: String,
-    /// The setting's name, or the fault's.
-    pub name: String,
-    pub meaning: String,
-    pub cost: String,
-    pub principle: &'static str,
+    /// For a removal, it has only the fault's name.
+    pub remedy: Remedy,
     pub theorem: Option<String>,
-    pub promise: Option<&'static str>,
     /// Whether it removes a fault that is evidence in the explanation.
     is_cited: bool,
 }
@@ -67,41 +63,19 @@ pub trait Runs {
 
 impl Change {
     pub fn title(&self) -> String {
-        if self.candidate == Candidate::Removal { format!("Without {}", self.name) } else { self.name.clone() }
+        let name = &self.remedy.name;
+        if self.candidate == Candidate::Removal { format!("Without {name}") } else { name.clone() }
     }
 
     fn removal(Fault { notation, name, .. }: Fault, is_cited: bool) -> Change {
-        let [meaning, cost] = Default::default();
-        Change {
-            candidate: Candidate::Removal,
-            notation,
-            name,
-            meaning,
-            cost,
-            principle: "",
-            theorem: None,
-            promise: None,
-            is_cited,
-        }
+        let remedy = Remedy { name, ..Remedy::default() };
+        Change { candidate: Candidate::Removal, notation, remedy, theorem: None, is_cited }
     }
 
-    fn setting(
-        Remedy { settings, name, meaning, cost, principle, promise }: Remedy,
-        theorem: Option<String>,
-    ) -> Change {
-        let pairs: Vec<String> = settings.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    fn setting(remedy: Remedy, theorem: Option<String>) -> Change {
+        let pairs: Vec<String> = remedy.settings.iter().map(|(key, value)| format!("{key}={value}")).collect();
         let candidate = Candidate::Setting { has_theorem: theorem.is_some() };
-        Change {
-            candidate,
-            notation: pairs.join("&"),
-            name,
-            meaning,
-            cost,
-            principle,
-            theorem,
-            promise,
-            is_cited: false,
-        }
+        Change { candidate, notation: pairs.join("&"), remedy, theorem, is_cited: false }
     }
 }
 
@@ -114,7 +88,7 @@ impl Reruns {
         base.clear_fingerprint();
 
         let mut tried = settings(&base, case, locked);
-        let trimmed = without_sequel(&base, &anomaly, system);
+        let trimmed = without_later_faults(&base, &anomaly, system);
         let has_later_faults = trimmed.is_none();
         let trimmed = trimmed.unwrap_or_else(|| base.clone());
         let (removals, has_older_faults) = removals(&trimmed, case);
@@ -154,7 +128,7 @@ impl Reruns {
 
     /// Returns when the replay of a change shows its verdict: at the anomaly if that comes back, and otherwise at the
     /// client's last result.
-    pub fn telling_time(&self, index: usize, verdict: Verdict) -> Tick {
+    pub fn verdict_time(&self, index: usize, verdict: Verdict) -> Tick {
         let end = self.runs.end(verdict.timing());
         let trial = Trial::new(Variation::Candidate(index), verdict.timing());
         let Some(facts) = self.runs.facts(trial) else {
@@ -271,7 +245,7 @@ fn removals<C: Explained>(base: &C, case: &Case) -> (Vec<(Change, C)>, bool) {
 }
 
 /// Removes the faults after an anomaly. Returns `None` if a write counts as lost only because of what followed.
-fn without_sequel<C: Explained>(base: &C, anomaly: &Anomaly, system: usize) -> Option<C> {
+fn without_later_faults<C: Explained>(base: &C, anomaly: &Anomaly, system: usize) -> Option<C> {
     let faults = base.faults(Names::LETTERS);
     let later = (0..faults.len()).rev().filter(|index| faults[*index].at > anomaly.at);
     let trimmed = later.fold(base.clone(), |config, index| config.without_fault(index));

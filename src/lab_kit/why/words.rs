@@ -41,12 +41,12 @@ impl Lesson {
             Verdict::Luck { recurs, .. } => format!("It comes back in {recurs} of {N_TIMINGS} other timings"),
             // In a script, a fault is judged by the one request. Others may still go wrong without it.
             _ if change.candidate == Candidate::Removal && !reruns.runs.is_live() => "It does not happen".to_owned(),
-            Verdict::Guaranteed => change.promise.unwrap_or(&reruns.absence).to_owned(),
+            Verdict::Guaranteed => change.remedy.promise.unwrap_or(&reruns.absence).to_owned(),
             _ => reruns.absence.clone(),
         };
         let theorem = change.theorem.clone().filter(|_| verdict == Verdict::Guaranteed);
 
-        let cost = || (!change.cost.is_empty()).then(|| change.cost.clone());
+        let cost = || (!change.remedy.cost.is_empty()).then(|| change.remedy.cost.clone());
         let price = if verdict.prevents() { harm(reruns, index, outcome).or_else(cost) } else { None };
         let has_failed_writes = outcome.price.iter().any(|anomaly| anomaly.kind == AnomalyKind::FailedWrite);
         let hides_staleness = verdict.prevents() && has_failed_writes && reruns.anomaly.kind == AnomalyKind::StaleRead;
@@ -55,7 +55,7 @@ impl Lesson {
             title: change.title(),
             verdict,
             result,
-            rule: theorem.unwrap_or_else(|| change.principle.to_owned()),
+            rule: theorem.unwrap_or_else(|| change.remedy.principle.to_owned()),
             price,
             remark: if hides_staleness { Some(NEVER_SAVED) } else { no_remedy(reruns, findings) },
         }
@@ -109,7 +109,7 @@ pub fn absence(case: &Case, names: Names, is_live: bool) -> String {
 
     let absence = match kind {
         AnomalyKind::LostWrite if conflicts::has_wrong_order(case) => "No write loses to one that it had seen",
-        AnomalyKind::LostWrite if conflicts::rule(case).is_some() => "No conflict loses a write",
+        AnomalyKind::LostWrite if case.has_conflict() => "No conflict loses a write",
         AnomalyKind::LostWrite => "No lost write",
         AnomalyKind::TwoLeaders => "No split brain",
         AnomalyKind::StaleRead => "No stale read",
@@ -125,7 +125,8 @@ pub fn absence(case: &Case, names: Names, is_live: bool) -> String {
 
 /// Says which faults are to blame. Returns `None` if that is not known, because some were not tested.
 pub fn cause(reruns: &Reruns, findings: &Findings) -> Option<String> {
-    let blamed: Vec<String> = reruns.blamed(findings).iter().map(|index| reruns.changes[*index].name.clone()).collect();
+    let blamed: Vec<String> =
+        reruns.blamed(findings).iter().map(|index| reruns.changes[*index].remedy.name.clone()).collect();
     match (&findings.cause, &blamed[..]) {
         (Cause::NoFault, _) => {
             let reason = reruns.inherent_cause.as_ref().map(|reason| format!(" {reason}")).unwrap_or_default();

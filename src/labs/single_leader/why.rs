@@ -143,28 +143,36 @@ impl LeaderConfig {
 
     /// Returns the changes that help a write to survive a failover, if it now waits for `acks` followers.
     fn durability_remedies(&self, case: &Case, acks: u8) -> Vec<Remedy> {
-        let mut remedies = Vec::new();
-        // More copies do not help while a server that lacks them can lead.
-        let has_unclean_elections = self.kafka.is_some() && !self.has_controller();
-        if acks >= self.majority_acks() || has_unclean_elections || case.anomaly.kind == AnomalyKind::TwoLeaders {
-            let majority = Remedy::new("majority", "on", "Majority elections", MAJORITY);
-            let fencing = Remedy::new("fencing", "on", "Fencing", FENCING);
-            remedies.push(
-                majority.meaning("A new leader needs most of the servers").costing("a minority cannot fail over"),
-            );
-            remedies.push(fencing.meaning("Servers reject an older term").costing("every message carries a term"));
+        if case.anomaly.kind == AnomalyKind::TwoLeaders {
+            return self.split_brain_remedies(acks);
         }
 
-        let candidates = [self.majority_acks(), self.followers, acks + 1].into_iter();
-        let principle = if case.anomaly.kind == AnomalyKind::TwoLeaders { ONE_ACKNOWLEDGER } else { MORE_COPIES };
-        for more in candidates.filter(|more| *more >= acks) {
+        // More copies do not help while a server that lacks them can lead.
+        let has_unclean_elections = self.kafka.is_some() && !self.has_controller();
+        let needs_safe_elections = acks >= self.majority_acks() || has_unclean_elections;
+        let mut remedies = if needs_safe_elections { election_remedies() } else { Vec::new() };
+
+        remedies.extend(self.acks_to_try(acks).map(|more| Remedy { principle: MORE_COPIES, ..self.waiting_for(more) }));
+        remedies
+    }
+
+    /// Returns the changes that keep two leaders from both acknowledging writes.
+    fn split_brain_remedies(&self, acks: u8) -> Vec<Remedy> {
+        let principle = ONE_ACKNOWLEDGER;
+        let mut remedies = election_remedies();
+        for more in self.acks_to_try(acks) {
             remedies.push(Remedy { principle, ..self.waiting_for(more) });
-            if case.anomaly.kind == AnomalyKind::TwoLeaders && !self.failover.fencing && more > acks {
+            if !self.failover.fencing && more > acks {
                 let both = self.waiting_for(more).and("fencing", "on");
                 remedies.push(Remedy { name: format!("{} and fencing", both.name), principle, ..both });
             }
         }
         remedies
+    }
+
+    /// Iterates over the numbers of followers that are worth waiting for, if a write now waits for `acks`.
+    fn acks_to_try(&self, acks: u8) -> impl Iterator<Item = u8> {
+        [self.majority_acks(), self.followers, acks + 1].into_iter().filter(move |more| *more >= acks)
     }
 
     /// Returns the changes after which a write waits for less, if it now waits for `acks` followers.
@@ -275,4 +283,15 @@ fn has_lost_its_leader(case: &Case) -> bool {
     let is_cut_off =
         |fact: &Fact| matches!(fact, Fact::Missed(misses) if misses.iter().any(|miss| miss.reason != Reason::Down));
     case.fact_list().any(is_unanswered) && !case.fact_list().any(is_cut_off)
+}
+
+/// Returns the changes that make an election safe.
+fn election_remedies() -> Vec<Remedy> {
+    let majority = Remedy::new("majority", "on", "Majority elections", MAJORITY)
+        .meaning("A new leader needs most of the servers")
+        .costing("a minority cannot fail over");
+    let fencing = Remedy::new("fencing", "on", "Fencing", FENCING)
+        .meaning("Servers reject an older term")
+        .costing("every message carries a term");
+    vec![majority, fencing]
 }

@@ -135,6 +135,13 @@ pub enum Press {
     CrashLeader,
 }
 
+/// What a system's picture is to assistive technology.
+#[derive(Clone, Copy)]
+enum Role {
+    Group,
+    Image,
+}
+
 impl Canvas {
     /// Creates a picture in which nothing can be pressed, with no question open.
     pub fn new(run: ClusterRun, layouts: Vec<Rc<ClusterLayout>>, label: &'static str, overlay: Overlay) -> Canvas {
@@ -189,16 +196,19 @@ impl Canvas {
     pub fn svg(&self, index: usize, at: Tick) -> Html {
         let help = if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" };
         let title = if self.title(index).is_empty() { self.label } else { self.title(index) };
-        self.svg_as("group", format!("{title}.{help}"), index, at)
+        self.named_svg(Role::Group, format!("{title}.{help}"), index, at)
     }
 
     /// Renders one system at `at` as an image, in which nothing can be pressed.
     pub fn image(&self, index: usize, at: Tick, description: String) -> Html {
-        self.svg_as("img", description, index, at)
+        self.named_svg(Role::Image, description, index, at)
     }
 
-    fn svg_as(&self, role: &'static str, name: String, index: usize, at: Tick) -> Html {
-        let has_pressable_labels = role != "img";
+    fn named_svg(&self, role: Role, name: String, index: usize, at: Tick) -> Html {
+        let (role, has_pressable_labels) = match role {
+            Role::Group => ("group", true),
+            Role::Image => ("img", false),
+        };
         let (layers, is_divided) = self.layers(index, at, has_pressable_labels);
         html! {
             <svg class={classes!(self.layouts[index].style.class(), is_divided.then_some("divided"))} {role}

@@ -27,22 +27,10 @@ impl Wording<'_> {
         let written = self.written(op);
         let voice = if self.is_live { Voice::SecondPerson } else { Voice::Impersonal };
         match &moment.fact {
-            Fact::Missed(misses) => match moment.replacement {
-                Some(Replacement::Timestamp { discard, skew }) => {
-                    format!("{} {}", self.misses(op, misses, voice), self.timestamps(&discard, skew))
-                }
-                _ => self.misses(op, misses, voice),
-            },
+            Fact::Missed(misses) => self.misses(op, misses, voice) + &self.lost_by_timestamp(moment),
             Fact::Acknowledged(replies) => self.acknowledgement(op, replies),
             Fact::Failed { replies, shortfall, is_refused, kept_by } => {
-                let failure = self.failure(op, replies, *shortfall, *is_refused);
-                let is_stored = *kept_by != 0;
-                if is_stored {
-                    let stays = self.agreeing_with(op, ["stays", "stay"]);
-                    format!("{failure} The {written} {stays} on {}.", self.servers(*kept_by))
-                } else {
-                    failure
-                }
+                self.failure(op, replies, *shortfall, *is_refused) + &self.remains(op, *kept_by)
             }
             Fact::Answered { replies, lacks, differ } => self.answer(op, replies, *lacks, *differ),
             Fact::Elected { leader, lacks: true } => {
@@ -61,6 +49,21 @@ impl Wording<'_> {
             }
             _ => String::new(),
         }
+    }
+
+    /// Compares the timestamps, after a space, if the moment's write lost by them.
+    fn lost_by_timestamp(&self, moment: &Moment) -> String {
+        let Some(Replacement::Timestamp { discard, skew }) = moment.replacement else { return String::new() };
+        format!(" {}", self.timestamps(&discard, skew))
+    }
+
+    /// Names the servers that keep a failed write, after a space, if there are any.
+    fn remains(&self, write: OpId, kept_by: u32) -> String {
+        if kept_by == 0 {
+            return String::new();
+        }
+        let stays = self.agreeing_with(write, ["stays", "stay"]);
+        format!(" The {} {stays} on {}.", self.written(write), self.servers(kept_by))
     }
 
     /// Returns the sentence that follows the last moment of a lost write.

@@ -130,6 +130,6 @@ fn noun(operation: &Operation) -> &'static str {
 }
 
 /// Chooses the form that agrees with the number of servers in a set.
-fn agreeing(set: u32, [one, several]: [&'static str; 2]) -> &'static str {
+pub fn agreeing(set: u32, [one, several]: [&'static str; 2]) -> &'static str {
     if set.count_ones() > 1 { several } else { one }
 }

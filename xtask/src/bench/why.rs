@@ -24,7 +24,7 @@ struct AnomalousRun {
     faults: [&'static str; 4],
 }
 
-/// Four faults and three settings make the most reruns.
+/// Each has four faults, so that a removal of each is tried beside the settings.
 const RUNS: [AnomalousRun; 2] = [
     AnomalousRun {
         lab: "quorum",

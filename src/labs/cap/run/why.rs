@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline_model::explain::{AnomalyKind, Fact, Needs, RunFacts, Shortfall};
-use faultline_model::history::Command;
 
 use crate::lab_kit::live::live_facts;
 use crate::lab_kit::why::{Case, Explained, Remedy, conflicts};
@@ -31,7 +30,7 @@ impl Explained for CapConfig {
             return if case.fact_list().any(is_ap) { Vec::new() } else { vec![always_answer()] };
         }
 
-        let can_merge = case.facts.operations().iter().any(|it| matches!(it.action, Command::Add(_)));
+        let can_merge = case.adds_items();
         let mut remedies = vec![refuse_if_unsure()];
         remedies.extend(conflicts::remedies(case, "merge", can_merge));
         if case.anomaly.kind == AnomalyKind::Conflict {

@@ -41,7 +41,7 @@ impl Explained for MultiConfig {
                 Remedy::new("topology", "all", "All to all", DIRECT).meaning("Every leader sends to every other");
             remedies.push(direct.costing("there are more links, and updates can arrive out of order"));
         }
-        if self.is_live() && conflicts::rule(case).is_some() {
+        if self.is_live() && case.has_conflict() {
             let later = Remedy::new("gap", "12ms", "Cleo writes later", ONE_AT_A_TIME);
             remedies.push(later.meaning("She waits 12\u{a0}ms after Ana").costing("the writers must never overlap"));
         }

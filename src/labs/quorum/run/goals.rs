@@ -1,5 +1,6 @@
 //! What the goals of the quorum lab's live run count.
 
+use faultline_model::maths::quorum::is_overlapping;
 use faultline_model::tick::Tick;
 
 use crate::lab_kit::live::{Counter, GoalContext, GoalStep, OpStatus, Participant, streak};
@@ -88,7 +89,7 @@ fn sizes(context: &GoalContext, at: Tick) -> [u8; 3] {
 
 fn has_overlap(context: &GoalContext, at: Tick) -> bool {
     let [n, w, r] = sizes(context, at);
-    r + w > n
+    is_overlapping(n, r, w)
 }
 
 /// Counts the crashed servers among the current N.

@@ -70,7 +70,7 @@ impl LiveWords for QuorumConfig {
     }
 
     fn explain_settings(&self) -> String {
-        let has_overlap = self.r + self.w > self.n;
+        let has_overlap = self.sizes_overlap();
         let plays_worst_case = self.has_head_start() && self.scenario.live.until.is_some();
 
         if has_overlap && self.is_sloppy() {

@@ -1,7 +1,6 @@
 //! The changes that "Why?" offers in the quorum lab, each with its price.
 
 use faultline_model::explain::{AnomalyKind, Fact, Reason, Shortfall};
-use faultline_model::history::Command;
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 
@@ -36,7 +35,7 @@ enum Quorum {
 /// Proposes changes for a case. `config` has the settings of its request.
 pub fn propose(config: &QuorumConfig, case: &Case) -> Vec<Remedy> {
     let proposer = Proposer { config, case };
-    let has_conflict = conflicts::rule(case).is_some();
+    let has_conflict = case.has_conflict();
     match case.anomaly.kind {
         AnomalyKind::Conflict => vec![conflicts::last_write_wins("conflicts")],
         kind if has_conflict && !kind.is_failure() => proposer.against_conflict(),
@@ -63,7 +62,7 @@ struct Proposer<'a> {
 
 impl Proposer<'_> {
     fn against_conflict(&self) -> Vec<Remedy> {
-        let can_merge = self.case.facts.operations().iter().any(|it| matches!(it.action, Command::Add(_)));
+        let can_merge = self.case.adds_items();
         let mut remedies = conflicts::remedies(self.case, "conflicts", can_merge);
         if conflicts::has_wrong_order(self.case) {
             let causal = Remedy::new("causal", "on", "Causal versions", CAUSAL);

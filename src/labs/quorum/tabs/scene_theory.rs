@@ -1,5 +1,6 @@
 //! The chapters of Theory about a scene whose replicas have distances. They have the figures of its read-outs.
 
+use faultline_model::maths::quorum::is_overlapping;
 use faultline_model::maths::quorum_round::QuorumRound;
 use faultline_model::protocols::leaderless::Distances;
 use faultline_model::scenario::ms;
@@ -46,7 +47,7 @@ impl<'a> Scene<'a> {
         let later_ms = (far_ms.div_ceil(AXIS_STEP_MS) * AXIS_STEP_MS) as u16;
         let plot = StalenessPlot::new(figure_width(is_narrow), later_ms, GRID_STEP, &fastest);
 
-        let result = if r + w > n {
+        let result = if is_overlapping(n, r, w) {
             "With your settings no such read is stale, because the quorums overlap.".to_owned()
         } else {
             format!("With your N, W and R, *{}* of those reads are stale.", stale_percent(own(gap_ms), 0))

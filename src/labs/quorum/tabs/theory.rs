@@ -1,6 +1,7 @@
 //! The quorum lab's Theory tab: why quorums overlap, how often a read is stale, and what a larger quorum costs.
 
 use faultline_model::maths::latency::Latency;
+use faultline_model::maths::quorum::is_overlapping;
 use faultline_model::maths::wars::{Evaluated, Samples};
 use yew::prelude::*;
 
@@ -130,7 +131,7 @@ fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
     let QuorumConfig { n, w, r, .. } = *config;
     let missed = if n > w { format!("at most {}", n - w) } else { "none".to_owned() };
     let holders = if n == 1 { "your only replica".to_owned() } else { format!("at least {w} of your {n} replicas") };
-    let worst_case = if r + w > n {
+    let worst_case = if is_overlapping(n, r, w) {
         format!("With R\u{a0}=\u{a0}{r}, even his unluckiest read includes the write. The")
     } else {
         format!("With R\u{a0}=\u{a0}{r}, he may hear only old values. *Raise R to {}* and the", n - w + 1)
@@ -154,7 +155,7 @@ fn overlap(config: &QuorumConfig, is_narrow: bool) -> Chapter {
 
 fn staleness(config: &QuorumConfig, own: &Evaluated, fastest: &Evaluated, is_narrow: bool) -> Chapter {
     let Hardware { latency, name, later_ms, grid_step, .. } = hardware(config);
-    let has_overlap = config.r + config.w > config.n;
+    let has_overlap = config.sizes_overlap();
     let paragraphs = if has_overlap { never_stale(config, fastest) } else { sometimes_stale(config, own) };
     let own = |after_ms| stale_share(own, after_ms);
     let fastest = |after_ms| stale_share(fastest, after_ms);

@@ -1,5 +1,6 @@
 //! The drawings of the Theory tab: the worst case of an overlap, and the chance of a stale read.
 
+use faultline_model::maths::quorum::is_overlapping;
 use faultline_model::maths::wars::Evaluated;
 use yew::prelude::*;
 
@@ -143,7 +144,7 @@ impl StalenessPlot {
     pub fn view(&self, config: &QuorumConfig, own: StaleShare, fastest: StaleShare, marked_ms: &[f64]) -> Html {
         let QuorumConfig { n, w, r, .. } = *config;
         let StalenessPlot { width, later_ms, .. } = *self;
-        let has_overlap = r + w > n;
+        let has_overlap = is_overlapping(n, r, w);
         let line_class = if has_overlap { "curve own" } else { "curve wrong" };
         let text_class = if has_overlap { "start halo own" } else { "start halo wrong" };
 

@@ -1,5 +1,6 @@
 //! The quorum lab's groups of controls: quorum sizes, replication and the network.
 
+use faultline_model::maths::quorum::is_overlapping;
 use yew::prelude::*;
 
 use crate::content::ViewOption;
@@ -51,8 +52,9 @@ fn hides_rule(mode: &Mode) -> bool {
 /// Renders R + W > N with the values filled in, and a `sentence` about what follows from it.
 pub fn rule(config: &QuorumConfig, sentence: &str) -> Html {
     let QuorumConfig { n, w, r, .. } = *config;
-    let sign = if r + w > n { ">" } else { "≤" };
-    let is_lit = r + w > n && !config.is_sloppy();
+    let has_overlap = is_overlapping(n, r, w);
+    let sign = if has_overlap { ">" } else { "≤" };
+    let is_lit = has_overlap && !config.is_sloppy();
     let formula = html! {
         <>
             { dynamic_text(format!("R + W {sign} N")) }

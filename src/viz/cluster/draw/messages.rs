@@ -32,7 +32,7 @@ pub fn messages_where(panel: &Panel, layout: &ClusterLayout, at: Tick, is_shown:
     let shown = panel.hops_near(at, Tick(VISIBLE_MAX.0 * time_scale)).filter(|(_, hop)| is_shown(hop));
     let visible = shown.filter_map(|(key, hop)| {
         let view = message(hop, layout.find_link(hop.from, hop.to)?, at, scale, time_scale, key)?;
-        if is_too_late(panel, hop, at) {
+        if is_moot(panel, hop, at) {
             return Some(html! { <g {key} class="too-late">{ view }</g> });
         }
         Some(view)
@@ -41,7 +41,7 @@ pub fn messages_where(panel: &Panel, layout: &ClusterLayout, at: Tick, is_shown:
 }
 
 /// Returns whether a message is still on its way although its request has ended. It would seem to contradict the result.
-fn is_too_late(panel: &Panel, hop: &MessageHop, at: Tick) -> bool {
+fn is_moot(panel: &Panel, hop: &MessageHop, at: Tick) -> bool {
     if let Some(moot_from) = hop.moot_from {
         return moot_from <= at;
     }

@@ -1,5 +1,6 @@
 //! The map of W and R: the share of stale reads for every pair. Pressing a pair chooses it.
 
+use faultline_model::maths::quorum::is_overlapping;
 use faultline_model::maths::quorum_round::QuorumRound;
 use yew::prelude::*;
 
@@ -90,7 +91,7 @@ impl Outcome {
         if round.n_crashes_survived(w, r).is_none() {
             return Outcome::TimesOut;
         }
-        if r + w > n {
+        if is_overlapping(n, r, w) {
             return Outcome::NeverStale;
         }
         round.stale_share(w, r, READ_GAP).map_or(Outcome::TimesOut, Outcome::Stale)

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
-use crate::pages::teach::packages::STANDARDS;
+use crate::pages::teach::packages::{STANDARDS, package_url, use_is_deleted};
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::QUERY_MAX;
 use crate::platform::route::Route;
@@ -47,7 +47,7 @@ impl HomeworkOptions {
     }
 }
 
-/// The form, shown when the user expands the homework section.
+/// The homework section, with its form.
 #[component]
 pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let site = use_site();
@@ -78,7 +78,11 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let question = options.question.clone().unwrap_or_else(|| challenge.question.to_owned());
     let query = task.to_query();
 
-    html! {
+    let was_opened = use_state_eq(|| false);
+    let first_package = package_file(STANDARDS[0].0, challenge);
+    let has_no_packages = use_is_deleted(was_opened.then_some(&first_package));
+
+    let form = html! {
         <div class="homework">
             { paragraph(strings::HOMEWORK_LEAD) }
             <label class="field">
@@ -93,9 +97,19 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
             } else {
                 { share_actions(&site, query) }
             }
-            { package_links(&site, challenge) }
+            <div hidden={has_no_packages}>{ package_links(&site, challenge) }</div>
         </div>
+    };
+    html! {
+        <details class="for-teachers" ontoggle={move |_| was_opened.set(true)}>
+            <summary>{ strings::HOMEWORK }</summary>
+            { form }
+        </details>
     }
+}
+
+fn package_file(standard: &str, challenge: &Challenge) -> String {
+    format!("faultline-{standard}-{}.zip", challenge.name)
 }
 
 /// Renders the guarantees by which the built-in `challenge` can be judged, with the task's selected.
@@ -122,13 +136,13 @@ fn share_actions(site: &Site, query: String) -> Html {
 /// Renders the links that download the challenge as an LMS package.
 fn package_links(site: &Site, challenge: &Challenge) -> Html {
     let downloads = STANDARDS.iter().map(|(slug, standard)| {
-        let file = format!("faultline-{slug}-{}.zip", challenge.name);
-        let href = format!("{}packages/{file}", site.href(&Route::Home, ""));
+        let file = package_file(slug, challenge);
+        let href = package_url(site, &file);
         html! { <><a {href} download={file}>{ *standard }</a>{ ", " }</> }
     });
 
     html! {
-        <p class="on-a-host">
+        <p class="courses on-a-host">
             { strings::PACKAGES }
             { for downloads }
             <Link to={Route::OwnCourse}>{ "all challenges" }</Link>{ "." }

@@ -9,7 +9,7 @@ use super::question_list::question_list;
 use super::questions::{ChooseQuestions, use_course_topics};
 use super::state::CourseHandle;
 use crate::content::Topic;
-use crate::pages::teach::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker};
+use crate::pages::teach::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker, use_is_deleted};
 use crate::study::decks::DecksHandle;
 use crate::study::exam::Askable;
 use crate::study::own::course::HandoutSettings;
@@ -22,6 +22,7 @@ const PASS_MARKS: [(&str, &str); 7] =
 const USUAL_PASS_MARK: &str = "80";
 const EACH_NOTE: &str =
     "In Moodle, set the grading method to “Learning objects”. With the default, one perfect item gives full marks.";
+const NO_PACKAGES: &str = "This copy of Faultline has no packages. They come with the whole site on a web server.";
 const ALL_GONE: &str = "The course no longer has any of the questions that you chose. Choose others, or use all cards.";
 const ON_PASSING: &str = "A story’s questions and goals are a mark each. To pass, a student must answer everything that \
                           counts. They can try again, so the score shows practice. To update the package, upload a new \
@@ -61,6 +62,12 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
     let on_pass = course.callback(|course, value| course.change(|course| course.handouts.package_pass = value));
     let has_repeats = contents.distinct().count() < contents.entries.len();
 
+    // `static/package.js` builds the course's package from this one.
+    let is_base_deleted = use_is_deleted(Some(&format!("faultline-{}.zip", settings.standard)));
+    if is_base_deleted {
+        return hint(NO_PACKAGES);
+    }
+
     html! {
         <>
             <div class="courses on-a-host">
@@ -80,9 +87,7 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
                     <div class="tool-actions"><PackagePicker /></div>
                 </details>
             </div>
-            <p class="without-packages hint">
-                { "This copy of Faultline has no packages. They come with the whole site on a web server." }
-            </p>
+            <p class="without-packages hint">{ NO_PACKAGES }</p>
         </>
     }
 }

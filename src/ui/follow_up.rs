@@ -42,11 +42,12 @@ pub fn DetourLink(props: &DetourLinkProps) -> Html {
     html! { <Link to={to.route} query={to.query} {class} {on_follow}>{ label }</Link> }
 }
 
-/// Renders the bar during a detour. That ends on any other page, or if this one `is_over`.
-pub fn follow_up_bar(site: &Site, is_over: bool) -> Option<Html> {
+/// Renders the bar during a detour. That ends on any other page, and at the problem that the bar leads to.
+pub fn follow_up_bar(site: &Site, is_at_problem: bool) -> Option<Html> {
     PENDING.with_borrow_mut(|pending| {
         let follow_up = pending.as_ref().filter(|it| it.chosen_in != site.navigation_id)?;
-        if is_over || follow_up.shown_on != site.location.route {
+        let has_arrived = is_at_problem && follow_up.to.route == site.location.route;
+        if has_arrived || follow_up.shown_on != site.location.route {
             *pending = None;
             return None;
         }

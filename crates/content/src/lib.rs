@@ -39,6 +39,7 @@ mod codegen;
 mod compile_exercises;
 #[cfg(feature = "compile")]
 mod diagnostic;
+#[cfg(feature = "compile")]
 pub mod editions;
 #[cfg(feature = "compile")]
 mod figures;

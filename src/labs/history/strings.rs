@@ -42,28 +42,28 @@ pub fn model_text(model: Model) -> &'static ModelText {
 static MODEL_TEXTS: [ModelText; 6] = [
     ModelText {
         verdicts: ["Linearizable.", "Not linearizable."],
-        definition: "There is one order of all operations in which every read returns the latest write, and which \
+        definition: "There must be one order of all operations in which every read returns the latest write, and which \
                      respects real time: what finished before another operation started comes first.",
         source: "Herlihy and Wing 1990",
         witness: "Each operation can take effect at its point, and then every read returns the latest write.",
     },
     ModelText {
         verdicts: ["Sequentially consistent.", "Not sequentially consistent."],
-        definition: "There is one order of all operations in which every read returns the latest write, and which \
+        definition: "There must be one order of all operations in which every read returns the latest write, and which \
                      respects each client’s program order. Real time does not matter.",
         source: "Lamport 1979",
         witness: "In the numbered order, every read returns the latest write, and each client keeps its own order.",
     },
     ModelText {
         verdicts: ["Causally consistent.", "Not causally consistent."],
-        definition: "Each client has its own order of all writes and its own reads. Every such order puts causes \
+        definition: "Each client must have its own order of all writes and its own reads. Every such order puts causes \
                      first: a write follows everything that its client had written or read before.",
         source: "Ahamad, Neiger, Burns, Kohli and Hutto 1995",
         witness: "Each client has an order that explains its reads and puts causes before effects.",
     },
     ModelText {
         verdicts: ["PRAM consistent.", "Not PRAM consistent."],
-        definition: "Each client has its own order of all writes and its own reads. One client’s writes appear \
+        definition: "Each client must have its own order of all writes and its own reads. One client’s writes appear \
                      everywhere in the order in which it issued them. It is also called FIFO consistency.",
         source: "Lipton and Sandberg 1988",
         witness: "Each client has an order that explains its reads and keeps every writer’s writes in sequence.",

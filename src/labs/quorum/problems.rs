@@ -86,7 +86,9 @@ fn ask_about_sizes(config: &QuorumConfig) -> Posed {
                 Some(2) if figure.is_done => n - r,
                 _ => 0,
             };
-            picture(&drawn, figure, first(n_crashed))
+            let shows_quorums = figure.part.is_none() || figure.is_done && n_crashed == 0;
+            let notes = (0..n).map(|nth| if shows_quorums { quorums_of(nth, sizes) } else { "" }.to_owned());
+            labelled_picture(&drawn, figure, first(n_crashed), notes.collect())
         }),
         run: Box::new(move |_| query.clone()),
     })
@@ -292,6 +294,22 @@ fn write_availability(config: &QuorumConfig, system: &System) -> Option<Part> {
 
 /// Draws the replicas in one or two rows. Those in `down` have crashed.
 fn picture(config: &QuorumConfig, figure: &Figure, down: u32) -> Html {
+    let votes = (0..config.n.into()).map(|nth| votes_in_words(config, nth).unwrap_or_default());
+    labelled_picture(config, figure, down, votes.collect())
+}
+
+/// Names the quorums that a replica is in, if a write takes the first replicas and a read the last.
+fn quorums_of(nth: u8, Sizes { n, w, r }: Sizes) -> &'static str {
+    match (nth < w, nth >= n - r) {
+        (true, true) => "W and R",
+        (true, false) => "W",
+        (false, true) => "R",
+        (false, false) => "",
+    }
+}
+
+/// Draws the replicas, each with its note below its name.
+fn labelled_picture(config: &QuorumConfig, figure: &Figure, down: u32, notes: Vec<String>) -> Html {
     let n = i32::from(config.n);
     let [width, _] = tiles::size(figure);
     let n_columns = if n > ONE_ROW_MAX { (n + 1) / 2 } else { n };
@@ -300,11 +318,10 @@ fn picture(config: &QuorumConfig, figure: &Figure, down: u32) -> Html {
     let dy = if figure.is_narrow { 76 } else { 110 };
     let height = n_rows * dy + dy / 3;
 
-    let tiles = replica_names(config).into_iter().enumerate().map(|(nth, name)| {
+    let tiles = replica_names(config).into_iter().zip(notes).enumerate().map(|(nth, (name, note))| {
         let row = nth as i32 / n_columns;
         let column = nth as i32 % n_columns;
         let middle = [width / 2 + (2 * column + 1 - n_columns) * dx / 2, dy / 6 + row * dy + dy / 2];
-        let note = votes_in_words(config, nth).unwrap_or_default();
         let is_down = down >> nth & 1 == 1;
         Tile { nth, middle, size: [dx * 5 / 6, dy * 3 / 4], name, note, is_down }.view(figure)
     });

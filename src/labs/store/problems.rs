@@ -237,7 +237,7 @@ impl ReplicaAnswer {
         }
         Some(match members(chosen & self.skipped).next() {
             Some(node) => format!("The walk skips {}, because its zone already has a replica.", node_name(node)),
-            None => "Keep going clockwise from the first replica, and wrap around at the end.".to_owned(),
+            None => "Take only the next nodes clockwise from the hash, and none that come before it.".to_owned(),
         })
     }
 }

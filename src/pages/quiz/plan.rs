@@ -7,6 +7,7 @@ use super::due::StudyScope;
 use super::study_settings::{select_topics, update_settings};
 use super::topic_picker::{TopicPicker, toggled};
 use crate::content::{self, Topic};
+use crate::platform::browser;
 use crate::platform::navigation::use_site;
 use crate::platform::query::Query;
 use crate::study::progress::{Progress, StudySettings, use_progress};
@@ -20,7 +21,7 @@ const OPEN_QUERY: &str = "plan=1";
 /// Total answers per new card, including its later reviews.
 const ANSWERS_PER_NEW_CARD: usize = 5;
 const BESIDES_CARDS: &str =
-    "The plan sends you back to the story or the lesson after several misses, and keeps the last day for a mock exam.";
+    "The plan sends you back to the story or the lesson after several misses, and adds a mock exam on the last day.";
 
 #[derive(Properties, PartialEq)]
 pub struct RevisionPlanProps {
@@ -38,6 +39,8 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
 
     let countdown = now.and_then(|now| countdown(scope, &progress, now));
     let name = if countdown.is_some() { "Change the plan" } else { "Plan my revision" };
+    let is_exam_day = now.is_some_and(|now| progress.settings.exam == Some(now.day()));
+    let without_countdown = if is_exam_day { "Your exam is today. Good luck!" } else { "Exam soon?" };
 
     let on_close = {
         let is_open = is_open.setter();
@@ -53,7 +56,7 @@ pub fn RevisionPlan(RevisionPlanProps { scope, now }: &RevisionPlanProps) -> Htm
 
     html! {
         <div class="quiz-plan">
-            <span data-announce="">{ dynamic_text(countdown.unwrap_or_else(|| "Exam soon?".to_owned())) }</span>
+            <span data-announce="">{ dynamic_text(countdown.unwrap_or_else(|| without_countdown.to_owned())) }</span>
             <button type="button" class="plain" onclick={move |_| is_open.set(true)}>{ dynamic_text(name) }</button>
             <>{ for dialog }</>
         </div>
@@ -121,6 +124,8 @@ fn PlanForm(PlanFormProps { scope, now, n_started }: &PlanFormProps) -> Html {
         Callback::from(move |_: SubmitEvent| {
             update_settings(&handle, |settings| settings.exam = exam);
             select_topics(&handle, &selected);
+            // The plan appears below the page's heading.
+            browser::focus_after_render("main h1".to_owned(), browser::focus_into_view);
         })
     };
     let oninput = {

@@ -102,7 +102,7 @@ test.describe("without motion", () => {
 
   test("`cards` chooses a handful from several topics", async ({ page }) => {
     await open(page, `cards/?embed=1&cards=number-parallel,${RUN_CARD}`);
-    await expect(page.getByText("1 of 2")).toBeVisible();
+    await expect(page.getByText("1 of 2", { exact: true })).toBeVisible();
     await page.getByRole("button", { name: "Skip this card" }).click();
     await expect(page.getByText("2 of 2")).toBeVisible();
     await page.getByRole("button", { name: "The old 1" }).click();

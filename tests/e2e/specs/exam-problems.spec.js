@@ -39,19 +39,19 @@ test("a teacher's diagram is answered part by part, and then run with the studen
   await asPhone(page, () => expectNoViolations(page));
   await button(page, "Check").click();
   await button(page, "Finish").click();
-  await expect(guide(page)).toContainText("3 of 4 right first time");
+  await expect(guide(page)).toContainText("3 of 4 marks");
 
   await page.getByRole("link", { name: "Run it" }).click();
   await expect(lab.stage).toContainText("no spare can take over");
   await page.goBack();
-  await expect(guide(page)).toContainText("3 of 4 right first time");
+  await expect(guide(page)).toContainText("3 of 4 marks");
 });
 
 test("leaving a generated problem returns to the student's own scene", async ({ page }) => {
   const lab = await openLab(page, "quorum", "votes=2 1 1&r=2&w=3");
   await lab.challenges.open();
   await button(page, "Try an exam problem").click();
-  await expect(page).toHaveURL(/\?exam=\d+&back=/);
+  await expect(page).toHaveURL(/\?back=.+&exam=\d+$/);
   await page.getByRole("link", { name: "Another problem" }).click();
   await page.reload();
   await expect(guide(page)).toBeVisible();
@@ -76,7 +76,7 @@ test("an even split leaves no server that can write, and a choice has one try", 
   await button(page, "Answer “none”").click();
   await expect(guide(page)).toContainText("Correct: none.");
   await button(page, "Next: part (c)").click();
-  await button(page, "The old 1").click();
+  await button(page, "1").click();
   await expect(guide(page)).toContainText("The answer: A refusal.");
   await expectNoViolations(page);
 });

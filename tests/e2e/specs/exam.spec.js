@@ -226,7 +226,8 @@ test("the Quiz page sets an exam's topics, length and kind", async ({ page }) =>
   await page.getByRole("combobox", { name: "Kind" }).selectOption("Only predictions");
   await page.getByRole("link", { name: "Start exam" }).click();
   await expect(page.getByText("5 predictions, 15 minutes")).toBeVisible();
-  await expect(page).toHaveURL(/seed=\d+&n=5&minutes=15&topics=reliability,quorums&kinds=predict/);
+  await page.getByRole("button", { name: "Begin" }).click();
+  await expect(page).toHaveURL(/seed=\d+&n=5&minutes=15&topics=reliability,quorums&kinds=predict.*&questions=/);
   await open(page, "exam/");
   await expect(page.getByText("Topics: Reliability and availability; Leaderless replication and quorums.")).toBeVisible();
 });
@@ -272,6 +273,11 @@ test("a problem is marked part by part, shows its working, and returns in the re
   const plan = page.getByRole("region", { name: "Your plan for today" });
   await expect(plan.getByRole("link")).toHaveText([/^Answer \d+ cards/, /^Solve a problem/, "Later: sit a mock exam"]);
 
+  // The plan asks again only for problems at the student's level, so they have solved the story's.
+  await page.evaluate(() => {
+    const lines = ["a", "b"].map((part) => `right,cap,problem-cut-off-${part},1\n`);
+    localStorage.setItem("faultline.activity", `faultline-activity,1\n${lines.join("")}`);
+  });
   await begin(page, "exam/?seed=7&n=1&topics=cap&questions=problem-partition");
   const [, n] = /All (\d) servers/.exec(await prompt(page).textContent());
   await question(page).getByRole("textbox").fill(String(Math.floor(n / 2) + 1));

@@ -59,6 +59,7 @@ test("a right answer offers a harder problem, and the next visit starts there", 
 test("a mock exam leaves out the cards that were just seen, and its link lists its questions", async ({ page }) => {
   await missCards(page, 1);
   await open(page, "exam/?n=6&topics=quorums");
+  await button(page, "Begin").click();
   await expect(page).toHaveURL(/questions=/);
   const questions = new URL(page.url()).searchParams.get("questions").split(",");
   expect(questions).toHaveLength(6);
@@ -73,8 +74,14 @@ test("after several misses, the plan puts the story before more cards", async ({
   await plan.getByLabel("Date of the exam").fill(new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10));
   await button(page, "Save the plan").click();
 
-  await page.getByRole("link", { name: /story/ }).first().click();
-  await expect(page).toHaveURL(/labs\/quorum\//);
+  const tasks = page.getByRole("region", { name: "Your plan for today" }).getByRole("link");
+  await expect(tasks.first()).toBeInViewport();
+  await expect(tasks.first()).toHaveText(/^Play the story: Quorums/);
+  for (const name of [/^Play the story/, /^Solve a problem/]) {
+    await tasks.filter({ hasText: name }).click();
+    await page.getByRole("link", { name: "Go on with today’s plan" }).click();
+  }
+  await expect(page).toHaveURL(/quiz\/$/);
 });
 
 test("the core topics' revision sheet starts with own mistakes, and fits on four pages", async ({ page }) => {
@@ -95,10 +102,11 @@ test("a worksheet starts without the questions that others give away, and prints
   await expect(share.panel.getByRole("button", { name: "Print", exact: true })).toBeEnabled({ timeout: 30_000 });
   const sheet = page.locator(".worksheet");
   await expect(sheet).not.toContainText("smallest R");
-  await expect(share.panel.getByText(/^Gives away/)).toHaveCount(0);
+  const rule = share.panel.locator(".task-picker > div").filter({ hasText: "Which rule" });
+  await expect(rule).not.toContainText("Gives away");
 
   await share.panel.getByRole("checkbox", { name: /smallest R/ }).check();
   await expect(sheet).toContainText("smallest R");
-  await expect(share.panel.getByText(/^Gives away question \d\.$/)).toBeVisible();
+  await expect(rule).toContainText("Gives away question 2.");
   await expectNoViolations(page);
 });

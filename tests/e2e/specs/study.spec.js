@@ -180,7 +180,7 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
   await open(page, "quiz/?plan=1");
   const plan = page.getByRole("dialog", { name: "Plan my revision" });
   await plan.getByLabel("Date of the exam").fill("2026-12-16");
-  await expect(plan.locator("[data-announce]")).toHaveText(/^\d+ cards to learn in 25 days: up to \d+ new cards a day, or about \d+ minutes/);
+  await expect(plan.locator(".workload[data-announce]")).toHaveText(/^\d+ cards to learn in 25 days: up to \d+ new cards a day, or about \d+ minutes/);
   await plan.getByRole("button", { name: "Save the plan" }).click();
   await expect(page.getByText("Your exam is in 25 days.")).toBeVisible();
   await page.getByRole("button", { name: "Change the plan" }).click();
@@ -199,7 +199,7 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
 test("after a break the cards that wait are spread, and the Quiz page says so", async ({ page }) => {
   await page.clock.setFixedTime(NOW);
   await open(page, `cards/reliability/?card=${CHOICE}`);
-  const ids = await page.locator(".all-cards a").evaluateAll((links) =>
+  const ids = await page.locator(".all-cards a[href*='card=']").evaluateAll((links) =>
     links.slice(0, 40).map((link) => new URL(link.href).searchParams.get("card")),
   );
   await study(page, { newADay: 10, reviews: ids.map((id, nth) => [id, 9 + nth / 1000, "good"]) });
@@ -276,6 +276,6 @@ test("a revision plan needs a ticked topic", async ({ page }) => {
   await page.getByRole("button", { name: "None", exact: true }).click();
   await page.getByRole("button", { name: "Plan my revision" }).click();
   const plan = page.getByRole("dialog", { name: "Plan my revision" });
-  await expect(plan.locator("[data-announce]")).toHaveText("Tick at least one topic.");
+  await expect(plan.locator(".workload[data-announce]")).toHaveText("Tick at least one topic.");
   await expect(plan.getByRole("button", { name: "Save the plan" })).toBeDisabled();
 });

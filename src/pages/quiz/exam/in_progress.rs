@@ -61,7 +61,8 @@ pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
         let text = format!("{} left", format_countdown(left_ms));
         html! { <p class="time-left" role="timer" aria-live="off">{ text }</p> }
     });
-    let tip = item.card().map_or("Each part of a problem is marked by itself.", |question| key_hint(question.card));
+    let tip =
+        item.card().map_or("A part that builds on a wrong answer earns no marks.", |question| key_hint(question.card));
 
     html! {
         <div class="page card-set exam sitting">

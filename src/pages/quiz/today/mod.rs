@@ -97,7 +97,7 @@ fn row(task: &PlanTask, scope: &StudyScope, seed: u64) -> Html {
         }
         PlanTask::Retry(drill @ Drill::Problem(kind)) => {
             let note = "You lost a mark here last time. The numbers are new".to_owned();
-            link_row(format!("Try again: {}", kind.title), drill_location(drill, seed), note)
+            problem_row(format!("Try again: {}", kind.title), drill_location(drill, seed), note)
         }
         PlanTask::Retry(drill @ Drill::Calculation(card)) => {
             let prompt = content::prompts().iter().find(|entry| entry.id == card).map(|entry| entry.text.clone());
@@ -105,7 +105,7 @@ fn row(task: &PlanTask, scope: &StudyScope, seed: u64) -> Html {
         }
         PlanTask::NewProblem(kind) => {
             let location = drill_location(Drill::Problem(kind), seed);
-            link_row(format!("Solve a problem: {}", kind.title), location, kind.level.name().to_owned())
+            problem_row(format!("Solve a problem: {}", kind.title), location, kind.level.name().to_owned())
         }
         PlanTask::ProblemDone => done_row("Today’s problem is done."),
         PlanTask::MockExam { days_left } => mock_exam_row(scope, days_left),
@@ -123,11 +123,19 @@ fn remedy_row(remedy: &Remedy) -> Html {
         }
     };
     let note = format!("You missed {n_missed} of your last {n_answered} questions on “{}”", topic.title);
+    detour_row(label, remedy.location(), note)
+}
 
+fn problem_row(label: String, (route, query): (Route, String), note: String) -> Html {
+    detour_row(label, Location { route, query }, note)
+}
+
+/// Renders a row whose page leads back to the plan.
+fn detour_row(label: String, to: Location, note: String) -> Html {
     let then = Location { route: Route::Quiz, query: String::new() };
     html! {
         <li>
-            <DetourLink to={remedy.location()} {label} {then} then_label="Go on with today’s plan" />
+            <DetourLink {to} {label} {then} then_label="Go on with today’s plan" />
             { " · " }<small>{ dynamic_text(note) }</small>
         </li>
     }

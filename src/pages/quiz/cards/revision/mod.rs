@@ -18,6 +18,8 @@ use crate::ui::format::pluralise;
 use crate::ui::rich_text::definition;
 use crate::ui::widgets::{dynamic_text, hint};
 
+const NO_MISTAKES: &str = "What you miss in these topics will come first here. Mistakes in other topics are left out.";
+
 pub fn render((): &()) -> Html {
     html! { <RevisionSheet /> }
 }
@@ -67,18 +69,23 @@ fn bundles(topics: &[&'static Topic]) -> Vec<TextBundle> {
 
 fn mistakes_section(mistakes: &[OwnMistake]) -> Html {
     if mistakes.is_empty() {
-        return html! { <div class="actions">{ hint("Once you have missed a card or a problem, it comes first here.") }</div> };
+        return html! { <div class="actions">{ hint(NO_MISTAKES) }</div> };
     }
 
     let entry = |mistake: &OwnMistake| match mistake {
         OwnMistake::Card { prompt, answer, why, .. } => html! {
-            <li dir="auto">{ definition(prompt) }{ " " }<b>{ "→ " }{ definition(answer) }</b>{ " " }{ definition(why) }</li>
+            <li dir="auto">{ definition(prompt) }{ " " }<b>{ "→ " }{ definition(answer) }{ full_stop(answer) }</b>{ " " }{ definition(why) }</li>
         },
         OwnMistake::Problem(kind) => {
             html! { <li><b>{ kind.title }</b>{ format!(". Practise this problem: {}.", kind.summary) }</li> }
         }
     };
     html! { <section class="own"><h2>{ "Your mistakes" }</h2><ul>{ for mistakes.iter().map(entry) }</ul></section> }
+}
+
+/// Returns the full stop that a short answer lacks.
+fn full_stop(answer: &[Inline]) -> &'static str {
+    if content::plain(answer).ends_with(['.', '?', '!']) { "" } else { "." }
 }
 
 fn topic_section(notes: &TopicNotes) -> Html {

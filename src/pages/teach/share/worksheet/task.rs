@@ -122,15 +122,44 @@ fn locks_sentence(lab: &str, step: &Exercise) -> String {
 
 /// Returns a step's answer. That of a question without outcomes is in the `next` step.
 fn answer_text(step: &Exercise, next: Option<&Exercise>) -> String {
+    if matches!(step.answer, Answer::Decision { .. }) && !step.outcomes.is_empty() {
+        return consequences(step);
+    }
+
     let sentence = match (step.outcome(None), next) {
         (Some(outcome), _) => outcome.shown.takeaway.clone(),
         (None, Some(next)) if step.is_question() => format!("{} {}", next.prompt, next.takeaway),
         _ => step.takeaway.clone(),
     };
-    let number = if let Answer::Number { answer, .. } = &step.answer { format!("{answer}. ") } else { String::new() };
+    let value = answer_value(step).map(|value| format!("{value}. ")).unwrap_or_default();
 
-    let answer = number + &strip_terms(&sentence);
+    let answer = value + &for_paper(&sentence);
     if answer.is_empty() && step.is_goal() { ANY_SOLUTION.to_owned() } else { answer }
+}
+
+/// Says what follows from each choice of a decision.
+fn consequences(decision: &Exercise) -> String {
+    let choices = decision.choices().iter().zip(&decision.outcomes);
+    let sentences = choices.map(|(choice, outcome)| format!(" {choice}: {}", for_paper(&outcome.shown.takeaway)));
+    format!("No choice is wrong.{}", sentences.collect::<String>())
+}
+
+/// Returns the number that answers a step, or the setting of N, W or R. On screen, a control shows it.
+fn answer_value(step: &Exercise) -> Option<String> {
+    if let Answer::Number { answer, .. } = &step.answer {
+        return Some(answer.clone());
+    }
+    let (key, value) = step.outcome(None)?.change.split_once('=')?;
+    (key.len() == 1).then(|| format!("{} = {value}", key.to_uppercase()))
+}
+
+/// Removes the links from a text, and a last sentence that only introduces a table.
+fn for_paper(text: &str) -> String {
+    let text = strip_terms(text);
+    match text.rsplit_once(". ") {
+        Some((earlier, last)) if last.ends_with(':') => format!("{earlier}."),
+        _ => text,
+    }
 }
 
 impl WorksheetTask {
@@ -197,6 +226,17 @@ mod tests {
                 assert!(tasks.iter().any(|task| task.step == *step), "{} has no task at step {step}", paper.lab);
             }
         }
+    }
+
+    #[test]
+    fn the_key_names_the_setting_and_covers_both_sides_of_a_decision() {
+        let answer = |lab, step| built_in_tasks(lab).into_iter().find(|task| task.step == step).unwrap().answer;
+        assert!(answer("quorum", 8).starts_with("W = 3. Ana pays"));
+        assert_eq!(
+            answer("cap", 5).replace('\u{a0}', " "),
+            "No choice is wrong. Check first: Ben gets the 2, but waits 18 ms instead of 6. Answer at once: Ben waits \
+             6 ms instead of 18, but gets the old 1."
+        );
     }
 
     #[test]

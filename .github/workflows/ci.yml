@@ -15,11 +15,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # Changes run the two tiers in parallel, with the browser tests in three shards. The nightly run adds the
-        # install test and the wasm-bindgen tests, each of which compiles the whole app once more.
+        # Changes run the two tiers in parallel, with the browser tests in three shards. The nightly run adds
+        # Apache, and the install test and the wasm-bindgen tests, each of which compiles the whole app once more.
         include: >-
           ${{ fromJSON(github.event_name == 'schedule'
-          && '[{"group": "full", "args": "install"}, {"group": "browser"}]'
+          && '[{"group": "full", "args": "install apache"}, {"group": "browser"}]'
           || '[{"group": "quick"},
           {"group": "extended", "args": "-- --shard=1/3"},
           {"group": "extended", "args": "-- --shard=2/3"},

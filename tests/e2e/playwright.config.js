@@ -3,6 +3,7 @@
 //
 // FAULTLINE_SUITE=smoke    runs smoke/ (for the development build) instead of specs/ (for the release build)
 // FAULTLINE_SUITE=compat   runs compat/: the release build in Firefox and WebKit, and behind nginx
+// FAULTLINE_SUITE=apache   runs apache/: the release build behind Apache
 // FAULTLINE_SUITE=orca     runs orca/: the release build with the Orca screen reader
 // FAULTLINE_FLAKY_REPORT   names a file that receives the titles of tests that passed only on retry
 // FAULTLINE_ISOLATED       gives every test a new browser context (see support/warm-app.js)
@@ -54,7 +55,7 @@ const orcaProject = {
   },
 };
 
-const projectsBySuite = { compat: compatProjects, orca: [orcaProject] };
+const projectsBySuite = { compat: compatProjects, apache: [{ name: "apache", fullyParallel: false }], orca: [orcaProject] };
 
 export default defineConfig({
   testDir: FAULTLINE_SUITE ?? "specs",

@@ -1,4 +1,4 @@
-//! Finds and installs the programs that the compatibility tests run: Firefox, WebKitGTK and nginx.
+//! Finds and installs the programs that the compatibility tests run: Firefox, WebKitGTK, nginx and Apache.
 
 use super::{
     Tool,
@@ -30,6 +30,13 @@ pub const NGINX: Tool = Tool {
     install: install_nginx,
     lock: &APT_LOCK,
 };
+pub const APACHE: Tool = Tool {
+    name: "Apache",
+    find: || Ok(apache().map(|path| path.display().to_string())),
+    install_time: "a few seconds",
+    install: install_apache,
+    lock: &APT_LOCK,
+};
 
 /// Finds Firefox: `$FIREFOX`, or a system installation.
 pub fn firefox() -> Option<PathBuf> {
@@ -43,6 +50,12 @@ pub fn firefox() -> Option<PathBuf> {
 /// Finds nginx: a system installation, or the copy in `.tools/`.
 pub fn nginx() -> Option<PathBuf> {
     shell::which("nginx").or_else(|| Some(tools_dir("nginx").join("usr/sbin/nginx")).filter(|path| path.is_file()))
+}
+
+/// Finds Debian's Apache: a system installation, or the copy in `.tools/`.
+pub fn apache() -> Option<PathBuf> {
+    const PROGRAM: &str = "usr/sbin/apache2";
+    [PathBuf::from("/"), tools_dir("apache")].map(|root| root.join(PROGRAM)).into_iter().find(|path| path.is_file())
 }
 
 fn find_webkit() -> Option<String> {
@@ -76,5 +89,12 @@ fn install_webkit() -> Result<()> {
 fn install_nginx() -> Result<()> {
     let is_unpacked = apt::unpack(&["nginx", "nginx-common"], &tools_dir("nginx"))?;
     ensure!(is_unpacked, "the tests need nginx: install it, and make sure that it is on the PATH");
+    Ok(())
+}
+
+/// Only unpacks the packages, as for nginx.
+fn install_apache() -> Result<()> {
+    let is_unpacked = apt::unpack(&["apache2-bin", "libapr1", "libaprutil1", "media-types"], &tools_dir("apache"))?;
+    ensure!(is_unpacked, "the tests need the package apache2-bin of Debian or Ubuntu");
     Ok(())
 }

@@ -18,7 +18,7 @@ mod rust;
 mod servers;
 
 pub use browser::{chromedriver, chromium, headless_chromium};
-pub use compat::{firefox, nginx};
+pub use compat::{apache, firefox, nginx};
 pub use npm::{e2e_dir, esbuild, lightningcss, vendored_licences, vendored_modules, vendored_packages, wasm_opt};
 pub use prometheus::promtool;
 pub use python::{anki_dir, python_linters_path};
@@ -27,7 +27,7 @@ pub use servers::servers_path;
 use crate::{background, build::Mode, bundle_tools, shell};
 use anyhow::{Context, Result};
 use browser::{CHROMEDRIVER, CHROMIUM, HEADLESS_CHROMIUM};
-use compat::{FIREFOX, NGINX, WEBKIT};
+use compat::{APACHE, FIREFOX, NGINX, WEBKIT};
 use npm::{E2E_PACKAGES, NODE, OPTIMISERS, VENDORED_PACKAGES};
 use orca::ORCA;
 use prometheus::PROMTOOL;
@@ -89,6 +89,8 @@ pub const SMOKE: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, HEADLESS_CHROMIUM];
 pub const E2E: &[Tool] = &[NODE, PYTHON, ANKI, E2E_PACKAGES, CHROMIUM, HEADLESS_CHROMIUM];
 /// Tools for the compatibility tests.
 pub const COMPAT: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, HEADLESS_CHROMIUM, FIREFOX, WEBKIT, NGINX];
+/// Tools for the tests behind Apache.
+pub const BEHIND_APACHE: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, HEADLESS_CHROMIUM, APACHE];
 /// Tools for the screen reader tests.
 pub const SCREEN_READER: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, CHROMIUM, HEADLESS_CHROMIUM, ORCA];
 /// Tools for the tests of the Prometheus rules.

@@ -56,6 +56,8 @@ pub enum Group {
     Compat,
     /// `cargo install` from a git URL. It belongs to neither tier and runs nightly.
     Install,
+    /// The site in `dist/` behind Apache, with the documented `.htaccess`. It belongs to neither tier and runs nightly.
+    Apache,
     /// The wasm-bindgen tests. They belong to neither tier and run nightly.
     Browser,
     /// `cargo install` from a source archive. It belongs to neither tier and runs before a release.
@@ -66,7 +68,7 @@ pub enum Group {
     Orca,
 }
 
-const GROUP_NAMES: [(&str, Group); 18] = [
+const GROUP_NAMES: [(&str, Group); 19] = [
     ("basic", Group::Basic),
     ("quick", Group::Quick),
     ("extended", Group::Extended),
@@ -81,6 +83,7 @@ const GROUP_NAMES: [(&str, Group); 18] = [
     ("e2e", Group::E2e),
     ("compat", Group::Compat),
     ("install", Group::Install),
+    ("apache", Group::Apache),
     ("browser", Group::Browser),
     ("archive", Group::Archive),
     ("readme", Group::Readme),
@@ -227,10 +230,11 @@ mod tests {
     }
 
     #[test]
-    fn only_the_development_site_and_the_wasm_install_and_orca_tests_are_outside_the_full_tier() {
+    fn only_the_development_site_and_the_nightly_weekly_and_release_tests_are_outside_the_full_tier() {
         let full = step_names(&[Group::Full]);
         let outside: Vec<&str> = STEPS.iter().map(|step| step.name).filter(|name| !full.contains(name)).collect();
-        let mut expected = step_names(&[Group::Smoke, Group::Install, Group::Browser, Group::Archive, Group::Readme]);
+        let groups = [Group::Smoke, Group::Install, Group::Apache, Group::Browser, Group::Archive, Group::Readme];
+        let mut expected = step_names(&groups);
         expected.push("Screen reader tests");
         assert_eq!(outside, expected);
         assert!(full.contains(&"Smoke tests of the release"));

@@ -19,6 +19,7 @@ pub fn command(server_root: &Path, nested_path: &str, port: u16) -> Result<Comma
         .envs(setup::chromium().map(|path| ("FAULTLINE_FULL_CHROME", path)))
         .envs(setup::firefox().map(|path| ("FAULTLINE_FIREFOX", path)))
         .envs(setup::nginx().map(|path| ("FAULTLINE_NGINX", path)))
+        .envs(setup::apache().map(|path| ("FAULTLINE_APACHE", path)))
         .env("FAULTLINE_SERVER_ROOT", server_root)
         .env("FAULTLINE_NESTED", nested_path)
         .env("FAULTLINE_PORT", port.to_string())

@@ -107,6 +107,12 @@ pub const STEPS: &[TestStep] = &[
         run: compat_tests,
     },
     TestStep { name: "Install from git", groups: &[Install], tools: setup::E2E, run: install_from_git },
+    TestStep {
+        name: "Apache",
+        groups: &[Apache],
+        tools: setup::BEHIND_APACHE,
+        run: |run| browser_suite(run, &stage_dist()?, Some("apache"), "the tests behind Apache"),
+    },
     TestStep { name: "Wasm tests", groups: &[Browser], tools: setup::WASM_TESTS, run: |_| wasm_tests::run() },
     TestStep {
         name: "Install from an archive",

@@ -29,7 +29,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       # Link previews need the site's full URL, and 404.html needs its path.
-      - run: cargo xtask build --site-url "${SITE_URL}/"
+      - run: cargo xtask build --site-url "${SITE_URL}/" --source-url "${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}"
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

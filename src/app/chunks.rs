@@ -121,7 +121,8 @@ impl Chunk {
             Route::EmbedBuilder | Route::Embedding | Route::Accessibility => Chunk::Teaching,
             Route::Home => Chunk::Home,
             Route::Labs | Route::Course | Route::Progress => Chunk::Catalogue,
-            Route::Topic(_) | Route::Glossary | Route::Myths | Route::Search | Route::NotFound(_) => Chunk::Reading,
+            Route::Topic(_) | Route::Glossary | Route::Myths | Route::Search => Chunk::Reading,
+            Route::About | Route::NotFound(_) => Chunk::Reading,
         }
     }
 

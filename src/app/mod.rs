@@ -303,7 +303,10 @@ fn nav_link(route: Route) -> Html {
 fn footer() -> Html {
     html! {
         <footer class="site-footer">
-            <p>{ "Everything is computed in your browser, and your answers stay there. " }{ nav_link(Route::Accessibility) }</p>
+            <p>
+                { "Everything is computed in your browser, and your answers stay there. " }
+                { nav_link(Route::About) }{ " · " }{ nav_link(Route::Accessibility) }
+            </p>
         </footer>
     }
 }

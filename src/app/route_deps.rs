@@ -62,7 +62,9 @@ pub fn text_bundles(route: &Route) -> Vec<TextBundle> {
         Route::Home | Route::Lab(_) | Route::NotFound(_) => Vec::new(),
         Route::Progress | Route::Exam | Route::Practice | Route::Deck | Route::CapacityCalculator => Vec::new(),
         Route::Labs | Route::Course | Route::CardExport | Route::ProtocolEditor | Route::Play => Vec::new(),
-        Route::Solve | Route::Sheet(_) | Route::Quiz | Route::OwnCourse | Route::Accessibility => Vec::new(),
+        Route::Solve | Route::Sheet(_) | Route::Quiz | Route::OwnCourse | Route::About | Route::Accessibility => {
+            Vec::new()
+        }
         Route::Teachers | Route::ClassResults | Route::EmbedBuilder | Route::Embedding => Vec::new(),
         Route::Topic(topic) => vec![TextBundle::Concept(topic)],
         Route::TopicCards(topic) => vec![TextBundle::Cards(topic)],

@@ -41,6 +41,7 @@ impl Route {
             Route::ClassResults => "Class results".to_owned(),
             Route::EmbedBuilder => "Embed a lab or a card".to_owned(),
             Route::Embedding => "Embedding, step by step".to_owned(),
+            Route::About => "About".to_owned(),
             Route::Accessibility => "Accessibility".to_owned(),
             Route::NotFound(_) => "Page not found".to_owned(),
         }
@@ -95,6 +96,7 @@ impl Route {
                 "How to put a lab into Moodle, Canvas, MkDocs, Jupyter Book, other course sites and slides."
                     .to_owned()
             }
+            Route::About => "The version, the licence, privacy and how to cite Faultline.".to_owned(),
             Route::Accessibility => "How far Faultline meets WCAG 2.2 AA, and how that was checked.".to_owned(),
             Route::Practice => {
                 "Calculations on availability, quorums and load, with random numbers and the working."

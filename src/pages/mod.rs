@@ -2,6 +2,7 @@
 //!
 //! Each `*_page` function here is the entry point of a chunk. It renders the page for a route that the chunk covers.
 
+mod about;
 mod accessibility;
 pub mod common;
 mod course;
@@ -45,12 +46,13 @@ pub fn catalogue_page(route: &Route) -> Option<Html> {
     }
 }
 
-/// Renders a lesson, the myths page, search or the 404 page.
+/// Renders a lesson, the myths page, search, About or the 404 page.
 pub fn reading_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Topic(topic) => course::topic::topic_page(topic, TextBundle::Concept(topic).texts()?),
         Route::Myths => html! { <course::myths::MythsPage texts={TextBundle::Myths.texts()?} /> },
         Route::Search | Route::Glossary => html! { <search::Search /> },
+        Route::About => html! { <about::AboutPage /> },
         _ => not_found(&route.path()),
     };
     Some(html! { <ProgressProvider>{ page }</ProgressProvider> })

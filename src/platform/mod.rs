@@ -9,10 +9,12 @@
 //! - [`jobs`]: long computations, time-sliced on the main thread or run in Web Workers
 //! - `file_import`: decoding and parsing the files that users open
 //! - `number`: numbers as people type them
+//! - [`build_info`]: the version and the host's details
 //! - [`local_date`]: calendar days in the user's time zone
 
 pub mod attachment;
 pub(crate) mod browser;
+pub mod build_info;
 pub mod course_path;
 pub mod embed;
 pub(crate) mod file_import;

@@ -78,6 +78,8 @@ pub enum Route {
     EmbedBuilder,
     /// The embedding guide, with worked examples.
     Embedding,
+    /// The version, licence, privacy and citation.
+    About,
     /// The accessibility statement.
     Accessibility,
     /// An unknown path, as requested.
@@ -120,6 +122,7 @@ impl Route {
             Route::ClassResults => "class/".to_owned(),
             Route::EmbedBuilder => "embed/".to_owned(),
             Route::Embedding => "embedding/".to_owned(),
+            Route::About => "about/".to_owned(),
             Route::Accessibility => "accessibility/".to_owned(),
             Route::NotFound(path) => path.clone(),
         }
@@ -159,6 +162,7 @@ impl Route {
             ["class"] => Some(Route::ClassResults),
             ["embed"] => Some(Route::EmbedBuilder),
             ["embedding"] => Some(Route::Embedding),
+            ["about"] => Some(Route::About),
             ["accessibility"] => Some(Route::Accessibility),
             _ => None,
         };
@@ -192,6 +196,7 @@ impl Route {
             Route::ClassResults,
             Route::EmbedBuilder,
             Route::Embedding,
+            Route::About,
             Route::Accessibility,
         ];
         for topic in content::published_topics() {

@@ -27,6 +27,7 @@ use crate::app::{App, AppProps};
 use crate::content::{self, Block, LABS, TextBundle, exercises_file};
 use crate::labs::EMBED_OPTIONS;
 use crate::pages::teach::embed_snippet::markup::oembed_url;
+use crate::platform::build_info::BuildInfo;
 use crate::platform::loader::{EDITOR_STYLES, STORY_EDITOR_STYLES, stylesheet_file};
 use crate::platform::navigation::{BaseUrl, Location};
 use crate::platform::route::Route;
@@ -153,6 +154,7 @@ impl Options {
         let content_files = ContentFiles::collect(stylesheets);
         let template = Template::read(&self.template, self.chunks.as_deref(), content_files.folder.clone())?;
         let template = Template { has_stylesheets, ..template };
+        BuildInfo::prerender_with(&template.text);
 
         for (name, bytes) in &content_files.files {
             self.write(Path::new(&format!("{}{name}", content_files.folder)), bytes)?;

@@ -17,6 +17,7 @@ const LAYERS: &[&str] = &[
     "platform::link_repair",
     "platform::local_date",
     "platform::browser",
+    "platform::build_info",
     "platform::script_flags",
     "platform::query_values",
     "platform::permalink",

@@ -14,8 +14,10 @@
 //! development build skips splitting, optimisation, minification, previews, the offline cache and the downloads.
 
 use crate::{
-    assets, content, editor, files, first_load, gzip, licences, minify, native_tools, precache, setup, shell,
-    size_ceilings, styles, verify_site, wasm,
+    assets,
+    build_info::{self, HostDetails},
+    content, editor, files, first_load, gzip, licences, minify, native_tools, precache, setup, shell, size_ceilings,
+    styles, verify_site, wasm,
 };
 use anyhow::{Result, ensure};
 use std::{
@@ -67,6 +69,8 @@ pub struct Options {
     pub offline_cache: bool,
     /// Whether a release includes the LMS packages, which are most of its size.
     pub lms_packages: bool,
+    /// What the About page says about the host.
+    pub host: HostDetails,
     /// The directory that the finished site replaces.
     pub out_dir: PathBuf,
 }
@@ -75,7 +79,8 @@ impl Options {
     /// Returns the defaults: a complete site in `dist/`, for the root of a host.
     pub fn new(mode: Mode) -> Options {
         let out_dir = crate::root().join("dist");
-        Options { mode, base_path: "/".into(), site_url: None, offline_cache: true, lms_packages: true, out_dir }
+        let host = HostDetails::default();
+        Options { mode, base_path: "/".into(), site_url: None, offline_cache: true, lms_packages: true, host, out_dir }
     }
 }
 
@@ -287,7 +292,7 @@ pub fn prerender(template: &str, chunk_list: &str, work: &WorkDir, options: &Opt
     shell::progress("Prerendering pages");
     let template_file = work.join("template.html");
     let chunk_list_file = work.chunk_list();
-    files::write(&template_file, template)?;
+    files::write(&template_file, build_info::stamp(template, &options.host))?;
     files::write(&chunk_list_file, chunk_list)?;
     let mut command = native_tools::command(native_tools::PRERENDERER);
     command.arg("pages").arg("--template").arg(template_file).arg("--chunks").arg(chunk_list_file);

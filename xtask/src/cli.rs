@@ -3,6 +3,7 @@
 use crate::{
     bench,
     build::{self, Mode},
+    build_info::{self, HostDetails},
     chunk_table, record, screenshots, test,
 };
 use anyhow::{Context, Result, bail, ensure};
@@ -33,6 +34,10 @@ xflags::xflags! {
             repeated --base-path path: String
             /// Public URL of the site's root, for link previews (Open Graph, oEmbed); sets the base path
             repeated --site-url url: String
+            /// Email or web address at which visitors reach the host, for the About page
+            repeated --contact address: String
+            /// Web address of the source code, for the About page
+            repeated --source-url url: String
             /// Omit the LMS packages (SCORM, cmi5), which are most of the site's size
             repeated --no-courses
             /// Disable the offline cache, and clear it in browsers that already have it
@@ -54,6 +59,7 @@ xflags::xflags! {
             /// e2e         Release build into dist/, size ceilings and end-to-end tests
             /// compat      Test the site in dist/ in Firefox and WebKit, and behind nginx
             /// install     Test `cargo install --git`, with the site in dist/ (not in full; run nightly)
+            /// apache      Test the site in dist/ behind Apache (not in full; run nightly)
             /// browser     wasm-bindgen tests in Chromium (not in full; run nightly)
             /// archive     Test `cargo install` from a source archive (not in full; run before a release)
             /// readme      Test the README's install command; needs dist/ (not in full; run before a release)
@@ -207,7 +213,12 @@ fn build_options(flags: &Build, arguments: &[String]) -> Result<build::Options> 
     // Both flags set the base path, and the later one wins.
     let position = |flag: &str| arguments.iter().rposition(|argument| argument == flag);
     let base_path = if position("--site-url") > position("--base-path") { url_path } else { given_path };
+    let host = HostDetails {
+        contact: last(&flags.contact, build_info::parse_contact)?,
+        source_url: last(&flags.source_url, build_info::parse_source_url)?,
+    };
     Ok(build::Options {
+        host,
         base_path: base_path.unwrap_or(defaults.base_path),
         site_url,
         offline_cache: flags.no_offline == 0,
@@ -394,6 +405,8 @@ mod tests {
         check("sevre", Err("unexpected argument: \"sevre\"; see `cargo xtask help`"));
         check("serve --port", Err("`--port 8081`"));
         check("serve --port 70000", Err("1 to 65535"));
+        check("build --contact nobody", Err("`--contact help@example.org`"));
+        check("build --source-url example.org", Err("`https://example.org/faultline`"));
         check("build --base-path faultline", Err("starts and ends with a slash"));
         for url in ["", "example.org/", "https://example.org", "https:///", "https://example.org/?a/", "https://a/\"/"]
         {

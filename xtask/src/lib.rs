@@ -11,6 +11,7 @@ mod assets;
 mod background;
 mod bench;
 pub mod build;
+mod build_info;
 pub mod bundle_tools;
 pub mod chunk_table;
 mod cli;

@@ -12,7 +12,7 @@ chunk_table! {
         Home: opening, pages::home_page, precached: true;
         /// The gallery of labs and the course page.
         Catalogue: catalogue, pages::catalogue_page, precached: true;
-        /// Lessons, myths and search.
+        /// Lessons, myths, search and About.
         Reading: reading, pages::reading_page, precached: true;
         /// Rounds of cards from a list.
         Studying: studying, pages::card_list_page, precached: true;

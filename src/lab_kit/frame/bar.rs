@@ -75,6 +75,7 @@ fn menu(site: &Site, lab_links: Html, share_host: &NodeRef) -> Html {
                 <nav class="site-links" aria-label="Faultline">
                     <Link to={Route::Home}>{ "Home" }</Link>
                     { for Route::MAIN.map(link) }
+                    { link(Route::About) }
                     { link(Route::Accessibility) }
                     <ThemePicker />
                 </nav>

@@ -19,6 +19,7 @@ pub fn AboutPage() -> Html {
         <div class="page prose about">
             <h1 tabindex="-1">{ "About Faultline" }</h1>
             <p class="lead">{ "A playground for reliable distributed systems. It is free, and nobody needs an account." }</p>
+            <p>{ "The site is a folder of static files, with no server program or database. Your browser computes everything." }</p>
             { this_copy(&build) }
             { licence(&root) }
             { privacy() }
@@ -65,8 +66,9 @@ fn privacy() -> Html {
         <>
             <h2>{ "Privacy: what is stored, and where" }</h2>
             <p>
-                { "Nothing that you do is sent to anybody. There are no cookies and no tracking, and pages load nothing \
-                   from other hosts. Like any web server, this site’s host may log the addresses that request pages." }
+                { "Faultline collects nothing, and sends nothing to its makers. There are no cookies and no tracking, and \
+                   pages load nothing from other hosts. Like any web server, this site’s host may log who requests which \
+                   address. An address can hold a lab’s settings, and your answers to the problem on that page." }
             </p>
             <p>
                 { "Your browser stores your answers, progress, exams and settings, and your own decks, programs, stories \
@@ -76,7 +78,7 @@ fn privacy() -> Html {
                    everything." }
             </p>
             <p>
-                { "There are two exceptions, which your lecturer chooses. A course package reports your answers and score \
+                { "Your lecturer may collect results in two ways. A course package reports your answers and score \
                    to the learning management system that runs it. An embedded lab or card tells your results to the page \
                    around it." }
             </p>

@@ -118,7 +118,7 @@ fn page_entry(route: Route) -> Option<Entry> {
     let keywords = match route {
         Route::Solve => "homework exercise solver calculator worked solution example",
         Route::CapacityCalculator => "capacity calculator",
-        Route::About => "about license copyright citation contact source code cookies tracking gdpr privacy policy",
+        Route::About => "about license copyright citation hosting cookies tracking gdpr privacy policy",
         _ => "",
     };
     Some(Entry { keywords: keywords.to_owned(), ..Entry::new(Kind::Page, &route.title(), &route.description(), route) })

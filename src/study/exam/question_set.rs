@@ -347,7 +347,7 @@ pub mod tests {
             }
             prng::base32_id(hash.finalize())
         });
-        expect_test::expect![""].assert_eq(&hashes.join(" "));
+        expect_test::expect!["0zkv1p7 5rdjbwd gtahxty myefvep"].assert_eq(&hashes.join(" "));
     }
 
     #[test]

@@ -342,7 +342,8 @@ test("the settings drive the results", async ({ page }) => {
     await page.keyboard.press("Tab");
     await expect(result).toContainText("Misses the target of 99.9999999 %");
     const working = await openWorking(lab, "How many replicas");
-    await expect(working.answers).toContainText("3");
+    // Beside b, two replicas of a make three in parallel.
+    await expect(working.answers).toHaveText("2 replicas");
     await lab.tabs.open("Guide");
     await lab.expectParameter("target", "99.9999999");
     await target.fill("all");

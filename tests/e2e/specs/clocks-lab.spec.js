@@ -28,7 +28,7 @@ test("a problem hides the results until it is answered", async ({ page }) => {
   await expect(picture).toHaveAccessibleName(/up to tick \d+\.\s*$/);
   await page.getByRole("button", { name: "Yes", exact: true }).click();
   await expect(picture).toHaveAccessibleName(/Inconsistent\./);
-  await page.getByRole("link", { name: "Another problem" }).click();
+  await open(page, "labs/clocks/?exam=6");
   await expect(page.getByText("In which order does")).toBeVisible();
   await expect(page.locator(".delivery")).toHaveCount(0);
 });

@@ -241,8 +241,8 @@ test("an exam from the Quiz page ends with Hand in, and its mistakes are revised
   await expect(question(page).getByRole("link")).toHaveCount(0);
   await numbers.getByRole("button", { name: /^Question 6/ }).last().click();
   const labels = await numbers.getByRole("button").allTextContents();
-  // The seed is random, and a problem of only three marks is followed by a second.
-  expect(labels.join(" ")).toMatch(/^1 2 3 4 (5|5a 5b 5c( 5d)?) 6a 6b 6c( 6d)?$/);
+  // The seed is random, and a new student gets two problems of the first level.
+  expect(labels.join(" ")).toMatch(/^1 2 3 4 5a 5b( 5c)? 6a 6b( 6c)?$/);
   await question(page).getByRole("button", { name: "Hand in" }).click();
   const dialog = page.getByRole("dialog", { name: "Hand in now?" });
   await expect(dialog).toContainText(`You have not answered questions ${labels.join(", ")}.`);

@@ -35,9 +35,12 @@ for (const id of LAB_IDS) {
       await lab.modes.open("Play");
       await lab.modes.expectCurrent("Play");
       await check(size, "Play");
-      const tab = WITHOUT_SETTINGS.includes(id) ? "Theory" : "Settings";
-      await lab.tabs.open(tab);
-      await check(size, tab);
+      if (WITHOUT_SETTINGS.includes(id)) {
+        await expect(page.getByRole("tab", { name: "Settings" })).toHaveCount(0);
+      } else {
+        await lab.tabs.open("Settings");
+        await check(size, "Settings");
+      }
       await lab.challenges.selectGoal(0);
       await expect(lab.challenges.text).toBeVisible();
       await check(size, "goal");

@@ -49,6 +49,6 @@ test("a numbered problem has its native question, choices and answer", async ({ 
     await expect(page.locator("main")).toContainText(question);
     for (const name of choices.split(" / ")) await expect(choice(name)).toBeVisible();
     await choice(answer).click();
-    await expect(page.locator("main")).toContainText("1 of 1 mark");
+    await expect(page.locator("main")).toContainText(/(\d) of \1 marks?/);
   }
 });

@@ -21,7 +21,8 @@ pub fn sheet(request: &ShareRequest, tasks: &[PrintedTask], has_answers: bool, i
     };
 
     html! {
-        <article class="worksheet">
+        // It takes the focus, so that the keyboard can scroll the preview.
+        <article class="worksheet" tabindex="0" aria-label="Worksheet preview">
             <header><h3 dir="auto">{ title }</h3><span>{ "Name" }</span></header>
             { for story.map(|story| credit(&story.by)) }
             <ol class={is_paged.then_some("paged")}>{ for items }</ol>
@@ -50,7 +51,7 @@ fn task_view(task: &WorksheetTask, drawn: Option<&Drawn>, has_answers: bool) -> 
                 <div>{ for hint.map(|hint| html! { <p>{ format!("Hint: {hint}") }</p> }) }</div>
                 <ul>{ for choices }</ul>
                 <p class="answer-line" hidden={!task.choices.is_empty() && !has_answers}>{ answer }</p>
-                <div hidden={task.goal.is_none() || has_answers}>
+                <div hidden={!task.choices.is_empty() || has_answers}>
                     <p class="answer-line" />
                     <p class="answer-line" />
                 </div>

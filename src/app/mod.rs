@@ -17,7 +17,6 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::app::route_deps::{RouteDeps, use_prefetch, use_route_deps};
-use crate::lab_kit::problem_link;
 use crate::pages::teach::own::{self, OwnPageProps};
 use crate::pages::teach::share;
 use crate::platform::loader::LoadState;
@@ -57,12 +56,11 @@ pub fn App(props: &AppProps) -> Html {
     let site = use_router(props, shared.setter());
     let dialog = use_share_dialog(&shared, site.navigation_id);
     let header = header(&site, use_state(|| None));
-    let is_at_problem = problem_link::requested(&site.location.query).is_some();
-    let follow_up = follow_up_bar(&site, is_at_problem);
+    let follow_up = follow_up_bar(&site).unwrap_or_default();
     html! {
         <ContextProvider<Site> context={site.clone()}>
             <a class="skip" href="#main" onclick={Callback::from(skip_to_main)}>{ "Skip to the content" }</a>
-            <>{ for follow_up }</>
+            <>{ follow_up }</>
             { header }
             <main id="main" tabindex="-1"><Page route={site.location.route.clone()} /></main>
             { footer() }

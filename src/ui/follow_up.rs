@@ -5,19 +5,15 @@ use std::cell::RefCell;
 use yew::prelude::*;
 
 use crate::platform::navigation::{Link, Location, Site, use_site};
-use crate::platform::route::Route;
+use crate::platform::query::Query;
 
-/// What comes after the detour.
-struct FollowUp {
-    /// The navigation during which the detour was chosen.
-    chosen_in: u32,
-    shown_on: Route,
-    label: &'static str,
-    to: Location,
-}
+/// Renders a detour's bar, or returns `None` once the detour has ended.
+///
+/// It is a closure, so that its code loads with the link and not with every page.
+type RenderBar = Box<dyn Fn(&Site) -> Option<Html>>;
 
 thread_local! {
-    static PENDING: RefCell<Option<FollowUp>> = const { RefCell::new(None) };
+    static BAR: RefCell<Option<RenderBar>> = const { RefCell::new(None) };
 }
 
 #[derive(Properties, Clone, PartialEq)]
@@ -26,6 +22,9 @@ pub struct DetourLinkProps {
     pub label: String,
     pub then: Location,
     pub then_label: &'static str,
+    /// A query key that ends the detour, if `then` is on the same page.
+    #[prop_or_default]
+    pub until_key: Option<&'static str>,
     #[prop_or_default]
     pub class: &'static str,
 }
@@ -33,30 +32,41 @@ pub struct DetourLinkProps {
 /// A link whose page offers the way on to `then`.
 #[component]
 pub fn DetourLink(props: &DetourLinkProps) -> Html {
-    let DetourLinkProps { to, label, then, then_label, class } = props.clone();
     let chosen_in = use_site().navigation_id;
-    let shown_on = to.route.clone();
+    let detour = props.clone();
     let on_follow = Callback::from(move |()| {
-        PENDING.set(Some(FollowUp { chosen_in, shown_on: shown_on.clone(), label: then_label, to: then.clone() }));
+        let detour = detour.clone();
+        BAR.set(Some(Box::new(move |site| bar(&detour, chosen_in, site))));
     });
+
+    let DetourLinkProps { to, label, class, .. } = props.clone();
     html! { <Link to={to.route} query={to.query} {class} {on_follow}>{ label }</Link> }
 }
 
-/// Renders the bar during a detour. That ends on any other page, and at the problem that the bar leads to.
-pub fn follow_up_bar(site: &Site, is_at_problem: bool) -> Option<Html> {
-    PENDING.with_borrow_mut(|pending| {
-        let follow_up = pending.as_ref().filter(|it| it.chosen_in != site.navigation_id)?;
-        let has_arrived = is_at_problem && follow_up.to.route == site.location.route;
-        if has_arrived || follow_up.shown_on != site.location.route {
-            *pending = None;
-            return None;
-        }
+/// Renders the bar during a detour.
+pub fn follow_up_bar(site: &Site) -> Option<Html> {
+    let render = BAR.take()?;
+    let bar = render(site)?;
+    BAR.set(Some(render));
+    Some(bar)
+}
 
-        let Location { route, query } = follow_up.to.clone();
-        Some(html! {
-            <nav class="follow-up" aria-label="Next step">
-                { "Next: " }<Link to={route} {query}>{ follow_up.label }</Link>
-            </nav>
-        })
+/// Renders the bar of a detour that was chosen during the navigation `chosen_in`. It ends on any other page.
+fn bar(detour: &DetourLinkProps, chosen_in: u32, site: &Site) -> Option<Html> {
+    let has_begun = site.navigation_id != chosen_in;
+    if !has_begun {
+        return Some(Html::default());
+    }
+
+    let has_arrived = detour.until_key.is_some_and(|key| Query::new(&site.location.query).has(key));
+    if has_arrived || site.location.route != detour.to.route {
+        return None;
+    }
+
+    let Location { route, query } = detour.then.clone();
+    Some(html! {
+        <nav class="follow-up" aria-label="Next step">
+            { "Next: " }<Link to={route} {query}>{ detour.then_label }</Link>
+        </nav>
     })
 }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::lab_kit::problem_link;
 use crate::platform::embed;
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
@@ -14,6 +15,6 @@ pub fn revise_link(kind: &ProblemKind, part: usize, retry: String, class: &'stat
     let then = Location { route: Route::lab(kind.lab), query: retry };
     Some(html! {
         <DetourLink to={teaching.location(kind)} {then} then_label="Try the problem again, with new numbers" {class}
-            label={teaching.invitation()} />
+            label={teaching.invitation()} until_key={problem_link::KEY} />
     })
 }

@@ -6,8 +6,6 @@ use anyhow::Result;
 use std::{collections::BTreeMap, path::Path};
 
 const BUDGET_MS: f64 = 50.0;
-/// Selects the switch that turns repair off, or on again.
-const REPAIR: &str = ".play-bar [aria-pressed=false]";
 
 /// A label and a query for each diagram of 12 components.
 const DIAGRAMS: [(&str, &str); 2] = [
@@ -65,8 +63,8 @@ pub fn rows(dist: &Path) -> Result<Vec<Row>> {
         edit_row("12 replicas with their legal pairs: slider N", "slide-n", &times)?,
     ];
     for (label, query) in DIAGRAMS {
-        let times = in_chromium(&["press", "press", &format!("{site}labs/availability/?{query}"), REPAIR])?;
-        rows.push(edit_row(&format!("{label}: switch repair off and on"), "press", &times)?);
+        let times = in_chromium(&["control", "control", &format!("{site}labs/availability/?{query}")])?;
+        rows.push(edit_row(&format!("{label}: slider for availability"), "control", &times)?);
     }
     for SheetEdit { label, path, key, texts: [first, second] } in sheet_edits() {
         let times = run_in_chromium("bench-solve.mjs", &[&format!("{site}solve/{path}"), key, &first, &second])?;

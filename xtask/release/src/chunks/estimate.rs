@@ -14,6 +14,8 @@ const DATA_PERCENT: u64 = 98;
 const FILE_OVERHEAD: u64 = 370;
 /// What each module adds besides, for its exports and table entries.
 const MODULE_OVERHEAD: u64 = 2;
+/// The same before compression.
+const MERGED_OVERHEAD: u64 = 10;
 
 /// The sections of a module that decide its size.
 #[derive(Default)]
@@ -34,6 +36,11 @@ impl Sections {
             }
         }
         Ok(sections)
+    }
+
+    /// Returns the uncompressed bytes that the module adds to a file. Its imports go, and they are most of a small module.
+    pub fn merged_size(&self) -> u64 {
+        (self.code.len() + self.data.len()) as u64 + MERGED_OVERHEAD
     }
 }
 

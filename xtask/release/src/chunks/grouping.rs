@@ -21,7 +21,7 @@ pub struct Module<'a> {
     pub name: &'a str,
     /// The chunks that need it.
     pub chunks: ChunkSet,
-    /// The uncompressed size.
+    /// The uncompressed size, once it is merged.
     pub bytes: u64,
 }
 

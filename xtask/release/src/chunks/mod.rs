@@ -9,6 +9,7 @@
 
 mod estimate;
 mod grouping;
+mod import_names;
 mod loads;
 mod null_elements;
 mod pack;
@@ -17,6 +18,7 @@ mod search;
 
 use anyhow::{Result, ensure};
 use grouping::ModuleGroup;
+use import_names::Bound;
 use pack::Packer;
 use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
 use xtask::{
@@ -134,11 +136,15 @@ fn files_by_chunk<'a>(
 fn pack_main_module(dir: &Path, packer: &mut Packer) -> Result<u64> {
     let [plain, packed, glue, loader] = [MAIN_MODULE, PACKED_MAIN_MODULE, GLUE, CHUNK_LOADER].map(file_name);
     let module = null_elements::remove(&files::read(&dir.join(plain))?)?;
-    let bytes = packer.pack(&module)?;
+    let script = files::read_to_string(&dir.join(glue))?;
+    let bound = import_names::shorten(Bound { module, glue: script })?;
+
+    let bytes = packer.pack(&bound.module)?;
     files::write(&dir.join(packed), &bytes)?;
     files::remove(&dir.join(plain))?;
+
     // `static/boot.js` gets the decoder from the glue.
-    let script = files::read_to_string(&dir.join(glue))?.replace(plain, packed);
+    let script = bound.glue.replace(plain, packed);
     files::write(&dir.join(glue), format!("{script}\nexport {{ unpack }} from \"./{loader}\";\n"))?;
     Ok(bytes.len() as u64)
 }

@@ -34,9 +34,9 @@ pub fn plan(
     let mut modules = Vec::new();
     let mut contents = BTreeMap::new();
     for (name, chunks) in chunks_by_module {
-        let bytes = read_module(name)?;
-        modules.push(Module { name, chunks: with_dependants(chunks, &names), bytes: bytes.len() as u64 });
-        contents.insert(name, Sections::parse(&bytes)?);
+        let sections = Sections::parse(&read_module(name)?)?;
+        modules.push(Module { name, chunks: with_dependants(chunks, &names), bytes: sections.merged_size() });
+        contents.insert(name, sections);
     }
 
     let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, main_size)).collect();
@@ -99,14 +99,14 @@ fn allowance(name: &str, main_size: u64) -> Option<u64> {
 /// A reserve that is too generous is not harmless: the search pays for it with the bytes of other pages.
 fn reserve(name: &str) -> u64 {
     match name {
-        "reading" => 89_500,
-        "studying" => 75_500,
-        "daily" => 66_000,
-        "teaching" | "writing" => 55_500,
-        _ if name.starts_with("solving") => 55_500,
-        _ if CLUSTER_LABS.contains(&name) => 46_800,
-        _ if chunk_table::is_lab(name) => 45_200,
-        _ => 52_500,
+        "reading" => 86_000,
+        "studying" => 72_200,
+        "daily" => 62_600,
+        "teaching" | "writing" => 52_200,
+        _ if name.starts_with("solving") => 52_200,
+        _ if CLUSTER_LABS.contains(&name) => 43_500,
+        _ if chunk_table::is_lab(name) => 41_900,
+        _ => 49_000,
     }
 }
 
@@ -120,7 +120,7 @@ mod tests {
 
     fn module(n_bytes: usize) -> Vec<u8> {
         let mut module = wasm_encoder::Module::new();
-        module.section(&wasm_encoder::CustomSection { name: "".into(), data: vec![0; n_bytes].into() });
+        module.section(wasm_encoder::DataSection::new().passive(vec![0; n_bytes]));
         module.finish()
     }
 

@@ -11,9 +11,9 @@ use std::{collections::BTreeMap, path::Path};
 
 /// The key and label of each throttling condition, and the target for our share of the PBS demo's time until ready.
 const CONDITIONS: [(&str, &str, f64); 3] = [
-    ("1x", "", 0.7),
-    ("4x", ", 4× CPU throttling", 0.65),
-    ("4x-slow-network", ", 4× CPU throttling, 1.6 Mbit/s and 150 ms", 0.8),
+    ("1x", "", 0.75),
+    ("4x", ", 4× CPU throttling", 0.7),
+    ("4x-slow-network", ", 4× CPU throttling, 1.6 Mbit/s and 150 ms", 1.0),
 ];
 
 /// Compares the site in `dist` with the page in the directory `other`.

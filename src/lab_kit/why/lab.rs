@@ -90,6 +90,8 @@ pub struct Remedy {
     /// The keys with their values, in the order in which they are applied.
     pub settings: Vec<(&'static str, String)>,
     pub name: String,
+    /// Whether the name is brief enough to follow "Keep" on a button, as `R = 2` is.
+    pub is_brief: bool,
     /// What the name means, without a full stop: `Ben waits for 2 replies`. It must not give the result away.
     pub meaning: String,
     /// What the change always costs, as a clause: `every read waits for two replies`.
@@ -103,6 +105,10 @@ pub struct Remedy {
 impl Remedy {
     pub fn new(key: &'static str, value: impl ToString, name: impl Into<String>, principle: &'static str) -> Remedy {
         Remedy { settings: vec![(key, value.to_string())], name: name.into(), principle, ..Remedy::default() }
+    }
+
+    pub fn brief(self) -> Remedy {
+        Remedy { is_brief: true, ..self }
     }
 
     pub fn meaning(self, meaning: impl Into<String>) -> Remedy {

@@ -15,8 +15,6 @@ use crate::viz::cluster::clients::marks_of_client;
 use crate::viz::cluster::history_chart::Aside;
 
 pub const PREVENTION: &str = "What would have prevented it?";
-/// A longer title does not fit on the button that keeps its change.
-const SHORT_TITLE_MAX: usize = 6;
 
 /// Renders the settings to pick from, without their results, and the faults to blame.
 pub fn choices(props: &PanelProps, reruns: &Rc<Reruns>, findings: Option<&Rc<Findings>>) -> Html {
@@ -102,7 +100,6 @@ fn lesson_buttons(props: &PanelProps, lesson: &Lesson) -> Vec<Html> {
         return vec![props.button("primary", "Try another", || Press::Undo)];
     }
 
-    let is_short = lesson.title.contains('=') && lesson.title.chars().count() <= SHORT_TITLE_MAX;
-    let keep = format!("Keep {}", if is_short { &lesson.title } else { "this" });
+    let keep = format!("Keep {}", if lesson.has_brief_title { &lesson.title } else { "this" });
     vec![props.button("back", "Try another", || Press::Undo), props.button("primary", keep, || Press::Leave(true))]
 }

@@ -20,6 +20,7 @@ const NEVER_SAVED: &str = "A read may still get the old value. That is not stale
 #[derive(PartialEq)]
 pub struct Lesson {
     pub title: String,
+    pub has_brief_title: bool,
     pub verdict: Verdict,
     /// What happened in the reruns, without a full stop.
     pub result: String,
@@ -53,6 +54,7 @@ impl Lesson {
 
         Lesson {
             title: change.title(),
+            has_brief_title: change.remedy.is_brief,
             verdict,
             result,
             rule: theorem.unwrap_or_else(|| change.remedy.principle.to_owned()),

@@ -92,7 +92,7 @@ impl Proposer<'_> {
 
     fn two_more_replicas(&self) -> Remedy {
         let n = self.config.n + 2;
-        let remedy = Remedy::new("n", n, format!("N\u{a0}=\u{a0}{n}"), MORE_REPLICAS);
+        let remedy = Remedy::new("n", n, format!("N\u{a0}=\u{a0}{n}"), MORE_REPLICAS).brief();
         remedy.meaning("Add two replicas").costing("every write is stored twice more")
     }
 
@@ -154,7 +154,8 @@ impl Proposer<'_> {
         };
 
         let name = format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase());
-        Remedy::new(key, size, name, principle).meaning(format!("A {request} waits for {awaited}")).costing(cost)
+        let remedy = Remedy::new(key, size, name, principle).brief();
+        remedy.meaning(format!("A {request} waits for {awaited}")).costing(cost)
     }
 
     /// Names what a request with a quorum of `size` waits for: `2 replies`.

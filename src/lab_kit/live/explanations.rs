@@ -24,7 +24,7 @@ pub fn explain_from_facts(
         let op = OpId(result.op as u32);
         let wording = Wording { facts: &facts, names, is_live: true };
         let own = if wording.has_problem(op) { None } else { result.explain_older_value().or_else(|| success(result)) };
-        own.or_else(|| Some(narrate?(&wording, op)))
+        own.or_else(|| Some(narrate?.tell(&wording, op)))
     })
 }
 

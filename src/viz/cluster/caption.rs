@@ -16,8 +16,6 @@ const N_RECENT: usize = 8;
 const N_CALM: usize = 4;
 /// Follows a problem that the settings on the screen may not explain.
 const EARLY: &str = " It began under the earlier settings.";
-/// Follows a write that has timed out after some replica had stored it.
-pub const MAY_TAKE_EFFECT: &str = " It may still take effect.";
 /// Follows a crash that the settings on the screen did not govern.
 const TOO_SOON: &str = " The new setting did not apply yet, because an earlier request was still pending.";
 
@@ -81,11 +79,11 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
             let has_new_settings = meanwhile.any(|action| matches!(action.kind, UserActionKind::Set(..)));
             let is_early = has_new_settings && (is_problem(result) || result.is_lost(at));
 
-            let mut text = model.explain_with(index, at, options.narrate);
-            if instant.is_asking() {
-                // That may be what the question is about.
-                text = text.replace(MAY_TAKE_EFFECT, "");
-            }
+            // What may still come of the result could be what a question asks.
+            let narrate =
+                if instant.is_asking() { options.narrate.map(Narrate::without_outlook) } else { options.narrate };
+
+            let text = model.explain_with(index, at, narrate);
             text + if is_early { EARLY } else { "" }
         }
         Subject::Request(request) => describe_request(request),

@@ -16,7 +16,7 @@ use super::labels::{self, Label, Term};
 use super::layout::ClusterLayout;
 use super::requests::Requests;
 use crate::viz::time_order::sort_by_time;
-use crate::viz::wording::{Narrate, narrate};
+use crate::viz::wording::Narrate;
 
 /// A client or server in the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -433,7 +433,7 @@ impl LiveViewModel {
 
     /// Explains a result without giving away a loss that happens after `at`.
     pub fn explain_at(&self, index: usize, at: Tick) -> String {
-        self.explain_with(index, at, Some(narrate))
+        self.explain_with(index, at, Some(Narrate::FULL))
     }
 
     /// Like [`Self::explain_at`], for a lab's first chunk. It only states the result until `narrate` has loaded.

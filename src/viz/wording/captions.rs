@@ -9,14 +9,43 @@ use faultline_model::tick::Tick;
 
 use super::Wording;
 use super::facts::Voice;
-use crate::viz::cluster::caption::MAY_TAKE_EFFECT;
 
-/// The type of [`narrate`], which a page loads lazily.
-pub type Narrate = fn(&Wording, OpId) -> String;
+/// Follows a write that has timed out after some replica had stored it.
+const MAY_TAKE_EFFECT: &str = " It may still take effect.";
 
-/// Explains a request's anomaly if it ever has one, and otherwise its success.
-pub fn narrate(wording: &Wording, op: OpId) -> String {
-    wording.facts.anomaly_of(op, Tick(u64::MAX)).map_or_else(|| wording.success(op), |anomaly| wording.cause(anomaly))
+/// Whether an explanation also says what may still come of a result.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Outlook {
+    Told,
+    Withheld,
+}
+
+/// Explains results. It holds its code by a pointer, so that a lab's first chunk can call it without loading it.
+#[derive(Clone, Copy)]
+pub struct Narrate {
+    explain: fn(&Wording, OpId, Outlook) -> String,
+    outlook: Outlook,
+}
+
+impl Narrate {
+    /// Tells all. A chunk that names it loads its code.
+    pub const FULL: Narrate = Narrate { explain, outlook: Outlook::Told };
+
+    pub fn without_outlook(self) -> Narrate {
+        Narrate { outlook: Outlook::Withheld, ..self }
+    }
+
+    /// Explains a request's anomaly if it ever has one, and otherwise its success.
+    pub fn tell(self, wording: &Wording, op: OpId) -> String {
+        (self.explain)(wording, op, self.outlook)
+    }
+}
+
+fn explain(wording: &Wording, op: OpId, outlook: Outlook) -> String {
+    match wording.facts.anomaly_of(op, Tick(u64::MAX)) {
+        Some(anomaly) => wording.cause(anomaly, outlook),
+        None => wording.success(op),
+    }
 }
 
 impl Wording<'_> {
@@ -26,7 +55,7 @@ impl Wording<'_> {
     }
 
     /// Explains an anomaly. It leaves a read's result to the client's bubble.
-    pub fn cause(&self, anomaly: &Anomaly) -> String {
+    pub fn cause(&self, anomaly: &Anomaly, outlook: Outlook) -> String {
         let moments = self.facts.moments(anomaly);
         let misses = moments.iter().find_map(|moment| match &moment.fact {
             Fact::Missed(misses) => Some(&misses[..]),
@@ -50,7 +79,7 @@ impl Wording<'_> {
             }
             (_, Some(Fact::Failed { replies, shortfall, is_refused, kept_by })) => {
                 let is_stored = *kept_by != 0;
-                let doubt = if is_stored { MAY_TAKE_EFFECT } else { "" };
+                let doubt = if is_stored && outlook == Outlook::Told { MAY_TAKE_EFFECT } else { "" };
                 self.failure(op, replies, *shortfall, *is_refused) + doubt
             }
             _ => self.statement(anomaly),

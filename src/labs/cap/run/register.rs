@@ -104,7 +104,7 @@ fn explain(mark: &Mark, systems: &[(Side, Rc<RunFacts>)], narrate: Option<Narrat
         return mark.op.explain_older_value().map(|why| format!("{}. {why}", mark.result.caption));
     }
 
-    let problem = narrate?(&wording, id);
+    let problem = narrate?.tell(&wording, id);
     Some(if systems.len() > 1 { format!("{}: {problem}", strings::side(*side)) } else { problem })
 }
 

@@ -26,7 +26,7 @@ use crate::viz::cluster::view_model::LabData;
 use crate::viz::names::Names;
 use crate::viz::narrated::Narrated;
 use crate::viz::time_order::sort_by_time;
-use crate::viz::wording::Wording;
+use crate::viz::wording::{Outlook, Wording};
 
 /// Runs a finite scenario.
 pub fn finite_run(config: &QuorumConfig, is_narrow: bool) -> FiniteRun {
@@ -89,8 +89,8 @@ fn explanation(recording: &dyn Recording, facts: &RunFacts, round: &Round) -> Op
     }
     let wording = Wording { facts, names: Names::LETTERS, is_live: false };
     let cause = match facts.anomaly_of(operation.id, operation.returned?) {
-        Some(anomaly) if anomaly.kind.is_failure() => return Some(wording.cause(anomaly)),
-        Some(anomaly) if anomaly.witness.is_some() => wording.cause(anomaly),
+        Some(anomaly) if anomaly.kind.is_failure() => return Some(wording.cause(anomaly, Outlook::Told)),
+        Some(anomaly) if anomaly.witness.is_some() => wording.cause(anomaly, Outlook::Told),
         _ => round.success(),
     };
     Some(format!("{}. {cause}", result_sentence(recording, operation)))

@@ -138,6 +138,5 @@ test("the menu of topics is accessible and fits a phone", async ({ page, downloa
   await page.goto(`${unpacked.url}all-topics.html`);
   await expect(page.getByLabel("Topic")).toBeVisible();
   expect(await violations(page)).toEqual([]);
-  // The steps give up their names on the resize event, which comes with the next frame.
-  await asPhone(page, () => expect(() => expectToFit(page)).toPass({ timeout: 5_000 }));
+  await asPhone(page, () => expectToFit(page));
 });

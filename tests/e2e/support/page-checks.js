@@ -15,6 +15,8 @@ export const COLUMN = { width: 688, height: 600 };
 export async function atSize(page, size, action) {
   const original = page.viewportSize();
   await page.setViewportSize(size);
+  // A page gets its resize event only with the next frame.
+  await page.evaluate(() => new Promise(requestAnimationFrame));
   await action();
   await page.setViewportSize(original);
 }

@@ -4,6 +4,8 @@
 
 #![cfg(target_arch = "wasm32")]
 
+#[path = "../../crates/model/tests/fingerprints.rs"]
+mod fingerprints;
 #[path = "../links/mod.rs"]
 mod links;
 #[path = "../parity/mod.rs"]
@@ -15,9 +17,9 @@ use faultline::labs::DESCRIPTORS;
 use faultline::platform::jobs;
 use faultline::platform::navigation::{BaseUrl, Location};
 use faultline::platform::route::Route;
-use faultline_model::compat::{EVALUATIONS, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
-use faultline_model::compat::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
 use faultline_model::job::Job;
+use fingerprints::{EVALUATIONS, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
+use fingerprints::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};

@@ -25,7 +25,6 @@
 //! assert!(run.trace.operations.len() > 10);
 //! ```
 
-pub use crate::deprecated::in_closed_loop::*;
 use crate::history::{Command, Value};
 use crate::ids::{OpId, ShortStr};
 use crate::protocol::Protocol;
@@ -114,28 +113,14 @@ pub fn play<P: Protocol>(
     play_timed(setup, phases, until, Timing::default(), watch)
 }
 
-/// Like [`play`], but each replica's links draw the latencies and losses of replica `stream_id(replica)`.
-///
-/// This lets a run keep its timing when its replicas get other ids. `stream_id` should be a permutation. It does not
-/// apply to links that a replica uses as it starts.
-///
-/// # Panics
-/// If there is no phase.
-pub fn play_renumbered<P: Protocol>(
-    setup: &Setup,
-    phases: &[Phase<P>],
-    until: Tick,
-    stream_id: fn(u8) -> u8,
-    watch: &mut dyn FnMut(&ReplicaSnapshot<P>),
-) -> Run<P> {
-    play_timed(setup, phases, until, Timing { stream_id, ..Timing::default() }, watch)
-}
-
 /// Adjustments to the timing of a closed-loop run, and to its first value.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Timing {
-    /// See [`play_renumbered`].
+    /// Makes each replica's links draw the latencies and losses of replica `stream_id(replica)`.
+    ///
+    /// This lets a run keep its timing when its replicas get other ids. It should be a permutation. It does not apply
+    /// to links that a replica uses as it starts.
     pub stream_id: fn(u8) -> u8,
     /// The longest delay that [`Round::work`] adds to a message, however many the replica has handled.
     pub work_max: Tick,

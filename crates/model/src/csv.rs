@@ -10,7 +10,6 @@
 //! The usual libraries silently treat everything after an unclosed quote as one cell, up to the end of the file. Here
 //! it is an error in that cell alone, so the following lines can still be parsed.
 
-pub use crate::deprecated::in_csv::*;
 use std::fmt;
 
 /// Separator and quoting rules of a CSV file.

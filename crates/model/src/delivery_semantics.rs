@@ -17,7 +17,6 @@
 //! reject a late acknowledgement (Amazon SQS may). For redelivery rates under random message loss, see
 //! [`maths::delivery`](crate::maths::delivery).
 
-pub use crate::deprecated::in_delivery_semantics::*;
 use crate::tick::Tick;
 
 /// A step in a server's processing of a payment.

@@ -7,7 +7,6 @@
 use std::fmt;
 use std::rc::Rc;
 
-pub use crate::deprecated::in_history::*;
 use crate::ids::{OpId, ShortStr};
 use crate::tick::Tick;
 

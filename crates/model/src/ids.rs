@@ -3,7 +3,6 @@
 //!
 //! All are a few bytes and `Copy`, because a trace holds hundreds of thousands of them.
 
-pub use crate::deprecated::in_ids::*;
 use std::fmt;
 use std::str::FromStr;
 

@@ -9,7 +9,6 @@
 //! leaderless time: [`without_leader`] counts the time with no leader at all, and [`without_able_leader`] the time with
 //! no leader that can reach a quorum.
 
-pub use crate::deprecated::in_leadership::*;
 use crate::fault_state::FaultState;
 use crate::ids::Endpoint;
 use crate::scenario::Action;

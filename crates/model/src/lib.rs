@@ -20,7 +20,6 @@ pub mod counterexample;
 pub mod csv;
 pub mod decimal;
 pub mod delivery_semantics;
-mod deprecated;
 pub mod error_codes;
 mod event_queue;
 pub mod explain;
@@ -55,5 +54,4 @@ pub mod two_phase_commit;
 pub mod version;
 pub mod world;
 
-pub use crate::deprecated::in_root::*;
 pub use compat::{CHANGES, VERSION};

@@ -12,7 +12,6 @@
 
 use rand_xoshiro::rand_core::Rng;
 
-pub use crate::deprecated::in_network::*;
 use crate::ids::Endpoint;
 use crate::maths::latency::{Latency, Leg};
 use crate::prng::{self, SimRng, stream_prefix};

@@ -4,7 +4,6 @@ pub use std::convert::Infallible as Nothing;
 
 pub use crate::checks::{Property, Verdict};
 pub use crate::cluster::{Cluster, SetupError};
-pub use crate::deprecated::in_prelude::*;
 pub use crate::explore::{Scope, explore};
 pub use crate::history::{Command, Outcome, ReadValue, Value};
 pub use crate::ids::{OpId, ShortStr};

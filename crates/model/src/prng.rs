@@ -9,7 +9,6 @@
 //! A stream yields 64-bit words. [`uniform_53`] reduces one to 53 bits and never returns zero, so that its logarithm is
 //! finite. The division by 2^53 happens in `maths`, the only module that uses floating point.
 
-pub use crate::deprecated::in_prng::*;
 use rand_xoshiro::Xoshiro256PlusPlus;
 use rand_xoshiro::rand_core::{Rng, SeedableRng};
 

@@ -9,7 +9,6 @@ use std::fmt::Display;
 use rand_xoshiro::rand_core::Rng;
 
 use crate::controller::Controller;
-pub use crate::deprecated::in_protocol::*;
 use crate::history::{Command, Outcome};
 use crate::ids::{Endpoint, OpId, ShortStr};
 use crate::maths::latency::{Latency, Leg};

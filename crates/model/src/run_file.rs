@@ -19,7 +19,6 @@ use std::fmt::{self, Write};
 use std::str::FromStr;
 
 use crate::cluster::Cluster;
-pub use crate::deprecated::in_run_file::*;
 use crate::history::{Operation, Outcome, ReadValue, Value};
 use crate::ids::{CLIENTS_MAX, Endpoint, MessageId, OpId, REPLICAS_MAX};
 use crate::protocol::{Protocol, StoredValue};

@@ -29,7 +29,6 @@ use std::fmt;
 use std::str::FromStr;
 
 use crate::decimal::{Decimal, format_fixed};
-pub use crate::deprecated::in_scenario::*;
 use crate::history::{Command, Value};
 use crate::ids::{Endpoint, IdError, MessageId, ShortStr};
 use crate::tick::{Tick, parse_duration, split_at_dots};

@@ -11,7 +11,6 @@
 use std::any::Any;
 use std::fmt::Write;
 
-pub use crate::deprecated::in_trace::*;
 use crate::history::{Command, Operation, Outcome};
 use crate::ids::{Endpoint, MessageId, OpId};
 use crate::prng::{Fnv1a, base32_id};

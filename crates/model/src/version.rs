@@ -8,7 +8,6 @@
 use std::cmp::Ordering;
 use std::fmt;
 
-pub use crate::deprecated::in_version::*;
 use crate::tick::Tick;
 
 /// Maximum number of replicas in a version vector.

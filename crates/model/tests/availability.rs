@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use biodivine_lib_bdd::{Bdd, BddPointer, BddVariable, BddVariableSet, BddVariableSetBuilder};
 use faultline_model::block_diagram::{Block, Diagram, Spec};
 use faultline_model::decimal::Decimal;
-use faultline_model::maths::availability::{CommonCause, ReplicasNeeded, evaluate, replicas_for_target};
+use faultline_model::maths::availability::{CommonCause, evaluate};
 use faultline_model::maths::mtbf::{at_repair_time, outages_per_year, reliability, same_availability};
 use faultline_model::maths::probability::{Probability, format_percent};
 use faultline_model::tick::{Period, Tick};
@@ -171,34 +171,6 @@ fn groups_are_replicas_and_direct_members() {
         let result = evaluate(&diagram(text), CommonCause::NONE).expect(text);
         let groups: Vec<String> = result.groups.iter().map(|group| group.join(" ")).collect();
         assert_eq!(groups, expect, "{text}");
-    }
-}
-
-#[test]
-fn replicas_for_a_target() {
-    let component = Probability::from_down(0.01);
-    let needed =
-        |k, cause, target: f64| replicas_for_target(component, k, cause, Probability::from_down(target)).needed;
-    assert_eq!(needed(1, CommonCause::NONE, 1e-6), ReplicasNeeded::Enough(3));
-    assert_eq!(needed(1, CommonCause::NONE, 0.01), ReplicasNeeded::Enough(1));
-    assert_eq!(needed(2, CommonCause::NONE, 0.000_3), ReplicasNeeded::Enough(3));
-    assert_eq!(needed(60, CommonCause::NONE, 1e-15), ReplicasNeeded::TooMany);
-    let ReplicasNeeded::Never { ceiling } = needed(1, beta("10"), 1e-6) else { panic!("β·q is above the target") };
-    assert_close(ceiling.down, 0.001, 1e-14);
-    let dead = replicas_for_target(Probability::DOWN, 1, CommonCause::NONE, Probability::from_down(0.5));
-    assert_eq!(dead.needed, ReplicasNeeded::Never { ceiling: Probability::DOWN });
-}
-
-#[test]
-fn the_table_of_replicas_agrees_with_the_diagram() {
-    for percent in ["0", "5"] {
-        let component = Probability::from_spec(&"98%".parse().expect("a value"));
-        let answer = replicas_for_target(component, 2, beta(percent), Probability::from_down(1e-9));
-        assert_eq!(answer.table.iter().map(|row| row.0).collect::<Vec<_>>(), [2, 3, 4, 5, 6, 7, 8]);
-        for (n, probability) in answer.table {
-            let same = evaluate(&diagram(&format!("2 of {n} a 98%")), beta(percent)).expect("small").system;
-            assert_close(probability.down, same.down, 1e-13);
-        }
     }
 }
 

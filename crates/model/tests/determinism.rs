@@ -1,10 +1,11 @@
-//! Checks the golden fingerprints of [`faultline_model::compat`] natively. The app's browser tests check the same
+//! Checks the golden fingerprints of `fingerprints.rs` natively. The app's browser tests check the same
 //! tables.
 
 use faultline_model::block_diagram::{COMPONENTS_MAX, Diagram};
 use faultline_model::compat::{CHANGES, VERSION};
-use faultline_model::compat::{EVALUATIONS, LARGE, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
-use faultline_model::compat::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
+
+use crate::fingerprints::{EVALUATIONS, LARGE, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
+use crate::fingerprints::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
 
 #[test]
 fn every_version_after_the_first_has_a_change_note() {

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use faultline_model::job::{Job, run};
-use faultline_model::maths::load_skew::{cv_ppm, hashed_cv_ppm};
+use faultline_model::maths::load_skew::cv_ppm;
+use faultline_model::maths::placement::hash_cv;
 use faultline_model::placement::access::{Access, READS_A_DAY, Traffic, WRITES_A_DAY, first_part, traffic};
 use faultline_model::placement::dataset::{DataKind, Dataset, generate};
 use faultline_model::placement::fan_out::{Request, measure};
@@ -289,4 +290,17 @@ fn skew_accounts_for_node_weights() {
     assert!(fair.max_permille < 1020, "{fair:?}");
     let unfair = skew(&n_each, &Nodes::equal(3));
     assert!(unfair.node == 2 && unfair.max_permille.abs_diff(1500) < 20, "{unfair:?}");
+}
+
+/// Returns the expected CV of `n_keys` keys hashed to `n_nodes` equal nodes, √((N − 1)/n), in parts per million. This
+/// is a root mean square, around which single placements scatter.
+fn hashed_cv_ppm(n_keys: u32, n_nodes: u16) -> u32 {
+    libm::round(hash_cv(n_nodes.into(), n_keys) * 1e6) as u32
+}
+
+#[test]
+fn the_expected_cv_of_hashing_matches_its_formula() {
+    assert_eq!(hashed_cv_ppm(1_000_000, 10), 3000);
+    assert_eq!(hashed_cv_ppm(900, 10), 100_000);
+    assert_eq!(hashed_cv_ppm(0, 0), 0);
 }

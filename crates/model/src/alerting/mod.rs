@@ -26,7 +26,6 @@ mod tests;
 
 use crate::tick::Tick;
 
-pub use crate::deprecated::in_alerting::*;
 pub use false_positives::{FalsePositiveJob, N_MONTHS};
 pub use run::{AlertJob, AlertOutcome, Counts, first_after};
 

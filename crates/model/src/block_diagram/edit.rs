@@ -10,7 +10,6 @@ use std::fmt;
 use super::name::NAME_CHARS_MAX;
 use super::standby::STANDBY_UNITS_MAX;
 use super::{Block, BlockPath, Diagram, DiagramError, Name, REPLICAS_MAX, Spec, SpecError, Specs};
-pub use crate::deprecated::in_block_diagram_edit::*;
 
 /// An edit operation on a diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]

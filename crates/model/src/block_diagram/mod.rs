@@ -29,7 +29,6 @@ use std::fmt;
 use crate::calendar::Calendar;
 use crate::tick::Tick;
 
-pub use crate::deprecated::in_block_diagram::*;
 pub use edit::{ComponentRef, Edit, EditError, Edited, Toward};
 pub use name::{Name, NameError};
 pub use notation::{NotationError, NotationErrorKind};

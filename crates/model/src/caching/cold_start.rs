@@ -14,7 +14,6 @@ use std::collections::VecDeque;
 
 use super::workload::{Requests, Workload};
 use super::{Cache, EvictionPolicy, cache};
-pub use crate::deprecated::in_caching_cold_start::*;
 use crate::job::Job;
 
 /// Time at which the cache is flushed, in seconds.

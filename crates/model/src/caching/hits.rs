@@ -6,7 +6,6 @@
 
 use super::workload::{Requests, Workload};
 use super::{Cache, EvictionPolicy, cache};
-pub use crate::deprecated::in_caching_hits::*;
 use crate::job::Job;
 
 /// Number of batches of counted requests. Their variance gives the confidence interval (batch means).

@@ -118,5 +118,3 @@ fn managed_cache(policy: EvictionPolicy, capacity: u32, n_keys: u32, future_requ
 
 #[cfg(test)]
 mod tests;
-
-pub use crate::deprecated::in_caching::*;

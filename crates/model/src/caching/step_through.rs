@@ -1,7 +1,6 @@
 //! Traces a short request sequence typed by a student, recording the cache's contents after each request.
 
 use super::{EvictionPolicy, cache};
-pub use crate::deprecated::in_caching_step_through::*;
 
 /// Result of one request.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,7 +2,6 @@
 
 use rand_xoshiro::rand_core::Rng;
 
-pub use crate::deprecated::in_caching_workload::*;
 use crate::maths::zipf;
 use crate::prng::{self, SimRng};
 

@@ -29,7 +29,6 @@
 
 use super::write_order::has_effect_of;
 use super::{CausalPast, Property, Verdict, Violation, ViolationKind, WriteOrder};
-pub use crate::deprecated::in_checks_acked_write_lost::*;
 use crate::history::{Operation, Value};
 use crate::ids::OpId;
 use crate::protocol::{Origin, StoredValue};

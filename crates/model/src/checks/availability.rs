@@ -8,7 +8,6 @@
 //! Clients instead count every request that they sent. [`request_counts`] reports both views.
 
 use super::{Property, Verdict, Violation, ViolationKind};
-pub use crate::deprecated::in_checks_availability::*;
 use crate::history::{Operation, Outcome};
 use crate::scenario::Action;
 use crate::tick::Tick;

@@ -12,7 +12,6 @@
 //! it began, because a history alone reveals no more.
 
 use super::WriteOrder;
-pub use crate::deprecated::in_checks_causal_past::*;
 use crate::history::{Command, Operation};
 use crate::ids::OpId;
 use crate::protocol::Origin;

@@ -11,7 +11,6 @@
 
 use super::write_order::has_read;
 use super::{Property, Verdict, Violation, ViolationKind, WriteOrder};
-pub use crate::deprecated::in_checks_consistent_prefix::*;
 use crate::history::Operation;
 use crate::ids::OpId;
 

@@ -6,7 +6,6 @@
 //! replicas and hints serve nothing. Siblings are compared as sets.
 
 use super::{Property, Served, Verdict, Violation, ViolationKind};
-pub use crate::deprecated::in_checks_converged::*;
 use crate::history::Value;
 use crate::ids::ShortStr;
 use crate::protocol::StoredValue;

@@ -35,7 +35,6 @@
 use super::write_order::{has_read, is_before};
 use super::{Explanation, Finding, Property, Reason, Verdict, Violation, ViolationKind, WriteOrder};
 use super::{monotonic_reads, stale_read};
-pub use crate::deprecated::in_checks_linearizable::*;
 use crate::history::{Command, Operation, Outcome, ReadValue, Value};
 use crate::ids::{OpId, ShortStr};
 use crate::lookup::LookupSet;

@@ -39,7 +39,6 @@ use std::fmt::Write;
 pub use causal_past::CausalPast;
 pub use write_order::WriteOrder;
 
-pub use crate::deprecated::in_checks::*;
 use crate::history::{Operation, ReadValue, Value};
 use crate::ids::{OpId, ShortStr};
 use crate::protocol::{Origin, StoredValue};
@@ -273,14 +272,9 @@ impl ViolationKind {
 
 /// Checks a run for durability, staleness, session guarantees, linearizability, convergence and availability.
 ///
-/// `replicas` holds each replica's final stored values and whether it is up. The first `n_homes` replicas store every
-/// key; the others store only hints. [`check_with_origins`] also takes write provenance, and so finds more lost writes.
-pub fn check_all(recording: &dyn Recording, replicas: &[(Vec<StoredValue>, bool)], n_homes: usize) -> Vec<Verdict> {
-    check_with_origins(recording, &[], replicas, n_homes)
-}
-
-/// Like [`check_all`], with write provenance: the final [`Protocol::origins`](crate::protocol::Protocol::origins) of
-/// every replica, including those that are down.
+/// `origins` is the write provenance: the final [`Protocol::origins`](crate::protocol::Protocol::origins) of every
+/// replica, including those that are down. `replicas` holds each replica's final stored values and whether it is up.
+/// The first `n_homes` replicas store every key; the others store only hints.
 pub fn check_with_origins(
     recording: &dyn Recording,
     origins: &[Origin],

@@ -9,7 +9,6 @@
 
 use super::write_order::{has_read, is_before};
 use super::{Property, Verdict, Violation, ViolationKind, WriteOrder};
-pub use crate::deprecated::in_checks_monotonic_reads::*;
 use crate::history::{Operation, ReadValue};
 use crate::ids::OpId;
 

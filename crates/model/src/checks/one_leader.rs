@@ -8,7 +8,6 @@
 //! The acknowledging replica is the sender of the response message.
 
 use super::{Property, Verdict, Violation, ViolationKind};
-pub use crate::deprecated::in_checks_one_leader::*;
 use crate::history::Operation;
 use crate::ids::Endpoint;
 use crate::leadership::{LeadershipInterval, leadership_intervals_in};

@@ -6,7 +6,6 @@
 
 use super::write_order::{has_read, is_before};
 use super::{Property, Verdict, Violation, ViolationKind, WriteOrder};
-pub use crate::deprecated::in_checks_read_your_writes::*;
 use crate::history::Operation;
 
 /// Checks every read by a client that has written the key. The witness is the newest of its writes that the read

@@ -12,7 +12,6 @@
 
 use super::write_order::{has_effect_of, has_read, is_before};
 use super::{Property, Verdict, Violation, ViolationKind, WriteOrder};
-pub use crate::deprecated::in_checks_stale_read::*;
 use crate::history::{Command, Operation};
 
 /// Checks every read that was served. The witness is the newest write that it missed.

@@ -8,7 +8,6 @@
 //! began and C depends on B, then A completed before C began. So every chain reduces to causal edges followed by at
 //! most one real-time edge.
 
-pub use crate::deprecated::in_checks_write_order::*;
 use crate::history::{Command, Operation, ReadValue, Value};
 use crate::ids::OpId;
 use crate::tick::Tick;

@@ -51,7 +51,6 @@ pub use schedule::Scope;
 use schedule::{Cost, Schedule, Successors, next_ms};
 
 use crate::checks::Property;
-pub use crate::deprecated::in_counterexample::*;
 use crate::history::Operation;
 use crate::ids::{CLIENTS_MAX, Endpoint};
 use crate::job::Job;

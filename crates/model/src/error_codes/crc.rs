@@ -4,16 +4,12 @@
 //! undetected if and only if it is a multiple of the generator. Whether a few flipped bits can form such a multiple
 //! depends on how far apart they can be, that is, on the message length ([`undetected_error`]).
 
-pub use crate::deprecated::in_error_codes_crc::*;
-
 /// A generator polynomial in reflected form (lowest power in the highest bit). The x³² term is implicit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Polynomial(u32);
 
 /// The CRC-32 generator.
 pub const IEEE: Polynomial = Polynomial(0xedb8_8320);
-/// The CRC-32C generator (Castagnoli 1993), used by iSCSI, ext4 and Btrfs.
-pub const CASTAGNOLI: Polynomial = Polynomial(0x82f6_3b78);
 
 /// Hamming distance of CRC-32 for eight-byte messages: every error of fewer bits is detected.
 pub const DISTANCE: u32 = 8;
@@ -96,16 +92,19 @@ impl RemainderTable {
     }
 }
 
-/// Returns the longest message, in bits, for which every error of `n_flips` bits (3 to 5) is detected, or `None` if
-/// that holds at any length.
-pub fn max_protected_bits(polynomial: Polynomial, n_flips: u32) -> Option<u32> {
-    // The shortest block with an undetected error spans the whole pattern, and 32 of its bits are the checksum.
-    undetected_error(polynomial, n_flips)?.last().map(|last| last - 32)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// The CRC-32C generator (Castagnoli 1993), used by iSCSI, ext4 and Btrfs.
+    const CASTAGNOLI: Polynomial = Polynomial(0x82f6_3b78);
+
+    /// Returns the longest message, in bits, for which every error of `n_flips` bits (3 to 5) is detected, or `None` if
+    /// that holds at any length.
+    fn max_protected_bits(polynomial: Polynomial, n_flips: u32) -> Option<u32> {
+        // The shortest block with an undetected error spans the whole pattern, and 32 of its bits are the checksum.
+        undetected_error(polynomial, n_flips)?.last().map(|last| last - 32)
+    }
 
     #[test]
     fn checksums_match_the_check_value_and_crc32fast() {

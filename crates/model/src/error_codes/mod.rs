@@ -139,10 +139,6 @@ impl Code {
     }
 }
 
-pub use crate::deprecated::in_error_codes::*;
-/// Former name of [`CheckOutcome`].
-pub use CheckOutcome as Outcome;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,7 +1,6 @@
 //! Closed-form detection, recovery and scale-up times for the Kubernetes model.
 
 use super::{INCIDENT_S, LEASE_S, NODE_MONITOR_S, PODS_MAX, PROCESSOR, SCALE_S, Settings};
-pub use crate::deprecated::in_kubernetes_closed_form::*;
 
 /// Returns the minimum and maximum time to detect a failed node, in seconds.
 pub fn detection_s(settings: &Settings) -> [u32; 2] {

@@ -46,7 +46,6 @@ pub use event::{Event, EventKind};
 pub use run::{run, run_script};
 pub use script::{Action, Script, TimedAction};
 
-pub use crate::deprecated::in_kubernetes::*;
 use crate::prng::{Fnv1a, base32_id};
 
 /// Units of work that one CPU does per second (millicores).

@@ -19,7 +19,7 @@ use super::failure_processes::{Process, Processes};
 use super::probability::Probability;
 use super::requirement::{self, Requirement};
 use crate::block_diagram::structure::Op;
-use crate::block_diagram::{Diagram, Name, REPLICAS_MAX, Structure};
+use crate::block_diagram::{Diagram, Name, Structure};
 use crate::decimal::Decimal;
 use crate::tick::Tick;
 
@@ -78,29 +78,6 @@ pub struct ComponentResult {
 pub enum EvaluateError {
     /// The BDD exceeded its node limit because too many components are shared or have common causes.
     TooMuchShared,
-}
-
-/// Result of [`replicas_for_target`].
-#[derive(Clone, Debug, PartialEq)]
-pub struct ReplicasAnswer {
-    /// The number of replicas needed.
-    pub needed: ReplicasNeeded,
-    /// The availability of k of n for n = k, …, k + 6 (at most [`REPLICAS_MAX`]).
-    pub table: Vec<(u8, Probability)>,
-}
-
-/// The number of replicas needed to reach a target availability.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum ReplicasNeeded {
-    /// The smallest number that suffices.
-    Enough(u8),
-    /// No number suffices, because common-cause failures alone miss the target.
-    Never {
-        /// Upper bound on the availability, 1 − βq.
-        ceiling: Probability,
-    },
-    /// More than [`REPLICAS_MAX`].
-    TooMany,
 }
 
 /// Evaluates a diagram exactly.
@@ -177,38 +154,6 @@ impl Evaluation {
     pub fn n_groups_struck(&self) -> usize {
         self.processes.iter().filter(|(process, _)| process.is_shared).count()
     }
-}
-
-/// Finds how many replicas, of which `k` must be up, reach a target availability.
-///
-/// The β-factor applies only to two or more replicas. `k` is clamped to between 1 and [`REPLICAS_MAX`].
-pub fn replicas_for_target(
-    replica: Probability,
-    k: u8,
-    common_cause: CommonCause,
-    target: Probability,
-) -> ReplicasAnswer {
-    let k = k.clamp(1, REPLICAS_MAX);
-    let available = |n: u8| replicated(replica, k, n, common_cause);
-    let table = (k..=REPLICAS_MAX).take(7).map(|n| (n, available(n))).collect();
-    let shared = common_cause.common_cause_part(replica);
-    let needed = match (k..=REPLICAS_MAX).find(|&n| available(n).reaches(target)) {
-        Some(n) => ReplicasNeeded::Enough(n),
-        None if replica.up <= 0.0 => ReplicasNeeded::Never { ceiling: Probability::DOWN },
-        // The ceiling itself is approached but never reached.
-        None if shared.down >= target.down => ReplicasNeeded::Never { ceiling: shared },
-        None => ReplicasNeeded::TooMany,
-    };
-    ReplicasAnswer { needed, table }
-}
-
-/// Returns the availability of `k` of `n` replicas.
-fn replicated(replica: Probability, k: u8, n: u8, common_cause: CommonCause) -> Probability {
-    if n == 1 || common_cause == CommonCause::NONE {
-        return Probability::at_least(k.into(), &vec![replica; n.into()]);
-    }
-    let independent = Probability::at_least(k.into(), &vec![common_cause.independent_part(replica); n.into()]);
-    Probability::series([common_cause.common_cause_part(replica), independent])
 }
 
 impl CommonCause {

@@ -14,7 +14,6 @@ use super::service_time::exponential_f64;
 use super::zipf;
 use crate::caching::EvictionPolicy;
 use crate::caching::hits::HitCounts;
-pub use crate::maths::deprecated::in_maths_caching::*;
 use crate::prng;
 use crate::tick::Tick;
 

@@ -35,8 +35,6 @@ pub const BUDGET_PERCENT: u8 = 10;
 const QUEUES: [u32; 6] = [1, 10, 30, 100, 300, 1_000];
 /// Error rate that the SLO allows, in parts per million.
 pub const ERRORS_PPM: u64 = 1_000;
-/// Burn rate that pages someone, in tenths: 14.4 over one hour (Google's SRE Workbook).
-const BURN_TENTHS: u64 = 144;
 
 /// A service's monitoring figures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,11 +84,6 @@ impl Service {
         self.servers >= self.servers_min()
     }
 
-    /// Returns the service with the recommended number of servers if it is overloaded, and otherwise unchanged.
-    pub fn stabilised(self) -> Service {
-        if self.is_stable() { self } else { Service { servers: self.servers_recommended(), ..self } }
-    }
-
     /// Returns the maximum throughput, in requests per second.
     pub fn capacity(&self) -> u64 {
         u64::from(self.servers) * Tick::SECOND.0 / self.work.0
@@ -125,31 +118,6 @@ impl Service {
         self.responses()?.quantile(ppm)
     }
 
-    /// Returns the share of requests that have to queue, in thousandths, or `None` if the servers are overloaded.
-    pub fn waiting_permille(&self) -> Option<u32> {
-        Some(libm::round(self.responses()?.waits() * 1_000.0) as u32)
-    }
-
-    /// Returns the fewest servers for which the 99th percentile is within the timeout, or `None` if the service time
-    /// alone is too long.
-    pub fn servers_in_time(&self) -> Option<u32> {
-        let is_in_time = |servers: u32| {
-            Service { servers, ..*self }
-                .responses()
-                .is_some_and(|all| all.slower(self.timeout).is_some_and(|s| s <= 0.01))
-        };
-        let mut low = self.servers_min() - 1;
-        let mut high = 2 * self.servers_recommended() + 10;
-        if !is_in_time(high) {
-            return None;
-        }
-        while high - low > 1 {
-            let middle = low + (high - low) / 2;
-            if is_in_time(middle) { high = middle } else { low = middle }
-        }
-        Some(high)
-    }
-
     /// Returns the share of requests that time out, in thousandths, or `None` if the servers are overloaded.
     pub fn late_permille(&self) -> Option<u32> {
         Some(libm::round(self.responses()?.slower(self.timeout)? * 1_000.0) as u32)
@@ -158,11 +126,6 @@ impl Service {
     /// Returns the queries per second that miss the cache and reach the database.
     pub fn misses(&self) -> u64 {
         (u64::from(self.load) * u64::from(100 - self.hits_percent.min(100))).div_ceil(100)
-    }
-
-    /// Returns the number of failed requests in an hour that should page someone.
-    pub fn alert_threshold(&self) -> u64 {
-        (u64::from(self.load) * 3_600 * ERRORS_PPM * BURN_TENTHS).div_ceil(10_000_000)
     }
 
     /// Returns the settings for simulating a ten-second outage, optionally mitigated by a retry budget and a bounded

@@ -6,7 +6,6 @@
 
 use crate::error_codes::{Block, CheckOutcome, Code, N_BITS, crc, hamming};
 use crate::maths::confidence::Share;
-pub use crate::maths::deprecated::in_maths_codes::*;
 use crate::prng::{SimRng, stream};
 use rand_xoshiro::rand_core::Rng;
 

@@ -1,7 +1,5 @@
 //! Closed forms for Raft's commit latency and for the probability of an uncontested election.
 
-pub use crate::maths::deprecated::in_maths_election::*;
-
 /// Returns the mean time until the `k`-th fastest of `n` replies with exponential latencies of the given mean (Rényi
 /// 1953): mean · Σ 1/i, for i from n − k + 1 to n. A leader of 2k + 1 servers waits for k of 2k.
 pub fn kth_answer(mean: f64, k: u8, n: u8) -> f64 {

@@ -1,10 +1,8 @@
-//! Load skew across nodes, as a coefficient of variation (CV): measured and in closed form.
+//! Load skew across nodes, as a coefficient of variation (CV).
 //!
 //! The CV is the standard deviation divided by the mean. The nodes are the whole population, so the variance divides by
 //! n. If a good hash places n keys on N equal nodes, each node's count is binomial with mean n/N and variance n/N·(1 −
 //! 1/N), which gives a CV of √((N − 1)/n).
-
-use super::placement;
 
 /// Returns the CV of the loads in parts per million. Each load is divided by its node's weight, so proportional loads
 /// give 0. Ignores nodes of weight 0, and returns 0 if there is no load.
@@ -20,12 +18,6 @@ pub fn cv_ppm(loads: &[u64], weights: &[u16]) -> u32 {
     }
     let variance = relative().map(|load| (load - mean) * (load - mean)).sum::<f64>() / n;
     libm::round(variance.sqrt() / mean * 1e6) as u32
-}
-
-/// Returns the expected CV of `n_keys` keys hashed to `n_nodes` equal nodes, √((N − 1)/n), in parts per million. This
-/// is a root mean square, around which single placements scatter.
-pub fn hashed_cv_ppm(n_keys: u32, n_nodes: u16) -> u32 {
-    libm::round(placement::hash_cv(n_nodes.into(), n_keys) * 1e6) as u32
 }
 
 #[cfg(test)]
@@ -46,12 +38,5 @@ mod tests {
         for (loads, weights, expect) in table {
             assert_eq!(cv_ppm(loads, weights), expect, "{loads:?} {weights:?}");
         }
-    }
-
-    #[test]
-    fn closed_form_matches_known_values() {
-        assert_eq!(hashed_cv_ppm(1_000_000, 10), 3000);
-        assert_eq!(hashed_cv_ppm(900, 10), 100_000);
-        assert_eq!(hashed_cv_ppm(0, 0), 0);
     }
 }

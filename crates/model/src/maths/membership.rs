@@ -4,7 +4,6 @@
 //! cluster, and much longer while it is unconfirmed. φ is that of Hayashibara and others (2004).
 
 use super::probability::Probability;
-pub use crate::maths::deprecated::in_maths_membership::*;
 use crate::tick::Tick;
 
 /// Ratio of an unconfirmed suspicion's timeout to the minimum timeout.

@@ -12,7 +12,6 @@ pub mod codes;
 pub mod commit;
 pub mod confidence;
 pub mod delivery;
-mod deprecated;
 pub mod derivation;
 mod digits;
 pub mod durability;
@@ -40,5 +39,3 @@ pub mod storm;
 pub mod throughput;
 pub mod wars;
 pub mod zipf;
-
-pub use crate::maths::deprecated::in_maths::*;

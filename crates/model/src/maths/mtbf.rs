@@ -6,7 +6,6 @@
 //! failure.
 
 use super::probability::Probability;
-pub use crate::maths::deprecated::in_maths_mtbf::*;
 use crate::tick::Tick;
 
 /// Mean time between failures and mean time to repair.

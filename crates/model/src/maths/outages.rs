@@ -24,7 +24,6 @@ use super::probability::Probability;
 use super::standby::poisson_terms;
 use crate::block_diagram::structure::Op;
 use crate::block_diagram::{Diagram, Instance, Structure};
-pub use crate::maths::deprecated::in_maths_outages::*;
 use crate::prng::{self, Fnv1a, SimRng};
 use crate::tick::Tick;
 

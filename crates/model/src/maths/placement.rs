@@ -15,7 +15,6 @@
 
 use crate::job::Job;
 use crate::maths::confidence::Mean;
-pub use crate::maths::deprecated::in_maths_placement::*;
 use crate::placement::rebalance::{Change, Plan, PlanError, Scheme, Setup, plan};
 use crate::placement::ring::Node;
 use crate::prng::{Fnv1a, base32_id};

@@ -11,7 +11,6 @@ use super::digits::four_digits;
 use crate::block_diagram::Spec;
 use crate::calendar::Calendar;
 use crate::decimal::format_fixed;
-pub use crate::maths::deprecated::in_maths_probability::*;
 use crate::tick::{Period, Tick};
 
 /// A probability together with its complement, named after their use for availability. The two sum to 1.

@@ -19,7 +19,6 @@ use std::fmt;
 
 use super::confidence::Mean;
 use super::service_time::variation;
-pub use crate::maths::deprecated::in_maths_queueing::*;
 use crate::queueing::{BalancingPolicy, QueueOutcome, ServiceTimeDist, Setup, Workload};
 use crate::tick::Tick;
 

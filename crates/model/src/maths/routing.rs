@@ -1,7 +1,6 @@
 //! Closed forms for request routing: hop counts and stale routing tables. [`crate::placement::routing`] has the
 //! simulation.
 
-pub use crate::maths::deprecated::in_maths_routing::*;
 use crate::placement::routing::Route;
 
 /// Returns the mean hops per request while all routing tables are current. With [`Route::AnyNode`], all but one of the

@@ -10,10 +10,7 @@
 //! current soon afterwards; see [`super::wars`]. This module gives the lower bound that applies without any
 //! propagation.
 
-use super::confidence::Share;
 use super::probability::Probability;
-use crate::prng::{self, SimRng};
-use rand_xoshiro::rand_core::Rng;
 
 /// Maximum number of versions to look back.
 pub const K_MAX: u8 = 20;
@@ -42,43 +39,47 @@ pub fn within_k(n: u8, r: u8, w: u8, k: u8) -> Probability {
     Probability::parallel(std::iter::repeat_n(is_current(n, r, w), k.into()))
 }
 
-/// Estimates [`within_k`] by sampling quorums `n_trials` times.
-///
-/// `k` is capped at [`K_MAX`]. The read and each version have their own RNG streams, so a larger `k` only adds hits.
-pub fn sampled_within_k(n: u8, r: u8, w: u8, k: u8, n_trials: u32, seed: u64) -> Share {
-    let mut reads = prng::stream(seed, "k-staleness", "read");
-    let mut writes: Vec<SimRng> =
-        (0..k.min(K_MAX)).map(|age| prng::stream(seed, "k-staleness", &format!("write{age}"))).collect();
-    let mut hits = 0;
-    for _ in 0..n_trials {
-        let read = sample_quorum(n, r, &mut reads);
-        // Sample every write without short-circuiting, so that one trial's result does not shift the next one's random
-        // numbers.
-        let written = writes.iter_mut().fold(0, |all, rng| all | sample_quorum(n, w, rng));
-        hits += u32::from(read & written != 0);
-    }
-    Share { hits, trials: n_trials }
-}
-
-/// Samples a uniformly random subset of `size` of `n` replicas as a bit mask, consuming `n` words (selection sampling:
-/// Knuth, volume 2, 3.4.2, algorithm S).
-fn sample_quorum(n: u8, size: u8, rng: &mut SimRng) -> u32 {
-    let mut set = 0;
-    let mut wanted = u128::from(size);
-    for left in (1..=n).rev() {
-        // Uniform from 0 to left − 1, with a bias below one part in 2^56.
-        let draw = (u128::from(rng.next_u64()) * u128::from(left)) >> 64;
-        if draw < wanted {
-            set |= 1 << (left - 1);
-            wanted -= 1;
-        }
-    }
-    set
-}
-
 #[cfg(test)]
 mod tests {
+    use rand_xoshiro::rand_core::Rng;
+
     use super::*;
+    use crate::maths::confidence::Share;
+    use crate::prng::{self, SimRng};
+
+    /// Estimates [`within_k`] by sampling quorums `n_trials` times.
+    ///
+    /// `k` is capped at [`K_MAX`]. The read and each version have their own RNG streams, so a larger `k` only adds hits.
+    fn sampled_within_k(n: u8, r: u8, w: u8, k: u8, n_trials: u32, seed: u64) -> Share {
+        let mut reads = prng::stream(seed, "k-staleness", "read");
+        let mut writes: Vec<SimRng> =
+            (0..k.min(K_MAX)).map(|age| prng::stream(seed, "k-staleness", &format!("write{age}"))).collect();
+        let mut hits = 0;
+        for _ in 0..n_trials {
+            let read = sample_quorum(n, r, &mut reads);
+            // Sample every write without short-circuiting, so that one trial's result does not shift the next one's random
+            // numbers.
+            let written = writes.iter_mut().fold(0, |all, rng| all | sample_quorum(n, w, rng));
+            hits += u32::from(read & written != 0);
+        }
+        Share { hits, trials: n_trials }
+    }
+
+    /// Samples a uniformly random subset of `size` of `n` replicas as a bit mask, consuming `n` words (selection sampling:
+    /// Knuth, volume 2, 3.4.2, algorithm S).
+    fn sample_quorum(n: u8, size: u8, rng: &mut SimRng) -> u32 {
+        let mut set = 0;
+        let mut wanted = u128::from(size);
+        for left in (1..=n).rev() {
+            // Uniform from 0 to left − 1, with a bias below one part in 2^56.
+            let draw = (u128::from(rng.next_u64()) * u128::from(left)) >> 64;
+            if draw < wanted {
+                set |= 1 << (left - 1);
+                wanted -= 1;
+            }
+        }
+        set
+    }
 
     #[test]
     fn binomials_match_pascals_triangle() {

@@ -8,7 +8,6 @@
 //! This is a fluid model of means. Near its thresholds randomness decides the outcome, as the simulation shows.
 
 use super::estimates::{drain_time, in_flight};
-pub use crate::maths::deprecated::in_maths_storm::*;
 use crate::retry_storm::{BASE_BACKOFF, BUDGET_WINDOW, Incident, QueueDiscipline, RetryBackoff, Settings};
 use crate::tick::Tick;
 
@@ -114,13 +113,6 @@ fn retries_in_outage(settings: &Settings) -> f64 {
     }
 }
 
-/// Returns (1 − pⁿ)/((1 − p)·pⁿ): the mean number of calls until `n` consecutive failures, if each fails with
-/// probability p (Feller, An Introduction to Probability Theory I, XIII.7).
-pub fn calls_until_consecutive_failures(failing: f64, n: u32) -> f64 {
-    let streak = libm::pow(failing, f64::from(n));
-    (1.0 - streak) / ((1.0 - failing) * streak)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -143,6 +135,13 @@ mod tests {
             Recovery::StillDown => None,
         })
         .collect()
+    }
+
+    /// Returns (1 − pⁿ)/((1 − p)·pⁿ): the mean number of calls until `n` consecutive failures, if each fails with
+    /// probability p (Feller, An Introduction to Probability Theory I, XIII.7).
+    fn calls_until_consecutive_failures(failing: f64, n: u32) -> f64 {
+        let streak = libm::pow(failing, f64::from(n));
+        (1.0 - streak) / ((1.0 - failing) * streak)
     }
 
     /// The example of Bronson and others: capacity 300 requests a second, two attempts, a ten-second outage. The ranges

@@ -21,7 +21,6 @@ use std::rc::Rc;
 use super::dataset::DataKind;
 use super::keys::Keys;
 use super::shuffle::Shuffle;
-pub use crate::deprecated::in_placement_access::*;
 use crate::job::Job;
 use crate::maths::zipf;
 

@@ -17,7 +17,6 @@ use rand_xoshiro::rand_core::Rng;
 use super::keys::Keys;
 use super::shuffle::Shuffle;
 use super::timestamps::{self, DAY_S, write_digits};
-pub use crate::deprecated::in_placement_dataset::*;
 use crate::job::Job;
 use crate::prng::{self, SimRng};
 

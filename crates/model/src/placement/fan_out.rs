@@ -20,7 +20,6 @@ use super::access::first_part;
 use super::keys::Keys;
 use super::strategy::{Nodes, Placer, Strategy};
 use super::timestamps::{self, WEEK_S, write_digits};
-pub use crate::deprecated::in_placement_fan_out::*;
 use crate::job::Job;
 
 /// Maximum number of keys in a [`Request::Next`].
@@ -95,11 +94,6 @@ impl FanOut {
     /// Returns the total number of keys read.
     pub fn n_read(&self) -> u64 {
         self.read.iter().map(|&n| u64::from(n)).sum()
-    }
-
-    /// Returns the number of shards that have matching keys.
-    pub fn n_shards_with(&self) -> usize {
-        self.read.iter().filter(|&&n| n > 0).count()
     }
 
     /// Returns the number of nodes queried.
@@ -244,7 +238,8 @@ mod tests {
         let nodes = Nodes::equal(8);
         let line = |fan_out: &FanOut| {
             let queried = format!("{} shards on {} nodes", fan_out.asked.len(), fan_out.n_nodes(&nodes));
-            let counts = (fan_out.n_shards_with(), fan_out.n_read(), fan_out.n_returned);
+            let n_shards_with_keys = fan_out.read.iter().filter(|&&n| n > 0).count();
+            let counts = (n_shards_with_keys, fan_out.n_read(), fan_out.n_returned);
             format!("{:?}: {queried}, {} have {}, {} returned\n", fan_out.strategy, counts.0, counts.1, counts.2)
         };
         run(measure(request, keys, placer)).iter().map(line).collect()

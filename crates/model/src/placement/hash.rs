@@ -3,7 +3,6 @@
 //! Placement depends on it, so like the RNG streams it is a compatibility guarantee and must never change. It
 //! distributes keys well but is not cryptographic: an attacker could choose keys that all land on one node.
 
-pub use crate::deprecated::in_placement_hash::*;
 use crate::prng::Fnv1a;
 
 /// Hashes a key.

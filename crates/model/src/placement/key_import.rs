@@ -30,7 +30,6 @@ use std::fmt;
 use super::hash;
 use super::keys::{BYTES_MAX, KEY_BYTES_MAX, Keys};
 use crate::csv::{BadQuote, Cells, CsvDialect, CsvState, unquote};
-pub use crate::deprecated::in_placement_key_import::*;
 
 /// Maximum number of imported keys.
 pub const N_KEYS_MAX: usize = 5_000_000;

@@ -16,7 +16,6 @@ use super::access::Traffic;
 use super::dataset::DataKind;
 use super::keys::Keys;
 use super::strategy::{Nodes, Placer, Strategy};
-pub use crate::deprecated::in_placement_load::*;
 use crate::job::Job;
 use crate::maths::load_skew;
 

@@ -40,5 +40,3 @@ pub mod shuffle;
 pub mod sizing;
 pub mod strategy;
 pub mod timestamps;
-
-pub use crate::deprecated::in_placement::*;

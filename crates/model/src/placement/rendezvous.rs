@@ -56,11 +56,6 @@ impl Rendezvous {
     pub fn score_of(&self, node: u16, hash: u64) -> Option<u64> {
         self.seeds.iter().zip(&self.nodes).filter(|(_, id)| **id == node).map(|(seed, _)| score(hash, *seed)).max()
     }
-
-    /// Returns the number of scores that a lookup computes.
-    pub fn n_scores(&self) -> usize {
-        self.seeds.len()
-    }
 }
 
 /// Scores a key for a node. Both inputs are already well mixed, so two multiplications are enough to combine them.
@@ -102,6 +97,6 @@ mod tests {
             let owner = before.owner(hash);
             assert!([owner, 3].contains(&after.owner(hash)) && [owner, 10].contains(&eleven.owner(hash)));
         }
-        assert_eq!((before.n_scores(), after.n_scores()), (10, 11));
+        assert_eq!((before.seeds.len(), after.seeds.len()), (10, 11));
     }
 }

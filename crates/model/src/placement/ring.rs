@@ -14,7 +14,6 @@
 //! takes about one step from the bucket's start, whether there are ten tokens or a hundred thousand. The same buckets
 //! sort the tokens when the ring is built.
 
-pub use crate::deprecated::in_placement_ring::*;
 use crate::prng::Fnv1a;
 
 /// Maximum number of nodes in a cluster: a thousand, plus some that join.

@@ -19,7 +19,6 @@
 
 use rand_xoshiro::rand_core::Rng;
 
-pub use crate::deprecated::in_placement_routing::*;
 use crate::prng::{Fnv1a, SimRng, base32_id, stream};
 
 /// Length of a run, in seconds.
@@ -38,7 +37,6 @@ pub const SHARDS_MAX: u16 = 1_024;
 pub const CLIENTS_MAX: u16 = 1_000;
 pub const REFRESH_S_MAX: u16 = 300;
 pub const MOVES_PER_MIN_MAX: u16 = 600;
-pub const REQUESTS_PER_S_MAX: u16 = 500;
 /// Hop counts above this share the histogram's last bucket.
 pub const HOPS_MAX: usize = 9;
 

@@ -25,7 +25,6 @@ use super::dataset::{DataKind, N_POSTERS_MAX, N_SENSORS, poster};
 use super::load::{Data, Load, ShardLoads};
 use super::strategy::Placer;
 use super::timestamps::write_digits;
-pub use crate::deprecated::in_placement_salt::*;
 use crate::job::Job;
 
 /// Maximum number of salted names.

@@ -15,13 +15,10 @@
 //!
 //! Not modelled: disks, compression, concurrent traffic, and shards of different sizes.
 
-pub use crate::deprecated::in_placement_sizing::*;
 use crate::tick::Tick;
 
 /// HBase's default split size: 10 GB.
 pub const SPLIT_BYTES: u64 = 10_000_000_000;
-/// Assumed memory overhead per shard in bytes, roughly what AWS's advice implies.
-pub const SHARD_MEMORY: u64 = 40_000_000;
 /// Growth factor applied by [`Sizing::grown`].
 pub const GROWTH: u64 = 100;
 
@@ -104,6 +101,9 @@ impl Sizing {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// Assumed memory overhead per shard in bytes, roughly what AWS's advice implies.
+    const SHARD_MEMORY: u64 = 40_000_000;
     use expect_test::{Expect, expect};
 
     const GB: u64 = 1_000_000_000;

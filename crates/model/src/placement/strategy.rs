@@ -21,7 +21,6 @@ use super::dataset::{DataKind, N_POSTERS_MAX};
 use super::keys::Keys;
 use super::shuffle::Shuffle;
 use super::timestamps::{self, YEAR_S};
-pub use crate::deprecated::in_placement_strategy::*;
 use crate::prng::{self, Fnv1a};
 
 /// Maximum number of shards.

@@ -31,7 +31,6 @@
 use std::fmt;
 use std::rc::Rc;
 
-pub use crate::deprecated::in_protocols_caspaxos::*;
 use crate::history::{Command, Outcome, ReadValue, Value};
 use crate::ids::{CLIENTS_MAX, OpId, ShortStr};
 use crate::maths::latency::Leg;

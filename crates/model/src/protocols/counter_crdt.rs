@@ -6,7 +6,6 @@
 //!
 //! Counters with different base writes cannot be merged.
 
-pub use crate::deprecated::in_protocols_counter_crdt::*;
 use crate::version::Dot;
 
 /// Maximum number of leaders that update a counter.

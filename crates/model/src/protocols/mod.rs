@@ -10,5 +10,3 @@ pub mod multi_leader;
 pub mod raft;
 pub mod single_leader;
 pub mod versions;
-
-pub use crate::deprecated::in_protocols::*;

@@ -9,7 +9,6 @@
 use std::fmt;
 use std::rc::Rc;
 
-pub use crate::deprecated::in_protocols_versions::*;
 use crate::history::{ReadValue, Value};
 use crate::ids::OpId;
 use crate::protocols::counter_crdt::CounterCrdt;

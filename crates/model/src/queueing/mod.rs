@@ -33,7 +33,6 @@ use rand_xoshiro::rand_core::Rng;
 use crate::prng::{SimRng, base32_id, stream};
 use crate::tick::Tick;
 
-pub use crate::deprecated::in_queueing::*;
 pub use decision::Decision;
 pub use health::Health;
 pub use histogram::Histogram;

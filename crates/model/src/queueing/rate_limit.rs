@@ -5,8 +5,6 @@
 //!
 //! Not modelled: multiple clients, distributed limiters, and queueing instead of rejecting.
 
-pub use crate::deprecated::in_queueing_rate_limit::*;
-
 /// The limit's window, in milliseconds.
 pub const MINUTE_MS: u32 = 60_000;
 /// Time of the client's first request.

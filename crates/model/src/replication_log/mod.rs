@@ -28,7 +28,6 @@ mod sql;
 mod statement;
 mod table;
 
-pub use crate::deprecated::in_replication_log::*;
 pub use compare::{Cause, Difference};
 pub use entry::{Applied, Entry};
 pub use leader::Remark;

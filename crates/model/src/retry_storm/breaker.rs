@@ -17,7 +17,6 @@
 use std::collections::VecDeque;
 
 use super::FailureCount;
-pub use crate::deprecated::in_retry_storm_breaker::*;
 use crate::tick::Tick;
 
 /// The library whose default circuit breaker is used.

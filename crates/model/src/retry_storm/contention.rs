@@ -12,7 +12,6 @@ use std::collections::BinaryHeap;
 
 use rand_xoshiro::rand_core::Rng;
 
-pub use crate::deprecated::in_retry_storm_contention::*;
 use crate::prng::{SimRng, stream};
 use crate::tick::Tick;
 

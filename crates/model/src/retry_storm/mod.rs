@@ -32,7 +32,6 @@ mod run;
 
 use crate::tick::Tick;
 
-pub use crate::deprecated::in_retry_storm::*;
 pub use breaker::Breaker;
 pub use options::{Options, Outage};
 pub use outcome::{Event, EventKind, Recovery, SLOTS_IN_SECOND, ServiceOutcome, Slot};

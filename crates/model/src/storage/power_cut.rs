@@ -19,7 +19,6 @@
 //! Not modelled: undo of uncommitted changes (the other half of ARIES), file system journals, and torn writes within a
 //! page. A page here is a block that the disk writes atomically.
 
-pub use crate::deprecated::in_storage_power_cut::*;
 use std::collections::BTreeSet;
 
 /// A step in saving the update.

@@ -72,7 +72,6 @@ impl Participant {
     }
 }
 
-pub use crate::deprecated::in_two_phase_commit::*;
 use Participant::{A, B};
 
 /// A step of the coordinator: send a prepare request, log the decision, or send the decision.

@@ -27,6 +27,21 @@ const EXAMPLE: Service = Service {
     database: 400,
 };
 
+/// Burn rate that pages someone, in tenths: 14.4 over one hour (Google's SRE Workbook).
+const BURN_TENTHS: u64 = 144;
+
+impl Service {
+    /// Returns the service with the recommended number of servers if it is overloaded, and otherwise unchanged.
+    fn stabilised(self) -> Service {
+        if self.is_stable() { self } else { Service { servers: self.servers_recommended(), ..self } }
+    }
+
+    /// Returns the number of failed requests in an hour that should page someone.
+    fn alert_threshold(&self) -> u64 {
+        (u64::from(self.load) * 3_600 * ERRORS_PPM * BURN_TENTHS).div_ceil(10_000_000)
+    }
+}
+
 #[test]
 fn recommended_size_gives_75_percent_utilisation() {
     assert_eq!((EXAMPLE.busy_percent(), EXAMPLE.servers_min(), EXAMPLE.servers_recommended()), (75, 13, 16));

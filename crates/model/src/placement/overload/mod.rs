@@ -34,7 +34,6 @@ use std::fmt;
 
 use crate::prng::Fnv1a;
 
-pub use crate::deprecated::in_placement_overload::*;
 pub use event::{Event, EventKind};
 
 /// Capacity of a node, in requests per second.

@@ -22,7 +22,6 @@ mod plan;
 mod scheme;
 mod tally;
 
-pub use crate::deprecated::in_placement_rebalance::*;
 pub use change::{CHANGES_MAX, Change, ChangeError, FACTOR_TENTHS_MAX, parse_changes, write_changes};
 pub use comparison::{Comparison, compare};
 pub use dynamic::Dynamic;

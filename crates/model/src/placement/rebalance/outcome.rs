@@ -167,11 +167,6 @@ impl Stage {
     pub fn moved_ppm(&self) -> u32 {
         ppm(self.n_moved, self.n_kept)
     }
-
-    /// Returns the share of surviving keys that any scheme must move, in parts per million.
-    pub fn moved_min_ppm(&self) -> u32 {
-        ppm(self.n_moved_min, self.n_kept)
-    }
 }
 
 fn ppm(part: u32, all: u32) -> u32 {

@@ -159,12 +159,6 @@ impl Replica {
         versions.iter().max_by_key(|version| version.stamp)
     }
 
-    /// Returns the version with the latest timestamp among those that it holds for other replicas.
-    pub fn newest_hint(&self, key: ShortStr) -> Option<&Version> {
-        let hints = self.hints.iter().filter(|hint| hint.key == key);
-        hints.flat_map(|hint| hint.versions.iter()).max_by_key(|version| version.stamp)
-    }
-
     fn versions(&self, key: ShortStr) -> Versions {
         let stored = self.data.iter().find(|(known, _)| *known == key);
         stored.map_or_else(versions::no_versions, |(_, versions)| versions.clone())

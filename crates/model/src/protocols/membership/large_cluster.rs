@@ -13,7 +13,6 @@ use std::collections::BinaryHeap;
 use rand_xoshiro::rand_core::Rng;
 
 use super::{State, Swim};
-pub use crate::deprecated::in_protocols_membership_large_cluster::*;
 use crate::job::Job;
 use crate::maths::membership::{shortest_suspicion, suspicion};
 use crate::prng::{SimRng, stream};

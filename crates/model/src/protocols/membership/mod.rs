@@ -26,7 +26,6 @@ mod views;
 pub use message::{MembershipUpdate, Message, Note};
 pub use views::{CrashDetection, FalsePositive, MembershipViews, StateChange};
 
-pub use crate::deprecated::in_protocols_membership::*;
 use crate::history::Value;
 use crate::ids::OpId;
 use crate::maths::latency::Leg;

@@ -22,7 +22,6 @@ mod message;
 use super::discards::DiscardLog;
 use super::versions::{self, Versions};
 pub use super::versions::{Conflicts, Version};
-pub use crate::deprecated::in_protocols_multi_leader::*;
 use crate::history::{Command, Outcome};
 use crate::ids::{OpId, ShortStr};
 use crate::maths::latency::Leg;

@@ -38,7 +38,6 @@ pub use message::{AppendResult, Message, Note, VoteRejection};
 pub use rules::{SafetyRule, SafetyRules};
 pub use with_logs::RaftWithLogs;
 
-pub use crate::deprecated::in_protocols_raft::*;
 use crate::maths::latency::Leg;
 use crate::prng::Fnv1a;
 use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};

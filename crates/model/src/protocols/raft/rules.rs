@@ -1,7 +1,5 @@
 //! Raft's safety rules, each of which can be disabled individually.
 
-pub use crate::deprecated::in_protocols_raft_rules::*;
-
 /// A safety rule. Each variant cites its source in the Raft paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SafetyRule {
